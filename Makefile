@@ -80,10 +80,10 @@ STACK         ?= sqlite
 # `make up` writes its logs and addresses to this folder.
 STACK_FOLDER  := .loom-stack
 
-.PHONY: help install lock format check test test-system test-long test-slow test-brokers test-databases test-s3 test-dumps test-embedded test-versions laws simulation agents up down demo conformance boot-storm dumps failover jaeger schedules image dist chart chart-docs cluster-e2e access storm soak fuzz record-release upgrade bench bench-console bench-growth bench-fence bench-peers bench-replay bench-replicas bench-starts bench-streams bench-tallies bench-timeline bench-wake bench-warm bench-http docs pictures crowds frozen limits budgets asks again killpoints receipts neighbours shards invariants reference openapi openapi-examples asyncapi clean
+.PHONY: help install lock format check test test-system test-long test-slow test-brokers test-databases test-s3 test-dumps test-embedded test-versions laws simulation agents up down demo conformance boot-storm dumps failover jaeger schedules image dist chart chart-docs cluster-e2e access storm soak fuzz record-release upgrade bench bench-console bench-growth bench-fence bench-peers bench-replay bench-replicas bench-shards bench-starts bench-streams bench-tallies bench-timeline bench-wake bench-warm bench-http docs pictures crowds frozen limits budgets asks again killpoints receipts neighbours shards invariants reference openapi openapi-examples asyncapi clean
 
 # These targets start Postgres servers.
-again bench bench-console bench-fence bench-growth bench-peers bench-replay bench-replicas bench-starts bench-streams bench-tallies bench-wake boot-storm budgets conformance crowds dist dumps failover fuzz jaeger limits receipts record-release schedules shards soak storm test test-dumps test-slow test-system test-versions up upgrade \
+again bench bench-console bench-fence bench-growth bench-peers bench-replay bench-replicas bench-shards bench-starts bench-streams bench-tallies bench-wake boot-storm budgets conformance crowds dist dumps failover fuzz jaeger limits receipts record-release schedules shards soak storm test test-dumps test-slow test-system test-versions up upgrade \
 $(if $(filter-out sqlite,$(STACK)),demo): .postgres
 
 .PHONY: .postgres
@@ -243,12 +243,12 @@ chart: $(STAMP) ## Check the Helm charts for every supported version of Kubernet
 chart-docs: $(STAMP) ## Write the schemas and READMEs of the Helm charts from their values
 	@$(BIN)/python -m tools.generate.chart_docs
 
-cluster-e2e: $(STAMP) ## Install, use, upgrade and remove Loom on the Kubernetes cluster of LOOM_CLUSTER_KUBECONFIG
+cluster-e2e: $(STAMP) ## Install, use, upgrade, split and remove Loom on the Kubernetes cluster of LOOM_CLUSTER_KUBECONFIG; ARGS="--only split" runs one part
 	@$(call install,$(IMAGES) --missing --engine buildah)
 	$(KAFKA)
 	$(HELM)
 	$(JAEGER)
-	@$(BIN)/python -m tools.drills.cluster
+	@$(BIN)/python -m tools.drills.cluster $(ARGS)
 
 storm: $(STAMP) ## Kill and freeze all services for five minutes, and look for lost calls; ARGS="--form short" is shorter, and ARGS="--form embedded" has four embedded processes
 	$(KAFKA)
@@ -289,6 +289,10 @@ bench-peers: $(STAMP) ## Compare Loom with other durable-execution systems; ARGS
 bench-replicas: $(STAMP) ## Measure Loom with 1, 2 and 4 event stores, and write the size of a cluster to docs/sizing.md
 	$(KAFKA)
 	@$(BIN)/python -m tools.bench.replicas $(ARGS)
+
+bench-shards: $(STAMP) ## Measure the CPU time and WAL of 1, 2 and 4 shards, and write them to docs/sizing.md
+	$(KAFKA)
+	@$(BIN)/python -m tools.bench.shards $(ARGS)
 
 shards: $(STAMP) ## Split a shard under load, with kills after each step; ARGS="calm services" selects rounds
 	$(KAFKA)

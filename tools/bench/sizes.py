@@ -54,16 +54,16 @@ class Messages:
 
 
 def compute_size(rate: int, row: Row, messages: Messages) -> list[int]:
-    """Return the number of installations, and the cores for all event stores, workers, Postgres servers and brokers.
+    """Return the number of shards, and the cores for all event stores, workers, Postgres servers and brokers.
 
-    An installation is full when the event store that publishes its messages is. A workflow writes one message, which
+    A shard is full when the event store that publishes its messages is. A workflow writes one message, which
     all event stores read.
     """
-    installations = ceil(rate * messages.publisher_ms / PLANNED_MS)
-    each = rate / installations
+    shards = ceil(rate * messages.publisher_ms / PLANNED_MS)
+    each = rate / shards
     event_stores = each * row.cpu_of("services") / (PLANNED_MS - each * messages.reader_ms)
     others = (each * row.cpu_of(group) / PLANNED_MS for group in ("workers", "Postgres", "Kafka"))
-    return [installations, *(installations * ceil(cores) for cores in (event_stores, *others))]
+    return [shards, *(shards * ceil(cores) for cores in (event_stores, *others))]
 
 
 def format_sections(rows: Sequence[Row], messages: Messages) -> dict[str, str]:
@@ -73,7 +73,7 @@ def format_sections(rows: Sequence[Row], messages: Messages) -> dict[str, str]:
 
 def format_sizes(row: Row, messages: Messages) -> str:
     """Return the table of sizes for RATES."""
-    heads = ("workflows/s", "installations", "event stores", "workers", "Postgres", "Kafka")
+    heads = ("workflows/s", "shards", "event stores", "workers", "Postgres", "Kafka")
     return format_table(heads, ([f"{rate:,}", *map(str, compute_size(rate, row, messages))] for rate in RATES))
 
 

@@ -1,4 +1,4 @@
-"""The workflows of the benchmark on Loom. `loom run` runs them, `loom_program URL` starts them."""
+"""The workflows of the benchmark on Loom. `loom run` runs them, `loom_program URL [NAMESPACE]` starts them."""
 
 from __future__ import annotations
 
@@ -106,9 +106,9 @@ async def conversation(ctx: loom.Context, id: str) -> None:
 WORKFLOWS = {each.name: each for each in (three, tenants, parent, children, sleep, message, fanout, conversation)}
 
 
-async def connect(url: str) -> None:
+async def connect(url: str, namespace: str = "default") -> None:
     """Be a client of the event store at this URL."""
-    async with loom.Client(url) as client:
+    async with loom.Client(url, namespace=namespace) as client:
         await start_workflows(client)
 
 
@@ -139,4 +139,4 @@ async def wait_for_result(execution: Execution[None]) -> None:
 
 
 if __name__ == "__main__":
-    asyncio.run(connect(sys.argv[1]))
+    asyncio.run(connect(*sys.argv[1:]))

@@ -78,14 +78,16 @@ def running_event_stores(folder: Path, in_flight: int, number: int) -> Iterator[
     roles = {"event-store": number, "supervisor": 1, "timers": 1}
     with (
         running_collector() as collector,
-        running_stack(replicas=roles, environ=_configure(folder, collector.url), folder=folder, start=False) as stack,
+        running_stack(
+            replicas=roles, environ=configure_services(folder, collector.url), folder=folder, start=False
+        ) as stack,
     ):
         event_stores = stack.of("event-store")
         _start_services(stack, event_stores[0].url)
         assert stack.kafka is not None
         servers = {
             "services": tuple(replica.pid for replica in stack.replicas.values()),
-            "Postgres": (_pid_of(stack.postgres),),
+            "Postgres": (pid_of(stack.postgres),),
             "others": (stack.kafka.node.pid,),
         }
         environ = {
@@ -104,7 +106,7 @@ def running_event_stores(folder: Path, in_flight: int, number: int) -> Iterator[
         )
 
 
-def _configure(folder: Path, collector: str) -> dict[str, str]:
+def configure_services(folder: Path, collector: str) -> dict[str, str]:
     """Return the settings of all services, with a key for them and one for the programs."""
     scopes = {
         "service": Scope.READ | Scope.SERVE,
@@ -172,7 +174,7 @@ def _prepare(servers: Servers, program: str, address: str, shapes: Sequence[str]
 def _running_database() -> Iterator[tuple[Servers, str]]:
     """Run a Postgres with the settings of Loom's. Yield its process id and the URL of a new database."""
     with running_postgres(DURABLE) as postgres:
-        yield {"Postgres": (_pid_of(postgres),)}, postgres.database_url(asyncio.run(postgres.create_database()))
+        yield {"Postgres": (pid_of(postgres),)}, postgres.database_url(asyncio.run(postgres.create_database()))
 
 
 @contextmanager
@@ -230,7 +232,8 @@ def _running_server(command: Sequence[str | Path], environ: Mapping[str, str], f
             server.kill()
 
 
-def _pid_of(postgres: Postgres) -> int:
+def pid_of(postgres: Postgres) -> int:
+    """Return the id of the server's first process."""
     assert postgres.process is not None
     return postgres.process.pid
 

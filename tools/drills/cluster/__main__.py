@@ -7,18 +7,21 @@ Exit 1 if something is wrong, 2 if a variable is missing.
 
 from __future__ import annotations
 
+import argparse
 import os
 import secrets
 import sys
 import tempfile
 import time
+from collections.abc import Iterable, Mapping
 from pathlib import Path
 
 from tests.fixtures.go_programs import NoProgram
 from tools.drills.cluster.course import Course
 from tools.drills.cluster.guide import follow_guide
 from tools.drills.cluster.images import load_images
-from tools.drills.cluster.kubernetes import Unexpected, temporary_namespace
+from tools.drills.cluster.kubernetes import Namespace, Unexpected, temporary_namespace
+from tools.drills.cluster.shards import Split
 from tools.images import NoImage
 
 VARIABLES = ("LOOM_CLUSTER_KUBECONFIG", "LOOM_CLUSTER_LOAD")
@@ -30,8 +33,39 @@ def say(text: str) -> None:
     print(f"{time.monotonic() - _BEGAN:6.1f} s  {text}", flush=True)
 
 
-def main() -> int:
-    """Run all steps."""
+def run_life(namespace: Namespace, images: Mapping[str, str], folder: Path) -> None:
+    """Install, use, upgrade and remove Loom."""
+    course = Course(namespace, images, say)
+    course.install()
+    course.test()
+    course.run_from_outside(folder)
+    course.run_inside()
+    course.drain_a_worker()
+    course.search_for_secrets()
+    course.upgrade_under_load()
+    course.fail_a_migration()
+    course.search_for_secrets()
+    course.delete_pods()
+    course.roll_back()
+    course.uninstall()
+
+
+def run_guide(namespace: Namespace, images: Mapping[str, str], folder: Path) -> None:
+    """Follow docs/kubernetes.md."""
+    count = follow_guide(namespace, images, folder)
+    say(f"ran all {count} blocks of commands of the guide, from an installation to a restore")
+
+
+def run_split(namespace: Namespace, images: Mapping[str, str], folder: Path) -> None:
+    """Move a namespace to a second shard."""
+    Split(namespace, images, say).run()
+
+
+PARTS = {"life": run_life, "guide": run_guide, "split": run_split}
+
+
+def main(parts: Iterable[str]) -> int:
+    """Run these parts, each in a namespace of its own."""
     kubeconfig, load = (os.environ.get(name, "") for name in VARIABLES)
     if not kubeconfig or not load:
         print(f"set {' and '.join(VARIABLES)}: {__doc__.partition('.')[2].strip()}", file=sys.stderr)
@@ -40,23 +74,12 @@ def main() -> int:
         images = load_images(load)
         say(f"loaded {len(images)} images")
         name = f"loom-e2e-{secrets.token_hex(3)}"
-        with temporary_namespace(kubeconfig, name) as namespace, tempfile.TemporaryDirectory() as folder:
-            course = Course(namespace, images, say)
-            course.install()
-            course.test()
-            course.run_from_outside(Path(folder))
-            course.run_inside()
-            course.drain_a_worker()
-            course.search_for_secrets()
-            course.upgrade_under_load()
-            course.fail_a_migration()
-            course.search_for_secrets()
-            course.delete_pods()
-            course.roll_back()
-            course.uninstall()
-        with temporary_namespace(kubeconfig, f"{name}-guide") as namespace, tempfile.TemporaryDirectory() as folder:
-            count = follow_guide(namespace, images, Path(folder))
-            say(f"ran all {count} blocks of commands of the guide, from an installation to a restore")
+        for part in parts:
+            with (
+                temporary_namespace(kubeconfig, f"{name}-{part}") as namespace,
+                tempfile.TemporaryDirectory() as folder,
+            ):
+                PARTS[part](namespace, images, Path(folder))
     except (Unexpected, NoImage, NoProgram) as wrong:
         say(f"FAILED: {wrong}")
         return 1
@@ -65,4 +88,6 @@ def main() -> int:
 
 
 if __name__ == "__main__":
-    sys.exit(main())
+    parser = argparse.ArgumentParser(description="Run Loom on a real cluster.")
+    parser.add_argument("--only", choices=PARTS, action="append", help="part to run (default: all)")
+    sys.exit(main(parser.parse_args().only or PARTS))

@@ -1,4 +1,4 @@
-"""The workflows in the image of the chart's workers: the demo's, and one whose step outlasts its pod's deletion."""
+"""The workflows in the image of the chart's workers: the demo's, and those that outlast a pod or a split."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from audit import audit, audit_one  # type: ignore[import-not-found]  # the imag
 
 import loom
 
-__all__ = ["audit", "audit_one", "slow"]
+__all__ = ["audit", "audit_one", "relay", "slow"]
 
 STEP_S = 15  # less than the chart's drain time
 DELETED = Path("/tmp/deleted")  # the drill creates this file once it has deleted the pod
@@ -30,3 +30,11 @@ async def name_pod() -> str:
 async def slow(ctx: loom.Context) -> str:
     """Run the slow step."""
     return await name_pod()
+
+
+@loom.workflow
+async def relay(ctx: loom.Context) -> str:
+    """Return a message after a sleep, which needs the timers of the execution's shard."""
+    word: str = await ctx.receive("word")
+    await ctx.sleep(2)
+    return word

@@ -23,6 +23,7 @@ from tools.demo.course import TooLate
 from tools.demo.verdict import Claim
 from tools.drills.jaeger.course import CHILDREN, CONTINUE_MS, UNTRACED, TracedCourse
 from tools.drills.jaeger.findings import Findings, judge
+from tools.drills.jaeger.hop import trace_hop
 
 WHOLE_S = 20
 CONTROL_S = 5
@@ -88,6 +89,8 @@ def main() -> int:
                 say(f"the four services over Postgres and Kafka are ready; Jaeger is at {jaeger.url}")
                 holds = asyncio.run(run(jaeger, stack))
                 noticed = asyncio.run(run_untraced(jaeger, stack))
+            hop = trace_hop(jaeger)
+            print(f"\ntwo shards: {hop or 'NO TRACE shows the hop'}")
     except NoProgram as why:
         print(why, file=sys.stderr)
         return 2
@@ -95,7 +98,7 @@ def main() -> int:
         print(late, file=sys.stderr)
         return 1
     print(f"\nnegative control: the broken trace was {'detected' if noticed else 'NOT DETECTED'}")
-    if holds and noticed:
+    if holds and noticed and hop:
         print("All checks passed.")
         shutil.rmtree(folder)
         return 0

@@ -22,8 +22,8 @@ def test_cores_follow_from_the_cpu_time_per_workflow(row: Row) -> None:
     assert compute_size(1_000, row, MESSAGES) == [1, 12, 7, 3, 2]
 
 
-def test_a_full_installation_needs_another_one(row: Row) -> None:
-    """One event store publishes all messages of an installation, at 0.2 ms each at most 3,500 per second."""
+def test_a_full_shard_needs_another_one(row: Row) -> None:
+    """One event store publishes all messages of a shard, at 0.2 ms each at most 3,500 per second."""
     assert compute_size(3_500, row, MESSAGES)[0] == 1
     assert compute_size(3_501, row, MESSAGES)[0] == 2
 
