@@ -6,9 +6,10 @@ from loom_conformance import list_cases
 from loom_conformance.pytest_plugin import assert_passes
 
 STORE = "two-shards"
+SAMPLE = [case for number, case in enumerate(list_cases()) if number % 50 == 0 or case.id.startswith("tracing/")]
 
 
-@pytest.mark.parametrize("case", list_cases()[::40], ids=lambda case: case.id)
+@pytest.mark.parametrize("case", SAMPLE, ids=lambda case: case.id)
 @pytest.mark.asyncio(loop_scope="module")
 async def test_a_case_holds_at_the_wrong_shard(case, subject):
     """Each call with a namespace is forwarded."""
