@@ -15,6 +15,7 @@ from loom_event_store.polls import long_polls
 from loom_event_store.polls.long_polls import LongPolls
 from loom_event_store.polls.wakeups import NotifyingStore
 from loom_event_store.postgres.store import PostgresEventStore
+from loom_event_store.routing import shard_map
 from loom_event_store.settings import EventStoreSettings
 from loom_servicekit.background.retries import poll
 from loom_servicekit.bus.in_process import InProcessBus
@@ -114,6 +115,7 @@ async def served_without_loops(postgres, monkeypatch):
     """Yield the URL of an event store that does nothing unless it is called, and its store."""
     monkeypatch.setattr(app, "LongPolls", partial(LongPolls, look_again_s=NEVER_S))
     monkeypatch.setattr(long_polls, "HELD_S", NEVER_S)
+    monkeypatch.setattr(shard_map, "FRESH_S", NEVER_S)  # in place of the loop that keeps the map fresh
     async with migrated_database(postgres) as database:
         store = await PostgresEventStore.open(database.application)
         service = build_service(EventStoreSettings(dev=True), store=store, bus=InProcessBus())
