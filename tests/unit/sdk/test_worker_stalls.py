@@ -1,6 +1,7 @@
 """The delay of an execution when responses are lost, as they may be between two shards or on an overloaded machine."""
 
 import asyncio
+from random import Random
 
 import pytest
 
@@ -51,7 +52,7 @@ def test_only_an_unheard_renewal_costs_a_whole_lease(lost, least_s, most_s):
 
     async def scenario():
         store, clock = Lossy(lost), asyncio.get_running_loop()
-        began_at, worker = clock.time(), loom.Worker(store, [job])
+        began_at, worker = clock.time(), loom.Worker(store, [job], rng=Random(1))
         execution = await loom.Client(store).start(job)
         if lost is None:
             assert (await store.ask(worker._make_claim_call("default", 1, 0))).items
