@@ -1,0 +1,47 @@
+"""The guards of the adapters are needed by their tests."""
+
+from contextlib import nullcontext
+from unittest.mock import AsyncMock
+
+import pytest
+
+from tests.fixtures.mutant import always_false
+from tests.long.frameworks import test_langchain as langchain
+from tests.long.frameworks import test_openai as openai
+
+
+def lend_unwatched(originals, **advice):
+    """Give a step the workflow's own objects."""
+    return nullcontext(dict(originals))
+
+
+MUTANTS = {
+    "openai_seams.sessions._is_written": (
+        AsyncMock(return_value=False),
+        lambda stage, folder: openai.test_a_session_gets_each_item_once_even_if_the_record_of_each_write_is_lost(
+            stage, folder, streamed=False, limit=None
+        ),
+    ),
+    "openai_seams.tools.lend": (
+        lend_unwatched,
+        lambda stage, _: openai.test_a_step_that_changes_the_context_blocks(stage, is_nested=False),
+    ),
+    "openai_seams.tools._is_for_loom": (
+        always_false,
+        lambda stage, _: openai.test_a_step_that_changes_the_context_blocks(stage, is_nested=True),
+    ),
+    "langchain_seams.tools._list_messages": (
+        lambda result: (),
+        lambda stage, _: langchain.test_messages_have_the_same_ids_in_each_replay(stage),
+    ),
+}
+
+
+@pytest.mark.parametrize("name", MUTANTS)
+async def test_each_fault_is_caught(name, stage, tmp_path, monkeypatch):
+    """An execution that isn't blocked has no attribute `reason`."""
+    wrong, check = MUTANTS[name]
+    monkeypatch.setattr(f"loom.agents.{name}", wrong)
+
+    with pytest.raises((AssertionError, AttributeError), match=r"assert|'reason'|^$"):
+        await check(stage, tmp_path)
