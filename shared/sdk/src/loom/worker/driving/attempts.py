@@ -233,7 +233,10 @@ class Attempts:
 
     async def _run(self, running: RunningAttempt) -> object:
         step = running.request.step
-        permit = await self._enter(running)
+        if running.reservation is not None and step.reserve is not None:
+            permit = await self._reserve(running)
+        else:
+            permit = await (self._permits.take(running.command, step.rate) if step.rate else self._seat.take(step.name))
         running.has_begun = running.has_place = True
         running.began_at = asyncio.get_running_loop().time()
         if self.outlived:
@@ -260,24 +263,25 @@ class Attempts:
         finally:
             self._free_place(running)
 
-    async def _enter(self, running: RunningAttempt) -> RequestPermit | None:
-        """Take a place, a reservation and a permit, as far as the step needs them. Return the request for the permit.
+    async def _reserve(self, running: RunningAttempt) -> RequestPermit | None:
+        """Take a place, a reservation, and a permit if the step has a rate. Return the request for the permit.
 
         In this order, a crash spends nothing for steps without a place, and a used-up budget wastes no permits.
         """
         step = running.request.step
-        if running.reservation is not None and step.reserve is not None:
-            await self._seat.take(step.name)
-            try:
-                amounts = count_reservation(step.reserve, running.view, step.plain, *running.request.copy_arguments())
-                await self._reservations.take(running.reservation, running.command, amounts)
-            except BaseException:
-                self._seat.put_back(step.name)
-                raise
-            if not step.rate:
-                return None
+        assert running.reservation is not None
+        assert step.reserve is not None
+        await self._seat.take(step.name)
+        try:
+            amounts = count_reservation(step.reserve, running.view, step.plain, *running.request.copy_arguments())
+            await self._reservations.take(running.reservation, running.command, amounts)
+        except BaseException:
             self._seat.put_back(step.name)
-        return await (self._permits.take(running.command, step.rate) if step.rate else self._seat.take(step.name))
+            raise
+        if not step.rate:
+            return None
+        self._seat.put_back(step.name)
+        return await self._permits.take(running.command, step.rate)
 
     def _supersede(self, command: Command) -> None:
         """Keep earlier attempts that still run from replacing the checkpoint. They have this worker's credential."""

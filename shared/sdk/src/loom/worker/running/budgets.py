@@ -86,7 +86,7 @@ class Budgets:
     @property
     def due_at(self) -> Instant | None:
         """The time of the next look, or None if no step waits."""
-        return self._look_at if self.lines and self.list_first() else None
+        return self._look_at if self.list_first() else None
 
     async def admit(self) -> list[Command]:
         """Look at the budgets if that is due. Record the end of the waits that are over, and return their steps."""

@@ -405,7 +405,8 @@ class Run:
         """A cleanup also keeps its place beside timers and messages, because a wait for one would use up its time."""
         self._seat.is_urgent = self._log.cancel_seq is not None
         is_waiting = self._has_waits and (not self._seat.is_urgent or bool(self._children.started))
-        self._seat.keep(not is_waiting and not self._is_pausing and not self._routed.leaving)
+        lacks_room = self._budgets.lines and self._budgets.list_first()
+        self._seat.keep(not (is_waiting or self._pauses or self._routed.leaving or lacks_room))
 
     async def _catch_up(self) -> None:
         """Write the recorded events, then cancel the steps that the workflow no longer needs."""
@@ -704,7 +705,7 @@ class Run:
             self._sleeps.first,
             self._pauses.first,
             self._keeper.due_at,
-            self._budgets.due_at,
+            self._budgets.due_at if self._budgets.lines else None,
             *map(attrgetter("wake_at"), batches),
         )
         due = min((at for at in times if at is not None), default=None)
@@ -854,7 +855,8 @@ class Run:
         await in_callback(self._instance.cancel_branches)
         await self._start([command for command in new_commands if command.open])
         self._pauses.keep_only_held()
-        await self._admit()
+        if self._budgets.lines:
+            await self._admit()
         await self._finish_steps("cancel", Instant(self._now() + self._runtime.drain_ms))
         if held := ", ".join(step.id for step in self._pauses):
             logger.warning("%s ends without the steps that a rate still holds: %s; await them", self._own, held)

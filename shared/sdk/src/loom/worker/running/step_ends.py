@@ -65,7 +65,8 @@ class StepEnds:
         has_transaction = running.request.step.has_transaction
         event = await (self._event_for_transaction(running) if has_transaction else self._event_for(running))
         if event is not None and running.has_begun:
-            event = describe_end(event, running.view, self._log.values, self._runtime.limits)
+            if running.view._usages or running.view._answers:
+                event = describe_end(event, running.view, self._log.values, self._runtime.limits)
             event = event_factory.add_duration(event, ran_ms)
         if event is None or not await self.record_end(running.command, event):
             return False
