@@ -54,8 +54,8 @@ async def test_the_command_that_why_prints_raises_the_budget_that_is_used_up(she
 
 
 REFUSALS = {
-    "job --unit usd --amount 5": 'there is the budget "tenant" for acme in usd',
-    "--name tenant --unit usd --amount 5": "name and key",
+    "job --unit usd --amount 5": 'no budget of its own, but shares the budget "tenant" for acme in usd',
+    "--name tenant --unit usd --amount 5": "pass the key",
     "--name tenant --key acme --amount 5": "pass the unit",
     "--name tenant --key acne --amount 5": "check the spelling",
     "job --key acme --amount 5": "pass its name",

@@ -76,6 +76,7 @@ def request_of(rng: Random, path: Path, client: httpx.AsyncClient) -> httpx.Requ
         "owner": "o",
         "name": "d",
         "ref": "r",
+        "budget_id": "0" * 32,
         "cause": "0" * 16,
         "digest": "0" * 64,
     }

@@ -240,10 +240,13 @@ async def test_a_used_up_budget_raises_if_the_user_chose_so(env, second):
         await buy(6)
         try:
             await second()
-        except loom.BudgetUsedUp as error:
+        except loom.errors.BudgetUsedUp as error:
             return error.message
 
-    assert await run(env, body, then="raise") == "the step needs 6 usd from the budget of job, which has 6 of 10 spent"
+    assert await run(env, body, then="raise") == (
+        "the step needs 6 usd from the budget of job, which has 6 of 10 spent: "
+        "raise that with `loom budget` before a rerun"
+    )
 
 
 def in_except(refund):
@@ -251,7 +254,7 @@ def in_except(refund):
         await buy(10)
         try:
             await buy(1)
-        except loom.BudgetUsedUp:
+        except loom.errors.BudgetUsedUp:
             await refund(ctx)
 
     return body

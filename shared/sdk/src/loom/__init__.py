@@ -8,7 +8,6 @@ from loom.client.values import Codec
 from loom.client.workflow_ref import workflow_ref
 from loom.embedding import embedded
 from loom.errors import (
-    BudgetUsedUp,
     ChildFailed,
     Detached,
     ExecutionFailed,
@@ -28,7 +27,6 @@ from loom.worker.steps import step
 from loom.worker.this_step import this_step
 
 __all__ = [
-    "BudgetUsedUp",
     "ChildFailed",
     "ChildHandle",
     "Client",

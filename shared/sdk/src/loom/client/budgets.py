@@ -112,8 +112,13 @@ class BudgetFilter:
             return named[0]
         if named:
             raise Invalid(f"more than one budget fits ({_format_some(named)}): pass the unit")
+        if fitting and self.name is None:
+            raise NotFound(
+                f"{self.execution_id} has no budget of its own, but shares {_format_some(fitting)}: "
+                "to change one for all who share it, add its name, or pass the execution that has declared it"
+            )
         if fitting:
-            raise NotFound(f"no such budget, but there is {_format_some(fitting)}: pass its execution, or name and key")
+            raise NotFound(f"there is a budget for each key, such as {_format_some(fitting)}: pass the key")
         raise NotFound("no such budget: check the spelling; a budget exists once a workflow has declared it")
 
     def _fits(self, state: c.BudgetState) -> bool:

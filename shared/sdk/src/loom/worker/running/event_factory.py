@@ -114,7 +114,7 @@ def step_delayed(command: Command, rate: str, at: Instant, until: Instant) -> Ne
 def step_refused(command: Command, refusal: NoRoom, at: Instant) -> NewEvent:
     """Build the event for a step that doesn't fit into a budget: it fails, or begins to wait."""
     if refusal.is_final:
-        failure = describe(BudgetUsedUp.__name__, f"the step {refusal}")
+        failure = describe(BudgetUsedUp.__name__, f"the step {refusal}: raise that with `loom budget` before a rerun")
         return _event(EventKind.STEP_FAILED, command, failure=failure, at=at)
     return _event(EventKind.EXECUTION_STEP_DELAYED, command, budget=refusal.demand.wait.id, at=at, until=at)
 
