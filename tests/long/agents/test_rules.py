@@ -1,6 +1,7 @@
 """The shared rules hold for each adapter, with its provider's real client."""
 
 import asyncio
+import re
 import threading
 from dataclasses import replace
 
@@ -8,9 +9,18 @@ import pytest
 
 from loom.agents import Price, read_text
 from tests.fixtures.mock_provider import Call, Fail, MockProvider, Say, in_turn
-from tests.fixtures.sdk.agent_runs import ForgetfulStore, list_members, read_spent, start_agent, until_end
+from tests.fixtures.sdk.agent_runs import (
+    ForgetfulStore,
+    approve_only,
+    list_members,
+    name_steps,
+    read_spent,
+    start_agent,
+    until_end,
+)
 from tests.fixtures.sdk.virtually import virtually
 from tests.fixtures.spans import record_spans
+from tests.long.agents.mcp_server import serve_mcp
 from tests.long.agents.table import ADAPTERS, ANTHROPIC_MODEL, OPENAI_MODEL, AgentSpec, build
 
 pytestmark = pytest.mark.parametrize("adapter", ADAPTERS)
@@ -188,3 +198,62 @@ async def test_half_an_answer_is_not_recorded(env, adapter, provider):
     await start_agent(env, build(adapter, TRAVEL, provider.url, stream=True))
 
     assert await until_end(env) == "Do not go"
+
+
+def _make_refund(paid):
+    async def refund(cents: str) -> str:
+        """Pay back."""
+        paid.append(cents)
+        return f"refunded {cents}"
+
+    return refund
+
+
+@pytest.mark.parametrize("kept", ["tool", "model"])
+@virtually
+async def test_after_the_opposite_decision_a_rerun_takes_no_other_call_s_result(env, adapter, provider, kept):
+    """A call that comes in the place of the old one asks, in spite of `keep`."""
+    provider.script = in_turn([Call("refund", {"cents": cents}) for cents in ("100", "99900")])
+    await start_agent(env, build(adapter, replace(TRAVEL, approved=(_make_refund(paid := []),)), provider.url))
+    await approve_only(env, cents="100")
+    name = (await name_steps(env))[kept]
+
+    await env.client.rerun("agent", start_at="refund", keep=[name])
+    if not isinstance(outcome := await approve_only(env, cents="99900"), str):
+        assert "has other arguments" in outcome.reason
+        await env.client.resume("agent", repeat=[name])
+        outcome = await until_end(env)
+
+    assert (paid, "refunded 99900" in outcome, "refunded 100" in outcome) == (["100", "99900"], True, False)
+
+
+@virtually
+async def test_kept_results_follow_their_arguments_to_calls_with_other_ids(env, adapter, provider):
+    """The model asks for the same refunds in the other order."""
+    calls = [Call("refund", {"cents": cents}) for cents in ("1", "2")]
+    provider.script = in_turn(calls)
+    await start_agent(env, build(adapter, replace(TRAVEL, tools=(_make_refund(paid := []),)), provider.url))
+    await until_end(env)
+    provider.script, names = in_turn(calls[::-1]), await name_steps(env)
+
+    await env.client.rerun("agent", start_at=names["model"], keep=[names["tool"]])
+
+    assert (await until_end(env), sorted(paid)) == ("refunded 2; refunded 1", ["1", "2"])
+    old, new = (re.findall(r"call_refund_\w+", str(asked.body)) for asked in provider.requests[1::2])
+    assert old == new != []
+    assert names["tool"] == "refund" or adapter.startswith("pydantic")
+
+
+@virtually
+async def test_an_mcp_call_with_other_arguments_asks_in_a_rerun(env, adapter, provider):
+    """The call has the id and the place of the old one. A plain loop has an ordinary step for it."""
+    provider.script = in_turn(Call("refund", {"cents": "1"}), Call("refund", arguments := {"cents": "100"}))
+    with serve_mcp(_make_refund(paid := [])) as url:
+        await start_agent(env, build(adapter, replace(TRAVEL, mcp_url=url), provider.url))
+        await until_end(env)
+        arguments["cents"], names = "99900", await name_steps(env)
+
+        await env.client.rerun("agent", start_at=names["model"], keep=[names.get("tool", "_call_remote")])
+
+        assert "has other arguments" in (await until_end(env)).reason
+        assert paid == ["1", "100"]

@@ -26,6 +26,8 @@ import loom
 from loom.agents.langchain import LoomMiddleware, in_workflow
 from loom.worker.context import current_context
 from tests.fixtures.mock_provider import Call, Fail, Say, in_turn
+from tests.fixtures.sdk.agent_runs import start_agent, until_end
+from tests.fixtures.sdk.virtually import virtually
 from tests.long.agents.table import ANTHROPIC_MODEL, OPENAI_MODEL
 from tests.long.frameworks.stage import ATTEMPTS
 
@@ -108,7 +110,7 @@ async def test_parallel_tools_keep_their_commands_and_the_types_of_their_artifac
     agent = make(search, buy, make_mail(stage), model=model, state_schema=Shop)
     stage.provider.script = in_turn([Call("search"), Call("buy"), MAIL], [Call("made/up"), Call("mail")])
 
-    assert (await stage.compare(program)).steps == ["model", *["tool"] * 3, "model", "tool", "tool", "model"]
+    assert (await stage.compare(program)).steps == ["model", "search", "buy", "mail", "model", "tool", "mail", "model"]
 
 
 async def test_an_artifact_that_would_not_come_back_blocks(stage):
@@ -232,7 +234,8 @@ async def test_an_agent_inside_a_tool_is_one_step_unless_the_tool_is_in_the_work
 
     played = await stage.compare(lambda: ask(agent, config={"thread_id": stage.fresh}, durability="exit")())
 
-    assert (played.outcome, played.steps.count("model"), played.steps.count("tool")) == ("mailed ada", models, 1)
+    assert (played.outcome, played.steps.count("model")) == ("mailed ada", models)
+    assert [name for name in played.steps if name in ("mail", "delegate")] == ["mail" if models == 4 else "delegate"]
 
 
 async def test_a_budget_refuses_a_sync_request_inside_a_tool(stage):
@@ -425,3 +428,26 @@ async def test_langsmith_gets_each_request_and_tool_call_once(stage):
 
     assert (await stage.play(program)).outcome == "mailed ada"
     assert [call.kwargs["name"] for call in client.create_run.call_args_list] == ["ChatOpenAI", "mail", "ChatOpenAI"]
+
+
+@pytest.mark.parametrize("message", [ToolMessage, lambda **members: {"role": "tool", **members}])
+@virtually
+async def test_a_kept_command_answers_the_new_call(env, stage, message):
+    """In the rerun the call is the second one, and so has another id."""
+
+    @tool
+    def buy(runtime: ToolRuntime) -> Command:
+        """Buy."""
+        stage.effects.append("buy")
+        return Command(update={"messages": [message(content="bought", tool_call_id=runtime.tool_call_id)]})
+
+    program, stage.provider.script = ask(make(buy, make_mail(stage))), in_turn(Call("buy"))
+    await start_agent(env, lambda _: program())
+    await until_end(env)
+    stage.provider.script = in_turn([MAIL, Call("buy")])
+
+    await env.client.rerun("agent", start_at="model", keep=["buy"])
+
+    assert (await until_end(env), stage.effects) == ("mailed ada; bought", ["buy", "ada"])
+    *_, asked, _, answer = stage.provider.requests[-1].body["messages"]
+    assert answer["tool_call_id"] == asked["tool_calls"][1]["id"]

@@ -109,7 +109,7 @@ async def test_handoffs_in_a_cycle_keep_the_users_own_agents(stage, streamed):
 
     assert played.outcome[:2] == [True, ["handed over"]]
     assert played.shown == [{"tool": "mail", "args": {"to": "ada"}}] * 2
-    assert (played.steps.count("model"), played.steps.count("tool:mail")) == (4, 2)
+    assert (played.steps.count("model"), played.steps.count("mail")) == (4, 2)
 
 
 @pytest.mark.parametrize("on_stream", [None, lambda event: None])
@@ -125,9 +125,7 @@ async def test_an_agent_as_a_tool_is_recorded_call_by_call_and_can_wait_for_appr
     assert '"calls":["call_help_1_0_0","call_mail_1_0_0"]' in played.log  # the approval's place on the page
 
 
-@pytest.mark.parametrize(
-    ("mark", "steps"), [(in_workflow, ["model", "tool:mail", "model"]), (lambda it: it, ["tool:delegate"])]
-)
+@pytest.mark.parametrize(("mark", "steps"), [(in_workflow, ["model", "mail", "model"]), (lambda it: it, ["delegate"])])
 async def test_an_agent_inside_a_tool_is_one_step_unless_the_tool_is_in_the_workflow(stage, mark, steps):
     """The usage that the tool adds to the run's survives the replays."""
 
@@ -248,7 +246,7 @@ async def test_a_bug_that_the_tool_raises_blocks_also_beside_a_running_tool(stag
 
     played = await stage.play(ask(make(tools=tools), streamed=streamed))
 
-    assert "tool:find: KeyError" in played.outcome.reason
+    assert "find: KeyError" in played.outcome.reason
 
 
 @pytest.mark.parametrize("behavior", ["error_as_result", "raise_exception"])

@@ -27,6 +27,8 @@ async def fail(shell, *ids):
         ("--apply missing.json", "missing.json can't be read"),
         ("a --result ship=1 --result ship=2", "names a step twice"),
         ("a --keep refund --repeat refund", "refund can't be both kept and repeated"),
+        ("a --keep mail", "no step or child mail has run"),
+        ("--failed --repeat mail", "no step or child mail has run"),
         ("--apply plan.json --keep refund", "--keep needs an ID or --failed"),
         ("a --from pack", "it has charge, ship, refund"),
         ("a --code missing.py", "no file missing.py"),
@@ -125,7 +127,7 @@ async def test_answers_reach_the_new_runs_from_a_plan_and_from_a_resume(shell, t
     """With answers, --blocked leaves the executions alone that ask nothing."""
     (planned,) = await fail(shell, "a")
     plan = str(tmp_path / "plan.json")
-    await shell("rerun", "a", "--keep", "refund", "--repeat", "mail", "--plan", plan)
+    await shell("rerun", "a", "--keep", "charge", "--repeat", "ship", "--plan", plan)
     await shell("rerun", "--apply", plan)
     one, many, other = [await planned.harness.start_owned(execution_id=id) for id in ("one", "many", "other")]
     for execution, wait in ((one, QUESTION), (many, QUESTION), (other, operator())):
@@ -137,7 +139,7 @@ async def test_answers_reach_the_new_runs_from_a_plan_and_from_a_resume(shell, t
     runs = (await planned.read_execution((await planned.head()).ref), one, many)
     answers = [(await run.log())[-1].payload.parse() for run in runs]
     assert [(form["keep"], form["repeat"]) for form in answers] == [
-        (["refund"], ["mail"]),
+        (["charge"], ["ship"]),
         (["refund"], []),
         ([], ["refund"]),
     ]

@@ -9,9 +9,12 @@ import pytest
 
 import loom
 from loom.kernel import calls as c
+from loom.kernel.explain.conversations.entries import Entry
+from loom.kernel.explain.conversations.lines import Line
 from loom.kernel.model.conversations import ToolCall
 from loom.kernel.model.parks import Message, MessageWait
 from loom.kernel.model.raw_json import RawJson
+from loom.kernel.text.events import format_value
 from loom.worker.conversations import under_call
 from tests.fixtures.cli.shell import Shell
 from tests.fixtures.conversations import USAGE, make_turn, research, run, say, start, support, use
@@ -52,6 +55,14 @@ def test_the_plain_command_has_the_conversation_and_readable_rows():
 
     assert "researcher (small · 100 in · 10 out · $0.0100 · 1s)" in printed
     assert re.search(r"model +researcher: small +completed +calls search\n.* tool +search +completed", printed)
+
+
+def test_a_denial_with_a_reason_shows_both():
+    """Its decision isn't `false`."""
+    row = SimpleNamespace(kind="approval", state="completed", text=format_value({"deny": "too much"}))
+    line = Line(Entry(seq=1), row, tree=None, depth=0, totals=None)
+
+    assert (line.state, line.text) == ("denied", '{"deny":"too much"}')
 
 
 def test_agents_side_by_side_keep_their_own_tools_and_sub_agents():

@@ -21,6 +21,7 @@ from loom.kernel.reruns import copies
 from loom.kernel.reruns.cuts import find_replaced
 from loom.kernel.reruns.entries import SLEEP, Entry, read_entries
 from loom.kernel.reruns.undos import list_undone
+from loom.kernel.store.shelves import INPUT_DIGEST
 from loom.worker.driving import defaults
 from loom.worker.driving.replay import WorkflowInstance
 from loom.worker.effects.commands import AwaitChild, AwaitGroup, AwaitMessage, ChildRequest, Command, Sleep
@@ -156,6 +157,8 @@ class _Search:
     def _fits(self, entry: Entry, command: Command) -> bool:
         """Return whether the entry is for this command. The replay itself compares types and arguments."""
         request = command.request
+        if INPUT_DIGEST in entry.form and entry.input_digest != command.digest_input():
+            return False
         if entry.kind == K.STEP_FAILED:  # it runs again, unless the function has lost interest
             return command.future.done() and not command.ended
         if entry.kind == K.MESSAGE_CONSUMED:

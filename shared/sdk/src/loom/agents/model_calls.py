@@ -20,7 +20,7 @@ from loom.agents.requests import Reply, Request
 from loom.errors import NotReplaySafe
 from loom.kernel.model.conversations import Message, Usage, list_new
 from loom.worker.context import current_context
-from loom.worker.conversations import as_model_call, note_answer, note_usage
+from loom.worker.conversations import as_model_call, note_answer, note_usage, with_input
 from loom.worker.effects.bugs import outline_error
 from loom.worker.steps import Step
 from loom.worker.this_step import locate_step, this_step
@@ -60,7 +60,7 @@ async def call_model(
 ) -> Any:
     """Return the JSON values that `send` returns. In a workflow function, it runs in a step with this name.
 
-    `run` tells apart agents that run side by side. Only a transcript or a budget calls `describe`, and no replay does.
+    `run` tells apart agents that run side by side. No replay calls `describe`.
     """
     call = _ModelCall(options, agent, model, provider, cache(describe), send, read)
     if current_context() is None:
@@ -68,6 +68,7 @@ async def call_model(
     step: Step[[], Any, Any] = Step(
         call.run_as_step, name, reserve=call.bound, non_retryable=(*non_retryable, NotReplaySafe)
     )
+    step = with_input(step, lambda: call.describe().messages)
     prompt = (lambda: list_new(call.describe().messages)) if options.transcript else None
     return await as_model_call(step, agent=agent, model=model, run=run, prompt=prompt)()
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import copy
 import inspect
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import Any, Unpack
 
 from pydantic_core import to_jsonable_python
@@ -58,7 +58,7 @@ class PlainAgent:
         """
         if request.pop("stream", False):
             raise TypeError("ask returns the whole response: pass stream=True to PlainAgent to report its pieces")
-        request = {"model": model} | {name: copy.copy(value) for name, value in request.items()}  # the loop appends
+        request = {"model": model} | _copy(request)
         api = choose_api(self._provider, request)
 
         async def send(attempt: Attempt) -> Any:
@@ -103,6 +103,13 @@ class PlainAgent:
         except TypeError as error:
             return f"The arguments don't fit the tool: {error}."
         return None
+
+
+def _copy(value: Any) -> Any:
+    """The loop appends to its lists, and an iterator can only be read once."""
+    if isinstance(value, dict):
+        return {name: _copy(each) for name, each in value.items()}
+    return list(map(_copy, value)) if isinstance(value, list | Iterator) else copy.copy(value)
 
 
 def _read_call(tool_call: Any) -> ToolCall:

@@ -7,8 +7,10 @@ from collections.abc import Callable, Mapping, Sequence
 from datetime import datetime
 from typing import Any
 
+from loom.agents.formats import read_arguments
 from loom.agents.options import Options
 from loom.agents.prices import Price
+from loom.agents.seams import setting
 from loom.agents.streams import read_text
 from loom.agents.tool_calls import Denial, ask_approval
 from loom.clock import Duration
@@ -36,7 +38,7 @@ try:
     from pydantic_ai.tools import AgentDepsT, DeferredToolRequests, DeferredToolResults, RunContext, ToolDenied
 
     from loom.agents.pydantic_ai_models import ReportingModel, ask_model, limit_retries
-    from loom.agents.pydantic_ai_steps import CHOSEN_MODELS, Steps
+    from loom.agents.pydantic_ai_steps import ARGUMENTS, CHOSEN_MODELS, Steps
 except ImportError as error:
     raise ImportError(
         f"loom.agents.pydantic_ai needs PydanticAI ({error}): install pydantic-ai-slim 2.82 or a later 2.x"
@@ -142,7 +144,7 @@ class LoomDurability(BaseDurabilityCapability[AgentDepsT]):
 
     async def wrap_tool_execute(self, ctx: RunContext[AgentDepsT], *, call: ToolCallPart, **rest: Any) -> Any:
         """Show the steps and agents of a tool with `durable=False` inside its call."""
-        with under_call(call.tool_call_id):
+        with under_call(call.tool_call_id), setting(ARGUMENTS, read_arguments(call.args or {})):
             return await super().wrap_tool_execute(ctx, call=call, **rest)
 
     async def handle_deferred_tool_calls(

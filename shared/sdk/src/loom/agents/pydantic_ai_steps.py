@@ -47,6 +47,9 @@ Body = Callable[[], Awaitable[object]]
 CHOSEN_MODELS: ContextVar[list[Model]] = ContextVar("loom_chosen_models")
 """The models that hooks have chosen for the request under way. The last one gets it. An operation has only its id."""
 
+ARGUMENTS: ContextVar[object] = ContextVar("loom_tool_arguments")
+"""The JSON arguments of the tool call under way. Validated ones may have fresh defaults, secrets or iterators."""
+
 
 class Steps(JournalCallableOperationBackend[Any]):
     """The backend of `LoomDurability`. The `config` of a call is the function that makes it a step."""
@@ -95,8 +98,11 @@ class Steps(JournalCallableOperationBackend[Any]):
         )
 
     async def _call_tool(self, params: Any, name: str, run: Body) -> object:
-        call = ToolCall(id=params.ctx.tool_call_id or "", name=params.name)
-        return await call_tool(name, agent=self._agent, call=call, run=run, non_retryable=NON_RETRYABLE_ERRORS)
+        call = ToolCall(id=params.ctx.tool_call_id or "", name=params.name, arguments=ARGUMENTS.get(params.tool_args))
+        is_approved = params.ctx.tool_call_approved
+        return await call_tool(
+            name, agent=self._agent, call=call, run=run, decisions=is_approved, non_retryable=NON_RETRYABLE_ERRORS
+        )
 
     async def _do_chore(self, params: Any, name: str, run: Body) -> object:
         step: Step[[], object, Any] = Step(run, name, non_retryable=(*NON_RETRYABLE_ERRORS, NotReplaySafe))

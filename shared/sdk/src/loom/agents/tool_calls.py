@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Awaitable, Callable, Iterator, Mapping
 from contextlib import contextmanager
 from dataclasses import dataclass
@@ -13,7 +14,7 @@ from loom.errors import MessageTimeout, NotReplaySafe
 from loom.kernel.model.conversations import ToolCall
 from loom.misuse import misuse
 from loom.worker.context import current_context
-from loom.worker.conversations import as_tool_call, under_call
+from loom.worker.conversations import as_tool_call, under_call, with_input
 from loom.worker.steps import Step
 
 
@@ -23,9 +24,13 @@ async def call_tool(
     agent: str,
     call: ToolCall,
     run: Callable[[], Awaitable[Any]],
+    decisions: object = None,
     non_retryable: tuple[type[BaseException], ...] = (),
 ) -> Any:
-    """Return the JSON values that `run` returns. In a workflow function, it runs in a step with this name."""
+    """Return the JSON values that `run` returns. In a workflow function, it runs in a step with this name.
+
+    A rerun recognises the call by its tool, its arguments, and the `decisions` about it that `run` reads.
+    """
 
     async def attempt() -> Any:  # a step would call a lambda in a thread
         return await run()
@@ -33,7 +38,13 @@ async def call_tool(
     if current_context() is None:
         return await run()
     step: Step[[], Any, Any] = Step(attempt, name, non_retryable=(*non_retryable, NotReplaySafe))
+    step = with_input(step, lambda: [call.name, call.arguments, decisions])
     return await as_tool_call(step, agent=agent, tool=call.name, call_id=call.id)()
+
+
+def name_step(tool: str) -> str:
+    """Return the name for a tool's step. A model may make up one that no step can have."""
+    return tool if re.fullmatch(r"[\w.-]{1,128}", tool) else "tool"
 
 
 @contextmanager

@@ -402,6 +402,7 @@ class Client(ScheduleMethods, QueueMethods, BudgetMethods, ErasureMethods):
         )
         wish = Wish(start_at=start_at, results=packed, new_id=new_id, undone=list_names(undone))
         plan = await planner.plan(execution_id, wish)
+        await planner.check_names(plan)
         return plan[-1].result if dry_run else await apply_plan(self.store, plan)
 
     @overload

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import secrets
 from collections.abc import Collection, Iterable, Mapping, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from typing import Protocol
 
@@ -11,12 +12,13 @@ from loom import ids
 from loom.client.event_logs import read_between
 from loom.client.payloads.converter import Packed
 from loom.client.values import Values
-from loom.errors import Invalid
+from loom.errors import Invalid, Refused
 from loom.ids import ExecutionId, Namespace, lenient_dataclass
 from loom.kernel import calls as c
 from loom.kernel.model.events import Event
 from loom.kernel.model.heads import Head, Status
 from loom.kernel.model.parks import Edge
+from loom.kernel.reruns.entries import KEYED
 from loom.kernel.reruns.previews import UNREACHED, explain_served
 from loom.kernel.reruns.text import add_summary
 from loom.kernel.store.digests import chain_id
@@ -86,6 +88,22 @@ class Planner:
             raise Invalid(unusable[0])
         void = {explain_served(planned.call.execution_id) for planned in plan}  # these parents are rerun too
         return [_drop_notes(planned, void) for planned in plan]
+
+    async def check_names(self, plan: Iterable[Planned]) -> None:
+        """Raise Invalid if a name to keep or repeat is in none of these reruns, nor in those of their children."""
+        wanted, previews = {*self.keep, *self.repeat}, [planned.preview for planned in plan]
+        known = {name for preview in previews for name in _name_effects(preview)}
+        children = [child for preview in previews for child in preview.children]
+        while children and wanted - known:
+            with suppress(Invalid, Refused):  # it can't be rerun, so it gets no answers
+                preview = (await self._preview(self._make_call(await self._read_head(children.pop())))).preview
+                known |= _name_effects(preview)
+                children += preview.children
+        if previews and (unknown := wanted - known):
+            names = ", ".join(sorted(known)) or "none"
+            raise Invalid(
+                f"no step or child {min(unknown)} has run, so it can't be kept or repeated: there are {names}"
+            )
 
     async def _plan_below(self, head: Head, wish: Wish, rerun: Edge | None = None) -> list[Planned]:
         """Plan this rerun, after those of its children. `rerun`: the edge to a child that is planned already."""
@@ -163,6 +181,11 @@ class Planner:
 
     async def _read_head(self, execution_id: str) -> Head:
         return await self.store.ask(c.ReadHead(namespace=self.namespace, execution_id=ExecutionId(execution_id)))
+
+
+def _name_effects(preview: c.RerunPreview) -> set[str]:
+    effects = (*preview.kept, *preview.again, *preview.behind, *preview.asks)
+    return {each.name for each in effects if each.name and each.type in (*KEYED, "child")}
 
 
 def _drop_notes(planned: Planned, void: Collection[str]) -> Planned:

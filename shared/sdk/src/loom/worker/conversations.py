@@ -37,6 +37,13 @@ def as_chore(step: S, *, agent: str, name: str) -> S:
     return _give_part(step, Part(kind="chore", agent=agent, name=name))
 
 
+def with_input(step: S, read: Callable[[], object]) -> S:
+    """Return the step with an input that reruns compare instead of its arguments. In a replay, hooks may vary it."""
+    described = copy.copy(step)
+    described._input = read
+    return described
+
+
 @contextmanager
 def under_call(call_id: str) -> Iterator[None]:
     """Show the steps, approvals and children of this block inside the tool call with this id."""

@@ -55,6 +55,7 @@ class Step(Generic[P, R, T]):
     __wrapped__: Callable[P, T]
     _part: Part | None = None  # see `conversations.py`
     _prompt: Callable[[], Sequence[Message]] | None = None
+    _input: Callable[[], object] | None = None
 
     def __init__(
         self,

@@ -101,6 +101,7 @@ async def _rerun(args: Namespace, session: Session) -> Exit:
         results, undone = dict(args.result or ()), tuple(args.undone or ())
         wish = Wish(start_at=args.start_at, results=results, new_id=args.new_id, undone=undone)
         plan = await planner.plan(args.execution, wish)
+        await planner.check_names(plan)
         if args.plan is not None:
             plans.write_plan(args.plan, [plan], output)
         result = await apply_plan(server.store, plan) if args.yes else plan[-1].result

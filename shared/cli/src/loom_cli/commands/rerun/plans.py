@@ -74,6 +74,7 @@ async def rerun_failed(planner: Planner, args: Namespace, output: Output) -> Exi
                 for note in each.preview.notes:
                     output.note(f"{each.call.execution_id}: {note}")
 
+    await planner.check_names(each for family in families for each in family)
     if args.plan is not None:
         write_plan(args.plan, families, output)
     dangers = tuple(summarize_many([each.preview for family in families for each in family]))

@@ -38,6 +38,11 @@ async def answer_questions(work: Callable[[], Awaitable[Any]], calls: list[Any])
         answers.append((question, await _answer(question, calls)))
 
 
+def list_answers() -> list[Any]:
+    """Return the answers that the running `work` gets."""
+    return [answer for _, answer in _answers.get()[1]]
+
+
 @around(HumanInTheLoopMiddleware, "aafter_model", when=is_recording)
 async def _review(original: Any, middleware: Any, state: Any, runtime: Any) -> Any:
     for tool, review in middleware.interrupt_on.items() if RUN.get().has_approvals else ():

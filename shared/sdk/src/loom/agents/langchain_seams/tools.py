@@ -16,11 +16,11 @@ from langgraph.errors import GraphBubbleUp
 from langgraph.prebuilt import ToolNode
 from langgraph.types import Command
 
-from loom.agents.langchain_seams.approvals import Asked, answer_questions
+from loom.agents.langchain_seams.approvals import Asked, answer_questions, list_answers
 from loom.agents.langchain_seams.runs import RUN, drop_streams, is_recording
 from loom.agents.results import pack_result, unpack_result
 from loom.agents.seams import around, setting
-from loom.agents.tool_calls import call_tool, lend
+from loom.agents.tool_calls import call_tool, lend, name_step
 from loom.errors import NotReplaySafe, UnsupportedValue
 from loom.kernel.model.conversations import Message, ToolCall
 from loom.worker.conversations import note_answer, under_call
@@ -44,12 +44,13 @@ async def _call(original: Any, node: Any, call: Any, input_type: str, runtime: A
 
     async def call_in_step() -> Any:
         record = await call_tool(
-            "tool",  # a model may make up any name, and a deploy may remove the tool
+            name_step(call["name"]),
             agent=run.agent,
             call=ToolCall(id=call["id"], name=call["name"], arguments=call["args"]),
             run=lambda: _attempt(
                 lambda own: original(node, copy.deepcopy(call), input_type, own), call["name"], runtime
             ),
+            decisions=list_answers(),
             non_retryable=(UnsupportedValue,),
         )
         outcome = unpack_result(record)
@@ -57,6 +58,8 @@ async def _call(original: Any, node: Any, call: Any, input_type: str, runtime: A
             raise Asked(outcome["question"])
         for chunk in outcome["chunks"]:
             runtime.stream_writer(chunk)
+        if outcome["call_id"] != call["id"]:
+            _readdress(outcome["result"], outcome["call_id"], call["id"])
         return outcome["result"]
 
     is_step = tool is None or (tool.metadata or {}).get("durable") is not False
@@ -81,7 +84,7 @@ async def _attempt(invoke: Callable[[Any], Any], tool: str, runtime: Any) -> dic
         if isinstance(message, ToolMessage) and message.tool_call_id == runtime.tool_call_id:
             note_answer(Message(role="tool", content=str(message.text), is_error=message.status == "error"))
     try:
-        return pack_result({"result": result, "chunks": chunks})
+        return pack_result({"result": result, "chunks": chunks, "call_id": runtime.tool_call_id})
     except UnsupportedValue as error:
         raise error.about(f"the result of the tool {tool}") from None
 
@@ -105,6 +108,20 @@ def _isolate(runtime: Any, lent: dict[str, Any], write: Callable[[Any], None]) -
 
 def _refuse_write(writes: object) -> None:
     raise NotReplaySafe("a tool's direct write to the graph's state, which a replay would lose,", _IN_WORKFLOW)
+
+
+def _readdress(result: Any, old: str, new: str) -> None:
+    """Make a result that a rerun has kept answer the new call. Messages with one id would replace each other."""
+    match result:
+        case ToolMessage() if result.tool_call_id == old:
+            result.tool_call_id, result.id = new, result.id and f"{result.id}-{new}"
+        case dict() if result.get("tool_call_id") == old:
+            result["tool_call_id"] = new
+        case Command(update=inner) | {"messages": inner}:
+            _readdress(inner, old, new)
+        case [*members]:
+            for member in members:
+                _readdress(member, old, new)
 
 
 def _list_messages(result: Any) -> Iterator[BaseMessage]:

@@ -21,7 +21,7 @@ from loom.agents.openai_seams.failures import is_for_loom
 from loom.agents.openai_seams.runs import IN_WORKFLOW, is_in_run, is_recording
 from loom.agents.results import pack_result, unpack_result
 from loom.agents.seams import around, refuse, setting
-from loom.agents.tool_calls import call_tool, lend
+from loom.agents.tool_calls import call_tool, lend, name_step
 from loom.errors import StepFailed, UnsupportedValue
 from loom.kernel.model.conversations import Message, ToolCall
 from loom.worker.conversations import note_answer, under_call
@@ -39,7 +39,7 @@ async def _invoke(original: Any, *, function_tool: Any, context: Any, arguments:
             return await original(function_tool=tool, context=context, arguments=arguments)
     try:
         record = await call_tool(
-            f"tool:{tool.qualified_name}",
+            name_step(tool.qualified_name),
             agent=context.agent.name,
             call=ToolCall(id=context.tool_call_id, name=tool.name, arguments=read_arguments(arguments)),
             run=lambda: _attempt(original, tool, context, arguments),

@@ -148,8 +148,9 @@ def read_key(head: Head, start: Entry) -> str:
 
 
 def list_keys(old: Head, starts: Iterable[Entry]) -> dict[str, Any]:
-    """Return the digest and the key of each of these steps, by its id."""
-    return {entry.form["command"]: [entry.form.get("digest"), read_key(old, entry)] for entry in starts}
+    """Return the digest and the key of each of these steps, by its id. Older workers have no input digests."""
+    digests = {entry: entry.input_digest if old.replay >= 7 else entry.form.get("digest") for entry in starts}
+    return {entry.form["command"]: [digest or None, read_key(old, entry)] for entry, digest in digests.items()}
 
 
 def list_unused_keys(log: Sequence[Entry], rerun: Entry) -> dict[str, Any]:

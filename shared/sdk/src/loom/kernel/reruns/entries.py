@@ -11,6 +11,7 @@ from loom.kernel.model.debounce import merge_starts
 from loom.kernel.model.events import Event
 from loom.kernel.model.events import EventKind as K
 from loom.kernel.model.routed_steps import read_route
+from loom.kernel.store.shelves import INPUT_DIGEST
 
 SLEEP = "sleep"
 NAMES_SHOWN = 10  # of steps, in an error
@@ -65,6 +66,12 @@ class Entry:
     @property
     def name(self) -> str:
         return name_in(self.command or self.child or "")
+
+    @property
+    def input_digest(self) -> str:
+        """Of a start: the digest by which a rerun recognises the same call."""
+        digest: str = self.form.get(INPUT_DIGEST) or self.form.get("digest", "")
+        return digest
 
     @property
     def is_end(self) -> bool:

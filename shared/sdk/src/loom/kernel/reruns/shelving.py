@@ -11,6 +11,7 @@ from dataclasses import dataclass, field, replace
 from typing import Any
 
 from loom.kernel import calls as c
+from loom.kernel.model.conversations import ANSWER
 from loom.kernel.model.events import EventKind as K
 from loom.kernel.model.heads import Head
 from loom.kernel.model.raw_json import split_members
@@ -97,7 +98,7 @@ class Shelver:
             type=start.form["type"],
             name=start.name,
             branch=branch_in(effect.command),
-            digest=start.form.get("digest", ""),
+            digest=start.input_digest,
             asks=asks or effect.command in self.undoing,
             is_undoing=effect.command in self.undoing,
             label=start.form.get("label"),
@@ -106,7 +107,9 @@ class Shelver:
             child = self.children.get(effect.begun.form["key"])
             return None if child is None else self._add_child(item, child)
         if start.type in KEYED and end is not None and _has_completed(effect):
-            result, types = split_members(end.event.payload).get("result"), end.event.types
+            members = split_members(end.event.payload)
+            result, types = members.get("result"), end.event.types
+            item = replace(item, answer=members.get(ANSWER))
         elif effect.command in self.routed:
             result, types = self.routed[effect.command]
         else:
@@ -163,7 +166,7 @@ class Shelver:
         since = [each for each in self.effects.all if _first(each).seq > rerun.seq]
         taken = {each.begun.form.get(MEMBER) for each in since if each.begun}
         used = {
-            (_first(each).form.get(MEMBER) or _first(each).child or each.command, each.start.form.get("digest"))
+            (_first(each).form.get(MEMBER) or _first(each).child or each.command, each.start.input_digest)
             for each in since
             if each.begun or (each.end if MEMBER in each.start.form else each.start.type in KEYED)
         }

@@ -16,6 +16,9 @@ from loom.kernel.model.raw_json import RawJson, encode, split_members
 MEMBER = "kept"
 """In the events of a command that was taken from the shelf: the id of the item."""
 
+INPUT_DIGEST = "input_digest"
+"""In the start of an agent's step: the digest of its tool call or conversation. Reruns compare it, but no replay."""
+
 ITEMS_MAX, CHARS_MAX = 200, 256 << 10  # an event ends after this much; the store parses one for each child
 
 
@@ -56,6 +59,7 @@ class Item:
     key: str | None = None
     result: RawJson | None = None
     types: RawJson | None = None
+    answer: RawJson | None = None  # of an agent's step: the result as people read it
     child: KeptChild | None = None
 
 
@@ -85,7 +89,8 @@ def read_items(payload: RawJson) -> Iterator[Item]:
 def read_item(id: str, text: RawJson) -> Item:
     """Return the item with this member of a payload. Its values keep their text."""
     members: dict[str, Any] = {
-        name: value if name in ("result", "types") else value.parse() for name, value in split_members(text).items()
+        name: value if name in ("result", "types", "answer") else value.parse()
+        for name, value in split_members(text).items()
     }
     if child := members.get("child"):
         chain = child["chain"] and Chain.parse(child["chain"])

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import shlex
 from collections import Counter, defaultdict
 from collections.abc import Iterable
 from typing import Any
@@ -10,7 +11,7 @@ from loom.ids import Sequence
 from loom.kernel.model.events import Event
 from loom.kernel.reruns.entries import name_in
 from loom.kernel.store.digests import digest_of_text
-from loom.kernel.store.shelves import MEMBER, Item, read_items
+from loom.kernel.store.shelves import INPUT_DIGEST, MEMBER, Item, read_items
 from loom.worker.effects.commands import BeginChild, Command, RunStep, SendMessage
 
 _Likeness = tuple[str, str | None, str | None]  # a name, a digest of arguments, and a branch or None for any
@@ -26,8 +27,7 @@ class Question(Exception):
     """The run has reached a command about which an operator must decide. The workflow function never sees this."""
 
     def __init__(self, command: Command, problem: str) -> None:
-        name = name_in(command.id)
-        flag = f"'{name}'" if " " in name else name
+        flag = shlex.quote(name_in(command.id))
         super().__init__(
             f"{command.label} {problem}: resume with --keep {flag} to use the old outcome, or with --repeat {flag} to "
             "run it again"
@@ -103,6 +103,7 @@ class Shelf:
         """Note a STEP_STARTED or a CHILD_STARTED."""
         if not self._is_used:
             return
+        command.input_digest = payload.get(INPUT_DIGEST, command.digest)
         self._locate_own(command)
         if "key" in payload and not isinstance(command.request, BeginChild):
             self._drop_key(self._owners.get(payload["key"]))
@@ -124,7 +125,7 @@ class Shelf:
 
     def _choose(self, command: Command) -> None:
         name, branch, own = name_in(command.id), command.branch, self._locate_own(command)
-        is_same = own is not None and own.digest == command.digest
+        is_same = own is not None and own.digest == command.digest_input()
         key_id = None if is_same else self._locate_key(command)
         twin = self._locate_twin(command, branch)
         has_failed = key_id is not None or (own is not None and is_same and own.status in ("failed", "cancelled"))
@@ -137,7 +138,7 @@ class Shelf:
         elif key_id is not None:
             pass
         elif twin is not None:
-            problem = None if name in self._shifted else OTHER_PLACE
+            problem = None if name in self._shifted and not _is_of_agent(command) else OTHER_PLACE
             self._ask(command, twin, AFTER_FAILURE if twin.asks else problem)
         elif own is not None:
             self._ask_about_arguments(command, own)
@@ -156,8 +157,9 @@ class Shelf:
             self._use(command, item)
 
     def _ask_about_arguments(self, command: Command, item: Item) -> None:
-        """Among several calls, the outcome may be that of another item. Only an operator who knows that can keep it."""
-        if self._keeps.get(item.name) and self._counts[item.name] > 1 and item.name not in self._warned:
+        """Among several calls, or in an agent, the outcome may be another's. Only a warned operator can keep it."""
+        may_be_other = _is_of_agent(command) or self._counts[item.name] > 1
+        if self._keeps.get(item.name) and may_be_other and item.name not in self._warned:
             raise Question(command, OTHER_ARGUMENTS)
         self._ask(command, item, OTHER_ARGUMENTS)
 
@@ -173,7 +175,7 @@ class Shelf:
         item = self._unused.get(request.key if isinstance(request, BeginChild) else command.id)
         item = item if item is not None and (item.type, item.name) == (request.TYPE, name_in(command.id)) else None
         digest = item.digest if item is not None else self._keys.get(command.id, (None,))[0]
-        if digest == command.digest:
+        if digest == command.digest_input():
             self._same_tasks.add(command.branch)
         elif digest is not None:
             self._shifted.add(name_in(command.id))
@@ -181,15 +183,15 @@ class Shelf:
 
     def _locate_key(self, command: Command) -> str | None:
         """Return the id under which the old run has started this call. New code may have moved it."""
-        alike = self._keys_alike.get((name_in(command.id), command.digest), {})
-        if command.id in alike:
+        alike = self._keys_alike.get((name_in(command.id), command.digest_input()), {})
+        if command.id in alike or self._keys.get(command.id, (None,))[0] == command.digest:  # it had no input digest
             return command.id
         return None if command.hides_arguments else next(iter(alike), None)
 
     def _locate_twin(self, command: Command, branch: str) -> Item | None:
         """Return an unused item with the same arguments. A task that goes on after its failure has no other's."""
         name = name_in(command.id)
-        if command.hides_arguments and self._counts[name] > 1:
+        if command.hides_arguments and self._counts[name] > 1 and not _is_of_agent(command):
             return None
         arguments = _digest_arguments(command)
         if twin := next(iter(self._alike.get((name, arguments, branch), {}).values()), None):
@@ -209,7 +211,7 @@ class Shelf:
         """An item that is kept for other arguments stays, because the call with its own may still come."""
         command.kept, command.key = item, item.key
         likenesses = _list_likenesses(item)
-        if command.digest == item.digest or (item.name, _digest_arguments(command), None) in likenesses:
+        if command.digest_input() == item.digest or (item.name, _digest_arguments(command), None) in likenesses:
             del self._unused[item.id]
             for likeness in likenesses:
                 del self._alike[likeness][item.id]
@@ -217,6 +219,12 @@ class Shelf:
     def _drop_key(self, id: str | None) -> None:
         if id in self._keys:
             del self._keys_alike[name_in(id), self._keys.pop(id)[0]][id]
+
+
+def _is_of_agent(command: Command) -> bool:
+    """Return whether it calls a model or a tool. Its digest lacks the agent's context, such as the customer."""
+    part = command.request.step._part if isinstance(command.request, RunStep) else None
+    return part is not None and part.kind != "chore"
 
 
 def _list_likenesses(item: Item) -> tuple[_Likeness, ...]:
@@ -228,5 +236,5 @@ def _list_likenesses(item: Item) -> tuple[_Likeness, ...]:
 def _digest_arguments(command: Command) -> str:
     request = command.request
     if not isinstance(request, BeginChild):
-        return command.digest
+        return command.digest_input()
     return request.input_digest or digest_of_text(request.input.json)

@@ -400,6 +400,7 @@ class Command:
     digest: str  # hash of the arguments; empty for waits
     future: WorkflowFuture
     fingerprint: Fingerprint | None = None  # from replay rules 4 on, the source of `digest`
+    input_digest: str | None = None  # see `digest_input`
     started_seq: Sequence | None = None  # sequence of its STEP_STARTED, which is part of the idempotency key
     key: str | None = None  # the idempotency key instead, if it is from before a rerun
     is_cleanup: bool = False  # an undo, or of a cancelled task; it goes first at a rate
@@ -449,6 +450,16 @@ class Command:
     def label(self) -> str:
         """Its type and id, for error messages."""
         return f"{self.request.TYPE} {self.id}"
+
+    def digest_input(self) -> str:
+        """Return the digest by which a rerun recognises the same call. Empty if an agent's input has no JSON."""
+        if not isinstance(self.request, RunStep) or self.request.step._input is None:
+            return self.digest
+        if self.input_digest is None:
+            self.input_digest = ""
+            with suppress(Exception):  # of any serializer; the step can run all the same
+                self.input_digest = Fingerprint({"": self.request.step._input()}).digest
+        return self.input_digest
 
     def must_wait(self) -> bool:
         """Return whether this step or child is a cleanup under a budget, which must never fail for lack of room."""

@@ -9,7 +9,7 @@ from loom.client.failures import describe, describe_exception
 from loom.client.payloads.converter import Packed
 from loom.errors import BudgetUsedUp, StepFailed
 from loom.ids import Instant, Sequence
-from loom.kernel.model.conversations import UNDER
+from loom.kernel.model.conversations import ANSWER, UNDER
 from loom.kernel.model.events import EventKind, NewEvent
 from loom.kernel.model.raw_json import RawJson, encode
 from loom.kernel.reruns.undos import UNDOES
@@ -30,6 +30,8 @@ def step_started(command: Command, *, has_codec: bool, **more: Any) -> NewEvent:
     texts = {"label": label, "key": command.key, UNDOES: undoes, shelves.MEMBER: kept}
     if isinstance(command.request, BeginChild) and command.request.label:
         texts |= {"label": make_line(command.request.label), "child_key": command.request.key}
+    if step and step.step._input:
+        texts[shelves.INPUT_DIGEST] = command.digest_input()
     given = {name: text for name, text in texts.items() if text}
     return _event(EventKind.STEP_STARTED, command, **_describe_arguments(command), **given, **_place(command), **more)
 
@@ -64,7 +66,8 @@ def children_found(command: Command, found: object, at: Instant) -> NewEvent:
 
 def step_kept(command: Command, item: shelves.Item, at: Instant) -> NewEvent:
     """Build the event that gives a command the result which it had in the old run."""
-    members = {shelves.MEMBER: item.id, **({} if item.result is None else {"result": item.result})}
+    kept = {shelves.MEMBER: item.id, "result": item.result, ANSWER: item.answer}
+    members = {name: value for name, value in kept.items() if value is not None}
     return replace(_event(EventKind.STEP_COMPLETED, command, **members, at=at), types=item.types)
 
 

@@ -49,13 +49,16 @@ class Line:
         if row is None:
             return ""
         is_decided = row.kind == "approval" and row.state == "completed"
+        if is_decided and row.text.startswith('{"deny":'):
+            return "denied"
         return _DECISIONS.get(row.text, "decided") if is_decided else row.state
 
     @property
     def text(self) -> str:
         """The result in its row, unless the state or the error says the same."""
-        is_said = self.state in _DECISIONS.values() or (self.entry.error and self.state != "completed")
-        return "" if is_said or self.row is None else self.row.text
+        text = self.row.text if self.row else ""
+        is_said = self.state == _DECISIONS.get(text) or (self.entry.error and self.state != "completed")
+        return "" if is_said else text
 
     @property
     def facts(self) -> str:
