@@ -33,6 +33,13 @@ from tests.fixtures.policies import set_policy
 UNREACHED = ("INSERT INTO {at}namespaces (name, limits, paused) VALUES ('dumped', NULL, {false})",)
 """Tables that no call writes yet."""
 
+PLANNED_SPLIT = """
+INSERT INTO event_store.shards VALUES ('main', 'http://127.0.0.1:7300', true);
+INSERT INTO event_store.placements VALUES ('*', 'main');
+INSERT INTO event_store.splits (shard, id, source, namespaces, stage) VALUES ('b', '1', 'main', '{dumped}', 'planned');
+"""
+"""Rows that only `loom shard` writes, which would need a second server."""
+
 
 async def fill_store(store: Any) -> None:
     """Start executions in every status, with children, messages, pins, refusals, leader leases and hints."""

@@ -23,7 +23,7 @@ from loom_servicekit.database.sqlite import read_migrations
 from loom_servicekit.database.storage import tables_in
 from loom_timers.schema import SCHEMA as TIMERS
 from loom_timers.store import SqlTimerStore
-from tests.compatibility.dumps.filling import UNREACHED, fill_catalogue, fill_store, fill_timers
+from tests.compatibility.dumps.filling import PLANNED_SPLIT, UNREACHED, fill_catalogue, fill_store, fill_timers
 from tests.fixtures.event_stores import migrated_database
 from tests.fixtures.own_tables import tables_of_file
 from tests.fixtures.postgres import Postgres, locate
@@ -60,6 +60,7 @@ async def dump_postgres(server: Postgres) -> str:
         for statement in UNREACHED:
             await server.execute(statement.format(at="event_store.", false="false"), database.name)
         await finish_restore(database.owner, "dumped")
+        await server.execute(PLANNED_SPLIT, database.name)
         return pg_dump(server, database.name)
 
 

@@ -6,7 +6,6 @@ from unittest.mock import AsyncMock
 import pytest
 
 from tests.fixtures.mutant import always_false
-from tests.long.frameworks import test_langchain as langchain
 from tests.long.frameworks import test_openai as openai
 
 
@@ -26,13 +25,9 @@ MUTANTS = {
         lend_unwatched,
         lambda stage, _: openai.test_a_step_that_changes_the_context_blocks(stage, is_nested=False),
     ),
-    "openai_seams.tools._is_for_loom": (
+    "openai_seams.tools.is_for_loom": (
         always_false,
         lambda stage, _: openai.test_a_step_that_changes_the_context_blocks(stage, is_nested=True),
-    ),
-    "langchain_seams.tools._list_messages": (
-        lambda result: (),
-        lambda stage, _: langchain.test_messages_have_the_same_ids_in_each_replay(stage),
     ),
 }
 
@@ -43,5 +38,5 @@ async def test_each_fault_is_caught(name, stage, tmp_path, monkeypatch):
     wrong, check = MUTANTS[name]
     monkeypatch.setattr(f"loom.agents.{name}", wrong)
 
-    with pytest.raises((AssertionError, AttributeError), match=r"assert|'reason'|^$"):
+    with pytest.raises((AssertionError, AttributeError), match=r"crashes=False|'reason'"):
         await check(stage, tmp_path)

@@ -18,6 +18,7 @@ from loom_servicekit.background.retries import poll
 from loom_servicekit.database.migrations import migrate
 from loom_servicekit.database.tables import Elsewhere
 from tests.fixtures.event_stores import EventStoreDatabase, migrated_database
+from tests.fixtures.mutant import always_true
 from tests.fixtures.postgres import FAST, initialised_folder, started_postgres, stop_postgres
 from tests.fixtures.shards import enter, fetch, fill, make_shards, read_rows, run_loom
 from tests.fixtures.stores import on_postgres
@@ -278,3 +279,11 @@ async def test_place_moves_only_empty_namespaces_and_settles_claims(postgres):
         assert (await subject.store.read_placements()).urls["east"] == "http://other"
         with pytest.raises(Elsewhere):
             await stray.claim()
+
+
+async def test_a_split_that_trusts_its_standby_is_noticed(site, monkeypatch):
+    """The mutant would let the source delete rows that the new shard lacks."""
+    monkeypatch.setattr(splits.Splitter, "_has_all_writes", always_true)
+
+    with pytest.raises(AssertionError):
+        await test_standby_that_lacks_writes_gets_nothing(site)

@@ -1,6 +1,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from contextlib import suppress
 from typing import Any
 
 import pytest
@@ -11,11 +12,13 @@ from loom.kernel import calls as c
 from loom.kernel.store.change import Change, TxContext
 from loom.kernel.store.view import View
 from loom.stores.memory import MemoryEventStore
+from loom_conformance.checks import Broken
 from tests.fixtures.mutants import GUARDED_CALLS, UNGUARDED, ignore_expiry, make_unfenced
 from tests.fixtures.patches import Decide, Patch, patch_decision
 from tests.system.drills.in_process import soak_in_process
 
-LASTING = sorted(GUARDED_CALLS.keys() - {"renew", "release", "permits", "children-cancel"})
+OF_BUDGETS = {"budgets", "reservations", "settlements"}  # the referee reads no balances; `make budgets` does
+LASTING = sorted(GUARDED_CALLS.keys() - OF_BUDGETS - {"renew", "release", "permits", "children-cancel"})
 """Surfaces whose writes can be read back. A lease and a permit can't, and the soak's cancels find no child."""
 
 
@@ -72,8 +75,9 @@ async def is_detected(open_store: Callable[..., MemoryEventStore] = MemoryEventS
     readers.
     """
     for seed in range(10):
-        if (await soak_in_process(open_store, seed)).violations:
-            return True
+        with suppress(Broken):  # a writer has noticed the fault first, which says nothing about the referee
+            if (await soak_in_process(open_store, seed)).violations:
+                return True
     return False
 
 

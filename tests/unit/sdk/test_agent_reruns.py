@@ -137,3 +137,12 @@ async def test_a_failed_tool_keeps_its_key_unless_its_arguments_are_known_to_dif
     await until_end(env)
 
     assert len({keys[0], keys[-1]}) == count
+
+
+@pytest.mark.parametrize("kept", ["tool", "model"])
+def test_a_step_without_its_input_is_noticed(monkeypatch, kept):
+    """The mutant completes with the result of another call, so there is no reason of a block."""
+    monkeypatch.setattr(f"loom.agents.{kept}_calls.with_input", lambda step, make: step)
+
+    with pytest.raises(AttributeError, match="'str' object has no attribute 'reason'"):
+        test_a_call_with_another_input_asks_in_spite_of_keep(kept=kept)

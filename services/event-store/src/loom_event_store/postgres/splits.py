@@ -150,7 +150,7 @@ class Splitter:
         await self.source.at.run("name_heir", shard=self._plan.shard, heir=mark)
         await self.source.refresh()
         await self._copy.refresh()
-        self._report(f"4/7 {self.source.name} has handed the namespaces to this copy; the split can't be aborted now")
+        self._report(f"4/7 {self.source.name} has handed the namespaces to this copy; an abort may now lose writes")
 
     def _check_heir(self) -> None:
         if self._copied is None or self._copied.mark != self._split.heir or self._copy.server.is_standby:

@@ -8,6 +8,7 @@ from random import Random
 from typing import Any
 
 from loom.kernel import calls as c
+from loom.kernel.model.budgets import Budget, make_shared_id
 from loom.kernel.model.raw_json import RawJson
 from loom_conformance.harness import SHORT_LEASE_MS, Execution, event, mint
 from loom_conformance.waits import operator
@@ -123,7 +124,8 @@ async def _request_permit(own: Execution, mark: str, bystander: Execution) -> No
 
 
 async def _declare(own: Execution, mark: str, bystander: Execution) -> None:
-    await own.declare(*own.budgets)
+    """Always declare the same one, because an execution can only have a few."""
+    await own.declare(Budget(id=make_shared_id("soak", None, "usd"), name="soak", unit="usd", amount="10"))
 
 
 async def _reserve(own: Execution, mark: str, bystander: Execution) -> None:
