@@ -11,6 +11,7 @@ from urllib.parse import parse_qs, quote, urlsplit
 
 from schemathesis import Case
 
+from loom.retention.paths import ERASE
 from loom.wire.batches import BATCH_PATH
 from loom.wire.codec import body_of, headers_of, url_of
 from loom.wire.paths import Path
@@ -77,6 +78,8 @@ def blend(case: Case[Any], right: Draft, share: float, rng: Random) -> None:
         case.body = right.body if rng.random() < share else case.body
     elif right.body or isinstance(case.body, Mapping):
         case.body = mix(case.body, right.body)
+        if case.path == ERASE.template and case.body.get("execution_id") is not None:
+            del case.body["subject"]  # the schema forbids both
 
 
 def shorten_polls(case: Case[Any]) -> None:

@@ -3801,286 +3801,289 @@ CREATE TABLE timers.timers (
     made_at bigint DEFAULT 0 NOT NULL
 );
 INSERT INTO event_store.approvals OVERRIDING SYSTEM VALUE VALUES
-	(1, 21, 'conformance', 'dump-2a320b3cba39', 7139621583847318580, 7139621583847318580, 'conformance', 'refund', 'null', '{}', '[]', NULL, 'open', 1798445825998, NULL, NULL, NULL, NULL, NULL);
+	(1, 21, 'conformance', 'dump-81800c5c7ffb', 3558854011430448525, 3558854011430448525, 'conformance', 'refund', 'null', '{}', '[]', NULL, 'open', 1798450587620, NULL, NULL, NULL, NULL, NULL);
 INSERT INTO event_store.audit_cursors VALUES
 	('all', 2);
 INSERT INTO event_store.audits VALUES
-	(1, 1, 1632495381017379819, true, 1, 'ea398cb366c4a1bfd4cb7e94255a9df7687483b091226e1e911ff0fc398a9dde', '{"port_version":14,"fold":{"last_seq":1},"digest":"ea398cb366c4a1bfd4cb7e94255a9df7687483b091226e1e911ff0fc398a9dde","size":116,"workflow":"conformance"}', NULL, NULL, NULL),
-	(2, 1, 6491931374052309179, true, 1, '8dbcdfe408cf662cf1f09549bdffda4f265f04dd1b2b099f46da6f31a20486d8', '{"port_version":14,"fold":{"last_seq":1},"digest":"8dbcdfe408cf662cf1f09549bdffda4f265f04dd1b2b099f46da6f31a20486d8","size":100,"workflow":"conformance"}', NULL, NULL, NULL),
-	(22, 1, 7166614870612889241, true, 2, 'e73890a66ce66c813d62cd8c5f8dd414015a4dd39737f80e9222ff2a97ad562e', '{"port_version":14,"fold":{"status":"parked","last_seq":2,"park_seq":2,"greatest_fence":"4294967297"},"digest":"e73890a66ce66c813d62cd8c5f8dd414015a4dd39737f80e9222ff2a97ad562e","size":215,"has_begun":true,"workflow":"conformance"}', '[{"id":"timer","timer":{"wake_at":1798445825977,"delay_ms":null}}]', NULL, NULL);
+	(1, 1, 6767147314432928140, true, 1, 'f756c77933ac0f26386f14a63c76faebd2063a45266ccf7c2de346fb4e7a1b75', '{"port_version":14,"fold":{"last_seq":1},"digest":"f756c77933ac0f26386f14a63c76faebd2063a45266ccf7c2de346fb4e7a1b75","size":116,"workflow":"conformance"}', NULL, NULL, NULL),
+	(2, 1, 6096283583821739703, true, 1, '737fadd44bb6d20e8ab76fbb48330db22e326f9c4ce18b536c81927119bb5cba', '{"port_version":14,"fold":{"last_seq":1},"digest":"737fadd44bb6d20e8ab76fbb48330db22e326f9c4ce18b536c81927119bb5cba","size":100,"workflow":"conformance"}', NULL, NULL, NULL),
+	(22, 1, 6912311084999048192, true, 2, 'ffa33de48705fa00fb02bb1f0313eaa89bb6396f3a804f53505040166c0ac2d6', '{"port_version":14,"fold":{"status":"parked","last_seq":2,"park_seq":2,"greatest_fence":"4294967297"},"digest":"ffa33de48705fa00fb02bb1f0313eaa89bb6396f3a804f53505040166c0ac2d6","size":215,"has_begun":true,"workflow":"conformance"}', '[{"id":"timer","timer":{"wake_at":1798450587613,"delay_ms":null}}]', NULL, NULL);
 INSERT INTO event_store.blobs VALUES
 	(5, 'turns/1', 4294967297, '40aff2e9d2d8922e47afd4648e6967497158785fbd1da870e7110266bf944880', '\x000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff');
 INSERT INTO event_store.budget_waits VALUES
-	('conformance', 'ef4164fd6e2d508dfa558d1fc8fd852f', 7996329993703412794, false, 2, 5, 1798445829091);
+	('conformance', '7c3f049edfdb64ee952e1ae61a3a4fbb', 1833120460994754213, false, 2, 5, 1798450588683);
 INSERT INTO event_store.budgets VALUES
-	('conformance', 'ef4164fd6e2d508dfa558d1fc8fd852f', 'budget-dbcf78e51368', 'acme', 'usd', NULL, '10', NULL, '7.5', 2.5, false, NULL, NULL);
+	('conformance', '7c3f049edfdb64ee952e1ae61a3a4fbb', 'budget-666d50c78c43', 'acme', 'usd', NULL, '10', NULL, '7.5', 2.5, false, NULL, NULL);
 INSERT INTO event_store.descriptions VALUES
 	('dumped', 'q', 'conformance', '0', 'Does nothing.', NULL, NULL);
 INSERT INTO event_store.edges OVERRIDING SYSTEM VALUE VALUES
-	(2, 5, 8595694426705727616, 'open', 'conformance', 'dump-ae02f6e22386~cxm7x4kf766w6bowf5ggvbdhyqr', 3834300344468204138, 'open', NULL, 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, false),
-	(1, 5, 8595694426705727616, 'done', 'conformance', 'dump-ae02f6e22386~c7dw3aiyrjuhlhjn352cesa6s6j', 7184555852870331508, 'completed', '{"paid":3}', 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, false),
-	(3, 19, 1807873420178018685, 'kept', 'conformance', 'dump-927bcbbde403~ccuzjb6e4uzzqldnhwdfqy3ky7o', 5706235882469280669, 'open', NULL, 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, NULL);
+	(2, 5, 883281817235669541, 'open', 'conformance', 'dump-76e636caa3b7~cjin6omyyw2v44ci2ogkoqdfj6q', 7527200925465770103, 'open', NULL, 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, false),
+	(1, 5, 883281817235669541, 'done', 'conformance', 'dump-76e636caa3b7~cqttvz6brrobmgqr3gn45bbjrz7', 622195670085394274, 'completed', '{"paid":3}', 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, false),
+	(3, 19, 2781928580316079150, 'kept', 'conformance', 'dump-258a0b4fee84~cxjrp4ek427w3vot6qltsqbdem7', 8721793730030904758, 'open', NULL, 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, NULL);
 INSERT INTO event_store.events VALUES
-	(1, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-ab5125c21074","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-344619ae4b09', '66116cd1e9d3bee20a10d9418230b1e2353d0152bd6400c87870da87fe11808a', NULL, 1798445783264, NULL),
-	(2, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":null,"input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-e6fbd4720fd3', 'c7794b90aff8484af83649828e286d35ce33847f5cc3003357b56d944ee92654', NULL, 1798445785709, NULL),
-	(3, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-6585ea512a6c","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-c3e7a982bdfd', 'f7a3cffbc5cf08452b596bde2e5e13f256ad90a62e7d1a98228cda4fcc6de71e', NULL, 1798445787442, NULL),
-	(4, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-6585ea512a6c","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-69cd1477c70b', '100f9266e751b3c6ba3654c27fbaff3a0996edc2d864d0b1401e4b9205416d15', NULL, 1798445789705, NULL),
-	(5, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-ab5125c21074","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-347853bf01b7', '2933dc5d99d3e13794afc691e8dbe3100a9b076a15c756a98fb1168e2a2a17ac', NULL, 1798445793118, NULL),
-	(5, 2, 'loaded', '{"loom.value":"8dd8c429f56aeaccae1c540f78a366e07f80c0a73bb128291b6bca3ba349abc9","bytes":7}', NULL, 4294967297, false, NULL, NULL, 'key-871d126495cc', '23ccd42e858f596f7a6aedaecec8700f0e37f92005b67b867b7c30365bdd8c73', NULL, 1798445795413, NULL),
-	(6, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-ab5125c21074","input":null,"parent":{"namespace":"conformance","execution_id":"dump-ae02f6e22386","incarnation":"8595694426705727616","key":"done"},"cancel":false}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798445795573, NULL),
-	(5, 3, 'CHILD_STARTED', '{"key":"done","child":{"namespace":"conformance","execution_id":"dump-ae02f6e22386~c7dw3aiyrjuhlhjn352cesa6s6j","incarnation":"7184555852870331508"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-baed37fc45d9', 'd59662ed485c5065e4f4cc3884689dd5f6b52050dc2f3f15a559954d21679bd2', NULL, 1798445795573, NULL),
-	(7, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-ab5125c21074","input":null,"parent":{"namespace":"conformance","execution_id":"dump-ae02f6e22386","incarnation":"8595694426705727616","key":"open"},"cancel":false}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798445795729, NULL),
-	(5, 4, 'CHILD_STARTED', '{"key":"open","child":{"namespace":"conformance","execution_id":"dump-ae02f6e22386~cxm7x4kf766w6bowf5ggvbdhyqr","incarnation":"3834300344468204138"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-a19ee668e3b6', '3a53b93b3562ca6e5e2fa97a8447a79cb472df15e3a27c0fba8d5e5008339534', NULL, 1798445795729, NULL),
-	(6, 2, 'EXECUTION_COMPLETED', '{"paid":3}', NULL, 4294967297, true, NULL, NULL, 'key-dc81a9b29f5e', '62d1dc21342468db49c447769d3d1c07ecd7edce4bf494aff7d518ec39ed9a55', NULL, 1798445796205, NULL),
-	(5, 5, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"open","child":{"key":"open"}},{"id":"mail","message":{"name":"mail","key":"k"}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-5f794ce25967', 'b013e1511747a7b4dc89aa9b66fe7da2fd5b757fae356179559c68ffe0b1cbf1', NULL, 1798445796431, NULL),
-	(8, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-ab5125c21074","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-660ebd0b87a0', '80add63834665968d33da016843b9231c7e810cba2a299d680a4507f8e672d9c', NULL, 1798445796785, NULL),
-	(8, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"mail","message":{"name":"mail","key":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-40de69ed3a8f', '7f79e3764b8bcc953e3957ae13afaefadd4a0cb199b62577e84cd8d0007c08a4', NULL, 1798445799262, NULL),
-	(8, 3, 'MESSAGE_CONSUMED', '{"message_id":"message-057ba65151b5","name":"mail","key":null,"payload":{"text":"é\\u0000"},"wait":"mail"}', NULL, 4294967298, true, NULL, NULL, NULL, NULL, NULL, 1798445799355, NULL),
-	(8, 4, 'EXECUTION_RESUMED', '{"wait":"mail","keys":null,"by":"send"}', NULL, 4294967298, true, NULL, 2, NULL, NULL, NULL, 1798445799355, NULL),
-	(9, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-ab5125c21074","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-e1922fa60387', 'b09b2340b292806d3186cae941168dc0125d13a635419512dd80723463e2840b', NULL, 1798445799431, NULL),
-	(9, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"timer","timer":{"wake_at":1798449402173,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-f2a4094afc5e', '772e23e4d348d31320fe492221c0ad78d8dd894703f03d347397e238e2fe0298', NULL, 1798445802173, NULL),
-	(9, 3, 'EXECUTION_CANCEL_REQUESTED', '{"by":"request","reason":null}', NULL, 4294967297, true, NULL, NULL, NULL, NULL, NULL, 1798445802199, NULL),
-	(9, 4, 'EXECUTION_RESUMED', '{"wait":null,"keys":null,"by":"cancel"}', NULL, 4294967298, true, NULL, 2, NULL, NULL, NULL, 1798445802199, NULL),
-	(10, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-ab5125c21074","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-af7bb503c3c5', '362b9a9f01da326d43e8036854603752f9f07781658e22b22cb66f0c2d1895c8', NULL, 1798445802291, NULL),
-	(10, 2, 'EXECUTION_COMPLETED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-f42ae6054549', '8fd28493c116bf27d23315d308cd059f6c09b327b62d6d1910c23fa43a3032ef', NULL, 1798445804765, NULL),
-	(11, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-ab5125c21074","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-3fe092935f5e', '36ac801430d64dc52464316f4b7b44047abfff817606e55991357a827ac45471', NULL, 1798445804931, NULL),
-	(11, 2, 'EXECUTION_FAILED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-ffda9c75510a', 'f53f6a3e80257ed8d5625ab10f5def2e09bb698ee28cc79efe9e353582f7759f', NULL, 1798445808035, NULL),
-	(12, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-ab5125c21074","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-218d8dac74a2', '0242f269dcc3fd234d8506067e0b2e19d1882152deafce305cd61a0f1fe00f28', NULL, 1798445808149, NULL),
-	(12, 2, 'EXECUTION_CANCEL_REQUESTED', '{"by":"request","reason":null}', NULL, 4294967297, true, NULL, NULL, NULL, NULL, NULL, 1798445810588, NULL),
-	(12, 3, 'EXECUTION_CANCELLED', '{"by":"request","reason":null,"detail":null}', NULL, 4294967297, true, NULL, NULL, 'key-b231bfa58d9b', '65789ffac8cbd1af4f81246cfc74fd95819087538ca3b043a3416314b0eb0c55', NULL, 1798445810594, NULL),
-	(13, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-ab5125c21074","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-3041fded077e', '56303392a31cc8feb5679504338cb49f3c43ab64412a7275c775f3bcf4496f4c', NULL, 1798445810662, NULL),
-	(13, 2, 'EXECUTION_COMPLETED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-0816d057c80d', '5f53eab1c9d1bf131e414999bdbc5a8875d4d0edd57cb1d9cae996f286487c5e', NULL, 1798445812920, NULL),
-	(15, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"serial","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'first', 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', NULL, 1798445815803, NULL),
-	(15, 2, 'EXECUTION_CANCELLED', '{"by":"request","reason":"a later start has replaced it","detail":null}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798445815849, NULL),
-	(16, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"serial","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'replacement', 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', NULL, 1798445815849, NULL),
-	(17, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-ab5125c21074","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-8fe35f720b8f', '74f08c087def2f7a5af8526124d22734571b116e68a30296b348e861af7add1a', NULL, 1798445815955, NULL),
-	(18, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-ab5125c21074","input":null,"parent":{"namespace":"conformance","execution_id":"dump-927bcbbde403","incarnation":"6273452060035139940","key":"kept"},"cancel":false}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798445817825, NULL),
-	(17, 2, 'CHILD_STARTED', '{"key":"kept","child":{"namespace":"conformance","execution_id":"dump-927bcbbde403~ccuzjb6e4uzzqldnhwdfqy3ky7o","incarnation":"5706235882469280669"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-eaf56627280f', 'e5bdd0e3598ef81946ebc679bf2d1b3ed49f4858f376b9e90fa13d5cbf8f9466', NULL, 1798445817825, NULL),
-	(17, 3, 'EXECUTION_CONTINUED', '{"next":{"namespace":"conformance","execution_id":"dump-927bcbbde403","incarnation":"1807873420178018685"}}', NULL, 4294967297, true, NULL, NULL, 'key-80bd3c3bcd0f', 'ecf665c80e43750c09fd124c1bddd6d88ba05b5d0207f1cf423be85d58cfb0c4', NULL, 1798445818023, NULL),
-	(19, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-ab5125c21074","input":null,"parent":null,"cancel":false}', NULL, 4294967297, true, NULL, NULL, NULL, NULL, NULL, 1798445818023, NULL),
-	(20, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-ab5125c21074","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-477a611f1920', '77ddd229f2b65ee6a24f4ba4d5d68c40cfe28527f6c56d446cf0c6b42e6a2eb9', NULL, 1798445818168, NULL),
-	(21, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-ab5125c21074","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-5d341398138c', 'bde102338f2c17d5158aead1459f3f01c3844bf51eefcbac7f9f4dc00cf0cb40', NULL, 1798445821112, NULL),
-	(22, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-ab5125c21074","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-68edd54c3c1a', '3182dbb6329296216d5f3ae2a473acc0733fad88aa3de450e8d20dfbf7565815', NULL, 1798445823466, NULL),
-	(22, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"timer","timer":{"wake_at":1798445825977,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-b68d338e7aa3', '676b0380a0b905ca13585841a0dcaaee94cb7da150352f145bb054f5bd51976c', NULL, 1798445825977, NULL),
-	(21, 2, 'EXECUTION_APPROVAL_REQUESTED', '{"key":"refund"}', NULL, 4294967297, true, NULL, NULL, 'key-7eb61b904518', '9edcb249c97c29001e465bc6a9fb5cdc5bf3b5b5cee9f4a7ee97cdb4eddbdff8', NULL, 1798445825998, NULL),
-	(23, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-ab5125c21074","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-084db913a9c9', 'e08d0ad6bd92bf437cb5806fce00a0174ae055306e35b303368414d9b598f417', NULL, 1798445826311, NULL),
-	(23, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"~budget ef4164fd6e2d508dfa558d1fc8fd852f 5 wait","timer":{"wake_at":null,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-8ac5ad42661b', '77d01ed09424072e44231144d6490c118532af3f9ef306f6f124d9e9a7b5a7bc', NULL, 1798445829091, NULL),
-	(25, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"q","input":null,"parent":null,"cancel":false,"schedule":{"name":"nightly","time":1798445829000,"offset_s":3600,"zone":"Europe/Berlin","rules":"VFppZjIAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAQAAAAEAAAAAAAAAVFppZjIAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA8AAAABAAAABL/////b6Jh+P////+bDBdg/////5vV2vD/////nNmukP////+dpLWQ/////565kJD/////n4SXkP/////ICXGQ/////8znSxD/////zakXkP/////OokMQ/////8+SNBD/////0IIlEP/////RchYQ/////9G2lgD/////0li+gP/////SoU8Q/////9NjG5D/////1EsjkP/////VOdEg/////9Vn55D/////1ahzAP/////WKbQQ/////9csGhD/////2AmWEP/////ZAsGQ/////9npeBAAAAAAE01EEAAAAAAUM/qQAAAAABUj65AAAAAAFhPckAAAAAAXA82QAAAAABfzvpAAAAAAGOOvkAAAAAAZ06CQAAAAABrDkZAAAAAAG7y9EAAAAAAcrK4QAAAAAB2cnxAAAAAAHoyQEAAAAAAffIEQAAAAACBschAAAAAAIVxjEAAAAAAiTFQQAAAAACM8RRAAAAAAJCw2EAAAAAAlHCcQAAAAACYMGBAAAAAAJwVDkAAAAAAn9TSQAAAAACjlJZAAAAAAKdUWkAAAAAAqxQeQAAAAACu0+JAAAAAALKTpkAAAAAAtlNqQAAAAAC6Ey5AAAAAAL3S8kAAAAAAwZK2QAAAAADFd2RACAQIBAgECAQIBAgECAQMBAgECAQMBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgEAAAyIAAAAABwgAQQAAA4QAAkAACowAQ1MTVQAQ0VTVABDRVQAQ0VNVAAKQ0VULTFDRVNULE0zLjUuMCxNMTAuNS4wLzMK"}}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798445829350, NULL);
+	(1, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-6b08cc1d852e","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-16c7802dfb3b', '096d8c816967837f1320e2ddf1fad78a639b08a83488ae2b8ed60d9972892654', NULL, 1798450567935, NULL),
+	(2, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":null,"input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-b483fecac231', '497c37c9a33ffdc62ceb3195a53e033bf1d1bef5928f85a09c7f3733a1c1c24e', NULL, 1798450569251, NULL),
+	(3, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-11c748b9756b","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-d556b341a875', '6678fd210fe5c69b616a391629dce40230e15e14c801fea5d074fb6efba70c73', NULL, 1798450570432, NULL),
+	(4, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-11c748b9756b","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-296bfda0ee1d', '4e13af9ec629fda80430eef716feaac2c54efade66cf51dbbb260910cca54498', NULL, 1798450572041, NULL),
+	(5, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-6b08cc1d852e","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-4c12a87396c3', 'c8aace66040dcdf470b204a6ec4703a6a2622c8f0ad781d9925c88bd4acc71c4', NULL, 1798450573232, NULL),
+	(5, 2, 'loaded', '{"loom.value":"8dd8c429f56aeaccae1c540f78a366e07f80c0a73bb128291b6bca3ba349abc9","bytes":7}', NULL, 4294967297, false, NULL, NULL, 'key-1e3e647f06b5', '0dbab5ee0e829ea0cf7873410eb7651e6a2783547a2864fcc33c99069b56716f', NULL, 1798450574229, NULL),
+	(6, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-6b08cc1d852e","input":null,"parent":{"namespace":"conformance","execution_id":"dump-76e636caa3b7","incarnation":"883281817235669541","key":"done"},"cancel":false}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798450574251, NULL),
+	(5, 3, 'CHILD_STARTED', '{"key":"done","child":{"namespace":"conformance","execution_id":"dump-76e636caa3b7~cqttvz6brrobmgqr3gn45bbjrz7","incarnation":"622195670085394274"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-f6ead12b480d', '96ae232aa955f98b2435d367938c941d942c4d156bb06682d6e4d67ee7d7da0e', NULL, 1798450574251, NULL),
+	(7, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-6b08cc1d852e","input":null,"parent":{"namespace":"conformance","execution_id":"dump-76e636caa3b7","incarnation":"883281817235669541","key":"open"},"cancel":false}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798450574263, NULL),
+	(5, 4, 'CHILD_STARTED', '{"key":"open","child":{"namespace":"conformance","execution_id":"dump-76e636caa3b7~cjin6omyyw2v44ci2ogkoqdfj6q","incarnation":"7527200925465770103"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-3432e6c98492', '1b63b7f2ca62edd39a2b88dc48c4d26beb590aa205ff1e2a5cabfd86e2dd872a', NULL, 1798450574263, NULL),
+	(6, 2, 'EXECUTION_COMPLETED', '{"paid":3}', NULL, 4294967297, true, NULL, NULL, 'key-e0ba57f07628', 'd0e4c8e6f648ef0c59dfe6bd8312aa27fefa040da01515308d7c93409bbf646e', NULL, 1798450574346, NULL),
+	(5, 5, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"open","child":{"key":"open"}},{"id":"mail","message":{"name":"mail","key":"k"}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-26d0ca44fc82', '55f5e76a6fb88544ac446d3e9796ef87a55b04e1836e2d5b41cbd6d1c6b88e84', NULL, 1798450574397, NULL),
+	(8, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-6b08cc1d852e","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-8df1e47cc8f1', 'c6c507596ed17583c2d56bdd6873676dfbd9fc0a34240230d772201f1c10a2a6', NULL, 1798450574495, NULL),
+	(8, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"mail","message":{"name":"mail","key":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-115de9ffc864', 'bb3c17851b67aec54c20bca409dc1a645ec402d3fc6417e10c351c19a2d1ac50', NULL, 1798450575782, NULL),
+	(8, 3, 'MESSAGE_CONSUMED', '{"message_id":"message-284be80d9dc6","name":"mail","key":null,"payload":{"text":"é\\u0000"},"wait":"mail"}', NULL, 4294967298, true, NULL, NULL, NULL, NULL, NULL, 1798450575821, NULL),
+	(8, 4, 'EXECUTION_RESUMED', '{"wait":"mail","keys":null,"by":"send"}', NULL, 4294967298, true, NULL, 2, NULL, NULL, NULL, 1798450575821, NULL),
+	(9, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-6b08cc1d852e","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-b8f283f1b8ef', 'b5239e340b294154538bc33290e394c4b3568ce9497807b787c9abe7e097a3dd', NULL, 1798450575863, NULL),
+	(9, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"timer","timer":{"wake_at":1798454176910,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-f30e6c3bae46', '5cb8d6ec18e03b7eba97f7a02c085595ac4e2da5df861736e5774434e7f32441', NULL, 1798450576910, NULL),
+	(9, 3, 'EXECUTION_CANCEL_REQUESTED', '{"by":"request","reason":null}', NULL, 4294967297, true, NULL, NULL, NULL, NULL, NULL, 1798450576914, NULL),
+	(9, 4, 'EXECUTION_RESUMED', '{"wait":null,"keys":null,"by":"cancel"}', NULL, 4294967298, true, NULL, 2, NULL, NULL, NULL, 1798450576914, NULL),
+	(10, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-6b08cc1d852e","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-571a5c5c6f72', '9f3af13e568f84a341f92c36e13f4595d666d2b11baf57e4d9bdde698db08424', NULL, 1798450576948, NULL),
+	(10, 2, 'EXECUTION_COMPLETED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-1adc0fee8536', 'cb285918a7582793bcd5d740547774e8973cdc2c8fbbd30662eb3f91a372d8c2', NULL, 1798450578019, NULL),
+	(11, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-6b08cc1d852e","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-bc0e17b670d5', '4aa040859c1c3cf82ed681905bcacd037ab537abe8fd3fc78039568fe6ef7518', NULL, 1798450578050, NULL),
+	(11, 2, 'EXECUTION_FAILED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-831ff9a24e50', '1dd918dc7a451ede886ce8d0df20a1ef37c7378724c9841b5c2b54d00ac7380b', NULL, 1798450579345, NULL),
+	(12, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-6b08cc1d852e","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-17f02edc4ebe', '6f61915e43b81f7db8357313eaf0141bc46bc0f73afc80ff3e9c8162f4c8afee', NULL, 1798450579394, NULL),
+	(12, 2, 'EXECUTION_CANCEL_REQUESTED', '{"by":"request","reason":null}', NULL, 4294967297, true, NULL, NULL, NULL, NULL, NULL, 1798450580633, NULL),
+	(12, 3, 'EXECUTION_CANCELLED', '{"by":"request","reason":null,"detail":null}', NULL, 4294967297, true, NULL, NULL, 'key-f602b1a7b400', '202474be98e325999651989f388bcb3be5d3d1fd0923c97cee06b6b10676eec1', NULL, 1798450580636, NULL),
+	(13, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-6b08cc1d852e","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-ef22aa33f591', '5d02a41068c2b81cddd8cfe96de1eccea2ff1a9a15ad5abe52f56f061b57198e', NULL, 1798450580676, NULL),
+	(13, 2, 'EXECUTION_COMPLETED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-42a2607fe1e0', 'd7e12b02bc84166a9d123836ed6af519900d39edb518bb4a5524e864b1a2ffeb', NULL, 1798450581735, NULL),
+	(15, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"serial","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'first', 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', NULL, 1798450582929, NULL),
+	(15, 2, 'EXECUTION_CANCELLED', '{"by":"request","reason":"a later start has replaced it","detail":null}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798450582936, NULL),
+	(16, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"serial","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'replacement', 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', NULL, 1798450582936, NULL),
+	(17, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-6b08cc1d852e","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-6069c79e1eea', '061d968c144451e028af72f81b90c96d652af9622f635aa755d0994a174c2cfc', NULL, 1798450582985, NULL),
+	(18, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-6b08cc1d852e","input":null,"parent":{"namespace":"conformance","execution_id":"dump-258a0b4fee84","incarnation":"297415135153550245","key":"kept"},"cancel":false}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798450584171, NULL),
+	(17, 2, 'CHILD_STARTED', '{"key":"kept","child":{"namespace":"conformance","execution_id":"dump-258a0b4fee84~cxjrp4ek427w3vot6qltsqbdem7","incarnation":"8721793730030904758"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-bb38213599d2', '424b4bc90411addd8abda0ec32045841d67ccca0bca8e2fdd7c1b1c5ae3a172d', NULL, 1798450584171, NULL),
+	(17, 3, 'EXECUTION_CONTINUED', '{"next":{"namespace":"conformance","execution_id":"dump-258a0b4fee84","incarnation":"2781928580316079150"}}', NULL, 4294967297, true, NULL, NULL, 'key-5bedb8058012', '349bc67cfcb1e022c3bfc34d83a93790fcd68c7ae9ccec2ee8563fd72e563d0e', NULL, 1798450584227, NULL),
+	(19, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-6b08cc1d852e","input":null,"parent":null,"cancel":false}', NULL, 4294967297, true, NULL, NULL, NULL, NULL, NULL, 1798450584227, NULL),
+	(20, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-6b08cc1d852e","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-870e7d8fbd38', '3755aff1e5fd76cec2c260f8deb7cee3b300e7f758aa0c29f60e10f1a3b3c051', NULL, 1798450584274, NULL),
+	(21, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-6b08cc1d852e","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-569339d73d75', '926c2e61eff7f3fd18d19f80da0fa12e6cf54a8b4b8178795e3551c204169f3e', NULL, 1798450585655, NULL),
+	(22, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-6b08cc1d852e","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-624b7510d918', 'd3c2392e54911df17229b91210c6e2116c0edbbc59f0965c2b246977752e6514', NULL, 1798450586710, NULL),
+	(22, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"timer","timer":{"wake_at":1798450587613,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-9cbe4b501fbe', 'fea10a94951fbfae96cb5bbe2421599c6e6ae58e671268993e083e8aca0c80c3', NULL, 1798450587613, NULL),
+	(21, 2, 'EXECUTION_APPROVAL_REQUESTED', '{"key":"refund"}', NULL, 4294967297, true, NULL, NULL, 'key-0ef7fbacc20f', '00fb33d044f7186c16e03dffa7bce064cc4fba57112c29fdd6853ce0714db05a', NULL, 1798450587620, NULL),
+	(23, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-6b08cc1d852e","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-66a1500aa008', '8a599a90f1e7b5fc0a8e0a78be8d2df152a8b6689284a0340dad3eee9a08b860', NULL, 1798450587723, NULL),
+	(23, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"~budget 7c3f049edfdb64ee952e1ae61a3a4fbb 5 wait","timer":{"wake_at":null,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-a7260ec900f5', '274ba402f85330f1220a130c8a571f3efd441886402ec63eae62ecbda2cff215', NULL, 1798450588683, NULL),
+	(25, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"q","input":null,"parent":null,"cancel":false,"schedule":{"name":"nightly","time":1798450588000,"offset_s":3600,"zone":"Europe/Berlin","rules":"VFppZjIAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAQAAAAEAAAAAAAAAVFppZjIAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA8AAAABAAAABL/////b6Jh+P////+bDBdg/////5vV2vD/////nNmukP////+dpLWQ/////565kJD/////n4SXkP/////ICXGQ/////8znSxD/////zakXkP/////OokMQ/////8+SNBD/////0IIlEP/////RchYQ/////9G2lgD/////0li+gP/////SoU8Q/////9NjG5D/////1EsjkP/////VOdEg/////9Vn55D/////1ahzAP/////WKbQQ/////9csGhD/////2AmWEP/////ZAsGQ/////9npeBAAAAAAE01EEAAAAAAUM/qQAAAAABUj65AAAAAAFhPckAAAAAAXA82QAAAAABfzvpAAAAAAGOOvkAAAAAAZ06CQAAAAABrDkZAAAAAAG7y9EAAAAAAcrK4QAAAAAB2cnxAAAAAAHoyQEAAAAAAffIEQAAAAACBschAAAAAAIVxjEAAAAAAiTFQQAAAAACM8RRAAAAAAJCw2EAAAAAAlHCcQAAAAACYMGBAAAAAAJwVDkAAAAAAn9TSQAAAAACjlJZAAAAAAKdUWkAAAAAAqxQeQAAAAACu0+JAAAAAALKTpkAAAAAAtlNqQAAAAAC6Ey5AAAAAAL3S8kAAAAAAwZK2QAAAAADFd2RACAQIBAgECAQIBAgECAQMBAgECAQMBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgEAAAyIAAAAABwgAQQAAA4QAAkAACowAQ1MTVQAQ0VTVABDRVQAQ0VNVAAKQ0VULTFDRVNULE0zLjUuMCxNMTAuNS4wLzMK"}}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798450588715, NULL);
 INSERT INTO event_store.firings VALUES
-	(8581589697950734598, 1, 1798445829000, NULL, 1798445829350, 'run', 'started', 'nightly~run-1704ad0dc9a9', NULL);
+	(4105690268693231317, 1, 1798450588000, NULL, 1798450588715, 'run', 'started', 'nightly~run-a1c002454f42', NULL);
 INSERT INTO event_store.grants VALUES
-	(5, 4294967297, 'claim', 'owner-10c8e40b6b46', 1798445795377),
-	(6, 4294967297, 'claim', 'owner-8cf032687677', 1798445795969),
-	(8, 4294967297, 'claim', 'owner-66718861e43b', 1798445799182),
-	(9, 4294967297, 'claim', 'owner-6a6d6c1e38d7', 1798445802101),
-	(10, 4294967297, 'claim', 'owner-34f61643d71e', 1798445804604),
-	(11, 4294967297, 'claim', 'owner-43c0bacdafe2', 1798445807951),
-	(12, 4294967297, 'claim', 'owner-f64997fd770c', 1798445810566),
-	(13, 4294967297, 'claim', 'owner-0c9c7686df23', 1798445812822),
-	(17, 4294967297, 'claim', 'owner-661f855efff1', 1798445817809),
-	(20, 4294967297, 'claim', 'owner-508ef87d4123', 1798445820553),
-	(20, 4294967298, 'claim', 'owner-536615459bd5', 1798445820742),
-	(21, 4294967297, 'claim', 'owner-267a38b36fb6', 1798445823317),
-	(22, 4294967297, 'claim', 'owner-bfb6de5887da', 1798445825884),
-	(23, 4294967297, 'claim', 'owner-8ce57f3f0b9d', 1798445828953);
+	(5, 4294967297, 'claim', 'owner-669d467aeb92', 1798450574214),
+	(6, 4294967297, 'claim', 'owner-a0a8bf9ec45b', 1798450574298),
+	(8, 4294967297, 'claim', 'owner-3f26bd5c5aaf', 1798450575744),
+	(9, 4294967297, 'claim', 'owner-4aaf247d1cf6', 1798450576879),
+	(10, 4294967297, 'claim', 'owner-4c27bf8cce8e', 1798450577985),
+	(11, 4294967297, 'claim', 'owner-21fd1fe552b8', 1798450579295),
+	(12, 4294967297, 'claim', 'owner-30fb5df29a6c', 1798450580629),
+	(13, 4294967297, 'claim', 'owner-6ccf7a162907', 1798450581705),
+	(17, 4294967297, 'claim', 'owner-8e29898e23cb', 1798450584166),
+	(20, 4294967297, 'claim', 'owner-6fa069c37c08', 1798450585440),
+	(20, 4294967298, 'claim', 'owner-4844995b3c64', 1798450585523),
+	(21, 4294967297, 'claim', 'owner-185a40b9e96d', 1798450586671),
+	(22, 4294967297, 'claim', 'owner-51f16443a4be', 1798450587583),
+	(23, 4294967297, 'claim', 'owner-2716bd0e1d5e', 1798450588666);
 INSERT INTO event_store.heads VALUES
-	(1, 'conformance', 'dump-507c42bbfca4', 1632495381017379819, 1632495381017379819, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-ab5125c21074', NULL, NULL, NULL, NULL, NULL, 1632495381017379819, NULL, NULL, NULL, 0, NULL, 116, 1798445783264, 1798445783264, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(2, 'conformance', 'dump-2a108cef7d68', 6491931374052309179, 6491931374052309179, 1, true, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', NULL, NULL, 1798449385709, NULL, NULL, NULL, 6491931374052309179, NULL, NULL, NULL, 0, NULL, 100, 1798445785709, 1798445785709, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(3, 'conformance', 'lanes-47b583d5a1f3', 5088296874376107080, 5088296874376107080, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-6585ea512a6c', NULL, NULL, NULL, NULL, NULL, 5088296874376107080, NULL, NULL, NULL, 0, NULL, 116, 1798445787442, 1798445787442, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 'acme', 1, NULL, NULL, NULL, NULL),
-	(4, 'conformance', 'lanes-5ad29651c32b', 6096542488827431660, 6096542488827431660, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-6585ea512a6c', NULL, NULL, NULL, NULL, NULL, 6096542488827431660, NULL, NULL, NULL, 0, NULL, 116, 1798445789705, 1798445789705, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 'globex', NULL, NULL, NULL, NULL, NULL),
-	(7, 'conformance', 'dump-ae02f6e22386~cxm7x4kf766w6bowf5ggvbdhyqr', 3834300344468204138, 3834300344468204138, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-ab5125c21074', NULL, NULL, 5, 8595694426705727616, 'open', 8595694426705727616, NULL, NULL, NULL, 0, NULL, 223, 1798445795729, 1798445795729, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(6, 'conformance', 'dump-ae02f6e22386~c7dw3aiyrjuhlhjn352cesa6s6j', 7184555852870331508, 7184555852870331508, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-ab5125c21074', NULL, NULL, 5, 8595694426705727616, 'done', 8595694426705727616, NULL, NULL, NULL, 0, NULL, 233, 1798445795573, 1798445796205, 1798445796205, 'completed', 'fa6e5718bd5d9417beaa3c279f83459c1c26d04df67ecbcdd5a0083389af72ab', NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(5, 'conformance', 'dump-ae02f6e22386', 8595694426705727616, 8595694426705727616, 1, false, 4294967297, '988280477dfd244ae8341dcba31a9104675c2f32a773fe61a877305f81aefe8d', NULL, 1798445855377, 'parked', 5, NULL, 5, '[{"id": "open", "child": {"key": "open"}}, {"id": "mail", "message": {"key": "k", "name": "mail"}}]', NULL, false, 'conformance', '0', 'queue-ab5125c21074', NULL, NULL, NULL, NULL, NULL, 8595694426705727616, NULL, NULL, NULL, 0, NULL, 710, 1798445793118, 1798445796431, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(8, 'conformance', 'dump-2d9851ba1477', 5902926696966204888, 5902926696966204888, 1, false, 4294967298, NULL, NULL, NULL, 'running', 4, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-ab5125c21074', NULL, NULL, NULL, NULL, NULL, 5902926696966204888, NULL, NULL, NULL, 0, NULL, 347, 1798445796785, 1798445799355, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(9, 'conformance', 'dump-5819b18ae63a', 6362709019975315440, 6362709019975315440, 1, false, 4294967298, NULL, NULL, NULL, 'running', 4, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-ab5125c21074', NULL, NULL, NULL, NULL, NULL, 6362709019975315440, 1798445802199, 3, 1798446402199, 0, NULL, 284, 1798445799431, 1798445802199, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(10, 'conformance', 'dump-bc80cb378b3d', 4015339689902680331, 4015339689902680331, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-ab5125c21074', NULL, NULL, NULL, NULL, NULL, 4015339689902680331, NULL, NULL, NULL, 0, NULL, 120, 1798445802291, 1798445804765, 1798445804765, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(11, 'conformance', 'dump-52513826a845', 2180661586955072786, 2180661586955072786, 1, false, 4294967297, NULL, NULL, NULL, 'failed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-ab5125c21074', NULL, NULL, NULL, NULL, NULL, 2180661586955072786, NULL, NULL, NULL, 0, NULL, 120, 1798445804931, 1798445808035, 1798445808035, 'failed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(12, 'conformance', 'dump-b93d51a7970c', 7121857487663654363, 7121857487663654363, 1, false, 4294967297, NULL, NULL, NULL, 'cancelled', 3, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-ab5125c21074', NULL, NULL, NULL, NULL, NULL, 7121857487663654363, 1798445810588, 2, NULL, 0, NULL, 190, 1798445808149, 1798445810594, 1798445810594, 'cancelled', 'a723364d1fcd892c771c8d912aed4007e60b5995ed3239220993916027c3b112', NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(13, 'conformance', 'dump-0034792828b1', 1180123538319546452, 1180123538319546452, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-ab5125c21074', NULL, NULL, NULL, NULL, NULL, 1180123538319546452, NULL, NULL, NULL, 0, NULL, 120, 1798445810662, 1798445812920, 1798445812920, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(14, 'conformance', 'dump-952d5de03498', 8930623582803086899, 8930623582803086899, 1, false, 4294967297, NULL, NULL, NULL, 'deleted', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-ab5125c21074', NULL, NULL, NULL, NULL, NULL, 8930623582803086899, NULL, NULL, NULL, 0, NULL, 0, 1798445813074, 1798445815760, 1798445815731, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, 'a request of a client', NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(15, 'conformance', 'serial~3733010500222813075', 3733010500222813075, 3733010500222813075, 1, false, 0, NULL, NULL, NULL, 'cancelled', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'serial', NULL, NULL, NULL, NULL, NULL, 3733010500222813075, NULL, NULL, NULL, 0, NULL, 175, 1798445815803, 1798445815849, 1798445815849, 'cancelled', '4cfd92ec61b574b658c6e2b96f6b26bb57a57ff7a9a94a1d853e54d15e06f8d9', NULL, 7, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 7731335560867751160, '', NULL),
-	(16, 'conformance', 'serial', 7731335560867751160, 7731335560867751160, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'serial', NULL, NULL, NULL, NULL, NULL, 7731335560867751160, NULL, NULL, NULL, 0, NULL, 104, 1798445815849, 1798445815849, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, '', NULL),
-	(18, 'conformance', 'dump-927bcbbde403~ccuzjb6e4uzzqldnhwdfqy3ky7o', 5706235882469280669, 5706235882469280669, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-ab5125c21074', NULL, NULL, 17, 6273452060035139940, 'kept', 6273452060035139940, NULL, NULL, NULL, 0, NULL, 223, 1798445817825, 1798445817825, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(21, 'conformance', 'dump-2a320b3cba39', 7139621583847318580, 7139621583847318580, 1, false, 4294967297, '19e560b7eb940b76adea6238f0969b9ee24345d719102d35e68abacd4762fefc', 'owner-267a38b36fb6', 1798445883317, 'running', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-ab5125c21074', NULL, NULL, NULL, NULL, NULL, 7139621583847318580, NULL, NULL, NULL, 0, NULL, 132, 1798445821112, 1798445823317, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(17, 'conformance', 'dump-927bcbbde403~6273452060035139940', 6273452060035139940, 6273452060035139940, 1, false, 4294967297, NULL, NULL, NULL, 'continued', 3, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-ab5125c21074', NULL, NULL, NULL, NULL, NULL, 6273452060035139940, NULL, NULL, NULL, 0, NULL, 414, 1798445815955, 1798445818023, 1798445818023, 'continued', 'a244de248973e9ff7fcc4c270312cd99469be633165e5a218f4c7af96d4185a6', NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(19, 'conformance', 'dump-927bcbbde403', 1807873420178018685, 6273452060035139940, 2, false, 4294967297, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-ab5125c21074', NULL, NULL, NULL, NULL, NULL, 6273452060035139940, NULL, NULL, NULL, 0, NULL, 116, 1798445818023, 1798445818023, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(20, 'conformance', 'dump-ba90afd82708', 1334988391793713402, 1334988391793713402, 1, false, 4294967298, 'e0707266d8dcfb4dcd8887eab6889dadb45c6f5bbf9ddb139952a9eacfca8a5c', 'owner-536615459bd5', 1798445880742, 'running', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-ab5125c21074', NULL, NULL, NULL, NULL, NULL, 1334988391793713402, NULL, NULL, NULL, 1, NULL, 116, 1798445818168, 1798445820553, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(23, 'conformance', 'dump-cb23c3cb985d', 7996329993703412794, 7996329993703412794, 1, false, 4294967297, 'cc1c37f29b05b73260afae57269b4fd1f763d56ae4488419e0ae95db5ae44f9e', NULL, 1798445888953, 'parked', 2, NULL, 2, '[{"id": "~budget ef4164fd6e2d508dfa558d1fc8fd852f 5 wait", "timer": {"wake_at": null, "delay_ms": null}}]', NULL, false, 'conformance', '0', 'queue-ab5125c21074', NULL, NULL, NULL, NULL, NULL, 7996329993703412794, NULL, NULL, NULL, 0, NULL, 248, 1798445826311, 1798445829091, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, '[{"id":"ef4164fd6e2d508dfa558d1fc8fd852f","unit":"usd","amount":"10","name":"budget-dbcf78e51368","key":"acme","chain":null,"then":"wait"}]'),
-	(25, 'dumped', 'nightly~run-1704ad0dc9a9', 5271316764752329924, 5271316764752329924, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'q', NULL, NULL, NULL, NULL, NULL, 5271316764752329924, NULL, NULL, NULL, 0, NULL, 1140, 1798445829350, 1798445829350, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(22, 'conformance', 'dump-aed68eb04104', 7166614870612889241, 7166614870612889241, 1, false, 4294967297, NULL, NULL, NULL, 'parked', 2, NULL, 2, '[{"id": "timer", "timer": {"wake_at": 1798445825977, "delay_ms": null}}]', 1798445825977, false, 'conformance', '0', 'queue-ab5125c21074', NULL, NULL, NULL, NULL, NULL, 7166614870612889241, NULL, NULL, NULL, 0, NULL, 215, 1798445823466, 1798445825977, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL);
+	(1, 'conformance', 'dump-c855f241e3fb', 6767147314432928140, 6767147314432928140, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-6b08cc1d852e', NULL, NULL, NULL, NULL, NULL, 6767147314432928140, NULL, NULL, NULL, 0, NULL, 116, 1798450567935, 1798450567935, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(2, 'conformance', 'dump-0b3f1b4b5c59', 6096283583821739703, 6096283583821739703, 1, true, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', NULL, NULL, 1798454169251, NULL, NULL, NULL, 6096283583821739703, NULL, NULL, NULL, 0, NULL, 100, 1798450569251, 1798450569251, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(3, 'conformance', 'lanes-ee82761aec84', 3315111280768408701, 3315111280768408701, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-11c748b9756b', NULL, NULL, NULL, NULL, NULL, 3315111280768408701, NULL, NULL, NULL, 0, NULL, 116, 1798450570432, 1798450570432, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 'acme', 1, NULL, NULL, NULL, NULL),
+	(4, 'conformance', 'lanes-7b7eae3f7a1f', 2016316229751198379, 2016316229751198379, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-11c748b9756b', NULL, NULL, NULL, NULL, NULL, 2016316229751198379, NULL, NULL, NULL, 0, NULL, 116, 1798450572041, 1798450572041, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 'globex', NULL, NULL, NULL, NULL, NULL),
+	(7, 'conformance', 'dump-76e636caa3b7~cjin6omyyw2v44ci2ogkoqdfj6q', 7527200925465770103, 7527200925465770103, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-6b08cc1d852e', NULL, NULL, 5, 883281817235669541, 'open', 883281817235669541, NULL, NULL, NULL, 0, NULL, 222, 1798450574263, 1798450574263, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(6, 'conformance', 'dump-76e636caa3b7~cqttvz6brrobmgqr3gn45bbjrz7', 622195670085394274, 622195670085394274, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-6b08cc1d852e', NULL, NULL, 5, 883281817235669541, 'done', 883281817235669541, NULL, NULL, NULL, 0, NULL, 232, 1798450574251, 1798450574346, 1798450574346, 'completed', 'fa6e5718bd5d9417beaa3c279f83459c1c26d04df67ecbcdd5a0083389af72ab', NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(5, 'conformance', 'dump-76e636caa3b7', 883281817235669541, 883281817235669541, 1, false, 4294967297, '3538cb2898fafe480ef3d2099792c9103d4923058d36577d8e0b6edce360e53d', NULL, 1798450634214, 'parked', 5, NULL, 5, '[{"id": "open", "child": {"key": "open"}}, {"id": "mail", "message": {"key": "k", "name": "mail"}}]', NULL, false, 'conformance', '0', 'queue-6b08cc1d852e', NULL, NULL, NULL, NULL, NULL, 883281817235669541, NULL, NULL, NULL, 0, NULL, 709, 1798450573232, 1798450574397, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(8, 'conformance', 'dump-d879ffdfb117', 8095333792082660876, 8095333792082660876, 1, false, 4294967298, NULL, NULL, NULL, 'running', 4, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-6b08cc1d852e', NULL, NULL, NULL, NULL, NULL, 8095333792082660876, NULL, NULL, NULL, 0, NULL, 347, 1798450574495, 1798450575821, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(9, 'conformance', 'dump-eaf823645be1', 3702497666715800222, 3702497666715800222, 1, false, 4294967298, NULL, NULL, NULL, 'running', 4, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-6b08cc1d852e', NULL, NULL, NULL, NULL, NULL, 3702497666715800222, 1798450576914, 3, 1798451176914, 0, NULL, 284, 1798450575863, 1798450576914, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(10, 'conformance', 'dump-ab52acc54e7f', 3036979584073775541, 3036979584073775541, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-6b08cc1d852e', NULL, NULL, NULL, NULL, NULL, 3036979584073775541, NULL, NULL, NULL, 0, NULL, 120, 1798450576948, 1798450578019, 1798450578019, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(11, 'conformance', 'dump-baf317e01721', 8330169434381748785, 8330169434381748785, 1, false, 4294967297, NULL, NULL, NULL, 'failed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-6b08cc1d852e', NULL, NULL, NULL, NULL, NULL, 8330169434381748785, NULL, NULL, NULL, 0, NULL, 120, 1798450578050, 1798450579345, 1798450579345, 'failed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(12, 'conformance', 'dump-1472933297b2', 2745206504085090341, 2745206504085090341, 1, false, 4294967297, NULL, NULL, NULL, 'cancelled', 3, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-6b08cc1d852e', NULL, NULL, NULL, NULL, NULL, 2745206504085090341, 1798450580633, 2, NULL, 0, NULL, 190, 1798450579394, 1798450580636, 1798450580636, 'cancelled', 'a723364d1fcd892c771c8d912aed4007e60b5995ed3239220993916027c3b112', NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(13, 'conformance', 'dump-9aa3caaa620f', 7244886915070113944, 7244886915070113944, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-6b08cc1d852e', NULL, NULL, NULL, NULL, NULL, 7244886915070113944, NULL, NULL, NULL, 0, NULL, 120, 1798450580676, 1798450581735, 1798450581735, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(14, 'conformance', 'dump-8a08575461d9', 202404453341535152, 202404453341535152, 1, false, 4294967297, NULL, NULL, NULL, 'deleted', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-6b08cc1d852e', NULL, NULL, NULL, NULL, NULL, 202404453341535152, NULL, NULL, NULL, 0, NULL, 0, 1798450581769, 1798450582919, 1798450582916, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, 'a request of a client', NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(15, 'conformance', 'serial~6205499852304682744', 6205499852304682744, 6205499852304682744, 1, false, 0, NULL, NULL, NULL, 'cancelled', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'serial', NULL, NULL, NULL, NULL, NULL, 6205499852304682744, NULL, NULL, NULL, 0, NULL, 175, 1798450582929, 1798450582936, 1798450582936, 'cancelled', '4cfd92ec61b574b658c6e2b96f6b26bb57a57ff7a9a94a1d853e54d15e06f8d9', NULL, 7, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 305001161785728392, '', NULL),
+	(16, 'conformance', 'serial', 305001161785728392, 305001161785728392, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'serial', NULL, NULL, NULL, NULL, NULL, 305001161785728392, NULL, NULL, NULL, 0, NULL, 104, 1798450582936, 1798450582936, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, '', NULL),
+	(18, 'conformance', 'dump-258a0b4fee84~cxjrp4ek427w3vot6qltsqbdem7', 8721793730030904758, 8721793730030904758, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-6b08cc1d852e', NULL, NULL, 17, 297415135153550245, 'kept', 297415135153550245, NULL, NULL, NULL, 0, NULL, 222, 1798450584171, 1798450584171, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(21, 'conformance', 'dump-81800c5c7ffb', 3558854011430448525, 3558854011430448525, 1, false, 4294967297, '480d591d4c2742b0bcb6e955cd3126c949685aad721bd7ee31e22d5a19b8ca36', 'owner-185a40b9e96d', 1798450646671, 'running', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-6b08cc1d852e', NULL, NULL, NULL, NULL, NULL, 3558854011430448525, NULL, NULL, NULL, 0, NULL, 132, 1798450585655, 1798450586671, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(17, 'conformance', 'dump-258a0b4fee84~297415135153550245', 297415135153550245, 297415135153550245, 1, false, 4294967297, NULL, NULL, NULL, 'continued', 3, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-6b08cc1d852e', NULL, NULL, NULL, NULL, NULL, 297415135153550245, NULL, NULL, NULL, 0, NULL, 414, 1798450582985, 1798450584227, 1798450584227, 'continued', '5fb6d5789b3f84dafbd395d0d1e2bbae88acfbcbd65c8b10f97b16519d7a4777', NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(19, 'conformance', 'dump-258a0b4fee84', 2781928580316079150, 297415135153550245, 2, false, 4294967297, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-6b08cc1d852e', NULL, NULL, NULL, NULL, NULL, 297415135153550245, NULL, NULL, NULL, 0, NULL, 116, 1798450584227, 1798450584227, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(20, 'conformance', 'dump-de737623497f', 91712848296893183, 91712848296893183, 1, false, 4294967298, 'fe55e5dede11b869f225ff17968b956405caaa29449de0b12c4e971c0d1ae213', 'owner-4844995b3c64', 1798450645523, 'running', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-6b08cc1d852e', NULL, NULL, NULL, NULL, NULL, 91712848296893183, NULL, NULL, NULL, 1, NULL, 116, 1798450584274, 1798450585440, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(23, 'conformance', 'dump-d2adbce3ff7d', 1833120460994754213, 1833120460994754213, 1, false, 4294967297, '732dbe49f70fdbfd1e395aec1b0ddd35f2ea859bd20119dafcff8c91356c69dc', NULL, 1798450648666, 'parked', 2, NULL, 2, '[{"id": "~budget 7c3f049edfdb64ee952e1ae61a3a4fbb 5 wait", "timer": {"wake_at": null, "delay_ms": null}}]', NULL, false, 'conformance', '0', 'queue-6b08cc1d852e', NULL, NULL, NULL, NULL, NULL, 1833120460994754213, NULL, NULL, NULL, 0, NULL, 248, 1798450587723, 1798450588683, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, '[{"id":"7c3f049edfdb64ee952e1ae61a3a4fbb","unit":"usd","amount":"10","name":"budget-666d50c78c43","key":"acme","chain":null,"then":"wait"}]'),
+	(25, 'dumped', 'nightly~run-a1c002454f42', 7875243164064750686, 7875243164064750686, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'q', NULL, NULL, NULL, NULL, NULL, 7875243164064750686, NULL, NULL, NULL, 0, NULL, 1140, 1798450588715, 1798450588715, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(22, 'conformance', 'dump-992b328cca9c', 6912311084999048192, 6912311084999048192, 1, false, 4294967297, NULL, NULL, NULL, 'parked', 2, NULL, 2, '[{"id": "timer", "timer": {"wake_at": 1798450587613, "delay_ms": null}}]', 1798450587613, false, 'conformance', '0', 'queue-6b08cc1d852e', NULL, NULL, NULL, NULL, NULL, 6912311084999048192, NULL, NULL, NULL, 0, NULL, 215, 1798450586710, 1798450587613, NULL, NULL, NULL, NULL, 7, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL);
 INSERT INTO event_store.inbox VALUES
-	(5, 'message-751a57a10952', 1, 'mail', 'other', '{"x":1}', NULL, 1798445796644, false, NULL, NULL, '{"x":"Decimal"}', NULL, NULL, NULL, NULL),
-	(8, 'message-057ba65151b5', 1, 'mail', NULL, '{"text":"é\\u0000"}', NULL, 1798445799355, true, 3, 1798445799355, NULL, NULL, NULL, NULL, NULL),
-	(19, 'message-da09a348aabe', 1, 'mail', NULL, 'null', NULL, 1798445817960, false, NULL, NULL, NULL, NULL, NULL, NULL, NULL);
+	(5, 'message-59aa5984c357', 1, 'mail', 'other', '{"x":1}', NULL, 1798450574459, false, NULL, NULL, '{"x":"Decimal"}', NULL, NULL, NULL, NULL),
+	(8, 'message-284be80d9dc6', 1, 'mail', NULL, '{"text":"é\\u0000"}', NULL, 1798450575821, true, 3, 1798450575821, NULL, NULL, NULL, NULL, NULL),
+	(19, 'message-06a7a6081119', 1, 'mail', NULL, 'null', NULL, 1798450584217, false, NULL, NULL, NULL, NULL, NULL, NULL, NULL);
 INSERT INTO event_store.lane_changes OVERRIDING SYSTEM VALUE VALUES
-	(2, 'conformance/queue-6585ea512a6c', 'globex', 0, NULL);
+	(2, 'conformance/queue-11c748b9756b', 'globex', 0, NULL);
 INSERT INTO event_store.lanes VALUES
-	('conformance/queue-6585ea512a6c', 'acme', -4413971845027192628, 'conformance@0', 7, false, 1, true, NULL, 1, 0);
+	('conformance/queue-11c748b9756b', 'acme', -4413971845027192628, 'conformance@0', 7, false, 1, true, NULL, 1, 0);
 INSERT INTO event_store.large_values VALUES
 	('conformance', '8dd8c429f56aeaccae1c540f78a366e07f80c0a73bb128291b6bca3ba349abc9', '\x226c6172676522', NULL, NULL, NULL);
 INSERT INTO event_store.leader_leases VALUES
-	('dumped', 'somebody', 1, 1798445830930, NULL, 1000);
+	('dumped', 'somebody', 1, 1798450589901, NULL, 1000);
 INSERT INTO event_store.limits OVERRIDING SYSTEM VALUE VALUES
-	(1, 'conformance', 'queue-6585ea512a6c', '*', NULL, 0, NULL, NULL, NULL, 1798445787327);
+	(1, 'conformance', 'queue-11c748b9756b', '*', NULL, 0, NULL, NULL, NULL, 1798450570380);
 INSERT INTO event_store.metas VALUES
 	(5, 1, 4294967297, '{"step":2}', 'nightly', '{a,b}', 'loading');
 INSERT INTO event_store.namespaces VALUES
 	('dumped', NULL, false);
 INSERT INTO event_store.nodes VALUES
-	('timers.old', 'timers', '0.1.0', '{redrives}', 1798445829966);
+	('timers.old', 'timers', '0.1.0', '{redrives}', 1798450588904);
 INSERT INTO event_store.outbox OVERRIDING SYSTEM VALUE VALUES
-	(1, 1, 'loom.notify-resume.v1', 'conformance/dump-507c42bbfca4', '{"namespace" : "conformance", "execution" : "dump-507c42bbfca4", "incarnation" : "1632495381017379819", "queue" : "queue-ab5125c21074", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798445783264, 0, NULL),
-	(2, 3, 'loom.notify-resume.v1', 'conformance/lanes-47b583d5a1f3', '{"namespace" : "conformance", "execution" : "lanes-47b583d5a1f3", "incarnation" : "5088296874376107080", "queue" : "queue-6585ea512a6c", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798445787442, 0, NULL),
-	(3, 4, 'loom.notify-resume.v1', 'conformance/lanes-5ad29651c32b', '{"namespace" : "conformance", "execution" : "lanes-5ad29651c32b", "incarnation" : "6096542488827431660", "queue" : "queue-6585ea512a6c", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798445789705, 0, NULL),
-	(4, 5, 'loom.notify-resume.v1', 'conformance/dump-ae02f6e22386', '{"namespace" : "conformance", "execution" : "dump-ae02f6e22386", "incarnation" : "8595694426705727616", "queue" : "queue-ab5125c21074", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798445793118, 0, NULL),
-	(5, 6, 'loom.notify-resume.v1', 'conformance/dump-ae02f6e22386~c7dw3aiyrjuhlhjn352cesa6s6j', '{"namespace":"conformance","execution":"dump-ae02f6e22386~c7dw3aiyrjuhlhjn352cesa6s6j","incarnation":"7184555852870331508","queue":"queue-ab5125c21074","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798445795573, 0, NULL),
-	(6, 7, 'loom.notify-resume.v1', 'conformance/dump-ae02f6e22386~cxm7x4kf766w6bowf5ggvbdhyqr', '{"namespace":"conformance","execution":"dump-ae02f6e22386~cxm7x4kf766w6bowf5ggvbdhyqr","incarnation":"3834300344468204138","queue":"queue-ab5125c21074","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798445795729, 0, NULL),
-	(7, 6, 'loom.child-done.v1', 'conformance/dump-ae02f6e22386', '{"namespace" : "conformance", "parent" : "dump-ae02f6e22386", "parent_incarnation" : "8595694426705727616", "child_key" : "done", "child" : "dump-ae02f6e22386~c7dw3aiyrjuhlhjn352cesa6s6j", "child_incarnation" : "7184555852870331508", "status" : "completed", "sequence" : 2}', NULL, 1798445796205, 0, NULL),
-	(8, 5, 'loom.execution-parked.v1', 'conformance/dump-ae02f6e22386', '{"namespace" : "conformance", "execution" : "dump-ae02f6e22386", "incarnation" : "8595694426705727616", "park_seq" : 5, "wait_kinds" : ["child","message"]}', NULL, 1798445796431, 0, NULL),
-	(9, 8, 'loom.notify-resume.v1', 'conformance/dump-2d9851ba1477', '{"namespace" : "conformance", "execution" : "dump-2d9851ba1477", "incarnation" : "5902926696966204888", "queue" : "queue-ab5125c21074", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798445796785, 0, NULL),
-	(10, 8, 'loom.execution-parked.v1', 'conformance/dump-2d9851ba1477', '{"namespace" : "conformance", "execution" : "dump-2d9851ba1477", "incarnation" : "5902926696966204888", "park_seq" : 2, "wait_kinds" : ["message"]}', NULL, 1798445799262, 0, NULL),
-	(11, 8, 'loom.notify-resume.v1', 'conformance/dump-2d9851ba1477', '{"namespace" : "conformance", "execution" : "dump-2d9851ba1477", "incarnation" : "5902926696966204888", "queue" : "queue-ab5125c21074", "workflow" : "conformance", "reason" : "send", "sequence" : 4}', NULL, 1798445799355, 0, NULL),
-	(12, 9, 'loom.notify-resume.v1', 'conformance/dump-5819b18ae63a', '{"namespace" : "conformance", "execution" : "dump-5819b18ae63a", "incarnation" : "6362709019975315440", "queue" : "queue-ab5125c21074", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798445799431, 0, NULL),
-	(13, 9, 'loom.execution-parked.v1', 'conformance/dump-5819b18ae63a', '{"namespace" : "conformance", "execution" : "dump-5819b18ae63a", "incarnation" : "6362709019975315440", "park_seq" : 2, "wait_kinds" : ["timer"]}', NULL, 1798445802173, 0, NULL),
-	(14, 9, 'loom.execution-parked.v1', 'conformance/dump-5819b18ae63a', '{"namespace":"conformance","execution":"dump-5819b18ae63a","incarnation":"6362709019975315440","park_seq":2,"wait_kinds":[]}', NULL, 1798445802199, 0, NULL),
-	(15, 9, 'loom.notify-resume.v1', 'conformance/dump-5819b18ae63a', '{"namespace":"conformance","execution":"dump-5819b18ae63a","incarnation":"6362709019975315440","queue":"queue-ab5125c21074","workflow":"conformance","reason":"cancel","sequence":4}', NULL, 1798445802199, 0, NULL),
-	(16, 10, 'loom.notify-resume.v1', 'conformance/dump-bc80cb378b3d', '{"namespace" : "conformance", "execution" : "dump-bc80cb378b3d", "incarnation" : "4015339689902680331", "queue" : "queue-ab5125c21074", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798445802291, 0, NULL),
-	(17, 11, 'loom.notify-resume.v1', 'conformance/dump-52513826a845', '{"namespace" : "conformance", "execution" : "dump-52513826a845", "incarnation" : "2180661586955072786", "queue" : "queue-ab5125c21074", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798445804931, 0, NULL),
-	(18, 12, 'loom.notify-resume.v1', 'conformance/dump-b93d51a7970c', '{"namespace" : "conformance", "execution" : "dump-b93d51a7970c", "incarnation" : "7121857487663654363", "queue" : "queue-ab5125c21074", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798445808149, 0, NULL),
-	(19, 12, 'loom.notify-resume.v1', 'conformance/dump-b93d51a7970c', '{"namespace":"conformance","execution":"dump-b93d51a7970c","incarnation":"7121857487663654363","queue":null,"workflow":"conformance","reason":"cancel","sequence":2}', NULL, 1798445810588, 0, NULL),
-	(20, 13, 'loom.notify-resume.v1', 'conformance/dump-0034792828b1', '{"namespace" : "conformance", "execution" : "dump-0034792828b1", "incarnation" : "1180123538319546452", "queue" : "queue-ab5125c21074", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798445810662, 0, NULL),
-	(21, 14, 'loom.notify-resume.v1', 'conformance/dump-952d5de03498', '{"namespace" : "conformance", "execution" : "dump-952d5de03498", "incarnation" : "8930623582803086899", "queue" : "queue-ab5125c21074", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798445813074, 0, NULL),
-	(22, 15, 'loom.notify-resume.v1', 'conformance/serial', '{"namespace":"conformance","execution":"serial","incarnation":"3733010500222813075","queue":"serial","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798445815803, 0, NULL),
-	(23, 16, 'loom.notify-resume.v1', 'conformance/serial', '{"namespace":"conformance","execution":"serial","incarnation":"7731335560867751160","queue":"serial","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798445815849, 0, NULL),
-	(24, 17, 'loom.notify-resume.v1', 'conformance/dump-927bcbbde403', '{"namespace" : "conformance", "execution" : "dump-927bcbbde403", "incarnation" : "6273452060035139940", "queue" : "queue-ab5125c21074", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798445815955, 0, NULL),
-	(25, 18, 'loom.notify-resume.v1', 'conformance/dump-927bcbbde403~ccuzjb6e4uzzqldnhwdfqy3ky7o', '{"namespace":"conformance","execution":"dump-927bcbbde403~ccuzjb6e4uzzqldnhwdfqy3ky7o","incarnation":"5706235882469280669","queue":"queue-ab5125c21074","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798445817825, 0, NULL),
-	(26, 17, 'loom.notify-resume.v1', 'conformance/dump-927bcbbde403', '{"namespace" : "conformance", "execution" : "dump-927bcbbde403", "incarnation" : "6273452060035139940", "queue" : null, "workflow" : "conformance", "reason" : "send", "sequence" : 2}', NULL, 1798445817960, 0, NULL),
-	(27, 19, 'loom.notify-resume.v1', 'conformance/dump-927bcbbde403', '{"namespace":"conformance","execution":"dump-927bcbbde403","incarnation":"1807873420178018685","queue":"queue-ab5125c21074","workflow":"conformance","reason":"continued","sequence":1}', NULL, 1798445818023, 0, NULL),
-	(28, 20, 'loom.notify-resume.v1', 'conformance/dump-ba90afd82708', '{"namespace" : "conformance", "execution" : "dump-ba90afd82708", "incarnation" : "1334988391793713402", "queue" : "queue-ab5125c21074", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798445818168, 0, NULL),
-	(29, 20, 'loom.notify-resume.v1', 'conformance/dump-ba90afd82708', '{"namespace" : "conformance", "execution" : "dump-ba90afd82708", "incarnation" : "1334988391793713402", "queue" : "queue-ab5125c21074", "workflow" : "conformance", "reason" : "released", "sequence" : 1}', NULL, 1798445820667, 0, NULL),
-	(30, 21, 'loom.notify-resume.v1', 'conformance/dump-2a320b3cba39', '{"namespace" : "conformance", "execution" : "dump-2a320b3cba39", "incarnation" : "7139621583847318580", "queue" : "queue-ab5125c21074", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798445821112, 0, NULL),
-	(31, 22, 'loom.notify-resume.v1', 'conformance/dump-aed68eb04104', '{"namespace" : "conformance", "execution" : "dump-aed68eb04104", "incarnation" : "7166614870612889241", "queue" : "queue-ab5125c21074", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798445823466, 0, NULL),
-	(32, 22, 'loom.execution-parked.v1', 'conformance/dump-aed68eb04104', '{"namespace" : "conformance", "execution" : "dump-aed68eb04104", "incarnation" : "7166614870612889241", "park_seq" : 2, "wait_kinds" : ["timer"]}', NULL, 1798445825977, 0, NULL),
-	(33, 23, 'loom.notify-resume.v1', 'conformance/dump-cb23c3cb985d', '{"namespace" : "conformance", "execution" : "dump-cb23c3cb985d", "incarnation" : "7996329993703412794", "queue" : "queue-ab5125c21074", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798445826311, 0, NULL),
-	(34, 23, 'loom.execution-parked.v1', 'conformance/dump-cb23c3cb985d', '{"namespace":"conformance","execution":"dump-cb23c3cb985d","incarnation":"7996329993703412794","park_seq":2,"wait_kinds":["timer"]}', NULL, 1798445829091, 0, NULL),
-	(35, 0, 'loom.execution-parked.v1', 'dumped/nightly~schedule', '{"namespace":"dumped","execution":"nightly~schedule","incarnation":"0","park_seq":0,"wait_kinds":["schedule"]}', NULL, 1798445829195, 0, NULL),
-	(36, 25, 'loom.notify-resume.v1', 'dumped/nightly~run-1704ad0dc9a9', '{"namespace":"dumped","execution":"nightly~run-1704ad0dc9a9","incarnation":"5271316764752329924","queue":"q","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798445829350, 0, NULL),
-	(37, 22, 'loom.execution-parked.v1', 'conformance/dump-aed68eb04104', '{"namespace":"conformance","execution":"dump-aed68eb04104","incarnation":"7166614870612889241","park_seq":2,"wait_kinds":["timer"]}', NULL, 1798445829679, 0, NULL);
+	(1, 1, 'loom.notify-resume.v1', 'conformance/dump-c855f241e3fb', '{"namespace" : "conformance", "execution" : "dump-c855f241e3fb", "incarnation" : "6767147314432928140", "queue" : "queue-6b08cc1d852e", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798450567935, 0, NULL),
+	(2, 3, 'loom.notify-resume.v1', 'conformance/lanes-ee82761aec84', '{"namespace" : "conformance", "execution" : "lanes-ee82761aec84", "incarnation" : "3315111280768408701", "queue" : "queue-11c748b9756b", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798450570432, 0, NULL),
+	(3, 4, 'loom.notify-resume.v1', 'conformance/lanes-7b7eae3f7a1f', '{"namespace" : "conformance", "execution" : "lanes-7b7eae3f7a1f", "incarnation" : "2016316229751198379", "queue" : "queue-11c748b9756b", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798450572041, 0, NULL),
+	(4, 5, 'loom.notify-resume.v1', 'conformance/dump-76e636caa3b7', '{"namespace" : "conformance", "execution" : "dump-76e636caa3b7", "incarnation" : "883281817235669541", "queue" : "queue-6b08cc1d852e", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798450573232, 0, NULL),
+	(5, 6, 'loom.notify-resume.v1', 'conformance/dump-76e636caa3b7~cqttvz6brrobmgqr3gn45bbjrz7', '{"namespace":"conformance","execution":"dump-76e636caa3b7~cqttvz6brrobmgqr3gn45bbjrz7","incarnation":"622195670085394274","queue":"queue-6b08cc1d852e","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798450574251, 0, NULL),
+	(6, 7, 'loom.notify-resume.v1', 'conformance/dump-76e636caa3b7~cjin6omyyw2v44ci2ogkoqdfj6q', '{"namespace":"conformance","execution":"dump-76e636caa3b7~cjin6omyyw2v44ci2ogkoqdfj6q","incarnation":"7527200925465770103","queue":"queue-6b08cc1d852e","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798450574263, 0, NULL),
+	(7, 6, 'loom.child-done.v1', 'conformance/dump-76e636caa3b7', '{"namespace" : "conformance", "parent" : "dump-76e636caa3b7", "parent_incarnation" : "883281817235669541", "child_key" : "done", "child" : "dump-76e636caa3b7~cqttvz6brrobmgqr3gn45bbjrz7", "child_incarnation" : "622195670085394274", "status" : "completed", "sequence" : 2}', NULL, 1798450574346, 0, NULL),
+	(8, 5, 'loom.execution-parked.v1', 'conformance/dump-76e636caa3b7', '{"namespace" : "conformance", "execution" : "dump-76e636caa3b7", "incarnation" : "883281817235669541", "park_seq" : 5, "wait_kinds" : ["child","message"]}', NULL, 1798450574397, 0, NULL),
+	(9, 8, 'loom.notify-resume.v1', 'conformance/dump-d879ffdfb117', '{"namespace" : "conformance", "execution" : "dump-d879ffdfb117", "incarnation" : "8095333792082660876", "queue" : "queue-6b08cc1d852e", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798450574495, 0, NULL),
+	(10, 8, 'loom.execution-parked.v1', 'conformance/dump-d879ffdfb117', '{"namespace" : "conformance", "execution" : "dump-d879ffdfb117", "incarnation" : "8095333792082660876", "park_seq" : 2, "wait_kinds" : ["message"]}', NULL, 1798450575782, 0, NULL),
+	(11, 8, 'loom.notify-resume.v1', 'conformance/dump-d879ffdfb117', '{"namespace" : "conformance", "execution" : "dump-d879ffdfb117", "incarnation" : "8095333792082660876", "queue" : "queue-6b08cc1d852e", "workflow" : "conformance", "reason" : "send", "sequence" : 4}', NULL, 1798450575821, 0, NULL),
+	(12, 9, 'loom.notify-resume.v1', 'conformance/dump-eaf823645be1', '{"namespace" : "conformance", "execution" : "dump-eaf823645be1", "incarnation" : "3702497666715800222", "queue" : "queue-6b08cc1d852e", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798450575863, 0, NULL),
+	(13, 9, 'loom.execution-parked.v1', 'conformance/dump-eaf823645be1', '{"namespace" : "conformance", "execution" : "dump-eaf823645be1", "incarnation" : "3702497666715800222", "park_seq" : 2, "wait_kinds" : ["timer"]}', NULL, 1798450576910, 0, NULL),
+	(14, 9, 'loom.execution-parked.v1', 'conformance/dump-eaf823645be1', '{"namespace":"conformance","execution":"dump-eaf823645be1","incarnation":"3702497666715800222","park_seq":2,"wait_kinds":[]}', NULL, 1798450576914, 0, NULL),
+	(15, 9, 'loom.notify-resume.v1', 'conformance/dump-eaf823645be1', '{"namespace":"conformance","execution":"dump-eaf823645be1","incarnation":"3702497666715800222","queue":"queue-6b08cc1d852e","workflow":"conformance","reason":"cancel","sequence":4}', NULL, 1798450576914, 0, NULL),
+	(16, 10, 'loom.notify-resume.v1', 'conformance/dump-ab52acc54e7f', '{"namespace" : "conformance", "execution" : "dump-ab52acc54e7f", "incarnation" : "3036979584073775541", "queue" : "queue-6b08cc1d852e", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798450576948, 0, NULL),
+	(17, 11, 'loom.notify-resume.v1', 'conformance/dump-baf317e01721', '{"namespace" : "conformance", "execution" : "dump-baf317e01721", "incarnation" : "8330169434381748785", "queue" : "queue-6b08cc1d852e", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798450578050, 0, NULL),
+	(18, 12, 'loom.notify-resume.v1', 'conformance/dump-1472933297b2', '{"namespace" : "conformance", "execution" : "dump-1472933297b2", "incarnation" : "2745206504085090341", "queue" : "queue-6b08cc1d852e", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798450579394, 0, NULL),
+	(19, 12, 'loom.notify-resume.v1', 'conformance/dump-1472933297b2', '{"namespace":"conformance","execution":"dump-1472933297b2","incarnation":"2745206504085090341","queue":null,"workflow":"conformance","reason":"cancel","sequence":2}', NULL, 1798450580633, 0, NULL),
+	(20, 13, 'loom.notify-resume.v1', 'conformance/dump-9aa3caaa620f', '{"namespace" : "conformance", "execution" : "dump-9aa3caaa620f", "incarnation" : "7244886915070113944", "queue" : "queue-6b08cc1d852e", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798450580676, 0, NULL),
+	(21, 14, 'loom.notify-resume.v1', 'conformance/dump-8a08575461d9', '{"namespace" : "conformance", "execution" : "dump-8a08575461d9", "incarnation" : "202404453341535152", "queue" : "queue-6b08cc1d852e", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798450581769, 0, NULL),
+	(22, 15, 'loom.notify-resume.v1', 'conformance/serial', '{"namespace":"conformance","execution":"serial","incarnation":"6205499852304682744","queue":"serial","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798450582929, 0, NULL),
+	(23, 16, 'loom.notify-resume.v1', 'conformance/serial', '{"namespace":"conformance","execution":"serial","incarnation":"305001161785728392","queue":"serial","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798450582936, 0, NULL),
+	(24, 17, 'loom.notify-resume.v1', 'conformance/dump-258a0b4fee84', '{"namespace" : "conformance", "execution" : "dump-258a0b4fee84", "incarnation" : "297415135153550245", "queue" : "queue-6b08cc1d852e", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798450582985, 0, NULL),
+	(25, 18, 'loom.notify-resume.v1', 'conformance/dump-258a0b4fee84~cxjrp4ek427w3vot6qltsqbdem7', '{"namespace":"conformance","execution":"dump-258a0b4fee84~cxjrp4ek427w3vot6qltsqbdem7","incarnation":"8721793730030904758","queue":"queue-6b08cc1d852e","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798450584171, 0, NULL),
+	(26, 17, 'loom.notify-resume.v1', 'conformance/dump-258a0b4fee84', '{"namespace" : "conformance", "execution" : "dump-258a0b4fee84", "incarnation" : "297415135153550245", "queue" : null, "workflow" : "conformance", "reason" : "send", "sequence" : 2}', NULL, 1798450584217, 0, NULL),
+	(27, 19, 'loom.notify-resume.v1', 'conformance/dump-258a0b4fee84', '{"namespace":"conformance","execution":"dump-258a0b4fee84","incarnation":"2781928580316079150","queue":"queue-6b08cc1d852e","workflow":"conformance","reason":"continued","sequence":1}', NULL, 1798450584227, 0, NULL),
+	(28, 20, 'loom.notify-resume.v1', 'conformance/dump-de737623497f', '{"namespace" : "conformance", "execution" : "dump-de737623497f", "incarnation" : "91712848296893183", "queue" : "queue-6b08cc1d852e", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798450584274, 0, NULL),
+	(29, 20, 'loom.notify-resume.v1', 'conformance/dump-de737623497f', '{"namespace" : "conformance", "execution" : "dump-de737623497f", "incarnation" : "91712848296893183", "queue" : "queue-6b08cc1d852e", "workflow" : "conformance", "reason" : "released", "sequence" : 1}', NULL, 1798450585489, 0, NULL),
+	(30, 21, 'loom.notify-resume.v1', 'conformance/dump-81800c5c7ffb', '{"namespace" : "conformance", "execution" : "dump-81800c5c7ffb", "incarnation" : "3558854011430448525", "queue" : "queue-6b08cc1d852e", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798450585655, 0, NULL),
+	(31, 22, 'loom.notify-resume.v1', 'conformance/dump-992b328cca9c', '{"namespace" : "conformance", "execution" : "dump-992b328cca9c", "incarnation" : "6912311084999048192", "queue" : "queue-6b08cc1d852e", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798450586710, 0, NULL),
+	(32, 22, 'loom.execution-parked.v1', 'conformance/dump-992b328cca9c', '{"namespace" : "conformance", "execution" : "dump-992b328cca9c", "incarnation" : "6912311084999048192", "park_seq" : 2, "wait_kinds" : ["timer"]}', NULL, 1798450587613, 0, NULL),
+	(33, 23, 'loom.notify-resume.v1', 'conformance/dump-d2adbce3ff7d', '{"namespace" : "conformance", "execution" : "dump-d2adbce3ff7d", "incarnation" : "1833120460994754213", "queue" : "queue-6b08cc1d852e", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798450587723, 0, NULL),
+	(34, 23, 'loom.execution-parked.v1', 'conformance/dump-d2adbce3ff7d', '{"namespace":"conformance","execution":"dump-d2adbce3ff7d","incarnation":"1833120460994754213","park_seq":2,"wait_kinds":["timer"]}', NULL, 1798450588683, 0, NULL),
+	(35, 0, 'loom.execution-parked.v1', 'dumped/nightly~schedule', '{"namespace":"dumped","execution":"nightly~schedule","incarnation":"0","park_seq":0,"wait_kinds":["schedule"]}', NULL, 1798450588692, 0, NULL),
+	(36, 25, 'loom.notify-resume.v1', 'dumped/nightly~run-a1c002454f42', '{"namespace":"dumped","execution":"nightly~run-a1c002454f42","incarnation":"7875243164064750686","queue":"q","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798450588715, 0, NULL),
+	(37, 22, 'loom.execution-parked.v1', 'conformance/dump-992b328cca9c', '{"namespace":"conformance","execution":"dump-992b328cca9c","incarnation":"6912311084999048192","park_seq":2,"wait_kinds":["timer"]}', NULL, 1798450588831, 0, NULL);
 INSERT INTO event_store.pins VALUES
 	(13, 'operator', 'to be looked at', NULL);
+INSERT INTO event_store.placements VALUES
+	('*', 'main');
 INSERT INTO event_store.polls VALUES
-	('conformance', 'queue-6585ea512a6c', 'conformance@0', 'owner-690b3ac7c723', 1798445789533, NULL, NULL),
-	('dumped', 'q', 'conformance@0', 'worker', 1798445821015, NULL, NULL);
+	('conformance', 'queue-11c748b9756b', 'conformance@0', 'owner-b5b3ef1eccce', 1798450571979, NULL, NULL),
+	('dumped', 'q', 'conformance@0', 'worker', 1798450585608, NULL, NULL);
 INSERT INTO event_store.queues VALUES
-	('conformance', 'queue-6585ea512a6c', true, 1798445792970, NULL, 0);
+	('conformance', 'queue-11c748b9756b', true, 1798450573187, NULL, 0);
 INSERT INTO event_store.rates VALUES
-	('conformance', 'rate-248eda5c46de', '', 1798445826205000, 1000000000000000, 0, 1798445826205, 2798445840000, '{}', 0);
+	('conformance', 'rate-e36fd10779f0', '', 1798450587684000, 1000000000000000, 0, 1798450587684, 2798450640000, '{}', 0);
 INSERT INTO event_store.refusals VALUES
-	(1, 20, 4294967297, 'events', 'stale', 4294967298, 1, 1798445820874, 1798445820874);
+	(1, 20, 4294967297, 'events', 'stale', 4294967298, 1, 1798450585559, 1798450585559);
 INSERT INTO event_store.repairs OVERRIDING SYSTEM VALUE VALUES
-	(1, 22, 1798445829679, NULL, '["head-behind: wake_at is 1 in the head, but 1798445825977 by the log"]', '{"head":{"wake_at":1},"edges":[]}', NULL);
+	(1, 22, 1798450588831, NULL, '["head-behind: wake_at is 1 in the head, but 1798450587613 by the log"]', '{"head":{"wake_at":1},"edges":[]}', NULL);
 INSERT INTO event_store.reports OVERRIDING SYSTEM VALUE VALUES
-	(1, 5, 'answer', 0, '["The","cat"]', 4294967297, 1798445795449);
+	(1, 5, 'answer', 0, '["The","cat"]', 4294967297, 1798450574238);
 INSERT INTO event_store.reservations VALUES
-	('conformance', 'ef4164fd6e2d508dfa558d1fc8fd852f', 7996329993703412794, 4294967297, 0, '7.5');
+	('conformance', '7c3f049edfdb64ee952e1ae61a3a4fbb', 1833120460994754213, 4294967297, 0, '7.5');
 INSERT INTO event_store.restores VALUES
-	(2, 'dumped', 'postgres', 1798445830388);
+	(2, 'dumped', 'postgres', 1798450588986);
 INSERT INTO event_store.schedules VALUES
-	('dumped', 'nightly', 8581589697950734598, 3, '0 3 * * *', 'Europe/Berlin', NULL, 0, 'skip', 'latest', '{"workflow":"conformance","queue":"q","recreate":false}', 1798445829195, NULL, true, 'so that it stays as it is', NULL, NULL, NULL, 1798445829426, NULL, 1, 'nightly~run-1704ad0dc9a9', false, NULL, 0, NULL, NULL, NULL, NULL, false, NULL, NULL, 'null', NULL, NULL, NULL, NULL);
+	('dumped', 'nightly', 4105690268693231317, 3, '0 3 * * *', 'Europe/Berlin', NULL, 0, 'skip', 'latest', '{"workflow":"conformance","queue":"q","recreate":false}', 1798450588692, NULL, true, 'so that it stays as it is', NULL, NULL, NULL, 1798450588735, NULL, 1, 'nightly~run-a1c002454f42', false, NULL, 0, NULL, NULL, NULL, NULL, false, NULL, NULL, 'null', NULL, NULL, NULL, NULL);
 INSERT INTO event_store.seen_keys VALUES
-	('conformance', 'serial', 'call first', 3733010500222813075, 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', '{"execution":{"namespace":"conformance","execution_id":"serial","incarnation":"3733010500222813075"},"chain":"3733010500222813075","token":"0","status":"pending","created":true}', 1798445815803),
-	('conformance', 'serial', 'chain 3733010500222813075', 3733010500222813075, NULL, NULL, 1798445815849),
-	('conformance', 'serial', 'call replacement', 7731335560867751160, 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', '{"execution":{"namespace":"conformance","execution_id":"serial","incarnation":"7731335560867751160"},"chain":"7731335560867751160","token":"0","status":"pending","created":true}', 1798445815849);
+	('conformance', 'serial', 'call first', 6205499852304682744, 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', '{"execution":{"namespace":"conformance","execution_id":"serial","incarnation":"6205499852304682744"},"chain":"6205499852304682744","token":"0","status":"pending","created":true}', 1798450582929),
+	('conformance', 'serial', 'chain 6205499852304682744', 6205499852304682744, NULL, NULL, 1798450582936),
+	('conformance', 'serial', 'call replacement', 305001161785728392, 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', '{"execution":{"namespace":"conformance","execution_id":"serial","incarnation":"305001161785728392"},"chain":"305001161785728392","token":"0","status":"pending","created":true}', 1798450582936);
+INSERT INTO event_store.shards VALUES
+	('main', 'http://127.0.0.1:7300', true);
+INSERT INTO event_store.splits VALUES
+	('b', '1', 'main', '{dumped}', 'planned', NULL, NULL, NULL);
 INSERT INTO event_store.store VALUES
-	(true, 2, '{flow-control,redrives,replay-2,replay-3,replay-4,replay-5,replay-6,replay-7,schedules,shards,workflow-policies}', 7724265776536208597, 1, '2026-12-28 08:16:19.452833+00');
+	(true, 2, '{flow-control,redrives,replay-2,replay-3,replay-4,replay-5,replay-6,replay-7,schedules,shards,workflow-policies}', 7724286360844815597, 1, '2026-12-28 09:36:06.814985+00');
 INSERT INTO event_store.tallies VALUES
-	(60000, 'conformance', 'conformance', 1798445760000, 'cancelled', 0, 2, 0),
-	(60000, 'conformance', '', 1798445760000, 'cancelled', 0, 2, 0),
-	(60000, '', '', 1798445760000, 'cancelled', 0, 2, 0),
-	(1800000, 'conformance', 'conformance', 1798444800000, 'cancelled', 0, 2, 0),
-	(1800000, 'conformance', '', 1798444800000, 'cancelled', 0, 2, 0),
-	(1800000, '', '', 1798444800000, 'cancelled', 0, 2, 0),
-	(60000, 'conformance', 'conformance', 1798445760000, 'completed', 2000, 3, 7389),
-	(60000, 'conformance', '', 1798445760000, 'completed', 0, 4, 8021),
-	(60000, '', '', 1798445760000, 'completed', 0, 4, 8021),
-	(1800000, 'conformance', 'conformance', 1798444800000, 'completed', 2000, 3, 7389),
-	(1800000, 'conformance', '', 1798444800000, 'completed', 0, 4, 8021),
-	(1800000, '', '', 1798444800000, 'completed', 0, 4, 8021),
-	(60000, 'conformance', 'conformance', 1798445760000, 'completed', 600, 1, 632),
-	(1800000, 'conformance', 'conformance', 1798444800000, 'completed', 600, 1, 632),
-	(60000, 'conformance', 'conformance', 1798445760000, 'failed', 0, 1, 0),
-	(60000, 'conformance', '', 1798445760000, 'failed', 0, 1, 0),
-	(60000, '', '', 1798445760000, 'failed', 0, 1, 0),
-	(1800000, 'conformance', 'conformance', 1798444800000, 'failed', 0, 1, 0),
-	(1800000, 'conformance', '', 1798444800000, 'failed', 0, 1, 0),
-	(1800000, '', '', 1798444800000, 'failed', 0, 1, 0),
-	(60000, 'conformance', 'conformance', 1798445760000, 'started', 0, 19, 0),
-	(60000, 'conformance', '', 1798445760000, 'started', 0, 19, 0),
-	(60000, '', '', 1798445760000, 'started', 0, 19, 0),
-	(1800000, 'conformance', 'conformance', 1798444800000, 'started', 0, 22, 0),
-	(1800000, 'conformance', '', 1798444800000, 'started', 0, 22, 0),
-	(1800000, '', '', 1798444800000, 'started', 0, 23, 0),
-	(60000, 'conformance', 'conformance', 1798445820000, 'started', 0, 3, 0),
-	(60000, 'conformance', '', 1798445820000, 'started', 0, 3, 0),
-	(60000, '', '', 1798445820000, 'started', 0, 4, 0),
-	(60000, 'dumped', 'conformance', 1798445820000, 'started', 0, 1, 0),
-	(60000, 'dumped', '', 1798445820000, 'started', 0, 1, 0),
-	(1800000, 'dumped', 'conformance', 1798444800000, 'started', 0, 1, 0),
-	(1800000, 'dumped', '', 1798444800000, 'started', 0, 1, 0),
-	(60000, 'conformance', '', 1798445820000, 'waiting', 0, 9, 0),
-	(60000, 'dumped', '', 1798445820000, 'waiting', 0, 1, 0),
-	(60000, '', '', 1798445820000, 'waiting', 0, 10, 0),
-	(1800000, 'conformance', '', 1798444800000, 'waiting', 0, 9, 0),
-	(1800000, 'dumped', '', 1798444800000, 'waiting', 0, 1, 0),
-	(1800000, '', '', 1798444800000, 'waiting', 0, 10, 0);
+	(60000, 'conformance', 'conformance', 1798450560000, 'cancelled', 0, 2, 0),
+	(60000, 'conformance', '', 1798450560000, 'cancelled', 0, 2, 0),
+	(60000, '', '', 1798450560000, 'cancelled', 0, 2, 0),
+	(1800000, 'conformance', 'conformance', 1798450200000, 'cancelled', 0, 2, 0),
+	(1800000, 'conformance', '', 1798450200000, 'cancelled', 0, 2, 0),
+	(1800000, '', '', 1798450200000, 'cancelled', 0, 2, 0),
+	(60000, 'conformance', 'conformance', 1798450560000, 'completed', 1000, 3, 3277),
+	(60000, 'conformance', '', 1798450560000, 'completed', 0, 4, 3372),
+	(60000, '', '', 1798450560000, 'completed', 0, 4, 3372),
+	(1800000, 'conformance', 'conformance', 1798450200000, 'completed', 1000, 3, 3277),
+	(1800000, 'conformance', '', 1798450200000, 'completed', 0, 4, 3372),
+	(1800000, '', '', 1798450200000, 'completed', 0, 4, 3372),
+	(60000, 'conformance', 'conformance', 1798450560000, 'completed', 90, 1, 95),
+	(1800000, 'conformance', 'conformance', 1798450200000, 'completed', 90, 1, 95),
+	(60000, 'conformance', 'conformance', 1798450560000, 'failed', 0, 1, 0),
+	(60000, 'conformance', '', 1798450560000, 'failed', 0, 1, 0),
+	(60000, '', '', 1798450560000, 'failed', 0, 1, 0),
+	(1800000, 'conformance', 'conformance', 1798450200000, 'failed', 0, 1, 0),
+	(1800000, 'conformance', '', 1798450200000, 'failed', 0, 1, 0),
+	(1800000, '', '', 1798450200000, 'failed', 0, 1, 0),
+	(60000, 'conformance', 'conformance', 1798450560000, 'started', 0, 22, 0),
+	(60000, 'conformance', '', 1798450560000, 'started', 0, 22, 0),
+	(60000, '', '', 1798450560000, 'started', 0, 23, 0),
+	(1800000, 'conformance', 'conformance', 1798450200000, 'started', 0, 22, 0),
+	(1800000, 'conformance', '', 1798450200000, 'started', 0, 22, 0),
+	(1800000, '', '', 1798450200000, 'started', 0, 23, 0),
+	(60000, 'dumped', 'conformance', 1798450560000, 'started', 0, 1, 0),
+	(60000, 'dumped', '', 1798450560000, 'started', 0, 1, 0),
+	(1800000, 'dumped', 'conformance', 1798450200000, 'started', 0, 1, 0),
+	(1800000, 'dumped', '', 1798450200000, 'started', 0, 1, 0),
+	(60000, 'conformance', '', 1798450560000, 'waiting', 0, 9, 0),
+	(60000, 'dumped', '', 1798450560000, 'waiting', 0, 1, 0),
+	(60000, '', '', 1798450560000, 'waiting', 0, 10, 0),
+	(1800000, 'conformance', '', 1798450200000, 'waiting', 0, 9, 0),
+	(1800000, 'dumped', '', 1798450200000, 'waiting', 0, 1, 0),
+	(1800000, '', '', 1798450200000, 'waiting', 0, 10, 0);
 INSERT INTO event_store.tally_cursor VALUES
-	(true, 1798445829851, '{"conformance": 9, "dumped": 1, "": 10}', 'b42276e84b342c5c');
+	(true, 1798450588874, '{"conformance": 9, "dumped": 1, "": 10}', 'ce57b06ad8f3e249');
 INSERT INTO event_store.troubles VALUES
-	(11, 2180661586955072786, 0, 'conformance', 'f05de1efbe7cca16', 'conformance', 'failed', 1798445808035, false, '{"error": "failed", "message": "", "place": "", "source": "", "through": []}');
+	(11, 8330169434381748785, 0, 'conformance', 'f05de1efbe7cca16', 'conformance', 'failed', 1798450579345, false, '{"error": "failed", "message": "", "place": "", "source": "", "through": []}');
 INSERT INTO event_store.value_uses VALUES
 	(5, 'conformance', '8dd8c429f56aeaccae1c540f78a366e07f80c0a73bb128291b6bca3ba349abc9');
 INSERT INTO event_store.versions VALUES
-	('conformance', 'queue-6585ea512a6c', 'conformance', '0', 1798445789535),
-	('dumped', 'q', 'conformance', '0', 1798445821019);
+	('conformance', 'queue-11c748b9756b', 'conformance', '0', 1798450571980),
+	('dumped', 'q', 'conformance', '0', 1798450585609);
 INSERT INTO loom.migrations VALUES
-	('event_store', 1, '0001_event_store', '7064fd02befef122a8009acc7fc7a1ae58ae5a9ffa5a1e7b1a63f3a5f7350f7c', '2026-12-28 08:16:20.152483+00'),
-	('event_store', 2, '0002_records', '237e576b7c0c14b1b61aef5097d2278bcf911ab8936fbdfca64917f17e8f1fbb', '2026-12-28 08:16:20.191+00'),
-	('event_store', 3, '0003_lists', '2aa29979f7077ce36e80ad5f3dce8ae77d0cb3046637f8207afe3311c86c68fa', '2026-12-28 08:16:20.222236+00'),
-	('event_store', 4, '0004_reports', '71998c14109dbafa5798d9fe0e21bd6eb0f3888bd621d8da56d59f03f59f9df3', '2026-12-28 08:16:20.249677+00'),
-	('event_store', 5, '0005_versions', 'ec498d9cdc6c395fa541cfabed0956a653a5de7d8ddcc5c7e3234cf770293bcf', '2026-12-28 08:16:20.254581+00'),
-	('event_store', 6, '0006_append_v1', 'b37be9aa257f5a0933d9208d67e5305a5324262189f6704f609fe23d6a018162', '2026-12-28 08:16:20.300433+00'),
-	('event_store', 7, '0007_reads', '2f1b979a3b122c0364d83bdebb9c9a54c4e8b9b6a4d6c74092390c304482535c', '2026-12-28 08:16:20.320788+00'),
-	('event_store', 8, '0008_sets', '28cba0ff600ccfc3b94bd4370b77ba47408126e46add1a5b6e48a657b4b7927b', '2026-12-28 08:16:20.355483+00'),
-	('event_store', 9, '0009_prefixes', 'b6c5f5238bfe985cf4980d910cfc4ae8b175053763addbb4d5a7f2464f4ca19b', '2026-12-28 08:16:20.380272+00'),
-	('event_store', 10, '0010_server', '6be4e12d2a61928d40193c49858ee8bc89e93617b27733e4491cfb014776d49a', '2026-12-28 08:16:20.424222+00'),
-	('event_store', 11, '0011_types', 'f0b02f36a1c328b0022fde9609759bf0d15675e353f7d26774b34da5be632637', '2026-12-28 08:16:20.457492+00'),
-	('event_store', 12, '0012_heads', '1fa5167e49378cfd9d9ba1b686942a04b8376c30fe9dca3ed06580759cce27b2', '2026-12-28 08:16:20.486908+00'),
-	('event_store', 13, '0013_expiring', '5537f1d354c26d862929b7a1c6841bd8eb306036e95341767e0b5264bf6a5dfa', '2026-12-28 08:16:20.531798+00'),
-	('event_store', 14, '0014_descriptions', 'a402ccf9889552f0110f61086904b571144fd9df8de1c2a9db465035a25f3894', '2026-12-28 08:16:20.546988+00'),
-	('event_store', 15, '0015_audits', 'c3cff30e66ea0c07bdc0edab8b349f9f8b98c0d52899fea860f03cf5d06166cf', '2026-12-28 08:16:20.594154+00'),
-	('event_store', 16, '0016_approvals', '1a8b46c7cae8b72d66519c4aa80b702024f391d3e5af553194ab0bb894bf6e46', '2026-12-28 08:16:20.618765+00'),
-	('event_store', 17, '0017_awaited', '1c83ad74ed4797de3fbb578b6653636744dfd10b8ae998e116297ad6b061c132', '2026-12-28 08:16:20.623904+00'),
-	('event_store', 18, '0018_awaited_indexes', '36424bcc4d43da10c92aded6172590ed6d02c35b16be60d5d888ffd49cf7e6e4', '2026-12-28 08:16:20.660391+00'),
-	('event_store', 19, '0019_groups', 'b1d4968616d49095404b49e7aa740b7b43ae7e0955d7497a3863ecfca3ade2b7', '2026-12-28 08:16:20.728425+00'),
-	('event_store', 20, '0020_troubles', 'cc6c64015ecb6b48ecbeddac28dffe86ff8c594d3958dc1c2b82c10eb1e37d8c', '2026-12-28 08:16:20.737807+00'),
-	('event_store', 21, '0021_earlier_troubles', 'cbe8a0e33629f47d350de5528477726a4bf810fc1916509126c33059bca2a726', '2026-12-28 08:16:20.779609+00'),
-	('event_store', 22, '0022_lists', '4c773abcb9ab84a9fe1e6102d73d495f32cabdd41baad3714a6bd3d7826f2638', '2026-12-28 08:16:20.860379+00'),
-	('event_store', 23, '0023_rates', '09105196783fc41927116d0214e78d1560d487cb7c49f721bbaf411ae1d8099c', '2026-12-28 08:16:20.904583+00'),
-	('event_store', 24, '0024_schedules', '69aad8786f602d88edd311577b368db9a20da25a945e09c8f0f81e6d18bad9e2', '2026-12-28 08:16:20.926141+00'),
-	('event_store', 25, '0025_lane_indexes', '34f0784ead2af546f7bf6e2492691f5a588f3400fa1fa460e8ad8dfbe8ed9541', '2026-12-28 08:16:21.259724+00'),
-	('event_store', 26, '0026_rate_lines', '7c83835e2c95b22e2c3d2c466f75322f7c9892f5365df70eabda8d5a72466eb1', '2026-12-28 08:16:21.672462+00'),
-	('event_store', 27, '0027_schedule_limits', '3f03910eb7f673a7890a6ec53c3d45b025a2e887227d4814303668d384c6feef', '2026-12-28 08:16:21.703937+00'),
-	('event_store', 28, '0028_successors', '401685ecf562aab552cdb851fedaeadcf19b051a56354058bce838acfa50283c', '2026-12-28 08:16:21.815044+00'),
-	('event_store', 29, '0029_costs_and_heartbeats', '84856435d89226a5b008c6fa057b4c5d385210340b8cc3f8ef10b3d2685b83f0', '2026-12-28 08:16:21.938821+00'),
-	('event_store', 30, '0030_objects', '17e218649df93495205bcb4116818b669ef30735a3c5e624bf354e83e423fd3e', '2026-12-28 08:16:22.024532+00'),
-	('event_store', 31, '0031_budgets', '7d1e599dcfc962b59bd2e5c2dabdc9792c76288669a129bb41bae2bec03d63e7', '2026-12-28 08:16:22.094223+00'),
-	('event_store', 32, '0032_shards', '1d50330c255e71a4852fa8e8853f0d340dc6effc9d4db3ada531764b81924b01', '2026-12-28 08:16:22.110209+00'),
-	('retention', 1, '0001_policies_sweeps_archives', 'a2e3d6aa3592591d8f3fed74c3c615c1963b3b7aa5dd4ec12f85df1057fbbb6f', '2026-12-28 08:16:22.190753+00'),
-	('retention', 2, '0002_batches', 'a5d84baca4b74d7a2f83acdc188ce220b19aff49ca59c3b7e124ae9db23135c9', '2026-12-28 08:16:22.22253+00'),
-	('retention', 3, '0003_sweep_keys', 'f220c60288f48ca6e12a9ef89199ee6e37eee2a5eb61997032212b07a6d10c70', '2026-12-28 08:16:22.256787+00'),
-	('event_store', 33, '0033_erasure', '1a607d25405c2657debbe8f00703a8c094aa499128c0d60fd831636d79d3dd64', '2026-12-28 08:16:22.298236+00'),
-	('timers', 1, '0001_timers', '1d0aca609213c92ef782d663ad08d3f1ec10bc4ab157edb0db09ef80a55a1988', '2026-12-28 08:16:22.326151+00'),
-	('retention', 4, '0004_erasures', '509d95cf8b0e7a6fb802910ee451c93c310f6f34680c60d53b2b1722ba4bedc6', '2026-12-28 08:16:22.403126+00');
+	('event_store', 1, '0001_event_store', '7064fd02befef122a8009acc7fc7a1ae58ae5a9ffa5a1e7b1a63f3a5f7350f7c', '2026-12-28 09:36:07.098371+00'),
+	('event_store', 2, '0002_records', '237e576b7c0c14b1b61aef5097d2278bcf911ab8936fbdfca64917f17e8f1fbb', '2026-12-28 09:36:07.112697+00'),
+	('event_store', 3, '0003_lists', '2aa29979f7077ce36e80ad5f3dce8ae77d0cb3046637f8207afe3311c86c68fa', '2026-12-28 09:36:07.117601+00'),
+	('event_store', 4, '0004_reports', '71998c14109dbafa5798d9fe0e21bd6eb0f3888bd621d8da56d59f03f59f9df3', '2026-12-28 09:36:07.121847+00'),
+	('event_store', 5, '0005_versions', 'ec498d9cdc6c395fa541cfabed0956a653a5de7d8ddcc5c7e3234cf770293bcf', '2026-12-28 09:36:07.128168+00'),
+	('event_store', 6, '0006_append_v1', 'b37be9aa257f5a0933d9208d67e5305a5324262189f6704f609fe23d6a018162', '2026-12-28 09:36:07.132434+00'),
+	('event_store', 7, '0007_reads', '2f1b979a3b122c0364d83bdebb9c9a54c4e8b9b6a4d6c74092390c304482535c', '2026-12-28 09:36:07.134512+00'),
+	('event_store', 8, '0008_sets', '28cba0ff600ccfc3b94bd4370b77ba47408126e46add1a5b6e48a657b4b7927b', '2026-12-28 09:36:07.136235+00'),
+	('event_store', 9, '0009_prefixes', 'b6c5f5238bfe985cf4980d910cfc4ae8b175053763addbb4d5a7f2464f4ca19b', '2026-12-28 09:36:07.139465+00'),
+	('event_store', 10, '0010_server', '6be4e12d2a61928d40193c49858ee8bc89e93617b27733e4491cfb014776d49a', '2026-12-28 09:36:07.146907+00'),
+	('event_store', 11, '0011_types', 'f0b02f36a1c328b0022fde9609759bf0d15675e353f7d26774b34da5be632637', '2026-12-28 09:36:07.152066+00'),
+	('event_store', 12, '0012_heads', '1fa5167e49378cfd9d9ba1b686942a04b8376c30fe9dca3ed06580759cce27b2', '2026-12-28 09:36:07.157338+00'),
+	('event_store', 13, '0013_expiring', '5537f1d354c26d862929b7a1c6841bd8eb306036e95341767e0b5264bf6a5dfa', '2026-12-28 09:36:07.163338+00'),
+	('event_store', 14, '0014_descriptions', 'a402ccf9889552f0110f61086904b571144fd9df8de1c2a9db465035a25f3894', '2026-12-28 09:36:07.16715+00'),
+	('event_store', 15, '0015_audits', 'c3cff30e66ea0c07bdc0edab8b349f9f8b98c0d52899fea860f03cf5d06166cf', '2026-12-28 09:36:07.176127+00'),
+	('event_store', 16, '0016_approvals', '1a8b46c7cae8b72d66519c4aa80b702024f391d3e5af553194ab0bb894bf6e46', '2026-12-28 09:36:07.186394+00'),
+	('event_store', 17, '0017_awaited', '1c83ad74ed4797de3fbb578b6653636744dfd10b8ae998e116297ad6b061c132', '2026-12-28 09:36:07.191941+00'),
+	('event_store', 18, '0018_awaited_indexes', '36424bcc4d43da10c92aded6172590ed6d02c35b16be60d5d888ffd49cf7e6e4', '2026-12-28 09:36:07.196881+00'),
+	('event_store', 19, '0019_groups', 'b1d4968616d49095404b49e7aa740b7b43ae7e0955d7497a3863ecfca3ade2b7', '2026-12-28 09:36:07.216843+00'),
+	('event_store', 20, '0020_troubles', 'cc6c64015ecb6b48ecbeddac28dffe86ff8c594d3958dc1c2b82c10eb1e37d8c', '2026-12-28 09:36:07.223709+00'),
+	('event_store', 21, '0021_earlier_troubles', 'cbe8a0e33629f47d350de5528477726a4bf810fc1916509126c33059bca2a726', '2026-12-28 09:36:07.231001+00'),
+	('event_store', 22, '0022_lists', '4c773abcb9ab84a9fe1e6102d73d495f32cabdd41baad3714a6bd3d7826f2638', '2026-12-28 09:36:07.246838+00'),
+	('event_store', 23, '0023_rates', '09105196783fc41927116d0214e78d1560d487cb7c49f721bbaf411ae1d8099c', '2026-12-28 09:36:07.253892+00'),
+	('event_store', 24, '0024_schedules', '69aad8786f602d88edd311577b368db9a20da25a945e09c8f0f81e6d18bad9e2', '2026-12-28 09:36:07.261419+00'),
+	('event_store', 25, '0025_lane_indexes', '34f0784ead2af546f7bf6e2492691f5a588f3400fa1fa460e8ad8dfbe8ed9541', '2026-12-28 09:36:07.273128+00'),
+	('event_store', 26, '0026_rate_lines', '7c83835e2c95b22e2c3d2c466f75322f7c9892f5365df70eabda8d5a72466eb1', '2026-12-28 09:36:07.277784+00'),
+	('event_store', 27, '0027_schedule_limits', '3f03910eb7f673a7890a6ec53c3d45b025a2e887227d4814303668d384c6feef', '2026-12-28 09:36:07.281559+00'),
+	('event_store', 28, '0028_successors', '401685ecf562aab552cdb851fedaeadcf19b051a56354058bce838acfa50283c', '2026-12-28 09:36:07.287433+00'),
+	('event_store', 29, '0029_costs_and_heartbeats', '84856435d89226a5b008c6fa057b4c5d385210340b8cc3f8ef10b3d2685b83f0', '2026-12-28 09:36:07.293177+00'),
+	('event_store', 30, '0030_objects', '17e218649df93495205bcb4116818b669ef30735a3c5e624bf354e83e423fd3e', '2026-12-28 09:36:07.298676+00'),
+	('event_store', 31, '0031_budgets', '7d1e599dcfc962b59bd2e5c2dabdc9792c76288669a129bb41bae2bec03d63e7', '2026-12-28 09:36:07.309265+00'),
+	('event_store', 32, '0032_shards', '1d50330c255e71a4852fa8e8853f0d340dc6effc9d4db3ada531764b81924b01', '2026-12-28 09:36:07.314518+00'),
+	('retention', 1, '0001_policies_sweeps_archives', 'a2e3d6aa3592591d8f3fed74c3c615c1963b3b7aa5dd4ec12f85df1057fbbb6f', '2026-12-28 09:36:07.329972+00'),
+	('retention', 2, '0002_batches', 'a5d84baca4b74d7a2f83acdc188ce220b19aff49ca59c3b7e124ae9db23135c9', '2026-12-28 09:36:07.33622+00'),
+	('retention', 3, '0003_sweep_keys', 'f220c60288f48ca6e12a9ef89199ee6e37eee2a5eb61997032212b07a6d10c70', '2026-12-28 09:36:07.341571+00'),
+	('event_store', 33, '0033_erasure', '1a607d25405c2657debbe8f00703a8c094aa499128c0d60fd831636d79d3dd64', '2026-12-28 09:36:07.347134+00'),
+	('timers', 1, '0001_timers', '1d0aca609213c92ef782d663ad08d3f1ec10bc4ab157edb0db09ef80a55a1988', '2026-12-28 09:36:07.351695+00'),
+	('retention', 4, '0004_erasures', '509d95cf8b0e7a6fb802910ee451c93c310f6f34680c60d53b2b1722ba4bedc6', '2026-12-28 09:36:07.363857+00');
 INSERT INTO retention.archive_copies VALUES
 	('n/batch', 7, 'n', 'e', 7, NULL, 1, '[]', '', '', false);
 INSERT INTO retention.archives VALUES
@@ -4090,7 +4093,7 @@ INSERT INTO retention.erasure_notes VALUES
 INSERT INTO retention.erasures VALUES
 	('e', 'n', 'nobody', 3, '{"id":"e","namespace":"n","subject":"nobody","execution_id":null,"root":null,"reason":null,"force":false,"requested_by":null,"requested_at":3,"is_repeat":false,"state":"running","done_at":null,"executions":0,"archived":0,"large_values":0,"schedules":0,"remaining":{},"remnants":[],"beyond_reach":[]}', NULL, 0, 0);
 INSERT INTO retention.installation VALUES
-	('03412666219742744');
+	('6780334740062328');
 INSERT INTO retention.new_batches VALUES
 	('n/batch', 1, 2, false);
 INSERT INTO retention.policies VALUES
@@ -4100,8 +4103,8 @@ INSERT INTO retention.searched_batches VALUES
 INSERT INTO retention.sweeps VALUES
 	(1, false, '{"started_at":1,"dry_run":false,"finished":true,"counts":{},"items":[]}', 0);
 INSERT INTO timers.timers VALUES
-	('n', 'e', 7, 4, 'timer', 'redrive', 1798445830080, 0, NULL, 0, NULL, 1798445830080),
-	('n', 'e', 7, 2, 'timer', 'wake', 1798445830078, 0, 'claim', 1798445831105, NULL, 1798445830078);
+	('n', 'e', 7, 4, 'timer', 'redrive', 1798450588945, 0, NULL, 0, NULL, 1798450588945),
+	('n', 'e', 7, 2, 'timer', 'wake', 1798450588944, 0, 'claim', 1798450589947, NULL, 1798450588944);
 SELECT pg_catalog.setval('event_store.approvals_number_seq', 1, true);
 SELECT pg_catalog.setval('event_store.edges_edge_seq', 3, true);
 SELECT pg_catalog.setval('event_store.heads_head_seq', 25, true);
