@@ -1,6 +1,6 @@
 import pytest
 
-from tools.bench import document, sizes
+from tools.bench import document, shards, sizes
 from tools.bench.document import BENCHMARKS, SIZING, wait_until_quiet
 from tools.bench.peers.document import README, update_document
 from tools.bench.targets import retention
@@ -58,6 +58,7 @@ def test_the_benchmarks_of_sizes_write_every_section_of_their_page():
         bench.add(name, 1234)
     sections = sizes.format_sections([row], sizes.Messages(publisher_ms=0.2, reader_ms=0.1))
     sections |= retention.format_sections(bench)
+    sections |= {"shards": shards.format_rows([shards.Row(has_hop=False, cpu_ms=[1], wal_bytes=[1])] * 2)}
 
     page = replace_sections(sections, SIZING)
 
