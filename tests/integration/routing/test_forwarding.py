@@ -327,7 +327,7 @@ async def test_a_write_that_meets_the_fence_is_forwarded(postgres, monkeypatch):
 
 
 async def test_a_sender_is_only_refused_on_another_shard():
-    """A message between two namespaces of one shard works as before."""
+    """A message between two namespaces of one shard is accepted."""
     async with run_shards({"default": "b", "near": "b"}) as shards:
         ask = shards["main"].client.ask
         await asyncio.gather(*(ask(start(namespace=name)) for name in ("default", "near", "far")))

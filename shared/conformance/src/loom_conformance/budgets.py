@@ -138,7 +138,7 @@ async def a_new_key_replaces_the_old_one(harness: Harness) -> None:
 
 @SUITE.case
 async def children_and_next_runs_inherit_budgets(harness: Harness) -> None:
-    """Those of a cleanup never raise."""
+    """The budgets of a cleanup never raise."""
     parent = await _start(harness, budget := replace(mint_budget(), then="raise"))
 
     child = await parent.start_child("a", code_version="0")
