@@ -140,6 +140,41 @@ async def test_an_event_store_that_stops_ends_its_forwarded_polls(shards):
         await polling
 
 
+@pytest.mark.parametrize("query", ["wait=5m", "wait=5m&queue=default", "id=a&wait=5m&if_exists=replace"])
+async def test_an_event_store_that_stops_accepts_its_waiting_writes_once(shards, query):
+    """Neither has a key, so after an error their callers could only guess."""
+    main, b = shards["main"], shards["b"]
+    started = asyncio.create_task(main.http.post(f"{ROOT}/workflows/greet?{query}", json=["Ada"]))
+    await b.wait_for_polls(1)
+    (id,) = await list_ids(b)
+    asked = asyncio.create_task(main.http.post(f"{ROOT}/executions/{id}/ask/hello", json="tea"))
+    await b.wait_for_polls(2)
+
+    await main.server.stop()
+
+    assert [(each.status_code, each.json()["id"]) for each in (await started, await asked)] == 2 * [(202, id)]
+    (message,) = (await b.client.ask(c.ReadInbox(namespace="default", execution_id=id))).items
+    assert (await list_ids(b), message.message_id) == ([id], (await asked).json()["message_id"])
+
+
+@pytest.mark.parametrize(("headers", "status"), [({}, 500), ({"Idempotency-Key": "k"}, 503)])
+async def test_a_waiting_write_in_doubt_is_only_repeated_with_a_key(shards, headers, status):
+    """The start has taken effect, but its shard refuses the repetition."""
+    started = asyncio.create_task(shards["main"].http.post(f"{ROOT}/workflows/greet?wait=5m", headers=headers))
+    await shards["b"].wait_for_polls(1)
+    store = shards["b"].store
+
+    async def refuse_starts(call):
+        if isinstance(call, c.Start):
+            raise Busy
+        return await store.memory.ask(call)
+
+    store.ask = refuse_starts
+    await shards["main"].server.stop()
+
+    assert ((await started).status_code, "may or may not" in (await started).text) == (status, True)
+
+
 async def test_polls_that_fill_their_room_block_no_other_call(shards, monkeypatch):
     """There is room for one poll."""
     monkeypatch.setattr(hops, "ROOM_BYTES", 2 * hops.REQUEST_BYTES)

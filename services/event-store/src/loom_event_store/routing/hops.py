@@ -120,8 +120,7 @@ class Hop:
         except StoreUnavailable as error:
             if self.task.cancelled() or isinstance(error.__cause__, transport.Unreachable) or not self._is_unrepeatable:
                 raise
-            lost = StoreUnavailable(f"{error.detail}; the request may or may not have taken effect", **error.extensions)
-            return problem_response(lost, self._request.path, 500)  # after a 503, clients would send it again
+            return respond_in_doubt(error, self._request, 500)  # after a 503, clients would send it again
 
     @property
     def _is_unrepeatable(self) -> bool:
@@ -162,6 +161,12 @@ class Hop:
         error = StoreUnavailable("the event store is stopping: connect again") if task.cancelled() else task.exception()
         if error is not None and not self._response.done():
             self._response.set_exception(error)
+
+
+def respond_in_doubt(error: StoreUnavailable, request: Request, status: int) -> Response:
+    """Return the response to a write whose outcome is unknown."""
+    lost = StoreUnavailable(f"{error.detail}; the request may or may not have taken effect", **error.extensions)
+    return problem_response(lost, request.path, status)
 
 
 def _copy_headers(headers: Headers) -> dict[str, str]:

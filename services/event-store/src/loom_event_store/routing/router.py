@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import secrets
 from contextlib import suppress
 from dataclasses import replace
 from functools import partial
@@ -13,14 +14,15 @@ from starlette.responses import Response
 
 from loom import tracing
 from loom.client.http import decode_response, error_of
-from loom.errors import LoomError, StoreUnavailable
+from loom.errors import Contended, LoomError, StoreUnavailable
 from loom.kernel import calls as c
 from loom.wire.codec import NOWHERE, VIA_HEADER, body_of, url_of
 from loom_event_store.routing.all_shards import ask_all
-from loom_event_store.routing.hops import KEYS, VIA, Hop, Peer
+from loom_event_store.routing.hops import KEYS, VIA, Hop, Peer, respond_in_doubt
 from loom_event_store.routing.merges import list_common
 from loom_event_store.routing.reach import PATH_OF, Reach, classify
 from loom_event_store.routing.shard_map import ShardMap
+from loom_event_store.routing.waits import asks_to_wait, drop_wait, is_waiting_write
 from loom_servicekit.api.routes import Act, Request, Route
 from loom_servicekit.database.tables import Elsewhere, is_elsewhere
 from loom_servicekit.http.hang_ups import wait_for_hang_up
@@ -120,16 +122,41 @@ class Router:
         shard = self.shards.placements.locate(namespace)
         if not self._forwards or NOWHERE in via or shard in via or self.shards.name in via:
             self.shards.check(namespace)
+        if is_waiting_write(template, request):
+            return await self._forward_waiting_write(shard, template, request)
         is_poll = bool(getattr(call, "wait_ms", 0))
         is_wait = is_poll or (request.method == "GET" and (call is None or isinstance(call, c.ReadEvents)))
+        return await self._hop(shard, template, request, {}, is_wait=is_wait, is_poll=is_poll)
+
+    async def _forward_waiting_write(self, shard: str, template: str, request: Request) -> Response:
+        """If this process stops meanwhile, repeat the request without its wait, so that the caller gets its 202.
+
+        A request without an idempotency key gets one for this. Its caller can't repeat it, so must never get a 503.
+        """
+        key = {} if read_header(request.headers, b"idempotency-key") else {"idempotency-key": secrets.token_hex(16)}
+        try:
+            return await self._hop(shard, template, request, key, is_wait=True)
+        except StoreUnavailable:
+            if not self._is_stopping:
+                raise
+        with suppress(Contended):
+            response = await self._hop(shard, template, drop_wait(request), key, is_wait=False)
+            if "retry-after" not in response.headers:
+                return response
+        return respond_in_doubt(StoreUnavailable("the event store is stopping"), request, 500 if key else 503)
+
+    async def _hop(
+        self, shard: str, template: str, request: Request, more: dict[str, str], *, is_wait: bool, is_poll: bool = False
+    ) -> Response:
+        """Send the request with `more` headers. With `is_wait`, a stop of this process ends it."""
         if is_wait and self._is_stopping:
             raise StoreUnavailable("the event store is stopping: connect again")
         request.drop_body()  # a shard that is down must not use up the room of this one's requests
         request.may_wait()  # the same for a batch, whose body stays
         with tracing.client_request(request.method, template, held=is_poll) as trace:
             tracing.annotate(shard=shard)
-            headers = {**trace, VIA.decode(): ",".join([*via, self.shards.name])}
-            hop = Hop(self._open_peer(shard), request, headers, may_wait=is_poll or _asks_to_wait(request))
+            headers = {**trace, **more, VIA.decode(): ",".join([*_read_via(request.headers), self.shards.name])}
+            hop = Hop(self._open_peer(shard), request, headers, may_wait=is_poll or asks_to_wait(template, request))
             if is_wait:
                 self._waits.add(hop.task)
                 hop.task.add_done_callback(self._waits.discard)
@@ -197,12 +224,6 @@ async def _pause(request: Request) -> bool:
         await asyncio.wait_for(wait_for_hang_up(request.receive), AGAIN_S)
         return True
     return False
-
-
-def _asks_to_wait(request: Request) -> bool:
-    """Return whether a request for clients, or for a stream, may stay open."""
-    is_stream = b"event-stream" in (read_header(request.headers, b"accept") or b"") or request.path.endswith("/updates")
-    return is_stream or b"wait=" in request.query or "/ask/" in request.path
 
 
 def _read_via(headers: Headers) -> list[str]:
