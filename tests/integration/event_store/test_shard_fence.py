@@ -144,7 +144,7 @@ async def test_foreign_call_fails_alone_in_a_shared_statement(subject, owner):
 
 async def is_blocked(database, task):
     """Return True once the task waits for the map's lock, and False if it ends instead."""
-    waits = "SELECT 1 FROM pg_stat_activity WHERE datname = current_database() AND wait_event = 'relation'"
+    waits = "SELECT 1 FROM pg_stat_activity WHERE datname = current_database() AND wait_event = 'advisory'"
 
     async def is_decided():
         return task.done() or await fetch(database.owner, waits)
@@ -158,7 +158,7 @@ async def has_lock(request, owner):
     """Install the fence, or its mutant."""
     if not request.param:
         text = SCHEMA.read("functions/shards.sql")
-        await owner.connection.execute(text.replace("LOCK TABLE placements IN ROW SHARE MODE;", ""))
+        await owner.connection.execute(text.replace("pg_advisory_xact_lock_shared", ""))
     await placements.install_fence(owner)
     return request.param
 

@@ -6,10 +6,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 
 MAIN = "main"
-"""The name of the first shard, and of a database that was never split."""
-
-OTHERS = "*"
-"""Stands for all namespaces without a placement of their own."""
+"""The name of the first shard, and of a database that was never split. It has all namespaces without a placement."""
 
 FRESH_S = 1.0
 """The time for which a map is valid, from before it was read. A new owner waits this long after the old one's fence."""
@@ -29,7 +26,7 @@ class Placements:
 
     def locate(self, namespace: str) -> str:
         """Return the name of the namespace's shard."""
-        return self.shards.get(namespace) or self.shards.get(OTHERS, MAIN)
+        return self.shards.get(namespace, MAIN)
 
     def is_here(self, namespace: str) -> bool:
         return self.locate(namespace) == self.own

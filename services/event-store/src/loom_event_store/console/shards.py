@@ -13,7 +13,6 @@ from loom.errors import StoreUnavailable
 from loom.ids import Namespace
 from loom.kernel import calls as c
 from loom_event_store.console.visit import Visit
-from loom_event_store.placements import OTHERS
 from loom_event_store.routing.router import Router
 from loom_servicekit.api.dispatcher import make_request
 from loom_servicekit.database.tables import Elsewhere
@@ -69,4 +68,4 @@ async def list_foreign_namespaces(visit: Visit) -> set[Namespace]:
     placed = (name for name, shard in router.shards.placements.shards.items() if shard in router.list_others())
     bodies = await router.glance(NAMESPACES, visit.request.scope["headers"])
     listed = (name for body in bodies.values() for name in json.loads(body))
-    return {Namespace(name) for name in (*placed, *listed) if name != OTHERS}
+    return {Namespace(name) for name in (*placed, *listed)}

@@ -53,7 +53,7 @@ async def install_fence(at: Statements) -> None:
 
 
 async def _run_between_writes(at: Statements, work: Callable[[], Awaitable[object]]) -> None:
-    """Run a transaction that locks a table. If that takes long, let the waiting writes pass, and try again."""
+    """Run a transaction that locks out writes. If that takes long, let the waiting writes pass, and try again."""
     for wait_ms in LOCK_WAITS_MS:
         try:
             async with at.connection.transaction(isolation="read_committed"):

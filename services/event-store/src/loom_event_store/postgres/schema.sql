@@ -745,7 +745,7 @@ CREATE TABLE event_store.shards (
 );
 
 CREATE TABLE event_store.placements (
-    namespace text COLLATE "C" PRIMARY KEY, -- `*` stands for all others
+    namespace text COLLATE "C" PRIMARY KEY, -- `main` has all that are missing here
     shard     text COLLATE "C" NOT NULL
 );
 

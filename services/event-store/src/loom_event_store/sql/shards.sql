@@ -6,7 +6,7 @@ SELECT name, url, is_own, ARRAY(SELECT namespace FROM own.placements WHERE shard
 
 -- name: lock_placements (postgres)
 -- waits for every transaction that has passed the fence, but for no reader
-LOCK TABLE own.placements IN EXCLUSIVE MODE;
+SELECT pg_advisory_xact_lock(own.placements_lock());
 
 -- name: clear_placements (postgres)
 WITH cleared AS (DELETE FROM own.shards) DELETE FROM own.placements;

@@ -8,16 +8,19 @@ CREATE OR REPLACE FUNCTION event_store.owns_head(bigint) RETURNS boolean LANGUAG
 
 -- Return whether the map has the namespace on this shard. Every shard owns its rows without a namespace.
 CREATE OR REPLACE FUNCTION event_store.is_placed_here(p_namespace text) RETURNS boolean
-LANGUAGE plpgsql STABLE SET plan_cache_mode = force_generic_plan AS $$
+LANGUAGE plpgsql STABLE AS $$
 BEGIN
-    RETURN p_namespace IS NULL OR (
-        SELECT is_own FROM event_store.shards WHERE name = coalesce(
-            (SELECT shard FROM event_store.placements WHERE namespace = p_namespace COLLATE "C"),
-            (SELECT shard FROM event_store.placements WHERE namespace = '*'),
-            'main'
-        )
-    ) IS NOT FALSE;
+    PERFORM FROM event_store.shards WHERE NOT is_own AND name = coalesce(
+        (SELECT shard FROM event_store.placements WHERE namespace = p_namespace COLLATE "C"), 'main'
+    );
+    RETURN NOT FOUND OR p_namespace IS NULL;
 END
+$$;
+
+-- Return the number of the map's advisory lock. Writers share it, and a change of the map holds it alone.
+CREATE OR REPLACE FUNCTION event_store.placements_lock() RETURNS bigint
+LANGUAGE sql IMMUTABLE AS $$
+    SELECT hashtextextended('loom.placements', 0)
 $$;
 
 -- Return the namespace of a key such as `shop` or `shop/invoice`. Null for `/`, which is retention's default policy.
@@ -54,24 +57,30 @@ $$;
 
 -- Refuse the row unless this database owns its namespace. The argument is the table's `key`.
 -- Locking: the lock lasts until the commit, so a change of the map waits for this write. The map is read after it.
+-- This runs for each row, so it has one query only: a SET clause or a further PERFORM would cost about as much again.
 CREATE OR REPLACE FUNCTION event_store.guard_placement() RETURNS trigger
-LANGUAGE plpgsql VOLATILE SECURITY DEFINER SET search_path = event_store, pg_temp AS $$
+LANGUAGE plpgsql VOLATILE AS $$
 DECLARE
-    written record := coalesce(NEW, OLD);
     its_namespace text;
+    nothing text;
 BEGIN
-    IF current_setting('loom.passes_fence', true) = 'on' AND pg_has_role(session_user, current_user, 'MEMBER') THEN
-        RETURN written; -- the owner cleans up after a split, or migrates
+    IF TG_OP = 'DELETE' THEN
+        NEW := OLD;
+    END IF;
+    IF current_setting('loom.passes_fence', true) = 'on' THEN
+        IF pg_has_role(session_user, (SELECT relowner FROM pg_catalog.pg_class WHERE oid = TG_RELID), 'MEMBER') THEN
+            RETURN NEW; -- the owner cleans up after a split, or migrates
+        END IF;
     END IF;
     CASE TG_ARGV[0]
-    WHEN 'namespace' THEN its_namespace := namespace_of(written.namespace);
-    WHEN 'child_namespace' THEN its_namespace := written.child_namespace;
-    WHEN 'head' THEN its_namespace := namespace_of(written.head);
+    WHEN 'namespace' THEN its_namespace := event_store.namespace_of(NEW.namespace);
+    WHEN 'child_namespace' THEN its_namespace := NEW.child_namespace;
+    WHEN 'head' THEN its_namespace := event_store.namespace_of(NEW.head);
     END CASE;
-    PERFORM check_isolation();
-    LOCK TABLE placements IN ROW SHARE MODE;
-    IF is_placed_here(its_namespace) THEN
-        RETURN written;
+    nothing := event_store.check_isolation();
+    nothing := pg_advisory_xact_lock_shared(event_store.placements_lock());
+    IF event_store.is_placed_here(its_namespace) THEN
+        RETURN NEW;
     END IF;
     RAISE EXCEPTION 'this database doesn''t own %', its_namespace USING ERRCODE = 'LM002';
 END

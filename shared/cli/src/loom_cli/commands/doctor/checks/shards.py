@@ -9,7 +9,7 @@ from loom.errors import LoomError, StoreUnavailable
 from loom.ids import Namespace
 from loom.kernel import calls as c
 from loom_cli.commands.doctor.checks.findings import Finding, ok, warn, wrong
-from loom_event_store.placements import OTHERS, Placements
+from loom_event_store.placements import Placements
 from loom_event_store.postgres.shard_databases import open_database
 from loom_servicekit.database.tables import is_elsewhere
 
@@ -28,7 +28,7 @@ async def check_shards(database_url: str, more_urls: Sequence[str] = ()) -> list
 async def _compare(placements: Placements, url: str) -> Finding:
     try:
         async with HttpEventStore(url, own_shard=True) as other:
-            known = {*(await other.ask(c.ListNamespaces())).items, *placements.shards} - {OTHERS}
+            known = {*(await other.ask(c.ListNamespaces())).items, *placements.shards}
             twice = [name for name in sorted(known) if placements.is_here(name) and await _is_served(other, name)]
     except LoomError as error:
         fix = "check that it runs, and that LOOM_API_KEY has `read` in all namespaces; or compare with loom shard list"
