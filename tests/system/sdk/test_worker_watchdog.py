@@ -121,3 +121,44 @@ async def test_renewals_stop_when_the_loop_is_blocked_for_half_a_lease():
     assert renewed[0] <= 3
     worker.stop()
     await running
+
+
+TWO_NAMESPACES = """
+import asyncio, time
+import loom
+from loom.kernel import calls as c
+from tests.unit.sdk.test_worker_renewals import Twins
+
+class Store(Twins):
+    async def ask(self, call):
+        if isinstance(call, c.Release):
+            print(call.namespace, call.failure is not None, flush=True)
+        return await super().ask(call)
+
+both = asyncio.Barrier(2)
+
+@loom.step
+async def meet(blocks: bool):
+    await both.wait()
+    time.sleep(3600) if blocks else await asyncio.sleep(3600)
+
+@loom.workflow
+async def order(ctx, blocks: bool):
+    await meet(blocks)
+
+store, namespaces = Store(), ["guilty", "innocent"]
+for name in namespaces:
+    asyncio.run(loom.Client(store, namespace=name).start(order.options(id="order-1"), name == "guilty"))
+loom.run_worker(store, [order], namespace=namespaces, ttl_ms=2_000)
+"""
+
+
+def test_the_same_id_in_another_namespace_gets_no_blame():
+    """Failures lead to the quarantine, and finally block an execution."""
+    environ = {**os.environ, "PYTHONPATH": os.pathsep.join(sys.path)}
+
+    ended = subprocess.run(
+        [sys.executable, "-c", TWO_NAMESPACES], capture_output=True, text=True, env=environ, timeout=50, check=False
+    )
+
+    assert sorted(ended.stdout.splitlines()) == ["guilty True", "innocent False"], ended.stderr

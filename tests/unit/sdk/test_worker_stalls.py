@@ -10,6 +10,8 @@ from loom.errors import StoreUnavailable
 from loom.kernel import calls as c
 from loom.stores.memory import MemoryEventStore
 from loom.testing import run_virtually
+from loom.worker.leases.renewals import LeaseRenewer
+from tests.fixtures.rewriting import rewrite
 
 OUTAGE_S = 11
 
@@ -46,9 +48,8 @@ async def job(ctx):
     await toil()
 
 
-@pytest.mark.parametrize(("lost", "least_s", "most_s"), [(None, 10, 13), (c.ClaimRunnable, 11, 20), (c.Renew, 60, 75)])
-def test_only_an_unheard_renewal_costs_a_whole_lease(lost, least_s, most_s):
-    """A claim's first lease is short, so neither a lost claim costs a minute, nor (None) one whose caller hung up."""
+def measure_s(lost):
+    """Return how long the job takes. With None, its first claim is that of a poll whose caller has hung up."""
 
     async def scenario():
         store, clock = Lossy(lost), asyncio.get_running_loop()
@@ -63,4 +64,16 @@ def test_only_an_unheard_renewal_costs_a_whole_lease(lost, least_s, most_s):
         await running
         return took_s
 
-    assert least_s <= run_virtually(scenario) <= most_s
+    return run_virtually(scenario)
+
+
+@pytest.mark.parametrize(("lost", "least_s", "most_s"), [(None, 10, 13), (c.ClaimRunnable, 11, 20), (c.Renew, 11, 20)])
+def test_no_lost_response_costs_a_whole_lease(lost, least_s, most_s):
+    """A claim's first lease is short, and a worker releases a lease whose renewal is in doubt."""
+    assert least_s <= measure_s(lost) <= most_s
+
+
+def test_without_the_release_an_unheard_renewal_costs_a_minute():
+    """The mutant's worker has dropped the execution, but the store has renewed its lease."""
+    with rewrite(LeaseRenewer, "_drop_lost", "isinstance(error, Contended)", "False"):
+        assert measure_s(c.Renew) > 60

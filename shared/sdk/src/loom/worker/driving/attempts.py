@@ -142,7 +142,7 @@ class Attempts:
         self._running: dict[str, RunningAttempt] = {}
         self._unwanted: list[RunningAttempt] = []
         self._leaving: set[RunningAttempt] = set()  # steps that a cleanup waits for, until their function returns
-        self._credential = credential
+        self.credential = credential
         self._threads = threads
         self._wake = wake
         self._seat = seat
@@ -175,7 +175,7 @@ class Attempts:
     def launch(self, command: Command, turn: Turn | None = None) -> None:
         """Start the next attempt at a step. Its STEP_STARTED must be in the log."""
         assert isinstance(command.request, RunStep)
-        own, request = self._credential, command.request
+        own, request = self.credential, command.request
         pulse = None if request.step.heartbeat_ms is None else Pulse()
         reservation = self._reservations.open() if self._reservations.budgets else None
         view = ThisStep(
@@ -256,7 +256,7 @@ class Attempts:
                 async with self._watch_pulse(running, running.pulse):
                     return await run_attempt(step, args, kwargs, running.view, submit)
         except Exception as error:
-            running.asked_pause_ms = read_pause_ms(error, datetime.now(UTC), f"{self._credential}: step {step.name}")
+            running.asked_pause_ms = read_pause_ms(error, datetime.now(UTC), f"{self.credential}: step {step.name}")
             if permit and running.asked_pause_ms:  # before another step gets the place, and asks for a permit
                 await self._permits.hold(permit, running.asked_pause_ms)
             raise
@@ -346,7 +346,7 @@ class Attempts:
         logger.warning(
             "%s: step %s was cancelled (%s) %g s ago, but still runs; it no longer takes a place in the worker: "
             "if it catches asyncio.CancelledError, raise that again",
-            self._credential,
+            self.credential,
             running.request.step.name,
             running.view.ending,
             STRAGGLING_S,
@@ -381,7 +381,7 @@ class Attempts:
 
         logger.warning(
             "%s: step %s was cancelled (%s), but its thread still runs and takes a place until the function returns",
-            self._credential,
+            self.credential,
             name,
             running.view.ending,
         )

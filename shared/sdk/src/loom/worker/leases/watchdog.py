@@ -15,6 +15,7 @@ from collections.abc import Awaitable, Callable, Mapping
 from dataclasses import dataclass
 from types import FrameType
 
+from loom.ids import Credential, ExecutionRef, Incarnation
 from loom.worker.driving.attempts import run_attempt
 from loom.worker.driving.replay import WorkflowInstance
 from loom.worker.leases.process import OwnProcess
@@ -23,8 +24,8 @@ TICK_S = 0.25
 NAMED_AFTER_S = 1.0
 FRAMES_SHOWN = 15  # of the stack; a framework may have a hundred
 
-ReleaseAll = Callable[[Mapping[str, str]], Awaitable[None]]
-"""Releases all executions of the worker. The argument maps execution ids to the failure to record for them."""
+ReleaseAll = Callable[[Mapping[Incarnation, str]], Awaitable[None]]
+"""Releases all executions of the worker. The argument maps incarnations to the failure to record for them."""
 
 logger = logging.getLogger("loom.worker.watchdog")
 
@@ -33,11 +34,11 @@ logger = logging.getLogger("loom.worker.watchdog")
 class Culprit:
     """The code that blocks a loop, and its execution, or None if that isn't known."""
 
-    execution_id: str | None
+    execution: ExecutionRef | Credential | None
     code: str
 
     def __str__(self) -> str:
-        return self.code if self.execution_id is None else f"{self.code} of {self.execution_id}"
+        return self.code if self.execution is None else f"{self.code} of {self.execution.execution_id}"
 
 
 class Watchdog:
@@ -87,11 +88,11 @@ class Watchdog:
         culprit, stack = self._inspect_loop()
         if self._silent_s < self._lease_s:
             await release_all({})
-        elif culprit.execution_id is not None:
+        elif culprit.execution is not None:
             failure = (
                 f"{culprit.code} blocked its worker for {self._silent_s:.1f} s; move blocking code into a sync step"
             )
-            await release_all({culprit.execution_id: failure})
+            await release_all({culprit.execution.incarnation: failure})
         process.end(reason, culprit, stack)
 
     def _on_response(self) -> None:
@@ -109,9 +110,9 @@ class Watchdog:
 def _locate_culprit(frame: FrameType | None) -> Culprit:
     while frame is not None:
         if frame.f_code is WorkflowInstance.run.__code__:
-            return Culprit(execution_id=frame.f_locals["self"].context.execution_id, code="the workflow function")
-        if frame.f_code is run_attempt.__code__:
-            execution_id = frame.f_locals["view"].idempotency_key.partition("@")[0]
-            return Culprit(execution_id=execution_id, code=f"step {frame.f_locals['step'].name}")
+            return Culprit(execution=frame.f_locals["self"].context.execution, code="the workflow function")
+        if frame.f_code is run_attempt.__code__ and (caller := frame.f_back) is not None:
+            own = getattr(caller.f_locals.get("self"), "credential", None)  # a step's key may be another execution's
+            return Culprit(execution=own, code=f"step {frame.f_locals['step'].name}")
         frame = frame.f_back
-    return Culprit(execution_id=None, code="the worker's own code")
+    return Culprit(execution=None, code="the worker's own code")
