@@ -255,13 +255,14 @@ async def test_migration_reaches_foreign_rows_and_guards_its_tables(subject, dat
         await fetch(database.owner, "INSERT INTO event_store.later VALUES ('gone')")
 
 
-async def test_erasure_that_has_moved_stops_no_other(subject, database, owner, tmp_path):
-    """Before the cleanup its row is still due. Afterwards, the journal would bring it back."""
+async def test_erasure_that_has_moved_stops_no_other(subject, database, owner, tmp_path, monkeypatch):
+    """Before the cleanup its row is still due, and fills the page. Afterwards, the journal would bring it back."""
+    monkeypatch.setattr("loom_retention.erasure.eraser.AT_ONCE", 1)
     pool, archive = await open_pool(database.application, size=1), Folder(tmp_path)
     tables = tables_in(pool, RETENTION)
     catalogue = ErasureCatalogue(tables)
     eraser = Eraser(subject.store, catalogue, CopyIndex(tables), archive, None)
-    for name in ("kept", "gone"):
+    for name in ("gone", "kept"):
         erasure = Erasure(id=name, namespace=name, subject="customer", requested_at=0, state="running")
         await Journal(archive, catalogue).append(erasure)
     await give_away(owner)
@@ -269,6 +270,7 @@ async def test_erasure_that_has_moved_stops_no_other(subject, database, owner, t
     async def proceed():
         return True
 
+    assert await eraser.run(proceed) == 0
     await eraser.run(proceed)
     assert (await catalogue.locate("kept", "kept")).state == "done"
     assert await eraser.run(proceed) != 0, "retention would spin"

@@ -49,6 +49,7 @@ class Eraser:
         self._large_values = large_values
         self._journal = None if archive is None else Journal(archive, catalogue)
         self._has_recovered = False
+        self._moved = 0  # open erasures of other shards' namespaces, which stay at the front of the list
 
     async def run(self, proceed: Proceed, *, recovers: bool = False) -> int | None:
         """Return the milliseconds until the next round, or None if there is none. Raises Contended.
@@ -57,9 +58,9 @@ class Eraser:
         """
         if self._journal is not None and (recovers or not self._has_recovered):
             await self._recover(self._journal)
-        waits_ms = []
+        waits_ms, moved_before, self._moved = [], self._moved, 0
         with suppress(Deposed):
-            for erasure in await self._catalogue.read_open(AT_ONCE):
+            for erasure in await self._catalogue.read_open(AT_ONCE + moved_before):
                 now = await read_clock(self._store)
                 is_due = not 0 < erasure.look_at - now <= erasure.pause_ms  # the clock may have gone back
                 waits_ms.append(0 if is_due else erasure.look_at - now)
@@ -68,7 +69,8 @@ class Eraser:
                         await self._run_round(erasure, now, proceed)
                 except Elsewhere:  # another shard goes on with it, and the split's cleanup deletes this row
                     waits_ms.pop()
-        return min(waits_ms, default=None)
+                    self._moved += 1
+        return 0 if self._moved > moved_before else min(waits_ms, default=None)
 
     async def _recover(self, journal: Journal) -> None:
         try:
