@@ -59,11 +59,11 @@ OTEL_EXPORTER_OTLP_PROTOCOL: grpc
 {{- if has $.role (list "supervisor" "timers" "retention") }}
 LOOM_EVENT_STORE_URL: http://{{ $name }}-event-store:7300
 {{- end }}
+{{- if and .shard (has $.role (list "event-store" "supervisor" "timers" "retention")) }}
+LOOM_SHARD: {{ .shard | quote }}
+{{- end }}
 {{- if eq $.role "event-store" }}
 LOOM_RETENTION_URL: http://{{ $name }}-retention:7303
-{{- with .shard }}
-LOOM_SHARD: {{ . | quote }}
-{{- end }}
 {{- with .tracing.url }}
 LOOM_TRACE_URL: {{ . | quote }}
 {{- end }}

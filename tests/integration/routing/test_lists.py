@@ -1,5 +1,8 @@
 """Lists and gates cover all shards."""
 
+import asyncio
+from dataclasses import replace
+
 import pytest
 
 from loom.client.event_store import HttpEventStore
@@ -7,7 +10,7 @@ from loom.errors import FleetBehind, StoreUnavailable
 from loom.kernel import calls as c
 from loom_event_store.placements import Placements
 from loom_event_store.routing.all_shards import ask_all
-from tests.fixtures.routing import run_shards
+from tests.fixtures.routing import run_shards, serve_shard
 from tests.integration.routing.test_forwarding import start
 
 
@@ -80,3 +83,17 @@ async def test_a_gate_is_only_on_if_it_is_on_everywhere(shards):
     assert "schedules" not in (await ask(c.ReadStore())).features
     with pytest.raises(StoreUnavailable, match="the shard b"):
         await ask(c.SwitchFeature(name="schedules", on=True))
+
+
+async def test_a_call_that_reaches_the_wrong_shard_is_refused(shards):
+    """The list would silently lack `orders`, and retention of `b` would sweep `main` by its own policies."""
+    main = shards["main"]
+    main.store.placements = replace(main.store.placements, urls={"main": main.url, "b": main.url})
+    await main.map.read(0)
+
+    assert (await main.http.get("/v1/namespaces")).json()["missing_shards"] == ["b"]
+    async with HttpEventStore(main.url, attempts=1, own_shard="b") as service:
+        calls = (service.ask(c.ReadHead(namespace="shop", execution_id=id)) for id in "xy")
+        assert all("correct LOOM_SHARD" in str(each) for each in await asyncio.gather(*calls, return_exceptions=True))
+    async with serve_shard("b", shards["b"].store, LOOM_RETENTION_URL=main.url) as b:
+        assert "correct LOOM_SHARD" in (await b.http.get("/v1/namespaces/orders/erasures")).text

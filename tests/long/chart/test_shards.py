@@ -12,9 +12,10 @@ def test_a_shard_has_its_own_name_and_topics():
     for name in ("dev", "shard"):
         maps = of_kind(render(LOOM, scenario(name), "--set", "kafka.topicPrefix=shop."), "ConfigMap")
         (settings,) = [each["data"] for each in maps if each["metadata"]["name"] == "loom-event-store"]
-        found.append((settings.get("LOOM_SHARD"), settings["LOOM_KAFKA_TOPIC_PREFIX"]))
+        named = sum("LOOM_SHARD" in each["data"] for each in maps)
+        found.append((settings.get("LOOM_SHARD"), settings["LOOM_KAFKA_TOPIC_PREFIX"], named))
 
-    assert found == [(None, "shop."), ("b", "shop.b.")]
+    assert found == [(None, "shop.", 0), ("b", "shop.b.", 4)]
 
 
 def test_only_the_event_stores_of_two_shards_reach_each_other():

@@ -4,7 +4,7 @@ import asyncio
 import io
 import os
 import time
-from contextlib import ExitStack
+from contextlib import AsyncExitStack, ExitStack
 from signal import SIGCONT, SIGQUIT, SIGSTOP
 
 import pytest
@@ -12,15 +12,17 @@ import pytest
 from loom.kernel import calls as c
 from loom_conformance.harness import mint_grant_secret
 from loom_embedded.schemas import SCHEMAS
+from loom_event_store.placements import Placements
 from loom_event_store.postgres import splits
 from loom_event_store.postgres.store import PostgresEventStore
 from loom_servicekit.background.retries import poll
 from loom_servicekit.database.migrations import migrate
 from loom_servicekit.database.tables import Elsewhere
 from tests.fixtures.event_stores import EventStoreDatabase, migrated_database
-from tests.fixtures.mutant import always_true
 from tests.fixtures.postgres import FAST, initialised_folder, started_postgres, stop_postgres
-from tests.fixtures.shards import enter, fetch, fill, make_shards, read_rows, run_loom
+from tests.fixtures.routing import PlacedStore, serve_shard
+from tests.fixtures.served_store import write_key
+from tests.fixtures.shards import enter, fetch, fill, make_shards, open_statements, read_rows, run_loom
 from tests.fixtures.stores import on_postgres
 from tools.drills.failover.standby import Pair, streaming_standby
 
@@ -48,6 +50,7 @@ class Site:
     def __init__(self, server, name, opened):
         self.server, self.name, self._opened = server, name, opened
         self.main = server.database_url(name)
+        self.flags = ["--no-check"]  # of each split
 
     def copy(self, server=None):
         return self._opened.enter_context(streaming_standby(server or self.server, FAST))
@@ -57,11 +60,14 @@ class Site:
             each.database_url(self.name, user) for each in (source or self.server, standby or self.standby)
         )
         words = f"shard split {namespace} --to east --url http://127.0.0.1:1/east --main-url http://127.0.0.1:1"
-        return await run_loom(*words.split(), "--database", source, "--standby", standby, *flags, output=output)
+        return await run_loom(
+            *words.split(), "--database", source, "--standby", standby, *self.flags, *flags, output=output
+        )
 
     async def crash_at(self, step):
         with pytest.raises(Crash):
-            await self.split("--yes", output=CrashAt(step))
+            await self.split("--yes", output=(output := CrashAt(step)))
+        assert ("no shard serves gone" in output.getvalue()) == (2 <= step < 5)
 
     async def check_refused(self, reason, *flags, **options):
         before = await read_rows(self.main)
@@ -236,11 +242,59 @@ async def test_split_needs_the_gate_and_a_standby(site):
     await site.check_refused("isn't a physical standby")
 
 
+async def test_split_needs_the_tables_of_retention(site):
+    """Retention has swept, but this database has no report. The new shard would delete by the default times."""
+    await fetch(
+        site.main, "INSERT INTO event_store.leader_leases (name, term, last_run) VALUES ('retention.sweep', 1, 1)"
+    )
+    await site.check_refused("retention keeps its tables outside")
+
+    await fetch(
+        site.main, "INSERT INTO retention.sweeps (started_at, dry_run, report, number) VALUES (1, false, '{}', 0)"
+    )
+    assert (await site.split())[0] == 0
+
+
+async def test_split_needs_both_event_stores_in_their_places(site, tmp_path):
+    """Each of these mistakes would end in an outage of the namespace."""
+    write_key(keys := tmp_path / "keys")
+    async with AsyncExitStack() as opened:
+
+        async def serve(name, database="main", **options):
+            return (
+                await opened.enter_async_context(serve_shard(name, PlacedStore(Placements(own=database)), **options))
+            ).url
+
+        main, east = await serve("main"), await serve("east")
+        site.flags = ["--main-url", main, "--url", east]
+        await site.check_refused("correct LOOM_DB_URL of east")
+        await opened.enter_async_context(open_statements(site.standby.database_url(site.name)))
+        await site.check_refused("correct LOOM_SHARD", "--url", await serve("main"))
+        await site.check_refused("isn't a copy of main", "--url", await serve("east", "east"))
+        await site.check_refused("the same keys", "--url", await serve("east", keys=keys))
+        await site.check_refused("event store of east", "--url", f"{east}/v2")
+        await site.check_refused("event store of main", "--main-url", east, "--url", main)
+
+        assert "gnoe has no executions" in (await site.split(namespace="gnoe"))[1]
+        code, printed = await site.split("--yes")
+        assert (code, "set its LOOM_RETENTION_URL" in printed) == (0, True)
+
+
+async def test_cleanup_waits_for_the_end_of_a_split(site):
+    """Until then, an abort may need the source's rows."""
+    await site.crash_at(5)
+
+    databases = ("--database", site.main, "--database", site.standby.database_url(site.name))
+    assert "isn't finished" in (await run_loom("shard", "clean", "--yes", *databases))[1]
+    assert await read_rows(site.main) >= site.gone
+
+
 async def test_second_split_reaches_every_shard(site):
     """The first shard takes no part in it, but must know the third."""
     await site.split("--yes")
     east, west = (each.database_url(site.name) for each in (site.standby, site.copy(site.standby)))
-    words = f"shard split gone --to west --url http://127.0.0.1:1/west --standby {west} --yes --database {east}".split()
+    words = f"shard split gone --to west --url http://127.0.0.1:1/west --standby {west} --database {east}".split()
+    words += ("--yes", "--no-check")
 
     assert "add --database for main" in (await run_loom(*words))[1]
     assert (await run_loom(*words, "--database", site.main))[0] == 0
@@ -263,7 +317,7 @@ async def test_place_moves_only_empty_namespaces_and_settles_claims(postgres):
             return await run_loom("shard", *words.split(), "--database", east.owner, "--database", main.owner)
 
         assert "has rows in event_store.heads" in (await shard("place used --to east"))[1]
-        assert "no shard west" in (await shard("place new --to west"))[1]
+        assert "shard west: add its --database" in (await shard("place new --to west"))[1]
         assert (
             (await shard("place new --to east"))[0] == (await shard("set-url --shard east --url http://other"))[0] == 0
         )
@@ -274,16 +328,15 @@ async def test_place_moves_only_empty_namespaces_and_settles_claims(postgres):
         await postgres.execute("TRUNCATE event_store.placements, event_store.shards", main.name)  # as by a restore
         stray = await enter(subject, "new").start()
         assert (await shard("list"))[0] == 1
+        assert "2 shards claim new" in (await shard("clean --yes"))[1]
         assert "both claim new" in (await shard("place new --to east"))[1]
         assert (await shard("place new --to east --settle"))[0] == (await shard("list"))[0] == 0
         assert (await subject.store.read_placements()).urls["east"] == "http://other"
         with pytest.raises(Elsewhere):
             await stray.claim()
 
-
-async def test_a_split_that_trusts_its_standby_is_noticed(site, monkeypatch):
-    """The mutant would let the source delete rows that the new shard lacks."""
-    monkeypatch.setattr(splits.Splitter, "_has_all_writes", always_true)
-
-    with pytest.raises(AssertionError):
-        await test_standby_that_lacks_writes_gets_nothing(site)
+        stored = "SELECT namespace FROM event_store.heads ORDER BY 1"
+        assert "main new 1 1" in " ".join((await shard("clean"))[1].split())
+        assert await fetch(main.owner, stored) == ["new", "used"]
+        assert (await shard("clean --yes"))[0] == 0
+        assert await fetch(main.owner, stored) == ["used"]

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import os
 import sys
 import time
 from asyncio.subprocess import PIPE, STDOUT
@@ -90,8 +91,9 @@ class Round:
         main, east = self._ground.main, self._ground.east
         words = f"-m tools.drills.shards.halting shard split moves --to east --url {east.url} --main-url {main.url} -y"
         databases = ("--database", main.owner_url, "--standby", east.owner_url)
+        environ = {**os.environ, "LOOM_API_KEY": self._ground.key}
         command = await asyncio.create_subprocess_exec(
-            sys.executable, *words.split(), *databases, stdin=PIPE, stdout=PIPE, stderr=STDOUT
+            sys.executable, *words.split(), *databases, stdin=PIPE, stdout=PIPE, stderr=STDOUT, env=environ
         )
         assert command.stdin is not None
         assert command.stdout is not None

@@ -62,7 +62,7 @@ def build_service(
     own = store if shards.is_fixed else OwnNamespaces(store, shards)
     polls, ends = LongPolls(own, bus), EndHints(bus)
     shards.on_change = polls.notify_all
-    proxy = RetentionProxy(settings.retention_url)
+    proxy = RetentionProxy(settings.retention_url, settings.shard)
     stats_loop = StatsLoop(store)
 
     on_write = Wakeups(polls, ends, relay, stats_loop.note_write).on_write

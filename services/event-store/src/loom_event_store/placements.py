@@ -5,8 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 
-MAIN = "main"
-"""The name of the first shard, and of a database that was never split. It has all namespaces without a placement."""
+from loom_servicekit.settings import MAIN
 
 FRESH_S = 1.0
 """The time for which a map is valid, from before it was read. A new owner waits this long after the old one's fence."""

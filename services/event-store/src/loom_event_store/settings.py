@@ -10,7 +10,6 @@ from pydantic import PlainValidator
 
 from loom.kernel.model.store_limits import Limits
 from loom.variables import ServiceUrl
-from loom_event_store.placements import MAIN
 from loom_event_store.webhooks.settings import Webhook, read_webhooks
 from loom_servicekit.bus.settings import KafkaSettings
 from loom_servicekit.http.bodies import BODIES_BYTES
@@ -23,8 +22,6 @@ class EventStoreSettings(DatabaseServiceSettings):
     """The settings of one event store process."""
 
     port: Port = 7300
-    shard: str = MAIN
-    """Name of the shard that this event store serves. It refuses all calls while its database has another name."""
     retention_url: ServiceUrl | None = None
     """URL of retention, to which the event store forwards calls about policies and archives. An event store on port
     7300 defaults to `http://127.0.0.1:7303`.

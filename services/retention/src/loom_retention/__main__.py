@@ -27,7 +27,7 @@ async def serve(settings: RetentionSettings) -> None:
     log.info("retention keeps executions for these times, unless a policy has others: %s", show_times(settings.keep))
     async with (
         open_tables(settings, SCHEMA) as (tables, checks),
-        HttpEventStore(settings.event_store_url, own_shard=True) as store,
+        HttpEventStore(settings.event_store_url, own_shard=settings.shard) as store,
     ):
         service = build_service(settings, store=store, catalogue=SqlCatalogue(tables), owner=new_owner())
         await serve_until_stopped([*checks, service], settings, title="Loom retention")

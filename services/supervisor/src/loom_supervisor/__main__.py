@@ -20,7 +20,7 @@ def main() -> None:
 async def serve(settings: SupervisorSettings) -> None:
     """Open the clients and the bus, and serve until SIGINT or SIGTERM."""
     async with (
-        HttpEventStore(settings.event_store_url, own_shard=True) as store,
+        HttpEventStore(settings.event_store_url, own_shard=settings.shard) as store,
         HttpTimerStore(settings.timers_url) as timers,
         open_bus(settings.kafka, service="supervisor") as (bus, checks),
     ):

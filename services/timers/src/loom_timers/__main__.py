@@ -28,7 +28,7 @@ async def serve(settings: TimersSettings) -> None:
     """Open the store, the event store's client and the bus, and serve until SIGINT or SIGTERM."""
     async with (
         open_tables(settings, SCHEMA) as (tables, checks),
-        HttpEventStore(settings.event_store_url, own_shard=True) as store,
+        HttpEventStore(settings.event_store_url, own_shard=settings.shard) as store,
         _open_redrivers(settings.redrivers) as redrivers,
         open_bus(settings.kafka, service="timers") as (bus, bus_checks),
     ):

@@ -22,7 +22,7 @@ from loom_servicekit.http.problems import problem_response
 from loom_servicekit.process.app import create_app
 from loom_servicekit.process.server import DRAIN_S, KEEP_ALIVE_S, Server
 from loom_servicekit.service import Lifecycle, Service
-from loom_servicekit.settings import SettingsError, read_settings
+from loom_servicekit.settings import MAIN, SettingsError, read_settings
 
 log = logging.getLogger(__name__)
 
@@ -42,11 +42,12 @@ class Web:
         self._life = life
         self._access = read_settings(AccessSettings, environ, "LOOM_ACCESS_")
         self._is_dev = environ.get("LOOM_DEV", "").lower() in ("1", "true")
+        self._shard = environ.get("LOOM_SHARD") or MAIN
         self._gate = open_gate(self._access)
 
     @cached_property
     def _app(self) -> FastAPI:
-        app = create_app(self._services, gate=self._gate, life=self._life)
+        app = create_app(self._services, gate=self._gate, life=self._life, shard=self._shard)
         if self._gate is None:
             app.add_middleware(LoopbackHosts)
         return app

@@ -17,6 +17,9 @@ from loom.variables import Variables
 
 Settings = TypeVar("Settings")
 
+MAIN = "main"
+"""The name of the first shard, and of a database that was never split. It has all namespaces without a placement."""
+
 Pooler = Literal["session", "transaction"]
 """`transaction`: a pooler may use another server connection for each transaction, so no statement stays prepared."""
 

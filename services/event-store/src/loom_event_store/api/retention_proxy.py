@@ -13,6 +13,7 @@ from loom.client import transport
 from loom.client.http import SWEEP_MS
 from loom.errors import Invalid, StoreUnavailable
 from loom.retention.paths import PATHS
+from loom.wire.codec import SHARD_HEADER
 from loom.wire.paths import Path
 from loom_servicekit.api.routes import Request, Route, route_of
 
@@ -27,7 +28,8 @@ class RetentionProxy:
     A call travels with its caller's key, so retention checks the caller's access and logs the caller's name.
     """
 
-    def __init__(self, url: str | None) -> None:
+    def __init__(self, url: str | None, shard: str) -> None:
+        self._shard = shard
         self._url = url and url.rstrip("/")
         self._connections = transport.Connections()
 
@@ -49,7 +51,7 @@ class RetentionProxy:
             raise StoreUnavailable("the event store can't forward this call to retention: set its LOOM_RETENTION_URL")
         try:
             with tracing.client_request(path.method, path.template) as context:
-                return await self._send(_copy_request(request, self._url, context))
+                return await self._send(_copy_request(request, self._url, {**context, SHARD_HEADER: self._shard}))
         except transport.NoResponse as error:
             server = urlsplit(self._url).netloc.rpartition("@")[2]
             raise StoreUnavailable(
@@ -65,13 +67,13 @@ class RetentionProxy:
             return Response(await response.read(), response.status, headers)
 
 
-def _copy_request(request: Request, url: str, trace: dict[str, str]) -> transport.Request:
+def _copy_request(request: Request, url: str, more: dict[str, str]) -> transport.Request:
     headers = {name.decode(): text.decode("latin-1") for name, text in request.headers if name in _REQUEST_HEADERS}
     target = request.raw_path + b"?" + request.query if request.query else request.raw_path
     return transport.Request(
         method=request.method,
         url=url + target.decode("latin-1"),
-        headers={**headers, **trace, **_OWN_HEADERS},
+        headers={**headers, **more, **_OWN_HEADERS},
         body=request.body or None,
         timeout_s=SWEEP_MS / 1000,  # no other call takes as long
     )

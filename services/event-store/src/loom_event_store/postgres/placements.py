@@ -9,8 +9,9 @@ from functools import partial
 import asyncpg
 
 from loom.errors import Busy
-from loom_event_store.placements import MAIN, Placements
+from loom_event_store.placements import Placements
 from loom_event_store.postgres.statements import Statements, return_row
+from loom_servicekit.settings import MAIN
 
 LOCK_WAITS_MS = (100, 100, 200, 200, 400, 400, 800, *[1500] * 8)
 """Writes queue behind each attempt, and give up after 2 s. Autovacuum only yields to a wait of more than 1 s."""

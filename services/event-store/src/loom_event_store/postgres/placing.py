@@ -54,9 +54,18 @@ async def set_url(shards: Shards, name: str, url: str) -> None:
         await shard.change_map(urls, {})
 
 
+def check_owners(shards: Shards) -> None:
+    """Raise Invalid unless each namespace has one owner. Otherwise a cleanup could delete the only copy of a row."""
+    for namespace in sorted({namespace for shard in shards.values() for namespace in shard.placements.shards}):
+        if (count := len(list_owners(shards, namespace))) != 1:
+            raise Invalid(f"{count} shards claim {namespace}: give it to one with `loom shard place` first")
+
+
 def _require(shards: Shards, name: str) -> ShardDatabase:
     if name not in shards:
-        raise Invalid(f"there is no shard {name}: choose {' or '.join(shards)}, or make it with `loom shard split`")
+        raise Invalid(
+            f"none of these databases is the shard {name}: add its --database, or choose {' or '.join(shards)}"
+        )
     return shards[name]
 
 

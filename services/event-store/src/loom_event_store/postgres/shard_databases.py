@@ -11,7 +11,7 @@ from typing import Literal, TypeVar, cast
 from loom.errors import Invalid
 from loom_event_store.placements import Placements
 from loom_event_store.postgres.placements import read_placements, write_placements
-from loom_event_store.postgres.statements import Statements
+from loom_event_store.postgres.statements import Statements, return_row
 from loom_event_store.storage.rows import Row
 from loom_servicekit.background.retries import poll
 from loom_servicekit.database import migrations
@@ -45,6 +45,8 @@ class Server:
     features: list[str]
     may_promote: bool
     hides_standbys: bool
+    is_used: bool  # by any other connection
+    lacks_retention: bool  # it has swept, but has written its report to another database
 
 
 T = TypeVar("T", Server, Split)
@@ -77,6 +79,15 @@ class ShardDatabase:
         (self.server,) = await self.at.all("read_server", lambda row: _fill(Server, row))
         self.placements = await read_placements(self.at)
         self.splits = {split.shard: split for split in await self.at.all("read_splits", lambda row: _fill(Split, row))}
+
+    async def list_leftovers(self) -> list[str]:
+        """Return the namespaces of other shards that still have executions here."""
+        return list(await self.at.all("foreign_namespaces", lambda row: str(row[0])))
+
+    async def count_executions(self, namespace: str) -> dict[str, int]:
+        """Return the number of the namespace's `executions` in this database, and of `open` ones."""
+        (row,) = await self.at.all("count_moving", return_row, namespace=namespace)
+        return {name: row[name] for name in ("executions", "open")}
 
     async def change_map(
         self, urls: Mapping[str, str], moved: Mapping[str, str], beside: Callable[[], Awaitable[None]] | None = None

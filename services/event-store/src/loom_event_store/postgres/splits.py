@@ -18,11 +18,12 @@ from functools import partial
 
 from loom.errors import Busy, FleetBehind, Invalid
 from loom.kernel.model.gates import SHARDS
-from loom_event_store.placements import FRESH_S, MAIN
+from loom_event_store.placements import FRESH_S
 from loom_event_store.postgres.placements import install_fence, write_placements
 from loom_event_store.postgres.shard_databases import ShardDatabase, Shards, Split, list_owners
 from loom_event_store.postgres.split_cleanup import delete_foreign_rows
 from loom_servicekit.background.retries import poll
+from loom_servicekit.settings import MAIN
 
 POLL_S = 0.05
 START_OVER = "destroy the standby, run this command with --abort, and split again with a new standby"
@@ -61,11 +62,21 @@ class Splitter:
         self._wait_s = wait_s
         self._moved = dict.fromkeys(plan.namespaces, plan.shard)
         known = self.source.placements.urls if self.source.placements.is_sharded else {MAIN: plan.main_url or ""}
-        self._urls = {**known, plan.shard: plan.url}
-        if not self._urls[MAIN]:
+        self.urls = {**known, plan.shard: plan.url}
+        if not self.urls[MAIN]:
             raise Invalid("the new shard must be able to reach the first one: pass its event store as --main-url")
-        if len(set(self._urls.values())) < len(self._urls):
+        if len(set(self.urls.values())) < len(self.urls):
             raise Invalid(f"another shard has the URL {plan.url}: pass the new shard's own event store as --url")
+
+    @property
+    def has_given(self) -> bool:
+        """Whether the source has given the namespaces away."""
+        return self._plan.shard in self.source.splits and self._split.stage != "planned"
+
+    @property
+    def is_pausing(self) -> bool:
+        """Whether neither shard serves the namespaces."""
+        return self.has_given and self._copy.name != self._plan.shard
 
     @property
     def _split(self) -> Split:
@@ -75,11 +86,6 @@ class Splitter:
     def _copied(self) -> Split | None:
         copied = self._copy.splits.get(self._plan.shard)
         return copied if copied and copied.id == self._split.id else None
-
-    async def count_executions(self) -> dict[str, dict[str, int]]:
-        """Return the number of `executions` in each namespace, and of `open` ones."""
-        count = partial(self.source.at.all, "count_moving", lambda row: {"executions": row[0], "open": row[1]})
-        return {namespace: (await count(namespace=namespace))[0] for namespace in sorted(self._plan.namespaces)}
 
     async def run(self) -> None:
         """Finish the split. Raises Busy if a wait takes too long."""
@@ -113,7 +119,7 @@ class Splitter:
         if not self._copy.server.is_standby:
             raise Invalid(f"the standby was promoted too early, so it lacks writes: {START_OVER}")
         note = partial(self.source.at.run, "give_away", shard=self._plan.shard)
-        await self.source.change_map(self._urls, self._moved, note)
+        await self.source.change_map(self.urls, self._moved, note)
         self._report(f"2/7 {self.source.name} has given the namespaces away; their calls wait")
 
     async def _promote(self) -> None:
@@ -226,6 +232,11 @@ def _choose_source(plan: Plan, shards: Shards, copy: ShardDatabase) -> ShardData
             raise Invalid(f"the shard {plan.shard} exists already: choose another name")
     if not copy.server.is_standby or copy.name != source.name:
         raise Invalid(f"--standby isn't a physical standby of {source.name}: make one, and don't promote it yet")
+    if source.server.lacks_retention:
+        raise Invalid(
+            f"retention keeps its tables outside the database of {source.name}, so {plan.shard} would lack its "
+            "policies and the archive's catalogue, and might delete too early: move these tables into it first"
+        )
     return source
 
 

@@ -12,7 +12,7 @@ from starlette.responses import Response, StreamingResponse
 from loom.client import transport
 from loom.client.http import SWEEP_MS, error_of
 from loom.errors import Busy, Invalid, StoreUnavailable
-from loom.wire.codec import VIA_HEADER
+from loom.wire.codec import SHARD_HEADER, VIA_HEADER
 from loom_servicekit.api.routes import Request
 from loom_servicekit.http.hang_ups import wait_for_hang_up
 from loom_servicekit.http.headers import Headers, read_header
@@ -69,6 +69,7 @@ class Peer:
         room, size = self._rooms[may_wait], REQUEST_BYTES + len(body or b"")
         if not room.take_if_free(size):
             raise Busy(f"too many requests wait for the shard {self.name}: try again, or use its own URL")
+        headers = {**headers, SHARD_HEADER.lower(): self.name}
         request = transport.Request(  # held, because the room limits the connections
             method=method, url=self.url + target, headers=headers, body=body, timeout_s=timeout_s, is_held=True
         )

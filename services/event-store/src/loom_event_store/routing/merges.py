@@ -80,7 +80,9 @@ def _merge_policies(answers: Answers[PolicyTable]) -> PolicyTable:
 
     differing = [shard for shard, each in answers.by_shard.items() if each.default != answers.own.default]
     warnings = [warning for each in answers.all for warning in each.warnings]
-    warnings += [f"the shard {shard} has another default policy: set the default again" for shard in differing]
+    warnings += [
+        f"the shard {shard} has another default policy: set it again, or correct LOOM_KEEP_*" for shard in differing
+    ]
     return replace(
         answers.own,
         namespaces=collect(lambda each: each.namespaces),

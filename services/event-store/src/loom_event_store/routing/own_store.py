@@ -4,9 +4,10 @@ from __future__ import annotations
 
 from contextlib import suppress
 from time import monotonic
-from typing import TypeVar
+from typing import TypeVar, cast
 
 from loom.errors import Contended, Invalid, LoomError, StoreUnavailable
+from loom.ids import Namespace
 from loom.kernel import calls as c
 from loom.stores.event_store import EventStore
 from loom_event_store.polls.waiting_claims import HandsOver, WaitingClaims
@@ -43,7 +44,13 @@ class OwnNamespaces:
             raise
         if namespace is not None and monotonic() >= valid_until:
             await (shards.confirm(namespace) if isinstance(call, c.Query) else self._confirm_write(namespace))
-        return answer
+        return cast(A, self._add_placed(answer)) if isinstance(answer, c.Namespaces) else answer
+
+    def _add_placed(self, used: c.Namespaces) -> c.Namespaces:
+        """List a placed namespace before its first execution, so that a restored shard learns of this claim."""
+        placements = self._shards.placements
+        placed = map(Namespace, filter(placements.is_here, placements.shards))
+        return c.Namespaces(items=tuple(sorted({*used.items, *placed})))
 
     async def _confirm_write(self, namespace: str) -> None:
         """The call may have written nothing, and so have missed the fence. Or it has, so it must not be forwarded."""

@@ -9,10 +9,11 @@ from time import monotonic
 from typing import Protocol, runtime_checkable
 
 from loom.errors import StoreUnavailable
-from loom_event_store.placements import FRESH_S, MAIN, Placements
+from loom_event_store.placements import FRESH_S, Placements
 from loom_servicekit.background.loops import Loop
 from loom_servicekit.database.tables import Elsewhere
 from loom_servicekit.service import Background
+from loom_servicekit.settings import MAIN
 
 EVERY_MS = 400  # less than half of FRESH_S, so that no call has to wait for the map
 SHARED_S = 0.05  # callers who doubt the map share the reads of this time

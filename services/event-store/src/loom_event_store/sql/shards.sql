@@ -28,3 +28,12 @@ SELECT *, pg_relation_size(name::regclass) / current_setting('block_size')::bigi
 
 -- name: pass_fence (postgres)
 SET LOCAL loom.passes_fence = on;
+
+-- name: foreign_namespaces (postgres)
+-- those that have executions here; one index lookup for each namespace
+WITH RECURSIVE names (name) AS (
+    SELECT min(namespace) FROM own.heads
+    UNION ALL
+    SELECT (SELECT min(namespace) FROM own.heads WHERE namespace > names.name) FROM names WHERE names.name IS NOT NULL
+)
+SELECT name FROM names WHERE NOT own.is_placed_here(name) ORDER BY name;

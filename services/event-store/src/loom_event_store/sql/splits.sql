@@ -3,7 +3,10 @@
 -- name: read_server (postgres)
 SELECT pg_is_in_recovery() AS is_standby, own.known_epoch() AS epoch, features,
        has_function_privilege('pg_promote(boolean, integer)', 'EXECUTE') AS may_promote,
-       EXISTS (SELECT FROM pg_stat_replication WHERE state IS NULL) AS hides_standbys
+       EXISTS (SELECT FROM pg_stat_replication WHERE state IS NULL) AS hides_standbys,
+       EXISTS (SELECT FROM pg_stat_activity WHERE datname = current_database() AND pid <> pg_backend_pid()) AS is_used,
+       EXISTS (SELECT FROM own.leader_leases WHERE name = 'retention.sweep' AND last_run IS NOT NULL)
+           AND NOT EXISTS (SELECT FROM retention.sweeps) AS lacks_retention
   FROM own.store;
 
 -- name: commit_durably (postgres)

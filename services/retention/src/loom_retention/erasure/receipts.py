@@ -19,6 +19,7 @@ BEYOND_REACH = (
     "messages and results in other executions, which aren't listed if either side was deleted earlier",
     "of executions that were deleted earlier without a copy: tombstones, and large values for a day",
     "objects that were archived after a backup that you have restored",
+    "old rows on a shard that was restored to a time before a split, until `loom shard clean`",
 )
 
 _HOLDS = {

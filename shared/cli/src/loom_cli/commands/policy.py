@@ -206,7 +206,10 @@ _CHANGE = """
 Without --workflow and --default, this is the policy of the namespace. The command prints how many executions the change
 deletes.
 """
-_SWEEP = "A sweep covers all namespaces. The exit code is 1 if it couldn't archive or delete an execution."
+_SWEEP = """
+A sweep covers all namespaces of the shard at --url. The exit code is 1 if it couldn't archive or delete an
+execution.
+"""
 _LIST = Act("list", "list the policies", _declare_list, with_store(_list), ignores=("--default", "--dry-run"))
 ACTS = (
     _LIST,

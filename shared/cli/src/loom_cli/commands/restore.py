@@ -46,7 +46,8 @@ Run it after you restore a dump, a copy or a point in time, before you start the
 promoting a standby. Other workers can then take over executions without waiting. The command records the reason and who
 ran it in `event_store.restores`.
 
-It also asks the other shards. If one claims a namespace of this database, the exit code is 1: don't start the services.
+It also asks the other shards. If one claims a namespace of this database, or can't be asked, the exit code is 1: don't
+start the services. While other shards are stopped, compare all databases with `loom shard list` instead.
 """
 ACTS = (Act("finish", "lock out workers from before the restore", _declare_finish, _finish, details=_FINISH),)
 COMMAND = Command("restore", "make a restored database safe to use", declare_nothing, acts=ACTS)

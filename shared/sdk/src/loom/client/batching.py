@@ -15,7 +15,7 @@ from pydantic import TypeAdapter, ValidationError
 from loom.client.transport import Connections, HungUp, NoResponse, Request, Response, read_response
 from loom.kernel.model.raw_json import encode
 from loom.wire.batches import BATCH_CALLS, BATCH_PATH, BatchedCall, BatchedResponse, CallBatch
-from loom.wire.codec import VIA_HEADER
+from loom.wire.codec import SHARD_HEADER, VIA_HEADER
 
 IN_FLIGHT_MAX = 4
 """While this many requests are without a response, others wait for one, to travel together."""
@@ -27,7 +27,7 @@ to 64 KiB pass larger ones."""
 ALONE_S = 60.0
 """How long requests travel alone after a server didn't know batches. It may have been upgraded since."""
 
-_COMMON_HEADERS = frozenset({"Authorization", "Content-Type", VIA_HEADER})
+_COMMON_HEADERS = frozenset({"Authorization", "Content-Type", VIA_HEADER, SHARD_HEADER})
 _RESPONSE = TypeAdapter(BatchedResponse)
 
 

@@ -27,7 +27,7 @@ class HttpEventStore(SharedStore):
 
     `key`: an API key. Defaults to LOOM_API_KEY, or to the content of the file in LOOM_API_KEY_FILE. `transport`: sends
     the requests instead of the network, for example to an ASGI application in tests. `own_shard`: the server
-    neither forwards calls nor asks other shards.
+    neither forwards calls nor asks other shards. If it is a name, the server refuses all calls unless it is that shard.
 
     Methods raise StoreUnavailable if the server can't be reached or sends an invalid response. The call may have taken
     effect then.
@@ -40,7 +40,7 @@ class HttpEventStore(SharedStore):
         key: str | None = None,
         transport: Transport | None = None,
         attempts: int = ATTEMPTS,
-        own_shard: bool = False,
+        own_shard: bool | str = False,
     ) -> None:
         self._http = HttpClient(url, key=key, transport=transport, attempts=attempts, own_shard=own_shard)
         self._open_clone = (

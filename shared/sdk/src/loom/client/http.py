@@ -29,7 +29,7 @@ from loom.kernel.calls import (
 from loom.retention.erasures import Erase
 from loom.retention.sweeps import SweepNow
 from loom.wire.batches import BatchedResponse
-from loom.wire.codec import KEY_HEADER, NOWHERE, VIA_HEADER, body_of, decode_answer, headers_of, url_of
+from loom.wire.codec import KEY_HEADER, NOWHERE, SHARD_HEADER, VIA_HEADER, body_of, decode_answer, headers_of, url_of
 from loom.wire.paths import Path
 
 RESPONSE_S = 10.0
@@ -63,7 +63,7 @@ class HttpClient:
         key: str | None = None,
         transport: Transport | None = None,
         attempts: int = ATTEMPTS,
-        own_shard: bool = False,
+        own_shard: bool | str = False,
     ) -> None:
         self._url = url.rstrip("/")
         self._server = urlsplit(url).netloc.rpartition("@")[2]  # without credentials, for messages
@@ -72,6 +72,8 @@ class HttpClient:
         self._key = ApiKey.from_environ() if key is None else ApiKey(key)
         self._attempts = attempts
         self._via = {VIA_HEADER: NOWHERE} if own_shard else {}
+        if isinstance(own_shard, str):
+            self._via[SHARD_HEADER] = own_shard
 
     async def ask(self, path: Path, call: Call[A]) -> A:
         """Make a call and return its answer.

@@ -27,6 +27,7 @@ KEY_HEADER = "Idempotency-Key"
 CREDENTIAL_HEADER = "Loom-Credential"
 VIA_HEADER = "Loom-Via"  # the shards that have forwarded a request
 NOWHERE = "*"  # its value for a request that only concerns the shard that gets it
+SHARD_HEADER = "Loom-Shard"  # the shard for which a request is meant; the services of others refuse it
 BYTES_TYPE = "application/octet-stream"
 
 _quote = json.encoder.encode_basestring

@@ -12,17 +12,17 @@ from starlette.responses import Response
 from starlette.types import ASGIApp, Receive, Scope, Send
 
 from loom import tracing
-from loom.errors import LoomError
+from loom.errors import LoomError, StoreUnavailable
 from loom.kernel.calls import StoredBytes
 from loom.kernel.model.raw_json import encode
 from loom.old_spellings import respell_route
-from loom.wire.codec import BYTES_TYPE
+from loom.wire.codec import BYTES_TYPE, SHARD_HEADER
 from loom_servicekit.access.gate import Gate, admit_call
 from loom_servicekit.access.judge import Caller
 from loom_servicekit.api.routes import Request, Route
 from loom_servicekit.http.addresses import redirect_without_slash
 from loom_servicekit.http.bodies import BODY, drop_body, may_wait, take_room
-from loom_servicekit.http.headers import JSON
+from loom_servicekit.http.headers import JSON, read_header
 from loom_servicekit.http.long_responses import PiecewiseResponse
 from loom_servicekit.http.problems import problem_response, respond_to_unrouted
 from loom_servicekit.http.request_telemetry import MEASUREMENT, Measurement
@@ -32,6 +32,7 @@ PREFIX = "/v1/"
 _FREE_TEXTS = frozenset({"owner", "name", "ref", "key", "message_id", "workflow"})
 """The values in a path that may contain slashes and line breaks."""
 
+_SHARD = SHARD_HEADER.lower().encode()
 _AS_JSON = [(b"content-type", JSON)]
 _AS_FILE = [
     (b"content-type", BYTES_TYPE.encode()),
@@ -98,9 +99,13 @@ class Dispatcher:
 
 
 class ApiRequests:
-    """Pure ASGI middleware that passes all requests below `PREFIX` to the dispatcher. It needs their whole bodies."""
+    """Pure ASGI middleware that passes all requests below `PREFIX` to the dispatcher. It needs their whole bodies.
 
-    def __init__(self, app: ASGIApp, dispatcher: Dispatcher, gate: Gate | None) -> None:
+    It refuses those that are meant for another `shard`. Retention would otherwise delete by the wrong shard's policies.
+    """
+
+    def __init__(self, app: ASGIApp, dispatcher: Dispatcher, gate: Gate | None, shard: str) -> None:
+        self._shard = shard.encode()
         self._app = app
         self._dispatcher = dispatcher
         self._gate = gate
@@ -110,8 +115,18 @@ class ApiRequests:
             return await self._app(scope, receive, send)
         respell_route(scope)
         request = make_request(scope, receive, None if self._gate is None else await self._gate.identify(scope))
-        response = await self._dispatcher.dispatch(request, scope[MEASUREMENT])
+        if (meant := read_header(request.headers, _SHARD)) and meant != self._shard:
+            response = problem_response(_describe_misdirection(meant), request.path)
+        else:
+            response = await self._dispatcher.dispatch(request, scope[MEASUREMENT])
         await response(scope, receive, send)
+
+
+def _describe_misdirection(meant: bytes) -> StoreUnavailable:
+    return StoreUnavailable(
+        f"a call for the shard {meant[:40].decode('latin-1')} has reached a service of another one: correct LOOM_SHARD "
+        "on both sides, or the URL (LOOM_EVENT_STORE_URL, LOOM_RETENTION_URL, or that in `loom shard list`)"
+    )
 
 
 def make_request(scope: Scope, receive: Receive, caller: Caller | None) -> Request:

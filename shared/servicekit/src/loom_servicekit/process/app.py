@@ -21,6 +21,7 @@ from loom_servicekit.http.problems import add_problem_handlers
 from loom_servicekit.http.request_telemetry import RequestTelemetry
 from loom_servicekit.pages import assets, login, reference
 from loom_servicekit.service import Lifecycle, Service
+from loom_servicekit.settings import MAIN
 
 if TYPE_CHECKING:
     from fastapi.telemetry import TelemetryConfig
@@ -30,7 +31,12 @@ _SPANS_ARE_OURS: TelemetryConfig = {"tracing": False, "metrics": False, "logs": 
 
 
 def create_app(
-    services: Sequence[Service], *, title: str = "Loom", gate: Gate | None = None, life: Lifecycle | None = None
+    services: Sequence[Service],
+    *,
+    title: str = "Loom",
+    gate: Gate | None = None,
+    life: Lifecycle | None = None,
+    shard: str = MAIN,
 ) -> FastAPI:
     """Return an ASGI application with these services. Its lifespan starts and stops their backgrounds, the `life`.
 
@@ -61,7 +67,7 @@ def create_app(
         app.include_router(router)
     _describe_api(app, routes, services)
     app.add_middleware(PlainCookies)  # a request passes these from the last to the first
-    app.add_middleware(ApiRequests, dispatcher=Dispatcher(routes, gate), gate=gate)
+    app.add_middleware(ApiRequests, dispatcher=Dispatcher(routes, gate), gate=gate, shard=shard)
     app.add_middleware(
         BodyLimit,
         body_bytes=max((service.body_bytes for service in services), default=1 << 20),

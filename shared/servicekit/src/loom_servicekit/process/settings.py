@@ -10,7 +10,7 @@ from loom_servicekit.database.urls import DatabaseUrl
 from loom_servicekit.observing.logs import LogFormat
 from loom_servicekit.observing.metric_export import MetricsSettings
 from loom_servicekit.observing.span_export import TracingSettings
-from loom_servicekit.settings import Pooler, Port
+from loom_servicekit.settings import MAIN, Pooler, Port
 
 DEFAULT_DATA = Path("loom-data")
 
@@ -23,6 +23,9 @@ class ServiceSettings:
     """Address to listen on."""
     port: Port
     """Port to listen on."""
+    shard: str = MAIN
+    """Name of the shard that this service belongs to. It refuses the services of other shards. An event store also
+    refuses all calls while its database has another name."""
     dev: bool = False
     """1 turns access control off, on loopback only."""
     access: AccessSettings = field(default_factory=AccessSettings)

@@ -49,7 +49,7 @@ async def serve_until_stopped(services: Sequence[Service], settings: ServiceSett
 
     Spans and metrics carry the name of the last service. Raises SettingsError if the file of keys can't be read.
     """
-    app = create_app(services, title=title, gate=open_gate(settings.access))
+    app = create_app(services, title=title, gate=open_gate(settings.access), shard=settings.shard)
     log.info("%s on http://%s:%d", title, settings.host, settings.port)
     name = services[-1].name
     with export_metrics(name, {name}, settings.metrics), export_spans(name, settings.tracing):

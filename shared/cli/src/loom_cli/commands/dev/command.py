@@ -143,13 +143,14 @@ async def _serve(args: Namespace, output: Output, listening: socket.socket, gate
     from loom_servicekit.observing.span_export import export_spans, tracing_settings
     from loom_servicekit.process.app import create_app
     from loom_servicekit.process.server import server
+    from loom_servicekit.settings import MAIN
 
     host, port = listening.getsockname()[:2]
     url = f"http://[{host}]:{port}" if ":" in host else f"http://{host}:{port}"
     only = args.only or PORTS
     with hold_folder(args.data, f"{url}, process {os.getpid()}"):
         async with open_cluster(args.data, os.environ, only, args.postgres) as services:
-            app = create_app(services, gate=gate)
+            app = create_app(services, gate=gate, shard=os.environ.get("LOOM_SHARD") or MAIN)
             serving = server(app, host=host, port=port)
             metered = export_metrics("dev", set(only), metrics_settings(os.environ))
             tracing = export_spans("dev", tracing_settings(os.environ, ratio=1.0))

@@ -42,9 +42,13 @@ async def _doctor(args: Namespace, session: Session) -> Exit:
     is_reached = True
     try:
         async with session.connect(args.url) as server:
-            findings = await _check_server(server.store, settings, session.output.commands)
-            if isinstance(server.store, HttpEventStore):
-                findings += [*await check_proxy(args.url), await check_archive(server.store)]
+            store, commands = server.store, session.output.commands
+            if isinstance(store, HttpEventStore):
+                async with HttpEventStore(args.url, own_shard=True) as own:
+                    findings = await _check_server(store, own, settings, commands)
+                findings += [*await check_proxy(args.url), await check_archive(store)]
+            else:
+                findings = await _check_server(store, store, settings, commands)
     except StoreUnavailable as error:
         is_reached = False
         start = f"start it, or pass --url if it is not at {args.url}"
@@ -59,13 +63,22 @@ async def _doctor(args: Namespace, session: Session) -> Exit:
     return Exit.FAILED if any(finding.verdict == "wrong" for finding in findings) else Exit.COMPLETED
 
 
-async def _check_server(store: EventStore, settings: DoctorSettings, commands: Commands) -> list[Finding]:
+async def _check_server(
+    store: EventStore, own: EventStore, settings: DoctorSettings, commands: Commands
+) -> list[Finding]:
+    """Check the services and the epoch of the `own` shard, and the workers and the audit of all."""
     from loom_cli.commands.doctor.checks.audit import check_audit
+    from loom_cli.commands.doctor.checks.findings import wrong
     from loom_cli.commands.doctor.checks.store import check_store
     from loom_cli.commands.doctor.checks.workers import check_workers
 
-    findings = await check_store(store, settings, SystemClock(), commands)
-    return [*findings, *await check_workers(store, commands), await check_audit(store, commands)]
+    findings = await check_store(own, settings, SystemClock(), commands)
+    try:
+        return [*findings, *await check_workers(store, commands), await check_audit(store, commands)]
+    except StoreUnavailable as error:
+        if missing := error.extensions.get("missing_shards"):
+            return [*findings, wrong("shards", error.detail, f"run this command for {', '.join(missing)}")]
+        raise
 
 
 async def _check_dependencies(settings: DoctorSettings) -> list[Finding]:
@@ -92,7 +105,7 @@ def findings_table(findings: Sequence[Finding]) -> TableBlock:
 
 DETAILS = """
 Run it after an installation, an upgrade or a restore, or if executions make no progress. It changes nothing. Each check
-is `ok`, `warning`, `wrong` or `not checked`.
+is `ok`, `warning`, `wrong` or `not checked`. With shards, run it for each.
 
 - Always: the event store's clock, epoch, surfaces and features, the running services and their versions, the leader
   leases, retention times under a minute in `LOOM_KEEP_*`, whether each workflow with runnable executions has a worker,

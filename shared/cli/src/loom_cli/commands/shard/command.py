@@ -73,8 +73,8 @@ def _declare_url(parser: ArgumentParser) -> None:
 
 
 async def _list(args: Namespace, session: Session) -> Exit:
-    from loom_event_store.placements import MAIN
     from loom_event_store.postgres.shard_databases import open_database
+    from loom_servicekit.settings import MAIN
 
     maps, splits = [], dict[str, str]()
     for url in _read_databases(args):
@@ -114,6 +114,19 @@ async def _place(args: Namespace, session: Session) -> Exit:
         for namespace in args.namespaces:
             await place_namespace(shards, namespace, args.to, settles=args.settle)
     show_owner(session.output, args.to, args.namespaces)
+    if args.settle:
+        session.output.note("the other shard keeps its old rows, also erased ones, until you run `loom shard clean`")
+    return Exit.COMPLETED
+
+
+def _declare_clean(parser: ArgumentParser) -> None:
+    parser.add_argument("-y", "--yes", action="store_true", help="delete; without this, only count the executions")
+
+
+async def _clean(args: Namespace, session: Session) -> Exit:
+    from loom_cli.commands.shard.cleaning import clean_shards
+
+    await clean_shards(_read_databases(args), session.output, deletes=args.yes)
     return Exit.COMPLETED
 
 
@@ -141,6 +154,7 @@ def _declare_split(parser: ArgumentParser) -> None:
     declare_database(parser, "LOOM_STANDBY_URL", "URL of the owner on the standby", required=True, flag="--standby")
     add("-y", "--yes", action="store_true", help="split; without this, only print the plan")
     add("--wait", type=duration, default=600_000, metavar="DURATION", help="time to wait for a server (default: 10m)")
+    add("--no-check", action="store_true", help="don't ask the two event stores, if you can't reach them from here")
     add("--abort", action="store_true", help="take the namespaces back, after you have destroyed the standby")
     add("--accept-loss", action="store_true", help="with --abort, give up all writes that the new shard has accepted")
 
@@ -167,13 +181,18 @@ First start a physical standby of the namespaces' shard, and the services on it 
 
     loom shard split orders --to east --url http://loom-east:7300 --main-url http://loom:7300 --standby postgresql://east/loom
 
-The command promotes the standby if its role may. Otherwise it asks you to, and waits. Calls for the namespaces wait
-until then. After any crash, repeat the same command.
+The command first checks both event stores, with the key in `LOOM_API_KEY`. It promotes the standby if its role may.
+Otherwise it asks you to, and waits. Calls for the namespaces wait until then. After any crash, repeat the same command.
+"""
+_CLEAN = """
+After `place --settle`, the shard that gave a namespace up still has its rows, and no erasure reaches them. This deletes
+them for good, including all that this shard has written since its restore. A split cleans up by itself.
 """
 ACTS = (
     Act("list", "list the shards and their namespaces", declare_nothing, _list, details=_LIST),
     Act("place", "put new namespaces on an existing shard", _declare_place, _place, details=_PLACE),
     Act("split", "move namespaces to a new shard", _declare_split, _split, details=_SPLIT),
+    Act("clean", "delete the old rows that a settled claim has left", _declare_clean, _clean, details=_CLEAN),
     Act("set-url", "change the URL of a shard's event store", _declare_set_url, _set_url),
 )
 COMMAND = Command("shard", "spread namespaces over several Postgres servers", _declare, acts=ACTS)

@@ -6,16 +6,15 @@ import asyncio
 import time
 from argparse import Namespace
 from collections.abc import Sequence
-from urllib.parse import urlsplit
 
 from loom.errors import Invalid, StoreUnavailable
+from loom_cli.commands.shard.readiness import check_event_stores, list_retention_warnings
 from loom_cli.frame.output import Output, TableBlock, TextBlock
 from loom_event_store.postgres.shard_databases import ShardDatabase, open_database, open_shards
 from loom_event_store.postgres.splits import Plan, Splitter, abort_split, locate_source
 from loom_servicekit.database.connecting import connect
 
 RETRY_S = 0.5
-CONNECT_S = 3.0
 
 EFFECTS = """
 These namespaces move from {source} to {shard}, at {url}.
@@ -36,16 +35,25 @@ class SplitCommand:
             namespaces=frozenset(args.namespaces), shard=args.to, url=args.shard_url, main_url=args.main_url
         )
         self._wait_s = args.wait / 1000
-        self._has_begun = False
+        self._running: Splitter | None = None
 
     async def split(self) -> None:
+        """Print the plan, or split. If an error or Ctrl-C leaves the namespaces unavailable, warn of that."""
+        try:
+            await self._attempt_patiently()
+        finally:
+            if self._running and self._running.is_pausing:
+                names = " ".join(self._args.namespaces)
+                self._output.warn(f"no shard serves {names} until you repeat this command, or abort the split")
+
+    async def _attempt_patiently(self) -> None:
         """Once the split has begun, wait for a server that is lost. Some providers restart a standby to promote it."""
         deadline = None
         while True:
             try:
                 return await self._attempt()
             except StoreUnavailable as error:
-                if not self._has_begun or (deadline and time.monotonic() > deadline):
+                if self._running is None or (deadline and time.monotonic() > deadline):
                     raise
                 if deadline is None:
                     deadline = time.monotonic() + self._wait_s
@@ -56,17 +64,24 @@ class SplitCommand:
         plan, output = self._plan, self._output
         async with open_shards(self._databases, new=plan.shard) as shards, open_database(self._args.standby) as copy:
             splitter = Splitter(plan, shards, copy, report=output.note, wait_s=self._wait_s)
+            if not (splitter.has_given or self._running or self._args.no_check):
+                await check_event_stores(splitter.urls, copy, plan.shard)
             if not self._args.yes:
                 await self._show_plan(splitter, copy)
                 return output.note("this was only the plan: add --yes to split")
             if plan.shard not in splitter.source.splits and not output.json:
                 await self._show_plan(splitter, copy)
-            self._has_begun = True
+            self._running = splitter
             await splitter.run()
         show_owner(output, plan.shard, self._args.namespaces)
+        for warning in (
+            () if self._args.no_check else await list_retention_warnings(splitter.urls[splitter.source.name])
+        ):
+            output.warn(warning)
 
     async def _show_plan(self, splitter: Splitter, copy: ShardDatabase) -> None:
-        plan, source, counts = self._plan, splitter.source, await splitter.count_executions()
+        plan, source = self._plan, splitter.source
+        counts = {name: await source.count_executions(name) for name in sorted(plan.namespaces)}
         promoter = "This command promotes it." if copy.server.may_promote else "Promote it when this command asks you."
         facts = {"source": source.name, "shard": plan.shard, "url": plan.url}
         rows = tuple((name, f"{each['executions']:,}", f"{each['open']:,}") for name, each in counts.items())
@@ -75,8 +90,8 @@ class SplitCommand:
             TableBlock(("namespace", "executions", "open"), rows),
             TextBlock(EFFECTS.format(**facts, promoter=promoter)),
         )
-        if not await _is_listening(plan.url):
-            self._output.warn(f"{plan.url} can't be reached from here: check that the services of {plan.shard} run")
+        for name in (name for name, each in counts.items() if not each["executions"]):
+            self._output.warn(f"{name} has no executions: check its spelling")
         if source.server.hides_standbys:
             self._output.warn("this role can only wait for other standbys if they have a slot: grant it pg_monitor")
 
@@ -101,15 +116,4 @@ async def _exists(database_url: str) -> bool:
         (await connect(database_url)).terminate()
     except StoreUnavailable as error:
         return "can't be reached" not in error.detail
-    return True
-
-
-async def _is_listening(url: str) -> bool:
-    parts = urlsplit(url)
-    port = parts.port or (443 if parts.scheme == "https" else 80)
-    try:
-        _, writer = await asyncio.wait_for(asyncio.open_connection(parts.hostname, port), CONNECT_S)
-    except OSError:
-        return False
-    writer.close()
     return True

@@ -18,21 +18,28 @@ async def check_shards(database_url: str, more_urls: Sequence[str] = ()) -> list
     """Ask the event stores in the database's map, and those at `more_urls`. A single database has no findings."""
     async with open_database(database_url, locks=False) as database:
         placements, unfinished = database.placements, database.unfinished
-    urls = dict.fromkeys((*placements.urls.values(), *more_urls))
-    findings = [await _compare(placements, url) for url in urls if url != placements.urls.get(placements.own)]
+        leftovers = [] if unfinished else await database.list_leftovers()
+    names = dict.fromkeys(more_urls, "") | {url: name for name, url in placements.urls.items()}
+    coming = {split.shard for split in unfinished if split.stage == "given"}
+    findings = [
+        await _compare(placements, url, name) for url, name in names.items() if name not in {placements.own, *coming}
+    ]
+    if leftovers:
+        found = f"{placements.own} still has old rows of {', '.join(leftovers)}, which no erasure reaches"
+        findings.append(warn("shards", found, "when you no longer need them, delete them with loom shard clean"))
     for split in unfinished:
         findings.append(warn("shards", f"the split to {split.shard} isn't finished", "repeat its command"))
     return findings
 
 
-async def _compare(placements: Placements, url: str) -> Finding:
+async def _compare(placements: Placements, url: str, shard: str) -> Finding:
     try:
-        async with HttpEventStore(url, own_shard=True) as other:
+        async with HttpEventStore(url, own_shard=shard or True) as other:
             known = {*(await other.ask(c.ListNamespaces())).items, *placements.shards}
             twice = [name for name in sorted(known) if placements.is_here(name) and await _is_served(other, name)]
     except LoomError as error:
         fix = "check that it runs, and that LOOM_API_KEY has `read` in all namespaces; or compare with loom shard list"
-        return warn("shards", f"can't ask the shard at {url} which namespaces it claims: {error.detail}", fix)
+        return wrong("shards", f"can't ask the shard at {url} which namespaces it claims: {error.detail}", fix)
     if twice:
         found = f"{placements.own} and the shard at {url} both claim {', '.join(twice)}"
         return wrong("shards", found, "give each to the shard with its latest writes: loom shard place --settle")
