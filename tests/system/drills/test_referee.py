@@ -17,8 +17,7 @@ from tests.fixtures.mutants import GUARDED_CALLS, UNGUARDED, ignore_expiry, make
 from tests.fixtures.patches import Decide, Patch, patch_decision
 from tests.system.drills.in_process import soak_in_process
 
-OF_BUDGETS = {"budgets", "reservations", "settlements"}  # the referee reads no balances; `make budgets` does
-LASTING = sorted(GUARDED_CALLS.keys() - OF_BUDGETS - {"renew", "release", "permits", "children-cancel"})
+LASTING = sorted(GUARDED_CALLS.keys() - {"renew", "release", "permits", "children-cancel"})
 """Surfaces whose writes can be read back. A lease and a permit can't, and the soak's cancels find no child."""
 
 

@@ -16,7 +16,7 @@ from loom.kernel.store.digests import child_id, ended_link_id
 from loom_conformance.harness import Execution, Harness
 from loom_conformance.soak.observations import CLAIM, RECREATE, Observation, Standing
 from loom_conformance.soak.writer import Ground
-from loom_conformance.soak.writes import MARK, make_meta, make_transcript, name_transcript
+from loom_conformance.soak.writes import MARK, RESERVED, USED, make_budget, make_meta, make_transcript, name_transcript
 
 
 @dataclass(slots=True)
@@ -36,10 +36,30 @@ def replay(history: Iterable[Observation], bystander: ExecutionId) -> dict[Execu
     `bystander` receives all messages.
     """
     states = {bystander: State()}
-    for seen in sorted(history, key=lambda seen: (seen.token, seen.number)):
-        if seen.accepted and seen.standing in (Standing.HELD, Standing.LIVE):
-            _apply(states, seen, bystander)
+    for seen in _list_accepted(history):
+        _apply(states, seen, bystander)
     return states
+
+
+def replay_budget(history: Iterable[Observation], bystander: ExecutionId) -> tuple[str | None, int]:
+    """Return the amount that the soak's budget must have, or None if nobody has declared it, and its charges."""
+    amount, charged, holders = None, 0, set[object]()
+    for seen in _list_accepted(history):
+        match seen.surface:
+            case "budgets":
+                amount = make_budget(bystander, seen.mark).amount
+            case "reservations" if seen.grant not in holders:
+                holders.add(seen.grant)
+                charged += RESERVED
+            case "settlements":
+                holders.discard(seen.grant)
+                charged += USED - RESERVED
+    return amount, charged
+
+
+def _list_accepted(history: Iterable[Observation]) -> list[Observation]:
+    accepted = (seen for seen in history if seen.accepted and seen.standing in (Standing.HELD, Standing.LIVE))
+    return sorted(accepted, key=lambda seen: (seen.token, seen.number))
 
 
 def _apply(states: dict[ExecutionId, State], seen: Observation, bystander: ExecutionId) -> None:
@@ -83,7 +103,15 @@ async def find_violations(harness: Harness, ground: Ground, history: list[Observ
         events = await execution.log()
         found += [f"{id}: {why}" for why in _list_disorder(events)]
         found += [f"{id}: {why}" for why in _list_differences(expected, await _read_state(execution, events))]
+    bystander = ground.bystander.execution_id
+    if (stored := await _read_budget(harness, bystander)) != (wanted := replay_budget(history, bystander)):
+        found.append(f"the budget has the amount and charges {stored}, but the history has {wanted}")
     return found
+
+
+async def _read_budget(harness: Harness, bystander: ExecutionId) -> tuple[str | None, int]:
+    found = await harness.store.ask(c.ListBudgets(namespace=harness.namespace, budget_id=make_budget(bystander, "").id))
+    return next(((each.declared, int(each.spent) + int(each.reserved)) for each in found.items), (None, 0))
 
 
 def _list_repeated_grants(history: Iterable[Observation]) -> Iterator[str]:

@@ -29,6 +29,8 @@ ENDS = ("park", "park", "continue", "release", None)
 """The last write of an owner, at random. None: it stalls until its lease has expired."""
 WORK = sorted(WRITES.keys() - {"park", "answer", "continue", "release", "delete"})
 """Surfaces on which an owner keeps its execution."""
+PRELUDES = {"reservations": ("budgets",), "settlements": ("budgets", "reservations")}
+"""Without these writes before it, one to the surface would change nothing."""
 SIDE_WORK = ("events", "meta", "transcripts", "reports", "delete")
 
 A = TypeVar("A")
@@ -81,7 +83,9 @@ class Writer:
         if self._rng.random() < 0.2:
             await self._repairer.damage_own(arena.ref, lambda: self._clock.now() < self._held_until)
         last = self._rng.choice(ENDS)
-        surfaces = ["events", *self._rng.choices(WORK, k=self._rng.randint(1, 3)), *filter(None, [last])]
+        chosen = self._rng.choices(WORK, k=self._rng.randint(1, 3))
+        work = (each for surface in chosen for each in (*PRELUDES.get(surface, ()), surface))
+        surfaces = ["events", *work, *filter(None, [last])]
         await self._work(arena, surfaces, stall=last is None)
         if self._rng.random() < 0.3:
             await self._cycle_side()

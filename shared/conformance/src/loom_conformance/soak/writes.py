@@ -6,6 +6,7 @@ import re
 from collections.abc import Awaitable, Callable
 from random import Random
 from typing import Any
+from zlib import crc32
 
 from loom.kernel import calls as c
 from loom.kernel.model.budgets import Budget, make_shared_id
@@ -16,6 +17,7 @@ from loom_conformance.waits import operator
 Write = Callable[[Execution, str, Execution], Awaitable[Any]]
 """Writes to an execution with its credential: `write(own, mark, bystander)`. The bystander belongs to nobody."""
 
+RESERVED, USED = 1, 3  # they differ, so that a settlement changes the balance
 MARK = re.compile(r"mark-[0-9a-f]{12}")
 TRANSCRIPTS = 2  # so few that a deletion often finds one
 
@@ -23,6 +25,12 @@ TRANSCRIPTS = 2  # so few that a deletion often finds one
 def make_mark(rng: Random) -> str:
     """Return a new mark, which matches `MARK`."""
     return f"mark-{rng.getrandbits(48):012x}"
+
+
+def make_budget(bystander: str, mark: str) -> Budget:
+    """Return the budget of the bystander's soak. Its amount follows from the mark, and is never used up."""
+    amount = str(10**9 + crc32(mark.encode()))
+    return Budget(id=make_shared_id("soak", bystander, "usd"), name="soak", key=bystander, unit="usd", amount=amount)
 
 
 def make_meta(mark: str) -> RawJson:
@@ -125,15 +133,15 @@ async def _request_permit(own: Execution, mark: str, bystander: Execution) -> No
 
 async def _declare(own: Execution, mark: str, bystander: Execution) -> None:
     """Always declare the same one, because an execution can only have a few."""
-    await own.declare(Budget(id=make_shared_id("soak", None, "usd"), name="soak", unit="usd", amount="10"))
+    await own.declare(make_budget(bystander.ref.execution_id, mark))
 
 
 async def _reserve(own: Execution, mark: str, bystander: Execution) -> None:
-    await own.reserve()
+    await own.reserve(str(RESERVED))
 
 
 async def _settle(own: Execution, mark: str, bystander: Execution) -> None:
-    await own.settle()
+    await own.settle(str(USED))
 
 
 WRITES: dict[str, Write] = {
