@@ -6,6 +6,7 @@ from unittest.mock import AsyncMock
 import pytest
 
 from tests.fixtures.mutant import always_false
+from tests.long.frameworks import test_langchain as langchain
 from tests.long.frameworks import test_openai as openai
 
 
@@ -15,6 +16,12 @@ def lend_unwatched(originals, **advice):
 
 
 MUTANTS = {
+    "langchain_seams.tools.lend": (
+        lend_unwatched,
+        lambda stage, _: langchain.test_a_step_can_neither_change_nor_interrupt_the_run(
+            stage, lambda runtime: runtime.context.items.append(1), "the change of context.items"
+        ),
+    ),
     "openai_seams.sessions._is_written": (
         AsyncMock(return_value=False),
         lambda stage, folder: openai.test_a_session_gets_each_item_once_even_if_the_record_of_each_write_is_lost(
@@ -40,3 +47,11 @@ async def test_each_fault_is_caught(name, stage, tmp_path, monkeypatch):
 
     with pytest.raises((AssertionError, AttributeError), match=r"crashes=False|'reason'"):
         await check(stage, tmp_path)
+
+
+def test_a_kept_result_with_its_old_address_is_caught(stage, monkeypatch):
+    """The mutant's rerun answers a call that the model hasn't made."""
+    monkeypatch.setattr("loom.agents.langchain_seams.tools._readdress", always_false)
+
+    with pytest.raises(AssertionError):
+        langchain.test_a_kept_command_answers_the_new_call(stage=stage, message=langchain.ToolMessage)
