@@ -1,7 +1,8 @@
 """`make bench-shards`: the CPU time and WAL of 1, 2 and 4 shards on this machine, and the cost of the hop.
 
-Each shard has a Postgres server, services, a namespace, a worker and a client. All share one Kafka broker. A quiet run
-writes its table into docs/sizing.md.
+Each shard has a Postgres server, services, a namespace, a worker and a client. All share one Kafka broker. Processes
+that share cores make each other dearer, so the shards take turns with as many installations that were never split.
+A quiet run writes its table into docs/sizing.md.
 """
 
 from __future__ import annotations
@@ -14,6 +15,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from contextlib import ExitStack, contextmanager
 from dataclasses import dataclass
 from pathlib import Path
+from statistics import fmean, stdev
 
 import asyncpg
 
@@ -32,14 +34,28 @@ ROLES = ("event-store", "supervisor", "timers")
 SETUPS = ((1, False), (2, False), (2, True), (4, False))  # the number of shards, and whether every call is forwarded
 GOAL = 0.1  # the most by which the cost of a workflow should grow without the hop
 
+Stacks = Mapping[str, Stack]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Cost:
+    """The cost of each stack's services and Postgres, divided by the workflows of all stacks."""
+
+    cpu_ms: Sequence[float]
+    wal_bytes: Sequence[float]
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Row:
-    """The cost of each shard's services and Postgres, divided by the workflows of all shards."""
+    """The cost of the shards in each round, and that of as many separate installations."""
 
     has_hop: bool
-    cpu_ms: Sequence[float]
-    wal_bytes: Sequence[float]
+    shards: Sequence[Cost]
+    separate: Sequence[Cost]
+
+    @property
+    def cpu_ratios(self) -> list[float]:
+        return [sum(one.cpu_ms) / sum(other.cpu_ms) for one, other in zip(self.shards, self.separate, strict=True)]
 
 
 def main(options: argparse.Namespace) -> None:
@@ -52,24 +68,40 @@ def main(options: argparse.Namespace) -> None:
 
 
 def measure_setups(options: argparse.Namespace) -> Iterator[Row]:
-    """Let one installation grow. The first row is that of a database that has no fence yet."""
+    """Let one installation grow, and add a separate one for each of its shards."""
     with ExitStack() as opened:
         folder = Path(opened.enter_context(tempfile.TemporaryDirectory(prefix="loom-shards-")))
         environ = configure_services(folder, opened.enter_context(running_collector()).url)
-        kafka, stacks = opened.enter_context(started_kafka()), dict[str, Stack]()
+        kafka, shards, separate = opened.enter_context(started_kafka()), dict[str, Stack](), dict[str, Stack]()
         for number, has_hop in SETUPS:
             print(f"shards: {number}{', with the hop' if has_hop else ''}", file=sys.stderr)
-            for name in NAMES[len(stacks) : number]:
-                stacks[name] = opened.enter_context(running_shard(name, ROLES, environ, kafka))
-            join_shards(stacks)
-            with running_turn(stacks, folder, options.in_flight, has_hop=has_hop) as turn:
-                yield measure(turn, stacks, options, has_hop=has_hop)
+            for name in NAMES[len(shards) : number]:
+                shards[name] = opened.enter_context(running_shard(name, ROLES, environ, kafka))
+                separate[name] = opened.enter_context(running_shard(f"{name}2", ROLES, environ, kafka, is_alone=True))
+                separate[name].await_ready()
+            join_shards(shards)
+            yield compare(shards, separate, folder, options, has_hop=has_hop)
+
+
+def compare(shards: Stacks, separate: Stacks, folder: Path, options: argparse.Namespace, *, has_hop: bool) -> Row:
+    """Load the two sides in turns. Each goes first in every other round, because the machine's speed drifts."""
+    of_shards, of_separate = list[Cost](), list[Cost]()
+    with (
+        running_turn(shards, folder / "shards", options.in_flight, has_hop=has_hop) as one,
+        running_turn(separate, folder / "separate", options.in_flight, has_hop=False) as other,
+    ):
+        sides = [(one, shards, of_shards), (other, separate, of_separate)]
+        for _ in range(options.rounds):
+            for turn, stacks, costs in sides:
+                costs.append(measure(turn, stacks, options))
+            sides.reverse()
+    return Row(has_hop=has_hop, shards=of_shards, separate=of_separate)
 
 
 @contextmanager
-def running_turn(stacks: Mapping[str, Stack], folder: Path, in_flight: int, *, has_hop: bool) -> Iterator[Turn]:
+def running_turn(stacks: Stacks, marks: Path, in_flight: int, *, has_hop: bool) -> Iterator[Turn]:
     """Run a worker and a client for each shard. With the hop, they call the next shard instead of their own."""
-    urls, marks = [url_of(stack) for stack in stacks.values()], folder / "marks"
+    urls, folder = [url_of(stack) for stack in stacks.values()], marks.parent
     marks.unlink(missing_ok=True)
     with ExitStack() as opened:
         programs = []
@@ -84,20 +116,21 @@ def running_turn(stacks: Mapping[str, Stack], folder: Path, in_flight: int, *, h
         workers = [each.workers[0].process for each in programs]
         groups = {name: [pid_of(s.postgres), *(each.pid for each in s.replicas.values())] for name, s in stacks.items()}
         groups["workers"] = [worker.pid for worker in workers]
-        yield Turn(clients=[each.clients[0] for each in programs], groups=groups, marks=marks)
+        turn = Turn(clients=[each.clients[0] for each in programs], groups=groups, marks=marks)
+        turn.warm_up(["three"], in_flight * len(stacks))
+        yield turn
         for worker in workers:
             worker.kill()  # each would wait for the end of its poll
 
 
-def measure(turn: Turn, stacks: Mapping[str, Stack], options: argparse.Namespace, *, has_hop: bool) -> Row:
+def measure(turn: Turn, stacks: Stacks, options: argparse.Namespace) -> Cost:
     """Run workflows of three steps, with the same number in flight on each shard."""
     in_flight = options.in_flight * len(stacks)
-    turn.warm_up(["three"], in_flight)
     before = [asyncio.run(read_wal_bytes(stack)) for stack in stacks.values()]
     found = turn.measure("three", seconds=options.seconds, in_flight=in_flight)
     after = [asyncio.run(read_wal_bytes(stack)) for stack in stacks.values()]
     wal_bytes = [(end - start) / len(found.marks) for start, end in zip(before, after, strict=True)]
-    return Row(has_hop=has_hop, cpu_ms=[found.cpu_ms[name] for name in stacks], wal_bytes=wal_bytes)
+    return Cost(cpu_ms=[found.cpu_ms[name] for name in stacks], wal_bytes=wal_bytes)
 
 
 async def read_wal_bytes(stack: Stack) -> int:
@@ -110,27 +143,37 @@ async def read_wal_bytes(stack: Stack) -> int:
 
 
 def format_rows(rows: Sequence[Row]) -> str:
-    """Return the table, with costs as multiples of the first row's, and say whether they meet the goal."""
-    heads = ("shards", "shares of CPU time", "shares of WAL", "CPU time per workflow", "WAL per workflow")
-    growth = max(sum(row.cpu_ms) for row in rows[1:] if not row.has_hop) / sum(rows[0].cpu_ms) - 1
+    """Return the table, and say whether it meets the goal."""
+    heads = ("shards", "shares of CPU time", "shares of WAL", "CPU time", "WAL", "crowding")
+    growth = max(fmean(row.cpu_ratios) for row in rows if not row.has_hop) - 1
     return (
         f"{format_table(heads, (_format_row(row, rows[0]) for row in rows))}\n\n"
-        f"Without the hop, the CPU time per workflow changes by up to {growth:+.0%}. "
+        f"Without the hop and the crowding, shards change the CPU time per workflow by up to {growth:+.0%}.\n"
         f"This {'meets' if growth <= GOAL else 'misses'} the goal of at most {GOAL:+.0%}."
     )
 
 
 def _format_row(row: Row, first: Row) -> Iterator[str]:
-    yield f"{len(row.cpu_ms)}{', every call forwarded' if row.has_hop else ''}"
-    for costs in (row.cpu_ms, row.wal_bytes):
+    shards, separate, ratios = _average(row.shards), _average(row.separate), row.cpu_ratios
+    yield f"{len(shards.cpu_ms)}{', every call forwarded' if row.has_hop else ''}"
+    for costs in (shards.cpu_ms, shards.wal_bytes):
         yield ", ".join(f"{cost / sum(costs):.0%}" for cost in costs)
-    yield f"{sum(row.cpu_ms) / sum(first.cpu_ms):.2f}"
-    yield f"{sum(row.wal_bytes) / sum(first.wal_bytes):.2f}"
+    yield f"{fmean(ratios):.2f}" + (f" ± {stdev(ratios) / len(ratios) ** 0.5:.2f}" if ratios[1:] else "")
+    yield f"{sum(shards.wal_bytes) / sum(separate.wal_bytes):.2f}"
+    yield f"{sum(separate.cpu_ms) / sum(_average(first.separate).cpu_ms):.2f}"
+
+
+def _average(rounds: Sequence[Cost]) -> Cost:
+    return Cost(
+        cpu_ms=[fmean(each) for each in zip(*(cost.cpu_ms for cost in rounds), strict=True)],
+        wal_bytes=[fmean(each) for each in zip(*(cost.wal_bytes for cost in rounds), strict=True)],
+    )
 
 
 if __name__ == "__main__":
     parser = argparse.ArgumentParser(description="Measure Loom with 1, 2 and 4 shards.")
-    parser.add_argument("--seconds", type=float, default=15, help="seconds for each row (default: 15)")
+    parser.add_argument("--seconds", type=float, default=5, help="seconds for each turn (default: 5)")
+    parser.add_argument("--rounds", type=int, default=10, help="turns of each side for a row (default: 10)")
     parser.add_argument("--in-flight", type=int, default=256, help="workflows at a time on each shard (default: 256)")
     parser.add_argument("--print-only", action="store_true", help="don't wait for a quiet machine, and write no file")
     main(parser.parse_args())

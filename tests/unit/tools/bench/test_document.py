@@ -58,7 +58,8 @@ def test_the_benchmarks_of_sizes_write_every_section_of_their_page():
         bench.add(name, 1234)
     sections = sizes.format_sections([row], sizes.Messages(publisher_ms=0.2, reader_ms=0.1))
     sections |= retention.format_sections(bench)
-    sections |= {"shards": shards.format_rows([shards.Row(has_hop=False, cpu_ms=[1], wal_bytes=[1])] * 2)}
+    costs = [shards.Cost(cpu_ms=[1], wal_bytes=[1])]
+    sections |= {"shards": shards.format_rows([shards.Row(has_hop=False, shards=costs, separate=costs)])}
 
     page = replace_sections(sections, SIZING)
 
@@ -74,3 +75,18 @@ def test_only_a_run_on_a_quiet_machine_may_write_a_page(monkeypatch, loads, is_q
     monkeypatch.setattr(document.time, "sleep", lambda seconds: None)
 
     assert wait_until_quiet() is is_quiet
+
+
+def test_shards_are_judged_beside_as_many_separate_installations():
+    """Two installations cost 1.5 times as much as one here, and two shards 1.1 and 1.3 times as much as those."""
+
+    def cost(*cpu_ms):
+        return shards.Cost(cpu_ms=cpu_ms, wal_bytes=[1] * len(cpu_ms))
+
+    one = shards.Row(has_hop=False, shards=[cost(20)], separate=[cost(20)])
+    two = shards.Row(has_hop=False, shards=[cost(11, 22), cost(13, 26)], separate=[cost(15, 15)] * 2)
+
+    text = " ".join(shards.format_rows([one, two]).split())
+
+    assert "| 2 | 33%, 67% | 50%, 50% | 1.20 ± 0.10 | 1.00 | 1.50 |" in text
+    assert "+20%. This misses the goal" in text
