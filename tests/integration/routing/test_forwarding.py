@@ -88,7 +88,7 @@ async def test_a_button_works_from_the_entry_s_origin_and_a_start_from_no_other(
 async def test_the_caller_s_key_travels_with_calls_and_pages(tmp_path):
     """The key only covers some namespaces, and the console lists no others."""
     key = write_key(tmp_path / "keys", "read,start:def*")
-    async with run_shards({"*": "b"}, keys=tmp_path / "keys") as shards:
+    async with run_shards(dict.fromkeys(["default", "defects", "hidden"], "b"), keys=tmp_path / "keys") as shards:
         http, cookie = shards["main"].http, {"Cookie": f"loom_key={key}"}
         await shards["b"].store.ask(start(namespace="hidden"))
         await shards["b"].store.ask(start("d", "defects"))

@@ -131,7 +131,7 @@ class Router:
     async def _forward_waiting_write(self, shard: str, template: str, request: Request) -> Response:
         """If this process stops meanwhile, repeat the request without its wait, so that the caller gets its 202.
 
-        A request without an idempotency key gets one for this. Its caller can't repeat it, so must never get a 503.
+        A request without an idempotency key gets one for this. Its caller can't repeat it, so doubt is a 500.
         """
         key = {} if read_header(request.headers, b"idempotency-key") else {"idempotency-key": secrets.token_hex(16)}
         try:
