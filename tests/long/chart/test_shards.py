@@ -10,7 +10,7 @@ def test_a_shard_has_its_own_name_and_topics():
     """The first shard's settings stay as they were, and a copy of its values shares no topic with it."""
     found = []
     for name in ("dev", "shard"):
-        maps = of_kind(render(LOOM, scenario(name), "--set", "kafka.topicPrefix=shop."), "ConfigMap")
+        maps = list(of_kind(render(LOOM, scenario(name), "--set", "kafka.topicPrefix=shop."), "ConfigMap"))
         (settings,) = [each["data"] for each in maps if each["metadata"]["name"] == "loom-event-store"]
         named = sum("LOOM_SHARD" in each["data"] for each in maps)
         found.append((settings.get("LOOM_SHARD"), settings["LOOM_KAFKA_TOPIC_PREFIX"], named))
