@@ -22,6 +22,7 @@ OTHERS = {
     "archive.s3.url": "s3://elsewhere",
     "archive.s3.endpoint": "http://elsewhere",
     "archive.volume": {"emptyDir": {}},
+    "largeValues.url": "s3://elsewhere",
     "networkPolicy.clients": [],
     "networkPolicy.scrapers": [],
     "networkPolicy.extraEgress": [{"to": []}],
