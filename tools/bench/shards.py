@@ -1,7 +1,7 @@
 """`make bench-shards`: the CPU time and WAL of 1, 2 and 4 shards on this machine, and the cost of the hop.
 
 Each shard has a Postgres server, services, a namespace, a worker and a client. All share one Kafka broker. Processes
-that share cores make each other dearer, so the shards take turns with as many installations that were never split.
+that share cores make each other dearer, so the shards run beside as many installations that were never split.
 A quiet run writes its table into docs/sizing.md.
 """
 
@@ -12,8 +12,10 @@ import asyncio
 import sys
 import tempfile
 from collections.abc import Iterator, Mapping, Sequence
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack, contextmanager
 from dataclasses import dataclass
+from functools import partial
 from pathlib import Path
 from statistics import fmean, stdev
 
@@ -60,7 +62,7 @@ class Row:
 
 def main(options: argparse.Namespace) -> None:
     """Measure each setup. Print the table and write it into the document."""
-    writes = not options.print_only and wait_until_quiet()
+    writes = not (options.print_only or options.only) and wait_until_quiet()
     text = f"{format_rows(list(measure_setups(options)))}\n\n{describe_run()}"
     print(text)
     if writes:
@@ -73,7 +75,7 @@ def measure_setups(options: argparse.Namespace) -> Iterator[Row]:
         folder = Path(opened.enter_context(tempfile.TemporaryDirectory(prefix="loom-shards-")))
         environ = configure_services(folder, opened.enter_context(running_collector()).url)
         kafka, shards, separate = opened.enter_context(started_kafka()), dict[str, Stack](), dict[str, Stack]()
-        for number, has_hop in SETUPS:
+        for number, has_hop in ((options.only, False),) if options.only else SETUPS:
             print(f"shards: {number}{', with the hop' if has_hop else ''}", file=sys.stderr)
             for name in NAMES[len(shards) : number]:
                 shards[name] = opened.enter_context(running_shard(name, ROLES, environ, kafka))
@@ -84,17 +86,14 @@ def measure_setups(options: argparse.Namespace) -> Iterator[Row]:
 
 
 def compare(shards: Stacks, separate: Stacks, folder: Path, options: argparse.Namespace, *, has_hop: bool) -> Row:
-    """Load the two sides in turns. Each goes first in every other round, because the machine's speed drifts."""
-    of_shards, of_separate = list[Cost](), list[Cost]()
+    """Load both sides at the same time. In turns, changes of the machine's speed would hide the difference."""
     with (
         running_turn(shards, folder / "shards", options.in_flight, has_hop=has_hop) as one,
         running_turn(separate, folder / "separate", options.in_flight, has_hop=False) as other,
+        ThreadPoolExecutor() as threads,
     ):
-        sides = [(one, shards, of_shards), (other, separate, of_separate)]
-        for _ in range(options.rounds):
-            for turn, stacks, costs in sides:
-                costs.append(measure(turn, stacks, options))
-            sides.reverse()
+        run_round = partial(threads.map, partial(measure, options=options), (one, other), (shards, separate))
+        of_shards, of_separate = zip(*(tuple(run_round()) for _ in range(options.rounds)), strict=True)
     return Row(has_hop=has_hop, shards=of_shards, separate=of_separate)
 
 
@@ -172,8 +171,9 @@ def _average(rounds: Sequence[Cost]) -> Cost:
 
 if __name__ == "__main__":
     parser = argparse.ArgumentParser(description="Measure Loom with 1, 2 and 4 shards.")
-    parser.add_argument("--seconds", type=float, default=5, help="seconds for each turn (default: 5)")
-    parser.add_argument("--rounds", type=int, default=10, help="turns of each side for a row (default: 10)")
+    parser.add_argument("--seconds", type=float, default=15, help="seconds for each round (default: 15)")
+    parser.add_argument("--rounds", type=int, default=6, help="rounds for each row (default: 6)")
     parser.add_argument("--in-flight", type=int, default=256, help="workflows at a time on each shard (default: 256)")
+    parser.add_argument("--only", type=int, choices=range(1, 5), help="print only the row for this number of shards")
     parser.add_argument("--print-only", action="store_true", help="don't wait for a quiet machine, and write no file")
     main(parser.parse_args())
