@@ -281,7 +281,7 @@ async def test_split_needs_both_event_stores_in_their_places(site, tmp_path):
 
 
 async def test_cleanup_waits_for_the_end_of_a_split(site):
-    """Until then, an abort may need the source's rows."""
+    """An abort of an unfinished split may need the source's rows."""
     await site.crash_at(5)
 
     databases = ("--database", site.main, "--database", site.standby.database_url(site.name))
