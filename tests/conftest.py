@@ -14,6 +14,8 @@ from tests.fixtures.event_stores import with_template
 from tests.fixtures.kafka import Kafka, running_kafka, started_kafka
 from tests.fixtures.postgres import Postgres, running_postgres
 
+pytest_plugins = ["tests.fixtures.cpu_report"]
+
 
 @pytest.fixture(scope="session")
 def postgres() -> Iterator[Postgres]:

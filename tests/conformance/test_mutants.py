@@ -1,8 +1,8 @@
 import pytest
 
 from loom_conformance import Outcome, Report
-from tests.fixtures.broken_stores import EarlyTimers
-from tests.fixtures.mutants import MUTANTS, Mutant
+from tests.fixtures.mutants.broken_stores import EarlyTimers
+from tests.fixtures.mutants.contract import MUTANTS, Mutant
 from tools.drills.conformance.mutant_runs import CASES, fails_case
 from tools.drills.conformance.run_all import is_even, is_whole, kill
 

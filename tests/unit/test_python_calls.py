@@ -30,7 +30,7 @@ from loom_servicekit.bus.in_process import InProcessBus
 from loom_servicekit.process.app import create_app
 from loom_supervisor.app import build_service as build_supervisor
 from loom_supervisor.settings import SupervisorSettings
-from tests.fixtures.over_httpx import OverHttpx
+from tests.fixtures.doubles.over_httpx import OverHttpx
 from tests.fixtures.served_store import run_worker
 from tests.fixtures.shapes import WORKFLOWS, children, message, three
 

@@ -22,8 +22,8 @@ from loom.ids import ExecutionId, Incarnation, Namespace
 from loom.ids import Sequence as Number
 from loom.kernel.model.hints import NotifyResume
 from loom.kernel.model.raw_json import encode
+from tests.fixtures.cpu_time import TICKS_PER_S, read_cpu_s
 from tests.fixtures.stack import running_stack
-from tools.bench.cpu_time import TICKS_PER_S, read_cpu_s
 from tools.bench.document import SIZING, wait_until_quiet
 from tools.bench.peers.programs import running_programs
 from tools.bench.peers.systems import running_event_stores

@@ -21,7 +21,7 @@ from statistics import fmean, stdev
 
 import asyncpg
 
-from tests.fixtures.collector import running_collector
+from tests.fixtures.doubles.collector import running_collector
 from tests.fixtures.kafka import started_kafka
 from tests.fixtures.shard_stacks import join_shards, running_shard, url_of
 from tests.fixtures.stack import Stack

@@ -27,8 +27,8 @@ from loom_conformance.harness import Execution, Harness
 from loom_conformance.waits import message
 from loom_event_store.clients.updates.feed import IDLE_S
 from tests.fixtures.cli.processes import loom_dev
+from tests.fixtures.cpu_time import read_cpu_s
 from tests.fixtures.postgres import running_postgres
-from tools.bench.cpu_time import read_cpu_s
 
 AT_ONCE, WOKEN, WORDS, WORD_S = 100, 100, 100, 0.03
 

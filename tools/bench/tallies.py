@@ -22,8 +22,8 @@ import loom
 from loom_event_store.monitoring.stats_loop import EVERY_MS
 from loom_event_store.storage.stats import SET_BACK_MS
 from tests.fixtures.cli.processes import loom_dev
+from tests.fixtures.cpu_time import read_cpu_s
 from tests.fixtures.postgres import running_postgres
-from tools.bench.cpu_time import read_cpu_s
 
 RATIO_MAX = 1.02
 AT_ONCE = 20

@@ -31,8 +31,8 @@ from loom_conformance.waits import message
 from loom_embedded.cluster import open_cluster
 from loom_servicekit.api import document
 from loom_servicekit.process.app import create_app
-from tests.fixtures.over_httpx import OverHttpx
-from tests.fixtures.webhooks import WEBHOOKS
+from tests.fixtures.doubles.over_httpx import OverHttpx
+from tests.fixtures.doubles.webhooks import WEBHOOKS
 from tools.drills.fuzz.drafts import Draft, draft
 
 FILE = Path(document.__file__).with_name("examples.json")

@@ -21,8 +21,8 @@ from loom_servicekit.access.gate import Gate
 from loom_servicekit.bus.in_process import InProcessBus
 from loom_servicekit.process.app import create_app
 from loom_servicekit.settings import SettingsError, read_settings
+from tests.fixtures.doubles.webhooks import OTHER_SECRET, SECRET, WEBHOOKS, list_forgeries, sign
 from tests.fixtures.served_store import run_worker
-from tests.fixtures.webhooks import OTHER_SECRET, SECRET, WEBHOOKS, list_forgeries, sign
 
 PROVIDERS = list(signatures.PROVIDERS)
 BODY = b'{"id": "evt_1", "cents": 900}'

@@ -18,8 +18,8 @@ from loom_event_store.settings import EventStoreSettings
 from loom_event_store.sqlite.store import SqliteEventStore
 from loom_servicekit.bus.in_process import InProcessBus
 from loom_servicekit.process.app import create_app
+from tests.fixtures.doubles.over_httpx import OverHttpx
 from tests.fixtures.event_stores import DatabaseClock, migrated_database
-from tests.fixtures.over_httpx import OverHttpx
 from tests.fixtures.postgres import Postgres
 
 LIMITS = Limits(inbox_waiting=20)

@@ -22,7 +22,7 @@ from loom_event_store.polls.long_polls import LongPolls
 from loom_event_store.settings import EventStoreSettings
 from loom_servicekit.bus.in_process import InProcessBus
 from loom_servicekit.process.app import create_app
-from tests.fixtures.over_httpx import OverHttpx
+from tests.fixtures.doubles.over_httpx import OverHttpx
 
 
 class WatchedStore(MemoryEventStore):

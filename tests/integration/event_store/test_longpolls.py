@@ -23,8 +23,8 @@ from loom_servicekit.bus.in_process import InProcessBus
 from loom_servicekit.bus.port import OnGap, ignore_gap
 from loom_servicekit.http.bodies import SMALL_BYTES, SMALL_PART
 from loom_servicekit.process.app import create_app
-from tests.fixtures.buses import FaultyBus
-from tests.fixtures.over_httpx import OverHttpx
+from tests.fixtures.doubles.buses import FaultyBus
+from tests.fixtures.doubles.over_httpx import OverHttpx
 
 SHOP, ORDER, QUEUE = Namespace("shop"), ExecutionId("ord-1"), "q"
 NEVER_S = 3600.0

@@ -21,8 +21,8 @@ from loom_event_store.polls.long_polls import LOOK_AGAIN_S, LongPolls
 from loom_event_store.polls.recent_looks import RecentLooks
 from loom_event_store.polls.waiting_claims import WaitingClaims
 from loom_event_store.polls.wakeups import Wakeups
-from tests.fixtures.mutant import no_op
-from tests.fixtures.rewriting import rewrite
+from tests.fixtures.mutants.mutant import no_op
+from tests.fixtures.mutants.rewriting import rewrite
 
 SHOP = {"namespace": "shop"}
 MOMENT_S = 0.125

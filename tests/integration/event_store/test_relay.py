@@ -27,8 +27,8 @@ from loom_event_store.settings import EventStoreSettings
 from loom_servicekit.bus.in_process import InProcessBus
 from loom_servicekit.bus.port import PublishResult
 from loom_servicekit.bus.settings import KafkaSettings
-from tests.fixtures.buses import FaultyBus
-from tests.fixtures.store_stub import StoreStub, fail_times
+from tests.fixtures.doubles.buses import FaultyBus
+from tests.fixtures.doubles.store_stub import StoreStub, fail_times
 
 
 class LateCommits:

@@ -28,7 +28,7 @@ from loom_event_store.settings import EventStoreSettings
 from loom_servicekit.api.schemas import schemas_of
 from loom_servicekit.bus.in_process import InProcessBus
 from loom_servicekit.process.app import create_app
-from tests.fixtures.over_httpx import OverHttpx
+from tests.fixtures.doubles.over_httpx import OverHttpx
 from tests.fixtures.paths import ROOT
 from tools.generate.reference import protocol
 from tools.generate.sections import replace_sections

@@ -14,7 +14,7 @@ from loom.stores.memory import MemoryEventStore
 from loom_event_store.polls.end_hints import EndHints
 from loom_event_store.polls.relay import Relay
 from loom_event_store.polls.wakeups import NotifyingStore, Wakeups
-from tests.fixtures.buses import FaultyBus
+from tests.fixtures.doubles.buses import FaultyBus
 from tests.integration.event_store.test_longpolls import ORDER, QUEUE, SHOP, Caller, claims, run_polls
 
 NAMED: dict[str, Any] = {"namespace": SHOP, "execution_id": ORDER}

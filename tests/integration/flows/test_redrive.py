@@ -13,7 +13,7 @@ from loom.stores.timer_store import REDRIVE, Retire, Schedule
 from loom_supervisor.resume import ParentResumer
 from loom_timers.firing import ATTEMPTS_ALERT, TimerDispatcher
 from tests.fixtures.cluster import Cluster, Owner, on_child, on_timer
-from tests.fixtures.store_stub import fail_times
+from tests.fixtures.doubles.store_stub import fail_times
 
 CONTENDED = ResumeContended("locked", attempts=1)
 TIMERS_DOWN = StoreUnavailable("timers is down")

@@ -35,9 +35,9 @@ from loom_servicekit.database.postgres import open_pool
 from loom_servicekit.database.storage import tables_in
 from loom_servicekit.settings import SettingsError, read_settings
 from tests.fixtures.archives import make_archive, read_archived, read_manifest
+from tests.fixtures.doubles.store_stub import StoreStub, fail_times
 from tests.fixtures.event_stores import migrated_database
 from tests.fixtures.executions import NAMESPACE, end_execution, read_head
-from tests.fixtures.store_stub import StoreStub, fail_times
 
 
 @pytest.fixture(params=["sqlite", "postgres"])

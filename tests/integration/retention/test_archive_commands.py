@@ -34,10 +34,10 @@ from loom_servicekit.access.settings import AccessSettings
 from loom_servicekit.process.app import create_app
 from tests.fixtures.archives import add_archive, make_archive
 from tests.fixtures.cli.shell import Shell
+from tests.fixtures.doubles.store_stub import fail_times
 from tests.fixtures.paths import ROOT
 from tests.fixtures.served_store import write_key
 from tests.fixtures.serving import serve_app
-from tests.fixtures.store_stub import fail_times
 from tests.integration.retention.test_forwarding import serve_event_store
 
 CODEC = ("--codec", f"{__name__}:Compressed")

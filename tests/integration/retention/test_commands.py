@@ -18,8 +18,8 @@ from loom_retention.settings import RetentionSettings
 from loom_retention.store import SqlCatalogue
 from tests.fixtures.cli.shell import Shell
 from tests.fixtures.cluster import _transport
+from tests.fixtures.doubles.store_stub import StoreStub, fail_times
 from tests.fixtures.own_tables import tables_of_file
-from tests.fixtures.store_stub import StoreStub, fail_times
 
 
 class RetentionShell(Shell):

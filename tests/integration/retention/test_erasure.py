@@ -20,8 +20,8 @@ from loom_retention.archive import Archive, batches, writing
 from loom_retention.erasure import catalogue, copies, executions, index, receipts, rounds
 from tests.fixtures.archives import read_archived
 from tests.fixtures.audits import assert_consistent
+from tests.fixtures.doubles.store_stub import StoreStub, fail_times
 from tests.fixtures.erasures import SECRET, open_site
-from tests.fixtures.store_stub import StoreStub, fail_times
 
 
 @pytest.fixture

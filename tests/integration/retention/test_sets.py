@@ -15,9 +15,9 @@ from loom.retention.policies import DAY_MS, RetentionPolicy
 from loom_retention import sweep as sweeps
 from loom_retention.sweep import Sweeper
 from tests.fixtures.archives import make_archive
+from tests.fixtures.doubles.store_stub import StoreStub, fail_times
 from tests.fixtures.executions import NAMESPACE, end_execution, read_head, start_execution
 from tests.fixtures.policies import set_policy
-from tests.fixtures.store_stub import StoreStub, fail_times
 
 
 async def proceed():

@@ -24,6 +24,7 @@ from loom_retention.catalogue import Catalogue
 from loom_retention.sweep import Sweeper
 from loom_retention.sweep_loop import SweepLoop
 from tests.fixtures.archives import make_archive, read_archived
+from tests.fixtures.doubles.store_stub import StoreStub
 from tests.fixtures.executions import (
     NAMESPACE,
     append,
@@ -34,7 +35,6 @@ from tests.fixtures.executions import (
     start_execution,
 )
 from tests.fixtures.policies import set_policy
-from tests.fixtures.store_stub import StoreStub
 
 KEEP = RetentionPolicy(completed=30 * DAY_MS, failed=90 * DAY_MS, cancelled=None)
 

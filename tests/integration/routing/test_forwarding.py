@@ -20,11 +20,11 @@ from loom_event_store.routing.reach import classify
 from loom_event_store.settings import EventStoreSettings
 from loom_servicekit.bus.in_process import InProcessBus
 from loom_servicekit.database.tables import Elsewhere, is_elsewhere
+from tests.fixtures.doubles.webhooks import WEBHOOKS, sign
 from tests.fixtures.event_stores import migrated_database
 from tests.fixtures.routing import PlacedStore, run_shards, serve_shard
 from tests.fixtures.served_store import echo, run_worker, wait_in_every_way, write_key
 from tests.fixtures.shards import open_statements
-from tests.fixtures.webhooks import WEBHOOKS, sign
 
 ON_B = {"default": "b"}
 ROOT = "/v1/namespaces/default"

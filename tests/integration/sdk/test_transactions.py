@@ -37,7 +37,7 @@ from loom.worker.running import event_factory
 from loom.worker.running import receipts as closer
 from loom.worker.running.run import Run
 from tests.fixtures.documents import list_blocks
-from tests.fixtures.patches import patch_function
+from tests.fixtures.mutants.patches import patch_function
 from tests.fixtures.served_store import run_worker
 
 TABLES = "CREATE TABLE entries (id serial PRIMARY KEY, text text); CREATE TABLE accounts (name text, cents integer)"

@@ -16,7 +16,7 @@ from opentelemetry.sdk.trace import ReadableSpan, TracerProvider
 from loom import metrics
 from loom_servicekit.observing.otlp import SpanExporter
 from loom_servicekit.observing.span_export import TIMEOUT_S
-from tests.fixtures.collector import running_collector
+from tests.fixtures.doubles.collector import running_collector
 from tests.fixtures.ports import keepable_ports
 
 EXPORTING = """

@@ -12,7 +12,7 @@ from loom_servicekit.api.schemas import schemas_of
 from loom_servicekit.process.app import create_app
 from loom_servicekit.service import Service
 from loom_timers.routes import PATHS, routes
-from tests.fixtures.over_httpx import OverHttpx
+from tests.fixtures.doubles.over_httpx import OverHttpx
 from tests.integration.timers.rows import ID, NAMESPACE, key_of, read
 
 _KEY = {

@@ -23,8 +23,8 @@ from loom_servicekit.service import Lifecycle
 from loom_timers.app import build_service
 from loom_timers.schedules import RETRY_MS, ScheduleFirer
 from loom_timers.settings import TimersSettings
+from tests.fixtures.doubles.store_stub import StoreStub
 from tests.fixtures.event_stores import migrated_database
-from tests.fixtures.store_stub import StoreStub
 
 HOUR_MS = 3_600_000
 HOURLY = loom.Every(3600, overlap="allow")

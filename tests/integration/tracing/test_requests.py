@@ -24,7 +24,7 @@ from loom_event_store.settings import EventStoreSettings
 from loom_servicekit.bus.in_process import InProcessBus
 from loom_servicekit.observing.sampling import LoomSampler
 from loom_servicekit.process.app import create_app
-from tests.fixtures.over_httpx import OverHttpx
+from tests.fixtures.doubles.over_httpx import OverHttpx
 from tests.fixtures.ports import keepable_ports
 from tests.fixtures.spans import Spans, read_links, trace_id
 

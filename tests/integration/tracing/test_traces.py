@@ -25,8 +25,8 @@ from loom.tracing import CONTINUE_MS
 from loom.worker.registry import Workflow
 from loom.worker.running import segments
 from tests.fixtures.cluster import NAMESPACE, Cluster
+from tests.fixtures.doubles.store_stub import claim_without_logs, fail_times
 from tests.fixtures.spans import Spans, find_roots, read_links, start_unsampled_trace, trace_id
-from tests.fixtures.store_stub import claim_without_logs, fail_times
 
 LEASE_MS = 50_000  # tests end before the first renewal; shorter than the time after which a new trace begins
 

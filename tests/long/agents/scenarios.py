@@ -8,7 +8,7 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 
 import loom
-from tests.fixtures.mock_provider import Call, Say, in_turn
+from tests.fixtures.doubles.mock_provider import Call, Say, in_turn
 from tests.long.agents.table import AgentSpec, build
 
 

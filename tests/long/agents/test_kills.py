@@ -11,7 +11,7 @@ import pytest
 import loom
 from loom.kernel import calls as c
 from tests.fixtures.cli.processes import loom_dev
-from tests.fixtures.mock_provider import MockProvider
+from tests.fixtures.doubles.mock_provider import MockProvider
 from tests.long.agents.mcp_server import serve_mcp
 from tests.long.agents.scenarios import SCENARIOS, follow_instructions, make_workflow, open_ticket
 from tests.long.agents.table import ADAPTERS

@@ -8,7 +8,7 @@ from openai import OpenAI
 import loom
 from loom.agents import PlainAgent
 from tests.fixtures.documents import list_blocks
-from tests.fixtures.mock_provider import Call, MockProvider, in_turn
+from tests.fixtures.doubles.mock_provider import Call, MockProvider, in_turn
 from tests.fixtures.paths import ROOT
 from tests.fixtures.sdk.agent_programs import read_workflow
 from tests.fixtures.sdk.agent_runs import start_agent, until_end

@@ -8,7 +8,7 @@ from dataclasses import replace
 import pytest
 
 from loom.agents import Price, read_text
-from tests.fixtures.mock_provider import Call, Fail, MockProvider, Say, in_turn
+from tests.fixtures.doubles.mock_provider import Call, Fail, MockProvider, Say, in_turn
 from tests.fixtures.sdk.agent_runs import (
     ForgetfulStore,
     approve_only,

@@ -13,7 +13,7 @@ from pathlib import Path
 
 import loom
 from loom.client.event_store import HttpEventStore
-from tests.fixtures.mock_provider import MockProvider
+from tests.fixtures.doubles.mock_provider import MockProvider
 from tests.fixtures.paths import ROOT
 from tests.fixtures.sdk.virtually import virtually
 from tests.long.agents.scenarios import SCENARIOS, follow_instructions, make_workflow

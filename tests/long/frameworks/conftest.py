@@ -3,7 +3,7 @@ from unittest.mock import Mock
 import agents
 import pytest
 
-from tests.fixtures.mock_provider import MockProvider, in_turn
+from tests.fixtures.doubles.mock_provider import MockProvider, in_turn
 from tests.long.frameworks.stage import Stage
 
 

@@ -25,7 +25,7 @@ from pydantic import BaseModel
 import loom
 from loom.agents.langchain import LoomMiddleware, in_workflow
 from loom.worker.context import current_context
-from tests.fixtures.mock_provider import Call, Fail, Say, in_turn
+from tests.fixtures.doubles.mock_provider import Call, Fail, Say, in_turn
 from tests.fixtures.sdk.agent_runs import start_agent, until_end
 from tests.fixtures.sdk.virtually import virtually
 from tests.long.agents.table import ANTHROPIC_MODEL, OPENAI_MODEL

@@ -3,7 +3,7 @@
 import pytest
 
 from loom.worker.context import current_context
-from tests.fixtures.mock_provider import Call, Say, in_turn
+from tests.fixtures.doubles.mock_provider import Call, Say, in_turn
 from tests.fixtures.sdk.agent_programs import read_workflow
 from tests.long.agents.mcp_server import serve_mcp
 

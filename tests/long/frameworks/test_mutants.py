@@ -5,7 +5,7 @@ from unittest.mock import AsyncMock
 
 import pytest
 
-from tests.fixtures.mutant import always_false
+from tests.fixtures.mutants.mutant import always_false
 from tests.long.frameworks import test_langchain as langchain
 from tests.long.frameworks import test_openai as openai
 

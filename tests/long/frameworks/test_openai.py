@@ -21,7 +21,7 @@ from pydantic import BaseModel, Field, SecretStr
 import loom
 from loom.agents.openai import LoomModelProvider, LoomRunner, in_workflow
 from loom.worker.context import current_context
-from tests.fixtures.mock_provider import Call, Fail, Say, in_turn
+from tests.fixtures.doubles.mock_provider import Call, Fail, Say, in_turn
 from tests.long.agents.table import OPENAI_MODEL
 from tests.long.frameworks.stage import ATTEMPTS
 

@@ -8,7 +8,7 @@ from loom_cli.commands.shard.cleaning import clean_shards
 from loom_cli.commands.shard.splitting import SplitCommand
 from loom_event_store.postgres import placing, shard_databases, splits
 from loom_event_store.postgres.splits import Splitter
-from tests.fixtures.rewriting import rewrite_in_place
+from tests.fixtures.mutants.rewriting import rewrite_in_place
 from tests.system.cli import test_shard as tests
 from tests.system.cli.test_shard import primary as primary
 from tests.system.cli.test_shard import site as site

@@ -26,8 +26,8 @@ from loom_servicekit.bus.topics import DEAD_LETTERS
 from tests.fixtures.bus.ground import CREATED_AT, open_topics, read_all, read_lag, rewind, running_bus
 from tests.fixtures.bus.waiting import PATIENCE_S, until
 from tests.fixtures.cluster import Cluster, Owner, on_child, on_timer
+from tests.fixtures.doubles.store_stub import fail_times
 from tests.fixtures.kafka import Kafka
-from tests.fixtures.store_stub import fail_times
 
 READ = {"loom-supervisor": (ChildDone.TOPIC, ExecutionParked.TOPIC), "loom-timers": (ExecutionParked.TOPIC,)}
 

@@ -25,7 +25,7 @@ from loom_servicekit.bus.topics import ServiceName
 from loom_servicekit.database.migrations import APPLICATION
 from tests.fixtures.cli.processes import loom, loom_dev
 from tests.fixtures.cli.shell import NAMESPACE, CommandResult, Shell
-from tests.fixtures.collector import running_collector
+from tests.fixtures.doubles.collector import running_collector
 from tests.fixtures.event_stores import EventStoreDatabase, migrated_database
 from tests.fixtures.kafka import Kafka, fresh_prefix
 from tests.fixtures.pgbouncer import running_pgbouncer

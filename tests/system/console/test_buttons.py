@@ -19,8 +19,8 @@ from loom_servicekit.access import gate
 from tests.fixtures.cli.shell import Shell
 from tests.fixtures.console_forms import browse, make_app, open_sheet, write_keys
 from tests.fixtures.kernel.drivers import StoreHarness, event, message, operator
-from tests.fixtures.mutant import always_true, no_op
-from tests.fixtures.patches import patch_function
+from tests.fixtures.mutants.mutant import always_true, no_op
+from tests.fixtures.mutants.patches import patch_function
 
 HOSTILE = "<img src=x onerror=alert(1)>'\"$(reboot)"
 SCOPES = {

@@ -8,7 +8,7 @@ from loom.kernel import calls as c
 from loom_conformance.harness import mint_grant_secret
 from loom_event_store.console import workers
 from tests.fixtures.console_forms import open_sheet
-from tests.fixtures.mutant import always_true
+from tests.fixtures.mutants.mutant import always_true
 
 MINUTE_MS = 60_000
 

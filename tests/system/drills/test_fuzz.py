@@ -11,9 +11,9 @@ from loom.wire.paths import PATHS
 from loom_supervisor.routes import PATHS as SUPERVISOR
 from loom_timers.routes import PATHS as TIMERS
 from tests.fixtures.cli.processes import loom_dev
+from tests.fixtures.doubles.webhooks import WEBHOOKS
 from tests.fixtures.paths import ROOT
 from tests.fixtures.serving import serve_app
-from tests.fixtures.webhooks import WEBHOOKS
 from tools.drills.fuzz.calls import MAKERS
 from tools.drills.fuzz.course import draw_allowed, draw_forbidden
 from tools.drills.fuzz.exceptions import INEXPRESSIBLE_RULES

@@ -13,8 +13,8 @@ from loom.kernel.store.change import Change, TxContext
 from loom.kernel.store.view import View
 from loom.stores.memory import MemoryEventStore
 from loom_conformance.checks import Broken
-from tests.fixtures.mutants import GUARDED_CALLS, UNGUARDED, ignore_expiry, make_unfenced
-from tests.fixtures.patches import Decide, Patch, patch_decision
+from tests.fixtures.mutants.contract import GUARDED_CALLS, UNGUARDED, ignore_expiry, make_unfenced
+from tests.fixtures.mutants.patches import Decide, Patch, patch_decision
 from tests.system.drills.in_process import soak_in_process
 
 LASTING = sorted(GUARDED_CALLS.keys() - {"renew", "release", "permits", "children-cancel"})

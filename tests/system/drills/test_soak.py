@@ -17,8 +17,8 @@ from loom_cli.commands.soak import open_store
 from loom_conformance.soak import SHORT, run_soak
 from tests.fixtures.cli.processes import loom_dev
 from tests.fixtures.cli.shell import Shell
-from tests.fixtures.mutant import always_false
-from tests.fixtures.patches import patch_function
+from tests.fixtures.mutants.mutant import always_false
+from tests.fixtures.mutants.patches import patch_function
 from tools.drills.soak.stores import open_and_die, serve_memory
 
 

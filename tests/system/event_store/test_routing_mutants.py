@@ -9,7 +9,7 @@ from loom_event_store.routing.own_store import OwnNamespaces
 from loom_event_store.routing.router import Router
 from loom_event_store.routing.shard_map import ShardMap
 from loom_servicekit.database.tables import Elsewhere
-from tests.fixtures.rewriting import rewrite
+from tests.fixtures.mutants.rewriting import rewrite
 from tests.fixtures.routing import run_shards
 from tests.integration.routing import test_forwarding as tests
 

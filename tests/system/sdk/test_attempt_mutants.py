@@ -12,7 +12,7 @@ from loom.worker.runner import Worker
 from loom.worker.running.hung_note import HungNote
 from loom.worker.step_calls.pulse import Pulse
 from loom.worker.step_calls.reporter import Reporter
-from tests.fixtures.mutant import no_op
+from tests.fixtures.mutants.mutant import no_op
 from tests.unit.sdk import test_worker_heartbeats as beats
 from tests.unit.sdk import test_worker_retry_after as pauses
 

@@ -11,8 +11,8 @@ from loom.testing import Loom, run_virtually
 from loom.wire.codec import decode_answer
 from loom.worker.running.warm_cache import WarmCache
 from loom.worker.warm import Warm
+from tests.fixtures.doubles.store_stub import StoreStub
 from tests.fixtures.sdk.virtually import virtually
-from tests.fixtures.store_stub import StoreStub
 from tests.unit.sdk.test_worker_fan_out import run
 from tests.unit.sdk.test_worker_warm import begun, chat, say, start
 from tools.bench.warm.workflows import FAN_OUTS

@@ -5,7 +5,7 @@ import pytest
 from loom.worker.driving.child_waits import ChildWaits
 from loom.worker.driving.replay import WorkflowInstance
 from loom.worker.running import key_samples, warm_cache
-from tests.fixtures.mutant import always_false, always_true, no_op
+from tests.fixtures.mutants.mutant import always_false, always_true, no_op
 from tests.system.sdk import test_replay_laws as laws
 from tests.unit.sdk import test_subjects as subjects
 from tests.unit.sdk import test_worker_fan_out as fan_out

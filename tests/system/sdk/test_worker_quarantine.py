@@ -23,7 +23,7 @@ from loom.kernel.model.parks import OperatorWait
 from loom.stores.event_store import EventStore
 from loom.worker.runner import Worker
 from tests.fixtures.cli.processes import loom_dev
-from tests.fixtures.store_stub import StoreStub
+from tests.fixtures.doubles.store_stub import StoreStub
 from tests.unit.sdk.test_worker_of_a_client import Reversed
 from tests.unit.sdk.test_worker_renewals import Twins
 

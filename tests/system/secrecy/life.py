@@ -19,7 +19,7 @@ from loom.kernel.model.raw_json import RawJson
 from loom.stores.event_store import EventStore
 from loom_conformance.harness import Execution, Harness, event, mint
 from loom_conformance.subject import Subject
-from tests.fixtures.over_httpx import OverHttpx
+from tests.fixtures.doubles.over_httpx import OverHttpx
 from tests.fixtures.stack import Stack
 from tests.system.secrecy.marks import Mark
 

@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 
 from loom_servicekit.database.migrations import APPLICATION
-from tests.fixtures.collector import Collector, running_collector
+from tests.fixtures.doubles.collector import Collector, running_collector
 from tests.fixtures.paths import ROOT
 from tests.fixtures.replicas import Process
 from tests.fixtures.stack import Stack, running_stack

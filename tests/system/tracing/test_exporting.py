@@ -27,7 +27,7 @@ from loom.kernel import calls as c
 from loom_servicekit.observing.logs import JsonFormatter, TextFormatter
 from loom_servicekit.observing.span_export import SHUTDOWN_S, is_wanted, open_provider, tracing_settings
 from loom_servicekit.settings import SettingsError
-from tests.fixtures.collector import Collector, running_collector
+from tests.fixtures.doubles.collector import Collector, running_collector
 from tests.fixtures.ports import keepable_ports
 from tests.fixtures.spans import Spans
 

@@ -13,7 +13,7 @@ from loom.worker import presets, schemas
 from loom_event_store.console.forms import fields
 from loom_event_store.console.forms.controls import Controls
 from loom_event_store.console.forms.typed import Mistyped, read_value
-from tests.fixtures.mutant import always_false, no_op
+from tests.fixtures.mutants.mutant import always_false, no_op
 
 
 class Options(BaseModel):

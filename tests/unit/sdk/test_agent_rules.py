@@ -16,7 +16,7 @@ from loom.agents.prices import locate_tariff
 from loom.agents.requests import Tokens
 from loom.client.following import StepUpdate
 from loom.kernel.model.conversations import Message, ToolCall
-from tests.fixtures.rewriting import rewrite
+from tests.fixtures.mutants.rewriting import rewrite
 from tests.fixtures.sdk.agent_runs import Blocked, ForgetfulStore, list_members, read_spent, start_agent, until_end
 from tests.fixtures.sdk.virtually import virtually
 from tests.fixtures.spans import record_spans

@@ -10,7 +10,7 @@ from loom.worker.event_loop import call_sites
 from loom.worker.running.owned_log import OwnedLog
 from loom.worker.running.run import Run
 from loom.worker.step_calls.spending import Spending
-from tests.fixtures.mutant import always_false, no_op
+from tests.fixtures.mutants.mutant import always_false, no_op
 from tests.unit.sdk import test_worker_budgets as checks
 
 COUNT_COST = Spending.count_cost

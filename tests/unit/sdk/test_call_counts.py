@@ -13,7 +13,7 @@ from loom.errors import NotFound
 from loom.kernel import calls as c
 from loom.kernel.model.gates import FEATURES, REDRIVES
 from loom.testing import Loom, run_virtually
-from tests.fixtures.store_stub import StoreStub
+from tests.fixtures.doubles.store_stub import StoreStub
 
 OLD = (REDRIVES,)  # features under which events of others have a place in the replay
 

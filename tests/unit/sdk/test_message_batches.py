@@ -17,8 +17,8 @@ from loom.kernel.model.store_limits import Limits
 from loom.reruns import DryReplay
 from loom.testing import Loom, run_virtually
 from loom.worker.running import run
+from tests.fixtures.doubles.store_stub import StoreStub
 from tests.fixtures.sdk.virtually import virtually
-from tests.fixtures.store_stub import StoreStub
 
 
 async def send(env, *payloads, pause=0, name="click", key=None):

@@ -25,7 +25,7 @@ from loom.worker.running import event_factory
 from loom.worker.running.bucket_retries import BucketRetries
 from loom.worker.running.owned_log import OwnedLog
 from loom_retention.objects import delete_objects
-from tests.fixtures.buckets import MemoryBucket
+from tests.fixtures.doubles.buckets import MemoryBucket
 from tests.fixtures.sdk.values import Reversed
 
 LIMITS = Limits(value_bytes=300_000)

@@ -6,8 +6,8 @@ from loom.kernel import calls as c
 from loom.kernel.model.gates import FEATURES, REPLAY_5
 from loom.wire.codec import body_of
 from loom.wire.paths import PATHS
+from tests.fixtures.doubles.store_stub import StoreStub
 from tests.fixtures.sdk.virtually import virtually
-from tests.fixtures.store_stub import StoreStub
 from tools.bench.warm.workflows import asyncio_gather, nap
 
 NEWER = {"tails_from", "begun", "ceased", "take_outcomes", "events"}

@@ -35,7 +35,7 @@ from loom.worker.running import run as runs
 from loom.worker.warm import Warm
 from loom_cli.__main__ import run as run_cli
 from loom_cli.frame.command import Server
-from tests.fixtures.mutant import always_false, no_op
+from tests.fixtures.mutants.mutant import always_false, no_op
 
 ledger: list[str] = []
 views = []

@@ -13,8 +13,8 @@ import loom
 from loom.errors import NO_ROUTE, Invalid, NotFound
 from loom.kernel import calls as c
 from loom.testing import Loom, run_virtually
+from tests.fixtures.doubles.store_stub import StoreStub
 from tests.fixtures.paths import ROOT
-from tests.fixtures.store_stub import StoreStub
 
 DAY_S = 24 * 3600
 

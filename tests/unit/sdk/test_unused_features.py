@@ -17,7 +17,7 @@ from loom.worker.effects.maps import Maps
 from loom.worker.running.cancelled_steps import WAIT_MAX_MS
 from loom.worker.running.run import Run
 from loom.worker.warm import Warm
-from tests.fixtures.rewriting import rewrite
+from tests.fixtures.mutants.rewriting import rewrite
 
 
 @loom.step

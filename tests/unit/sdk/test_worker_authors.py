@@ -25,7 +25,7 @@ from loom.testing import Loom, run_virtually
 from loom.worker.driving.replay import WorkflowInstance
 from loom.worker.registry import Workflow
 from loom.worker.running import run
-from tests.fixtures.store_stub import StoreStub, claim_without_logs
+from tests.fixtures.doubles.store_stub import StoreStub, claim_without_logs
 
 
 class Plain:

@@ -23,7 +23,7 @@ from loom.worker.running import cancelled_steps, other_executions
 from loom.worker.step_calls.places import Seat
 from loom.worker.warm import Warm
 from tests.fixtures.audits import assert_consistent
-from tests.fixtures.mutant import always_false, always_true, no_op
+from tests.fixtures.mutants.mutant import always_false, always_true, no_op
 
 ledger: list[str] = []
 WARM = Warm(events_min=0, age_ms=None)

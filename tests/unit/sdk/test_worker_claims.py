@@ -16,7 +16,7 @@ from loom.kernel import calls as c
 from loom.stores.surfaces import OPTIONAL, SURFACES, Surface
 from loom.testing import Loom, run_virtually
 from loom.worker.runner import IncompatibleStore, Worker
-from tests.fixtures.store_stub import StoreStub, claim_without_logs, fail_times
+from tests.fixtures.doubles.store_stub import StoreStub, claim_without_logs, fail_times
 
 
 @loom.workflow

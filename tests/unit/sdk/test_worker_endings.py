@@ -11,7 +11,7 @@ from loom.ids import ExecutionId
 from loom.kernel import calls as c
 from loom.kernel.text.events import format_block
 from loom.testing import Loom, run_virtually
-from tests.fixtures.store_stub import StoreStub
+from tests.fixtures.doubles.store_stub import StoreStub
 
 
 async def nap(seconds: float) -> float:

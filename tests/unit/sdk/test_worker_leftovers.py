@@ -14,7 +14,7 @@ from loom.worker.driving.leftovers import Leftovers
 from loom.worker.driving.replay import WorkflowInstance
 from loom.worker.event_loop.tasks import WorkflowTask
 from loom.worker.warm import Warm
-from tests.fixtures.mutant import always_false, always_true
+from tests.fixtures.mutants.mutant import always_false, always_true
 
 ledger: list[str] = []
 WARM, COLD = Warm(events_min=0, age_ms=None), Warm(executions_max=0)

@@ -12,7 +12,7 @@ import loom
 from loom.kernel import calls as c
 from loom.testing import Loom, run_virtually
 from loom.worker import runner
-from tests.fixtures.store_stub import StoreStub
+from tests.fixtures.doubles.store_stub import StoreStub
 
 
 async def nap() -> None:

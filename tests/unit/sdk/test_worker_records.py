@@ -25,11 +25,11 @@ from loom.worker.driving.attempts import Attempts
 from loom.worker.running.batches import Batch
 from loom.worker.running.owned_log import OwnedLog
 from loom.worker.running.run import Run
+from tests.fixtures.doubles.store_stub import StoreStub
 from tests.fixtures.kernel.drivers import StoreHarness
 from tests.fixtures.paths import ROOT
 from tests.fixtures.sdk.programs import Effects, FaultyStore, completed_steps
 from tests.fixtures.sdk.trip import cancel_trip, make_trip
-from tests.fixtures.store_stub import StoreStub
 
 LOGS = ROOT / "tests" / "unit" / "kernel" / "logs"
 OLD = (REDRIVES, REPLAY_2)

@@ -11,7 +11,7 @@ from loom.kernel import calls as c
 from loom.stores.memory import MemoryEventStore
 from loom.testing import run_virtually
 from loom.worker.leases.renewals import LeaseRenewer
-from tests.fixtures.rewriting import rewrite
+from tests.fixtures.mutants.rewriting import rewrite
 
 OUTAGE_S = 11
 

@@ -14,7 +14,7 @@ from loom.kernel.model.gates import FEATURES, REPLAY_5
 from loom.testing import Loom, run_virtually
 from loom.wire.codec import body_of
 from loom.wire.paths import BY_CALL
-from tests.fixtures.store_stub import StoreStub
+from tests.fixtures.doubles.store_stub import StoreStub
 
 BEFORE = tuple(feature for feature in FEATURES if feature != REPLAY_5)
 charges = []

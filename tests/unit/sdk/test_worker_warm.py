@@ -18,9 +18,9 @@ from loom.worker.running import segments
 from loom.worker.running.gates import REFRESH_S
 from loom.worker.running.run import Run
 from loom.worker.warm import Warm
+from tests.fixtures.doubles.store_stub import StoreStub
 from tests.fixtures.sdk.virtually import virtually
 from tests.fixtures.spans import record_spans
-from tests.fixtures.store_stub import StoreStub
 
 ALWAYS = Warm(events_min=0, age_ms=None)
 

@@ -18,7 +18,7 @@ from loom.ids import ExecutionId, Incarnation, Namespace, Sequence
 from loom.kernel.model.hints import ChildDone, ExecutionParked, Hint, NotifyResume
 from loom_servicekit.bus.consumer import Consumer
 from loom_servicekit.bus.key_queues import ATTEMPTS_MAX
-from tests.fixtures.buses import FaultyBus
+from tests.fixtures.doubles.buses import FaultyBus
 
 EVERY = (ChildDone, ExecutionParked, NotifyResume)
 

@@ -7,7 +7,7 @@ from loom.kernel.model.gates import FEATURES
 from loom.stores.memory import MemoryEventStore
 from loom_servicekit.database.tables import CannotWrite
 from loom_servicekit.replicas.heartbeats import RETRY_MS, Heartbeats
-from tests.fixtures.store_stub import StoreStub, fail_times
+from tests.fixtures.doubles.store_stub import StoreStub, fail_times
 
 
 def member(store: object, *features: str, requires_store: bool = True) -> Heartbeats:

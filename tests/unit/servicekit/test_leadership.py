@@ -6,7 +6,7 @@ from loom.kernel.calls import ReadLeaderLease
 from loom.kernel.model.heads import LeaderLease
 from loom.stores.memory import MemoryEventStore
 from loom_servicekit.replicas.leadership import Leadership, new_owner
-from tests.fixtures.store_stub import StoreStub, fail_times
+from tests.fixtures.doubles.store_stub import StoreStub, fail_times
 
 
 @pytest.fixture

@@ -9,7 +9,7 @@ from loom.errors import StoreUnavailable
 from loom.instruments import Gauge
 from loom.stores.memory import MemoryEventStore
 from loom_servicekit.replicas.gauges import LEADER_TTL_MS, GaugeReader
-from tests.fixtures.store_stub import StoreStub
+from tests.fixtures.doubles.store_stub import StoreStub
 
 
 def replica(store: StoreStub, owner: str) -> tuple[GaugeReader, Gauge]:

@@ -10,7 +10,7 @@ from loom.kernel.calls import Due, DueList, ListDue
 from loom.stores.memory import MemoryEventStore
 from loom_servicekit.replicas.leadership import Leadership
 from loom_servicekit.replicas.sweeps import HINT_MS, PAGE, Sweep
-from tests.fixtures.store_stub import StoreStub
+from tests.fixtures.doubles.store_stub import StoreStub
 
 
 def make_finding(number: int) -> Due:

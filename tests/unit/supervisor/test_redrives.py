@@ -14,8 +14,8 @@ from loom_servicekit.service import Service
 from loom_supervisor.redrive import ParentRedriver
 from loom_supervisor.routes import routes
 from tests.fixtures.cluster import Cluster, Owner, on_child
-from tests.fixtures.over_httpx import OverHttpx
-from tests.fixtures.store_stub import StoreStub
+from tests.fixtures.doubles.over_httpx import OverHttpx
+from tests.fixtures.doubles.store_stub import StoreStub
 
 
 @pytest.fixture

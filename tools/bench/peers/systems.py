@@ -16,7 +16,7 @@ from pathlib import Path
 from loom.wire.scopes import Scope
 from loom_servicekit.access.judge import Allowance, Caller
 from loom_servicekit.access.keys import new_key
-from tests.fixtures.collector import running_collector
+from tests.fixtures.doubles.collector import running_collector
 from tests.fixtures.paths import ROOT
 from tests.fixtures.ports import keepable_ports
 from tests.fixtures.postgres import DURABLE, Postgres, running_postgres

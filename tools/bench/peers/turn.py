@@ -8,7 +8,7 @@ from contextlib import contextmanager
 from dataclasses import dataclass, replace
 from pathlib import Path
 
-from tools.bench.cpu_time import read_cpu_s
+from tests.fixtures.cpu_time import read_cpu_s
 from tools.bench.peers.marks import Marks, check_marks, check_tenants, list_processes, read_marks
 from tools.bench.peers.programs import Program, Programs, running_programs
 from tools.bench.peers.protocol import Order, Report

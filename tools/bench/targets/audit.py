@@ -14,7 +14,7 @@ import time
 from loom.client.audit import audit_pages
 from loom.client.event_store import HttpEventStore
 from loom_supervisor.audit import EVERY_MS
-from tools.bench.cpu_time import read_cpu_s
+from tests.fixtures.cpu_time import read_cpu_s
 from tools.bench.targets.floors import Target
 from tools.bench.targets.measurements import Bench
 from tools.bench.targets.report import format_targets

@@ -8,8 +8,8 @@ from collections.abc import Awaitable, Callable, Iterator, Sequence
 from contextlib import AbstractAsyncContextManager, contextmanager
 from dataclasses import dataclass, field
 
+from tests.fixtures.cpu_time import read_cpu_s
 from tests.fixtures.postgres import Postgres
-from tools.bench.cpu_time import read_cpu_s
 
 
 @dataclass(frozen=True, slots=True)

@@ -20,7 +20,7 @@ from loom.wire.codec import decode_answer
 from loom.wire.scopes import Scope
 from loom_servicekit.access.judge import Allowance, Caller
 from loom_servicekit.access.keys import new_key
-from tests.fixtures.collector import running_collector
+from tests.fixtures.doubles.collector import running_collector
 from tests.fixtures.event_stores import migrated_database
 from tests.fixtures.ports import keepable_ports
 from tests.fixtures.replicas import Replica

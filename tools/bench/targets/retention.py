@@ -20,8 +20,8 @@ from pathlib import Path
 import asyncpg
 import httpx
 
+from tests.fixtures.cpu_time import read_cpu_s
 from tests.fixtures.stack import Stack, running_stack
-from tools.bench.cpu_time import read_cpu_s
 from tools.bench.document import SIZING, describe_run, format_table, wait_until_quiet
 from tools.bench.peers.programs import running_programs
 from tools.bench.peers.systems import PROGRAM, System

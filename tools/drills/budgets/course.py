@@ -13,7 +13,7 @@ from dataclasses import dataclass
 
 import loom
 from loom.client.budgets import Balance
-from tests.fixtures.mock_provider import Asked, MockProvider, Say
+from tests.fixtures.doubles.mock_provider import Asked, MockProvider, Say
 from tests.fixtures.paths import ROOT
 from tests.fixtures.replicas import Process
 from tests.fixtures.stack import running_stack

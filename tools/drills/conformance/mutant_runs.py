@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from loom.clock import ManualClock
 from loom_conformance import Case, Subject, list_cases, run_case
-from tests.fixtures.mutants import Mutant
+from tests.fixtures.mutants.contract import Mutant
 from tests.fixtures.stores import LIMITS, make_outbox_reader
 
 CASES = {case.id: case for case in list_cases()}

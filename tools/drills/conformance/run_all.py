@@ -9,7 +9,7 @@ import tempfile
 from pathlib import Path
 
 from loom_conformance import Outcome, Report, run
-from tests.fixtures.mutants import MUTANTS, Mutant
+from tests.fixtures.mutants.contract import MUTANTS, Mutant
 from tests.fixtures.stores import STORES
 from tools.drills.conformance.mutant_runs import find_killer
 

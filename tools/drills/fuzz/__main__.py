@@ -19,9 +19,9 @@ from loom.wire.scopes import Scope
 from loom_servicekit.access.judge import Allowance, Caller
 from loom_servicekit.access.keys import new_key
 from tests.fixtures.cli.processes import loom_dev
+from tests.fixtures.doubles.webhooks import WEBHOOKS
 from tests.fixtures.postgres import running_postgres
 from tests.fixtures.serving import serve_app
-from tests.fixtures.webhooks import WEBHOOKS
 from tools.drills.fuzz.course import draw_allowed, draw_forbidden
 from tools.drills.fuzz.findings import Findings
 from tools.drills.fuzz.flawed import flawed_app

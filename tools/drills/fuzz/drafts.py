@@ -18,7 +18,7 @@ from loom.wire.paths import Path
 from loom.wire.results import ENDS
 from loom_conformance.harness import Harness
 from loom_event_store.webhooks.route import TEMPLATE as WEBHOOK
-from tests.fixtures.webhooks import sign
+from tests.fixtures.doubles.webhooks import sign
 from tools.drills.fuzz.calls import MAKERS
 from tools.drills.fuzz.clients import CLIENT_MAKERS
 

@@ -11,7 +11,7 @@ from typing import Any
 
 from loom_event_store.postgres import kernel_decisions
 from loom_event_store.postgres.view import LockedView, PostgresView
-from tests.fixtures.patches import patch_function
+from tests.fixtures.mutants.patches import patch_function
 from tests.fixtures.postgres import Postgres
 from tools.drills.schedules import scenarios
 from tools.drills.schedules.offers import calls_of_port

@@ -27,8 +27,8 @@ from loom.worker.running import owned_log
 from loom.worker.running.key_samples import KeySamples
 from loom.worker.running.receipts import Receipts
 from loom_timers.sweep import OverdueParks
-from tests.fixtures.mutant import always_false, always_true, no_op
-from tests.fixtures.patches import Patch, combine, patch_decision, patch_function
+from tests.fixtures.mutants.mutant import always_false, always_true, no_op
+from tests.fixtures.mutants.patches import Patch, combine, patch_decision, patch_function
 
 
 @dataclass(frozen=True)

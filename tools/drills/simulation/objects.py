@@ -7,7 +7,7 @@ from itertools import count
 from unittest.mock import patch
 
 from loom.buckets.port import BucketUnavailable
-from tests.fixtures.buckets import MemoryBucket
+from tests.fixtures.doubles.buckets import MemoryBucket
 
 VALUE_BYTES = 250  # enough for a pointer
 PADDING = bytes(VALUE_BYTES)

@@ -37,7 +37,7 @@ from loom_supervisor.app import build_service as build_supervisor
 from loom_supervisor.settings import SupervisorSettings
 from loom_timers.app import build_service as build_timers
 from loom_timers.settings import TimersSettings
-from tests.fixtures.buckets import MemoryBucket
+from tests.fixtures.doubles.buckets import MemoryBucket
 from tools.drills.simulation.database import Database
 from tools.drills.simulation.errands import errand
 from tools.drills.simulation.ledger import Crashed, Ledger, read_time

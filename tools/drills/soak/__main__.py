@@ -14,7 +14,7 @@ from pathlib import Path
 
 from loom_cli.commands.soak import open_store
 from loom_conformance.soak import LONG, SHORT, Quorum, run_soak
-from tests.fixtures.mutants import GUARDED_CALLS, make_unfenced
+from tests.fixtures.mutants.contract import GUARDED_CALLS, make_unfenced
 from tools.drills.soak.stores import open_stores, serve_memory
 
 WRITERS = (1, 3, 5)

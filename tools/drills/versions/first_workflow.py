@@ -9,7 +9,7 @@ from urllib.request import ProxyHandler, build_opener
 
 from loom import metrics
 from tests.fixtures.cli.processes import PATIENCE_S, environ, loom_dev
-from tests.fixtures.collector import running_collector
+from tests.fixtures.doubles.collector import running_collector
 from tests.fixtures.paths import ROOT
 from tests.fixtures.ports import keepable_ports
 from tests.fixtures.scrapes import Scrape
