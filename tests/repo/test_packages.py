@@ -57,3 +57,10 @@ def test_chart_installs_the_image_of_the_same_version() -> None:
     chart = yaml.safe_load((ROOT / "charts/loom/Chart.yaml").read_text("utf-8"))
 
     assert chart["appVersion"] == read_project()["project"]["version"]
+
+
+def test_charts_have_the_version_of_the_package_as_semver() -> None:
+    """Helm rejects Python's spelling of a development version."""
+    versions = {yaml.safe_load(path.read_text("utf-8"))["version"] for path in ROOT.glob("charts/*/Chart.yaml")}
+
+    assert versions == {read_project()["project"]["version"].replace(".dev", "-dev.")}

@@ -61,7 +61,7 @@ def test_chart_renders_below_a_parent_chart(tmp_path: Path) -> None:
     """A closed schema must admit what Helm passes to a subchart."""
     (tmp_path / "charts").mkdir()
     (tmp_path / "charts" / "loom").symlink_to(LOOM)
-    dependency = "{name: loom, version: '*', condition: loom.enabled}"
+    dependency = "{name: loom, version: '>=0.0.0-0', condition: loom.enabled}"
     (tmp_path / "Chart.yaml").write_text(f"apiVersion: v2\nname: all\nversion: 1.0.0\ndependencies: [{dependency}]\n")
     indented = "".join(f"  {line}\n" for line in scenario("minimal").read_text().splitlines())
     values = tmp_path / "parent.yaml"
