@@ -26,7 +26,7 @@ from tools.demo.audit import list_packages
 from tools.demo.course import PAID, Course, TooLate
 from tools.demo.records import Record, list_acknowledged, read_records
 from tools.demo.servers import STACKS, Server, running_server
-from tools.demo.verdict import Findings, judge, late_writes
+from tools.demo.verdict import Evidence, judge, late_writes
 from tools.drills.storm.history import read_histories
 
 
@@ -55,9 +55,9 @@ async def run(names: list[str], server: Server, folder: Path, output: Output) ->
         await course.close()
 
 
-def collect(names: list[str], records: list[Record], frozen: str, folder: Path) -> Findings:
+def collect(names: list[str], records: list[Record], frozen: str, folder: Path) -> Evidence:
     """Combine the store's records with those of the steps and the clients, and with the logs."""
-    return Findings(
+    return Evidence(
         expected=names,
         parent=records[0],
         children=records[1:],
@@ -69,16 +69,16 @@ def collect(names: list[str], records: list[Record], frozen: str, folder: Path) 
     )
 
 
-def show(findings: Findings, output: Output) -> bool:
+def show(evidence: Evidence, output: Output) -> bool:
     """Print the table, and the timeline of the child that was taken over. Return True if every claim holds."""
-    claims = judge(findings)
+    claims = judge(evidence)
     output.note("")
     rows = tuple(("holds" if claim.holds else "BROKEN", claim.text, claim.found) for claim in claims)
     output.result(None, TableBlock(("", "check", "result"), rows, "Checks of the records and the logs"))
-    if traceparent := findings.parent.events[0].traceparent:
+    if traceparent := evidence.parent.events[0].traceparent:
         output.note(f"trace {trace_of(traceparent)}")
-    refused = {execution_id for execution_id, _ in late_writes(findings)}
-    for record in findings.children:
+    refused = {execution_id for execution_id, _ in late_writes(evidence)}
+    for record in evidence.children:
         if record.head.execution_id in refused:
             _show_record(record, output)
             break

@@ -12,22 +12,14 @@ from typing import Any
 from loom.ids import ExecutionId
 from loom.kernel.model.heads import RefusalRow
 from tools.demo.records import Record, Written
+from tools.drills.findings import Claim
 
 UNHANDLED = re.compile(r'ERROR asyncio |"level": "error", "logger": "asyncio"|RuntimeWarning: ')
 """A line about something that no code took care of: an open connection, a failed task, a forgotten coroutine."""
 
 
-@dataclass(frozen=True, slots=True)
-class Claim:
-    """One line of the table: the claim, the finding, and whether it holds."""
-
-    text: str
-    found: str
-    holds: bool
-
-
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Findings:
+class Evidence:
     """The records of one demo.
 
     `paid`: the lines of the side file. `frozen`: the owner that was suspended. `logs`: the log of each process.
@@ -43,27 +35,27 @@ class Findings:
     logs: Mapping[str, str]
 
 
-def judge(findings: Findings) -> tuple[Claim, ...]:
+def judge(evidence: Evidence) -> tuple[Claim, ...]:
     """Return the claims in the order of the table."""
     return (
-        _claim_all_audited(findings),
-        _claim_once_by_log(findings),
-        _claim_once_by_side_file(findings),
-        _claim_takeovers(findings),
-        _claim_late_writes_refused(findings),
-        _claim_nothing_lost(findings),
-        claim_nothing_unhandled(findings.logs),
+        _claim_all_audited(evidence),
+        _claim_once_by_log(evidence),
+        _claim_once_by_side_file(evidence),
+        _claim_takeovers(evidence),
+        _claim_late_writes_refused(evidence),
+        _claim_nothing_lost(evidence),
+        claim_nothing_unhandled(evidence.logs),
     )
 
 
-def _claim_all_audited(findings: Findings) -> Claim:
+def _claim_all_audited(evidence: Evidence) -> Claim:
     """A package whose files were changed is a result of the audit, and no fault of Loom."""
-    result, audited = _result(findings.parent), [_result(child) for child in findings.children]
+    result, audited = _result(evidence.parent), [_result(child) for child in evidence.children]
     files = sum(each.get("files", 0) for each in audited)
     changed = ", ".join(result.get("changed", [])) or "none"
     found = f"{result.get('packages', 0)} with {result.get('files', 0)} files; changed since installation: {changed}"
     return Claim(
-        "packages audited", found, (result.get("packages"), result.get("files")) == (len(findings.expected), files)
+        "packages audited", found, (result.get("packages"), result.get("files")) == (len(evidence.expected), files)
     )
 
 
@@ -73,34 +65,34 @@ def _result(record: Record) -> dict[str, Any]:
     return result
 
 
-def _claim_once_by_log(findings: Findings) -> Claim:
+def _claim_once_by_log(evidence: Evidence) -> Claim:
     outcomes = Counter(
-        json.loads(event.payload)["key"] for event in findings.parent.events if event.kind == "CHILD_OUTCOME"
+        json.loads(event.payload)["key"] for event in evidence.parent.events if event.kind == "CHILD_OUTCOME"
     )
     once = [
         record
-        for record in findings.children
+        for record in evidence.children
         if record.count("EXECUTION_COMPLETED") == 1 and record.count("STEP_COMPLETED") == 1
     ]
-    wanted = len(findings.expected)
-    holds = len(once) == len(findings.children) == wanted and outcomes == Counter(findings.expected)
+    wanted = len(evidence.expected)
+    holds = len(once) == len(evidence.children) == wanted and outcomes == Counter(evidence.expected)
     return Claim("children completed exactly once, by their event logs", f"{len(once)} of {wanted}", holds)
 
 
-def _claim_once_by_side_file(findings: Findings) -> Claim:
-    paid = Counter(line.split()[0] for line in findings.paid)
+def _claim_once_by_side_file(evidence: Evidence) -> Claim:
+    paid = Counter(line.split()[0] for line in evidence.paid)
     twice = sum(paid.values()) - len(paid)
-    found = f"{len(paid)} of {len(findings.expected)}; steps that ran twice: {twice}"
-    return Claim("children completed, by the file that their steps write", found, set(paid) == set(findings.expected))
+    found = f"{len(paid)} of {len(evidence.expected)}; steps that ran twice: {twice}"
+    return Claim("children completed, by the file that their steps write", found, set(paid) == set(evidence.expected))
 
 
-def _claim_takeovers(findings: Findings) -> Claim:
-    took = sum(record.takeovers for record in (findings.parent, *findings.children))
-    return Claim("takeovers", f"{took} ({findings.kills} processes were killed, 1 frozen)", took >= 1)
+def _claim_takeovers(evidence: Evidence) -> Claim:
+    took = sum(record.takeovers for record in (evidence.parent, *evidence.children))
+    return Claim("takeovers", f"{took} ({evidence.kills} processes were killed, 1 frozen)", took >= 1)
 
 
-def _claim_late_writes_refused(findings: Findings) -> Claim:
-    late = list(late_writes(findings))
+def _claim_late_writes_refused(evidence: Evidence) -> Claim:
+    late = list(late_writes(evidence))
     shown = [
         f"{row.surface} of {execution_id}: token {row.token.display} refused, {row.current_token.display} is current"
         for execution_id, row in late
@@ -108,20 +100,20 @@ def _claim_late_writes_refused(findings: Findings) -> Claim:
     return Claim("late writes of the frozen worker refused", "; ".join(shown) or "none", bool(late))
 
 
-def late_writes(findings: Findings) -> Iterable[tuple[ExecutionId, RefusalRow]]:
+def late_writes(evidence: Evidence) -> Iterable[tuple[ExecutionId, RefusalRow]]:
     """Yield the refusals of tokens that the suspended worker once had."""
-    for record in (findings.parent, *findings.children):
-        held = {grant.token for grant in record.ownership.grants if grant.owner == findings.frozen}
+    for record in (evidence.parent, *evidence.children):
+        held = {grant.token for grant in record.ownership.grants if grant.owner == evidence.frozen}
         for row in record.ownership.refusals:
             if row.token in held and row.code == "stale" and row.token < row.current_token:
                 yield record.head.execution_id, row
 
 
-def _claim_nothing_lost(findings: Findings) -> Claim:
-    stored = {written for record in (findings.parent, *findings.children) for written in record.written}
-    lost = [written for written in findings.acknowledged if written not in stored]
-    found = f"{len(findings.acknowledged) - len(lost)} of {len(findings.acknowledged)}"
-    holds = bool(findings.acknowledged) and not lost
+def _claim_nothing_lost(evidence: Evidence) -> Claim:
+    stored = {written for record in (evidence.parent, *evidence.children) for written in record.written}
+    lost = [written for written in evidence.acknowledged if written not in stored]
+    found = f"{len(evidence.acknowledged) - len(lost)} of {len(evidence.acknowledged)}"
+    holds = bool(evidence.acknowledged) and not lost
     return Claim("acknowledged writes present", found + (f"; lost: {lost[:3]}" if lost else ""), holds)
 
 

@@ -16,8 +16,8 @@ def test_every_route_refuses_callers_without_access(tmp_path: Path) -> None:
     """Route by caller, with a foreign execution in every place of path and body; `make access` has the control."""
     found = ask_everywhere(tmp_path)
 
-    assert found.holes == []
-    assert found.cells > 10 * found.routes
+    assert found.violations == []
+    assert found.counts["cells"] > 10 * found.counts["routes"]
 
 
 def test_a_service_with_an_undeclared_route_does_not_start() -> None:

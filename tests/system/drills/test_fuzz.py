@@ -17,8 +17,8 @@ from tests.fixtures.serving import serve_app
 from tools.drills.fuzz.calls import MAKERS
 from tools.drills.fuzz.course import draw_allowed, draw_forbidden
 from tools.drills.fuzz.exceptions import INEXPRESSIBLE_RULES
-from tools.drills.fuzz.findings import Findings
 from tools.drills.fuzz.flawed import flawed_app
+from tools.drills.fuzz.tally import Tally
 
 EXAMPLES = 3
 
@@ -33,14 +33,14 @@ def test_random_requests_get_documented_responses(tmp_path: Path) -> None:
     """I4: allowed requests are accepted, or refused because of the stored state. They are never malformed, and cause no
     500.
     """
-    findings = Findings()
+    tally = Tally()
 
     with loom_dev(tmp_path, LOOM_ARCHIVE="archive", LOOM_WEBHOOKS=WEBHOOKS) as (_, announced):
         url = announced["url"]
-        draw_allowed(url, document_of(url), findings, examples=EXAMPLES, number=1)
+        draw_allowed(url, document_of(url), tally, examples=EXAMPLES, number=1)
 
-    assert findings.lines == []
-    assert len(findings.successes) > 50
+    assert tally.lines == []
+    assert len(tally.successes) > 50
 
 
 def test_fuzzing_has_a_successful_call_for_every_operation() -> None:
@@ -57,19 +57,19 @@ def test_the_protocol_lists_the_rules_that_openapi_cannot_express() -> None:
 
 def test_fuzzing_detects_every_flawed_route() -> None:
     """Negative control for random requests."""
-    findings = Findings()
+    tally = Tally()
 
     with serve_app(flawed_app()) as url:
-        draw_allowed(url, document_of(url), findings, examples=1, number=1)
-        draw_forbidden(url, document_of(url), findings, examples=1, number=1)
+        draw_allowed(url, document_of(url), tally, examples=1, number=1)
+        draw_forbidden(url, document_of(url), tally, examples=1, number=1)
 
-    assert [what.partition(":")[0] for what in findings.faults] == ["GET /fault"]
-    assert {what.partition(":")[0] for what in findings.undocumented} == {
+    assert [what.partition(":")[0] for what in tally.faults] == ["GET /fault"]
+    assert {what.partition(":")[0] for what in tally.undocumented} == {
         "GET /fault",
         "GET /media-type",
         "GET /schema",
         "GET /status",
     }
-    assert [what.partition(":")[0] for what in findings.refused] == ["GET /strict"]
-    assert [what.partition(":")[0] for what in findings.taken] == ["GET /lax"]
-    assert findings.without_success == ["GET /fault", "GET /strict"]
+    assert [what.partition(":")[0] for what in tally.refused] == ["GET /strict"]
+    assert [what.partition(":")[0] for what in tally.taken] == ["GET /lax"]
+    assert tally.without_success == ["GET /fault", "GET /strict"]

@@ -6,17 +6,16 @@ import sys
 import tempfile
 from pathlib import Path
 
-from tools.drills.access.matrix import Findings, ask_everywhere
+from tools.drills.access.matrix import ask_everywhere
+from tools.drills.findings import Findings
 
 
 def main() -> int:
     """Return 0 if every request was refused and changed nothing, and if the control was noticed."""
     closed, open_ = _ask(dev=False), _ask(dev=True)
-    for hole in closed.holes:
-        print(f"HOLE {hole}")
-    print(closed)
-    print(f"negative control, with access control off: {open_}")
-    return int(bool(closed.holes) or len(open_.holes) < open_.cells)
+    holes, cells = len(open_.violations), open_.counts["cells"]
+    print(closed, f"negative control, with access control off: cells {cells} · violations {holes}", sep="\n")
+    return int(not closed.holds or holes < cells)
 
 
 def _ask(*, dev: bool) -> Findings:

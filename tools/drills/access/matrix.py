@@ -6,6 +6,7 @@ import asyncio
 import re
 import sqlite3
 import time
+from collections import Counter
 from collections.abc import Iterator, Mapping
 from contextlib import ExitStack, closing, contextmanager
 from dataclasses import dataclass, replace
@@ -35,6 +36,7 @@ from tests.fixtures.ports import keepable_ports
 from tests.fixtures.replicas import ROLES, Replica
 from tools.drills.access.examples import FOREIGN, OWN, calls_of, example
 from tools.drills.access.identity import AUDIENCE, ISSUER, WRONG, jwks
+from tools.drills.findings import Findings
 
 ALL = Scope(-1)
 TABLES = {(path.method, path.template): path for path in (*PATHS, ENDS, SCHEDULE, RETIRE, READ, REDRIVE, *RETENTION)}
@@ -253,18 +255,6 @@ def _is_own_business(line: str) -> bool:
     return any(line.startswith((f'INSERT INTO "{table}"', f"INSERT INTO {table}")) for table in OWN_BUSINESS)
 
 
-@dataclass(frozen=True, slots=True)
-class Findings:
-    """The result of a run."""
-
-    routes: int
-    cells: int
-    holes: list[str]
-
-    def __str__(self) -> str:
-        return f"routes {self.routes} · cells {self.cells} · holes {len(self.holes)}"
-
-
 def ask_everywhere(folder: Folder, *, dev: bool = False) -> Findings:
     """Try every route of four running services without access. `dev`: their access control is off."""
     keys = Keys(folder)
@@ -281,4 +271,4 @@ def ask_everywhere(folder: Folder, *, dev: bool = False) -> Findings:
         before = contents_of(folder)
         holes = holes_in(cells)
         holes += [f"a refused request changed {line[:200]}" for line in before ^ contents_of(folder)]
-    return Findings(len(routes), len(cells), holes)
+    return Findings(("cells",), Counter(routes=len(routes), cells=len(cells)), holes)

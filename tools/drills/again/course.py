@@ -17,8 +17,8 @@ from loom.kernel.store.digests import chain_id
 from tests.fixtures.stack import Stack
 from tools.drills.again import worker
 from tools.drills.again.checks import Run, list_violations
-from tools.drills.asks.course import Findings
 from tools.drills.asks.faults import Faults
+from tools.drills.findings import Findings
 
 SENDERS = 8
 BURST_MAX = 10

@@ -4,10 +4,8 @@ from __future__ import annotations
 
 import asyncio
 import time
-from collections import Counter
 from collections.abc import Iterator
 from contextlib import closing, suppress
-from dataclasses import dataclass, field
 from random import Random
 from typing import Any
 
@@ -20,31 +18,13 @@ from loom.kernel.model.heads import Head
 from tests.fixtures.stack import Stack
 from tools.drills.asks.faults import Faults
 from tools.drills.asks.worker import race, tally
+from tools.drills.findings import Findings
 
 TALLIES, CALLERS = 5, 10
 KILLS_EVERY = 125  # asks
 TIMEOUT_S, SPREAD_S = 2.0, 0.1  # of a race; its deciders come within this time before or after the timeout
 RACES_AT_ONCE = 5
 NEEDED = ("workers killed", "late appends refused", "races won by a decider", "races won by the timeout")
-
-
-@dataclass(slots=True)
-class Findings:
-    """The number of times that each thing happened, and a line for everything that must not have."""
-
-    needed: tuple[str, ...]
-    counts: Counter[str] = field(default_factory=Counter)
-    violations: list[str] = field(default_factory=list)
-
-    @property
-    def missing(self) -> list[str]:
-        """The things that never happened, without which the drill proves nothing."""
-        return [name for name in self.needed if not self.counts[name]]
-
-    def __str__(self) -> str:
-        counts = " · ".join(f"{name} {count}" for name, count in sorted(self.counts.items()))
-        lines = [*self.violations, *(f"never happened: {name}" for name in self.missing)]
-        return "\n".join([*lines, f"{counts} · violations {len(self.violations)}"])
 
 
 async def run_course(stack: Stack, asks: int, races: int) -> Findings:

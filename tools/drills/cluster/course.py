@@ -24,7 +24,7 @@ from tools.drills.cluster.images import DEMO, values_of
 from tools.drills.cluster.kubernetes import Namespace, Unexpected
 from tools.drills.cluster.pods import KEYS, pod
 from tools.drills.holds import Hold
-from tools.drills.jaeger.findings import SERVICES
+from tools.drills.jaeger.verdict import SERVICES
 from tools.generate.chart_docs import CHARTS
 
 AUDITED = ["aiohttp", "anyio", "click", "fastapi", "h11", "idna", "rich", "starlette", "tenacity", "uvicorn"]

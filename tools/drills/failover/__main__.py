@@ -12,12 +12,10 @@ from tools.drills.failover import course, histories
 
 
 def show_failover(way: course.Way) -> int:
-    """Print the findings of one failover, and return how many are broken."""
-    findings = asyncio.run(course.run(way))
-    print(f"a failover, connected {way}")
-    for finding in findings:
-        print(f"  {'holds ' if finding.holds else 'BROKEN'}  {finding.claim:64} {finding.found}")
-    return sum(not finding.holds for finding in findings)
+    """Print the claims about one failover, and return how many are broken."""
+    claims = asyncio.run(course.run(way))
+    print(f"a failover, connected {way}", *claims, sep="\n  ")
+    return sum(not claim.holds for claim in claims)
 
 
 def show_order(first: histories.Change, second: histories.Change) -> list[histories.Outcome]:

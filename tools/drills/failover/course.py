@@ -23,6 +23,7 @@ from tests.fixtures.pgbouncer import running_pgbouncer
 from tests.fixtures.postgres import Postgres
 from tools.drills.failover.address import address_of
 from tools.drills.failover.standby import Pair, streaming_pair
+from tools.drills.findings import Claim
 
 Way = Literal["directly", "through pgbouncer"]
 PATIENCE_S = 30
@@ -30,15 +31,6 @@ PATIENCE_S = 30
 # The epoch without the timeline: only the store's own number, which a promotion does not change.
 _NO_TIMELINE = """CREATE OR REPLACE FUNCTION event_store.epoch() RETURNS bigint LANGUAGE sql VOLATILE AS
 'SELECT epoch FROM event_store.store'"""
-
-
-@dataclass(frozen=True, slots=True)
-class Finding:
-    """One line of the table."""
-
-    claim: str
-    found: str
-    holds: bool
 
 
 @dataclass(slots=True)
@@ -52,7 +44,7 @@ class GrantPair:
         return self.acquired if surface == "answer" else self.owned
 
 
-async def run(way: Way) -> list[Finding]:
+async def run(way: Way) -> list[Claim]:
     """Run one failover, from the base backup to the checks on the promoted standby."""
     with streaming_pair() as pair:
         name = await pair.primary.create_database()
@@ -78,7 +70,7 @@ async def _open_store(
         yield store, address.lead_to
 
 
-async def _failover(pair: Pair, name: str, store: PostgresEventStore, switch: Callable[[], None]) -> list[Finding]:
+async def _failover(pair: Pair, name: str, store: PostgresEventStore, switch: Callable[[], None]) -> list[Claim]:
     harness = Harness(Subject(name="postgres", store=store), "failover")
     zombie, survivor, spare = await _start_pair(harness), await _start_pair(harness), await harness.start_owned()
     waiting = await harness.start_parked()
@@ -101,13 +93,13 @@ async def _failover(pair: Pair, name: str, store: PostgresEventStore, switch: Ca
 
     kept = len(await zombie.owned.log())
     epoch = (await store.ask(c.ReadStore())).epoch
-    findings = [
-        Finding(
+    claims = [
+        Claim(
             "the standby takes over without the events that it never received",
             f"{acknowledged - kept} events lost, promoted in {promoted - began:.2f} s, epoch {epoch}",
             acknowledged > kept and epoch == 2,
         ),
-        Finding(
+        Claim(
             "claims work at once, despite leases from before the failover",
             f"{len(claimed)} of {len(leased)} in {claimed_s:.2f} s, tokens {_format_tokens_of(claimed)}",
             {one.credential.token.epoch for one in claimed} == {2} and len(claimed) == len(leased) and claimed_s < 5,
@@ -120,21 +112,21 @@ async def _failover(pair: Pair, name: str, store: PostgresEventStore, switch: Ca
     ]
     await zombie.owned.claim()
     await zombie.acquired.acquire()
-    findings += [
+    claims += [
         await _check_refused("writes of the first owner, after another one claimed", zombie, lost, "stale"),
         await _check_accepted("writes of the new owner", zombie.owned),
         await _check_accepted_resume("a timer of a park that the standby has", waiting),
     ]
     await pair.standby.execute(_NO_TIMELINE, name)
     answer = await attempt(spare.append("STEP_COMPLETED"))
-    findings.append(
-        Finding(
+    claims.append(
+        Claim(
             "negative control: without the timeline in the guard",
             f"a write from before the failover is {_describe(answer)}",
             not isinstance(answer, LoomError),
         )
     )
-    return findings
+    return claims
 
 
 async def _start_pair(harness: Harness) -> GrantPair:
@@ -181,7 +173,7 @@ async def retry_while_unavailable(ask: Callable[[], Awaitable[Any]]) -> Any:
             await asyncio.sleep(0.02)
 
 
-async def _check_refused(who: str, grants: GrantPair, credentials: dict[str, Credential], code: str) -> Finding:
+async def _check_refused(who: str, grants: GrantPair, credentials: dict[str, Credential], code: str) -> Claim:
     """Check that every surface refuses the credentials with this code, and that nothing changes."""
     codes: list[str] = []
     before = [await grants.owned.read_everything(), await grants.acquired.read_everything()]
@@ -192,17 +184,17 @@ async def _check_refused(who: str, grants: GrantPair, credentials: dict[str, Cre
     shown = _format_tokens(credentials.values())
     found = ", ".join(f"{one} {codes.count(one)}" for one in sorted(set(codes)))
     summary = f"{found} of {len(codes)}; {'nothing' if unchanged else 'SOMETHING'} changed; token {shown}"
-    return Finding(f"{who}: {code}", summary, set(codes) == {code} and unchanged)
+    return Claim(f"{who}: {code}", summary, set(codes) == {code} and unchanged)
 
 
-async def _check_accepted(who: str, execution: Execution) -> Finding:
+async def _check_accepted(who: str, execution: Execution) -> Claim:
     answer = await attempt(execution.append("EXECUTION_COMPLETED"))
-    return Finding(f"{who}: accepted", _describe(answer), not isinstance(answer, LoomError))
+    return Claim(f"{who}: accepted", _describe(answer), not isinstance(answer, LoomError))
 
 
-async def _check_accepted_resume(who: str, execution: Execution) -> Finding:
+async def _check_accepted_resume(who: str, execution: Execution) -> Claim:
     answer = await attempt(execution.resume())
-    return Finding(f"{who}: accepted", _describe(answer), not isinstance(answer, LoomError))
+    return Claim(f"{who}: accepted", _describe(answer), not isinstance(answer, LoomError))
 
 
 def _describe(answer: Any) -> str:

@@ -23,8 +23,8 @@ from tests.fixtures.doubles.webhooks import WEBHOOKS
 from tests.fixtures.postgres import running_postgres
 from tests.fixtures.serving import serve_app
 from tools.drills.fuzz.course import draw_allowed, draw_forbidden
-from tools.drills.fuzz.findings import Findings
 from tools.drills.fuzz.flawed import flawed_app
+from tools.drills.fuzz.tally import Tally
 
 EXAMPLES, FORBIDDEN = 20, 5  # for each operation in a round
 
@@ -33,17 +33,17 @@ def main() -> int:
     """Return 0 if the services match their documents and the flawed routes were detected."""
     options = _options()
     print(f"seed {options.seed}", flush=True)
-    findings = Findings()
+    tally = Tally()
     with tempfile.TemporaryDirectory() as folder, running_postgres() as postgres:
         database = postgres.database_url("postgres")
         for access in ({}, _access(Path(folder))):
             settings = {"LOOM_ARCHIVE": "archive", "LOOM_WEBHOOKS": WEBHOOKS, **access}
             with loom_dev(Path(folder), "--port", "0", "--postgres", database, **settings) as (_, announced):
-                _run(announced["url"], findings, options)
-    for line in findings.lines:
+                _run(announced["url"], tally, options)
+    for line in tally.lines:
         print(line)
-    print(findings)
-    return 0 if findings.clean and _detects_flaws() else 1
+    print(tally)
+    return 0 if tally.clean and _detects_flaws() else 1
 
 
 def _access(folder: Path) -> dict[str, str]:
@@ -54,28 +54,28 @@ def _access(folder: Path) -> dict[str, str]:
     return {"LOOM_ACCESS_KEYS": str(folder / "keys")}
 
 
-def _run(url: str, findings: Findings, options: Namespace) -> None:
+def _run(url: str, tally: Tally, options: Namespace) -> None:
     document = httpx.get(f"{url}/openapi.json").json()
     until = time.monotonic() + options.minutes * 30
     number = options.seed
     while time.monotonic() < until:
-        draw_allowed(url, document, findings, examples=EXAMPLES, number=number)
-        draw_forbidden(url, document, findings, examples=FORBIDDEN, number=number)
+        draw_allowed(url, document, tally, examples=EXAMPLES, number=number)
+        draw_forbidden(url, document, tally, examples=FORBIDDEN, number=number)
         number += 1
 
 
 def _detects_flaws() -> bool:
-    findings = Findings()
+    tally = Tally()
     with serve_app(flawed_app()) as url:
         document = httpx.get(f"{url}/openapi.json").json()
-        draw_allowed(url, document, findings, examples=1, number=1)
-        draw_forbidden(url, document, findings, examples=1, number=1)
-    kinds = (findings.faults, findings.undocumented, findings.refused, findings.taken, findings.without_success)
+        draw_allowed(url, document, tally, examples=1, number=1)
+        draw_forbidden(url, document, tally, examples=1, number=1)
+    kinds = (tally.faults, tally.undocumented, tally.refused, tally.taken, tally.without_success)
     noticed = all(kinds)
     print(
         "negative control: the flawed routes were detected"
         if noticed
-        else f"NEGATIVE CONTROL FAILED: not every flawed route was detected: {findings}"
+        else f"NEGATIVE CONTROL FAILED: not every flawed route was detected: {tally}"
     )
     return noticed
 

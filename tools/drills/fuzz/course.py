@@ -19,8 +19,8 @@ from loom.client.keys import ApiKey
 from loom_conformance.harness import Harness
 from loom_conformance.subject import Subject
 from tools.drills.fuzz.drafts import blend, draft, shorten_polls
-from tools.drills.fuzz.findings import Findings
 from tools.drills.fuzz.judging import judge_allowed, judge_forbidden
+from tools.drills.fuzz.tally import Tally
 
 Operation = APIOperation[Any, Any, Any, Any]
 
@@ -28,7 +28,7 @@ PLAIN = schemathesis.Config.from_dict({"generation": {"with-security-parameters"
 """Requests are not forbidden for their missing key: each gets one, and `make access` tests those without."""
 
 
-def draw_allowed(url: str, document: dict[str, Any], findings: Findings, *, examples: int, number: int) -> None:
+def draw_allowed(url: str, document: dict[str, Any], tally: Tally, *, examples: int, number: int) -> None:
     """Send `examples` requests for each operation that its document allows. Equal `number`s give equal requests.
 
     They have the API key of the environment, if there is one. The first request of each operation must succeed. Others
@@ -41,25 +41,25 @@ def draw_allowed(url: str, document: dict[str, Any], findings: Findings, *, exam
 
         def send(case: Case[Any]) -> None:
             operation = case.operation.label
-            share = rng.choice((0.9, 0.5, 0.0)) if findings.successes[operation] else 1.0
+            share = rng.choice((0.9, 0.5, 0.0)) if tally.successes[operation] else 1.0
             if share:
                 blend(case, runner.run(draft(operation, harness)), share, rng)
             shorten_polls(case)
-            judge_allowed(case, case.call(url, session, headers=key), findings)
+            judge_allowed(case, case.call(url, session, headers=key), tally)
 
         for operation in _operations(document):
-            findings.successes[operation.label] += 0
+            tally.successes[operation.label] += 0
             _draw(operation, GenerationMode.POSITIVE, send, examples, number)
         runner.run(store.close())
 
 
-def draw_forbidden(url: str, document: dict[str, Any], findings: Findings, *, examples: int, number: int) -> None:
+def draw_forbidden(url: str, document: dict[str, Any], tally: Tally, *, examples: int, number: int) -> None:
     """Send `examples` requests for each operation that its document forbids, if there are any."""
     key = ApiKey.from_environ().header()
     with requests.Session() as session:
 
         def send(case: Case[Any]) -> None:
-            judge_forbidden(case, case.call(url, session, headers=key), findings)
+            judge_forbidden(case, case.call(url, session, headers=key), tally)
 
         for operation in _operations(document):
             try:

@@ -14,28 +14,28 @@ from schemathesis.specs.openapi.checks import (
 )
 
 from tools.drills.fuzz.exceptions import is_inexpressible
-from tools.drills.fuzz.findings import Findings
+from tools.drills.fuzz.tally import Tally
 
 BUSY = 503
 DOCUMENTED: list[Any] = [status_code_conformance, content_type_conformance, response_schema_conformance]
 NO_ROUTE = "there is no such resource"
 
 
-def judge_allowed(case: Case[Any], answer: Response, findings: Findings) -> None:
+def judge_allowed(case: Case[Any], answer: Response, tally: Tally) -> None:
     """Record a request that the document allows, but that was refused because of its form."""
-    _judge(case, answer, findings)
-    findings.successes[case.operation.label] += answer.status_code < 300
+    _judge(case, answer, tally)
+    tally.successes[case.operation.label] += answer.status_code < 300
     if answer.status_code in (400, 404, 405):
         refusal = f"{case.operation.label}: {json.loads(answer.content)['detail']}"
         if (answer.status_code != 404 or NO_ROUTE in refusal) and not is_inexpressible(refusal):
-            findings.refused[refusal] += 1
+            tally.refused[refusal] += 1
 
 
-def judge_forbidden(case: Case[Any], answer: Response, findings: Findings) -> None:
+def judge_forbidden(case: Case[Any], answer: Response, tally: Tally) -> None:
     """Record a request that the document forbids, but that was accepted."""
-    _judge(case, answer, findings)
+    _judge(case, answer, tally)
     if answer.status_code < 300 and not _query_is_allowed_in_a_url(case):
-        findings.taken[f"{case.operation.label}: {case.path_parameters} {case.query} {case.body!r}"] += 1
+        tally.taken[f"{case.operation.label}: {case.path_parameters} {case.query} {case.body!r}"] += 1
 
 
 def _query_is_allowed_in_a_url(case: Case[Any]) -> bool:
@@ -44,12 +44,12 @@ def _query_is_allowed_in_a_url(case: Case[Any]) -> bool:
     return any(value == [] or (name in lists and isinstance(value, str)) for name, value in (case.query or {}).items())
 
 
-def _judge(case: Case[Any], answer: Response, findings: Findings) -> None:
-    findings.requests += 1
+def _judge(case: Case[Any], answer: Response, tally: Tally) -> None:
+    tally.requests += 1
     if answer.status_code >= 500 and answer.status_code != BUSY:
-        findings.faults[f"{case.operation.label}: {answer.text}"] += 1
+        tally.faults[f"{case.operation.label}: {answer.text}"] += 1
     try:
         case.validate_response(answer, checks=DOCUMENTED)
     except FailureGroup as group:
         for failure in group.exceptions:
-            findings.undocumented[f"{case.operation.label}: {failure}"] += 1
+            tally.undocumented[f"{case.operation.label}: {failure}"] += 1

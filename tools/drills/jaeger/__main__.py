@@ -20,10 +20,10 @@ from tests.fixtures.jaeger import Jaeger, running_jaeger
 from tests.fixtures.stack import Stack, running_stack
 from tools.demo.audit import list_packages
 from tools.demo.course import TooLate
-from tools.demo.verdict import Claim
+from tools.drills.findings import Claim
 from tools.drills.jaeger.course import CHILDREN, CONTINUE_MS, UNTRACED, TracedCourse
-from tools.drills.jaeger.findings import Findings, judge
 from tools.drills.jaeger.hop import trace_hop
+from tools.drills.jaeger.verdict import Evidence, judge
 
 WHOLE_S = 20
 CONTROL_S = 5
@@ -42,7 +42,7 @@ def find(jaeger: Jaeger, course: TracedCourse, within_s: float) -> tuple[Claim, 
         others = jaeger.find("worker", {"loom.execution.id": course.parent})
         later = [span for other in others if other != course.trace_id for span in jaeger.read_trace(other)]
         spans = jaeger.read_trace(course.trace_id)
-        claims = judge(Findings(spans=spans, later=later, refusals=course.refusals, listed=listed))
+        claims = judge(Evidence(spans=spans, later=later, refusals=course.refusals, listed=listed))
         if all(claim.holds for claim in claims) or time.monotonic() > deadline:
             return claims
         time.sleep(0.2)
@@ -72,7 +72,7 @@ def show(course: TracedCourse, claims: Sequence[Claim]) -> None:
     """Print a line for each claim."""
     print(f"\ntrace {course.trace_id} of {course.parent}")
     for claim in claims:
-        print(f"  {'holds ' if claim.holds else 'BROKEN'}  {claim.text}: {claim.found}", flush=True)
+        print(f"  {claim}", flush=True)
 
 
 def main() -> int:

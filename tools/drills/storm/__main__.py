@@ -9,10 +9,10 @@ import sys
 from argparse import ArgumentParser, Namespace
 from random import SystemRandom
 
+from tools.drills.storm.aftermath import Aftermath
 from tools.drills.storm.course import storm
-from tools.drills.storm.findings import Findings
 from tools.drills.storm.forms import CONTROL, EMBEDDED, FORMS
-from tools.drills.storm.reports import list_faults, list_findings, list_violations
+from tools.drills.storm.reports import list_faults, list_results, list_violations
 from tools.drills.storm.schedules import storm_schedules
 
 TOO_FEW_FAULTS = 2
@@ -26,14 +26,14 @@ def main() -> int:
         return 0 if _storm_schedules(options) else 1
     if not options.broken:
         print(f"seed {options.seed}, form {options.form}", flush=True)
-        findings = storm(FORMS[options.form], options.seed, say=_print)
-        _print_findings(findings)
-        if findings.missing:
-            print(f"too few faults happened to prove anything: {'; '.join(findings.missing)}")
+        aftermath = storm(FORMS[options.form], options.seed, say=_print)
+        _print_aftermath(aftermath)
+        if aftermath.missing:
+            print(f"too few faults happened to prove anything: {'; '.join(aftermath.missing)}")
             return TOO_FEW_FAULTS
         if FORMS[options.form] is EMBEDDED:  # the other parts are the same for every form
-            return 0 if findings.holds else 1
-        if not findings.holds or not _storm_schedules(options):
+            return 0 if aftermath.holds else 1
+        if not aftermath.holds or not _storm_schedules(options):
             return 1
     print("\nnegative control: a store that doesn't check the grants of writes", flush=True)
     return _report_control(storm(CONTROL, options.seed, broken=True, say=_print))
@@ -61,14 +61,14 @@ def _options() -> Namespace:
     return parser.parse_args()
 
 
-def _print_findings(findings: Findings) -> None:
-    for line in (*list_faults(findings), *list_findings(findings), *list_violations(findings, SHOWN)):
+def _print_aftermath(aftermath: Aftermath) -> None:
+    for line in (*list_faults(aftermath), *list_results(aftermath), *list_violations(aftermath, SHOWN)):
         print(line)
 
 
-def _report_control(findings: Findings) -> int:
-    _print_findings(findings)
-    noticed = len(findings.violations)
+def _report_control(aftermath: Aftermath) -> int:
+    _print_aftermath(aftermath)
+    noticed = len(aftermath.violations)
     print(
         f"negative control: the check detected the fault, with {noticed} violations"
         if noticed

@@ -53,19 +53,19 @@ def check(operations: Iterable[Operation], tables: Tables) -> list[Violation]:
     return found or [Violation("invariants", "tables", details) for details in _find_broken_invariants(history)]
 
 
-Findings = Iterator[tuple[str, str]]
+Breaches = Iterator[tuple[str, str]]
 
 # --- 1: each log, and what was acknowledged ---------------------------------------------------------------------------
 
 
-def _find_gaps(history: RunRecord) -> Findings:
+def _find_gaps(history: RunRecord) -> Breaches:
     for head in history.heads.values():
         seqs = [event.seq for event in history.log(head)]
         if seqs != list(range(1, len(seqs) + 1)):
             yield history.name_of(head), f"sequences are {seqs}"
 
 
-def _find_lost_writes(history: RunRecord) -> Findings:
+def _find_lost_writes(history: RunRecord) -> Breaches:
     for written in history.written:
         if written.end == "ok" and (why := _why_lost(history, written)):
             yield written.name, why
@@ -104,7 +104,7 @@ def _wrote_nothing(written: RecordedCall) -> bool:
     )
 
 
-def _find_lost_messages(history: RunRecord) -> Findings:
+def _find_lost_messages(history: RunRecord) -> Breaches:
     inboxes: dict[str, list[InboxMessage]] = defaultdict(list)
     for head in history.heads.values():
         for message in history.tables.inbox[head.row_id]:
@@ -119,7 +119,7 @@ def _find_lost_messages(history: RunRecord) -> Findings:
                 )
 
 
-def _find_refused_writes(history: RunRecord) -> Findings:
+def _find_refused_writes(history: RunRecord) -> Breaches:
     for written in history.written:
         found = history.events_of(written)
         if written.end == "fail" and found and not history.is_anothers(written, found[0].fence):
@@ -127,14 +127,14 @@ def _find_refused_writes(history: RunRecord) -> Findings:
             yield written.name, f"refused as {codes}, but in the log at {found[0].seq}"
 
 
-def _find_partial_writes(history: RunRecord) -> Findings:
+def _find_partial_writes(history: RunRecord) -> Breaches:
     for written in history.written:
         found = history.events_of(written)
         if written.end == "unknown" and found and (why := _why_partial(history, written, found)):
             yield written.name, f"the outcome of this call was unknown, but only a part of it was written: {why}"
 
 
-def _find_duplicates(history: RunRecord) -> Findings:
+def _find_duplicates(history: RunRecord) -> Breaches:
     for head in history.heads.values():
         log = history.log(head)
         counts = Counter((event.kind, event.payload) for event in log if event.kind not in _BY_OTHERS)
@@ -143,7 +143,7 @@ def _find_duplicates(history: RunRecord) -> Findings:
                 yield history.name_of(head), f"{kind} {payload[:80]} is in the log {times} times"
 
 
-def _find_unknown_events(history: RunRecord) -> Findings:
+def _find_unknown_events(history: RunRecord) -> Breaches:
     """Check that each event that only owners write belongs to a recorded call."""
     known: set[tuple[int, int]] = set()
     for written in history.written:
@@ -173,7 +173,7 @@ class _Placed:
     acknowledged_at: float
 
 
-def _find_reordered_events(history: RunRecord) -> Findings:
+def _find_reordered_events(history: RunRecord) -> Breaches:
     """Check that X comes before Y if X was acknowledged before Y was called."""
     for incarnation, placed in _locate_events(history).items():
         later: tuple[int, _Placed] | None = None  # the later event that was acknowledged first
@@ -209,7 +209,7 @@ def _locate_events(history: RunRecord) -> dict[int, dict[int, _Placed]]:
 # --- 3, 4: tokens -----------------------------------------------------------------------------------------------------
 
 
-def _find_wrong_tokens(history: RunRecord) -> Findings:
+def _find_wrong_tokens(history: RunRecord) -> Breaches:
     """Check that tokens never decrease, and that each new one was granted or came with an event that bumps it."""
     for head in history.heads.values():
         tokens = Counter(grant.token for grant in history.tables.grants[head.row_id])
@@ -226,7 +226,7 @@ def _find_wrong_tokens(history: RunRecord) -> Findings:
                 )
 
 
-def _find_foreign_tokens(history: RunRecord) -> Findings:
+def _find_foreign_tokens(history: RunRecord) -> Breaches:
     """Check that an owner's events have the token that it presented."""
     for written in history.written:
         found = history.events_of(written)
@@ -237,7 +237,7 @@ def _find_foreign_tokens(history: RunRecord) -> Findings:
             yield written.name, f"was sent with token {presented & 0xFFFFFFFF}, but stored with {stored & 0xFFFFFFFF}"
 
 
-def _find_drifted_heads(history: RunRecord) -> Findings:
+def _find_drifted_heads(history: RunRecord) -> Breaches:
     """Check that replaying the log leads to the final row."""
     for head in history.heads.values():
         drifted = why_drifted(head, fold(history.log(head)))
@@ -248,7 +248,7 @@ def _find_drifted_heads(history: RunRecord) -> Findings:
 # --- 5: parks ---------------------------------------------------------------------------------------------------------
 
 
-def _find_wrong_answers(history: RunRecord) -> Findings:
+def _find_wrong_answers(history: RunRecord) -> Breaches:
     """Check that each park has one answer, with a greater token than the park. In unfenced mode it is the same."""
     for head in history.heads.values():
         log = history.log(head)
@@ -292,14 +292,14 @@ Leases = dict[tuple[int, int], list[_Lease]]
 """The leases promised to each grant, by incarnation and token, in order."""
 
 
-def _find_lease_violations(history: RunRecord) -> Findings:
+def _find_lease_violations(history: RunRecord) -> Breaches:
     """Check that no lease overlaps the next grant, and that no write was accepted after its end."""
     leases = _leases(history)
     yield from _find_overlapping_leases(history, leases)
     yield from _find_late_writes(history, leases)
 
 
-def _find_overlapping_leases(history: RunRecord, leases: Leases) -> Findings:
+def _find_overlapping_leases(history: RunRecord, leases: Leases) -> Breaches:
     for head in history.heads.values():
         for before, after in pairwise(sorted(history.tables.grants[head.row_id], key=lambda grant: grant.token)):
             key = (int(head.incarnation), int(before.token))
@@ -313,7 +313,7 @@ def _find_overlapping_leases(history: RunRecord, leases: Leases) -> Findings:
                 )
 
 
-def _find_late_writes(history: RunRecord, leases: Leases) -> Findings:
+def _find_late_writes(history: RunRecord, leases: Leases) -> Breaches:
     """Check that no write was accepted after its lease.
 
     A renewal with unknown outcome may have extended any lease, so such grants are skipped.
@@ -363,7 +363,7 @@ def _has_unknown(operations: list[Operation], method: str) -> bool:
 # --- 7: counts --------------------------------------------------------------------------------------------------------
 
 
-def _find_duplicate_effects(history: RunRecord) -> Findings:
+def _find_duplicate_effects(history: RunRecord) -> Breaches:
     """Check that there is one child per parent and key, one delivery per message, and one execution per start."""
     children: dict[tuple[int, str], set[int]] = defaultdict(set)
     for head in history.heads.values():
@@ -395,7 +395,7 @@ def _head_of(history: RunRecord, credential: dict[str, Any]) -> Head | None:
     return history.heads.get(int(credential["incarnation"]))
 
 
-CHECKS: dict[str, Callable[[RunRecord], Findings]] = {
+CHECKS: dict[str, Callable[[RunRecord], Breaches]] = {
     "sequences": _find_gaps,
     "acknowledged writes": _find_lost_writes,
     "refused writes": _find_refused_writes,

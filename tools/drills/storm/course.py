@@ -19,10 +19,10 @@ from tests.fixtures.postgres import free_port
 from tests.fixtures.replicas import Process
 from tests.fixtures.stack import Stack, running_stack
 from tests.fixtures.sweeping import count_found_by_sweeps
+from tools.drills.storm.aftermath import Aftermath
 from tools.drills.storm.audits import Audits
 from tools.drills.storm.checker import check
 from tools.drills.storm.faults import REPLICAS, faults_of
-from tools.drills.storm.findings import Findings
 from tools.drills.storm.forms import EMBEDDED, Form
 from tools.drills.storm.gauges import Gauges
 from tools.drills.storm.history import read_histories
@@ -40,19 +40,19 @@ READY_S = 10.0
 """Time that a service has to become ready once all faults are over."""
 
 
-def storm(form: Form, seed: int, *, broken: bool = False, say: Callable[[str], None]) -> Findings:
+def storm(form: Form, seed: int, *, broken: bool = False, say: Callable[[str], None]) -> Aftermath:
     """Run a storm on a stack of its own. `broken`: the store lacks a guard.
 
     The stack's folder is kept if anything is wrong.
     """
     folder = Path(tempfile.mkdtemp(prefix="loom-storm-"))
     with (_open_embedded if form is EMBEDDED else _open_services)(folder) as (stack, url):
-        findings = asyncio.run(_storm(stack, url, form, seed, broken, say))
-    if findings.holds or broken:
+        aftermath = asyncio.run(_storm(stack, url, form, seed, broken, say))
+    if aftermath.holds or broken:
         shutil.rmtree(folder)
     else:
         say(f"logs and histories are kept in {folder}")
-    return findings
+    return aftermath
 
 
 @contextmanager
@@ -75,7 +75,7 @@ def _open_embedded(folder: Path) -> Iterator[tuple[Stack, str]]:
         yield stack, f"http://{address}"
 
 
-async def _storm(stack: Stack, url: str, form: Form, seed: int, broken: bool, say: Callable[[str], None]) -> Findings:
+async def _storm(stack: Stack, url: str, form: Form, seed: int, broken: bool, say: Callable[[str], None]) -> Aftermath:
     if broken:
         await stack.postgres.execute(without_guard(), stack.database)
     return await Storm(stack, url, form, seed, say).run()
@@ -116,8 +116,8 @@ class Storm:
             lease_ms=self._form.lease_ms,
         )
 
-    async def run(self) -> Findings:
-        """Run the whole storm and return its findings."""
+    async def run(self) -> Aftermath:
+        """Run the whole storm and return its aftermath."""
         await set_limits(self._url)
         for worker in self._workers.values():
             worker.start()
@@ -177,13 +177,13 @@ class Storm:
             await asyncio.sleep(0.5)
             await self._check_stack()
 
-    async def _collect(self, missing: tuple[str, ...]) -> Findings:
+    async def _collect(self, missing: tuple[str, ...]) -> Aftermath:
         seconds = self._age()
         operations = read_histories(self._histories.glob("*.jsonl"))
         tables = await self._gauges.read_tables()
         unready = tuple([reason async for reason in self._list_unready()])
         await self._audits.finish()
-        return Findings(
+        return Aftermath(
             form=self._form,
             seed=self._seed,
             seconds=seconds,

@@ -43,10 +43,7 @@ def main() -> int:
     print(*(f"  {line}" for line in faults[:SHOWN]), f"SQLite: failed {len(faults)}", sep="\n")
 
     findings = upgrade(release, folder / "postgres", say)
-    for control, is_noticed in findings.controls.items():
-        print(f"negative control: {control} was {'detected' if is_noticed else 'NOT DETECTED'}")
-    shown = (*findings.failed[:SHOWN], *findings.lost[:SHOWN])
-    print(*(f"  {line}" for line in shown), f"Postgres: {findings}", sep="\n")
+    print(f"Postgres:\n{findings}")
 
     if findings.holds and not faults:
         shutil.rmtree(folder)

@@ -8,8 +8,9 @@ from __future__ import annotations
 
 import asyncio
 import time
+from collections import Counter
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from pathlib import Path
 from random import Random
 
@@ -18,8 +19,9 @@ from tests.compatibility.scene.place import SETTINGS, Place
 from tests.compatibility.scene.scenes import finish, list_staged
 from tests.fixtures.replicas import ROLES, Process
 from tests.fixtures.stack import Stack, migrate, running_stack
-from tools.drills.storm.checker import Violation, check
-from tools.drills.storm.findings import list_finished
+from tools.drills.findings import Findings
+from tools.drills.storm.aftermath import list_finished
+from tools.drills.storm.checker import check
 from tools.drills.storm.gauges import Gauges
 from tools.drills.storm.history import Operation, read_histories
 from tools.drills.storm.load import Load
@@ -47,30 +49,6 @@ EXPECTED = frozenset({"lease-held", "not-yet"})
 """Refusals after which the client retries by design."""
 TOO_LATE = frozenset({"illegal-transition", "stale"})
 """Refusals of renewals whose execution parked or ended meanwhile, so that there is nothing to renew."""
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Findings:
-    """The result of an upgrade.
-
-    `old`: writes of the release's worker that today's event store acknowledged; `new`: the reverse. `failed`:
-    refusals, unfinished parents, faults of the scenes, and errors in logs. `lost`: differences between acknowledged
-    writes and the store. `controls`: for each break that was made on purpose, whether it was noticed.
-    """
-
-    old: int
-    new: int
-    failed: tuple[str, ...]
-    lost: tuple[Violation, ...]
-    controls: Mapping[str, bool]
-
-    @property
-    def holds(self) -> bool:
-        return bool(self.old and self.new) and not self.failed and not self.lost and all(self.controls.values())
-
-    def __str__(self) -> str:
-        crossed = f"writes to the other version: old {self.old} · new {self.new}"
-        return f"{crossed} · failed {len(self.failed)} · lost {len(self.lost)}"
 
 
 def upgrade(release: Release, folder: Path, say: Callable[[str], None]) -> Findings:
@@ -130,21 +108,20 @@ class Upgrade:
         await asyncio.to_thread(self.kill_workers)
         operations, tables = read_histories(self._histories.glob("*.jsonl")), await self._gauges.read_tables()
         parents = {head.execution_id for head in tables.heads.values() if head.workflow == parent.name}
-        return Findings(
-            old=self._count_crossed(operations, "old"),
-            new=self._count_crossed(operations, "new"),
-            failed=(
-                *(f"{one.client}: {one.method} was refused as {one.reason}" for one in operations if is_refused(one)),
-                *(f"{id} did not finish" for id in sorted(parents - list_finished(tables))),
-                *self._faults,
-                *list_faults(self._stack.folder),
-            ),
-            lost=tuple(await asyncio.to_thread(check, operations, tables)),
-            controls={
-                "a missing SQL function": await self._is_missing_function_noticed(),
-                "a missing route": await self._is_missing_route_noticed(),
-            },
-        )
+        violations = [
+            *(f"{one.client}: {one.method} was refused as {one.reason}" for one in operations if is_refused(one)),
+            *(f"{id} did not finish" for id in sorted(parents - list_finished(tables))),
+            *self._faults,
+            *list_faults(self._stack.folder),
+            *map(str, await asyncio.to_thread(check, operations, tables)),
+        ]
+        counts = {
+            "writes of the old worker to a new store": self._count_crossed(operations, "old"),
+            "writes of the new worker to an old store": self._count_crossed(operations, "new"),
+            "negative control: missing SQL functions detected": int(await self._is_missing_function_noticed()),
+            "negative control: missing routes detected": int(await self._is_missing_route_noticed()),
+        }
+        return Findings(tuple(counts), Counter(counts), violations)
 
     async def _is_missing_function_noticed(self) -> bool:
         """Does the release's event store start an execution on the migrated database, and fail without its function?"""

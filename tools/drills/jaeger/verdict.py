@@ -8,13 +8,13 @@ from typing import Any
 
 from loom.kernel.model.heads import RefusalRow
 from tests.fixtures.jaeger import Span
-from tools.demo.verdict import Claim
+from tools.drills.findings import Claim
 
 SERVICES = ("client", "event-store", "supervisor", "timers", "worker")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Findings:
+class Evidence:
     """The spans and records of one parent.
 
     `spans`: those of the printed trace. `later`: those of the execution's other traces. `refusals`: the store's record
@@ -27,15 +27,15 @@ class Findings:
     listed: Sequence[Mapping[str, Any]]
 
 
-def judge(findings: Findings) -> tuple[Claim, ...]:
+def judge(evidence: Evidence) -> tuple[Claim, ...]:
     """Return the claims in the order of the table."""
     return (
-        _claim_all_services(findings.spans),
-        _claim_one_root(findings.spans),
-        _claim_no_orphan(findings.spans),
-        _claim_link_over_park(findings.spans, findings.later),
-        _claim_refusal(findings.spans, findings.refusals),
-        _claim_listed(findings),
+        _claim_all_services(evidence.spans),
+        _claim_one_root(evidence.spans),
+        _claim_no_orphan(evidence.spans),
+        _claim_link_over_park(evidence.spans, evidence.later),
+        _claim_refusal(evidence.spans, evidence.refusals),
+        _claim_listed(evidence),
     )
 
 
@@ -86,14 +86,14 @@ def _claim_refusal(spans: Sequence[Span], refusals: Sequence[RefusalRow]) -> Cla
     return Claim("the refusal of the late write, with both tokens", found or "none", holds)
 
 
-def _claim_listed(findings: Findings) -> Claim:
+def _claim_listed(evidence: Evidence) -> Claim:
     """Check that `loom trace` lists the printed trace, and an exported one that links to it over the park."""
-    exported = {span.trace_id for span in findings.later}
-    linked = {each["trace_id"] for each in findings.listed for link in each["links"] if _is_over_park(link, findings)}
-    printed = {span.trace_id for span in findings.spans} & {each["trace_id"] for each in findings.listed}
-    found = f"{len(findings.listed)} traces, {len(linked & exported)} that link to the printed one over a park"
+    exported = {span.trace_id for span in evidence.later}
+    linked = {each["trace_id"] for each in evidence.listed for link in each["links"] if _is_over_park(link, evidence)}
+    printed = {span.trace_id for span in evidence.spans} & {each["trace_id"] for each in evidence.listed}
+    found = f"{len(evidence.listed)} traces, {len(linked & exported)} that link to the printed one over a park"
     return Claim("the same traces in `loom trace`", found, bool(printed) and bool(linked & exported))
 
 
-def _is_over_park(link: Mapping[str, Any], findings: Findings) -> bool:
-    return link["what"] == "park" and link["to"] in {span.trace_id for span in findings.spans}
+def _is_over_park(link: Mapping[str, Any], evidence: Evidence) -> bool:
+    return link["what"] == "park" and link["to"] in {span.trace_id for span in evidence.spans}

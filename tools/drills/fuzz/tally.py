@@ -1,4 +1,4 @@
-"""The findings of a run, by operation, and its summary line."""
+"""The responses of a run, counted by operation, and its summary line."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ from dataclasses import dataclass, field
 
 
 @dataclass(slots=True)
-class Findings:
+class Tally:
     """Counts of requests and of wrong responses, by operation and problem."""
 
     successes: Counter[str] = field(default_factory=Counter)  # by operation; 0 if none has succeeded yet

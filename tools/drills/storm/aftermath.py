@@ -1,4 +1,4 @@
-"""The result of a storm."""
+"""The state that a storm leaves behind, and whether it keeps every promise."""
 
 from __future__ import annotations
 
@@ -16,8 +16,8 @@ from tools.drills.storm.workflows import is_result_of, parent
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Findings:
-    """The result of a storm.
+class Aftermath:
+    """The histories, tables and counts at the end of a storm.
 
     `missing`: the parts of the quorum that were not reached. `refusals`: stale writes by surface. `swept`: executions
     that only a sweep found. `reopened`: executions that an operator resumed after too many claims without progress.
