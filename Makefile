@@ -175,7 +175,7 @@ test-databases: $(STAMP) ## Run the conformance tests on Postgres 15 and 18 and 
 test-s3: $(STAMP) ## Run the archive on SeaweedFS, a server with the API of S3, from conda-forge
 	$(call pytest,tests/long/test_s3.py) -n0 --timeout 900
 
-test-dumps: $(STAMP) ## Upgrade a database of every earlier schema, and run the conformance tests on it
+test-dumps: $(STAMP) ## Upgrade a database of every released schema, and run the conformance tests on it
 	$(call pytest,tests/long/test_upgraded.py)
 
 test-embedded: $(STAMP) ## Run the SDK's tests with each call going through the thread and the routes of an embedded Loom

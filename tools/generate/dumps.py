@@ -10,21 +10,25 @@ from tests.compatibility.dumps.keeping import (
     FILES,
     POSTGRES,
     SQLITE,
-    count_migrations,
     dump_postgres,
     dump_sqlite,
+    list_outdated,
     name_postgres_dump,
+    name_sqlite_dump,
 )
 from tests.fixtures.postgres import running_postgres
 
 
 async def main() -> None:
-    """Write one dump for Postgres and one for each SQLite file."""
+    """Write one dump for Postgres and one for each SQLite file, and delete those that they replace."""
     with running_postgres() as server:
         write(POSTGRES / f"{name_postgres_dump()}.sql", await dump_postgres(server))
     with tempfile.TemporaryDirectory() as folder:
         for file in FILES:
-            write(SQLITE / f"{file}.{count_migrations(file)}.sql", await dump_sqlite(file, Path(folder)))
+            write(SQLITE / f"{name_sqlite_dump(file)}.sql", await dump_sqlite(file, Path(folder)))
+    for dump in list_outdated():
+        dump.unlink()
+        print(f"{dump.name}: deleted, because no release had this schema")
 
 
 def write(path: Path, text: str) -> None:

@@ -35,6 +35,20 @@ UNUSED = ("blobs", "metas")
 SQLITE = HERE / "sqlite"
 FILES = {"event-store": "loom_event_store.sqlite", "timers": TIMERS.package, "retention": RETENTION.package}
 """SQLite files, with the packages that contain their migrations."""
+RELEASED = {
+    "ce5583b": ("event_store.1-timers.1-retention.1", "event-store.1", "timers.1", "retention.1"),
+    "e5541ca": ("event_store.9-timers.1-retention.1", "event-store.4", "timers.1", "retention.1"),
+    "9ba96c1": ("event_store.25-timers.1-retention.2", "event-store.17", "timers.1", "retention.2"),
+    "7cbf6e4": ("event_store.33-timers.1-retention.4", "event-store.24", "timers.1", "retention.4"),
+}
+"""The dumps of each release, by its commit. Those of the first have the schemas to which its bridges lead."""
+
+
+def list_outdated() -> list[Path]:
+    """Return the dumps of schemas that neither a release nor today's Loom has."""
+    current = (name_postgres_dump(), *map(name_sqlite_dump, FILES))
+    kept = {name for names in (*RELEASED.values(), current) for name in names}
+    return [dump for dump in sorted(HERE.glob("*/*.sql")) if dump.stem not in kept]
 
 
 def name_postgres_dump() -> str:
@@ -42,9 +56,9 @@ def name_postgres_dump() -> str:
     return "-".join(f"{schema.name}.{len(migrations_of(schema))}" for schema in SCHEMAS)
 
 
-def count_migrations(file: str) -> int:
-    """Return the number of migrations of the current file."""
-    return len(read_migrations(FILES[file]))
+def name_sqlite_dump(file: str) -> str:
+    """Return the name of the current dump of a SQLite file, with the number of its migrations."""
+    return f"{file}.{len(read_migrations(FILES[file]))}"
 
 
 async def dump_postgres(server: Postgres) -> str:

@@ -96,5 +96,5 @@ async def test_changed_migration_is_detected(postgres: Postgres, name: str) -> N
 
 
 def test_current_postgres_schema_has_a_dump() -> None:
-    """After adding a migration, run `make dumps`. Older dumps stay."""
+    """After adding a migration, run `make dumps`."""
     assert name_postgres_dump() in {dump.stem for dump in DUMPS}

@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 
 from loom_servicekit.database.sqlite import NewerFile, open_file, read_migrations
-from tests.compatibility.dumps.keeping import FILES, SQLITE, UNUSED, count_migrations, restore_sqlite
+from tests.compatibility.dumps.keeping import FILES, SQLITE, UNUSED, name_sqlite_dump, restore_sqlite
 from tests.compatibility.dumps.upgrading import upgrade
 from tests.fixtures.cli.processes import loom
 
@@ -136,5 +136,5 @@ def test_newer_file_is_refused(dump: Path, tmp_path: Path) -> None:
 
 @pytest.mark.parametrize("file", FILES)
 def test_current_sqlite_schema_has_a_dump(file: str) -> None:
-    """After adding a migration, run `make dumps`. Older dumps stay."""
-    assert f"{file}.{count_migrations(file)}" in {dump.stem for dump in DUMPS}
+    """After adding a migration, run `make dumps`."""
+    assert name_sqlite_dump(file) in {dump.stem for dump in DUMPS}

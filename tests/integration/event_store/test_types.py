@@ -112,7 +112,7 @@ async def test_pages_count_the_types(harness):
 
 async def test_migration_gives_way_to_a_call_that_locks_the_tables_in_another_order(postgres):
     """Otherwise Postgres would end one of them because of a deadlock."""
-    async with restored_database(postgres, POSTGRES / "event_store.10-timers.1-retention.1.sql") as name:
+    async with restored_database(postgres, POSTGRES / "event_store.9-timers.1-retention.1.sql") as name:
         url = postgres.database_url(name)
         reader = await asyncpg.connect(url)
         async with reader.transaction():

@@ -39,7 +39,7 @@ async def backup(server):
     """Return an earlier release's dump and its heads. The database `loom` has been upgraded since."""
     await server.execute(f"CREATE ROLE {OWNER} LOGIN CREATEROLE")
     await server.execute(f"CREATE DATABASE loom OWNER {OWNER}")
-    earlier = (POSTGRES / "event_store.11-timers.1-retention.1.sql").read_text("utf-8")
+    earlier = (POSTGRES / "event_store.9-timers.1-retention.1.sql").read_text("utf-8")
     await server.execute(f"SET ROLE {OWNER}; {earlier}", "loom")
     await server.execute("CREATE PUBLICATION everything FOR ALL TABLES", "loom")
     url = server.database_url("loom", OWNER)
