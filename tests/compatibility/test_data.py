@@ -16,8 +16,8 @@ import pytest
 
 from loom.client.event_store import HttpEventStore
 from loom.kernel.calls import AuditStore
+from tests.compatibility import records
 from tests.compatibility.dumps.keeping import restored_database
-from tests.compatibility.records import RECORDS
 from tests.compatibility.scene.comparing import compare
 from tests.compatibility.scene.place import SETTINGS, Place, service_of
 from tests.compatibility.scene.scenes import finish, list_staged
@@ -26,6 +26,7 @@ from tests.fixtures.cli.processes import loom_dev
 from tests.fixtures.postgres import Postgres
 from tools.drills.upgrade.releases import extract_all
 
+RECORDS = [record for record in records.RECORDS if (record / "sqlite.tar.xz").exists()]
 SCENES = ("scene", "scene-features")
 FIRST, *LATER = RECORDS
 """The first record is older than the scene of features, and its store doesn't know its server."""
