@@ -6,12 +6,12 @@ ARG BASE=python:3.13-slim-trixie
 FROM ${BASE} AS build
 ENV PIP_DISABLE_PIP_VERSION_CHECK=1 PIP_NO_CACHE_DIR=1 PIP_ROOT_USER_ACTION=ignore PYTHONDONTWRITEBYTECODE=1
 WORKDIR /src
-COPY requirements.txt requirements-build.txt ./
+COPY tools/pins/image.txt tools/pins/build.txt ./
 RUN python3 -m venv /opt/tools \
- && /opt/tools/bin/pip install --quiet --require-hashes -r requirements-build.txt \
+ && /opt/tools/bin/pip install --quiet --require-hashes -r build.txt \
  && python3 -m venv --without-pip /opt/loom \
  && /opt/tools/bin/pip --python /opt/loom/bin/python install --quiet --no-compile --require-hashes --only-binary :all: \
-      -r requirements.txt
+      -r image.txt
 COPY pyproject.toml README.md LICENSE ./
 COPY shared shared
 COPY services services

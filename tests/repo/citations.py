@@ -16,7 +16,7 @@ LISTS = {
 }
 """Modules whose docstring is a numbered list, by the words that cite them."""
 
-CITING = (".py", ".sql", ".md", ".toml", ".yaml", "Makefile", "Dockerfile")
+CITING = (".py", ".sql", ".md", ".toml", ".yaml", ".mk", "Makefile", "Dockerfile")
 EXAMPLES = ("tests/repo/", "tools/generate/invariants.py")
 """Paths whose citations are only examples."""
 

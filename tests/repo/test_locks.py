@@ -5,22 +5,15 @@ import pytest
 from packaging.requirements import Requirement
 from packaging.version import Version
 
-from tests.fixtures.paths import ROOT
+from tests.fixtures.paths import PINS
 from tests.repo.tree import list_requirements, read_project
 
-LOCKS = (
-    "requirements-dev.txt",
-    "requirements-agents.txt",
-    "requirements-build.txt",
-    "requirements-docs.txt",
-    "requirements-peers.txt",
-    "requirements.txt",
-)
+LOCKS = ("agents", "build", "demo", "dev", "docs", "image", "peers", "uv")
 
 
 def read_lock(name: str) -> str:
     """Return the text of a lock file."""
-    return (ROOT / name).read_text(encoding="utf-8")
+    return (PINS / f"{name}.txt").read_text(encoding="utf-8")
 
 
 def read_pins(lock: str) -> dict[str, Version]:
@@ -45,10 +38,12 @@ def list_unsatisfied(requirements: list[str], pins: dict[str, Version]) -> list[
     return [str(want) for want in wanted if want.name not in pins or pins[want.name] not in want.specifier]
 
 
-def list_developer_requirements() -> list[str]:
-    """Return the requirements of requirements-dev.in and of the build."""
-    lines = [line.split("#")[0].strip() for line in read_lock("requirements-dev.in").splitlines()]
-    return [line for line in lines if line] + read_project()["build-system"]["requires"]
+def list_group(name: str) -> list[str]:
+    """Return the requirements of a dependency group, with those of the groups that it includes."""
+    entries = read_project()["dependency-groups"][name]
+    return [
+        text for each in entries for text in ([each] if isinstance(each, str) else list_group(each["include-group"]))
+    ]
 
 
 @pytest.mark.parametrize("lock", LOCKS)
@@ -80,29 +75,48 @@ def test_pin_of_loom_is_found() -> None:
 
 def test_developers_lock_satisfies_all_requirements() -> None:
     """Every requirement has a pin that satisfies it. `make lock` updates the lock."""
-    pins = read_pins(read_lock("requirements-dev.txt"))
-    extras = read_project()["project"]["optional-dependencies"]
-    frameworks = extras["langchain"] + extras["openai-agents"]  # only `make agents` installs these
+    project = read_project()
+    extras = project["project"]["optional-dependencies"]
+    frameworks = extras["langchain"] + extras["openai-agents"]  # only the drills with agents install these
     others = [text for text in list_requirements() if text not in frameworks]
 
-    assert list_unsatisfied(others + list_developer_requirements(), pins) == []
-    assert list_unsatisfied(frameworks, read_pins(read_lock("requirements-agents.txt"))) == []
+    assert list_unsatisfied(others + project["build-system"]["requires"], read_pins(read_lock("dev"))) == []
+    assert list_unsatisfied(frameworks, read_pins(read_lock("agents"))) == []
 
 
-def test_image_lock_matches_the_developers_lock() -> None:
-    """The image installs the versions that were tested: both locks have the same pins."""
-    pins = read_pins(read_lock("requirements.txt"))
-    developers = read_pins(read_lock("requirements-dev.txt"))
+@pytest.mark.parametrize("group", read_project()["dependency-groups"])
+def test_lock_satisfies_its_group(group: str) -> None:
+    """Each dependency group has a lock of its name."""
+    assert list_unsatisfied(list_group(group), read_pins(read_lock(group))) == []
 
+
+@pytest.mark.parametrize(("lock", "extra"), [("image", "server"), ("demo", "embedded")])
+def test_lock_satisfies_its_extra(lock: str, extra: str) -> None:
+    """The image has all that the services need, and the demo all that `loom dev` needs."""
     project = read_project()["project"]
+    required = project["dependencies"] + project["optional-dependencies"][extra]
 
-    assert list_unsatisfied(project["dependencies"] + project["optional-dependencies"]["server"], pins) == []
-    assert {name: version for name, version in pins.items() if developers.get(name) != version} == {}
+    assert list_unsatisfied(required, read_pins(read_lock(lock))) == []
+
+
+@pytest.mark.parametrize("lock", ["build", "demo", "image", "uv"])
+def test_lock_matches_the_developers_lock(lock: str) -> None:
+    """The image and the demo install the versions that were tested."""
+    developers = read_pins(read_lock("dev"))
+
+    assert {name: pin for name, pin in read_pins(read_lock(lock)).items() if developers.get(name) != pin} == {}
+
+
+def test_extra_server_contains_the_extra_embedded() -> None:
+    """Applications that installed the extra `server` for the library keep all that the library needs."""
+    extras = read_project()["project"]["optional-dependencies"]
+
+    assert set(extras["embedded"]) < set(extras["server"])
 
 
 def test_pins_name_their_extras() -> None:
     """Without the extra in its pin, pip 23.2 looks for the newest psycopg and rejects it as not pinned."""
-    assert "\npsycopg[binary]==" in read_lock("requirements-peers.txt")
+    assert "\npsycopg[binary]==" in read_lock("peers")
 
 
 def test_outdated_lock_is_detected() -> None:

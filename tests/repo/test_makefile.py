@@ -1,78 +1,106 @@
 import re
+import subprocess
+from functools import cache
+
+import pytest
 
 from tests.fixtures.paths import ROOT
 from tests.repo.tree import read_texts
 
-TARGET = re.compile(r"^([a-z][a-z0-9-]*):(?!=)(.*)$", re.MULTILINE)
-TARGET_AT_START = re.compile(r"^([a-z][a-z0-9-]*):")
-RECIPE = re.compile(r"^([a-z][a-z0-9-]*):(?!=).*\n((?:\t.*\n)+)", re.MULTILINE)
-MENTION = re.compile(r"`make ([a-z][a-z0-9 -]*[a-z])\b")
+RULE = re.compile(r"^([a-z][a-z0-9-]*):(?!=| \w+ :=)(.*)$", re.MULTILINE)
+MENTION = re.compile(r"`make ([a-z][a-z0-9 -]*[a-z0-9])\b(?: NAME=([a-z][a-z0-9-]*))?( ARGS=)?")
 
 
-def read_targets(makefile: str) -> dict[str, str]:
-    """Return the help text of each target, empty if it has none."""
-    return {name: rest.partition("## ")[2].strip() for name, rest in TARGET.findall(makefile)}
+def make(*words):
+    """Run make in the root, without the arguments of a make that runs this test."""
+    return subprocess.run(["env", "-u", "MAKEFLAGS", "make", *words], cwd=ROOT, capture_output=True, text=True)
 
 
-def list_unknown_targets(document: str, targets: set[str]) -> list[str]:
-    """Return the targets that a document names and the Makefile doesn't have."""
-    return [word for mention in MENTION.findall(document) for word in mention.split() if word not in targets]
+def read_rules(*files):
+    """Return the help text of each target in these files, empty if it has none."""
+    text = "".join((ROOT / file).read_text("utf-8") for file in files)
+    return {name: rest.partition("## ")[2].strip() for name, rest in RULE.findall(text)}
 
 
-def read_makefile() -> str:
-    """Return the text of the Makefile."""
-    return (ROOT / "Makefile").read_text(encoding="utf-8")
+@cache
+def list_targets():
+    """Return all targets that make knows, listed or not."""
+    return {name for name, _ in RULE.findall(make("--print-data-base", "--question").stdout)} | {"bench-list"}
 
 
-def test_every_make_target_has_a_help_text() -> None:
-    """`make` lists all targets, so each needs a help text and must be phony."""
-    makefile = read_makefile()
-    targets = read_targets(makefile)
-    phony = re.search(r"^\.PHONY: (.*)$", makefile, re.MULTILINE)
-
-    assert [name for name, text in targets.items() if not text] == []
-    assert phony
-    assert set(phony[1].split()) == set(targets)
+def list_mentions(document):
+    """Return the targets that a document names, each with whether it gets arguments."""
+    return [
+        (f"{word}-{name}" if name else word, bool(arguments))
+        for words, name, arguments in MENTION.findall(document)
+        for word in words.split()
+    ]
 
 
-def test_make_target_without_a_help_text_is_detected() -> None:
-    """A target without a help text is detected."""
-    assert read_targets("a: b ## Do a\nrun:\n\techo\nX := 1\nuv:= 2\n") == {"a": "Do a", "run": ""}
+def ignores_arguments(target):
+    """Return whether ARGS is missing from the commands of a target."""
+    return "--the-marker" not in make("--dry-run", target, "ARGS=--the-marker").stdout
 
 
-def test_documents_name_only_existing_make_targets() -> None:
-    """Documents only name targets that exist."""
-    targets = set(read_targets(read_makefile()))
+def test_make_lists_a_dozen_targets_under_headings():
+    """A newcomer sees every target of the Makefile itself, and no drill, benchmark or alias."""
+    output = make().stdout
+    listed = re.findall(r"^  ([a-z-]+) +\w", output, re.MULTILINE)
 
-    assert {path: found for path, text in read_texts(".md") if (found := list_unknown_targets(text, targets))} == {}
-
-
-def test_unknown_make_target_is_detected() -> None:
-    """A target that doesn't exist is detected."""
-    assert list_unknown_targets("`make check tset` and `make demo`", {"check", "demo"}) == ["tset"]
+    assert listed == [name for name in read_rules("Makefile") if name != "help"]
+    assert len(listed) <= 13
+    assert "\n\nTry Loom\n  demo " in output
 
 
-def list_targets_ignoring_arguments(document: str, makefile: str) -> list[str]:
-    """Return the targets that are documented with ARGS, one per line, and whose recipe doesn't use them."""
-    documented = {name for line in document.splitlines() if "ARGS=" in line for name in TARGET_AT_START.findall(line)}
-    recipes = dict(RECIPE.findall(makefile))
-    documented |= set(re.findall(r"`make ([a-z][a-z0-9-]*) ARGS=", document))
-    return sorted(name for name in documented if not re.search(r"\$\((ARGS|call pytest)\b", recipes[name]))
+@pytest.mark.parametrize(
+    ("words", "file", "prefix"),
+    [(["drill"], "drills.mk", "drill-"), (["bench", "NAME=list"], "benchmarks.mk", "bench-")],
+)
+def test_every_drill_and_benchmark_is_listed(words, file, prefix):
+    """Each has a help text, without which NAME wouldn't accept it."""
+    names = [name.removeprefix(prefix) for name in read_rules(f"tools/make/{file}") if name.startswith(prefix)]
+
+    assert re.findall(r"^  ([a-z0-9-]+) +\w", make(*words).stdout, re.MULTILINE) == names
 
 
-def test_documented_arguments_reach_their_make_target() -> None:
+@pytest.mark.parametrize("target", ["drill", "bench"])
+def test_unknown_name_fails_with_the_valid_ones(target):
+    """A typo must not pass as a proof."""
+    done = make(target, "NAME=shrads")
+
+    assert done.returncode == 2
+    assert done.stdout.startswith("shrads is not a valid name.")
+    assert "\n  shards " in done.stdout
+
+
+def test_documents_name_only_existing_make_targets():
+    """Documents only name targets, drills and benchmarks that exist."""
+    named = {(path, target) for path, text in read_texts(".md") for target, _ in list_mentions(text)}
+
+    assert {(path, target) for path, target in named if target not in list_targets()} == set()
+
+
+def test_mentions_of_make_targets_are_found():
+    """A mention may have several targets, a name and arguments."""
+    found = list_mentions('`make check tset` and `make drill NAME=strom ARGS="-x"`')
+
+    assert found == [("check", False), ("tset", False), ("drill-strom", True)]
+    assert {"check", "drill-storm", "storm"} <= list_targets()
+    assert not {"tset", "drill-strom"} & list_targets()
+
+
+def test_documented_arguments_reach_their_make_target():
     """A target that ignores its arguments may run for hours instead of minutes."""
-    makefile = read_makefile()
-    contributing = (ROOT / "CONTRIBUTING.md").read_text(encoding="utf-8")
+    rules = read_rules("Makefile", "tools/make/drills.mk", "tools/make/benchmarks.mk")
+    mentions = list_mentions((ROOT / "CONTRIBUTING.md").read_text("utf-8"))
+    documented = {name for name, text in rules.items() if "ARGS=" in text} | {name for name, has in mentions if has}
 
-    assert list_targets_ignoring_arguments(contributing + makefile, makefile) == []
+    assert sorted(filter(ignores_arguments, documented)) == []
 
 
-def test_make_target_that_ignores_arguments_is_detected() -> None:
-    """A target that ignores its arguments is detected."""
-    makefile = "a: ## Do a; ARGS=-x\n\trun a\nb: ## Do b; ARGS=-x\n\trun b $(ARGS)\n"
-
-    assert list_targets_ignoring_arguments(makefile, makefile) == ["a"]
+def test_make_target_that_ignores_arguments_is_detected():
+    """`make clean` takes no arguments."""
+    assert ignores_arguments("clean")
 
 
 def test_links_in_documents_lead_to_existing_files() -> None:

@@ -21,7 +21,6 @@ from loom_servicekit.observing.span_export import export_spans, tracing_settings
 from tests.fixtures.kafka_jars import NoKafka
 from tests.fixtures.postgres import NoPostgres
 from tests.fixtures.replicas import NoReplica
-from tests.fixtures.stack import NoStack
 from tools.demo.audit import list_packages
 from tools.demo.course import PAID, Course, TooLate
 from tools.demo.records import Record, list_acknowledged, read_records
@@ -112,7 +111,7 @@ def main() -> int:
     except TooLate as late:
         output.note(f"loom: {late}")
         return 1
-    except (NoStack, NoKafka, NoPostgres, NoReplica) as why:
+    except (NoKafka, NoPostgres, NoReplica) as why:
         output.note(str(why))
         return 2
     if not show(collect(names, records, frozen, folder), output):

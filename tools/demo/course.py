@@ -6,6 +6,7 @@ import asyncio
 import os
 import time
 from collections.abc import Awaitable, Callable
+from contextlib import suppress
 from dataclasses import dataclass
 from pathlib import Path
 from typing import TypeVar
@@ -26,6 +27,7 @@ from tools.drills.storm.history import Record, RecordingStore
 
 PATIENCE_S = 120
 LOOK_S = 0.05
+SILENT_S = 6
 PAID = "paid.txt"
 
 Found = TypeVar("Found")
@@ -99,7 +101,7 @@ class Course:
         held = await self.until(f"a worker is frozen while it verifies {hold.name}", lambda: self._freeze(hold))
         name = held.owner
         self.say(f"froze {name} with SIGSTOP while it verified {hold.name} with token {held.token.display}")
-        taken = await self.until("another worker took over", lambda: self._locate_successor(held))
+        taken = await self.until("the lease ends and another worker takes over", lambda: self._locate_successor(held))
         self._workers[name].thaw()
         self.say(f"{taken.owner} took over after the lease of {name} had expired; woke {name}")
         refusals = await self.until(f"the late write of {name} is refused", lambda: self._read_refusals(held))
@@ -169,14 +171,21 @@ class Course:
     async def until(self, what: str, look: Callable[[], Awaitable[Found | None]]) -> Found:
         """Return the first result of `look()` that is true. Survives restarts of the server. Raises TooLate."""
         deadline = time.monotonic() + PATIENCE_S
-        while time.monotonic() < deadline:
-            try:
-                if found := await look():
-                    return found
-            except (Contended, NotFound):
-                pass
-            await asyncio.sleep(LOOK_S)
+        reminding = asyncio.create_task(self._remind(what))
+        try:
+            while time.monotonic() < deadline:
+                with suppress(Contended, NotFound):
+                    if found := await look():
+                        return found
+                await asyncio.sleep(LOOK_S)
+        finally:
+            reminding.cancel()
         raise TooLate(f"timed out after {PATIENCE_S} s, before {what}; the logs are in {self._folder}")
+
+    async def _remind(self, what: str) -> None:
+        while True:
+            await asyncio.sleep(SILENT_S)
+            self.say(f"still waiting until {what}")
 
     async def close(self) -> None:
         """Stop the workers, which first export their spans."""

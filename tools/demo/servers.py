@@ -11,9 +11,7 @@ from pathlib import Path
 
 from tests.fixtures.ports import keepable_ports
 from tests.fixtures.postgres import DURABLE, running_postgres
-from tests.fixtures.replicas import Process
-from tests.fixtures.stack import running_stack
-from tools.stack_keeper import REPLICAS, WATCHED
+from tests.fixtures.replicas import NoReplica, Process
 
 STACKS = ("sqlite", "postgres", "full")
 
@@ -50,10 +48,21 @@ def running_server(stack: str, folder: Path) -> Iterator[Server]:
                 with _running_dev(folder, "--postgres", postgres.database_url(database)) as server:
                     yield server
         case _:
-            with running_stack(replicas=REPLICAS, environ=WATCHED, folder=folder) as services:
-                yield Server(
-                    services.url, services["event-store-1"], "the other replica responds until it has restarted"
-                )
+            with _running_services(folder) as server:
+                yield server
+
+
+@contextmanager
+def _running_services(folder: Path) -> Iterator[Server]:
+    """Import the stack late, because the other servers of the demo run without a client for Kafka."""
+    from tests.fixtures.stack import NoStack, running_stack
+    from tools.stack_keeper import REPLICAS, WATCHED
+
+    try:
+        with running_stack(replicas=REPLICAS, environ=WATCHED, folder=folder) as services:
+            yield Server(services.url, services["event-store-1"], "the other replica responds until it has restarted")
+    except NoStack as why:
+        raise NoReplica(str(why)) from why
 
 
 @contextmanager

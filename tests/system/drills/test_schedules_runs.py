@@ -76,7 +76,7 @@ def test_reports_only_count_for_their_conditions_and_until_cleared(tmp_path):
         ("services/event-store/src/loom_event_store/postgres/functions/fence.sql", True),
         ("tests/fixtures/postgres.py", True),
         ("tools/drills/schedules/oracle.py", True),
-        ("requirements-dev.txt", True),
+        ("tools/pins/dev.txt", True),
         ("tools/drills/schedules/__pycache__/oracle.pyc", False),
         ("docs/index.md", False),
     ],
@@ -84,9 +84,9 @@ def test_reports_only_count_for_their_conditions_and_until_cleared(tmp_path):
 def test_digest_changes_with_the_sources(tmp_path, name, matters):
     """An edit of the code makes all parts run again, an edit of the manual doesn't."""
     file = tmp_path / name
-    file.parent.mkdir(parents=True, exist_ok=True)
-    file.touch()
-    (tmp_path / "requirements-dev.txt").touch()
+    for each in (file, tmp_path / "tools/pins/dev.txt"):
+        each.parent.mkdir(parents=True, exist_ok=True)
+        each.touch()
     before = digest_sources(tmp_path)
 
     file.write_text("changed")

@@ -11,16 +11,16 @@ from pathlib import Path
 
 from tests.fixtures import conda
 from tests.fixtures.caches import cache_folder, lock_folder
-from tests.fixtures.paths import PINS, ROOT
+from tests.fixtures.paths import PINS
 
-LOCK = ROOT / "requirements-peers.txt"
+LOCK = PINS / "peers.txt"
 RESTATE = PINS / "restate"
 TEMPORAL = "temporalio-cli=1.7.0"
 
 
 @cache
 def install_peers() -> Path:
-    """Return the interpreter that has the packages of `requirements-peers.txt`. The first time, install them."""
+    """Return the interpreter that has the packages of `tools/pins/peers.txt`. The first time, install them."""
     folder = cache_folder("peers", LOCK.read_bytes() + sys.version.encode())
     python, installed = folder / "venv" / "bin" / "python", folder / "installed"
     with lock_folder(folder):

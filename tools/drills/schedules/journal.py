@@ -43,7 +43,7 @@ class Journal:
 def digest_sources(root: Path) -> str:
     """Return a digest of the code that the drill runs, committed or not, and of its requirements."""
     files = [file for folder in SOURCES for suffix in SUFFIXES for file in root.glob(f"{folder}/**/*{suffix}")]
-    files.append(root / "requirements-dev.txt")
+    files.append(root / "tools/pins/dev.txt")
     return _digest("".join(f"{file.relative_to(root)} {_digest(file.read_bytes())}" for file in sorted(files)).encode())
 
 

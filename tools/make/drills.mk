@@ -1,0 +1,103 @@
+# The long proofs. `make drill NAME=storm` runs the target drill-storm.
+
+# How long the drill `laws` runs the simulation.
+MINUTES ?= 15
+
+# The drills of `make test-long`, beside a short form of the interleavings.
+LONG := slow brokers databases s3 dumps embedded versions chart agents laws conformance access boot-storm failover \
+        frozen limits budgets asks again killpoints receipts neighbours shards upgrade fuzz soak storm
+
+# A drill without a recipe of its own is a package of tools/drills.
+drill-%: $(DEV)
+	@$(BIN)/python -u -m tools.drills.$(subst -,_,$*) $(ARGS)
+
+##@ The store
+
+drill-conformance: .postgres .pgbouncer ## Run the conformance tests on every event store, and on broken ones
+	@$(BIN)/python -u -m tools.drills.conformance.run_all
+
+drill-interleavings: $(DEV) .postgres ## Run every pair of store calls in every order, for hours; ARGS="--most 30" is shorter; continues the last run unless ARGS has --fresh
+	@$(BIN)/python -u -m tools.drills.schedules.run_all $(ARGS)
+
+drill-soak: .postgres ## Let processes compete for an execution on every store, and check each late write; ARGS=--short is shorter
+drill-failover: .postgres .pgbouncer ## Promote a standby that lacks acknowledged writes, and check that former owners are rejected
+drill-shards: .postgres .kafka ## Split a shard under load, with kills after each step; ARGS="calm services" selects rounds
+
+##@ Workflows and workers
+
+drill-simulation: ## Run random programs under a random operator, on virtual time; ARGS="--minutes 1" is shorter, ARGS="--seed 7" repeats one
+
+drill-laws: $(DEV) ## Simulate all of Loom for MINUTES=15, then check 500 random workflows and 5,000 values; ARGS="-k crash" only checks one law of these
+	$(if $(ARGS),,@$(MAKE) drill-simulation ARGS="--minutes $(MINUTES)")
+	LOOM_TEST_PROGRAMS=500 LOOM_TEST_VALUES=5000 $(call pytest,tests/system/sdk/test_replay_laws.py tests/system/sdk/test_rerun_law.py tests/unit/sdk/test_values_law.py) -p no:logging --timeout 7200
+
+drill-killpoints: ## Kill a worker before and after each write of a workflow, and list the repeated effects
+drill-neighbours: ## Check that executions that kill or block their worker don't harm others
+drill-again: .postgres ## Kill workers and servers among 10,000 messages that start 100 ids again and again
+drill-asks: .postgres ## Kill workers and servers among 1,000 requests, and race deciders against 100 timeouts
+
+drill-receipts: $(DEV) .postgres ## Kill and freeze workers around the commits of 1,000 steps with a transaction, and count the rows
+	@$(BIN)/python -m tools.drills.receipts $(or $(ARGS),1000)
+
+drill-limits: .postgres .kafka ## Check limits, weights and a rate while workers are killed and frozen; ARGS=0.2 is shorter
+	@$(BIN)/python -u -m tools.drills.limits $(or $(ARGS),1)
+
+drill-embedded: $(DEV) ## Run the SDK's tests with each call going through the thread and the routes of an embedded Loom
+	LOOM_TEST_PROGRAMS=10 $(call pytest,tests/unit/sdk tests/system/sdk/test_replay_laws.py tests/system/sdk/test_rerun_law.py) -p tests.fixtures.sdk.through_embedded
+
+##@ Agents
+
+drill-agents: $(AGENTS) ## Run agents of all frameworks with real clients, and kill their workers at each write
+	$(call pytest,tests/long/test_frameworks.py tests/long/frameworks tests/long/agents) --timeout 1800
+
+drill-budgets: $(AGENTS) .postgres .kafka ## Let 100 agents share a budget while workers are killed and frozen, and compare the provider's bill
+
+drill-frozen: $(DEV) ## Freeze workers in the middle of 100 answers, and check that every reader ends with the recorded one
+	@$(BIN)/python -m tools.drills.frozen $(or $(ARGS),100)
+
+##@ The services
+
+drill-storm: .postgres .kafka ## Kill and freeze all services for five minutes, and look for lost calls; ARGS="--form short" is shorter, and ARGS="--form embedded" has four embedded processes
+drill-boot-storm: .postgres ## Start ten migrations and ten services at once, on empty and on old databases
+drill-access: ## Send requests without permission to every route, and check that all are rejected
+drill-fuzz: .postgres ## Send random requests to all services for ten minutes; ARGS="--minutes 1" is shorter
+drill-jaeger: .postgres .kafka .jaeger ## Run the demo on all services, and check its trace in a real Jaeger
+
+drill-brokers: .kafka ## Run the tests that need three Kafka brokers
+	$(call pytest,tests/long/test_three_brokers.py) -n0
+
+drill-s3: $(DEV) ## Run the archive on SeaweedFS, a server with the API of S3, from conda-forge
+	$(call pytest,tests/long/test_s3.py) -n0 --timeout 900
+
+drill-slow: .postgres .nginx .kafka ## Run the tests that are too slow for CI, such as short forms of the drills
+	$(call pytest,tests/long/slow) --timeout 1800
+
+##@ Versions and installations
+
+drill-upgrade: .postgres .kafka .faketime ## Upgrade from the last release, on SQLite and under load on Postgres, and check that nothing is lost; ARGS=COMMIT for an earlier one
+drill-versions: .postgres ## Run Loom with the oldest and newest Python and libraries; ARGS=--short leaves out the SDK's tests
+
+drill-dumps: $(DEV) .postgres ## Upgrade a database of every released schema, and run the conformance tests on it
+	$(call pytest,tests/long/test_upgraded.py)
+
+drill-databases: $(DEV) .pgbouncer ## Run the conformance tests on Postgres 15 and 18 and the oldest SQLite, from conda-forge
+	$(call pytest,tests/long/test_databases.py) -n0 -s --timeout 1800
+
+drill-chart: .helm ## Check the Helm charts for every supported version of Kubernetes
+	@$(GO_PROGRAMS) build kubeconform promtool
+	$(call pytest,tests/long/chart)
+
+drill-cluster: .kafka .helm .jaeger ## Install, use, upgrade, split and remove Loom on the Kubernetes cluster of LOOM_CLUSTER_KUBECONFIG; ARGS="--only split" runs one part
+	@$(call install,$(IMAGES) --missing --engine buildah)
+	@$(BIN)/python -m tools.drills.cluster $(ARGS)
+
+# Released manuals name these aliases.
+BARE := access again agents asks boot-storm budgets chart conformance failover frozen fuzz jaeger killpoints laws \
+        limits neighbours receipts shards simulation soak storm upgrade
+TESTS := test-brokers test-databases test-dumps test-embedded test-s3 test-slow test-versions
+
+.PHONY: $(BARE) $(TESTS) cluster-e2e schedules
+$(BARE): %: drill-% ;
+$(TESTS): test-%: drill-% ;
+cluster-e2e: drill-cluster ;
+schedules: drill-interleavings ;
