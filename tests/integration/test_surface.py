@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import subprocess
 import sys
+from importlib import import_module
 from pathlib import Path
 
 import pytest
@@ -11,6 +12,33 @@ import pytest
 from tests.compatibility.records import RECORDS
 from tests.compatibility.surface.facts import collect, list_breaks, read_surface
 from tests.compatibility.surface.parts import PARTS
+
+DEFINED_IN = {
+    "loom.client.approvals": "DecidedApproval OpenApproval",
+    "loom.client.background": "wait",
+    "loom.client.budgets": "Balance",
+    "loom.client.cancels": "CancelMatch CancelPreview CancelReport",
+    "loom.client.event_store": "HttpEventStore",
+    "loom.client.executions": "Client Execution LogEvent Outcome",
+    "loom.client.following": "StepUpdate",
+    "loom.client.schedules": "Firing Schedule",
+    "loom.client.timings": "Cron Every",
+    "loom.client.values": "Codec",
+    "loom.client.workflow_ref": "StartOptions WorkflowRef workflow_ref",
+    "loom.worker.approvals": "Decided",
+    "loom.worker.checkpoint": "Checkpoint",
+    "loom.worker.context": "ChildHandle Context",
+    "loom.worker.rates": "Rate",
+    "loom.worker.received": "Received",
+    "loom.worker.registry": "Workflow workflow",
+    "loom.worker.requests": "Request",
+    "loom.worker.retry": "Retry",
+    "loom.worker.runner": "Worker run_worker",
+    "loom.worker.steps": "Step step",
+    "loom.worker.this_step": "ThisStep this_step",
+    "loom.worker.warm": "Warm",
+}
+"""The modules in which the release 0.3.0 defines the public names of the client and the worker."""
 
 
 @pytest.mark.parametrize("part", PARTS)
@@ -32,3 +60,11 @@ def test_path_in_an_earlier_reference_can_be_imported(path: str) -> None:
     program = f"from {module} import {name}; import {module}; assert {module}.{name} is {name}"
 
     subprocess.run([sys.executable, "-c", program], check=True)
+
+
+@pytest.mark.parametrize("module", DEFINED_IN)
+def test_public_name_stays_in_its_module(module: str) -> None:
+    """Programs import these paths for annotations, and a stored value names the module of its class."""
+    homes = {getattr(import_module(module), name).__module__ for name in DEFINED_IN[module].split()}
+
+    assert homes == {module}

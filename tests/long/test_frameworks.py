@@ -52,8 +52,8 @@ import loom
 from loom.agents.langchain import LoomMiddleware
 from loom.agents.openai import LoomModelProvider, LoomRunner
 from loom.testing import Loom, run_virtually
+from loom.worker.attempts import attempts
 from loom.worker.context import current_context
-from loom.worker.driving import attempts
 from loom.worker.registry import Workflow
 from tests.fixtures.documents import run_section
 from tests.fixtures.sdk.agent_programs import make_model, read_workflow

@@ -13,7 +13,7 @@ import pytest
 from loom.buckets import s3 as s3_buckets
 from loom.buckets.opening import open_bucket, open_large_values
 from loom.buckets.port import BucketUnavailable
-from loom.client.values import Values
+from loom.client.values.storage import Values
 from loom.clock import ManualClock
 from loom.errors import StoreUnavailable, UnsupportedValue
 from loom.kernel.calls import Purge

@@ -13,7 +13,7 @@ from contextlib import AsyncExitStack
 import aiohttp
 import httpx
 
-from loom.client.http import HttpClient
+from loom.client.http.connection import HttpClient
 
 IDLE = (1, 16, 64)
 CALLS = 300

@@ -23,7 +23,7 @@ from loom.stores.event_store import EventStore
 from loom.testing import run_virtually
 from loom.testing.sweeps import sweep
 from loom.worker.registry import Workflow
-from loom.worker.schemas import describe_workflow
+from loom.worker.schemas.workflows import describe_workflow
 from loom_event_store.sqlite.store import SqliteEventStore
 
 A = TypeVar("A")

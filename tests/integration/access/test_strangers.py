@@ -11,7 +11,7 @@ from fastapi import APIRouter, FastAPI
 from starlette.requests import Request
 from starlette.types import Scope
 
-from loom.client.keys import ApiKey
+from loom.client.http.keys import ApiKey
 from loom.errors import Unauthenticated
 from loom_servicekit.access.gate import needs
 from loom_servicekit.http.bodies import SMALL_BYTES, BodyLimit

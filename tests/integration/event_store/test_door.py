@@ -6,7 +6,7 @@ from pathlib import Path
 import httpx
 import pytest
 
-from loom.client.transport import Request, Response, Transport
+from loom.client.http.transport import Request, Response, Transport
 from loom.clock import ManualClock
 from loom.kernel.model.store_limits import Limits
 from loom.stores.memory import MemoryEventStore

@@ -4,7 +4,7 @@ import pytest
 
 import loom
 from loom.buckets.folder import Folder
-from loom.client.values import Values
+from loom.client.values.storage import Values
 from loom.kernel.model.store_limits import Limits
 from loom.kernel.retention import rules
 from loom.retention.policies import DAY_MS, RetentionPolicy

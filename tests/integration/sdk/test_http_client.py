@@ -8,8 +8,8 @@ from typing import Any
 import pytest
 
 from loom.client.event_store import HttpEventStore
-from loom.client.http import HttpClient, error_of
-from loom.client.transport import HungUp, NoResponse, Request, Response, Unreachable
+from loom.client.http.connection import HttpClient, error_of
+from loom.client.http.transport import HungUp, NoResponse, Request, Response, Unreachable
 from loom.errors import (
     ERRORS,
     Busy,

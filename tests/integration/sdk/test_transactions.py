@@ -31,11 +31,11 @@ from loom.kernel import calls as c
 from loom.stores.memory import MemoryEventStore
 from loom.testing import Loom, run_virtually
 from loom.testing.crashes import CrashingStore
-from loom.worker import transactions
-from loom.worker.driving.receipts import OpenReceipts
-from loom.worker.running import event_factory
-from loom.worker.running import receipts as closer
-from loom.worker.running.run import Run
+from loom.worker.event_log import event_factory
+from loom.worker.replay.receipts import OpenReceipts
+from loom.worker.run import receipts as closer
+from loom.worker.run.run import Run
+from loom.worker.step_options import transactions
 from tests.fixtures.documents import list_blocks
 from tests.fixtures.mutants.patches import patch_function
 from tests.fixtures.served_store import run_worker

@@ -15,9 +15,9 @@ from cryptography.hazmat.primitives.asymmetric import ec
 from cryptography.hazmat.primitives.serialization import Encoding, NoEncryption, PrivateFormat
 from cryptography.x509.oid import NameOID
 
-from loom.client.batching import BatchingTransport
-from loom.client.http import HttpClient
-from loom.client.transport import Connections, HungUp, NoResponse, Request, Response, Unreachable
+from loom.client.http.batching import BatchingTransport
+from loom.client.http.connection import HttpClient
+from loom.client.http.transport import Connections, HungUp, NoResponse, Request, Response, Unreachable
 from loom.errors import Invalid, StoreUnavailable
 from tests.fixtures.ports import keepable_ports
 

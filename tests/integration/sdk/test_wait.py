@@ -13,7 +13,7 @@ from typing import Any
 import pytest
 
 import loom
-from loom.client.transport import Connections, Request
+from loom.client.http.transport import Connections, Request
 from loom.errors import LoopRunning
 
 FORKING = """

@@ -7,10 +7,10 @@ import httpx
 import pytest
 
 import loom
-from loom.client import polls
 from loom.client.event_store import HttpEventStore
-from loom.client.http import HttpClient
-from loom.client.transport import NoResponse
+from loom.client.http import polls
+from loom.client.http.connection import HttpClient
+from loom.client.http.transport import NoResponse
 from loom.errors import Gone, NotFound
 from loom.kernel import calls as c
 from loom.stores.memory import MemoryEventStore

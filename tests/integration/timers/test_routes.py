@@ -3,7 +3,7 @@ from collections.abc import AsyncIterator
 import httpx
 import pytest
 
-from loom.client.timers import HttpTimerStore
+from loom.client.http.timers import HttpTimerStore
 from loom.clock import ManualClock
 from loom.errors import StoreUnavailable
 from loom.ids import Instant

@@ -6,7 +6,15 @@ from loom.ids import Instant, Sequence, Token
 from loom.kernel.model.events import Event, EventKind
 from loom.kernel.model.raw_json import RawJson
 from loom.tracing import CONTINUE_MS, EventCount
-from loom.worker.running.segments import AGE_MAX_MS, SPANS_MAX, SPANS_PER_EVENT, START_EVENTS, Origin, TraceLog, is_over
+from loom.worker.event_log.segments import (
+    AGE_MAX_MS,
+    SPANS_MAX,
+    SPANS_PER_EVENT,
+    START_EVENTS,
+    Origin,
+    TraceLog,
+    is_over,
+)
 
 EMPTY = RawJson("{}")
 A, B, C = ("a" * 32, "b" * 32, "c" * 32)

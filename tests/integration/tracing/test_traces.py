@@ -22,8 +22,8 @@ from loom.stores import memory
 from loom.stores.memory import MemoryEventStore
 from loom.stores.timer_store import MemoryTimerStore
 from loom.tracing import CONTINUE_MS
+from loom.worker.event_log import segments
 from loom.worker.registry import Workflow
-from loom.worker.running import segments
 from tests.fixtures.cluster import NAMESPACE, Cluster
 from tests.fixtures.doubles.store_stub import claim_without_logs, fail_times
 from tests.fixtures.spans import Spans, find_roots, read_links, start_unsampled_trace, trace_id

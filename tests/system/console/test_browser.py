@@ -7,7 +7,7 @@ from playwright.async_api import Page, Request, expect
 
 import loom
 from loom.kernel import calls as c
-from loom.worker.schemas import describe_workflow
+from loom.worker.schemas.workflows import describe_workflow
 from loom_conformance.harness import mint_grant_secret
 from loom_servicekit.pages import live
 from tests.fixtures.console_server import ConsoleServer

@@ -4,12 +4,12 @@ import pytest
 
 import loom
 from loom.errors import ExecutionFailed
+from loom.worker.attempts import rates, retry_after
+from loom.worker.attempts.attempts import Attempts
+from loom.worker.attempts.rates import Permits
 from loom.worker.checkpoint import Checkpoint
-from loom.worker.driving import rates, retry_after
-from loom.worker.driving.attempts import Attempts
-from loom.worker.driving.rates import Permits
+from loom.worker.run.hung_note import HungNote
 from loom.worker.runner import Worker
-from loom.worker.running.hung_note import HungNote
 from loom.worker.step_calls.pulse import Pulse
 from loom.worker.step_calls.reporter import Reporter
 from tests.fixtures.mutants.mutant import no_op

@@ -9,7 +9,7 @@ import pytest
 from loom.kernel import calls as c
 from loom.testing import Loom, run_virtually
 from loom.wire.codec import decode_answer
-from loom.worker.running.warm_cache import WarmCache
+from loom.worker.run.warm_cache import WarmCache
 from loom.worker.warm import Warm
 from tests.fixtures.doubles.store_stub import StoreStub
 from tests.fixtures.sdk.virtually import virtually

@@ -17,7 +17,7 @@ from hypothesis import strategies as st
 from loom.kernel.model.events import Event
 from loom.kernel.model.gates import FEATURES, REDRIVES, REPLAY_2
 from loom.testing import run_virtually
-from loom.worker.driving import child_waits
+from loom.worker.replay import child_waits
 from tests.fixtures.sdk.programs import (
     Effects,
     Op,

@@ -12,8 +12,8 @@ import loom
 from loom.kernel.model.questions import locate_question
 from loom.reruns import DryReplay
 from loom.testing import Loom, run_virtually
-from loom.worker.driving import child_waits
-from loom.worker.running.owned_log import in_callback
+from loom.worker.event_log.owned_log import in_callback
+from loom.worker.replay import child_waits
 from loom.worker.warm import Warm
 from tests.fixtures.audits import assert_consistent
 from tests.fixtures.sdk.programs import Effects, Recording, check_same_replay, count_messages, make_workflows, programs

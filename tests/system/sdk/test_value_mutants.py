@@ -6,14 +6,15 @@ from typing import Any
 
 import pytest
 
-from loom.client import values
-from loom.client.payloads import annotations, converter, expected, packing, records, unpacking
-from loom.client.values import Values
+from loom.client.values import annotations, converter, expected, packing, records, unpacking
+from loom.client.values import storage as values
+from loom.client.values.storage import Values
 from loom.errors import ExecutionFailed, NotFound
 from loom.testing.local_store import Deadlock
-from loom.worker.driving import defaults, replay
-from loom.worker.effects import fingerprints
-from loom.worker.effects.snapshots import Snapshot
+from loom.worker.commands import fingerprints
+from loom.worker.commands.snapshots import Snapshot
+from loom.worker.replay import defaults
+from loom.worker.replay import instance as replay
 from tests.fixtures.sdk.values import Reversed
 from tests.unit.sdk import test_step_arguments as copies
 from tests.unit.sdk import test_values_arrive as a

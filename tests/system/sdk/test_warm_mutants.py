@@ -2,9 +2,10 @@
 
 import pytest
 
-from loom.worker.driving.child_waits import ChildWaits
-from loom.worker.driving.replay import WorkflowInstance
-from loom.worker.running import key_samples, warm_cache
+from loom.worker.event_log import key_samples
+from loom.worker.replay.child_waits import ChildWaits
+from loom.worker.replay.instance import WorkflowInstance
+from loom.worker.run import warm_cache
 from tests.fixtures.mutants.mutant import always_false, always_true, no_op
 from tests.system.sdk import test_replay_laws as laws
 from tests.unit.sdk import test_subjects as subjects

@@ -8,23 +8,23 @@ from typing import Any
 import pytest
 
 import loom
-from loom.client.payloads import plain
+from loom.client.values import plain
 from loom.errors import ExecutionFailed, NonDeterminism
 from loom.kernel import calls as c
 from loom.kernel.model.gates import FEATURES
 from loom.testing import run_virtually
 from loom.worker import runner
 from loom.worker import steps as step_module
-from loom.worker.driving.attempts import Attempts
-from loom.worker.driving.leftovers import Leftovers
-from loom.worker.driving.replay import WorkflowInstance
-from loom.worker.effects import bugs, commands, fingerprints
+from loom.worker.attempts.attempts import Attempts
+from loom.worker.commands import bugs, commands, fingerprints
+from loom.worker.event_log.owned_log import OwnedLog
 from loom.worker.event_loop import groups
 from loom.worker.leases.renewals import LeaseRenewer, ThreadedLeaseRenewer
+from loom.worker.replay.instance import WorkflowInstance
+from loom.worker.replay.leftovers import Leftovers
+from loom.worker.run.run import Run
+from loom.worker.run.step_ends import StepEnds
 from loom.worker.runner import Worker
-from loom.worker.running.owned_log import OwnedLog
-from loom.worker.running.run import Run
-from loom.worker.running.step_ends import StepEnds
 from loom.worker.step_calls.places import Seat
 from tests.fixtures.sdk.programs import Op, play
 from tests.system.sdk import test_replay_laws as laws
@@ -279,11 +279,11 @@ def renew_while_the_loop_is_blocked(patch: pytest.MonkeyPatch) -> None:
 
 
 def overlook_unread_messages(monkeypatch):
-    monkeypatch.setattr("loom.worker.running.run.report_unread", lambda store, own: asyncio.sleep(0))
+    monkeypatch.setattr("loom.worker.run.run.report_unread", lambda store, own: asyncio.sleep(0))
 
 
 def overlook_open_requests(monkeypatch):
-    monkeypatch.setattr("loom.worker.running.run.report_unanswered", lambda own, names: None)
+    monkeypatch.setattr("loom.worker.run.run.report_unanswered", lambda own, names: None)
 
 
 def leave_requests_unmarked(monkeypatch):

@@ -9,7 +9,7 @@ from contextlib import asynccontextmanager
 import asyncpg
 
 from loom.client.event_store import HttpEventStore
-from loom.client.timers import HttpTimerStore
+from loom.client.http.timers import HttpTimerStore
 from loom.kernel import calls as c
 from loom.kernel.model.hints import ChildDone
 from loom.stores.timer_store import ReadTimers

@@ -11,7 +11,7 @@ import pytest
 
 import loom
 from loom.buckets.folder import Folder
-from loom.client.values import INLINE_BYTES, Values
+from loom.client.values.storage import INLINE_BYTES, Values
 from loom.errors import Invalid
 from loom.kernel import calls as c
 from loom.kernel.model.parks import Message, MessageWait

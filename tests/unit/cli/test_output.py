@@ -3,7 +3,7 @@ import json
 
 import pytest
 
-from loom.client.transport import Unreachable
+from loom.client.http.transport import Unreachable
 from loom.errors import ERRORS, NotFound, Stale, StoreUnavailable
 from loom.ids import Token
 from loom.wire.scopes import Scope

@@ -15,7 +15,7 @@ from loom.kernel.model.conversations import ToolCall
 from loom.kernel.model.parks import Message, MessageWait
 from loom.kernel.model.raw_json import RawJson
 from loom.kernel.text.events import format_value
-from loom.worker.conversations import under_call
+from loom.worker.commands.conversations import under_call
 from tests.fixtures.cli.shell import Shell
 from tests.fixtures.conversations import USAGE, make_turn, research, run, say, start, support, use
 from tests.fixtures.kernel.drivers import LEASE_MS, event

@@ -13,7 +13,7 @@ from pydantic import BaseModel, BeforeValidator, Field
 
 import loom
 from loom.errors import Invalid
-from loom.worker.schemas import describe_workflow
+from loom.worker.schemas.workflows import describe_workflow
 from loom_event_store.console.forms.controls import Controls
 from loom_event_store.console.forms.fields import FIELDS_MAX, make_field
 from loom_event_store.console.forms.typed import Mistyped, read_value

@@ -9,7 +9,8 @@ from pydantic import BaseModel, Field, SecretStr
 from typing_extensions import TypedDict
 
 import loom
-from loom.worker import presets, schemas
+from loom.worker.schemas import presets
+from loom.worker.schemas import workflows as schemas
 from loom_event_store.console.forms import fields
 from loom_event_store.console.forms.controls import Controls
 from loom_event_store.console.forms.typed import Mistyped, read_value

@@ -36,10 +36,10 @@ from pydantic_core import core_schema
 from typing_extensions import TypedDict
 
 import loom
-from loom.client.payloads.converter import Converter, choose_converter, encode_note
+from loom.client.values.converter import Converter, choose_converter, encode_note
 from loom.kernel.model.raw_json import RawJson
 from loom.kernel.store.argument_check import check_arguments
-from loom.worker import schemas
+from loom.worker.schemas import workflows as schemas
 
 
 def model(annotation=int, default=..., **config):

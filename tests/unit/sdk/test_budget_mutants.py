@@ -4,11 +4,11 @@ import pytest
 
 from loom.testing.virtual_time import Deadlock
 from loom.worker import steps
-from loom.worker.effects.budgets import Declarations
-from loom.worker.effects.commands import Command
+from loom.worker.commands.budgets import Declarations
+from loom.worker.commands.commands import Command
+from loom.worker.event_log.owned_log import OwnedLog
 from loom.worker.event_loop import call_sites
-from loom.worker.running.owned_log import OwnedLog
-from loom.worker.running.run import Run
+from loom.worker.run.run import Run
 from loom.worker.step_calls.spending import Spending
 from tests.fixtures.mutants.mutant import always_false, no_op
 from tests.unit.sdk import test_worker_budgets as checks

@@ -4,7 +4,7 @@ import pytest
 
 from loom.client.conversations import read_descendants
 from loom.kernel.explain.conversations import fold
-from loom.worker.running.conversations import _Members
+from loom.worker.event_log.conversations import _Members
 from loom_cli.frame.conversations import format_conversation
 from tests.fixtures.mutants.rewriting import rewrite_in_place
 from tests.unit.cli import test_show_conversations as shown

@@ -16,7 +16,7 @@ from loom.kernel.model.store_limits import Limits
 from loom.kernel.rules import debounce
 from loom.reruns import DryReplay
 from loom.testing import Loom, replay, run_virtually
-from loom.worker.running import owned_log
+from loom.worker.event_log import owned_log
 from loom_event_store.console.folded_logs import FoldedLogs
 from tests.fixtures.sdk.virtually import virtually
 

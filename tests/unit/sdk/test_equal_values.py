@@ -14,15 +14,15 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 import loom
-from loom.client import repeats
-from loom.client.payloads.converter import Packed
+from loom.client.values import repeats
+from loom.client.values.converter import Packed
 from loom.errors import KeyReused
 from loom.kernel.model.canonical_json import PARTS_MAX, make_canonical
 from loom.kernel.model.raw_json import RawJson
 from loom.outbox import outbox
 from loom.outbox.table import Entry
 from loom.subjects import KeyedCodec
-from loom.worker.effects.commands import SendMessage
+from loom.worker.commands.commands import SendMessage
 from tests.fixtures.sdk.scenes import scene
 
 FERNET = Fernet(Fernet.generate_key())

@@ -10,8 +10,8 @@ import loom
 from loom.kernel import calls as c
 from loom.kernel.model.gates import REPLAY_7
 from loom.kernel.model.store_limits import Limits
-from loom.worker.effects.map_room import Room
-from loom.worker.effects.maps import Maps
+from loom.worker.commands.map_room import Room
+from loom.worker.commands.maps import Maps
 from tests.fixtures.sdk.scenes import scene
 
 ITEMS = 24

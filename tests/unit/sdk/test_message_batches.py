@@ -16,7 +16,7 @@ from loom.kernel.model.gates import FEATURES, REDRIVES, REPLAY_7
 from loom.kernel.model.store_limits import Limits
 from loom.reruns import DryReplay
 from loom.testing import Loom, run_virtually
-from loom.worker.running import run
+from loom.worker.run import run
 from tests.fixtures.doubles.store_stub import StoreStub
 from tests.fixtures.sdk.virtually import virtually
 

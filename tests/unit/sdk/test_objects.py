@@ -12,8 +12,8 @@ import pytest
 
 import loom
 from loom.buckets.opening import open_large_values
-from loom.client import objects
-from loom.client.values import Values
+from loom.client.values import objects
+from loom.client.values.storage import Values
 from loom.errors import KeyReused, StoreUnavailable, TooLarge, UnsupportedValue
 from loom.kernel import calls as c
 from loom.kernel.model.gates import REPLAY_7
@@ -21,9 +21,9 @@ from loom.kernel.model.objects import Pointer
 from loom.kernel.model.store_limits import Limits
 from loom.testing import Loom, run_virtually
 from loom.testing.local_store import Deadlock
-from loom.worker.running import event_factory
-from loom.worker.running.bucket_retries import BucketRetries
-from loom.worker.running.owned_log import OwnedLog
+from loom.worker.event_log import event_factory
+from loom.worker.event_log.bucket_retries import BucketRetries
+from loom.worker.event_log.owned_log import OwnedLog
 from loom_retention.objects import delete_objects
 from tests.fixtures.doubles.buckets import MemoryBucket
 from tests.fixtures.sdk.values import Reversed

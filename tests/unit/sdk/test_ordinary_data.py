@@ -20,11 +20,11 @@ from loom.kernel import calls as c
 from loom.kernel.model.gates import REPLAY_7
 from loom.kernel.model.store_limits import Limits
 from loom.worker import registry
-from loom.worker.effects import bugs
-from loom.worker.effects.commands import Sleep
-from loom.worker.effects.patches import Patches
-from loom.worker.running.run import Run
-from loom.worker.schemas import describe_workflow
+from loom.worker.commands import bugs
+from loom.worker.commands.commands import Sleep
+from loom.worker.commands.patches import Patches
+from loom.worker.run.run import Run
+from loom.worker.schemas.workflows import describe_workflow
 from tests.fixtures.sdk.scenes import read_payloads, scene
 
 PAST = timedelta(days=-1)

@@ -9,7 +9,7 @@ from types import SimpleNamespace
 import pytest
 
 import loom
-from loom.client.failures import TRACEBACK_CHARS_MAX, describe_exception
+from loom.client.values.failures import TRACEBACK_CHARS_MAX, describe_exception
 from loom.kernel import calls as c
 from loom.kernel.explain.origins import read_origin
 from loom.kernel.model.raw_json import encode

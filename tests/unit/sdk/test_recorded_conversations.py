@@ -11,8 +11,8 @@ from loom.kernel import calls as c
 from loom.kernel.model.conversations import Message, Usage, list_new
 from loom.kernel.model.store_limits import Limits
 from loom.testing import Loom, run_virtually
-from loom.worker.conversations import as_model_call, note_answer, note_usage
-from loom.worker.running.conversations import EXCERPT_BYTES
+from loom.worker.commands.conversations import as_model_call, note_answer, note_usage
+from loom.worker.event_log.conversations import EXCERPT_BYTES
 
 USAGE = Usage(model="small", input_tokens=10, output_tokens=2, cost=0.25)
 LOOK_ALIKE = {"loom.value": "0" * 64, "bytes": 1}

@@ -13,10 +13,10 @@ from loom.kernel.model.gates import REPLAY_7
 from loom.kernel.model.questions import locate_question
 from loom.kernel.reruns import effects, rules
 from loom.testing.virtual_time import Deadlock
-from loom.worker.driving.replay import WorkflowInstance
-from loom.worker.driving.shelves import Shelf
-from loom.worker.effects.commands import Command
-from loom.worker.running.keeping import Keeper
+from loom.worker.commands.commands import Command
+from loom.worker.replay.instance import WorkflowInstance
+from loom.worker.replay.shelves import Shelf
+from loom.worker.run.keeping import Keeper
 from tests.unit.sdk.test_reruns import ONCE, Compressed, call, download, fail, ids, order, scenario, world
 
 code = {}  # what a deploy has changed

@@ -12,7 +12,7 @@ import pytest
 
 import loom
 from loom.client.reruns import Planner, Wish
-from loom.client.values import Values
+from loom.client.values.storage import Values
 from loom.errors import ExecutionFailed, IllegalTransition, Invalid
 from loom.kernel import calls as c
 from loom.reruns import DryReplay

@@ -26,12 +26,12 @@ from loom.reruns import DryReplay
 from loom.stores.timer_store import MemoryTimerStore
 from loom.testing import Deadlock, Loom, explore, run_virtually
 from loom.testing.virtual_time import LoopClock
-from loom.worker import step_workflows
-from loom.worker.driving.routed_steps import RoutedSteps
-from loom.worker.effects import routed_calls
-from loom.worker.effects.routed_calls import apply_options
-from loom.worker.running import routed_steps as routing
-from loom.worker.running import run as runs
+from loom.worker.commands import routed_calls
+from loom.worker.commands.routed_calls import apply_options
+from loom.worker.process import step_workflows
+from loom.worker.replay.routed_steps import RoutedSteps
+from loom.worker.run import routed_steps as routing
+from loom.worker.run import run as runs
 from loom.worker.warm import Warm
 from loom_cli.__main__ import run as run_cli
 from loom_cli.frame.command import Server

@@ -10,7 +10,7 @@ from typing import Any, get_args, get_origin
 import pytest
 from pydantic import ValidationError
 
-from loom.client.timers import READ, REDRIVE, RETIRE, SCHEDULE
+from loom.client.http.timers import READ, REDRIVE, RETIRE, SCHEDULE
 from loom.errors import Invalid, TooLarge
 from loom.kernel import calls as c
 from loom.kernel.model.store_limits import Limits

@@ -3,7 +3,7 @@ import asyncio
 import pytest
 
 import loom
-from loom.client.values import Values
+from loom.client.values.storage import Values
 from loom.kernel import calls as c
 from loom.kernel.model.raw_json import RawJson
 from loom.subjects import KeyedCodec, Shredded

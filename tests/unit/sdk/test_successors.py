@@ -10,7 +10,7 @@ import loom
 from loom.errors import ExecutionFailed, IllegalTransition
 from loom.kernel.calls import Reason
 from loom.kernel.text.commands import Commands
-from loom.worker.driving.attempts import Attempts
+from loom.worker.attempts.attempts import Attempts
 from tests.fixtures.sdk.virtually import virtually
 from tests.unit.sdk.test_worker_missed_messages import watch
 

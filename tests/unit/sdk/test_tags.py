@@ -9,7 +9,7 @@ import loom
 from loom.errors import KeyReused
 from loom.kernel import calls as c
 from loom.kernel.explain.timeline.fold import Timeline
-from loom.worker.effects.status import StatusBoard
+from loom.worker.commands.status import StatusBoard
 from tests.fixtures.sdk.virtually import virtually
 
 

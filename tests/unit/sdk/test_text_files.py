@@ -2,7 +2,7 @@ import codecs
 
 import pytest
 
-from loom.client.keys import ApiKey
+from loom.client.http.keys import ApiKey
 from loom.errors import Unauthenticated
 from loom.text_files import decode_text
 

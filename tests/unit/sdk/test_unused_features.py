@@ -11,11 +11,11 @@ import loom
 from loom.kernel.model.store_limits import Limits
 from loom.kernel.store.map_progress import MEMBER
 from loom.testing import Loom, run_virtually
-from loom.worker.driving.attempts import Attempts
-from loom.worker.driving.replay import WorkflowInstance
-from loom.worker.effects.maps import Maps
-from loom.worker.running.cancelled_steps import WAIT_MAX_MS
-from loom.worker.running.run import Run
+from loom.worker.attempts.attempts import Attempts
+from loom.worker.commands.maps import Maps
+from loom.worker.replay.instance import WorkflowInstance
+from loom.worker.run.cancelled_steps import WAIT_MAX_MS
+from loom.worker.run.run import Run
 from loom.worker.warm import Warm
 from tests.fixtures.mutants.rewriting import rewrite
 

@@ -48,8 +48,8 @@ from pydantic.alias_generators import to_camel
 from typing_extensions import TypeAliasType
 
 import loom
-from loom.client.payloads import former
-from loom.client.payloads.converter import Converter
+from loom.client.values import former
+from loom.client.values.converter import Converter
 from loom.kernel import calls as c
 from loom.kernel.model.raw_json import RawJson
 from loom.testing import Loom, run_virtually

@@ -8,7 +8,7 @@ import pytest
 from pydantic import BaseModel, BeforeValidator, PlainSerializer, RootModel, field_serializer, field_validator
 
 import loom
-from loom.client.payloads.plain import make_plain
+from loom.client.values.plain import make_plain
 from tests.unit.sdk.test_schedules import run_in_loom
 
 

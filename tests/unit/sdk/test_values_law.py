@@ -22,8 +22,8 @@ import pytest
 from pydantic import AfterValidator, ConfigDict, Field, RootModel, SecretStr, create_model
 from typing_extensions import TypedDict
 
-from loom.client.payloads import former
-from loom.client.payloads.converter import Converter
+from loom.client.values import former
+from loom.client.values.converter import Converter
 from tests.fixtures.sdk.values import dissect
 
 EXAMPLES = int(os.environ.get("LOOM_TEST_VALUES", "300"))

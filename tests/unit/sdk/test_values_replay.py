@@ -18,7 +18,7 @@ from loom.kernel.model.gates import FEATURES, REPLAY_4
 from loom.kernel.model.raw_json import RawJson
 from loom.stores.memory import MemoryEventStore
 from loom.testing import Loom, run_virtually
-from loom.worker.running import owned_log
+from loom.worker.event_log import owned_log
 from tests.fixtures.sdk.values import Reversed, read_end, run
 
 CANARY = "canary-of-a-value"

@@ -16,15 +16,15 @@ import pytest
 
 import loom
 from loom.client.executions import Outcome
-from loom.client.payloads.plain import encode_plain
+from loom.client.values.plain import encode_plain
 from loom.errors import Forbidden, Invalid
 from loom.ids import ExecutionId, Namespace
 from loom.kernel import calls as c
 from loom.kernel.model.raw_json import RawJson
 from loom.testing import Loom, run_virtually
-from loom.worker.driving.replay import WorkflowInstance
 from loom.worker.registry import Workflow
-from loom.worker.running import run
+from loom.worker.replay.instance import WorkflowInstance
+from loom.worker.run import run
 from tests.fixtures.doubles.store_stub import StoreStub, claim_without_logs
 
 

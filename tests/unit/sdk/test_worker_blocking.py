@@ -11,8 +11,8 @@ from loom.kernel.model.gates import FEATURES, REPLAY_2, REPLAY_3, REPLAY_4
 from loom.kernel.store.blocked_steps import read_reasons
 from loom.reruns import DryReplay
 from loom.testing import Loom, explore, run_virtually
-from loom.worker.driving.blocked_steps import BlockedSteps
-from loom.worker.running.blocked_note import BlockedNote
+from loom.worker.replay.blocked_steps import BlockedSteps
+from loom.worker.run.blocked_note import BlockedNote
 from loom.worker.warm import Warm
 
 WARM_OR_NOT = pytest.mark.parametrize("warm", [Warm(age_ms=None, events_min=0), None], ids=["warm", "replayed"])
@@ -153,7 +153,7 @@ def test_a_resume_while_children_run_gives_the_step_its_attempt(warm):
 
 
 def test_deploys_neither_repeat_the_step_nor_make_it_a_suspect(monkeypatch):
-    monkeypatch.setattr("loom.worker.running.run.Run._check_crash_loop", note_lost_owners(lost := []))
+    monkeypatch.setattr("loom.worker.run.run.Run._check_crash_loop", note_lost_owners(lost := []))
 
     async def scenario(env, execution):
         for _ in range(4):

@@ -15,11 +15,11 @@ from loom.kernel.model.gates import FEATURES, REPLAY_7
 from loom.kernel.rules import end
 from loom.testing import Loom, run_virtually
 from loom.testing.crashes import CrashingStore
-from loom.worker.driving import child_waits
-from loom.worker.driving.attempts import Attempts
-from loom.worker.effects import cancels
+from loom.worker.attempts.attempts import Attempts
+from loom.worker.commands import cancels
 from loom.worker.event_loop.blocks import Block
-from loom.worker.running import cancelled_steps, other_executions
+from loom.worker.replay import child_waits
+from loom.worker.run import cancelled_steps, other_executions
 from loom.worker.step_calls.places import Seat
 from loom.worker.warm import Warm
 from tests.fixtures.audits import assert_consistent

@@ -16,11 +16,11 @@ from loom.kernel.model.events import EventKind
 from loom.kernel.model.gates import REDRIVES
 from loom.kernel.model.raw_json import encode
 from loom.testing import Loom, run_virtually
-from loom.worker.driving.replay import WorkflowInstance
-from loom.worker.effects.commands import Commands
-from loom.worker.running import run as runs
-from loom.worker.running.other_executions import OtherExecutions
-from loom.worker.running.run import Run
+from loom.worker.commands.commands import Commands
+from loom.worker.replay.instance import WorkflowInstance
+from loom.worker.run import run as runs
+from loom.worker.run.other_executions import OtherExecutions
+from loom.worker.run.run import Run
 
 
 async def nap(seconds: float) -> float:

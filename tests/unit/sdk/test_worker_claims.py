@@ -160,7 +160,7 @@ def test_worker_releases_executions_it_cannot_start_and_runs_the_others():
 @pytest.mark.parametrize("bug", [ZeroDivisionError("a bug"), SystemExit("a bug")])
 def test_a_worker_bug_delays_only_the_execution_it_hit(monkeypatch: Any, bug: BaseException):
     """The slot is freed. The claim counts as one without progress, unlike one that is released."""
-    from loom.worker.driving.replay import WorkflowInstance
+    from loom.worker.replay.instance import WorkflowInstance
 
     give = WorkflowInstance.apply
 

@@ -10,9 +10,9 @@ import loom
 from loom.kernel.model.gates import FEATURES, REPLAY_7
 from loom.kernel.rules import rates
 from loom.testing import Loom, run_virtually
-from loom.worker.driving.leftovers import Leftovers
-from loom.worker.driving.replay import WorkflowInstance
 from loom.worker.event_loop.tasks import WorkflowTask
+from loom.worker.replay.instance import WorkflowInstance
+from loom.worker.replay.leftovers import Leftovers
 from loom.worker.warm import Warm
 from tests.fixtures.mutants.mutant import always_false, always_true
 

@@ -9,7 +9,7 @@ import pytest
 
 import loom
 from loom.testing import Loom, run_virtually
-from loom.worker.running import owned_log
+from loom.worker.event_log import owned_log
 
 log = logging.getLogger("shop.orders")
 

@@ -18,8 +18,8 @@ from loom.kernel.model.gates import FEATURES, REPLAY_6, REPLAY_7
 from loom.reruns import DryReplay
 from loom.testing import explore
 from loom.testing.histories import replay_events
+from loom.worker.event_log.owned_log import in_callback
 from loom.worker.rates import count_extra_us, digest_key, interval_us_of
-from loom.worker.running.owned_log import in_callback
 from tests.fixtures.sdk.virtually import virtually
 
 HOURLY = loom.Rate("api", 1, per=3600)

@@ -21,10 +21,10 @@ from loom.kernel.model.heads import Head
 from loom.testing import Loom, run_virtually
 from loom.testing.histories import replay_events
 from loom.wire.codec import decode_answer
-from loom.worker.driving.attempts import Attempts
-from loom.worker.running.batches import Batch
-from loom.worker.running.owned_log import OwnedLog
-from loom.worker.running.run import Run
+from loom.worker.attempts.attempts import Attempts
+from loom.worker.event_log.batches import Batch
+from loom.worker.event_log.owned_log import OwnedLog
+from loom.worker.run.run import Run
 from tests.fixtures.doubles.store_stub import StoreStub
 from tests.fixtures.kernel.drivers import StoreHarness
 from tests.fixtures.paths import ROOT

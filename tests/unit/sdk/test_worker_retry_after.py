@@ -13,7 +13,7 @@ import loom
 from loom.errors import RetryAfter
 from loom.kernel.model.gates import FEATURES, REPLAY_7
 from loom.testing import explore
-from loom.worker.driving.retry_after import read_pause_ms
+from loom.worker.attempts.retry_after import read_pause_ms
 from tests.fixtures.sdk.virtually import virtually
 
 NOW = datetime(2026, 3, 1, 8, tzinfo=UTC)

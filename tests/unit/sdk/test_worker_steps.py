@@ -15,12 +15,12 @@ import pytest
 from pydantic import BaseModel
 
 import loom
-from loom.client.payloads.plain import encode_plain
+from loom.client.values.plain import encode_plain
 from loom.ids import Token
 from loom.kernel import calls as c
 from loom.kernel.model.store_limits import Limits
 from loom.testing import Loom, run_virtually
-from loom.worker.driving.replay import WorkflowInstance
+from loom.worker.replay.instance import WorkflowInstance
 
 
 def play(workflow: Any, *args: Any, look: Any = None) -> Any:

@@ -8,7 +8,7 @@ import pytest
 
 import loom
 from loom.testing import Loom, run_virtually
-from loom.worker.driving.attempts import STRAGGLING_S
+from loom.worker.attempts.attempts import STRAGGLING_S
 
 
 @loom.step(retry=None)

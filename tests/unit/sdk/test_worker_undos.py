@@ -15,10 +15,10 @@ from loom.kernel.model.store_limits import Limits
 from loom.kernel.reruns import cuts, rules
 from loom.reruns import DryReplay
 from loom.testing import Loom, explore, run_virtually
-from loom.worker.driving.attempts import Attempts, RunningAttempt
-from loom.worker.driving.undos import Undos
-from loom.worker.running.run import Run
-from loom.worker.undos import bind_undo
+from loom.worker.attempts.attempts import Attempts, RunningAttempt
+from loom.worker.replay.undos import Undos
+from loom.worker.run.run import Run
+from loom.worker.step_options.undos import bind_undo
 from loom.worker.warm import Warm
 
 HOUR = 3600

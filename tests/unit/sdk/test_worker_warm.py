@@ -14,9 +14,9 @@ from loom.errors import Invalid, NonDeterminism
 from loom.kernel import calls as c
 from loom.kernel.model.gates import FEATURES, REDRIVES, REPLAY_2, REPLAY_5
 from loom.testing import Loom, run_virtually
-from loom.worker.running import segments
-from loom.worker.running.gates import REFRESH_S
-from loom.worker.running.run import Run
+from loom.worker.event_log import segments
+from loom.worker.event_log.gates import REFRESH_S
+from loom.worker.run.run import Run
 from loom.worker.warm import Warm
 from tests.fixtures.doubles.store_stub import StoreStub
 from tests.fixtures.sdk.virtually import virtually

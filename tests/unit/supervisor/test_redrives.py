@@ -3,7 +3,7 @@ from typing import Any
 import httpx
 import pytest
 
-from loom.client.timers import HttpRedriver
+from loom.client.http.timers import HttpRedriver
 from loom.clock import ManualClock
 from loom.errors import LoomError, NotParked, ResumeContended, StoreUnavailable
 from loom.ids import ExecutionRef, Incarnation, Sequence

@@ -15,8 +15,8 @@ from functools import partial
 from typing import Any
 
 from loom.testing import Loom, run_virtually
-from loom.worker.driving.replay import WorkflowInstance
 from loom.worker.registry import Workflow
+from loom.worker.replay.instance import WorkflowInstance
 from loom.worker.warm import Warm
 from tools.bench.warm.workflows import FAN_OUTS, conversation, nap
 

@@ -15,7 +15,7 @@ from pathlib import Path as Folder
 import httpx
 
 from loom.client.event_store import HttpEventStore
-from loom.client.timers import READ, REDRIVE, RETIRE, SCHEDULE
+from loom.client.http.timers import READ, REDRIVE, RETIRE, SCHEDULE
 from loom.kernel.calls import Start
 from loom.retention.paths import PATHS as RETENTION
 from loom.wire.codec import body_of, headers_of, url_of

@@ -11,8 +11,9 @@ import os
 import signal
 import sys
 
-from loom.client import http, transport
 from loom.client.event_store import HttpEventStore
+from loom.client.http import connection as http
+from loom.client.http import transport
 from loom.errors import LoomError
 from loom.ids import ExecutionId, Namespace, Sequence
 from loom.kernel import calls as c

@@ -6,7 +6,7 @@ import hashlib
 from collections.abc import Awaitable, Callable
 from typing import Any
 
-from loom.client import timers as t
+from loom.client.http import timers as t
 from loom.ids import Instant, Namespace, Sequence
 from loom.kernel import calls as c
 from loom.kernel.model.gates import FEATURES, REDRIVES

@@ -15,7 +15,7 @@ from schemathesis import APIOperation, Case, GenerationMode
 from schemathesis.core.result import Ok
 
 from loom.client.event_store import HttpEventStore
-from loom.client.keys import ApiKey
+from loom.client.http.keys import ApiKey
 from loom_conformance.harness import Harness
 from loom_conformance.subject import Subject
 from tools.drills.fuzz.drafts import blend, draft, shorten_polls

@@ -10,7 +10,7 @@ import time
 from pathlib import Path
 
 import loom
-from loom.worker.running import run
+from loom.worker.run import run
 
 HEALTHY_S = 4.0
 CRASH_S = 2.0

@@ -21,11 +21,11 @@ from loom.kernel.schedules import firing_plans
 from loom.kernel.store.change import Change
 from loom.stores.memory import Rows
 from loom.worker.approvals import Approvals
-from loom.worker.driving.undos import Undos
-from loom.worker.effects.cancels import Cancels
-from loom.worker.running import owned_log
-from loom.worker.running.key_samples import KeySamples
-from loom.worker.running.receipts import Receipts
+from loom.worker.commands.cancels import Cancels
+from loom.worker.event_log import owned_log
+from loom.worker.event_log.key_samples import KeySamples
+from loom.worker.replay.undos import Undos
+from loom.worker.run.receipts import Receipts
 from loom_timers.sweep import OverdueParks
 from tests.fixtures.mutants.mutant import always_false, always_true, no_op
 from tests.fixtures.mutants.patches import Patch, combine, patch_decision, patch_function

@@ -16,7 +16,7 @@ FAILS_EVERY = 5  # requests of a worker
 
 def store_all_apart() -> AbstractContextManager[object]:
     """Keep no value in its event."""
-    return patch("loom.client.values.INLINE_BYTES", 0)
+    return patch("loom.client.values.storage.INLINE_BYTES", 0)
 
 
 def steady_buckets() -> AbstractContextManager[object]:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from loom.client.event_store import HttpEventStore
-from loom.client.timers import HttpTimerStore
+from loom.client.http.timers import HttpTimerStore
 from loom_servicekit.bus.opening import open_bus
 from loom_servicekit.process.standalone import run_service, serve_until_stopped
 from loom_servicekit.replicas.leadership import new_owner

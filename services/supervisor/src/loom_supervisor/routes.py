@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from loom.client.timers import REDRIVE
+from loom.client.http.timers import REDRIVE
 from loom.stores.timer_store import Redriver
 from loom_servicekit.api.routes import Route, routes_of
 

@@ -6,7 +6,7 @@ from collections.abc import AsyncIterator, Sequence
 from contextlib import AsyncExitStack, asynccontextmanager
 
 from loom.client.event_store import HttpEventStore
-from loom.client.timers import HttpRedriver
+from loom.client.http.timers import HttpRedriver
 from loom_servicekit.bus.opening import open_bus
 from loom_servicekit.database.storage import open_tables
 from loom_servicekit.process.standalone import run_service, serve_until_stopped

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from loom.client.timers import READ, RETIRE, SCHEDULE
+from loom.client.http.timers import READ, RETIRE, SCHEDULE
 from loom.stores.timer_store import TimerRows
 from loom_servicekit.api.routes import Route, routes_of
 

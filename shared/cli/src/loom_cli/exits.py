@@ -104,13 +104,13 @@ def advise(error: e.LoomError, url: str | None = None, commands: Commands | None
 
 def is_server_absent(error: e.StoreUnavailable) -> bool:
     """Return whether nothing accepted the connection. Only then can it help to start a server."""
-    from loom.client.transport import HandshakeFailed, Unreachable
+    from loom.client.http.transport import HandshakeFailed, Unreachable
 
     return isinstance(error.__cause__, Unreachable) and not isinstance(error.__cause__, HandshakeFailed)
 
 
 def _advise_present_server(error: e.StoreUnavailable) -> str | None:
-    from loom.client.transport import HandshakeFailed
+    from loom.client.http.transport import HandshakeFailed
 
     return None if isinstance(error.__cause__, HandshakeFailed) else f"if the error persists, {CHECK_URL}"
 

@@ -9,7 +9,7 @@ from typing import Any
 
 from starlette.types import Message
 
-from loom.client.http import ATTEMPTS, pause_after
+from loom.client.http.connection import ATTEMPTS, pause_after
 from loom.errors import Busy, LoomError, StoreUnavailable
 from loom.retention.paths import PATHS as OF_RETENTION
 from loom.wire.paths import PATHS

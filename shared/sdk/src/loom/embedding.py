@@ -20,8 +20,8 @@ from loom.client.executions import UNCHOSEN, Client
 from loom.client.loop_thread import LoopThread
 from loom.client.values import Codec
 from loom.stores.event_store import EventStore
+from loom.worker.process.step_workflows import Work, split_by_queue
 from loom.worker.runner import Worker
-from loom.worker.step_workflows import Work, split_by_queue
 
 CONNECTIONS = 5
 READY_S = 5.0  # after this time, the application starts although its worker can't reach the server

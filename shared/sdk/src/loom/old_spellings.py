@@ -19,7 +19,7 @@ from typing import Any
 
 from loom import errors
 from loom.client.executions import Client
-from loom.client.payloads.annotations import read_signature
+from loom.client.values.annotations import read_signature
 from loom.client.workflow_ref import WorkflowRef, as_ref
 from loom.kernel.calls import audit
 from loom.kernel.model import heads

@@ -11,7 +11,7 @@ from typing import Any
 
 from loom import ids
 from loom.client.reruns import Planned
-from loom.client.values import Values
+from loom.client.values.storage import Values
 from loom.errors import Invalid, NonDeterminism, NotReplaySafe, UnsupportedValue
 from loom.kernel.model.approvals import DECISION
 from loom.kernel.model.events import Event
@@ -22,11 +22,11 @@ from loom.kernel.reruns.cuts import find_replaced
 from loom.kernel.reruns.entries import SLEEP, Entry, read_entries
 from loom.kernel.reruns.undos import list_undone
 from loom.kernel.store.shelves import INPUT_DIGEST
-from loom.worker.driving import defaults
-from loom.worker.driving.replay import WorkflowInstance
-from loom.worker.effects.commands import AwaitChild, AwaitGroup, AwaitMessage, ChildRequest, Command, Sleep
+from loom.worker.commands.commands import AwaitChild, AwaitGroup, AwaitMessage, ChildRequest, Command, Sleep
+from loom.worker.event_log.owned_log import in_callback
 from loom.worker.registry import Workflow, register
-from loom.worker.running.owned_log import in_callback
+from loom.worker.replay import defaults
+from loom.worker.replay.instance import WorkflowInstance
 
 __all__ = ["DryReplay"]
 

@@ -7,5 +7,5 @@
 
 **Many callers wait for results.** A client sends its first polls as they are. Further ones share a request to
 `results.py`, so that waiting needs few connections. Its response has a line for each execution that ends. The client's
-half is `loom/client/polls.py`.
+half is `loom/client/http/polls.py`.
 """

@@ -9,8 +9,8 @@ from urllib.parse import urlsplit
 from starlette.responses import Response
 
 from loom import tracing
-from loom.client import transport
-from loom.client.http import SWEEP_MS
+from loom.client.http import transport
+from loom.client.http.connection import SWEEP_MS
 from loom.errors import Invalid, StoreUnavailable
 from loom.retention.paths import PATHS
 from loom.wire.codec import SHARD_HEADER

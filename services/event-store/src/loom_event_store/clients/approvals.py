@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from loom.client.payloads.plain import escape_look_alikes
+from loom.client.values.plain import escape_look_alikes
 from loom.errors import Invalid
 from loom.kernel import calls as c
 from loom.kernel.store.validation import text_form

@@ -8,8 +8,8 @@ from typing import Any
 
 from starlette.responses import Response
 
-from loom.client.failures import read_failure
-from loom.client.values import CODED
+from loom.client.values.failures import read_failure
+from loom.client.values.storage import CODED
 from loom.errors import Gone
 from loom.ids import Chain, ExecutionId, Incarnation
 from loom.kernel import calls as c

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from base64 import b64encode
 
-from loom.client.values import CODED, Values
+from loom.client.values.storage import CODED, Values
 from loom.errors import TooLarge, UnsupportedValue
 from loom.kernel.model.large_values import REFERENCE, Reference, read_reference
 from loom.kernel.model.objects import ObjectName

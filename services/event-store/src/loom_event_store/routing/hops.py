@@ -9,8 +9,8 @@ from contextlib import asynccontextmanager
 import aiohttp
 from starlette.responses import Response, StreamingResponse
 
-from loom.client import transport
-from loom.client.http import SWEEP_MS, error_of
+from loom.client.http import transport
+from loom.client.http.connection import SWEEP_MS, error_of
 from loom.errors import Busy, Invalid, StoreUnavailable
 from loom.wire.codec import SHARD_HEADER, VIA_HEADER
 from loom_servicekit.api.routes import Request

@@ -13,7 +13,7 @@ from typing import Any
 from starlette.responses import Response
 
 from loom import tracing
-from loom.client.http import decode_response, error_of
+from loom.client.http.connection import decode_response, error_of
 from loom.errors import Contended, LoomError, StoreUnavailable
 from loom.kernel import calls as c
 from loom.wire.codec import NOWHERE, VIA_HEADER, body_of, url_of

@@ -10,7 +10,7 @@ from functools import partial
 from starlette.responses import Response
 
 from loom import metrics
-from loom.client.values import Values
+from loom.client.values.storage import Values
 from loom.errors import AlreadyExists, Deleted, Invalid, KeyReused, NotFound, Unauthenticated
 from loom.ids import ExecutionId
 from loom.kernel import calls as c

@@ -6,7 +6,7 @@ import secrets
 from argparse import ArgumentParser, Namespace
 
 from loom.client.requests import await_reply
-from loom.client.values import Values
+from loom.client.values.storage import Values
 from loom.errors import LoomError, ReplyTimeout, Shredded, UnsupportedValue
 from loom.ids import ANY
 from loom.kernel import calls as c

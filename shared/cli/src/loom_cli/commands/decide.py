@@ -7,7 +7,7 @@ from argparse import ArgumentParser, Namespace
 from contextlib import suppress
 from dataclasses import replace
 
-from loom.client.payloads.plain import escape_look_alikes
+from loom.client.values.plain import escape_look_alikes
 from loom.errors import Invalid
 from loom.kernel import calls as c
 from loom.kernel.model.approvals import Approval

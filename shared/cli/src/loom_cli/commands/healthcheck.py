@@ -20,7 +20,7 @@ def _declare(parser: ArgumentParser) -> None:
 
 async def _healthcheck(args: Namespace, session: Session) -> Exit:
     """Exit with 0 or 1, the only codes that a container's health check may use."""
-    from loom.client.transport import Connections, NoResponse, Request
+    from loom.client.http.transport import Connections, NoResponse, Request
 
     url = f"{service_url(args.service, os.environ)}/healthz/{'live' if args.live else 'ready'}"
     try:

@@ -10,7 +10,8 @@ from dataclasses import dataclass, replace
 from time import monotonic
 
 from loom.client.event_logs import read_other_run
-from loom.client.values import Codec, Values
+from loom.client.values import Codec
+from loom.client.values.storage import Values
 from loom.errors import Gone, LoomError, Shredded, UnsupportedValue
 from loom.ids import Chain, ExecutionId, Incarnation, Sequence
 from loom.ids import Namespace as NamespaceName

@@ -13,8 +13,8 @@ from dataclasses import dataclass
 from typing import Any
 
 from loom.client.event_store import HttpEventStore
-from loom.client.payloads.annotations import read_signature
 from loom.client.values import Codec
+from loom.client.values.annotations import read_signature
 from loom.embedding import is_database
 from loom.errors import Contended
 from loom.kernel import calls as c
@@ -23,9 +23,9 @@ from loom.kernel.text.commands import quote
 from loom.stores.event_store import EventStore
 from loom.worker.isolation.trial import is_trial
 from loom.worker.leases.names import NameTaken
+from loom.worker.process.step_workflows import Work, list_workflows, split_by_queue
 from loom.worker.registry import register
 from loom.worker.runner import IncompatibleStore, Worker, WrongLease
-from loom.worker.step_workflows import Work, list_workflows, split_by_queue
 from loom.worker.warm import DEFAULT_WARM, Warm
 from loom_cli.commands.result import report_end
 from loom_cli.commands.start import make_id

@@ -5,8 +5,8 @@ from __future__ import annotations
 import secrets
 from argparse import ArgumentParser, Namespace
 
-from loom.client.payloads.converter import Packed
-from loom.client.values import Values
+from loom.client.values.converter import Packed
+from loom.client.values.storage import Values
 from loom.client.workflow_ref import workflow_ref
 from loom.errors import Invalid
 from loom.kernel import calls as c

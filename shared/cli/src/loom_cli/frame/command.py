@@ -97,7 +97,7 @@ Connect = Callable[[str], AbstractAsyncContextManager[Server]]
 async def connect(url: str) -> AsyncIterator[Server]:
     """Connect to the event store at `url` and to its timers service."""
     from loom.client.event_store import HttpEventStore
-    from loom.client.timers import HttpTimerStore
+    from loom.client.http.timers import HttpTimerStore
 
     if is_database(url):
         async with embed(url, leads=False) as embedded:

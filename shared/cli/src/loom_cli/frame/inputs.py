@@ -10,8 +10,8 @@ from dataclasses import replace
 from pathlib import Path
 from typing import Any, NoReturn, TypeVar
 
-from loom.client.payloads.converter import Packed, decode_note, encode_note
-from loom.client.payloads.notes import Note
+from loom.client.values.converter import Packed, decode_note, encode_note
+from loom.client.values.notes import Note
 from loom.errors import Invalid
 from loom.kernel import calls as c
 from loom.kernel.model.raw_json import NULL, RawJson

@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from loom.buckets.opening import open_large_values
 from loom.buckets.port import Bucket
-from loom.client.values import Codec, Values
+from loom.client.values import Codec
+from loom.client.values.storage import Values
 from loom.errors import Invalid
 from loom.ids import Namespace
 from loom.stores.event_store import EventStore

@@ -19,9 +19,9 @@ from loom.agents.provider_errors import advise_retry, is_free
 from loom.agents.requests import Reply, Request
 from loom.errors import NotReplaySafe
 from loom.kernel.model.conversations import Message, Usage, list_new
+from loom.worker.commands.bugs import outline_error
+from loom.worker.commands.conversations import as_model_call, note_answer, note_usage, with_input
 from loom.worker.context import current_context
-from loom.worker.conversations import as_model_call, note_answer, note_usage, with_input
-from loom.worker.effects.bugs import outline_error
 from loom.worker.steps import Step
 from loom.worker.this_step import locate_step, this_step
 

@@ -15,8 +15,8 @@ from loom.agents.options import AgentOptions, Options
 from loom.agents.seams import draw_id, setting
 from loom.agents.tool_calls import Denial, ask_approval
 from loom.kernel.model.conversations import ToolCall
+from loom.worker.commands.conversations import OPEN_CALLS
 from loom.worker.context import current_context
-from loom.worker.conversations import OPEN_CALLS
 
 try:
     from agents import Agent, Model, ModelProvider, MultiProvider, Runner, RunResult, RunResultStreaming

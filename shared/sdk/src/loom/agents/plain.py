@@ -14,9 +14,9 @@ from loom.agents.model_calls import Attempt, call_model
 from loom.agents.options import AgentOptions, Options
 from loom.agents.plain_apis import choose_api, dump, name_provider
 from loom.agents.tool_calls import Denial, ask_approval
-from loom.client.payloads.plain import encode_plain
+from loom.client.values.plain import encode_plain
 from loom.kernel.model.conversations import ToolCall
-from loom.worker.conversations import as_tool_call
+from loom.worker.commands.conversations import as_tool_call
 from loom.worker.steps import Step, step
 
 

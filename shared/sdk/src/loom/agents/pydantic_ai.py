@@ -15,8 +15,8 @@ from loom.agents.streams import read_text
 from loom.agents.tool_calls import Denial, ask_approval
 from loom.clock import Duration
 from loom.kernel.model.conversations import ToolCall
+from loom.worker.commands.conversations import under_call
 from loom.worker.context import Context, current_context
-from loom.worker.conversations import under_call
 from loom.worker.event_loop.loop import WorkflowLoop
 from loom.worker.step_calls.variables import workflow_only
 from loom.worker.this_step import locate_step

@@ -37,8 +37,8 @@ from loom.agents.pydantic_ai_models import ask_model, limit_retries
 from loom.agents.tool_calls import call_tool, lend
 from loom.errors import NotReplaySafe
 from loom.kernel.model.conversations import Message, ToolCall
+from loom.worker.commands.conversations import as_chore, note_answer
 from loom.worker.context import current_context
-from loom.worker.conversations import as_chore, note_answer
 from loom.worker.steps import Step
 from loom.worker.this_step import locate_step
 

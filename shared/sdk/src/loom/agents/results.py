@@ -10,10 +10,10 @@ from collections.abc import Iterator, Mapping
 from enum import Enum
 from typing import Any
 
-from loom.client.payloads.packing import Packer, SecretRefused
-from loom.client.payloads.plain import TOO_DEEP
-from loom.client.payloads.records import is_record_class
-from loom.client.payloads.unpacking import OPEN, Restorer
+from loom.client.values.packing import Packer, SecretRefused
+from loom.client.values.plain import TOO_DEEP
+from loom.client.values.records import is_record_class
+from loom.client.values.unpacking import OPEN, Restorer
 from loom.errors import UnsupportedValue
 
 

@@ -18,8 +18,8 @@ from importlib.metadata import version
 from typing import Any, NoReturn, TypeVar
 
 from loom.errors import NotReplaySafe
+from loom.worker.commands.conversations import as_chore
 from loom.worker.context import current_context
-from loom.worker.conversations import as_chore
 from loom.worker.event_loop.loop import WorkflowLoop
 from loom.worker.steps import Step
 

@@ -13,8 +13,8 @@ from loom.agents.options import Options
 from loom.errors import MessageTimeout, NotReplaySafe
 from loom.kernel.model.conversations import ToolCall
 from loom.misuse import misuse
+from loom.worker.commands.conversations import as_tool_call, under_call, with_input
 from loom.worker.context import current_context
-from loom.worker.conversations import as_tool_call, under_call, with_input
 from loom.worker.steps import Step
 
 

@@ -6,8 +6,8 @@ from collections.abc import AsyncIterator
 from dataclasses import dataclass, replace
 from typing import Any, Self
 
-from loom.client.payloads.converter import Converter, Packed
-from loom.client.payloads.plain import escape_look_alikes
+from loom.client.values.converter import Converter, Packed
+from loom.client.values.plain import escape_look_alikes
 from loom.ids import Instant
 from loom.kernel import calls as c
 from loom.kernel.model.approvals import Approval

@@ -8,9 +8,9 @@ from weakref import WeakKeyDictionary
 
 from pydantic import TypeAdapter
 
-from loom.client.http import ATTEMPTS, HttpClient
-from loom.client.polls import Polls, is_poll
-from loom.client.transport import Transport
+from loom.client.http.connection import ATTEMPTS, HttpClient
+from loom.client.http.polls import Polls, is_poll
+from loom.client.http.transport import Transport
 from loom.kernel.calls import Call, ReadEvents
 from loom.retention.paths import PATHS as FORWARDED
 from loom.stores.event_store import SharedStore

@@ -18,19 +18,20 @@ from loom.client.cancels import CancelPreview, plan_cancels
 from loom.client.erasure import ErasureMethods
 from loom.client.event_logs import await_end, read_between
 from loom.client.event_store import HttpEventStore
-from loom.client.failures import read_failure
 from loom.client.flow_control import QueueMethods
 from loom.client.following import Follower, StepUpdate
 from loom.client.lists import list_heads, locate_moment
 from loom.client.outgoing import Outgoing
-from loom.client.payloads.converter import Converter
-from loom.client.payloads.plain import encode_plain
 from loom.client.requests import await_reply
 from loom.client.reruns import Code, Planner, Wish, apply_plan, list_names
 from loom.client.runs import Cursor, Runs
 from loom.client.schedules import ScheduleMethods, ask_about_schedules
 from loom.client.status import read_status
-from loom.client.values import Codec, Values
+from loom.client.values import Codec
+from loom.client.values.converter import Converter
+from loom.client.values.failures import read_failure
+from loom.client.values.plain import encode_plain
+from loom.client.values.storage import Values
 from loom.client.workflow_ref import WorkflowRef, as_ref
 from loom.clock import Duration, ms_left, ms_of
 from loom.errors import ExecutionFailed, Invalid

@@ -7,9 +7,9 @@ import secrets
 from dataclasses import replace
 from typing import Any
 
-from loom.client.payloads.converter import Converter
-from loom.client.payloads.former import digest_value
-from loom.client.values import Values
+from loom.client.values.converter import Converter
+from loom.client.values.former import digest_value
+from loom.client.values.storage import Values
 from loom.client.workflow_ref import WorkflowRef, as_ref
 from loom.clock import ms_left
 from loom.ids import ANY, ExecutionId, Namespace, SeenChain

@@ -10,8 +10,8 @@ from typing import Protocol
 
 from loom import ids
 from loom.client.event_logs import read_between
-from loom.client.payloads.converter import Packed
-from loom.client.values import Values
+from loom.client.values.converter import Packed
+from loom.client.values.storage import Values
 from loom.errors import Invalid, Refused
 from loom.ids import ExecutionId, Namespace, lenient_dataclass
 from loom.kernel import calls as c

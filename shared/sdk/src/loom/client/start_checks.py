@@ -6,8 +6,8 @@ from collections.abc import AsyncIterator, Sequence
 from dataclasses import dataclass, replace
 from difflib import get_close_matches
 
-from loom.client.payloads.converter import split_input
-from loom.client.values import Asker
+from loom.client.values.converter import split_input
+from loom.client.values.storage import Asker
 from loom.errors import LoomError, UnfitArguments, UnknownWorkflow
 from loom.ids import ExecutionId, Namespace, WorkflowKey
 from loom.kernel import calls as c

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from loom.client.payloads.plain import encode_plain
+from loom.client.values.plain import encode_plain
 from loom.kernel.model.raw_json import RawJson, encode
 
 

@@ -6,9 +6,9 @@ import copy
 from collections.abc import Callable, Iterable, Sequence
 from typing import Any, Generic, Literal, ParamSpec, Self, TypedDict, TypeVar, Unpack, overload
 
-from loom.client.payloads.annotations import read_signature
-from loom.client.payloads.converter import Converter, Packed
 from loom.client.tags import read_tags
+from loom.client.values.annotations import read_signature
+from loom.client.values.converter import Converter, Packed
 from loom.clock import Duration, ms_left
 from loom.kernel.calls import StartIfAbsent
 from loom.kernel.store.validation import GROUP, PRIORITY

@@ -9,8 +9,8 @@ from typing import Any, ParamSpec, TypeVar, cast, overload
 
 from loom.client.executions import Client
 from loom.client.outgoing import Outgoing
-from loom.client.payloads.converter import Converter
-from loom.client.values import Values
+from loom.client.values.converter import Converter
+from loom.client.values.storage import Values
 from loom.client.workflow_ref import WorkflowRef, as_ref
 from loom.errors import Invalid, TooLarge
 from loom.kernel import calls as c

@@ -8,16 +8,17 @@ from functools import partial
 from typing import Any
 
 from loom.buckets.port import Bucket
-from loom.client.values import Codec, Values
+from loom.client.values import Codec
+from loom.client.values.storage import Values
 from loom.errors import Shredded
 from loom.ids import Incarnation
 from loom.kernel.model.events import Event, kind_of
 from loom.kernel.model.heads import Head
 from loom.stores.memory import MemoryEventStore
 from loom.testing.histories import replay_events
+from loom.worker.event_log.owned_log import in_callback
 from loom.worker.registry import Workflow
-from loom.worker.running.owned_log import in_callback
-from loom.worker.running.warm_cache import WarmCache, WarmExecution
+from loom.worker.run.warm_cache import WarmCache, WarmExecution
 from loom.worker.warm import Warm
 
 

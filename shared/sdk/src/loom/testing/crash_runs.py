@@ -22,8 +22,8 @@ from loom.testing.crash_reports import Ending
 from loom.testing.crashes import WRITES
 from loom.testing.local_loom import Loom
 from loom.testing.virtual_time import Deadlock, run_virtually
+from loom.worker.process.step_workflows import Work
 from loom.worker.registry import Workflow
-from loom.worker.step_workflows import Work
 from loom.worker.this_step import this_step
 
 Scenario = Callable[[Loom, Execution[Any]], Awaitable[Any]]

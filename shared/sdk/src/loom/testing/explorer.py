@@ -14,8 +14,8 @@ from typing import Any
 from loom.clock import Duration, ms_of
 from loom.testing.crash_reports import Crash, Ending, Report
 from loom.testing.crash_runs import CrashRun, Plan, Scenario
+from loom.worker.process.step_workflows import Work
 from loom.worker.registry import Workflow
-from loom.worker.step_workflows import Work
 
 
 def explore(

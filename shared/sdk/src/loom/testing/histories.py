@@ -8,7 +8,8 @@ from contextlib import contextmanager
 from pathlib import Path
 from typing import Any
 
-from loom.client.values import INLINE_BYTES, Codec, Values
+from loom.client.values import Codec
+from loom.client.values.storage import INLINE_BYTES, Values
 from loom.errors import Invalid, NonDeterminism
 from loom.ids import lenient_dataclass
 from loom.kernel import calls as c
@@ -17,10 +18,10 @@ from loom.kernel.model.events import Event
 from loom.kernel.model.heads import Head
 from loom.text_files import decode_text
 from loom.wire.codec import decode_answer
-from loom.worker.driving import defaults
-from loom.worker.driving.replay import WorkflowInstance
-from loom.worker.effects.bugs import locate_bug
+from loom.worker.commands.bugs import locate_bug
 from loom.worker.registry import Workflow, register
+from loom.worker.replay import defaults
+from loom.worker.replay.instance import WorkflowInstance
 
 
 @lenient_dataclass

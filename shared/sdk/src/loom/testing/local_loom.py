@@ -19,8 +19,8 @@ from loom.testing.crashes import CrashingStore
 from loom.testing.local_store import LocalStore
 from loom.testing.sweeps import sweep
 from loom.testing.virtual_time import VirtualLoop
+from loom.worker.process.step_workflows import Work, split_by_queue
 from loom.worker.runner import Worker
-from loom.worker.step_workflows import Work, split_by_queue
 from loom.worker.warm import Warm
 
 _AGELESS = Warm(age_ms=None)  # days pass between the wakes of a test, and each replay would take real time

@@ -30,7 +30,7 @@ as the first run:
    thread has only one current task. Afterwards the worker's loop is the thread's running loop again.
 9. Meanwhile the thread's hooks for async generators do nothing. Otherwise a `finally` clause of the workflow could run
    later, on the worker's loop.
-10. When the function ends, its other tasks are cancelled, and finish their cleanups (`driving/leftovers.py`). The
+10. When the function ends, its other tasks are cancelled, and finish their cleanups (`replay/leftovers.py`). The
     worker then waits for running steps up to the drain limit.
 11. Only a cancel request raises an exception in the function. If the execution parks or leaves this worker, its
     coroutines are closed instead, for a warm one when it leaves the cache. An exception would run the workflow's
@@ -41,5 +41,5 @@ as the first run:
     steps that were running then. A replay would repeat them even with fixed code. The next owner runs the steps again.
 14. If the function fails or is cancelled, the undos of its steps run after it has ended, outside its tasks.
 15. After a cancel request or a timeout, the commands of the interrupted code only start when the children that it
-    awaited have ended (`effects/cancels.py`), and its running steps too. Otherwise a refund could overtake a payment.
+    awaited have ended (`commands/cancels.py`), and its running steps too. Otherwise a refund could overtake a payment.
 """

@@ -8,15 +8,15 @@ from collections.abc import Collection, Iterable
 from dataclasses import dataclass
 from typing import Any, Generic, TypeVar, get_args, get_origin
 
-from loom.client.payloads.plain import encode_plain
+from loom.client.values.plain import encode_plain
 from loom.errors import MessageTimeout, StepFailed
 from loom.kernel.model.approvals import DECISION
 from loom.kernel.model.events import EventKind, NewEvent
 from loom.kernel.model.raw_json import RawJson, encode
-from loom.worker.decision_schemas import make_schema
-from loom.worker.effects.commands import Announce, AwaitDecision, Commands, Sleep, check_name
+from loom.worker.commands.commands import Announce, AwaitDecision, Commands, Sleep, check_name
 from loom.worker.event_loop import waiting
 from loom.worker.requests import explain_misfit
+from loom.worker.schemas.decisions import make_schema
 
 R_co = TypeVar("R_co", covariant=True)
 

@@ -12,8 +12,8 @@ from functools import partial
 from random import Random
 from typing import Any, Generic, Literal, NoReturn, ParamSpec, TypeVar, overload
 
-from loom.client.payloads.annotations import read_signature
-from loom.client.payloads.converter import UNKNOWN
+from loom.client.values.annotations import read_signature
+from loom.client.values.converter import UNKNOWN
 from loom.client.workflow_ref import Close, Scope, WorkflowRef, as_ref
 from loom.clock import WAIT_MAX_MS, Duration, ms_left
 from loom.errors import Continuation
@@ -23,10 +23,10 @@ from loom.kernel.model.parks import UNREAD_MARK
 from loom.kernel.schedules.zones import decode_rules
 from loom.misuse import misuse, tolerate
 from loom.worker.approvals import Approvals
-from loom.worker.effects.budgets import Declarations, Key
-from loom.worker.effects.bugs import has_workflow_bug
-from loom.worker.effects.cancels import Cancels, Start
-from loom.worker.effects.commands import (
+from loom.worker.commands.budgets import Declarations, Key
+from loom.worker.commands.bugs import has_workflow_bug
+from loom.worker.commands.cancels import Cancels, Start
+from loom.worker.commands.commands import (
     ID_CHARS_MAX,
     RUN_CHARS_MAX,
     AttachChild,
@@ -44,9 +44,9 @@ from loom.worker.effects.commands import (
     check_key,
     check_name,
 )
-from loom.worker.effects.maps import Maps
-from loom.worker.effects.patches import Patches
-from loom.worker.effects.status import StatusBoard
+from loom.worker.commands.maps import Maps
+from loom.worker.commands.patches import Patches
+from loom.worker.commands.status import StatusBoard
 from loom.worker.event_loop import groups, mapping, old_waiting, waiting
 from loom.worker.event_loop.loop import WorkflowLoop
 from loom.worker.received import Names, Received, describe_batch, match_types

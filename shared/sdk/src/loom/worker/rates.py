@@ -17,7 +17,7 @@ from numbers import Real
 from typing import Any
 from uuid import UUID
 
-from loom.client.payloads.annotations import read_signature
+from loom.client.values.annotations import read_signature
 from loom.clock import Duration
 from loom.errors import Fatal
 from loom.kernel.store.rates import INTERVAL_MAX_US

@@ -8,8 +8,8 @@ import logging
 from collections.abc import Awaitable, Callable, Iterable, Mapping, Sequence
 from typing import Any, Concatenate, Literal, ParamSpec, TypeVar, overload
 
-from loom.client.payloads.annotations import has_constraints, read_annotation, read_result_type, read_signature
 from loom.client.timings import Cron, Every, read_timing
+from loom.client.values.annotations import has_constraints, read_annotation, read_result_type, read_signature
 from loom.client.workflow_ref import WorkflowRef
 from loom.flow import Limit, read_limits
 from loom.ids import WorkflowKey

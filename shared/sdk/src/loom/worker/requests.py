@@ -6,11 +6,11 @@ import asyncio
 import re
 from typing import Any, Generic, TypeVar
 
-from loom.client.failures import describe
+from loom.client.values.failures import describe
 from loom.errors import StepFailed
 from loom.kernel.model.events import EventKind, NewEvent
 from loom.kernel.model.raw_json import RawJson
-from loom.worker.effects.commands import Announce, Commands
+from loom.worker.commands.commands import Announce, Commands
 
 R_co = TypeVar("R_co", covariant=True)
 

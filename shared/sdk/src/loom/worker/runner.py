@@ -26,27 +26,27 @@ from loom.kernel.model.objects import OBJECT_BYTES
 from loom.kernel.model.store_limits import Limits
 from loom.stores.event_store import EventStore, SharedStore
 from loom.stores.surfaces import why_unguarded
-from loom.worker.client_options import choose_bucket, choose_codec, choose_namespaces
-from loom.worker.descriptions import publish_workflows
-from loom.worker.flow_control import Declaration
+from loom.worker.event_log.gates import Gates
 from loom.worker.isolation.quarantine import Quarantine
 from loom.worker.isolation.trial import Trial, open_trial
 from loom.worker.leases.names import WorkerName
 from loom.worker.leases.process import OwnProcess
 from loom.worker.leases.renewals import LeaseRenewer, ThreadedLeaseRenewer, open_renewals
 from loom.worker.leases.watchdog import Watchdog
-from loom.worker.log_records import mark_log_records
+from loom.worker.process.client_options import choose_bucket, choose_codec, choose_namespaces
+from loom.worker.process.descriptions import publish_workflows
+from loom.worker.process.flow_control import Declaration
+from loom.worker.process.schedules import declare_schedules, list_declared
+from loom.worker.process.step_workflows import Work, list_workflows
 from loom.worker.registry import register, warn_of_constraints
+from loom.worker.replay.log_records import mark_log_records
 from loom.worker.retry import DEFAULT_RETRY, Retry, read_retry
-from loom.worker.running.gates import Gates
-from loom.worker.running.run import Run, RunResult
-from loom.worker.running.runtime import WorkerRuntime
-from loom.worker.running.warm_cache import WarmCache
-from loom.worker.schedules import declare_schedules, list_declared
+from loom.worker.run.run import Run, RunResult
+from loom.worker.run.runtime import WorkerRuntime
+from loom.worker.run.warm_cache import WarmCache
 from loom.worker.step_calls.forks import default_signals_in_forks
 from loom.worker.step_calls.places import Places, Seat
 from loom.worker.step_calls.threads import StepThreads
-from loom.worker.step_workflows import Work, list_workflows
 from loom.worker.warm import DEFAULT_WARM, Warm
 
 CLAIMS_MAX = 1_000  # the most that a store returns for one poll

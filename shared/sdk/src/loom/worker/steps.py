@@ -10,23 +10,23 @@ import sys
 from collections.abc import Callable, Coroutine, Sequence
 from typing import Any, Concatenate, Generic, ParamSpec, Protocol, Self, TypeVar, cast, overload
 
-from loom.client.payloads.annotations import read_result_type
+from loom.client.values.annotations import read_result_type
 from loom.clock import Duration, ms_left, ms_of
 from loom.hooks import HOOKS
 from loom.kernel.model.conversations import Message, Part
 from loom.misuse import misuse
 from loom.outbox.transactions import check_source
-from loom.worker.budgets import Reserve, check_not_nested, read_reserve
 from loom.worker.event_loop.loop import WorkflowLoop
-from loom.worker.labels import Label, check_label
 from loom.worker.rates import Rate, read_rate
 from loom.worker.retry import DEFAULT_RETRY, NO_RETRY, Retry, choose_retry, read_retry
-from loom.worker.routing import check_queue
 from loom.worker.step_calls.functions import call_function, submit_alone
 from loom.worker.step_calls.pulse import read_heartbeat
+from loom.worker.step_options.budgets import Reserve, check_not_nested, read_reserve
+from loom.worker.step_options.labels import Label, check_label
+from loom.worker.step_options.routing import check_queue
+from loom.worker.step_options.transactions import in_transaction
+from loom.worker.step_options.undos import why_unfit
 from loom.worker.this_step import ThisStep, as_this_step, enter_call
-from loom.worker.transactions import in_transaction
-from loom.worker.undos import why_unfit
 
 P = ParamSpec("P")
 Q = ParamSpec("Q")

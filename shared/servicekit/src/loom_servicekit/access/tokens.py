@@ -12,7 +12,7 @@ from typing import Any
 
 import jwt
 
-from loom.client.transport import Connections, NoResponse, Request
+from loom.client.http.transport import Connections, NoResponse, Request
 from loom_servicekit.access.judge import Allowance, Caller
 
 log = logging.getLogger(__name__)

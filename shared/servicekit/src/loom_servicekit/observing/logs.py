@@ -124,7 +124,7 @@ def _without_exception(record: logging.LogRecord) -> logging.LogRecord:
 
 
 def _origin_of(record: logging.LogRecord) -> dict[str, object]:
-    """Return the execution, step and attempt that wrote the record. A worker adds them (`loom.worker.log_records`)."""
+    """Return the execution, step and attempt that wrote the record. A worker's `log_records.py` adds them."""
     found = {name: getattr(record, f"loom_{name}", None) for name in ("execution_id", "step", "attempt")}
     return {name: value for name, value in found.items() if value is not None}
 

@@ -6,9 +6,9 @@ import re
 from collections.abc import Iterator
 from dataclasses import replace
 
-from loom.client.failures import read_failure
 from loom.client.following import identify_step
 from loom.client.runs import Cursor, Page
+from loom.client.values.failures import read_failure
 from loom.kernel.model.events import Event, EventKind, kind_of
 from loom.kernel.model.heads import ENDED
 from loom.kernel.model.pages import size_of_event, size_of_report

@@ -7,7 +7,7 @@ from dataclasses import replace
 from typing import TypeVar
 
 from loom.client.runs import Cursor, Page, Runs
-from loom.client.values import Values
+from loom.client.values.storage import Values
 from loom.errors import NotFound, UnsupportedValue
 from loom.ids import ANY, ExecutionId, Namespace, SeenIncarnation
 from loom.kernel import calls as c

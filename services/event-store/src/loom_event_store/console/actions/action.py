@@ -8,7 +8,7 @@ from typing import Any, ClassVar
 
 from htpy import Node
 
-from loom.client.values import Values
+from loom.client.values.storage import Values
 from loom.errors import IllegalTransition
 from loom.ids import ExecutionId, Incarnation, Sequence, lenient_dataclass
 from loom.kernel import calls as c

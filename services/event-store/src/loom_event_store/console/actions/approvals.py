@@ -5,7 +5,7 @@ from __future__ import annotations
 from htpy import Node, div, p, span
 from starlette.responses import Response
 
-from loom.client.payloads.plain import escape_look_alikes
+from loom.client.values.plain import escape_look_alikes
 from loom.errors import AlreadyDecided, Invalid
 from loom.ids import ExecutionId, Incarnation, Instant, lenient_dataclass
 from loom.kernel import calls as c

@@ -9,7 +9,7 @@ from starlette.responses import Response
 
 from loom.client.outgoing import derive_id
 from loom.client.start_checks import locate_doubt
-from loom.client.values import Values
+from loom.client.values.storage import Values
 from loom.errors import Invalid, NotFound
 from loom.ids import ExecutionId, WorkflowKey
 from loom.kernel import calls as c

@@ -9,7 +9,7 @@ from contextlib import suppress
 
 from htpy import Element, Node, a, details, div, p, pre, span, strong, summary
 
-from loom.client.values import CODED
+from loom.client.values.storage import CODED
 from loom.kernel import calls as c
 from loom.kernel.explain.conversations.entries import Content
 from loom.kernel.explain.timeline.fold import TEXT_MAX

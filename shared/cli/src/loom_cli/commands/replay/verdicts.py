@@ -11,11 +11,11 @@ from loom.errors import NonDeterminism, NotReplaySafe, UnsupportedValue
 from loom.kernel.model.debounce import merge_starts
 from loom.kernel.model.events import Event
 from loom.kernel.model.heads import Head, Status
-from loom.worker.driving import defaults
-from loom.worker.driving.replay import WorkflowInstance
-from loom.worker.effects.bugs import locate_bug
-from loom.worker.effects.commands import Emit, LoggedRequest
+from loom.worker.commands.bugs import locate_bug
+from loom.worker.commands.commands import Emit, LoggedRequest
 from loom.worker.registry import Workflow
+from loom.worker.replay import defaults
+from loom.worker.replay.instance import WorkflowInstance
 from loom_cli.commands.replay.frames import Frames, Scope, SourceLine, locate_error
 
 DETAIL_CHARS_MAX = 400

@@ -5,8 +5,8 @@ from __future__ import annotations
 from argparse import ArgumentParser, ArgumentTypeError, Namespace
 from collections.abc import Iterator, Sequence
 
-from loom.client.payloads.converter import Packed
 from loom.client.reruns import Planned, Planner, Wish, apply_plan
+from loom.client.values.converter import Packed
 from loom.errors import Invalid
 from loom.kernel.reruns.text import EFFECT_COLUMNS, list_effects, summarize
 from loom.reruns import DryReplay

@@ -23,7 +23,7 @@ from loom.agents.seams import around, setting
 from loom.agents.tool_calls import call_tool, lend, name_step
 from loom.errors import NotReplaySafe, UnsupportedValue
 from loom.kernel.model.conversations import Message, ToolCall
-from loom.worker.conversations import note_answer, under_call
+from loom.worker.commands.conversations import note_answer, under_call
 
 _IN_WORKFLOW = "`async def` and `in_workflow` for this tool in new executions"
 _OF_WORKFLOW = (

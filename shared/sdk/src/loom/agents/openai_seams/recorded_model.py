@@ -23,7 +23,7 @@ from loom.agents.model_calls import Attempt, call_model
 from loom.agents.openai_seams.runs import Run
 from loom.agents.options import Options
 from loom.agents.requests import Reply, Request
-from loom.worker.conversations import OPEN_CALLS
+from loom.worker.commands.conversations import OPEN_CALLS
 
 _RESPONSE = TypeAdapter(ModelResponse)
 _SIGNATURE = inspect.signature(Model.get_response)

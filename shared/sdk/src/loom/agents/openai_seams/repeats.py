@@ -11,8 +11,8 @@ from agents.run_internal import tool_execution
 
 from loom.agents.openai_seams.runs import IN_WORKFLOW, is_in_run
 from loom.agents.seams import around, read_loop
+from loom.worker.commands.commands import AwaitMessage, Sleep
 from loom.worker.context import current_context
-from loom.worker.effects.commands import AwaitMessage, Sleep
 
 logger = logging.getLogger("loom.agents")
 

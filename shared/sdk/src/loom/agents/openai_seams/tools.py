@@ -24,7 +24,7 @@ from loom.agents.seams import around, refuse, setting
 from loom.agents.tool_calls import call_tool, lend, name_step
 from loom.errors import StepFailed, UnsupportedValue
 from loom.kernel.model.conversations import Message, ToolCall
-from loom.worker.conversations import note_answer, under_call
+from loom.worker.commands.conversations import note_answer, under_call
 
 _INSTEAD = "`async def` and `in_workflow` for this tool in new executions, or keep this data in a database"
 

@@ -64,7 +64,7 @@ Numbers 1 to 4 and 7 are sets of rules. A log keeps its first set, or new worker
 3: the workflow sees a cancel request where its worker recorded CANCEL_HEARD. Events of other writers have no place in
    the order of a replay, so the worker may apply an event before it is written. `ctx.gather` and `ctx.wait` take
    members one by one as they end.
-4: values come back with their types (`loom.client.payloads`), and defaults from factories are recorded. Arguments are
+4: values come back with their types (`loom.client.values`), and defaults from factories are recorded. Arguments are
    compared field by field. Messages arrive in order. A codec covers more than values.
 5: adds kinds of events and changes no rule. A log only gets this number with its first such event, under any rules.
 6: adds the event and the wait of a step that a rate holds, in the same way.

@@ -9,5 +9,5 @@ A dry replay in the client (`loom/reruns.py`) finds later events to keep.
 
 **An outcome lies behind the cut.** `causes.py` finds the failure, and `effects.py` what can't depend on it.
 `shelving.py` puts the outcomes on the new run's *shelf*. The worker takes them from there, or asks the operator first
-(`worker/driving/shelves.py`). `takes.py` then gives it the old children, and reruns those that have failed (ADR 21).
+(`worker/replay/shelves.py`). `takes.py` then gives it the old children, and reruns those that have failed (ADR 21).
 """

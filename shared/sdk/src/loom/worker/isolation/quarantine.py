@@ -9,7 +9,7 @@ from collections.abc import Callable
 from loom.kernel import calls as c
 from loom.worker.isolation.witness import Witness
 from loom.worker.leases.renewals import LeaseRenewer
-from loom.worker.running.runtime import WorkerRuntime
+from loom.worker.run.runtime import WorkerRuntime
 
 TRIALS_MAX = 4  # processes at a time; with only one, a harmless execution with a long step would delay all others
 LOOK_MS = 15_000  # longest time between two polls; quarantined executions are rare and not urgent

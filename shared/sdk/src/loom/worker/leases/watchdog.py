@@ -16,9 +16,9 @@ from dataclasses import dataclass
 from types import FrameType
 
 from loom.ids import Credential, ExecutionRef, Incarnation
-from loom.worker.driving.attempts import run_attempt
-from loom.worker.driving.replay import WorkflowInstance
+from loom.worker.attempts.attempts import run_attempt
 from loom.worker.leases.process import OwnProcess
+from loom.worker.replay.instance import WorkflowInstance
 
 TICK_S = 0.25
 NAMED_AFTER_S = 1.0

@@ -7,7 +7,7 @@ import logging
 from collections.abc import Awaitable, Callable
 from typing import Any
 
-from loom.client.payloads.plain import encode_plain
+from loom.client.values.plain import encode_plain
 from loom.errors import LoomError, OwnershipLost
 from loom.kernel.model.raw_json import RawJson, encode
 

@@ -5,9 +5,9 @@ from __future__ import annotations
 import asyncio
 from urllib.parse import urlsplit
 
-from loom.client.keys import ApiKey
-from loom.client.proxies import BODY_ADVICE, TIMEOUT_ADVICE
-from loom.client.transport import Connections, NoResponse, Request, Response
+from loom.client.http.keys import ApiKey
+from loom.client.http.proxies import BODY_ADVICE, TIMEOUT_ADVICE
+from loom.client.http.transport import Connections, NoResponse, Request, Response
 from loom.kernel.model.store_limits import Limits
 from loom_cli.commands.doctor.checks.findings import Finding, ok, wrong
 from loom_event_store.polls.long_polls import HELD_S

@@ -1,0 +1,36 @@
+"""Explanations of error responses that don't come from Loom, but from a proxy in front of it."""
+
+from __future__ import annotations
+
+from loom.client.http.transport import Request, Response
+
+BODY_ADVICE = (
+    "let it accept bodies of 16 MiB (nginx: `client_max_body_size 16m`, ingress-nginx: `proxy-body-size: 16m`)"
+)
+TIMEOUT_ADVICE = "let it wait 15 s or longer (nginx: `proxy_read_timeout`)"
+
+
+def explain_status(server: str, request: Request, response: Response) -> str:
+    """Return who responded with which status, and what to do. `server`: the host and port of the request."""
+    name = f" ({response.server[:40]})" if response.server else ""
+    return f"a proxy{name} at {server} responded with status {response.status}{_advise(request, response.status)}"
+
+
+def _advise(request: Request, status: int) -> str:
+    match status:
+        case 413:
+            return f" to a request of {len(request.body or b''):,} bytes: {BODY_ADVICE}"
+        case 504:
+            return f", because it stopped waiting for Loom: check that the service runs, and {TIMEOUT_ADVICE}"
+        case 502 | 503:
+            return ", because it can't reach Loom: check that the service runs and is ready"
+        case 301 | 302 | 303 | 307 | 308:
+            return ", and Loom follows no redirects: check `https://` in the URL, and exempt /v1 from a proxy's login"
+        case 401 | 403 | 407:
+            return ": let it pass requests to /v1 with their header Authorization"
+        case 400 if request.url.startswith("http://"):
+            return ": if this port has TLS, use https:// in the URL; otherwise look for the reason in its log"
+        case 404 | 405:
+            return ": check that the URL, with its port and path prefix, leads to Loom"
+        case _:
+            return ": look for the reason in its log"

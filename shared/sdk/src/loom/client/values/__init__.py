@@ -1,0 +1,40 @@
+"""Python values on their way to the store and back. A value of the declared type arrives with the same type and data.
+
+A value travels as plain JSON, which any language can read (`plain.py`). What JSON can't say goes into a *note* beside
+it (`notes.py`): `packing.py` writes it, and `unpacking.py` reads it. `converter.py` is the interface to both, and
+`former.py` has the conversions of the replay rules before 4. `failures.py` converts exceptions.
+
+`storage.py` then passes the JSON through the user's `Codec`, and stores a large value apart from its event.
+"""
+
+from __future__ import annotations
+
+from typing import Protocol
+
+
+class Codec(Protocol):
+    """Converts the data of workflows before it leaves the process, for example to encrypt or compress it.
+
+    ```python
+    class Compressed:
+        def encode(self, data: bytes) -> bytes:
+            return zlib.compress(data)
+
+        def decode(self, data: bytes) -> bytes:
+            return zlib.decompress(data)
+    ```
+
+    It covers inputs, results, messages, emitted events, reports, checkpoints and the `details` of errors. Names,
+    statuses and the messages of errors are not converted, because operators need them.
+
+    Pass the same codec to all workers and clients. Values that were written without one stay readable.
+
+    If `encode` uses a random nonce, add a method `fingerprint(data) -> bytes` that returns a keyed hash, such as an
+    HMAC. The store compares it to recognise a start or message that you repeat.
+
+    For a key for each customer, subclass `loom.subjects.KeyedCodec`.
+    """
+
+    def encode(self, data: bytes) -> bytes: ...
+
+    def decode(self, data: bytes) -> bytes: ...

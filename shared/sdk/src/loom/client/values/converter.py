@@ -1,0 +1,248 @@
+"""The interface to the conversion of values. Clients always use `Converter`, and workers the one of a log's rules."""
+
+from __future__ import annotations
+
+import inspect
+import json
+from collections.abc import Callable
+from dataclasses import dataclass
+from functools import lru_cache
+from typing import Any, cast
+
+from pydantic import ValidationError
+from pydantic_core import PydanticCustomError
+
+from loom.client.values import former
+from loom.client.values.annotations import read_annotation, read_result_type, read_signature
+from loom.client.values.digits import Digits, resolve_digits
+from loom.client.values.encoded_bytes import note_bytes
+from loom.client.values.expected import Expected
+from loom.client.values.notes import NO_NOTE, Note, read_item_note
+from loom.client.values.packing import Packer
+from loom.client.values.plain import TOO_DEEP, encode_form, encode_plain
+from loom.client.values.unpacking import unpack
+from loom.errors import UnsupportedValue
+from loom.kernel.model.canonical_json import make_canonical
+from loom.kernel.model.raw_json import RawJson
+from loom.kernel.store.digests import digest_of_text
+
+Function = Callable[..., Any]
+Arguments = tuple[list[Any], dict[str, Any]]
+
+UNKNOWN: Any = object()
+"""Stands for the annotation of a receiver that the sender doesn't know."""
+
+_dump_note = json.JSONEncoder(separators=(",", ":")).encode
+
+
+@dataclass(frozen=True, slots=True)
+class Packed:
+    """A value on its way: its JSON, and its note if it needs one."""
+
+    json: RawJson
+    types: RawJson | None = None
+
+    def digest_value(self) -> str:
+        """Return a digest that is the same for equal values, such as dicts in another order."""
+        return digest_of_text(make_canonical(self.json, self.types))
+
+
+class Converter:
+    """Converts values so that they arrive with their type and data. `has_codec`: secrets may travel.
+
+    `warns`: log a warning if a model stays a dict for lack of an annotation. `subject` names a value in messages, such
+    as `the result of step price`. `reads_base64`: bytes in their JSON form need no note.
+    """
+
+    def __init__(self, *, has_codec: bool, warns: bool = True, reads_base64: bool = True) -> None:
+        self._has_codec = has_codec
+        self._warns = warns
+        self._has_digits = False
+        self._reads_base64 = reads_base64
+        self._has_base64 = False
+
+    def pack(self, value: Any, subject: str, annotation: Any = UNKNOWN) -> Packed:
+        """Return the value for a receiver with this annotation. Raises UnsupportedValue if it wouldn't arrive whole."""
+        if annotation is UNKNOWN:
+            return self._pack(value, subject, None)
+        return self._pack(value, subject, lambda form, note: unpack(form, note, annotation, subject))
+
+    def pack_input(self, arguments: Any, subject: str, function: Function | None) -> Packed:
+        """Return a list or dict of arguments for this workflow function, or for an unknown one. Raises as `pack`."""
+        if function is None:
+            return self._pack(arguments, subject, None)
+        return self._pack(arguments, subject, lambda form, note: self._unpack_input(function, form, note))
+
+    def _pack(self, value: Any, subject: str, receive: Callable[[Any, Note], object] | None) -> Packed:
+        packer = Packer(has_codec=self._has_codec)
+        try:
+            form, note = packer.describe(value)
+            packed = Packed(encode_form(form), encode_note(note))
+            if packer.has_losses:
+                _check_arrival(receive or packer.restore_on_trial, packed)
+        except RecursionError:
+            raise UnsupportedValue(TOO_DEEP).about(subject) from None
+        except UnsupportedValue as error:
+            raise error.about(subject) from None
+        return packed
+
+    def parse(self, text: RawJson) -> Any:
+        """Parse JSON that any program may have written, for `unpack` and `unpack_input`. Numbers keep their digits."""
+        self._has_base64 = self._has_base64 or (self._reads_base64 and '"base64"' in text)
+        try:
+            return json.loads(text, parse_float=self._read_number)
+        except ValueError:  # an integer has too many digits
+            return text.parse()
+
+    def _read_number(self, text: str) -> float:
+        if repr(number := float(text)) == text:
+            return number
+        self._has_digits = True
+        return Digits(text)
+
+    def unpack(self, form: Any, types: RawJson | None, annotation: Any, subject: str) -> Any:
+        """Return the value of parsed JSON, converted to the annotated type.
+
+        Raises UnsupportedValue if it is of that type, but can't be restored. If it doesn't fit, raises pydantic's
+        ValidationError or whatever a validator raises.
+        """
+        return self._unpack(form, decode_note(types), annotation, subject)
+
+    def _unpack(self, form: Any, note: Note, annotation: Any, subject: str) -> Any:
+        if self._has_digits:
+            form = resolve_digits(form, Expected.of(annotation))
+        if self._has_base64 and (not note or "text" in note):
+            note = note_bytes(form, Expected.of(annotation)) or note
+        try:
+            return unpack(form, note, annotation, subject, warns=self._warns)
+        except ValidationError as error:
+            if self._has_codec:
+                raise _hide_input(error) from None
+            raise
+
+    def unpack_input(
+        self, function: Function, form: Any, types: RawJson | None, *, constraints: bool = False
+    ) -> Arguments:
+        """Return the arguments of a workflow function, without its first one. Raises as `unpack`.
+
+        A list has positional arguments, an object has keyword arguments, null means no arguments, and any other value
+        is the only argument. Raises TypeError if they don't match the signature. `constraints`: apply the extras of
+        `Annotated`.
+        """
+        return self._unpack_input(function, form, decode_note(types), constraints=constraints)
+
+    def _unpack_input(self, function: Function, form: Any, note: Note, *, constraints: bool = False) -> Arguments:
+        def convert(key: int | str, item: Any, name: str) -> Any:
+            item_note = read_item_note(note, key) if isinstance(form, list | dict) else note
+            subject = f"the argument {name} of {getattr(function, '__name__', 'the workflow')}"
+            try:
+                return self._unpack(item, item_note, read_annotation(function, name, with_extras=constraints), subject)
+            except ValidationError as error:
+                error.add_note(f"{subject} doesn't fit its annotation:")
+                raise
+
+        return _convert_input(function, form, convert)
+
+    def read_result_type(self, function: Function) -> Any:
+        """Return the type to which the function's result is converted."""
+        return read_result_type(function)
+
+    def show(self, value: Any) -> RawJson:
+        """Return the JSON of a value that no workflow gets back, such as an emitted event's."""
+        return encode_plain(value)
+
+
+class FormerConverter(Converter):
+    """Converts values as the replay rules before 4 do. It neither writes nor reads notes."""
+
+    def _pack(self, value: Any, subject: str, receive: object) -> Packed:
+        return Packed(former.encode_value(value))
+
+    def parse(self, text: RawJson) -> Any:
+        return text.parse()
+
+    def unpack(self, form: Any, types: RawJson | None, annotation: Any, subject: str) -> Any:
+        return former.decode_value(form, annotation)
+
+    def unpack_input(
+        self, function: Function, form: Any, types: RawJson | None, *, constraints: bool = False
+    ) -> Arguments:
+        hints = former.read_hints(function)
+        return _convert_input(function, form, lambda _, item, name: former.decode_value(item, hints.get(name, Any)))
+
+    def read_result_type(self, function: Function) -> Any:
+        return former.read_hints(function).get("return", Any)
+
+    def show(self, value: Any) -> RawJson:
+        return former.encode_value(value)
+
+
+def choose_converter(replay: int, *, has_codec: bool) -> Converter:
+    """Return the converter for a log with these replay rules."""
+    return (Converter if replay > 3 else FormerConverter)(has_codec=has_codec, reads_base64=replay >= 7)
+
+
+def encode_note(note: Note) -> RawJson | None:
+    """Return the member `types`. The note's JSON is in a string, because old clients reject some JSON there."""
+    return RawJson.of(_dump_note(note)) if note else None
+
+
+def decode_note(types: RawJson | None) -> Note:
+    """Return the note in a member `types`, which has it as an object or in a string."""
+    form = None if types is None else types.parse()
+    note = json.loads(form) if isinstance(form, str) and form.startswith("{") else form
+    return cast(Note, note) if isinstance(note, dict) else NO_NOTE
+
+
+def _check_arrival(receive: Callable[[Any, Note], object], packed: Packed) -> None:
+    """Raise if the receiver needs something that is lost. It reports other errors itself."""
+    try:
+        receive(packed.json.parse(), decode_note(packed.types))
+    except UnsupportedValue:
+        raise
+    except Exception:
+        return
+
+
+def _hide_input(error: ValidationError) -> ValidationError:
+    """Return the error without the values that pydantic quotes, because messages don't go through the codec."""
+    lines: list[Any] = [
+        {"type": PydanticCustomError(line["type"], line["msg"]), "loc": line["loc"], "input": None}
+        for line in error.errors()
+    ]
+    return ValidationError.from_exception_data(error.title, lines, hide_input=True)
+
+
+def split_input(form: Any) -> Arguments:
+    """Return the positional and the keyword arguments in the JSON of an input."""
+    match form:
+        case None:
+            return [], {}
+        case list():
+            return form, {}
+        case dict():
+            return [], form
+    return [form], {}
+
+
+def _convert_input(function: Function, form: Any, convert: Callable[[int | str, Any, str], Any]) -> Arguments:
+    """Call `convert` with the index or keyword of each argument, its JSON and the name of its parameter."""
+    args, kwargs = split_input(form)
+    names = _name_parameters(function, len(args), tuple(kwargs))
+    return (
+        [convert(index, item, names[index]) for index, item in enumerate(args)],
+        {key: convert(key, item, names[key]) for key, item in kwargs.items()},
+    )
+
+
+@lru_cache(maxsize=1024)
+def _name_parameters(function: Function, count: int, keywords: tuple[str, ...]) -> dict[int | str, str]:
+    """Return the parameter of each index and keyword. Reading a signature takes longer than a short replay."""
+    signature = read_signature(function)
+    bound = signature.bind(None, *range(count), **{keyword: keyword for keyword in keywords})
+    packed = (inspect.Parameter.VAR_POSITIONAL, inspect.Parameter.VAR_KEYWORD)
+    return {
+        key: name
+        for name, keys in bound.arguments.items()
+        for key in (keys if signature.parameters[name].kind in packed else (keys,))
+    }

@@ -1,0 +1,113 @@
+"""Failures as data: type name, message, details and traceback, all of limited length. Nothing is unpickled."""
+
+from __future__ import annotations
+
+import json
+import re
+import traceback
+from typing import Any
+
+from loom.client.values.plain import encode_plain
+from loom.errors import ChildFailed, StepFailed
+from loom.kernel.model.raw_json import RawJson
+from loom.kernel.text.tracebacks import HEADER, cut_causes, list_frames, locate_frame
+
+MESSAGE_CHARS_MAX = 2_000
+TRACEBACK_CHARS_MAX = 8_000
+OUTER_FRAMES = 8  # enough to reach an agent's adapter from the worker
+DETAILS_CHARS_MAX = 4_000
+CAUSES_MAX = 5  # of an exception; its chain of causes may be a cycle
+
+RAISED_BY_USERS = (Exception, SystemExit, KeyboardInterrupt)
+"""Exceptions to catch around users' code. If one of the last two left its task, it would stop the worker's loop."""
+
+_PLACE = re.compile(r'^  File "[^"\n]+", line \d+, in \S+$', re.MULTILINE)
+
+
+def describe_exception(error: BaseException) -> dict[str, Any]:
+    """Return `{"type", "message", "details", "traceback"}`.
+
+    `details` is the exception's attribute of that name if it can be serialized to JSON, else null. Never raises, even
+    if the exception's own methods do: without a description, its step could not end.
+    """
+    return {
+        "type": type(error).__name__,
+        "message": _head(_message_of(error), MESSAGE_CHARS_MAX),
+        "details": _details_of(error),
+        "traceback": _shorten_traceback(_readable(_traceback_of(error))),
+    }
+
+
+def describe(type_name: str, message: str) -> dict[str, Any]:
+    """Return the same fields for a failure that no exception caused."""
+    return {"type": type_name, "message": _head(message, MESSAGE_CHARS_MAX), "details": None, "traceback": ""}
+
+
+def outline_exception(error: BaseException, deep: int = CAUSES_MAX) -> str:
+    """Return the types and code locations of an exception and its causes. Leaves out messages, which may quote data."""
+    outline = type(error).__name__ + "\n" + "".join(traceback.format_tb(error.__traceback__))
+    if isinstance(error, StepFailed | ChildFailed):  # the original traceback was stored as text
+        outline += "\n".join([f"{error.name}: {error.type_name}", *_PLACE.findall(error.traceback), ""])
+    cause = error.__context__ if error.__cause__ is None and not error.__suppress_context__ else error.__cause__
+    causes = error.exceptions[:CAUSES_MAX] if isinstance(error, BaseExceptionGroup) else (cause,)
+    deeper = (outline_exception(each, deep - 1) for each in causes if each is not None and deep)
+    return _head("because of ".join((outline, *deeper)), TRACEBACK_CHARS_MAX)
+
+
+def read_failure(form: Any) -> tuple[str, str, Any, str]:
+    """Return type name, message, details and traceback from the payload of a failure, whatever its form."""
+    match form:
+        case None:
+            return "failed", "", None, ""
+        case {"type": str(type_name)}:
+            return type_name, str(form.get("message", "")), form.get("details"), str(form.get("traceback", ""))
+    return "failed", _head(json.dumps(form), MESSAGE_CHARS_MAX), form, ""
+
+
+def _message_of(error: BaseException) -> str:
+    try:
+        return str(error)
+    except RAISED_BY_USERS as raised:
+        return f"no message: str() raised {type(raised).__name__}"
+
+
+def _traceback_of(error: BaseException) -> str:
+    try:
+        return "".join(traceback.format_exception(error))
+    except RAISED_BY_USERS:
+        return "".join(traceback.format_tb(error.__traceback__))
+
+
+def _shorten_traceback(text: str) -> str:
+    """Return the end. If that would place the error elsewhere, put the outermost frames and the user's before it."""
+    if len(text) <= TRACEBACK_CHARS_MAX:
+        return text
+    end, last = _tail(text, TRACEBACK_CHARS_MAX), cut_causes(text)
+    if (own := locate_frame(last)) == locate_frame(cut_causes(end)):
+        return end
+    frames = dict.fromkeys(filter(None, (*list_frames(last)[:OUTER_FRAMES], own)))
+    kept = _head(HEADER + "".join(frame.format() for frame in frames), TRACEBACK_CHARS_MAX // 2)
+    return kept + _tail(last, TRACEBACK_CHARS_MAX - len(kept))
+
+
+def _details_of(error: BaseException) -> RawJson | None:
+    try:
+        text = encode_plain(getattr(error, "details", None))
+    except RAISED_BY_USERS:
+        return None
+    return text if len(text) <= DETAILS_CHARS_MAX else None
+
+
+def _head(text: str, chars_max: int) -> str:
+    text = _readable(text)
+    return text if len(text) <= chars_max else text[: chars_max - 1] + "…"
+
+
+def _tail(text: str, chars_max: int) -> str:
+    text = _readable(text)
+    return text if len(text) <= chars_max else "…" + text[1 - chars_max :]
+
+
+def _readable(text: str) -> str:
+    """Escape lone surrogates, which file names may contain and UTF-8 can't encode."""
+    return text.encode("utf-8", "backslashreplace").decode()

@@ -1,0 +1,297 @@
+"""Makes the JSON and the note of a value. Classes with code of their own are restored on trial, and compared."""
+
+from __future__ import annotations
+
+import json
+import math
+import sys
+import traceback
+from collections.abc import Iterable, Iterator, Mapping
+from contextlib import suppress
+from enum import Enum
+from typing import Any
+
+from pydantic import BaseModel, RootModel, ValidationError
+
+from loom.client.values.expected import Expected
+from loom.client.values.notes import NO_NOTE, Note, note_items
+from loom.client.values.plain import (
+    ATOMS,
+    LISTED,
+    convert_at,
+    dump_as_json,
+    dump_record,
+    dump_sorted,
+    make_plain,
+    name_keys,
+)
+from loom.client.values.records import (
+    cache_by_class,
+    is_inert,
+    is_record,
+    key_of,
+    list_excluded,
+    list_unset,
+    read_fields,
+)
+from loom.client.values.sameness import is_same, list_changed
+from loom.client.values.standard import CONTAINERS, SCALAR_NAMES, SCALARS, SECRETS, Scalar, locate_standard
+from loom.client.values.unpacking import OPEN, Restorer
+from loom.errors import UnsupportedValue
+
+Described = tuple[Any, Note]
+"""The parsed JSON of a value, and its note."""
+
+
+class SecretRefused(UnsupportedValue):
+    """A secret would be stored readable. That is refused even if the receiver only wants the JSON, which has a mask."""
+
+
+class Packer:
+    """Describes values. Secrets are only allowed if a codec will protect the note."""
+
+    def __init__(self, *, has_codec: bool) -> None:
+        self.has_losses = False  # some note may say `lost`
+        self._has_codec = has_codec
+        self.classes: dict[str, type[Any]] = {}  # those that the notes name
+
+    def describe(self, value: Any) -> Described:
+        """Return the JSON and the note. Raises UnsupportedValue if the value has no JSON, or is a refused secret."""
+        cls = type(value)
+        if cls in ATOMS or (cls is float and math.isfinite(value)):
+            return value, NO_NOTE
+        if cls is list:
+            return self._describe_list(value)
+        if cls is dict:
+            return self._describe_dict(value)
+        if (name := SCALAR_NAMES.get(cls)) is not None:
+            return self._describe_scalar(value, name, SCALARS[name])
+        if is_record(value) and not isinstance(value, Enum | dict | list | tuple):
+            return self._describe_record(value)
+        name, base = locate_standard(cls) or ("", None)
+        form, note = self.describe(value.value) if isinstance(value, Enum) else self._describe_standard(value, name)
+        if cls is base or (base is None and isinstance(value, (Mapping, *LISTED))):
+            return form, note
+        return form, self._note_class(value, form, note)
+
+    def restore_on_trial(self, form: Any, note: Note, expected: Expected = OPEN) -> Any:
+        """Return what a receiver gets whose annotations name all classes. Validators only see a copy of the JSON."""
+        form, note = json.loads(json.dumps([form, note]))
+        return Restorer(self.classes).restore(form, note, expected)
+
+    # Standard types.
+
+    def _describe_standard(self, value: Any, name: str) -> Described:
+        if name in SECRETS:
+            return make_plain(value), {"type": name, "content": self._describe_secret(value.get_secret_value())}
+        if name in SCALARS:
+            return self._describe_scalar(value, name, SCALARS[name])
+        if isinstance(value, Mapping):
+            form, note = self._describe_dict(value)
+        elif isinstance(value, LISTED):
+            form, note = self._describe_list(value)
+        else:
+            return make_plain(value), NO_NOTE
+        if name not in CONTAINERS:
+            return form, note
+        try:
+            exact = CONTAINERS[name].write(value)
+        except UnsupportedValue as error:
+            return form, self._lose({"type": name, **note}, error.reason)
+        return form, {"type": name, **note} if exact is None else {"type": name, "exact": exact, **note}
+
+    def _describe_scalar(self, value: Any, name: str, scalar: Scalar) -> Described:
+        form = make_plain(value)
+        if name == "bytes" and isinstance(form, dict):  # base64 loses nothing, and a trial with many would take long
+            return form, {"type": name}
+        try:
+            exact = scalar.write(value)
+        except UnsupportedValue as error:
+            return form, self._lose({"type": name}, error.reason)
+        with suppress(TypeError, ValueError):
+            if scalar.write(scalar.read(form)) == exact:
+                return form, {"type": name}
+        return form, {"type": name, "exact": exact}
+
+    def _describe_secret(self, content: Any) -> Described:
+        if not self._has_codec:
+            raise SecretRefused(
+                "it is a secret, which the event log would store readable: "
+                "set a codec that encrypts, or pass only the secret's name and read it in a step"
+            )
+        return self.describe(content)
+
+    def _describe_list(self, value: Iterable[Any]) -> Described:
+        items = [convert_at(index, self.describe, item) for index, item in enumerate(value)]
+        if isinstance(value, set | frozenset):
+            items.sort(key=lambda item: (dump_sorted(item[0]), dump_sorted(item[1])))
+        notes = {str(index): note for index, (_, note) in enumerate(items) if note}
+        return [form for form, _ in items], note_items(notes, len(items))
+
+    def _describe_dict(self, value: Mapping[Any, Any]) -> Described:
+        keys = dict(zip(name_keys(value), value, strict=True))
+        items = {name: convert_at(name, self.describe, item) for name, item in zip(keys, value.values(), strict=True)}
+        note = note_items({name: note for name, (_, note) in items.items() if note}, len(items))
+        if others := {name: key for name, key in keys.items() if type(key) is not str}:
+            are_numbers = all(type(key) is int for key in keys.values())
+            note["keys"] = "int" if are_numbers else {name: self.describe(key) for name, key in others.items()}
+        return {name: form for name, (form, _) in items.items()}, note
+
+    # Other classes.
+
+    def _note_class(self, value: Any, form: Any, base: Note) -> Note:
+        """Return the note of an enum's member, or of another value that its class can make from a standard one."""
+        note: Note = {**base, "class": self._name_class(value)}
+        with suppress(Exception):
+            arrived = self.restore_on_trial(form, note, Expected.of(type(value)))
+            if type(arrived) is type(value) and is_same(value, arrived) and _has_same_attributes(value, arrived):
+                return note
+        return self._lose(note, f"Loom can't restore a {type(value).__name__}: use a standard type or a model for it")
+
+    def _name_class(self, value: Any) -> list[str]:
+        names = _list_names(type(value))
+        self.classes[names[0]] = type(value)
+        return names
+
+    def _lose(self, note: Note, reason: str) -> Note:
+        self.has_losses = True
+        return {**note, "lost": reason}
+
+    # Records.
+
+    def _describe_record(self, record: Any) -> Described:
+        """Use the JSON of the record's own serializers. Fields that don't survive it also go into the note."""
+        own, errors = self._describe_fields(record)
+        if errors and not isinstance(record, BaseModel):
+            raise next(iter(errors.values()))
+        tried: list[tuple[Any, Note, UnsupportedValue]] = []
+        for form in _list_forms(record, own):
+            shown = _list_shown(record, form, own)
+            note = self._note_record(record, {name: own[name][1] for name in shown})
+            if not errors and len(shown) == len(own) and is_inert(type(record)):
+                return form, note
+            try:
+                return form, self._complete_note(record, form, note, own, errors)
+            except SecretRefused:
+                raise
+            except UnsupportedValue as error:
+                tried.append((form, note, error))
+        form, note, first = tried[0]
+        if isinstance(record, BaseModel):
+            with suppress(UnsupportedValue, ValueError):
+                return form, self._note_own_json(record, form, own, errors)
+        return form, self._lose(note, str(first.about(type(record).__name__)))
+
+    def _note_own_json(
+        self, model: BaseModel, form: Any, own: Mapping[str, Described], errors: Mapping[str, UnsupportedValue]
+    ) -> Note:
+        """Return a note with what the model's serializers for JSON write, which may be all that its validators read."""
+        exact = dump_as_json(model, round_trip=True)
+        shown = set(_list_shown(model, form, own)).intersection(_list_shown(model, exact, own))
+        note = self._note_record(model, {name: own[name][1] for name in own if name in shown})
+        return self._complete_note(model, exact, {**note, "exact": exact}, own, errors)
+
+    def _describe_fields(self, record: Any) -> tuple[dict[str, Described], dict[str, UnsupportedValue]]:
+        """Describe each field, whatever the serializers do. Excluded fields are treated as secrets."""
+        own, errors, excluded = {}, {}, list_excluded(record)
+        for name, value in read_fields(record).items():
+            try:
+                own[name] = convert_at(name, self._describe_excluded if name in excluded else self.describe, value)
+            except UnsupportedValue as error:
+                errors[name] = error
+        return own, errors
+
+    def _describe_excluded(self, value: Any) -> Described:
+        if not self._has_codec:
+            raise UnsupportedValue(
+                "the field is excluded from serialization, so it would be lost: "
+                "remove `exclude`, make it a private attribute, or set a codec that encrypts"
+            )
+        return self.describe(value)
+
+    def _note_record(self, record: Any, of_fields: Mapping[str, Note]) -> Note:
+        notes = {key_of(type(record), name): note for name, note in of_fields.items() if note}
+        note: Note = {
+            "class": self._name_class(record),
+            "record": "root" if isinstance(record, RootModel) else "fields",
+        }
+        if unset := list_unset(record):
+            note["unset"] = unset
+        return {**note, **({"items": notes} if notes else {})}
+
+    def _complete_note(
+        self, record: Any, form: Any, note: Note, own: Mapping[str, Described], errors: Mapping[str, UnsupportedValue]
+    ) -> Note:
+        """Return the note with which the record arrives unchanged. Raises UnsupportedValue if there is none."""
+        kept: dict[str, Described] = {}
+        while True:
+            try:
+                changed = self._list_changed(record, form, note)
+            except UnsupportedValue:  # the validators may reject what the serializers have made
+                if not (changed := _list_suspects(record, form, own, errors, kept)):
+                    raise
+            if not changed:
+                return note
+            for name in changed:
+                if name in kept or name not in own:
+                    raise errors.get(name) or UnsupportedValue(_CHANGED, name)
+                kept[name] = own[name]
+            note = {**note, "kept": kept}
+
+    def _list_changed(self, record: Any, form: Any, note: Note) -> list[str]:
+        try:
+            arrived = self.restore_on_trial(form, note, Expected.of(type(record)))
+        except UnsupportedValue:
+            raise
+        except ValidationError as error:
+            first = error.errors()[0]
+            raise UnsupportedValue(f"{first['msg']}. {_REJECTED}", *first["loc"]) from None
+        except Exception as error:
+            place = traceback.extract_tb(error.__traceback__)[-1]
+            raised = f"{type(error).__name__} in {place.name} at {place.filename}:{place.lineno}"
+            raise UnsupportedValue(f"restoring it raises {raised}. {_REJECTED}") from None
+        if type(arrived) is not type(record):
+            raise UnsupportedValue(f"its validators return a {type(arrived).__name__}. {_REJECTED}")
+        return list_changed(record, arrived)
+
+
+_CHANGED = "the field would arrive changed: give it a serializer and a validator that undo each other"
+_REJECTED = "The class must accept the values of its own fields: correct the value or the validator, or add a default"
+
+
+def _list_forms(record: Any, own: Mapping[str, Described]) -> Iterator[Any]:
+    """Yield the usual JSON of a record, and then the one that pydantic makes for reading it again."""
+    if not isinstance(record, BaseModel):
+        yield {name: form for name, (form, _) in own.items()}
+        return
+    yield dump_record(record)
+    yield dump_record(record, round_trip=True)
+
+
+def _list_suspects(
+    record: Any, form: Any, own: Mapping[str, Described], errors: Mapping[str, Exception], kept: Mapping[str, object]
+) -> list[str]:
+    """Return the fields to keep next if a trial has raised: first those that the JSON doesn't show, then all."""
+    secrets = [name for name, error in errors.items() if isinstance(error, SecretRefused)]
+    shown, left = _list_shown(record, form, own), [name for name in own if name not in kept]
+    return secrets or [name for name in left if name not in shown] or left
+
+
+def _list_shown(record: Any, form: Any, own: Mapping[str, Described]) -> list[str]:
+    """Return the fields that the record's JSON has just as `own` does."""
+    members = {"root": form} if isinstance(record, RootModel) else form if isinstance(form, dict) else {}
+    return [name for name, (field, _) in own.items() if members.get(key_of(type(record), name), ...) == field]
+
+
+@cache_by_class
+def _list_names(cls: type[Any]) -> list[str]:
+    """Return the names of a class and its bases, without bases that Python and pydantic provide."""
+    own = (base for base in cls.__mro__[1:] if base.__module__.partition(".")[0] not in _PROVIDERS)
+    return [f"{each.__module__}:{each.__qualname__}" for each in (cls, *own)]
+
+
+_PROVIDERS = sys.stdlib_module_names | {"pydantic"}
+
+
+def _has_same_attributes(sent: Any, arrived: Any) -> bool:
+    return sent is arrived or is_same(getattr(sent, "__dict__", None), getattr(arrived, "__dict__", None))

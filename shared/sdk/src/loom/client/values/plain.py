@@ -1,0 +1,168 @@
+"""The JSON of a value, without notes. It is the same as under earlier replay rules for every value that they accept."""
+
+from __future__ import annotations
+
+import json
+import math
+from collections import deque
+from collections.abc import Callable, Iterable, Iterator, KeysView, Mapping, ValuesView
+from contextlib import suppress
+from enum import Enum
+from typing import Any, TypeVar
+
+from pydantic import BaseModel, RootModel
+from pydantic_core import to_jsonable_python
+
+from loom.client.values.annotations import locate_adapter
+from loom.client.values.records import is_record, key_of, read_fields
+from loom.client.values.standard import SCALAR_NAMES, SCALARS, locate_standard
+from loom.errors import UnsupportedValue
+from loom.kernel.model.raw_json import RawJson
+
+T = TypeVar("T")
+
+ATOMS = frozenset({type(None), bool, int, str})
+"""Types whose values are all their own JSON. A float may be NaN."""
+
+LISTED = (list, tuple, deque, set, frozenset, Iterator, KeysView, ValuesView)
+"""Types whose JSON is a list."""
+
+TOO_DEEP = "it can't be serialized to JSON: it contains itself or is nested too deeply"
+"""The reason to give instead of a RecursionError."""
+
+dump_sorted = json.JSONEncoder(sort_keys=True).encode
+"""Returns JSON text that doesn't depend on the order of keys."""
+
+
+def encode_plain(value: Any) -> RawJson:
+    """Return the JSON of a value that is only shown, such as a status. Secrets are masked.
+
+    Raises UnsupportedValue for an object that has no JSON.
+    """
+    try:
+        return escape_look_alikes(encode_form(make_plain(value)))
+    except RecursionError:
+        raise UnsupportedValue(TOO_DEEP) from None
+
+
+def encode_form(form: Any) -> RawJson:
+    """Return the text of parsed JSON. Raises UnsupportedValue for a number that Python refuses to print."""
+    try:
+        return RawJson.of(form)
+    except ValueError:
+        raise UnsupportedValue("it has a number with thousands of digits: send that as bytes") from None
+
+
+def escape_look_alikes(text: RawJson) -> RawJson:
+    """Return the same JSON, written so that no part of it looks like a marker of Loom's. Every parser undoes this."""
+    return RawJson(text.replace('{"loom.', r'{"loom\u002e')) if '{"loom.' in text else text
+
+
+def dump_record(record: Any, **options: Any) -> Any:
+    """Return the JSON of a model as its serializers make it with these options, or that of a dataclass's fields."""
+    if not isinstance(record, BaseModel):
+        return make_plain(read_fields(record))
+    try:
+        return make_plain(record.model_dump(warnings=False, **options))
+    except UnsupportedValue:
+        with suppress(ValueError):  # a field may have a serializer that only applies to JSON
+            return record.model_dump(mode="json", warnings=False, **options)
+        raise
+    except TypeError:  # a set of models would become a set of dicts
+        with suppress(ValueError):
+            return dump_as_json(record, **options)
+        raise
+
+
+def dump_as_json(model: BaseModel, **options: Any) -> Any:
+    """Return what pydantic writes as a model's JSON, with sorted sets. Raises ValueError if it can't."""
+    return _sort_sets(model, make_plain(model.model_dump(mode="json", warnings=False, **options)))
+
+
+def _sort_sets(value: Any, form: Any) -> Any:
+    """Sort the lists that stand for sets, whose order differs between processes."""
+    if isinstance(value, RootModel):
+        return _sort_sets(value.root, form)
+    if is_record(value) and isinstance(form, dict):
+        fields = {key_of(type(value), name): item for name, item in read_fields(value).items()}
+        return {key: _sort_sets(fields.get(key), item) for key, item in form.items()}
+    if isinstance(value, Mapping) and isinstance(form, dict) and len(value) == len(form):
+        return dict(zip(form, map(_sort_sets, value.values(), form.values()), strict=True))
+    if isinstance(value, list | tuple | deque | set | frozenset) and isinstance(form, list) and len(value) == len(form):
+        items = list(map(_sort_sets, value, form))
+        return sorted(items, key=dump_sorted) if isinstance(value, set | frozenset) else items
+    return form
+
+
+def make_plain(value: Any, convert_record: Callable[[Any], Any] = dump_record) -> Any:
+    """Return the parsed JSON of a value. `convert_record` returns that of a model or dataclass."""
+    if type(value) in ATOMS:
+        return value
+    if type(value) in SCALAR_NAMES:
+        return _convert_scalar(value)
+    if isinstance(value, Enum):
+        return make_plain(value.value, convert_record)
+    if is_record(value) and not isinstance(value, dict | list | tuple):
+        return convert_record(value)
+    if isinstance(value, Mapping):
+        return {
+            key: item if type(item) in ATOMS else convert_at(key, make_plain, item, convert_record)
+            for key, item in zip(name_keys(value), value.values(), strict=True)
+        }
+    if isinstance(value, LISTED):
+        items = [convert_at(index, make_plain, item, convert_record) for index, item in enumerate(value)]
+        return sorted(items, key=dump_sorted) if isinstance(value, set | frozenset) else items
+    return _convert_scalar(value)
+
+
+def convert_at(key: int | str, convert: Callable[..., T], *args: Any) -> T:
+    """Convert the item with this key. If it is unsupported, the error names the key."""
+    try:
+        return convert(*args)
+    except UnsupportedValue as error:
+        error.path.insert(0, key)
+        raise
+
+
+def name_keys(keys: Iterable[Any]) -> list[str]:
+    """Return a different text for each key. Strings stay as they are, so `1` beside `"1"` becomes `1~`."""
+    keys = list(keys)
+    if all(type(key) is str for key in keys):
+        return keys
+    taken = {key for key in keys if type(key) is str}
+    names = []
+    for key in keys:
+        name = key if type(key) is str else _name_key(key)
+        while type(key) is not str and name in taken:
+            name += "~"
+        taken.add(name)
+        names.append(name)
+    return names
+
+
+def _name_key(key: Any) -> str:
+    if not isinstance(key, int):
+        with suppress(TypeError, ValueError):
+            return str(next(iter(to_jsonable_python({key: None}))))
+    return dump_sorted(make_plain(key))
+
+
+def _convert_scalar(value: Any) -> Any:
+    if isinstance(value, float):
+        return float(value) if math.isfinite(value) else SCALARS["float"].write(value)
+    try:
+        return to_jsonable_python(value)
+    except (TypeError, ValueError):
+        return _convert_unusual(value)
+
+
+def _convert_unusual(value: Any) -> Any:
+    cls = type(value)
+    if (standard := locate_standard(cls)) and standard[0] in SCALARS:
+        return SCALARS[standard[0]].write(value)
+    if hasattr(cls, "__get_pydantic_core_schema__") and (adapter := locate_adapter(cls)):
+        with suppress(TypeError, ValueError):
+            return adapter.dump_python(value, mode="json")
+    raise UnsupportedValue(
+        f"{cls.__name__} can't be serialized to JSON: convert it to a standard type, a dataclass or a Pydantic model"
+    )

@@ -1,0 +1,178 @@
+"""Records: Pydantic models and dataclasses. Their data is in their fields, and private attributes aren't part of it."""
+
+from __future__ import annotations
+
+import dataclasses
+import json
+from collections.abc import Callable, Mapping
+from contextlib import suppress
+from functools import lru_cache
+from typing import Any, TypeVar, cast
+
+from pydantic import BaseModel, RootModel
+from pydantic_core import PydanticUndefined
+
+from loom.client.values.annotations import locate_adapter, read_annotation
+
+T = TypeVar("T")
+
+
+def cache_by_class(function: Callable[[type[Any]], T]) -> Callable[[type[Any]], T]:
+    """Remember the function's results for the most recent classes."""
+    return cast(Callable[[type[Any]], T], lru_cache(maxsize=1024)(function))
+
+
+@dataclasses.dataclass(frozen=True, slots=True, kw_only=True)
+class Field:
+    """A field of a record's class. `default` is `dataclasses.MISSING` if it has none, or if a factory makes it.
+
+    `key` is the field's member in the JSON that the class writes, and `alias` another one that it reads.
+    """
+
+    key: str
+    annotation: Any
+    default: Any
+    has_factory: bool
+    alias: str | None = None
+    is_excluded: bool = False
+
+
+def is_record(value: object) -> bool:
+    """Return whether the value is an instance of a model or dataclass."""
+    return _is_record_type(type(value))
+
+
+@cache_by_class
+def _is_record_type(cls: type[Any]) -> bool:
+    return hasattr(cls, "__dataclass_fields__") or BaseModel in cls.__mro__
+
+
+def is_record_class(cls: object) -> bool:
+    """Return whether this is a model or a dataclass."""
+    return isinstance(cls, type) and _is_record_type(cls)
+
+
+@cache_by_class
+def list_fields(cls: type[Any]) -> Mapping[str, Field]:
+    """Return the fields of a record's class by name."""
+    if not issubclass(cls, BaseModel):
+        return {
+            field.name: Field(
+                key=field.name,
+                annotation=read_annotation(cls, field.name),
+                default=field.default,
+                has_factory=field.default_factory is not dataclasses.MISSING,
+            )
+            for field in dataclasses.fields(cls)
+        }
+    cls.model_rebuild(raise_errors=False)  # resolves annotations that name later classes
+    return {
+        name: Field(
+            key=(cls.model_config.get("serialize_by_alias") and info.serialization_alias) or name,
+            annotation=info.annotation,
+            default=dataclasses.MISSING if info.is_required() or info.default_factory else info.default,
+            has_factory=info.default_factory is not None,
+            alias=info.validation_alias if isinstance(info.validation_alias, str) else info.alias,
+            is_excluded=bool(info.exclude),
+        )
+        for name, info in cls.model_fields.items()
+    }
+
+
+@cache_by_class
+def is_inert(cls: type[Any]) -> bool:
+    """Return whether validation leaves the fields of this class as they are, because none of the user's code runs."""
+    adapter, fields = locate_adapter(cls), list_fields(cls)
+    has_clash = any(field.alias != name and field.alias in fields for name, field in fields.items())
+    has_unread_key = any(field.key not in (name, field.alias) for name, field in fields.items())
+    return adapter is not None and not has_clash and not has_unread_key and _is_inert_schema(adapter.core_schema)
+
+
+def _is_inert_schema(node: Any) -> bool:
+    if isinstance(node, list | tuple):
+        return all(map(_is_inert_schema, node))
+    if not isinstance(node, dict):
+        return True
+    if isinstance(kind := node.get("type"), str):
+        if kind not in _INERT or node.get("post_init") or node.get("custom_init") or node.get("init") is False:
+            return False
+        node = {name: part for name, part in node.items() if name not in ("default", "metadata")}
+    return all(map(_is_inert_schema, node.values()))
+
+
+_INERT = frozenset(
+    {
+        *("none", "bool", "int", "float", "str", "bytes", "decimal", "uuid", "date", "time", "datetime", "timedelta"),
+        *("any", "literal", "enum", "list", "tuple", "set", "frozenset", "dict", "nullable", "union", "default"),
+        *("model", "model-fields", "model-field", "dataclass", "dataclass-args", "dataclass-field"),
+        *("definitions", "definition-ref"),
+    }
+)
+"""The kinds of pydantic's schemas that change no value which already fits them."""
+
+
+def key_of(cls: type[Any], name: str) -> str:
+    """Return the member of a record's JSON that has this field, which may be an extra one."""
+    field = list_fields(cls).get(name)
+    return name if field is None else field.key
+
+
+def read_fields(record: Any) -> dict[str, Any]:
+    """Return the values of a record's fields by name, with the extra ones of a model."""
+    if not isinstance(record, BaseModel):
+        return {field.name: getattr(record, field.name) for field in dataclasses.fields(record)}
+    values = record.__dict__
+    return {name: values[name] for name in list_fields(type(record)) if name in values} | (record.model_extra or {})
+
+
+def list_unset(record: Any) -> list[str]:
+    """Return the fields of a model that nobody has set. A dataclass has none."""
+    if not isinstance(record, BaseModel):
+        return []
+    given = record.model_fields_set
+    return [name for name in list_fields(type(record)) if name not in given]
+
+
+def list_excluded(record: Any) -> list[str]:
+    """Return the fields that a model never serializes."""
+    if not isinstance(record, BaseModel):
+        return []
+    return [name for name, field in list_fields(type(record)).items() if field.is_excluded]
+
+
+def validate_record(cls: type[Any], fields: Any, *, is_json: bool = False) -> Any:
+    """Return a new record with these fields. `is_json`: they are JSON, which even a strict class must convert.
+
+    Raises pydantic's ValidationError, and whatever a validator raises.
+    """
+    adapter = locate_adapter(cls)
+    if not issubclass(cls, BaseModel):
+        fields = {each.name: fields[each.name] for each in dataclasses.fields(cls) if each.init and each.name in fields}
+    elif issubclass(cls, RootModel):
+        fields = fields.get("root", PydanticUndefined)
+    elif isinstance(fields, dict) and (cls.__pydantic_computed_fields__ or cls.__pydantic_custom_init__):
+        fields = _prepare_fields(cls, fields)
+    if adapter is None:
+        return cls(**fields)
+    is_lax = is_json or not issubclass(cls, BaseModel)  # a strict dataclass would only accept an instance
+    try:
+        return adapter.validate_python(fields, by_name=True, by_alias=True, strict=False if is_lax else None)
+    except Exception:
+        if is_json:
+            with suppress(Exception):  # a validator may only parse in pydantic's mode for JSON
+                return adapter.validate_json(json.dumps(fields), by_name=True, by_alias=True)
+        raise
+
+
+def _prepare_fields(cls: type[BaseModel], fields: dict[str, Any]) -> dict[str, Any]:
+    """Leave out computed fields. Use aliases for a model with its own `__init__`, which doesn't get `by_name`."""
+    aliases = {name: field.alias for name, field in list_fields(cls).items() if cls.__pydantic_custom_init__}
+    return {aliases.get(name) or name: value for name, value in fields.items() if name not in cls.model_computed_fields}
+
+
+def write_field(record: Any, name: str, value: Any) -> None:
+    """Set a field without its validators, also in a frozen record. Do nothing if the record has no such field."""
+    if name in list_fields(type(record)):
+        object.__setattr__(record, name, value)
+    elif isinstance(record, BaseModel) and record.model_extra is not None:
+        record.model_extra[name] = value

@@ -1,0 +1,305 @@
+"""Makes a value from its JSON, its note and an annotation.
+
+First the note restores everything that the annotation allows. Then pydantic converts the rest and validates the whole.
+A note never causes an import, and never spares a value its validation.
+"""
+
+from __future__ import annotations
+
+import json
+import logging
+from collections import deque
+from collections.abc import Mapping
+from contextlib import suppress
+from copy import deepcopy
+from enum import Enum
+from functools import lru_cache
+from types import GenericAlias
+from typing import Any
+
+from pydantic import BaseModel, RootModel
+
+from loom.client.values.annotations import locate_adapter
+from loom.client.values.expected import Expected
+from loom.client.values.notes import Note, read_item_note
+from loom.client.values.plain import ATOMS, convert_at
+from loom.client.values.records import (
+    cache_by_class,
+    is_record,
+    is_record_class,
+    key_of,
+    list_fields,
+    list_unset,
+    read_fields,
+    validate_record,
+    write_field,
+)
+from loom.client.values.sameness import is_same
+from loom.client.values.standard import CONTAINERS, SCALARS, SECRETS, Container
+from loom.errors import UnsupportedValue
+
+logger = logging.getLogger("loom.client.payloads")
+
+OPEN = Expected.of(Any)
+_CONTAINERS = (list, tuple, dict, deque)
+
+
+def unpack(form: Any, note: Note, annotation: Any, subject: str, *, warns: bool = True) -> Any:
+    """Return the value of parsed JSON. `subject` names it in messages, such as `the result of step price`.
+
+    Raises UnsupportedValue if it is of the annotated type, but can't be restored. If it doesn't fit the annotation,
+    raises pydantic's ValidationError or whatever a validator raises. `warns`: log classes that no annotation names.
+    """
+    if not note:
+        return _convert(form, form, annotation, subject)
+    if "text" in note:
+        return _convert_typed(form, note["text"], annotation, subject)
+    restorer, expected = Restorer(), Expected.of(annotation)
+    try:
+        value = restorer.restore(form, note, expected)
+    except UnsupportedValue as error:
+        raise error.about(subject) from None
+    for name in restorer.unannotated if warns else ():
+        _warn(f"{subject} has a {name}, which stays plain JSON because no annotation names its class: add one")
+    is_whole = is_record(value) or note.get("type") in SCALARS
+    if is_whole and (type(value) is annotation or annotation == type(value) | None):
+        return value
+    converted = _convert(value, form, annotation, subject)
+    if restorer.may_change_again:
+        return _keep_records(Restorer().restore(form, note, expected), converted)
+    return value if is_same(value, converted) else converted  # pydantic drops some subclasses
+
+
+def _convert(value: Any, form: Any, annotation: Any, subject: str) -> Any:
+    """Convert to the annotated type. If that fails, try the JSON, in which even strict models accept dates as text."""
+    if annotation is Any or (annotation is type(value) and annotation in ATOMS):
+        return value
+    adapter = locate_adapter(annotation)
+    if adapter is None:
+        if value is form:
+            _warn(f"{subject} stays plain JSON, because pydantic can't convert JSON to {annotation}")
+        return value
+    try:
+        return adapter.validate_python(value, by_name=True, by_alias=True)
+    except Exception:
+        with suppress(Exception):
+            return adapter.validate_json(json.dumps(form, default=str), by_name=True, by_alias=True)
+        raise
+
+
+def _convert_typed(form: Any, text: str, annotation: Any, subject: str) -> Any:
+    """Convert what somebody typed: `17` may be meant as text."""
+    try:
+        return _convert(form, form, annotation, subject)
+    except Exception:
+        with suppress(Exception):
+            return _convert(text, text, annotation, subject)
+        raise
+
+
+def _keep_records(restored: Any, converted: Any) -> Any:
+    """Return `converted` with the records of `restored`, which pydantic's validation hasn't touched a second time."""
+    if is_record(restored):
+        return restored if isinstance(restored, type(converted)) else converted
+    if isinstance(restored, dict) and isinstance(converted, dict):
+        converted.update({key: _keep_records(restored[key], converted[key]) for key in restored if key in converted})
+    elif type(restored) is type(converted) and type(converted) in (list, tuple) and len(restored) == len(converted):
+        return type(converted)(map(_keep_records, restored, converted))
+    return converted
+
+
+@lru_cache(maxsize=1024)
+def _warn(text: str) -> None:
+    """Log each text once, because every replay would repeat it."""
+    logger.warning("%s", text)
+
+
+class Restorer:
+    """Restores values from their notes, as far as an annotation allows them. Everything else stays JSON.
+
+    `classes`: those to use where no annotation names one, by the name in notes. Only a sender's trial knows them.
+    """
+
+    def __init__(self, classes: Mapping[str, type[Any]] | None = None) -> None:
+        self.unannotated: set[str] = set()  # names of classes whose values stayed JSON
+        self.may_change_again = False  # a record has validators that pydantic also runs for its instances
+        self._classes = classes or {}
+
+    def restore(self, form: Any, note: Note, expected: Expected) -> Any:
+        """Return the value. Raises UnsupportedValue if it is expected, but can't be restored."""
+        if not note:
+            return form
+        cls = self._choose_class(note, expected) if "class" in note else None
+        if cls is None:
+            return self._restore_standard(form, note, expected)
+        if "lost" in note:
+            raise UnsupportedValue(note["lost"])
+        if is_record_class(cls):
+            return self._build_record(cls, note.get("exact", form), note, expected.narrow(cls))
+        inner = expected.narrow(cls) if hasattr(cls, "_fields") else OPEN
+        return _build_other(cls, self._restore_standard(form, note, inner))
+
+    def _choose_class(self, note: Note, expected: Expected) -> type[Any] | None:
+        names, is_record = note.get("class", []), "record" in note
+        cls = expected.choose_class(names, is_model=is_record)
+        if cls is None and expected.is_open:
+            self.unannotated.add(names[0].partition(":")[2])
+            return self._classes.get(names[0]) if is_record or "lost" not in note else None
+        if cls is None and is_record:
+            _check_distinct(names[0], expected)
+        return cls
+
+    def _restore_standard(self, form: Any, note: Note, expected: Expected) -> Any:
+        name = note.get("type", "")
+        if name in SECRETS:
+            form, note = note["content"]
+            if expected.admits(SECRETS[name]):
+                return SECRETS[name](self.restore(form, note, OPEN))
+            return self.restore(form, note, expected)
+        if name in SCALARS:
+            if not expected.admits(SCALARS[name].cls):
+                return form
+            if "lost" in note and "class" not in note:
+                raise UnsupportedValue(note["lost"])
+            return SCALARS[name].read(note.get("exact", form))
+        if note.get("record") == "root":
+            return self.restore(form, read_item_note(note, "root"), expected)
+        items = self._restore_items(form, note, expected)
+        if name in CONTAINERS and expected.admits(CONTAINERS[name].cls):
+            return _build_container(CONTAINERS[name], items, note, expected)
+        return items
+
+    def _restore_items(self, form: Any, note: Note, expected: Expected) -> Any:
+        def restore_item(key: int | str, item: Any) -> Any:
+            item_note = read_item_note(note, key)
+            return convert_at(key, self.restore, item, item_note, expected.at(key)) if item_note else item
+
+        if isinstance(form, list):
+            return [restore_item(index, item) for index, item in enumerate(form)]
+        if not isinstance(form, dict):
+            return form
+        if "keys" not in note:
+            return {key: restore_item(key, item) for key, item in form.items()}
+        keys, expected_key = note["keys"], expected.key()
+        return {self._restore_key(key, keys, expected_key): restore_item(key, item) for key, item in form.items()}
+
+    def _restore_key(self, text: str, keys: Any, expected: Expected) -> Any:
+        if keys != "int" and text not in keys:
+            return text
+        key = int(text) if keys == "int" else self.restore(keys[text][0], keys[text][1], expected)
+        is_text_expected = not expected.admits(type(key)) and (not expected.members or str in expected.classes)
+        with suppress(TypeError):  # it has stayed a dict or a list
+            hash(key)
+            return text if is_text_expected else key
+        return text
+
+    def _build_record(self, cls: type[Any], form: Any, note: Note, expected: Expected) -> Any:
+        """Validate the fields, and then put back those that the sender has seen change in its trial."""
+        if issubclass(cls, RootModel):
+            form, expected = {"root": form}, Expected.of(GenericAlias(dict, (str, list_fields(cls)["root"].annotation)))
+        if _validates_instances(cls):
+            self.may_change_again, form = True, deepcopy(form)
+        unset = note.get("unset", [])
+        restored = self._restore_items(form, note, expected)
+        try:
+            record = validate_record(cls, _merge_fields(cls, restored, self._restore_kept(note, expected), unset))
+        except Exception as error:  # a validator may only know the JSON
+            try:
+                fields = _merge_fields(cls, form, self._restore_kept(note, expected), unset)
+                record = validate_record(cls, fields, is_json=True)
+            except Exception:
+                raise error from None
+        if note["class"][0] == f"{cls.__module__}:{cls.__qualname__}" and isinstance(form, dict):
+            _check_not_renamed(record, form, note)
+        if noted := note.get("items"):
+            _keep_subclasses(record, {key: restored[key] for key in noted if isinstance(restored[key], _CONTAINERS)})
+        for name, value in self._restore_kept(note, expected).items():  # anew, as a validator may have changed them
+            write_field(record, name, value)
+        if isinstance(record, BaseModel):
+            record.model_fields_set.difference_update(unset)
+        return record
+
+    def _restore_kept(self, note: Note, expected: Expected) -> dict[str, Any]:
+        return {
+            name: convert_at(name, self.restore, deepcopy(form), own_note, Expected.of(*expected.at(name).members, Any))
+            for name, (form, own_note) in note.get("kept", {}).items()
+        }
+
+
+def _build_container(container: Container, items: Any, note: Note, expected: Expected) -> Any:
+    """Return the container. If it can't be restored, the list or dict of its items may do."""
+    if "lost" in note and "class" not in note:
+        if container.cls in expected.classes:
+            raise UnsupportedValue(note["lost"])
+        return items
+    with suppress(TypeError):  # the items of a set have stayed dicts
+        return container.build(note.get("exact"), items)
+    return items
+
+
+def _check_not_renamed(record: Any, form: dict[str, Any], note: Note) -> None:
+    """Refuse a record whose class drops a recorded field, and has a new one that got its default instead."""
+    fields = list_fields(type(record))
+    if all(field.key in form for field in fields.values()):
+        return
+    unread = list_unset(record) if isinstance(record, BaseModel) else list(fields)
+    new = [name for name in unread if fields[name].key not in form and name not in note.get("unset", ())]
+    known = {*read_fields(record), *getattr(type(record), "model_computed_fields", ()), *note.get("unset", ())}
+    dropped = form.keys() - known - {key for field in fields.values() for key in (field.key, field.alias)}
+    if new and dropped:
+        raise UnsupportedValue(
+            f"{type(record).__name__} no longer has this field, but has the new field {new[0]}: "
+            "if you have renamed it, make the old name its alias, or otherwise keep the old field",
+            min(dropped),
+        )
+
+
+def _keep_subclasses(record: Any, containers: dict[str, Any]) -> None:
+    """Put the restored containers into a record where pydantic has only changed their class."""
+    for name, value in read_fields(record).items() if containers else ():
+        if (key := key_of(type(record), name)) in containers and is_same(containers[key], value):
+            write_field(record, name, containers[key])
+
+
+def _merge_fields(cls: type[Any], given: Any, kept: dict[str, Any], unset: list[str]) -> Any:
+    """Return what to validate. Defaults are left out, because they don't have to fit their annotation."""
+    if not isinstance(given, dict) or not (kept or unset):
+        return kept or given
+    replaced = {key_of(cls, name) for name in kept}
+    merged = {key: value for key, value in given.items() if key not in replaced} | kept
+    fields = list_fields(cls)
+    for name in unset:
+        key = name if name in kept else key_of(cls, name)
+        if name in fields and key in merged and is_same(fields[name].default, merged[key]):
+            del merged[key]
+    return merged
+
+
+@cache_by_class
+def _validates_instances(cls: type[Any]) -> bool:
+    decorators = getattr(cls, "__pydantic_decorators__", None)
+    config = getattr(cls, "model_config", None) or getattr(cls, "__pydantic_config__", {})
+    return bool(decorators and decorators.model_validators) or config.get("revalidate_instances", "never") != "never"
+
+
+def _build_other(cls: type[Any], base: Any) -> Any:
+    """Return an enum's member, or an instance of another class, for the standard value that it derives from."""
+    if hasattr(base, "get_secret_value"):
+        return cls(base.get_secret_value())
+    if hasattr(cls, "_fields"):
+        return cls(*base)
+    adapter = None if issubclass(cls, Enum) else locate_adapter(cls)
+    return cls(base) if adapter is None else adapter.validate_python(base)
+
+
+def _check_distinct(name: str, expected: Expected) -> None:
+    """Refuse a record of an unknown class if its fields can't decide between the members of a union."""
+    seen: dict[Any, type[Any]] = {}
+    for cls in filter(is_record_class, expected.classes):
+        shape = {(name, repr(field.annotation)) for name, field in list_fields(cls).items()}
+        twin = seen.setdefault(frozenset(shape), cls)
+        if twin is not cls:
+            raise UnsupportedValue(
+                f"it is a {name.replace(':', '.')}, and fits both {twin.__name__} and {cls.__name__}: "
+                "use one of these, and keep a class under its name while executions need it"
+            )

@@ -1,0 +1,472 @@
+"""The running steps of one execution, and finished ones whose result isn't recorded yet."""
+
+from __future__ import annotations
+
+import asyncio
+import logging
+from collections import deque
+from collections.abc import AsyncIterator, Callable
+from concurrent.futures import Executor, Future
+from contextlib import asynccontextmanager, suppress
+from contextvars import Context
+from dataclasses import dataclass, field, replace
+from datetime import UTC, datetime, timedelta
+from random import Random
+from typing import Any, Protocol
+
+from loom import metrics, tracing
+from loom.hooks import HOOKS
+from loom.ids import Credential, Instant
+from loom.kernel.calls import RequestPermit
+from loom.kernel.model.raw_json import RawJson
+from loom.kernel.text.times import show_duration
+from loom.worker.attempts.budgets import NoRoom, Reservation, Reservations
+from loom.worker.attempts.rates import Delayed, Permits
+from loom.worker.attempts.retry_after import read_pause_ms
+from loom.worker.checkpoint import Checkpoint, CheckpointStore
+from loom.worker.commands.bugs import outline_error
+from loom.worker.commands.commands import Command, RunStep
+from loom.worker.retry import Retry
+from loom.worker.step_calls.functions import Submit, call_function, describe_exit
+from loom.worker.step_calls.places import Seat
+from loom.worker.step_calls.pulse import Pulse
+from loom.worker.step_calls.reporter import Reporter
+from loom.worker.step_calls.stragglers import guard_shutdown
+from loom.worker.step_calls.variables import make_step_variables
+from loom.worker.step_options.budgets import count_reservation
+from loom.worker.step_options.transactions import TURN, Turn
+from loom.worker.steps import Step, retry_of
+from loom.worker.this_step import Ending, ThisStep, as_this_step
+
+STRAGGLING_S = 5.0  # after it was cancelled, an async step keeps its place for this long
+CLEANUP_S = 60.0  # and its execution waits this much longer for its result, unless it has timed out
+
+logger = logging.getLogger("loom.worker.attempts")
+
+
+class SideStore(CheckpointStore, Protocol):
+    """Keeps what steps say and save while they run."""
+
+    async def report(self, step: str, start: int, values: RawJson) -> None: ...
+
+
+@dataclass(slots=True, eq=False)
+class RunningAttempt:
+    """One attempt at a step, running or finished."""
+
+    command: Command
+    request: RunStep
+    view: ThisStep
+    retry: Retry
+    variables: Context
+    task: asyncio.Future[object] = field(init=False)  # for a straggler, a future with the end that the worker gave it
+    has_begun: bool = False
+    began_at: float = 0.0  # on the loop's clock
+    has_place: bool = False
+    cancels: int = 0  # how often the worker or the timeout has cancelled the task
+    timers: list[asyncio.TimerHandle] = field(default_factory=list)  # cancelled when the attempt ends
+    has_left: bool = False  # the function has returned, also in its thread
+    call: Future[Any] | None = None  # the call in its thread, if the function is sync
+    pulse: Pulse | None = None  # if the step has a heartbeat
+    is_silent: bool = False  # it was interrupted because it has missed its heartbeat
+    asked_pause_ms: int | None = None  # with RetryAfter
+    reservation: Reservation | None = None  # if the execution has budgets
+
+    @property
+    def is_hung(self) -> bool:
+        """True while its thread still runs after a missed heartbeat."""
+        return self.is_silent and self.call is not None and not self.has_left
+
+    def count_ms(self) -> int:
+        """Return the time since the attempt began."""
+        return round((asyncio.get_running_loop().time() - self.began_at) * 1000)
+
+    def is_last(self, error: BaseException, now: Instant) -> bool:
+        """Return whether no attempt follows this one, which failed with `error`."""
+        return self.retry.is_over(self.view.attempt, error, self._failing_ms(now))
+
+    def blocks(self, error: BaseException, now: Instant) -> bool:
+        """Return whether an operator must decide after this attempt, which failed with `error`."""
+        if self.command.is_undo:
+            return self.is_last(error, now)
+        return self.retry.blocks_after(self.view.attempt, error, self._failing_ms(now))
+
+    def plan_next(self, error: BaseException, now: Instant, rng: Random) -> Instant:
+        """Return the time of the next attempt. Log this failure, which a patient policy would hide for hours."""
+        if self.asked_pause_ms is None:
+            pause_ms = self.retry.pause_ms(self.view.attempt, rng, self._failing_ms(now))
+        else:
+            pause_ms = self.retry.fit_pause_ms(self.asked_pause_ms, self._failing_ms(now))
+        with as_this_step(self.view):  # for the attributes of the record
+            logger.warning(
+                "%s: attempt %d at step %s raised %s; the next one follows in %.1f s",
+                self.view.execution_id,
+                self.view.attempt,
+                self.view.name,
+                outline_error(error),
+                pause_ms / 1000,
+            )
+        return Instant(now + pause_ms)
+
+    def _failing_ms(self, now: Instant) -> int:
+        return 0 if self.command.first_failed_at is None else now - self.command.first_failed_at
+
+
+class Attempts:
+    """Runs attempts on the worker's loop or in its threads. Each starts as soon as `seat` has a place for it.
+
+    One at a step with a rate also needs a permit, and otherwise ends with Delayed or Unanswered. One that
+    doesn't fit into a budget ends with NoRoom.
+
+    When one has ended, it is added to `ended` and `wake` is set. `retry` is for steps without a policy of their own.
+
+    `outlived` has the attempts that have ended while their function still ran.
+
+    While `is_unwinding`, a cancel spares the attempts at steps with an undo, because the undo needs their result.
+    """
+
+    def __init__(
+        self,
+        credential: Credential,
+        threads: Executor,
+        wake: asyncio.Event,
+        seat: Seat,
+        side: SideStore,
+        retry: Retry,
+        permits: Permits,
+        reservations: Reservations,
+        is_unwinding: Callable[[], bool],
+    ) -> None:
+        self.ended: deque[RunningAttempt] = deque()
+        self.outlived: list[RunningAttempt] = []
+        self._running: dict[str, RunningAttempt] = {}
+        self._unwanted: list[RunningAttempt] = []
+        self._leaving: set[RunningAttempt] = set()  # steps that a cleanup waits for, until their function returns
+        self.credential = credential
+        self._threads = threads
+        self._wake = wake
+        self._seat = seat
+        self._side = side
+        self._retry = retry
+        self._permits = permits
+        self._reservations = reservations
+        self._is_unwinding = is_unwinding
+
+    @property
+    def live(self) -> bool:
+        """True while a step is running, or has finished and isn't recorded."""
+        return bool(self._running or self.ended)
+
+    @property
+    def steps(self) -> list[str]:
+        """The ids of the running steps, as `branch/name/index`."""
+        return list(self._running)
+
+    @property
+    def has_cancelled(self) -> bool:
+        """True while a step runs that is cancelled, or began before a cancel request. A thread can't be stopped."""
+        return bool(self._leaving or (self._unwanted and any(not running.has_left for running in self._unwanted)))
+
+    @property
+    def has_outlived(self) -> bool:
+        """True while the function of an attempt that has ended still runs."""
+        return any(not running.has_left for running in self.outlived)
+
+    def launch(self, command: Command, turn: Turn | None = None) -> None:
+        """Start the next attempt at a step. Its STEP_STARTED must be in the log."""
+        assert isinstance(command.request, RunStep)
+        own, request = self.credential, command.request
+        pulse = None if request.step.heartbeat_ms is None else Pulse()
+        reservation = self._reservations.open() if self._reservations.budgets else None
+        view = ThisStep(
+            name=request.step.name,
+            execution_id=request.caller or own.execution_id,
+            attempt=command.attempts + 1,
+            idempotency_key=command.make_key(own.execution_id, own.incarnation),
+            fence=own.token,
+            checkpoint=Checkpoint(f"checkpoints/{command.started_seq}", self._side, pulse),
+            _reporter=Reporter(command.id, self._side.report),
+            _pulse=pulse,
+            _spending=None if reservation is None else reservation.spending,
+        )
+        retry, variables = retry_of(request.step, self._retry), make_step_variables(request.variables)
+        if turn is not None:
+            variables.run(TURN.set, turn)
+        running = RunningAttempt(command, request, view, retry, variables, pulse=pulse, reservation=reservation)
+        running.task = asyncio.create_task(self._run(running), name=command.id, context=variables)
+        self._running[command.id] = running
+        running.task.add_done_callback(lambda _: self._on_done(running))
+        command.future.add_done_callback(lambda _: self._on_future_done(running))
+
+    def note_running(self) -> None:
+        """Count the running steps as cancelled. A cancel request misses shielded ones and those of other tasks."""
+        self._leaving.update(each for each in self._running.values() if each.has_begun and not each.has_left)
+
+    def end_all(self, reason: Ending) -> None:
+        """Cancel every running step. `this_step().ending` is `reason` in them."""
+        for running in list(self._running.values()):
+            self._end(running, reason)
+
+    def end_unwanted(self) -> None:
+        """Cancel the steps whose futures the workflow has cancelled.
+
+        Call this only when all events are written. Otherwise a step could be cancelled because of something that is
+        lost in a crash.
+        """
+        unwanted, self._unwanted = self._unwanted, []
+        for running in unwanted:
+            if running.has_begun and not running.has_left:
+                self._leaving.add(running)
+            self._end(running, "cancel")
+
+    def end_spared(self) -> None:
+        """Cancel the steps that a cancel has spared, because the time for the cleanup runs out."""
+        for running in self._leaving:
+            if running.view.ending is not None and not running.cancels:
+                self._interrupt(running, "cancel")
+
+    def drop_waiting(self) -> None:
+        """Cancel the steps that still wait for a place or a permit, so that they don't start."""
+        for running in list(self._running.values()):
+            if not running.has_begun:
+                self._end(running, "detached")
+
+    async def _run(self, running: RunningAttempt) -> object:
+        step = running.request.step
+        if running.reservation is not None and step.reserve is not None:
+            permit = await self._reserve(running)
+        else:
+            permit = await (self._permits.take(running.command, step.rate) if step.rate else self._seat.take(step.name))
+        running.has_begun = running.has_place = True
+        running.began_at = asyncio.get_running_loop().time()
+        if self.outlived:
+            self._supersede(running.command)
+
+        def submit(call: Callable[[], Any]) -> Future[Any]:
+            running.call = self._threads.submit(call)
+            return running.call
+
+        try:
+            with tracing.step(step.name, running.command.id, running.view.attempt):
+                args, kwargs = running.request.copy_arguments()
+                if step.timeout_ms is not None:
+                    _set_timer(running, step.timeout_ms / 1000, self._expect_end, "timeout")
+                if running.pulse is None:
+                    return await run_attempt(step, args, kwargs, running.view, submit)
+                async with self._watch_pulse(running, running.pulse):
+                    return await run_attempt(step, args, kwargs, running.view, submit)
+        except Exception as error:
+            running.asked_pause_ms = read_pause_ms(error, datetime.now(UTC), f"{self.credential}: step {step.name}")
+            if permit and running.asked_pause_ms:  # before another step gets the place, and asks for a permit
+                await self._permits.hold(permit, running.asked_pause_ms)
+            raise
+        finally:
+            self._free_place(running)
+
+    async def _reserve(self, running: RunningAttempt) -> RequestPermit | None:
+        """Take a place, a reservation, and a permit if the step has a rate. Return the request for the permit.
+
+        In this order, a crash spends nothing for steps without a place, and a used-up budget wastes no permits.
+        """
+        step = running.request.step
+        assert running.reservation is not None
+        assert step.reserve is not None
+        await self._seat.take(step.name)
+        try:
+            amounts = count_reservation(step.reserve, running.view, step.plain, *running.request.copy_arguments())
+            await self._reservations.take(running.reservation, running.command, amounts)
+        except BaseException:
+            self._seat.put_back(step.name)
+            raise
+        if not step.rate:
+            return None
+        self._seat.put_back(step.name)
+        return await self._permits.take(running.command, step.rate)
+
+    def _supersede(self, command: Command) -> None:
+        """Keep earlier attempts that still run from replacing the checkpoint. They have this worker's credential."""
+        for earlier in self.outlived:
+            if earlier.command is command:
+                earlier.view.checkpoint.close()
+
+    @asynccontextmanager
+    async def _watch_pulse(self, running: RunningAttempt, pulse: Pulse) -> AsyncIterator[None]:
+        """Interrupt the block and raise TimeoutError if the attempt misses its heartbeat. It counts from now."""
+        loop, limit_ms = asyncio.get_running_loop(), running.request.step.heartbeat_ms or 0
+        timer: asyncio.TimerHandle
+
+        def check() -> None:
+            nonlocal timer
+            if (left_ms := limit_ms - pulse.count_silent_ms()) > 0:
+                timer = loop.call_later(left_ms / 1000, check)
+            elif not running.cancels:
+                running.is_silent = True
+                deadline.reschedule(loop.time())
+                self._expect_end(running, "timeout")
+
+        pulse.beat()
+        timer = loop.call_later(limit_ms / 1000, check)
+        try:
+            async with asyncio.timeout(None) as deadline:
+                yield
+        except TimeoutError as error:
+            if deadline.expired():
+                raise _describe_silence(running) from error
+            raise
+        finally:
+            timer.cancel()
+
+    def _end(self, running: RunningAttempt, reason: Ending) -> None:
+        if reason == "cancel" and self._spares(running):
+            running.view.end(reason)
+            self._leaving.add(running)
+        else:
+            self._interrupt(running, reason)
+
+    def _spares(self, running: RunningAttempt) -> bool:
+        """A thread runs on anyway, so it is always spared."""
+        is_under_way = running.command.has_undo and running.has_begun and not running.has_left
+        return is_under_way and (running.call is not None or self._is_unwinding())
+
+    def _interrupt(self, running: RunningAttempt, reason: Ending) -> None:
+        if running.task.cancel():
+            self._expect_end(running, reason)
+
+    def _expect_end(self, running: RunningAttempt, reason: Ending) -> None:
+        """Give the step the reason why it is being cancelled, and limit the time that it has to end."""
+        running.view.end(reason)
+        running.cancels += 1
+        _set_timer(running, STRAGGLING_S, self._unseat)
+
+    def _unseat(self, running: RunningAttempt) -> None:
+        """Log an async step that ignores its cancellation, and free its place. Its function runs on."""
+        if running.task.done() or not running.has_place:
+            return
+        assert isinstance(running.task, asyncio.Task)
+        logger.warning(
+            "%s: step %s was cancelled (%s) %g s ago, but still runs; it no longer takes a place in the worker: "
+            "if it catches asyncio.CancelledError, raise that again",
+            self.credential,
+            running.request.step.name,
+            running.view.ending,
+            STRAGGLING_S,
+        )
+        guard_shutdown(running.task, running.variables, cancels=running.cancels)
+        self._put_back(running)
+        _set_timer(running, 0 if running.view.ending == "timeout" else CLEANUP_S, self._give_up)
+
+    def _give_up(self, running: RunningAttempt) -> None:
+        """End the attempt without its function, so that the execution can retry the step or park."""
+        if running.task.done():
+            return
+        running.task.add_done_callback(_outcome_of)
+        running.task = asyncio.get_running_loop().create_future()
+        if running.view.ending == "timeout":
+            step = running.request.step
+            running.task.set_exception(_describe_silence(running) if running.is_silent else _describe_timeout(step))
+        else:
+            running.task.cancel()
+        self._on_done(running)
+
+    def _free_place(self, running: RunningAttempt) -> None:
+        """Return the step's place, but only after its function has left the thread."""
+        name = running.request.step.name
+        if running.call is None or running.call.done():
+            return self._leave(running)
+        loop = asyncio.get_running_loop()
+
+        def return_late(_: object) -> None:
+            with suppress(RuntimeError):  # the loop is closed
+                loop.call_soon_threadsafe(self._leave, running)
+
+        logger.warning(
+            "%s: step %s was cancelled (%s), but its thread still runs and takes a place until the function returns",
+            self.credential,
+            name,
+            running.view.ending,
+        )
+        if running.is_silent:
+            self._seat.places.add_hung(running)
+        running.call.add_done_callback(return_late)
+
+    def _leave(self, running: RunningAttempt) -> None:
+        was_awaited = self.has_cancelled  # new commands wait for cancelled steps; `_on_done` reports all others
+        running.has_left = True
+        self._leaving.discard(running)
+        self._put_back(running)
+        if running.is_silent:
+            self._seat.places.remove_hung(running)
+        if was_awaited or running.is_silent or running in self.outlived:
+            self._wake.set()
+
+    def _put_back(self, running: RunningAttempt) -> None:
+        if running.has_place:
+            running.has_place = False
+            self._seat.put_back(running.request.step.name)
+
+    def _on_future_done(self, running: RunningAttempt) -> None:
+        if running.command.future.cancelled() and not running.has_left:
+            self._unwanted.append(running)
+
+    def _on_done(self, running: RunningAttempt) -> None:
+        if self._running.get(running.command.id) is not running:  # a straggler, whose attempt has ended before
+            return
+        del self._running[running.command.id]
+        while running.timers:
+            running.timers.pop().cancel()
+        if running.has_begun and not running.has_left:
+            self.outlived = [*(each for each in self.outlived if not each.has_left), running]
+        metrics.WORKER_STEPS.add(outcome=_outcome_of(running.task))
+        self.ended.append(running)
+        self._wake.set()
+
+
+async def run_attempt(step: Step[..., Any, Any], args: Any, kwargs: Any, view: ThisStep, submit: Submit) -> Any:
+    """Run the step's function and return its result. Raises its exception, or TimeoutError after the step's timeout."""
+    if step.timeout_ms is None:
+        return await _call(step, args, kwargs, view, submit)
+    if step.timeout_ms == 0:  # otherwise it could have its effect, and nobody would get the result
+        raise _describe_timeout(step)
+    view = replace(view, deadline=datetime.now(UTC) + timedelta(milliseconds=step.timeout_ms))
+    deadline = asyncio.timeout(step.timeout_ms / 1000)
+    try:
+        async with deadline:
+            return await _call(step, args, kwargs, view, submit)
+    except TimeoutError as error:
+        if deadline.expired():
+            raise _describe_timeout(step) from error
+        raise
+
+
+def _describe_timeout(step: Step[..., Any, Any]) -> TimeoutError:
+    return TimeoutError(f"step {step.name} took more than {step.timeout_ms} ms")
+
+
+def _describe_silence(running: RunningAttempt) -> TimeoutError:
+    step = running.request.step
+    silence = (
+        f"step {step.name} has neither reported nor saved a checkpoint for {show_duration(step.heartbeat_ms or 0)}"
+    )
+    thread = "; its hung thread keeps a place in the worker until it returns"
+    return TimeoutError(silence + (thread if running.call is not None and not running.call.done() else ""))
+
+
+async def _call(step: Step[..., Any, Any], args: Any, kwargs: Any, view: ThisStep, submit: Submit) -> Any:
+    with as_this_step(view):
+        try:
+            return await call_function(step.plain, args, kwargs, submit, HOOKS)
+        except (SystemExit, KeyboardInterrupt) as error:  # a task would pass it to the worker's loop and end the worker
+            raise describe_exit(error) from error
+
+
+def _outcome_of(task: asyncio.Future[object]) -> str:
+    """Return the label for the metric. Reading the exception keeps asyncio from logging it as unhandled."""
+    if task.cancelled():
+        return "cancelled"
+    if isinstance(task.exception(), Delayed | NoRoom):
+        return "delayed"
+    return "completed" if task.exception() is None else "failed"
+
+
+def _set_timer(running: RunningAttempt, seconds: float, act: Callable[..., None], *args: object) -> None:
+    running.timers.append(asyncio.get_running_loop().call_later(seconds, act, running, *args))

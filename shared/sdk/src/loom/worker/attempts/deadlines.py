@@ -1,0 +1,40 @@
+"""A queue of commands with a due time: sleeps that end, and steps that get another attempt."""
+
+from __future__ import annotations
+
+import heapq
+import itertools
+from collections.abc import Iterator
+
+from loom.ids import Instant
+from loom.worker.commands.commands import Command
+
+
+class Deadlines:
+    """Commands in the order of their due times. Cancelled ones are skipped."""
+
+    def __init__(self) -> None:
+        self._heap: list[tuple[Instant, int, Command]] = []
+        self._added = itertools.count()  # breaks ties: the command that was added first comes first
+
+    def __bool__(self) -> bool:
+        return bool(self._heap) and self.first is not None
+
+    def __iter__(self) -> Iterator[Command]:
+        return (command for _, _, command in self._heap if command.open)
+
+    def add(self, at: Instant, command: Command) -> None:
+        """Add a command that is due at `at`."""
+        heapq.heappush(self._heap, (at, next(self._added), command))
+
+    @property
+    def first(self) -> Instant | None:
+        """The earliest due time, or None if the queue is empty."""
+        while self._heap and not self._heap[0][-1].open:
+            heapq.heappop(self._heap)
+        return self._heap[0][0] if self._heap else None
+
+    def take(self, now: Instant) -> Command | None:
+        """Remove and return the command that is due first, or None if none is due yet."""
+        first = self.first if self._heap else None
+        return None if first is None or first > now else heapq.heappop(self._heap)[-1]

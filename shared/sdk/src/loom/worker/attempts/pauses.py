@@ -1,0 +1,43 @@
+"""The steps that wait for their next attempt: after a failure, or for their turn at a rate."""
+
+from __future__ import annotations
+
+import heapq
+import math
+from collections.abc import Iterator
+
+from loom.ids import Instant
+from loom.worker.attempts.deadlines import Deadlines
+from loom.worker.commands.commands import Command
+
+
+class Pauses(Deadlines):
+    """Steps in the order of their next attempts. One step stands for all that the same rate holds."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        self._last_held: dict[str, tuple[Instant, Command]] = {}  # by rate
+
+    def add(self, at: Instant, command: Command) -> None:
+        super().add(at, command)
+        if command.held_by is not None and at >= self._last_held.get(command.held_by, (at,))[0]:
+            self._last_held[command.held_by] = at, command
+
+    def list_for_park(self) -> list[Command]:
+        """Return those after a failure, and the first of each rate. With all, a fan-out's parks would be quadratic."""
+        in_order = sorted((step for step in self if step.held_by), key=lambda step: step.retry_at or 0, reverse=True)
+        return [*(step for step in self if not step.held_by), *{step.held_by: step for step in in_order}.values()]
+
+    def list_last_held(self) -> Iterator[Command]:
+        """Yield for each rate the step with the last turn, if it is still open."""
+        return (step for rate, (_, step) in self._last_held.items() if step.open and step.held_by == rate)
+
+    def keep_only_held(self) -> None:
+        """Remove the steps that wait after a failure."""
+        self._heap = [entry for entry in self._heap if entry[-1].held_by]
+        heapq.heapify(self._heap)
+
+    def count_seconds(self, now: Instant, until: Instant | None) -> float:
+        """Return the time until the next attempt, or infinity unless there is one by `until`."""
+        first = self.first
+        return math.inf if first is None or until is None or first > until else (first - now) / 1000

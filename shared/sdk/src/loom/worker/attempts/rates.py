@@ -1,0 +1,146 @@
+"""Permits for the attempts at steps that have a rate."""
+
+from __future__ import annotations
+
+import asyncio
+import logging
+from collections.abc import Awaitable, Callable
+from dataclasses import replace
+
+from loom.errors import FleetBehind, Invalid, LoomError, NotFound, StepFailed
+from loom.ids import Credential, Instant
+from loom.kernel import calls as c
+from loom.kernel.model.gates import REPLAY_6, REPLAY_7
+from loom.worker.commands.commands import Command, RunStep
+from loom.worker.rates import Rate, count_extra_us, digest_key, interval_us_of
+from loom.worker.step_calls.places import Seat
+
+SEATED_S = 0.1  # a step whose permit is further away leaves its place to others meanwhile
+LATE_S = 0.25  # a step that can't begin this soon after the time of its permit asks for another one
+REQUESTS_MAX = 3  # then it begins anyway, or a worker that is always late would never run it
+HOLD_MAX_MS = 86_400_000  # a daily quota; nothing ends a hold early, and one wrong response must not stop all for weeks
+
+Ask = Callable[[c.RequestPermit], Awaitable[c.Permit]]
+
+logger = logging.getLogger("loom.worker.attempts")
+
+
+class Delayed(Exception):
+    """The attempt hasn't begun, and the step has a turn at `until`. This doesn't count as an attempt."""
+
+    def __init__(self, rate: str, until: Instant) -> None:
+        super().__init__(rate, until)
+        self.rate = rate
+        self.until = until
+
+
+class Unanswered(Exception):
+    """The store has refused the request for a permit, which is no failure of the step. The run raises `error`."""
+
+    def __init__(self, error: Exception) -> None:
+        super().__init__(error)
+        self.error = error
+
+
+class Permits:
+    """Gets the permits of one run. `now` is the run's clock, on which the log has the times of turns."""
+
+    def __init__(self, credential: Credential, ask: Ask, seat: Seat, now: Callable[[], Instant]) -> None:
+        self._own = credential
+        self._ask = ask
+        self._seat = seat
+        self._now = now
+        self._asking = asyncio.Lock()  # or a fan-out would take all places, only to wait at its head in the store
+
+    async def take(self, command: Command, rate: Rate) -> c.RequestPermit:
+        """Take a place and a permit for the step. Return the request when its attempt may begin.
+
+        The place comes first, so that a full worker wastes no permits. Raises Delayed, Unanswered and the errors of
+        its key and cost. The step then has no place.
+        """
+        assert isinstance(command.request, RunStep)
+        step, call = command.request.step.name, self._make_call(command, command.request, rate)
+        is_seated = False
+        try:
+            async with self._asking:
+                await self._seat.take(step)
+                is_seated = True
+                begin_at = await self._request(replace(call, overdue_ms=self._count_overdue_ms(command, rate)))
+            if begin_at - _time() > SEATED_S:
+                is_seated = False
+                self._leave_place(step)
+                await asyncio.sleep(begin_at - SEATED_S - _time())
+                await self._seat.take(step)
+                is_seated = True
+            await self._sleep_until(begin_at, call)
+        except BaseException:
+            if is_seated:
+                self._leave_place(step)
+            raise
+        return call
+
+    async def hold(self, call: c.RequestPermit, pause_ms: int) -> None:
+        """Let no step get a permit of this request's rate and key during the pause. A refusal is only logged."""
+        try:
+            await self._ask(replace(call, extra_us=None, hold_ms=min(pause_ms, HOLD_MAX_MS)))
+        except LoomError as error:
+            remedy = f"it needs the gate {REPLAY_7}" if isinstance(error, FleetBehind | Invalid) else error
+            logger.warning(
+                "%s: RetryAfter doesn't hold the other steps of the rate %s: %s", self._own, call.rate, remedy
+            )
+
+    def _make_call(self, command: Command, request: RunStep, rate: Rate) -> c.RequestPermit:
+        extra_us = 0 if rate.cost == 1 else count_extra_us(rate, request.step.plain, *request.copy_arguments())
+        return c.RequestPermit(
+            namespace=self._own.namespace,
+            execution_id=self._own.execution_id,
+            credential=self._own,
+            rate=rate.name,
+            key=rate.key and digest_key(rate, request.step.plain, *request.copy_arguments()),
+            interval_us=interval_us_of(rate),
+            cleanup=command.is_cleanup or None,
+            extra_us=extra_us or None,
+        )
+
+    def _count_overdue_ms(self, command: Command, rate: Rate) -> int | None:
+        """Return how long ago the step's turn came, or None if it has booked none at this rate."""
+        if command.held_by != rate.name or command.retry_at is None:
+            return None
+        return max(0, self._now() - command.retry_at)
+
+    async def _request(self, call: c.RequestPermit) -> float:
+        """Return the loop's time of the permit. Raises Delayed and Unanswered."""
+        try:
+            permit = await self._ask(call)
+        except (FleetBehind, NotFound, Invalid) as error:
+            raise Unanswered(_explain(error, call)) from error
+        except LoomError as error:
+            raise Unanswered(error) from error
+        if not permit.granted:
+            raise Delayed(call.rate, Instant(self._now() + permit.wait_ms))
+        return _time() + permit.wait_ms / 1000
+
+    async def _sleep_until(self, begin_at: float, call: c.RequestPermit) -> None:
+        """Sleep until the time of a permit. Replace one that is too old, or late steps would all begin at once."""
+        for left in reversed(range(REQUESTS_MAX)):
+            await asyncio.sleep(begin_at - _time())
+            if _time() - begin_at <= LATE_S or not left:
+                return
+            begin_at = await self._request(replace(call, overdue_ms=0))
+
+    def _leave_place(self, step: str) -> None:
+        self._seat.keep(False)
+        self._seat.put_back(step)
+
+
+def _explain(error: LoomError, call: c.RequestPermit) -> Exception:
+    """Return the error that blocks the execution, because the gate is off or the server doesn't know the call."""
+    is_for_cost = call.extra_us is not None and REPLAY_6 not in error.detail
+    subject, gate = ("the cost of the rate", REPLAY_7) if is_for_cost else ("the rate", REPLAY_6)
+    remedy = f"upgrade the services, run `loom features on {gate}`, and resume the execution"
+    message = f"{subject} {call.rate} needs the gate {gate}: {remedy}"
+    return StepFailed("the store", "FeatureOff", message if isinstance(error, FleetBehind) else f"{message} ({error})")
+
+
+def _time() -> float:
+    return asyncio.get_running_loop().time()

@@ -1,0 +1,242 @@
+"""The end of awaited children after a cancel request or a timeout. Otherwise a cleanup could overtake their work.
+
+Both begin a *stop*: a task that cancels the children and waits for them. Meanwhile the new commands of the interrupted
+code are held back, and so is the end of the execution.
+
+A cancel request is raised at once, so that steps are cancelled. A timeout is only raised after the stop, so that a
+child which completes anyway returns its result. Logs with rules before 7 have no stops.
+"""
+
+from __future__ import annotations
+
+import asyncio
+from collections import deque
+from collections.abc import AsyncIterator, Callable, Container, Iterable, Sequence
+from contextlib import asynccontextmanager
+from dataclasses import dataclass, field
+from typing import Any
+
+from loom.errors import ChildFailed
+from loom.kernel.model.events import EventKind
+from loom.kernel.model.parks import CANCELLED_CHILDREN
+from loom.worker.commands.commands import (
+    Announce,
+    AwaitChild,
+    AwaitGroup,
+    CancelChildren,
+    CheckChildren,
+    ChildRequest,
+    Command,
+    Commands,
+    Sleep,
+)
+from loom.worker.event_loop import waiting
+from loom.worker.event_loop.blocks import Block, list_awaited
+from loom.worker.event_loop.tasks import WorkflowFuture, WorkflowTask
+
+CHECK_FIRST_MS = 2_000  # after a timeout, until it checks whether its children can end; the pauses then double
+CHECK_MAX_MS = 3_600_000  # each check adds three events to the log
+PARENT_CANCELLED = "its parent was cancelled"
+PARENT_TIMED_OUT = "a timeout of its parent has passed"
+
+Start = tuple[ChildRequest, asyncio.Future[Any]]
+"""The request for a child, and the future of its handle."""
+
+
+@dataclass(slots=True, eq=False)
+class _Stop:
+    """One stop. It holds the commands of `block` that come after the future `ended`, and the `unstarted` children."""
+
+    block: Block
+    ended: WorkflowFuture
+    unstarted: dict[asyncio.Future[Any], str] = field(default_factory=dict)  # their keys
+    started: dict[str, str] = field(default_factory=dict)  # the ids of the other children, by key
+
+    def holds(self, command: Command) -> bool:
+        if command.future in self.unstarted:
+            return True
+        return command.future.number > self.ended.number and self.block.has(command.branch)
+
+    async def wait(self) -> None:
+        """Wait for the end. Cancelling this wait doesn't cancel `ended`."""
+        await waiting.wait([self.ended], None, asyncio.ALL_COMPLETED)
+
+
+@dataclass(slots=True, eq=False)
+class Awaiting:
+    """The context of one await of children. `is_own`: nothing else can refer to the child, so a timeout cancels it."""
+
+    keys: Sequence[str]
+    is_own: bool
+    branch: str
+    open: dict[Awaiting, None]
+    stop: _Stop | None = None
+
+    async def __aenter__(self) -> None:
+        self.open[self] = None
+
+    async def __aexit__(self, kind: object, error: BaseException | None, traceback: object) -> None:
+        """Raise CancelledError for a child that a stop has ended, or the workflow might try another in its place."""
+        del self.open[self]
+        if self.stop is not None and isinstance(error, ChildFailed):
+            await self.stop.wait()
+            raise asyncio.CancelledError from error
+
+
+class Cancels:
+    """The stops of one workflow function. `starts` has its children by key, `outcomes` those that have ended."""
+
+    def __init__(self, commands: Commands, starts: dict[str, Start], outcomes: Container[str]) -> None:
+        self.timeouts = 0  # how many have cancelled their block
+        self._commands = commands
+        self._loop = commands.loop
+        self._starts = starts
+        self._outcomes = outcomes
+        self._awaits: dict[Awaiting, None] = {}  # the open ones, oldest first
+        self._stops: dict[_Stop, None] = {}
+        self._is_requested = False
+        self.held: list[Command] = []  # by `let_pass`
+        self._calls: deque[Command] = deque()
+
+    def awaiting(self, keys: Sequence[str], *, is_own: bool = False) -> Awaiting:
+        """Return the context in which the running task awaits these children."""
+        return Awaiting(keys, is_own, self._loop.current_branch(), self._awaits)
+
+    def request(self, main: WorkflowTask, *, has_earlier_runs: bool) -> None:
+        """Stop the awaited children. Call this right before the main task is cancelled."""
+        self._is_requested = True
+        if stop := self._plan(Block("", 0, list_awaited(main)), list(self._awaits)):
+            self._loop.create_task(self._stop_for_request(stop, has_earlier_runs))
+
+    @asynccontextmanager
+    async def timeout(self, sleep: asyncio.Future[None]) -> AsyncIterator[None]:
+        """Stop the children of the block's `run_child` calls when the sleep ends, and then cancel the block."""
+        task = asyncio.current_task()
+        assert isinstance(task, WorkflowTask)
+        first, due = self._loop.count_created(task.branch), self._loop.create_future()
+        was_requested, asked_before = self._is_requested, task.cancelling()
+
+        def expire() -> None:
+            is_cleaning_up = self._is_requested and not was_requested and task.cancelling() > asked_before
+            if not due.done() and not is_cleaning_up:  # a stop may have delayed that cleanup
+                self.timeouts += 1
+                due.set_result(None)
+
+        def begin(_: object) -> None:
+            if sleep.cancelled() or due.done():
+                return
+            block = Block(task.branch, first, list_awaited(task) - {task.branch})
+            if stop := self._plan(block, [each for each in self._awaits if each.is_own]):
+                self._loop.create_task(self._stop_for_timeout(stop, expire))
+            else:
+                expire()
+
+        sleep.add_done_callback(begin)
+        async with waiting.timeout(sleep, due):
+            yield
+
+    # Stops.
+
+    def _plan(self, block: Block, awaits: list[Awaiting]) -> _Stop | None:
+        """Begin to hold the block's commands. Return None if it awaits no child that must be stopped."""
+        stop = _Stop(block, self._loop.create_future())
+        for each in awaits:
+            for key in each.keys if block.has(each.branch, self._loop.shielded) else ():
+                request, start = self._starts[key]
+                if request.on_parent_close == "abandon" or key in self._outcomes:
+                    continue
+                each.stop = stop
+                if not start.done():
+                    stop.unstarted[start] = key
+                elif not start.cancelled() and start.exception() is None:
+                    stop.started[key] = start.result().execution_id
+        if not stop.started and not stop.unstarted:
+            return None
+        self._stops[stop] = None
+        return stop
+
+    async def _stop_for_request(self, stop: _Stop, has_earlier_runs: bool) -> None:
+        """A child that this run hasn't started may exist anyway, if an earlier run has used its key."""
+        keys = [*stop.started, *(stop.unstarted.values() if has_earlier_runs else ())]
+        if left := await self._cancel(keys, PARENT_CANCELLED):
+            await self._wait_for(left)
+        await self._end(stop)
+
+    async def _stop_for_timeout(self, stop: _Stop, expire: Callable[[], None]) -> None:
+        if left := await self._cancel(list(stop.started), PARENT_TIMED_OUT):
+            await self._wait_unless_stuck({key: stop.started[key] for key in left})
+        await self._loop.wait_until_idle()  # the block first gets the results of children that have completed
+        expire()
+        await self._end(stop)
+
+    async def _cancel(self, keys: list[str], reason: str) -> list[str]:
+        """Cancel the children, and return the keys of those that are left to wait for."""
+        spared = set(await self._call(CancelChildren(tuple(keys), reason))) if keys else set()
+        return [key for key in keys if key not in spared and key not in self._outcomes]
+
+    def _wait_for(self, keys: Iterable[str]) -> asyncio.Future[Any]:
+        return self._commands.ask(CANCELLED_CHILDREN, AwaitGroup(tuple(keys), "all", "collect"))
+
+    async def _wait_unless_stuck(self, ids_by_key: dict[str, str]) -> None:
+        ended, pause_ms = self._wait_for(ids_by_key), CHECK_FIRST_MS
+        while not ended.done():
+            await waiting.wait([ended], self._commands.ask("sleep", Sleep(pause_ms)), asyncio.ALL_COMPLETED)
+            ids = tuple(id for key, id in ids_by_key.items() if key not in self._outcomes)
+            if not ended.done() and await self._call(CheckChildren(ids)):
+                ended.cancel()
+            pause_ms = min(2 * pause_ms, CHECK_MAX_MS)
+
+    def _call(self, request: CancelChildren | CheckChildren) -> asyncio.Future[Any]:
+        future = self._commands.ask(f"~{request.TYPE} children", request)
+        self._calls.append(self._commands.new[-1])
+        return future
+
+    async def _end(self, stop: _Stop) -> None:
+        """Let the cancel spread first. A task that got a second one would lose its cleanup."""
+        await self._loop.wait_until_idle()
+        for start in stop.unstarted:
+            start.cancel()
+        del self._stops[stop]
+        stop.ended.set_result(None)
+
+    # For the replay and the run.
+
+    @property
+    def delays_end(self) -> bool:
+        """True while the children of a stop haven't ended."""
+        return bool(self._stops)
+
+    def take_call(self) -> Command | None:
+        """Return the next command of a stop that needs a call to the store, or None. Nothing may delay these."""
+        while self._calls and not self._calls[0].open:
+            self._calls.popleft()
+        return self._calls.popleft() if self._calls else None
+
+    def let_pass(self, commands: list[Command]) -> list[Command]:
+        """Keep those of the new commands that a stop holds. Return the others, and those that it no longer holds."""
+        if not self._stops and not self.held:
+            return commands
+        waiting_ones = sorted((*self.held, *commands), key=lambda command: command.future.number)
+        passed: list[Command] = []
+        self.held = []
+        for command in waiting_ones:
+            if command.open:
+                (self.held if self._is_held(command) else passed).append(command)
+        return passed
+
+    def list_released(self) -> list[Command]:
+        """Return the commands that `let_pass` has kept, and would now return."""
+        return [command for command in self.held if command.open and not self._is_held(command)]
+
+    def _is_held(self, command: Command) -> bool:
+        """The withdrawal of an approval passes, or people could still decide it in vain."""
+        request = command.request
+        is_withdrawal = isinstance(request, Announce) and request.event.kind == EventKind.EXECUTION_APPROVAL_CLOSED
+        is_free = is_withdrawal or isinstance(request, AwaitChild | AwaitGroup)
+        return not is_free and any(stop.holds(command) for stop in self._stops)
+
+    def close(self) -> None:
+        """Drop all references to commands, which refer to the context."""
+        self._stops.clear()
+        self.held.clear()
+        self._calls.clear()

@@ -1,0 +1,657 @@
+"""The commands of a workflow function. Their ids consist of branch, name and index in the branch (loop rule 4)."""
+
+from __future__ import annotations
+
+import asyncio
+import contextvars
+import math
+import sys
+from collections import defaultdict
+from collections.abc import Callable
+from contextlib import suppress
+from dataclasses import dataclass, field
+from datetime import date, datetime
+from functools import partial
+from typing import Any, ClassVar, Literal, cast
+
+from loom.client.values.annotations import read_signature
+from loom.client.values.converter import UNKNOWN, Converter, Packed
+from loom.client.values.former import digest_value
+from loom.client.workflow_ref import Close, Scope
+from loom.clock import WAIT_MAX_MS, Duration, ms_left
+from loom.errors import KeyReused, UnsupportedValue
+from loom.ids import Credential, ExecutionId, Instant, Sequence, Token
+from loom.kernel import calls as c
+from loom.kernel.model.budget_waits import Demand
+from loom.kernel.model.events import NewEvent
+from loom.kernel.model.parks import (
+    REQUEST_MARK,
+    UNREAD_MARK,
+    WITHIN_MARK,
+    Child,
+    ChildWait,
+    Group,
+    GroupWait,
+    Message,
+    MessageWait,
+    Timer,
+    TimerWait,
+    Wait,
+)
+from loom.kernel.model.raw_json import RawJson
+from loom.kernel.store import rates
+from loom.kernel.store.shelves import Item
+from loom.kernel.store.validation import text_form
+from loom.misuse import as_misuse, misuse, tolerate
+from loom.worker.commands.bugs import locate_bug
+from loom.worker.commands.conversations import OPEN_CALLS
+from loom.worker.commands.fingerprints import Fingerprint
+from loom.worker.commands.maps import Maps
+from loom.worker.commands.snapshots import Snapshot
+from loom.worker.event_loop.call_sites import CallSite
+from loom.worker.event_loop.loop import WorkflowLoop
+from loom.worker.event_loop.tasks import WorkflowFuture, WorkflowTask
+from loom.worker.steps import Step
+
+
+@dataclass(frozen=True, slots=True)
+class RunStep:
+    """Run a step's function. Ends with its result, or with the failure of its last attempt."""
+
+    TYPE: ClassVar[str] = "step"
+
+    step: Step[..., Any, Any]
+    arguments: Snapshot
+    context: object  # as an argument, which it is in older workflows, it has no JSON form
+    result_type: Any
+    variables: contextvars.Context = field(default_factory=contextvars.copy_context)  # as they were at the call
+    undoes: str | None = None  # the id of the step whose undo this is
+    caller: str | None = None  # in the child of a routed step: the id of the execution that has called it
+
+    @property
+    def digested(self) -> Any:
+        args, kwargs = self.arguments.args, self.arguments.kwargs
+        return [["context" if arg is self.context else ["value", arg] for arg in args], kwargs]
+
+    @property
+    def compared(self) -> dict[str, Any]:
+        """The arguments by index or keyword, for a fingerprint."""
+        by_index = {str(index): arg for index, arg in enumerate(self.arguments.args) if arg is not self.context}
+        return by_index | self.arguments.kwargs
+
+    def name_argument(self, key: str) -> str:
+        """Return the name of the parameter for an index or keyword, or its place if there is no such parameter."""
+        if not key.isdecimal():
+            return key
+        with suppress(TypeError, ValueError, IndexError):  # no signature, or too few parameters
+            parameters = read_signature(self.step.plain).parameters.values()
+            return [each.name for each in parameters if each.kind <= each.POSITIONAL_OR_KEYWORD][int(key)]
+        return f"args[{key}]"
+
+    def copy_arguments(self) -> tuple[tuple[Any, ...], dict[str, Any]]:
+        """Return the arguments for one attempt, as they were at the call."""
+        return self.arguments.copy()
+
+
+@dataclass(frozen=True, slots=True)
+class SendMessage:
+    """Send a message to another execution, with this one's credential."""
+
+    TYPE: ClassVar[str] = "send"
+
+    execution_id: str
+    name: str
+    key: str | None
+    payload: Packed
+    message_id: str | None
+    start: c.StartIfAbsent | None
+    is_sole: bool = True  # the run hasn't sent another payload with this id
+
+    @property
+    def digested(self) -> Any:
+        start = [] if self.start is None else [self.start.workflow, self.start.input]
+        return [self.execution_id, self.name, self.key, self.payload.json, self.message_id, *start]
+
+    def is_repeat(self, error: KeyReused) -> bool:
+        """Return whether the message that has the id is this one, which a codec may have turned into other bytes."""
+        return not self.message_id or (self.is_sole and bool(error.extensions.get("is_own")))
+
+    def call(self, own: Credential, effect_key: str) -> c.Send:
+        """Return the call to the store. `effect_key` makes it idempotent."""
+        return c.Send(
+            namespace=own.namespace,
+            execution_id=ExecutionId(self.execution_id),
+            chain="*",
+            message_id=self.message_id or effect_key,
+            name=self.name,
+            key=self.key,
+            payload=self.payload.json,
+            types=self.payload.types,
+            start=self.start,
+            sender=own,
+        )
+
+
+@dataclass(frozen=True, slots=True)
+class BeginChild:
+    """Start a child. Ends with CHILD_STARTED."""
+
+    TYPE: ClassVar[str] = "child"
+
+    key: str
+    workflow: str
+    version: str | None
+    queue: str | None
+    input: Packed
+    result_type: Any
+    delay_ms: int | None
+    timeout_ms: int | None
+    on_parent_close: Close
+    scope: Scope
+    exact_version: bool  # the workflow asked for this version, so an existing child must have it
+    group: str | None
+    priority: int | None
+    input_digest: str | None  # of the value, which a codec may turn into other bytes each time
+    tags: tuple[str, ...] = ()
+    label: str | None = None
+    is_cleanup: bool = False
+
+    @property
+    def digested(self) -> Any:
+        return [self.key, self.workflow, self.version or "0", self.input.json]
+
+    def is_for(self, other: ChildRequest) -> bool:
+        """Return whether `other` asks for the same child."""
+        if not isinstance(other, BeginChild) or other.workflow != self.workflow:
+            return False
+        if other.input.json != self.input.json and other.input.digest_value() != self.input.digest_value():
+            return False
+        return other.version == self.version or not self.exact_version
+
+    def call(self, own: Credential, effect_key: str) -> c.StartChild:
+        """Return the call to the store. `effect_key` makes it idempotent."""
+        return self.make_child(effect_key).start_alone(own.namespace, own.execution_id, own)
+
+    def make_child(self, effect_key: str) -> c.NewChild:
+        """Return the child for a call that starts several."""
+        return c.NewChild(
+            batch_id=effect_key,
+            child_key=self.key,
+            workflow=self.workflow,
+            code_version=self.version,
+            queue=self.queue,
+            input=self.input.json,
+            types=self.input.types,
+            on_parent_close=self.on_parent_close,
+            scope=self.scope,
+            delay_ms=self.delay_ms,
+            timeout_ms=self.timeout_ms,
+            exact_version=self.exact_version,
+            group=self.group,
+            priority=self.priority,
+            input_digest=self.input_digest,
+            tags=self.tags,
+            is_cleanup=self.is_cleanup,
+        )
+
+
+@dataclass(frozen=True, slots=True)
+class AttachChild:
+    """Make an existing execution a child. Ends with CHILD_STARTED."""
+
+    TYPE: ClassVar[str] = "attach"
+
+    key: str
+    execution_id: str
+    result_type: Any
+    on_parent_close: Close
+    scope: Scope
+
+    @property
+    def workflow(self) -> str:
+        """The execution's id. Errors name it instead of the workflow, which isn't known here."""
+        return self.execution_id
+
+    @property
+    def digested(self) -> Any:
+        return [self.key, self.execution_id]
+
+    def is_for(self, other: ChildRequest) -> bool:
+        """Return whether `other` asks for the same child."""
+        return isinstance(other, AttachChild) and other.execution_id == self.execution_id
+
+    def call(self, own: Credential, effect_key: str) -> c.Attach:
+        """Return the call to the store. `effect_key` makes it idempotent."""
+        return c.Attach(
+            namespace=own.namespace,
+            execution_id=own.execution_id,
+            credential=own,
+            batch_id=effect_key,
+            child_key=self.key,
+            child_id=ExecutionId(self.execution_id),
+            chain="*",
+            on_parent_close=self.on_parent_close,
+            scope=self.scope,
+        )
+
+
+@dataclass(frozen=True, slots=True)
+class Emit:
+    """Write an event of the application's own."""
+
+    TYPE: ClassVar[str] = "emit"
+
+    kind: str
+    payload: RawJson
+
+    @property
+    def digested(self) -> Any:
+        return [self.kind, self.payload]
+
+
+@dataclass(frozen=True, slots=True)
+class Announce:
+    """Write an event that the store acts on: a reply, or the request or withdrawal of an approval. It may refuse."""
+
+    TYPE: ClassVar[str] = "announce"
+
+    event: NewEvent
+    digested: Any  # what must be the same in every replay
+    has_value: bool = False  # the payload is a value of the user's, which goes through the codec
+
+
+@dataclass(frozen=True, slots=True)
+class Sleep:
+    """Wait for `delay_ms` from the moment of the call. With `event` it is the timeout of a wait for that message."""
+
+    TYPE: ClassVar[str] = "sleep"
+
+    delay_ms: int
+    event: str | None = None
+    ends_at: Instant | None = None  # instead of the delay, because the workflow's time may be behind
+
+    @classmethod
+    def of(cls, duration: Duration | date | None, now: Instant) -> Sleep:
+        """Return the sleep for a duration, or until a time. Raises TypeError for None."""
+        if duration is None:
+            raise TypeError("ctx.sleep needs a duration or a time, not None")
+        return cls.until(duration, now) if isinstance(duration, date) else cls(ms_left(duration))
+
+    @classmethod
+    def until(cls, time: date, now: Instant) -> Sleep:
+        """Return the sleep that ends at this time, and not before. Raises TypeError unless it has a zone."""
+        if not isinstance(time, datetime) or time.utcoffset() is None:
+            raise TypeError(f"ctx.sleep needs a datetime with a time zone, not {time}: add one, such as datetime.UTC")
+        delay_ms = min(max(math.ceil(round(time.timestamp() * 1000, 3)) - now, 0), WAIT_MAX_MS)
+        return cls(delay_ms, ends_at=Instant(now + delay_ms))
+
+    def locate_end(self, now: Instant) -> Instant:
+        """Return when it ends if it begins now."""
+        return self.ends_at or Instant(now + self.delay_ms)
+
+
+@dataclass(frozen=True, slots=True)
+class AwaitMessage:
+    """Wait for a message with one of the names in `types`, and with this key unless that is None."""
+
+    TYPE: ClassVar[str] = "message"
+
+    types: dict[str, Any]  # the annotation of the payload, by name
+    key: str | None
+    returns_name: bool  # the result is a `Received`, not only the payload
+
+
+@dataclass(frozen=True, slots=True)
+class AwaitRequest(AwaitMessage):
+    """Wait for a message that needs a reply. One that doesn't fit its type is rejected."""
+
+    make_result: Callable[[str, str, Any], Any]  # of the message's id, name and payload
+
+
+@dataclass(frozen=True, slots=True)
+class AwaitBatch(AwaitMessage):
+    """Wait until `most` messages of one name are unread, or the oldest is `within_ms` old. Then take them all."""
+
+    most: int
+    within_ms: int
+
+
+@dataclass(frozen=True, slots=True)
+class AwaitDecision(AwaitMessage):
+    """Wait for the decision of an approval. No second one can come, so one that doesn't fit its type ends the wait.
+
+    The result is the value and the name of its decider.
+    """
+
+
+@dataclass(frozen=True, slots=True)
+class AwaitChild:
+    """Wait until this child has ended."""
+
+    TYPE: ClassVar[str] = "await"
+
+    key: str
+
+
+@dataclass(frozen=True, slots=True)
+class AwaitGroup:
+    """Wait until enough of these children have ended."""
+
+    TYPE: ClassVar[str] = "gather"
+
+    keys: tuple[str, ...]
+    policy: Literal["all", "any"] | int
+    on_error: Literal["raise", "collect"]
+
+    @property
+    def group(self) -> Group:
+        return Group(members=self.keys, policy=self.policy, on_error=self.on_error)
+
+
+@dataclass(frozen=True, slots=True)
+class CancelChildren:
+    """Request a cancel of these children. Ends with the keys that have none, or one that the store has spared."""
+
+    TYPE: ClassVar[str] = "cancel"
+
+    keys: tuple[str, ...]
+    reason: str
+
+
+@dataclass(frozen=True, slots=True)
+class CheckChildren:
+    """Look at the children with these ids. Ends with True if none can end without an operator or a new worker."""
+
+    TYPE: ClassVar[str] = "check"
+
+    ids: tuple[str, ...]
+
+
+ChildRequest = BeginChild | AttachChild
+StopRequest = CancelChildren | CheckChildren
+Request = (
+    RunStep
+    | SendMessage
+    | ChildRequest
+    | Emit
+    | Announce
+    | Sleep
+    | AwaitMessage
+    | AwaitChild
+    | AwaitGroup
+    | StopRequest
+)
+LoggedRequest = RunStep | SendMessage | ChildRequest
+"""Requests whose start is logged as STEP_STARTED, with the digest of their arguments."""
+
+NAME_CHARS_MAX = 200
+FIRST_BRANCH = "0"
+ID_CHARS_MAX = 255  # the limit of all stores for the id of a wait
+RUN_CHARS_MAX = 15  # reserved for `@<run>` at the end of a child's key
+
+
+@dataclass(slots=True, eq=False)
+class Command:
+    """One request of a workflow function and its progress. If it is a wait, parks use the same id."""
+
+    id: str
+    branch: str
+    request: Request
+    digest: str  # hash of the arguments; empty for waits
+    future: WorkflowFuture
+    fingerprint: Fingerprint | None = None  # from replay rules 4 on, the source of `digest`
+    input_digest: str | None = None  # see `digest_input`
+    started_seq: Sequence | None = None  # sequence of its STEP_STARTED, which is part of the idempotency key
+    key: str | None = None  # the idempotency key instead, if it is from before a rerun
+    is_cleanup: bool = False  # an undo, or of a cancelled task; it goes first at a rate
+    kept: Item | None = None  # the old run's outcome, which a rerun takes instead of running it
+    wake_at: Instant | None = None  # deadline of a sleep, once it is in the log, or of a batch with a message
+    tried_by: Token | None = None  # the owner that started it or recorded its last delay or failed attempt
+    attempts: int = 0  # number of failed attempts in the log
+    first_failed_at: Instant | None = None  # when the first of these ended
+    retry_at: Instant | None = None  # when the next attempt may start
+    held_by: str | None = None  # the rate at which the step has a turn at `retry_at`
+    demand: Demand | None = None  # with which the step waits for a budget
+    site: CallSite | None = None  # from which it was made, if the execution has budgets
+    lost_owners: int = 0  # how many were lost during this attempt, up to its last delay
+    ended: bool = False  # its completion is in the log
+    failure: BaseException | None = None  # with which it ended in the log
+    handled_bug: BaseException | None = None  # it was made in an `except` or `finally` clause because of this bug
+    under: tuple[str, ...] = ()  # the ids of the tool calls in which an agent has made it
+
+    @property
+    def open(self) -> bool:
+        """True until the command has a result or the workflow has cancelled it."""
+        return not self.ended and not self.future.done()
+
+    @property
+    def has_undo(self) -> bool:
+        """True for a step whose result registers an undo. An undo has none itself."""
+        return isinstance(self.request, RunStep) and self.request.step.undo is not None and not self.is_undo
+
+    @property
+    def is_undo(self) -> bool:
+        return isinstance(self.request, RunStep) and self.request.undoes is not None
+
+    @property
+    def is_logged(self) -> bool:
+        """True if the log has an event of this command."""
+        return self.started_seq is not None or self.ended
+
+    @property
+    def hides_arguments(self) -> bool:
+        """True if it is a step that gets values which no digest covers, so that another call may look the same."""
+        function = self.request.step.plain if isinstance(self.request, RunStep) else None
+        is_inner = "<locals>" in getattr(function, "__qualname__", "")
+        has_values = any(getattr(function, name, None) for name in ("__closure__", "__defaults__", "__kwdefaults__"))
+        return isinstance(function, partial) or (is_inner and has_values)
+
+    @property
+    def label(self) -> str:
+        """Its type and id, for error messages."""
+        return f"{self.request.TYPE} {self.id}"
+
+    def digest_input(self) -> str:
+        """Return the digest by which a rerun recognises the same call. Empty if an agent's input has no JSON."""
+        if not isinstance(self.request, RunStep) or self.request.step._input is None:
+            return self.digest
+        if self.input_digest is None:
+            self.input_digest = ""
+            with suppress(Exception):  # of any serializer; the step can run all the same
+                self.input_digest = Fingerprint({"": self.request.step._input()}).digest
+        return self.input_digest
+
+    def must_wait(self) -> bool:
+        """Return whether this step or child is a cleanup under a budget, which must never fail for lack of room."""
+        if not cast(WorkflowLoop, self.future.get_loop()).has_budgets:
+            return False
+        return self.is_cleanup or self.is_undo or (self.site is not None and self.site.is_of_cleanup())
+
+    def make_key(self, execution_id: str, incarnation: int) -> str:
+        """Return the idempotency key of a step that has started in this run."""
+        return self.key or f"{execution_id}@{int(incarnation)}/{self.started_seq}"
+
+    def name_argument(self, key: str) -> str:
+        """Return the name of an argument in the fingerprint, for error messages."""
+        return self.request.name_argument(key) if isinstance(self.request, RunStep) else key
+
+    def name_wait(self, nth: int = 0) -> str:
+        """Return the id of the wait for its nth name of a message."""
+        id = f"{self.id}#{nth}" if nth else self.id
+        is_marked = isinstance(self.request, AwaitRequest) and len(id + REQUEST_MARK) <= ID_CHARS_MAX
+        return id + REQUEST_MARK if is_marked else id
+
+    @property
+    def waits(self) -> tuple[Wait, ...]:
+        """The waits to park on, any of which ends the command. Empty if only a running worker can complete it."""
+        match self.request:
+            case RunStep() if self.demand is not None:
+                return (self.demand.wait,)
+            case RunStep() if self.retry_at is not None and self.held_by is not None:
+                return (rates.make_wait(self.held_by, self.retry_at),)
+            case RunStep() if self.retry_at is not None:
+                return (TimerWait(id=self.id, timer=Timer(wake_at=self.retry_at)),)
+            case Sleep(delay_ms=delay_ms, ends_at=ends_at):
+                at = self.wake_at or ends_at
+                return (TimerWait(id=self.id, timer=Timer(wake_at=at, delay_ms=delay_ms if at is None else None)),)
+            case AwaitBatch(types=names, key=key, most=most):
+                id = f"{self.id}{UNREAD_MARK}{1 if self.wake_at is None else most}"
+                unread = MessageWait(id=id, message=Message(name=next(iter(names)), key=key))
+                timer = TimerWait(id=self.id + WITHIN_MARK, timer=Timer(wake_at=self.wake_at))
+                return (unread,) if self.wake_at is None else (unread, timer)
+            case AwaitMessage(types=names, key=key):
+                return tuple(
+                    MessageWait(id=self.name_wait(nth), message=Message(name=name, key=key))
+                    for nth, name in enumerate(names)
+                )
+            case AwaitChild(key=key):
+                return (ChildWait(id=self.id, child=Child(key=key)),)
+            case AwaitGroup():
+                return (GroupWait(id=self.id, group=self.request.group),)
+        return ()
+
+
+def command_of(wait_id: str) -> str:
+    """Return the id of the command that has this wait. It ends before the `#` that `Command.name_wait` may add."""
+    place, slash, index = wait_id.rpartition("/")
+    return place + slash + index.partition("#")[0]
+
+
+class Commands:
+    """All commands of a workflow function. Only the running function adds to them."""
+
+    def __init__(self, loop: WorkflowLoop, converter: Converter, replay: int) -> None:
+        self.loop = loop
+        self.converter = converter
+        self._has_fingerprints = replay > 3
+        self.by_id: dict[str, Command] = {}
+        self.new: list[Command] = []  # in the order of the calls; emptied by `take_new_commands`
+        self.context: object = None  # the workflow function's first argument
+        self.maps: Maps | None = None
+        self.marks_cleanups = replay >= 7  # older event stores would reject the mark
+        self.cleanups = 0  # how many its cancelled tasks have begun
+        self._counts: defaultdict[tuple[str, str], int] = defaultdict(int)
+        loop.call_step = self.call_step
+
+    def call_step(
+        self, step: Step[..., Any, Any], args: tuple[Any, ...], kwargs: dict[str, Any], result_type: Any = UNKNOWN
+    ) -> WorkflowFuture:
+        """Add a command that runs a step, and return the future for its result, by default of the annotated type.
+
+        Raises ValueError if the step's name is too long or unprintable.
+        """
+        if isinstance(step.label, str):
+            _tolerate_label(step.label)
+        if result_type is UNKNOWN:
+            result_type = self.converter.read_result_type(step.plain)
+        request = RunStep(step, Snapshot(args, kwargs, shared=self.context), self.context, result_type)
+        return self.ask(check_name(step.name), request, compared=request.compared)
+
+    def ask(
+        self,
+        name: str,
+        request: Request,
+        future: WorkflowFuture | None = None,
+        *,
+        compared: dict[str, Any] | None = None,
+    ) -> WorkflowFuture:
+        """Add a command and return the future for its result. `compared`: what must be the same in every replay.
+
+        If two commands share a future, the first that ends sets the result. Raises Detached after the function was
+        stopped, and RuntimeError outside a task of the workflow.
+        """
+        future = future or self.loop.create_result()
+        if not self.loop.is_detached:
+            branch = self.branch()
+            nth = self._counts[branch, name]
+            self._counts[branch, name] += 1
+            command = Command(check_id(f"{branch}/{name}/{nth}"), branch, request, "", future)
+            if compared is not None:
+                self._add_digest(command, compared)
+            command.handled_bug = locate_bug(sys.exception())
+            command.under = OPEN_CALLS.get()
+            task = cast(WorkflowTask, asyncio.current_task())
+            self.cleanups += task.note_command(sys.exception())
+            command.is_cleanup = self.marks_cleanups and task.is_of_cleanup
+            if self.loop.has_budgets:
+                command.site = CallSite.capture(task.site)
+            self.add(command)
+            if self.maps and self.maps.is_used:
+                is_routed = isinstance(request, RunStep) and request.step.queue is not None
+                self.maps.count(branch, "routed" if is_routed else request.TYPE, command)
+        return future
+
+    def add(self, command: Command) -> None:
+        """Add a command that has its id."""
+        self.by_id[command.id] = command
+        self.new.append(command)
+
+    def _add_digest(self, command: Command, compared: dict[str, Any]) -> None:
+        if not self._has_fingerprints:
+            assert isinstance(command.request, LoggedRequest | Emit | Announce)
+            command.digest = digest_value(command.request.digested)
+            return
+        try:
+            command.fingerprint = Fingerprint(compared)
+        except UnsupportedValue as error:
+            error.path[:1] = [command.name_argument(str(key)) for key in error.path[:1]]
+            raise error.about(f"the arguments of {command.label}") from None
+        except ValueError as error:  # an integer has thousands of digits
+            raise as_misuse(error) from None
+        command.digest = command.fingerprint.digest
+
+    def check_leaving(self) -> None:
+        """Check that `continue_as_new` is allowed here.
+
+        Raises RuntimeError outside the main task, and Detached after the function was stopped.
+        """
+        self.loop.create_result()
+        if self.branch() != FIRST_BRANCH:
+            raise RuntimeError("continue_as_new must be called in the workflow's main task, not in one that it created")
+
+    def branch(self) -> str:
+        """Return the id of the running task. Raises RuntimeError in a step and in a callback."""
+        if asyncio._get_running_loop() is not self.loop:
+            raise RuntimeError("this ctx call works only in the workflow function, not in a step")
+        branch = self.loop.current_branch()
+        if not branch:
+            raise RuntimeError("steps and ctx calls work only in a task, not in a callback")
+        return branch
+
+    def peek_id(self, name: str) -> str:
+        """Return the id that the running task's next command with this name will get."""
+        branch = self.branch()
+        return f"{branch}/{name}/{self._counts[branch, name]}"
+
+    def describe_latest(self, branch: str) -> str:
+        """Describe the latest command of a branch, for error messages."""
+        asked = [command.label for command in self.by_id.values() if command.branch == branch]
+        return asked[-1] if asked else f"no command in branch {branch}"
+
+
+def check_name(name: str) -> str:
+    """Return `name` if it can be part of a command's id. Raises ValueError if it is empty, too long or unprintable."""
+    if not name or len(name) > NAME_CHARS_MAX or not name.isprintable():
+        raise misuse(f"a name must have 1 to {NAME_CHARS_MAX} printable characters, not {name!r}")
+    return name
+
+
+def _tolerate_label(label: str) -> None:
+    try:
+        check_name(label)
+    except ValueError as error:
+        tolerate(error)
+
+
+def check_key(key: str | None) -> str | None:
+    """Return `key` if a message can have it, or None if any key will do. Raises ValueError for an invalid one."""
+    if key is not None and (rule := text_form(Message, "key").why_not(key)):
+        raise misuse(f"a key {rule}, not {key[:80]!r}")
+    return key
+
+
+def check_id(id: str) -> str:
+    """Return `id` if a wait can have it. Raises ValueError if it is too long."""
+    if len(id) > ID_CHARS_MAX:
+        raise misuse(f"tasks are nested too deeply: the command's id would be too long: {id[:80]}…")
+    return id

@@ -1,0 +1,160 @@
+"""The call of a routed step as data: the input of the child that makes its attempts."""
+
+from __future__ import annotations
+
+import copy
+import dataclasses
+from collections.abc import Callable
+from datetime import timedelta
+from decimal import Decimal
+from inspect import Parameter
+from typing import Any
+
+from loom.client.values.annotations import read_annotation, read_signature
+from loom.client.values.converter import Converter, Packed
+from loom.kernel.model.raw_json import RawJson, encode
+from loom.worker.commands.commands import Command, RunStep
+from loom.worker.rates import Rate
+from loom.worker.retry import DEFAULT_RETRY, Retry, choose_retry
+from loom.worker.steps import Step
+
+Form = dict[str, Any]
+
+_OF_CALLER = (
+    "label",
+    "queue",
+    "record_arguments",
+    "retry",
+    "undo",
+    "_defined",
+    "_part",
+    "_prompt",
+)  # the attributes of a step that `_describe_options` leaves out
+_VARIADIC = (Parameter.VAR_POSITIONAL, Parameter.VAR_KEYWORD)
+
+
+def pack_call(command: Command, execution_id: str, key: str, retry: Retry, converter: Converter) -> Packed:
+    """Return the child's input. `key`: the step's idempotency key. `retry`: the policy for steps without one.
+
+    Raises TypeError if the arguments don't match the parameters or an option can't be stored, and UnsupportedValue.
+    """
+    assert isinstance(command.request, RunStep)
+    step, (args, kwargs) = command.request.step, command.request.copy_arguments()
+    names = _name_parameters(step.plain, len(args), kwargs)
+
+    def pack(place: int | str, value: Any) -> list[RawJson]:
+        subject = f"the argument {names[place]} of step {step.name}"
+        packed = converter.pack(value, subject, read_annotation(step.plain, names[place]))
+        return [packed.json] if packed.types is None else [packed.json, packed.types]
+
+    call = {
+        "args": [pack(index, value) for index, value in enumerate(args)],
+        "kwargs": {name: pack(name, value) for name, value in kwargs.items()},
+        "execution_id": execution_id,
+        "key": key,
+        "attempts": command.attempts,
+        "has_undo": command.has_undo,
+        "is_cleanup": command.is_cleanup,
+        "retry": _describe_retry(step, retry),
+        "options": _describe_options(step),
+    }
+    return Packed(encode([call]))
+
+
+def unpack_arguments(call: Form, step: Step[..., Any, Any], converter: Converter) -> tuple[tuple[Any, ...], Form]:
+    """Return the arguments with the types of the step's parameters. Raises if they don't fit."""
+    names = _name_parameters(step.plain, len(call["args"]), call["kwargs"])
+
+    def unpack(place: int | str, form: Any, types: Any = None) -> Any:
+        subject = f"the argument {names[place]} of step {step.name}"
+        note = None if types is None else RawJson.of(types)
+        try:
+            return converter.unpack(form, note, read_annotation(step.plain, names[place]), subject)
+        except ValueError as error:
+            error.add_note(f"{subject} doesn't fit its annotation:")
+            raise
+
+    args = tuple(unpack(index, *packed) for index, packed in enumerate(call["args"]))
+    return args, {name: unpack(name, *packed) for name, packed in call["kwargs"].items()}
+
+
+def _name_parameters(function: Callable[..., Any], count: int, keywords: Form) -> dict[int | str, str]:
+    """Return the parameter of each index and keyword."""
+    signature = read_signature(function)
+    bound = signature.bind(*range(count), **{keyword: keyword for keyword in keywords})
+    return {
+        place: name
+        for name, places in bound.arguments.items()
+        for place in (places if signature.parameters[name].kind in _VARIADIC else (places,))
+    }
+
+
+# Options. The child's worker has those of the step's definition, so only the others travel.
+
+
+def apply_options(call: Form, step: Step[..., Any, Any]) -> Step[..., Any, Any]:
+    """Return the step with the options of this call, and without a queue."""
+    step = copy.copy(step.defined)
+    vars(step).update({name: _restore(name, form) for name, form in call["options"].items()})
+    step.queue = None
+    step.undo = step if call["has_undo"] else None  # so a cancel spares it; only the caller runs an undo
+    if form := call["retry"]:
+        step.retry = Retry(**form | {"non_retryable": (_match_names(form["non_retryable"]),)})
+    return step
+
+
+def _restore(name: str, form: Any) -> object:
+    if not isinstance(form, dict):
+        return form
+    return {unit: Decimal(amount) for unit, amount in form.items()} if name == "reserve" else Rate(**form)
+
+
+def _describe_options(step: Step[..., Any, Any]) -> Form:
+    defined = vars(step.defined)
+    changed = {name: value for name, value in vars(step).items() if name not in _OF_CALLER}
+    return {name: _describe(step, name, value) for name, value in changed.items() if value is not defined.get(name)}
+
+
+def _describe(step: Step[..., Any, Any], name: str, value: object) -> object:
+    if isinstance(value, timedelta):
+        return value.total_seconds()
+    if name == "reserve" and isinstance(value, dict):
+        return {unit: str(amount) for unit, amount in value.items()}
+    if isinstance(value, Rate):
+        return {each.name: _describe(step, name, getattr(value, each.name)) for each in dataclasses.fields(value)}
+    if value is None or isinstance(value, str | int | float):
+        return value
+    raise TypeError(
+        f"the option {name} of this call has a function or object, which the workers of the queue {step.queue} don't "
+        f"get: set it in the @loom.step of {step.name}"
+    )
+
+
+def _describe_retry(step: Step[..., Any, Any], default: Retry) -> Form | None:
+    """Return the policy of the call, or else of the caller's workflow or worker. None: the child's worker has it."""
+    retry = choose_retry(step.retry, default)
+    if retry is step.defined.retry or (retry is DEFAULT_RETRY and step.retry is step.defined.retry):
+        return None
+    form = {each.name: getattr(retry, each.name) for each in dataclasses.fields(retry)}
+    if form["max_attempts"] is DEFAULT_RETRY.max_attempts:
+        del form["max_attempts"]
+    names = [[each.__module__, each.__qualname__] for each in form.pop("non_retryable")]
+    return {name: _describe(step, "retry", value) for name, value in form.items()} | {"non_retryable": names}
+
+
+def _match_names(names: list[list[str]]) -> type[BaseException]:
+    """Return a class whose instances are those of the classes with these names. Nothing is imported for a name."""
+
+    class Named(type):
+        def __instancecheck__(cls, error: object) -> bool:
+            return any(_is_named(each, *name) for each in type(error).__mro__ for name in names)
+
+    class NonRetryable(Exception, metaclass=Named):
+        pass
+
+    return NonRetryable
+
+
+def _is_named(cls: type, module: str, name: str) -> bool:
+    """One worker may run as a script the file that the other imports."""
+    return cls.__qualname__ == name and (module == cls.__module__ or "__main__" in (module, cls.__module__))

@@ -1,0 +1,646 @@
+"""The event log of an execution for the worker that owns it. All its calls to the store go through here."""
+
+from __future__ import annotations
+
+import asyncio
+import logging
+import secrets
+from collections.abc import AsyncIterator, Callable, Iterable, Sequence
+from contextlib import suppress
+from functools import partial
+from operator import attrgetter
+from random import Random
+from typing import TypeVar
+
+from loom import tracing
+from loom.buckets.port import Bucket
+from loom.client.values import Codec
+from loom.client.values.objects import try_once
+from loom.client.values.storage import INLINE_BYTES, Values
+from loom.errors import (
+    AlreadyDecided,
+    Contended,
+    Forbidden,
+    IllegalTransition,
+    Invalid,
+    LimitReached,
+    NotFound,
+    OwnershipLost,
+    Refused,
+    StoreUnavailable,
+    Superseded,
+    Unauthenticated,
+)
+from loom.ids import Instant
+from loom.ids import Sequence as Seq
+from loom.kernel import calls as c
+from loom.kernel.model.backoff import full_jitter_ms
+from loom.kernel.model.debounce import merge_starts
+from loom.kernel.model.events import Event, EventKind, NewEvent, kind_of
+from loom.kernel.model.objects import read_pointer
+from loom.kernel.model.parks import Wait
+from loom.kernel.model.raw_json import RawJson
+from loom.kernel.model.store_limits import Limits, filling_of
+from loom.kernel.rules.carried_events import can_carry
+from loom.kernel.rules.sizes import size_of
+from loom.stores.event_store import EventStore
+from loom.wire.codec import decode_answer
+from loom.worker.event_log import event_factory
+from loom.worker.event_log.batches import Batch
+from loom.worker.event_log.bucket_retries import BucketRetries
+from loom.worker.event_log.gates import Gates
+from loom.worker.event_log.key_samples import KeySamples
+from loom.worker.event_log.pickup import Pickup
+from loom.worker.event_log.run_trace import RunTrace
+from loom.worker.leases.lease import Lease, Nobody
+from loom.worker.leases.renewals import LeaseRenewer
+from loom.worker.replay import defaults
+from loom.worker.replay.child_waits import NO_MARKS, Marks
+from loom.worker.replay.instance import WorkflowInstance
+from loom.worker.replay.log_records import count_logged
+
+_COPIED = frozenset({EventKind.MESSAGE_CONSUMED, EventKind.CHILD_OUTCOME})
+"""The store writes the payload of these kinds, so the worker reads them back after an append."""
+_FROM_A_RESUME = _COPIED | {EventKind.EXECUTION_RESUMED}
+
+PAGE = 1_000
+CARRIED_BYTES = 64 << 10  # of the events that travel with another call, and of the inputs of its children
+
+_Answer = TypeVar("_Answer")
+
+logger = logging.getLogger("loom.worker.owned_log")
+
+
+class EventRejected(Exception):
+    """The store won't accept an event or a wait: it is malformed or over a limit. `__cause__` is the store's error."""
+
+
+class Unreadable(Exception):
+    """The store renews the lease, but keeps failing to return data that the execution needs."""
+
+
+class OwnedLog:
+    """Writes events and passes them to the workflow function.
+
+    `append` writes first. `record` passes the event on at once and writes it later: with the next append, or before any
+    other call (loop rule 2). Executions with the first two sets of replay rules write everything first, and read what
+    others have written before they pass on their own events.
+
+    Contended calls are retried with the same idempotency key while the lease is valid. Errors:
+
+    - OwnershipLost, from every method: another worker may own the execution. Nothing was written.
+    - EventRejected, from methods that write: the store won't accept an event or a wait.
+    - Unreadable, from methods that read: the store kept failing while the lease was renewed twice.
+    """
+
+    def __init__(
+        self,
+        store: EventStore,
+        claimed: c.Claimed,
+        instance: WorkflowInstance,
+        *,
+        renewals: LeaseRenewer,
+        limits: Limits,
+        rng: Random,
+        valid_until: float,
+        trace: RunTrace,
+        codec: Codec | None,
+        bucket: Bucket | None,
+        samples: KeySamples | None,
+        gates: Gates,
+    ) -> None:
+        self.credential = claimed.credential
+        self.last_seq = Seq(0)  # the last written event that the workflow function has
+        self.last_event_at = claimed.head.status_at  # of the log that `replay` has read
+        self.cancel_seq = claimed.head.cancel_seq  # the newest cancel request, whether the workflow has seen it or not
+        self.pending = claimed.pending  # the last report
+        self.has_unchecked_work = True  # until `take_pending_work`
+        self.wake = asyncio.Event()  # set by each report, and when a step ends
+        on_coded = None if samples is None else samples.add
+        own = claimed.credential
+        self.retries = None if bucket is None else BucketRetries(own, rng, self.check_owned, Unreadable)
+        ask, persist = (self._ask, try_once) if self.retries is None else (self._ask_for_values, self.retries.persist)
+        self.values = Values(ask, own.namespace, codec, claimed.head.subject, on_coded, bucket=bucket, persist=persist)
+        self._store = store
+        self._instance = instance
+        self._spent: dict[str, str] = {}  # steps whose end is recorded, with their checkpoints; for the next append
+        self._settlements: tuple[c.Settlement, ...] = ()  # of attempts whose end is recorded; for the next append
+        self._board = instance.context.board
+        self._claimed_log = claimed.log  # emptied by `replay`
+        self._claimed_seq = claimed.head.last_seq
+        self._lease = Lease(claimed.credential, valid_until, self)
+        self._renewals = renewals
+        self._limits = limits
+        self._rng = rng
+        self._trace = trace
+        self._gates = gates
+        self._pickup = Pickup(claimed)
+        self._lost: Exception | None = None
+        self._unwritten = Batch(limits)  # events that the workflow function has, but the store does not
+        self._is_write_first = (
+            claimed.head.replay_rules < 3
+        )  # old replay rules: others' events have a place in the replay
+        self._codes_everything = claimed.head.replay_rules > 3  # workers for older rules only decode values
+
+    def start_renewing(self) -> None:
+        """Start renewing the lease."""
+        self._renewals.start_renewing(self._lease)
+
+    def close(self) -> None:
+        """Stop renewing the lease, which isn't released. Break reference cycles, so that memory is freed at once."""
+        self._renewals.stop_renewing(self._lease)
+        self._lease.listener = Nobody()
+        self.retries = None
+        del self.values
+
+    # Called by the lease renewer.
+
+    def on_pending_work(self, pending: c.PendingWork) -> None:
+        """Store a report about messages, outcomes and cancel requests, and wake the run."""
+        self.pending = pending
+        self.has_unchecked_work = True
+        self.cancel_seq = pending.cancel_seq or self.cancel_seq
+        self.wake.set()
+
+    def on_lease_lost(self, error: Exception) -> None:
+        """Remember that the worker may no longer own the execution, and wake the run. The first cause is kept."""
+        self._lost = self._lost or error
+        self.wake.set()
+
+    def take_pending_work(self) -> c.PendingWork:
+        """Return the pending work reported since the last call, or an empty PendingWork.
+
+        Before the first report, assume that there are messages and outcomes.
+        """
+        if not self.has_unchecked_work:
+            return c.PendingWork()
+        self.has_unchecked_work = False
+        return self.pending or c.PendingWork(messages=True, outcomes=True)
+
+    def has_unseen_cancel(self) -> bool:
+        """Return whether there is a cancel request that the workflow function hasn't got yet."""
+        return self.cancel_seq is not None and self.cancel_seq != self._instance.seen_cancel_seq
+
+    def check_owned(self) -> None:
+        """Raise OwnershipLost if another worker may own the execution."""
+        if self._lost is not None:
+            raise OwnershipLost(str(self._lost)) from self._lost
+
+    # Reading.
+
+    async def replay(self, first_seq: int = 1) -> None:
+        """Pass the log from `first_seq` on to the workflow function: what came with the claim, and what is missing.
+
+        Others may have written events since the claim. The store reports what the worker needs of them as pending work.
+        """
+        text, self._claimed_log = self._claimed_log, None
+        self.last_seq = Seq(first_seq - 1)
+        events = [event for event in (_decode_log(text) if text else ()) if event.seq >= first_seq]
+        if events and events[0].seq > first_seq:  # only the tail
+            events = []
+        if (last_seq := Seq(self.last_seq + len(events))) < self._claimed_seq:
+            events += [event async for page in self._read_pages(last_seq) for event in page]
+        if EventKind.EXECUTION_DEBOUNCED in map(attrgetter("kind"), events):
+            events = merge_starts(events)
+        self._instance.context.preview(events)
+        self.last_event_at = events[-1].recorded_at if events else self.last_event_at
+        for event in filter(defaults.may_hold, events):
+            self._instance.preview(await self.values.read_event(event))
+        if logged := count_logged(events):  # an earlier owner has logged the function's lines for these
+            self._instance.loop.is_replaying = True
+            await self.apply(events[:logged])
+            self._instance.loop.is_replaying = False
+        await self.apply(events[logged:])
+
+    async def catch_up(self, last: int | None = None) -> None:
+        """Read new events, up to `last` or to the end of the log, and pass them to the workflow function."""
+        async for events in self._read_pages(self.last_seq, last):
+            await self.apply(events)
+
+    async def _read_pages(self, after: Seq, last: int | None = None) -> AsyncIterator[Sequence[Event]]:
+        while last is None or after < last:
+            log = await self.ask(self._make_read_call(after, PAGE if last is None else min(PAGE, last - after)))
+            yield log.events
+            if not log.events or (after := log.events[-1].seq) >= log.last_seq:
+                return
+
+    def _make_read_call(self, after: Seq, limit: int) -> c.ReadEvents:
+        own = self.credential
+        return c.ReadEvents(
+            namespace=own.namespace,
+            execution_id=own.execution_id,
+            incarnation=own.incarnation,
+            from_seq=Seq(after + 1),
+            limit=limit,
+        )
+
+    async def apply(self, events: Sequence[Event]) -> None:
+        """Pass consecutive events to the workflow function. Raises NonDeterminism or NotReplaySafe, as it does.
+
+        A large value is read just before its event, so that a page of them isn't in memory at once.
+        """
+        ready: list[Event] = []
+        for event in events:
+            read = await self.values.read_event(event) if kind_of(event.kind) else event  # emitted ones aren't parsed
+            if len(read.payload) > INLINE_BYTES and ready:
+                await in_callback(partial(self._apply_now, ready))
+                ready = []
+            ready.append(read)
+        await in_callback(partial(self._apply_now, ready))
+
+    def _apply_now(self, events: Iterable[Event]) -> None:
+        for event in events:
+            self._observe(event)
+            self._instance.apply(event)
+
+    def _observe(self, event: Event) -> None:
+        before, self.last_seq = self.last_seq, event.seq
+        self._trace.observe(event)
+        self._pickup.observe(event)
+        if filling_of(event.seq, self._limits) and self._is_new_event(event):
+            self._warn_of_filling(before, event.seq)
+
+    def _is_new_event(self, event: Event) -> bool:
+        """Return whether the event is new to all workers: written under this claim, or by the resume that led to it."""
+        token = self.credential.token
+        return event.fence == token or (event.fence == token - 1 and event.kind in _FROM_A_RESUME)
+
+    def _warn_of_filling(self, before: Seq, seq: Seq) -> None:
+        """Log a warning each time the event log reaches another threshold of its size limit."""
+        percent = filling_of(seq, self._limits)
+        if percent != filling_of(before, self._limits):
+            logger.warning(
+                "%s: its event log has %d of %d events (%d percent); use ctx.continue_as_new before it is full",
+                self.credential,
+                seq,
+                self._limits.log_events,
+                percent,
+            )
+
+    # Writing.
+
+    async def record(self, event: NewEvent) -> None:
+        """Pass an event to the workflow function and write it later. It is lost if the worker dies before that."""
+        if self._is_write_first:
+            return await self.append(event)
+        if not self._unwritten.add(event):
+            await self.flush()
+            self._unwritten.add(event)
+        given = await self.values.read_event(self._as_written(event, self.last_seq + len(self._unwritten.events)))
+        await in_callback(lambda: self._instance.apply(given))
+
+    def withdraw(self) -> bool:
+        """Drop the event of the last `record`, and return True. Return False if it is written already.
+
+        The workflow function has the event, so it must not continue.
+        """
+        if not self._unwritten.events:
+            return False
+        self._unwritten.remove_last()
+        return True
+
+    async def record_cancel(self, now: Instant, *, is_idle: bool) -> None:
+        """Pass the newest cancel request to the workflow function. `is_idle`: no attempt can be under way."""
+        if self._is_write_first:
+            return await self.catch_up()
+        assert self.cancel_seq is not None
+        await self.record(event_factory.cancel_heard(self.cancel_seq, now, is_idle=is_idle))
+
+    @property
+    def has_unwritten(self) -> bool:
+        """True if there are recorded events that aren't written yet. A new status goes with the next park or append."""
+        return bool(self._unwritten.events)
+
+    async def flush(self) -> None:
+        """Write the recorded events and settlements, if there are any."""
+        if self.has_unwritten:
+            await self.write()
+        elif self._settlements:
+            own, due, self._settlements = self.credential, self._settlements, ()
+            await self._ask(
+                c.Settle(namespace=own.namespace, execution_id=own.execution_id, credential=own, settlements=due)
+            )
+
+    async def write_status(self) -> None:
+        """Write the status if it is new, and no event or park is about to take it along."""
+        own, meta = self.credential, self._board.unwritten
+        if meta is None:
+            return
+        call = c.SetMeta(
+            namespace=own.namespace,
+            execution_id=own.execution_id,
+            credential=own,
+            meta=meta.meta,
+            tags=meta.tags,
+            state=meta.state,
+        )
+        await self._write_call(call)
+        self._board.mark_written(meta)
+
+    async def compare_status(self) -> None:
+        """Find out after a replay whether the store has the status that the workflow function has set again."""
+        if self._board.unwritten is not None:
+            own = self.credential
+            call = c.ReadMeta(namespace=own.namespace, execution_id=own.execution_id, incarnation=own.incarnation)
+            self._board.compare(await self._ask(call))
+
+    async def append(self, *events: NewEvent, ignore_outcomes: tuple[str, ...] = ()) -> None:
+        """Write events, then pass them to the workflow function.
+
+        `ignore_outcomes`: keys of children that nothing waits for any more.
+        """
+        first_seq = await self.write(*events, ignore_outcomes=ignore_outcomes)
+        if any(event.kind in _COPIED for event in events):
+            await self.catch_up(first_seq + len(events) - 1)
+        else:
+            await self._apply_written(events, first_seq)
+
+    async def apply_recorded(self, kind: EventKind, payload: RawJson, seq: Seq) -> None:
+        """Pass an event to the workflow function that another call of this worker has written at `seq`."""
+        await self._apply_written([NewEvent(kind=kind, payload=payload)], seq)
+
+    async def _apply_written(self, events: Sequence[NewEvent], first_seq: Seq) -> None:
+        if self._is_write_first:
+            await self.catch_up(first_seq - 1)
+        await self.apply([self._as_written(event, first_seq + nth) for nth, event in enumerate(events)])
+
+    async def write(self, *events: NewEvent, ignore_outcomes: tuple[str, ...] = ()) -> Seq:
+        """Write the recorded events and then `events`, without passing `events` on. Return the first one's sequence.
+
+        If the store rejects them, write the recorded events one by one, up to the one that it rejects.
+        """
+        recorded = tuple(self._unwritten.events)
+        if not self._unwritten.add(*events):
+            await self.flush()
+            recorded = ()
+        self._unwritten = Batch(self._limits)
+        try:
+            first_seq = await self._write((*recorded, *events), ignore_outcomes)
+        except EventRejected:
+            for event in recorded:
+                await self._write((event,))
+            raise
+        except (AlreadyDecided, IllegalTransition):  # another caller was first: the run goes on without `events`
+            self._unwritten.add(*recorded if events else ())
+            raise
+        self._observe_written(recorded, first_seq)
+        return Seq(first_seq + len(recorded))
+
+    def _observe_written(self, recorded: Iterable[NewEvent], first_seq: int) -> None:
+        for nth, event in enumerate(recorded):
+            self._observe(self._as_written(event, first_seq + nth))
+
+    async def _code(self, events: Iterable[NewEvent]) -> tuple[NewEvent, ...]:
+        return tuple([await self.values.code_event(event) for event in events] if self._codes_everything else events)
+
+    async def _write(self, events: tuple[NewEvent, ...], ignore_outcomes: tuple[str, ...] = ()) -> Seq:
+        events = await self._code(events)
+        own, meta = self.credential, self._board.unwritten
+        call = c.Append(
+            namespace=own.namespace,
+            execution_id=own.execution_id,
+            credential=own,
+            batch_id=secrets.token_hex(16),
+            events=events,
+            ignore_outcomes=ignore_outcomes,
+            set_meta=meta,
+            delete_transcripts=tuple(self._spent.values()),
+            end_reports=tuple(self._spent),
+            settlements=self._settlements,
+        )
+        appended = await self._write_call(call)
+        self._settlements = ()
+        for step in call.end_reports:
+            self._spent.pop(step)
+        if meta is not None:
+            self._board.mark_written(meta)
+        self.on_pending_work(appended.pending)
+        return appended.first_seq
+
+    def _as_written(self, event: NewEvent, seq: int) -> Event:
+        return Event(
+            seq=Seq(seq),
+            kind=event.kind,
+            payload=event.payload,
+            types=event.types,
+            fence=self.credential.token,
+            kernel=False,
+            recorded_at=Instant(0),  # unknown here; the payloads that need a time contain it
+        )
+
+    async def save_checkpoint(self, ref: str, data: bytes) -> None:
+        """Save the checkpoint of a running step."""
+        own, data = self.credential, self.values.code_checkpoint(data) if self._codes_everything else data
+        call = c.PutTranscript(
+            namespace=own.namespace, execution_id=own.execution_id, credential=own, ref=ref, data=data
+        )
+        await self._ask(call)
+
+    async def read_checkpoint(self, ref: str) -> bytes | None:
+        """Return the checkpoint that the last owner of the step has saved, or None."""
+        own = self.credential
+        call = c.ReadTranscript(
+            namespace=own.namespace, execution_id=own.execution_id, incarnation=own.incarnation, ref=ref
+        )
+        try:
+            data = (await self._ask(call)).data
+        except NotFound:
+            return None
+        return self.values.read_checkpoint(data) if self._codes_everything else data
+
+    async def report(self, step: str, start: int, values: RawJson) -> None:
+        """Store values that a running step has reported."""
+        own = self.credential
+        call = c.AddReport(
+            namespace=own.namespace,
+            execution_id=own.execution_id,
+            credential=own,
+            step=step,
+            start=start,
+            values=self.values.code_reports(values) if self._codes_everything else values,
+        )
+        await self._ask(call)
+
+    async def ask_aside(self, call: c.Call[_Answer]) -> _Answer:
+        """Make a call for a step. Unlike `ask` this writes no events, so another task than the run may call it."""
+        return await self._ask(call)
+
+    def settle(self, settlement: c.Settlement) -> None:
+        """Settle a reservation with the append that writes the recorded end of its attempt."""
+        self._settlements += (settlement,)
+
+    def forget_step(self, step: str, checkpoint: str) -> None:
+        """Delete the reports and the checkpoint of a step with the append that writes its end, or with the next one."""
+        self._spent[step] = checkpoint
+
+    # Calls that take the recorded events along.
+
+    @property
+    def can_carry(self) -> bool:
+        """True if the recorded events can travel with a park or a start of children, instead of being written first."""
+        is_possible = self._gates.has_replay_5 and not self._is_write_first and not (self._spent or self._settlements)
+        return is_possible and self._unwritten.bytes <= CARRIED_BYTES and all(map(can_carry, self._unwritten.events))
+
+    async def start_children(self, events: Sequence[NewEvent], children: Sequence[c.NewChild]) -> list[c.ChildStarted]:
+        """Write the recorded events and `events`, and start the children, all in one call. Pass `events` on.
+
+        Return an empty list if that isn't possible, for example because a key has a child. Nothing was written then.
+        """
+        own, recorded = self.credential, self._unwritten.events
+        is_small = sum(size_of(child.input, child.types) for child in children) <= CARRIED_BYTES
+        is_small &= len(recorded) + len(events) <= self._limits.append_events
+        if not is_small or not self.can_carry or self._board.unwritten is not None:
+            return []
+        call = c.StartChildren(
+            namespace=own.namespace,
+            execution_id=own.execution_id,
+            credential=own,
+            children=tuple(children),
+            events=await self._code((*recorded, *events)),
+        )
+        try:
+            with self._trace.anticipate(len(call.events)):
+                answer = await self._ask(call)
+        except (Refused, Invalid):
+            return []
+        started = [item for item in answer.items if item is not None]
+        if started:
+            assert started[0].seq is not None, "with events, all children are new"
+            first_seq = Seq(started[0].seq - len(events))
+            self._mark_carried(first_seq)
+            await self._apply_written(events, first_seq)
+        if answer.pending is not None:
+            self.on_pending_work(answer.pending)
+        return started
+
+    def _mark_carried(self, next_seq: int) -> None:
+        """Note that the recorded events have been written, right before `next_seq`."""
+        recorded, self._unwritten = self._unwritten.events, Batch(self._limits)
+        self._observe_written(recorded, next_seq - len(recorded))
+
+    async def park(self, waits: Iterable[Wait], seen_cancel_seq: Seq | None, marks: Marks = NO_MARKS) -> c.Parked:
+        """Park the execution until one of `waits` is satisfied. The worker no longer owns it afterwards."""
+        waits = tuple(waits)
+        if not self.can_carry:
+            await self.flush()
+        if self._gates.has_replay_5:
+            with suppress(EventRejected):  # an older store may be back; if not, separate calls show what is wrong
+                return await self._park(waits, seen_cancel_seq, marks, take_outcomes=True)
+        await self.flush()
+        return await self._park(waits, seen_cancel_seq, marks, take_outcomes=False)
+
+    async def _park(
+        self, waits: tuple[Wait, ...], seen_cancel_seq: Seq | None, marks: Marks, *, take_outcomes: bool
+    ) -> c.Parked:
+        own, meta = self.credential, self._board.unwritten
+        call = c.Park(
+            namespace=own.namespace,
+            execution_id=own.execution_id,
+            credential=own,
+            batch_id=secrets.token_hex(16),
+            waits=waits,
+            seen_cancel_seq=seen_cancel_seq,
+            begun=marks.begun,
+            ceased=marks.ceased,
+            set_meta=meta,
+            events=await self._code(self._unwritten.events),
+            take_outcomes=take_outcomes,
+        )
+        with tracing.park(own.execution):
+            parked = await self._write_call(call)
+            tracing.annotate(park_seq=parked.park_seq)
+        self._mark_carried(parked.park_seq)
+        if meta is not None:
+            self._board.mark_written(meta)
+        self._warn_of_filling(self.last_seq, parked.park_seq)
+        return parked
+
+    async def _write_call(self, call: c.Call[_Answer]) -> _Answer:
+        """Make a call with data from the workflow. Raises EventRejected if the store rejects that data.
+
+        Missing permissions are no fault of the workflow, so Unauthenticated and Forbidden are raised unchanged.
+        """
+        try:
+            return await self._ask(call)
+        except (Unauthenticated, Forbidden):
+            raise
+        except (Invalid, LimitReached) as error:
+            raise EventRejected(str(error)) from error
+
+    async def release(self, *, delay_ms: int | None = None, failure: str | None = None) -> None:
+        """Release the execution without writing an event.
+
+        `delay_ms`: how long nobody can claim it. `failure`: why this worker couldn't run it.
+        """
+        own = self.credential
+        call = c.Release(
+            namespace=own.namespace,
+            execution_id=own.execution_id,
+            credential=own,
+            delay_ms=delay_ms,
+            failure=failure,
+        )
+        await self.ask(call)
+
+    async def ask(self, call: c.Call[_Answer]) -> _Answer:
+        """Write the recorded events, then make a call to the store and return its result."""
+        await self.flush()
+        return await self._ask(call)
+
+    async def _ask_for_values(self, call: c.Call[_Answer]) -> _Answer:
+        """Write the recorded events before an upload. It may take long, and a crash meanwhile would lose them."""
+        is_upload = isinstance(call, c.PutValue) and read_pointer(call.data) is not None
+        return await (self.ask(call) if is_upload else self._ask(call))
+
+    async def _ask(self, call: c.Call[_Answer]) -> _Answer:
+        """Make a call, with retries. If the lease has expired, for example during a suspend, renew it first."""
+        attempt, renewals = 0, self._lease.renewals
+        while True:
+            self.check_owned()
+            if asyncio.get_running_loop().time() >= self._lease.valid_until:
+                await self._renewals.renew(self._lease)
+                self.check_owned()
+            try:
+                result = await self._store.ask(call)
+                if not isinstance(call, c.Query):
+                    self._pickup.record_first_write()
+                return result
+            except Superseded as error:
+                self.on_lease_lost(error)
+            except Contended as error:
+                if (
+                    isinstance(call, c.Query)
+                    and isinstance(error, StoreUnavailable)
+                    and self._lease.renewals > renewals + 1
+                ):
+                    raise Unreadable(str(error)) from error
+                logger.debug("retrying %s: %s", type(call).__name__, error)
+                await asyncio.sleep(full_jitter_ms(attempt, self._rng) / 1000)
+                attempt += 1
+
+
+def _decode_log(text: str) -> tuple[Event, ...]:
+    """Return the events of a log that came with a claim. None if it is damaged: the store's response says how."""
+    try:
+        return decode_answer(c.Log, text.encode()).events
+    except Invalid:
+        return ()
+
+
+async def in_callback(act: Callable[[], _Answer]) -> _Answer:
+    """Run `act` in a plain callback of this loop, not in a task, and return its result (loop rule 8)."""
+    loop = asyncio.get_running_loop()
+    future: asyncio.Future[_Answer] = loop.create_future()
+
+    def run() -> None:
+        try:
+            result = act()
+        except BaseException as error:
+            if not future.done():
+                future.set_exception(error)
+        else:
+            if not future.done():
+                future.set_result(result)
+
+    loop.call_soon(run)
+    return await future

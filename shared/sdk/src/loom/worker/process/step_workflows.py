@@ -1,0 +1,86 @@
+"""The workflows with which a worker runs routed steps. Each execution of one is a child that makes one step's attempts.
+
+`kernel/model/routed_steps.py` describes the caller's log, and `run/routed_steps.py` has the caller's part.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import logging
+from collections.abc import Iterable, Iterator
+from contextlib import suppress
+from typing import Any
+
+from loom.errors import StepFailed
+from loom.kernel.model.routed_steps import WORKFLOW_PREFIX
+from loom.kernel.store.digests import digest_of_text
+from loom.worker.commands.commands import RunStep
+from loom.worker.commands.routed_calls import apply_options, unpack_arguments
+from loom.worker.commands.snapshots import Snapshot
+from loom.worker.context import Context
+from loom.worker.registry import Workflow
+from loom.worker.step_options.routing import check_queue
+from loom.worker.steps import Step
+
+Work = Workflow[..., Any] | Step[..., Any, Any]
+"""A workflow or a routed step, as a worker gets them."""
+
+logger = logging.getLogger("loom.worker.registry")
+
+
+class StepWorkflow(Workflow[..., Any]):
+    """The workflow for a step. Its execution ends with the step's own result or failure, even after a cancel."""
+
+    serves_step = True
+
+    def __init__(self, step: Step[..., Any, Any]) -> None:
+        async def serve(ctx: Context, call: Any) -> None:
+            try:
+                with suppress(StepFailed):
+                    await _call_step(ctx, step, call)
+            except asyncio.CancelledError:
+                await ctx.sleep(0)  # begins when the step has left its function, which the caller's cleanup awaits
+                raise
+
+        super().__init__(serve, WORKFLOW_PREFIX + step.name, "0")
+
+
+def _call_step(ctx: Context, step: Step[..., Any, Any], call: Any) -> asyncio.Future[Any]:
+    """Add the step's command. Its arguments are in the input, so a replay needn't compare them."""
+    commands = ctx._commands
+    arguments = Snapshot(*unpack_arguments(call, step, commands.converter), shared=ctx)
+    result_type = commands.converter.read_result_type(step.plain)
+    request = RunStep(apply_options(call, step), arguments, ctx, result_type, caller=call["execution_id"])
+    future = commands.ask(step.name, request, compared={})
+    command = commands.new[-1]
+    command.key, command.attempts, command.is_cleanup = call["key"], call["attempts"], call["is_cleanup"]
+    return future
+
+
+def list_workflows(work: Iterable[Work], queue: str) -> Iterator[Workflow[..., Any]]:
+    """Yield the workflows of a worker of this queue. Raises the errors of `check_queue`.
+
+    It also runs a step that no longer has the queue, because calls from before the deploy may wait there.
+    """
+    seen = set()
+    for each in work:
+        if not isinstance(each, Step) or (each.queue is None and queue == "default"):
+            yield each  # type: ignore[misc]  # `register` refuses such a step
+        elif each.defined not in seen:
+            seen.add(each.defined)
+            check_queue(queue, each.name, each.plain)
+            if each.queue not in (None, queue):
+                logger.warning("new calls of step %s go to the queue %s, not to %s", each.name, each.queue, queue)
+            yield StepWorkflow(each)
+
+
+def split_by_queue(work: Iterable[Work], options: dict[str, Any]) -> list[tuple[list[Work], dict[str, Any]]]:
+    """Return the work and the options of each worker in a process that serves all queues, the workflows' first."""
+    queue, name = options.get("queue", "default"), options.get("name")
+    by_queue: dict[str, list[Work]] = {queue: []}
+    for each in work:
+        by_queue.setdefault((each.queue if isinstance(each, Step) else None) or queue, []).append(each)
+    own = by_queue.pop(queue)
+    names = {other: name and f"{name}-{digest_of_text(other)[:8]}" for other in by_queue}
+    others = [(steps, {**options, "queue": other, "name": names[other]}) for other, steps in by_queue.items()]
+    return [(own, options), *others] if own or not others else others

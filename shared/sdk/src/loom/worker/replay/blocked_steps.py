@@ -1,0 +1,63 @@
+"""The steps of a workflow function that wait for an operator, according to its event log."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from itertools import islice
+from typing import Any
+
+from loom.client.values.failures import read_failure
+from loom.errors import StepFailed
+from loom.kernel.store.blocked_steps import MEMBER
+from loom.worker.commands.bugs import explain_error, outline_error
+from loom.worker.commands.commands import Command, RunStep
+
+NAMED_MAX = 10  # in the reason of a park
+
+
+class BlockedSteps:
+    """Steps with `then="block"` whose last attempt has failed. The function doesn't see that, and goes on without them.
+
+    A step that the function cancels no longer counts.
+    """
+
+    def __init__(self) -> None:
+        self._errors: dict[Command, StepFailed] = {}
+        self._is_at_operator = False  # the last park waits for an operator
+
+    def __contains__(self, command: Command) -> bool:
+        return command in self._errors
+
+    def __iter__(self) -> Iterator[tuple[Command, StepFailed]]:
+        return ((command, error) for command, error in self._errors.items() if command.open)
+
+    def __bool__(self) -> bool:
+        return bool(self._errors) and any(True for _ in self)
+
+    def apply_retry(self, command: Command, payload: Any) -> None:
+        """Note a failed attempt at this step."""
+        assert isinstance(command.request, RunStep)
+        self._errors.pop(command, None)
+        if payload.get(MEMBER):
+            self._errors[command] = StepFailed(command.request.step.name, *read_failure(payload["failure"]))
+
+    def apply_park(self, payload: Any) -> None:
+        """Note whether a park waits for an operator."""
+        self._is_at_operator = any("operator" in wait for wait in payload["waits"])
+
+    def apply_resume(self, payload: Any) -> None:
+        """Give each step another attempt, unless only a child, a timer or a message has ended the park."""
+        if self._is_at_operator or payload.get("by") == "operator":
+            self.release()
+
+    def release(self) -> None:
+        """Give each step another attempt."""
+        self._errors.clear()
+
+    def explain(self) -> tuple[str, str]:
+        """Return the reason for the block, and an outline without the error's message. There must be a step."""
+        steps = list(self)
+        ids = ", ".join(command.id for command, _ in islice(steps, NAMED_MAX))
+        more = f" and {len(steps) - NAMED_MAX} more" if len(steps) > NAMED_MAX else ""
+        others = f" (the first of {len(steps)} blocked steps: {ids}{more})" if len(steps) > 1 else ""
+        return explain_error(steps[0][1]) + others, outline_error(steps[0][1]) + others

@@ -1,0 +1,45 @@
+"""The cause of the error with which a workflow function has ended. A rerun cuts the log there."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping
+from typing import Any
+
+from loom.errors import MessageTimeout
+from loom.worker.commands.commands import Command, Sleep
+from loom.worker.event_loop.waiting import SLEEP_OF_TIMEOUT
+
+CAUSES_MAX = 20  # of an exception group
+
+
+def list_causes(error: BaseException, commands: Iterable[Command], outcomes: Mapping[str, Any]) -> list[str]:
+    """Return the ids of the commands and the keys of the children whose errors are this one, or have led to it.
+
+    `outcomes`: those of the children, by key. An error that was being handled when one of these came doesn't count.
+    """
+    sources = {id(outcome): key for key, outcome in outcomes.items() if isinstance(outcome, BaseException)}
+    last_timeout = None
+    for command in commands:
+        if command.failure is not None:
+            sources[id(command.failure)] = command.id
+        if isinstance(command.request, Sleep) and command.ended:
+            sources[id(command.future)] = command.id
+            last_timeout = command.id if "~timeout/" in command.id and command.failure is None else last_timeout
+    return list(dict.fromkeys(_follow(error, sources, last_timeout)))[:CAUSES_MAX]
+
+
+def _follow(error: BaseException, sources: dict[int, str], last_timeout: str | None) -> Iterator[str]:
+    """`last_timeout`: the latest of an approval, which raises its own MessageTimeout."""
+    waiting, seen = [error], set()
+    while waiting:
+        each = waiting.pop()
+        if id(each) in seen:
+            continue
+        seen.add(id(each))
+        source = sources.get(id(vars(each).get(SLEEP_OF_TIMEOUT, each)))
+        if source := source or (last_timeout if isinstance(each, MessageTimeout) else None):
+            yield source
+        elif isinstance(each, BaseExceptionGroup):
+            waiting += reversed(each.exceptions)
+        elif (earlier := each.__cause__ or each.__context__) is not None:
+            waiting.append(earlier)

@@ -1,0 +1,792 @@
+"""Replay: pass the events of the log to a workflow function one at a time, and compare them with its commands."""
+
+from __future__ import annotations
+
+import asyncio
+from contextlib import suppress
+from itertools import chain
+from typing import Any, NamedTuple
+
+from loom.client.values.converter import Packed, choose_converter, split_input
+from loom.client.values.failures import RAISED_BY_USERS, read_failure
+from loom.errors import BudgetUsedUp, ChildFailed, MessageTimeout, NonDeterminism, StepFailed, UnsupportedValue
+from loom.ids import ExecutionRef, Instant, Sequence, Token
+from loom.kernel.model import budget_waits, questions
+from loom.kernel.model.events import Event, EventKind
+from loom.kernel.model.heads import Head
+from loom.kernel.model.late_starts import is_too_late
+from loom.kernel.model.parks import WITHIN_MARK
+from loom.kernel.model.raw_json import RawJson
+from loom.kernel.model.routed_steps import KEY_PREFIX, read_route
+from loom.kernel.reruns.undos import UNDOES
+from loom.kernel.store import map_progress, rates, shelves
+from loom.worker.commands.bugs import locate_bug
+from loom.worker.commands.commands import (
+    Announce,
+    AttachChild,
+    AwaitBatch,
+    AwaitChild,
+    AwaitDecision,
+    AwaitGroup,
+    AwaitMessage,
+    AwaitRequest,
+    BeginChild,
+    ChildRequest,
+    Command,
+    Commands,
+    RunStep,
+    Sleep,
+    StopRequest,
+    command_of,
+)
+from loom.worker.commands.outcomes import continuation_in
+from loom.worker.context import ChildHandle, Context
+from loom.worker.event_loop import groups
+from loom.worker.event_loop.loop import WorkflowLoop
+from loom.worker.event_loop.tasks import WorkflowTask
+from loom.worker.received import Received
+from loom.worker.registry import Workflow
+from loom.worker.replay import child_waits, defaults, message_batches
+from loom.worker.replay.blocked_steps import BlockedSteps
+from loom.worker.replay.causes import list_causes
+from loom.worker.replay.child_waits import WAIT_IDS, ChildWaits
+from loom.worker.replay.leftovers import Leftovers
+from loom.worker.replay.receipts import OpenReceipts
+from loom.worker.replay.routed_steps import RoutedSteps
+from loom.worker.replay.shelves import Shelf
+from loom.worker.replay.undos import Undos
+from loom.worker.step_calls.variables import isolate_decimals
+
+COMMAND_BYTES = 1_200  # the usual memory of a command beyond its values
+CHILD_BYTES = 3_000  # and of a child beyond its commands: its handle, its waits and its task
+
+
+class WorkflowInstance:
+    """A running workflow function with its own event loop. Call its methods from plain callbacks of the worker's loop.
+
+    `apply` takes each event, whether it is old or new, and runs the function until it waits. `take_new_commands` then
+    returns what the function has called. A replay and the first run are the same in everything else (loop rule 2).
+    """
+
+    def __init__(self, workflow: Workflow[..., Any], head: Head, *, has_codec: bool = True) -> None:
+        rules = head.replay_rules
+        self.loop = WorkflowLoop()
+        self.loop.has_budgets = bool(head.budgets)
+        self.converter = choose_converter(rules, has_codec=has_codec)
+        self.defaults = defaults.Defaults(self.converter)
+        self.commands = Commands(self.loop, self.converter, rules)
+        self.context = Context(self.commands, head.ref, head.link, rules, workflow)
+        self.cancels = self.context.cancels
+        self.is_too_late = False  # for its schedule, so the function doesn't run
+        self._claimed = head
+        self._has_stops = rules >= 7
+        self._has_earlier_runs = head.link > 1
+        self._records_defaults = rules > 3
+        self.seen_cancel_seq: Sequence | None = None  # the newest cancel request that the function got
+        self._uses_cancel_heard = rules > 2  # CANCEL_HEARD delivers cancel requests (`loom.kernel.model.gates`)
+        self.child_waits = ChildWaits()
+        self.routed = RoutedSteps(self.child_waits)
+        self.step_end: Event | None = None  # in the child of a routed step
+        self._payload_bytes = 0
+        self.blocked_steps = BlockedSteps()
+        self.undos = Undos(self.commands, self.context.now)
+        self.shelf = Shelf()
+        self.receipts = OpenReceipts()
+        self._leftovers = Leftovers(self.commands)
+        self._result: Packed | None = None
+        self.done = False  # the function has ended, and so have the children that it cancels and its tasks' cleanups
+        self._asked_at: Instant | None = None  # when the open park began, if it is a question
+        self._workflow = workflow
+        self._taken: list[Command] = []  # from `take_new_commands` since the last park, without waits for children
+        self._watched: set[str] = set()  # ids of the waits that `take_closed_waits` will return
+        self._closed: list[Command] = []
+        self._task: WorkflowTask | None = None
+        self._child_requests: dict[str, Command] = {}  # by child key: the command that started or attached it
+        self._children: set[str] = set()  # keys of children that are started or attached
+        self._left_over: set[str] = set()  # keys of children that groups didn't need at the last resume
+        self._indexed = 0  # how many of the new commands are in the tables above
+        self._counted_from = Token(0)  # the first owner after the last park or eviction
+        self._misfits: dict[Sequence, StepFailed] = {}  # by MESSAGE_CONSUMED: messages that didn't fit
+        self.taken_messages: message_batches.Taken = {}
+        self.unfit_requests: dict[Sequence, str] = {}  # by MESSAGE_CONSUMED: the ids of requests among them
+        self.open_requests: dict[str, str] = {}  # by message id: the names of received requests without a reply
+        self._parked = False  # the log is inside a park: groups are evaluated at its end, with all outcomes
+        self._copied = 0  # how many events a rerun has copied to the beginning of the log
+        self._changed_groups: dict[str, Command] = {}  # groups that got an outcome and aren't evaluated yet
+
+    @property
+    def _has_ended(self) -> bool:
+        return self._task is not None and self._task.done()
+
+    @property
+    def outcome(self) -> Any | BaseException:
+        """The return value of the workflow function, or the exception that it raised."""
+        assert self._task is not None
+        if self._task.cancelled():
+            return asyncio.CancelledError()
+        error = self._task.exception()
+        return self._task.result() if error is None else error
+
+    @property
+    def is_unwinding(self) -> bool:
+        """True once the function has heard a cancel request or has failed, so that its undos may have to run."""
+        has_raised = self._has_ended and isinstance(self.outcome, BaseException)
+        return self.seen_cancel_seq is not None or (has_raised and continuation_in(self.outcome) is None)
+
+    @property
+    def size_bytes(self) -> int:
+        """An estimate of the function's memory, from its events and commands."""
+        return self._payload_bytes + COMMAND_BYTES * len(self.commands.by_id) + CHILD_BYTES * len(self._children)
+
+    def preview(self, event: Event) -> None:
+        """Look at an event of `defaults.may_hold` before the replay begins."""
+        payload = event.payload.parse()
+        if payload["type"] == defaults.TYPE:
+            self.defaults.remember(payload["result"], event.types)
+
+    def apply(self, event: Event) -> None:
+        """Apply one event, then run the function until it waits.
+
+        Raises NonDeterminism if the event doesn't fit the function's commands, and NotReplaySafe if the function has
+        used something that a replay can't repeat. Raises UnsupportedValue if this worker can't restore a value.
+        """
+        self._index_new_commands()
+        self._payload_bytes += len(event.payload)
+        self.context.patches.seq = event.seq
+        payload = self._parse(event)
+        self.context.maps.observe(payload if event.kind in _WITH_PROGRESS else None)
+        match event.kind:
+            case EventKind.EXECUTION_STARTED:
+                self._begin(event, payload)
+            case EventKind.STEP_STARTED:
+                self._mark_started(event, payload)
+            case EventKind.STEP_RETRIED:
+                self._mark_retried(event, payload)
+            case EventKind.EXECUTION_STEP_DELAYED:
+                self._mark_delayed(event, payload)
+            case EventKind.STEP_COMPLETED | EventKind.STEP_FAILED if payload["type"] not in _NO_COMMANDS:
+                self._end_command(event, payload)
+            case EventKind.MESSAGE_CONSUMED:
+                self._deliver_message(event, payload)
+            case EventKind.MESSAGE_SET_ASIDE:
+                self._misfits.pop(payload["event"], None)
+            case EventKind.CHILD_STARTED:
+                self._deliver_child(event, payload)
+            case EventKind.CHILD_OUTCOME:
+                self._deliver_outcome(event, payload)
+            case EventKind.EXECUTION_SUSPENDED:
+                self._compare_park(event, payload)
+            case EventKind.EXECUTION_RESUMED:
+                self.undos.is_idle = True
+                self._deliver_resume(event, payload)
+            case EventKind.EXECUTION_PATCHED:
+                self.shelf.apply_patch()
+            case EventKind.EXECUTION_CHILD_RERUN:
+                self.shelf.apply_child_rerun(event)
+            case EventKind.EXECUTION_KEPT:
+                self.shelf.add_items(event)
+            case EventKind.EXECUTION_RERUN:
+                self._begin_rerun(event, payload)
+            case EventKind.ANNOTATED if isinstance(payload, dict) and "evicted" in payload:
+                self._reset_lost_owners(event)
+            case EventKind.CANCEL_HEARD if self._uses_cancel_heard:
+                self.undos.is_idle = "idle" in payload
+                self._request_cancel(Sequence(payload["request"]), Instant(payload["at"]))
+            case EventKind.EXECUTION_CANCEL_REQUESTED if not self._uses_cancel_heard:
+                self._request_cancel(event.seq, event.recorded_at)
+        if not self.done:  # after the return, other tasks could still change the returned object
+            self.run()
+        self.undos.is_idle = False
+
+    def run(self) -> None:
+        """Run the function until it waits. Raises NotReplaySafe if it has used something that can't be repeated."""
+        self.loop.run_until_idle()
+        if self._has_ended and not self.done and not self.cancels.delays_end:
+            self.done = self._wind_down()
+        if self.loop.poison is not None:
+            raise self.loop.poison
+
+    def _wind_down(self) -> bool:
+        """Return whether the ended function's other tasks are done. A bug blocks the execution, so it stops none."""
+        is_blocked = self._workflow.on_bug == "block" and locate_bug(self.outcome) is not None
+        if not self._has_stops or is_blocked or not self.loop.has_tasks:
+            return True
+        if not isinstance(self.outcome, BaseException):
+            with suppress(*RAISED_BY_USERS):  # `decide_terminal` meets the error again
+                self.pack_result(self.outcome)
+        return self._leftovers.wind_down()
+
+    def pack_result(self, result: Any) -> Packed:
+        """Return the function's result as it was at its return. Its other tasks may change the object later."""
+        subject, annotation = f"the result of {self._workflow.name}", self._workflow.result_type
+        self._result = self._result or self.converter.pack(result, subject, annotation)
+        return self._result
+
+    def take_new_commands(self) -> list[Command]:
+        """Return the commands since the last call, in the order in which they were made, without cancelled ones."""
+        if not self.commands.new and not self.cancels.held:
+            return []
+        self._index_new_commands()
+        new_commands, self.commands.new, self._indexed = self.commands.new, [], 0
+        taken = self.cancels.let_pass([command for command in new_commands if command.open])
+        self._taken += [command for command in taken if not isinstance(command.request, AwaitChild | AwaitGroup)]
+        return taken
+
+    def offer_again(self) -> None:
+        """Let `take_new_commands` return the open commands again, as after a replay, except waits for children."""
+        self.commands.new[:0], self._indexed = self._taken, self._indexed + len(self._taken)
+        self._taken = []
+
+    def watch(self, wait: Command) -> None:
+        """Let `take_closed_waits` return this wait, once it has ended or is cancelled."""
+        if wait.id not in self._watched:
+            self._watched.add(wait.id)
+            wait.future.add_done_callback(lambda _: self._closed.append(wait))
+
+    def take_closed_waits(self) -> list[Command]:
+        """Return the watched waits that have closed since the last call."""
+        closed, self._closed = self._closed, []
+        return closed
+
+    def has_new_receive(self) -> bool:
+        """Return whether `take_new_commands` would return a wait for a message."""
+        commands = chain(self.commands.new, self.cancels.list_released())
+        return any(isinstance(command.request, AwaitMessage) and command.open for command in commands)
+
+    def take_misfit(self) -> tuple[Sequence, StepFailed] | None:
+        """Return the MESSAGE_CONSUMED of a message that didn't fit, and the error. None if the log has them all."""
+        return self._misfits.popitem() if self._misfits else None
+
+    def take_left_over(self) -> set[str]:
+        """Return the keys of children that no group needs after a park which didn't name them.
+
+        The store ignores the other members of a group itself, but only if the park has named them.
+        """
+        if not self._left_over:
+            return set()
+        left_over, self._left_over = self._left_over, set()
+        return {key for key in left_over if not self.child_waits.locate_watcher(key)}
+
+    @property
+    def has_many_children(self) -> bool:
+        """True if it has started or attached too many children to read them all for each outcome."""
+        return len(self._children) > child_waits.NAMED_MAX
+
+    def count_lost_owners(self, own: Token) -> int:
+        """Return how many owners before `own` in a row were lost while the same step was running."""
+        steps = (command for command in self.commands.by_id.values() if isinstance(command.request, RunStep))
+        steps = (step for step in steps if step not in self.blocked_steps and step.id not in self.routed.open)
+        return max((self._count_lost_during(step, own) for step in steps if step.open), default=0)
+
+    def _count_lost_during(self, step: Command, own: Token) -> int:
+        """Count also those before a park for a rate, or a step that kills its workers could do so at each turn."""
+        if step.demand is not None:  # no attempt was under way
+            return step.lost_owners
+        return step.lost_owners + own.counter - max(step.tried_by or own, self._counted_from).counter
+
+    def repeats(self, bug: BaseException) -> bool:
+        """Return whether a replay repeats this bug, or the function's reaction to it, even with fixed code.
+
+        That is the case if the log has the bug as a command's failure, or a command that the function made in an
+        `except` or `finally` clause because of it.
+        """
+        return any(
+            command.failure is bug or (command.is_logged and command.handled_bug is bug)
+            for command in self.commands.by_id.values()
+        )
+
+    def list_causes(self, error: BaseException) -> list[str] | None:
+        """Return the commands and children whose errors have led to this one. None if none has failed or timed out."""
+        commands, outcomes = self.commands.by_id.values(), self.context.list_outcomes()
+        has_errors = any(isinstance(outcome, BaseException) for outcome in outcomes.values()) or any(
+            each.failure is not None or (isinstance(each.request, Sleep) and each.ended) for each in commands
+        )
+        return list_causes(error, commands, outcomes) if has_errors else None
+
+    def children_out_of_reach(self) -> set[str]:
+        """Return the keys of children that were not awaited and that no later run can refer to."""
+        return {key for key in self._children & self.context.own_keys if not self.context.arrivals_of((key,))}
+
+    def cancel_branches(self) -> None:
+        """Cancel the tasks that still run after the workflow function has returned."""
+        self.loop.cancel_branches()
+        self.run()
+
+    def close(self) -> None:
+        """Stop the function for good. Break reference cycles, so that memory is freed at once."""
+        self.loop.detach()
+        self.commands.by_id.clear()
+        self._taken.clear()
+        self.taken_messages.clear()
+        self.blocked_steps.release()
+        self.undos.close()
+        self.routed.open.clear()
+        if self.receipts.steps:
+            self.receipts.clear()
+        self.commands.new.clear()
+        self.context.forget_children()
+        self.commands.context = self.loop.context = None
+        del self.loop.call_step
+
+    # Apply events.
+
+    def _parse(self, event: Event) -> Any:
+        if event.kind in (EventKind.EXECUTION_STARTED, EventKind.MESSAGE_CONSUMED):
+            return self.converter.parse(event.payload)
+        return event.payload.parse() if event.kind in _PARSED else None
+
+    def _begin(self, event: Event, payload: Any) -> None:
+        self.context.advance_time(event.recorded_at)
+        if "tags" in payload:
+            self.context.board.start_tags = payload["tags"]
+        self.receipts.started_at = event.recorded_at
+        if schedule := payload.get("schedule"):
+            self.context.take_schedule(schedule)
+        if is_too_late(self._claimed, schedule, self._claimed.status_at):
+            self.is_too_late = True
+            return
+        if origin := payload.get("rerun"):
+            self._copied = origin["copied"]
+            self.context.take_origin(ExecutionRef.decode(origin["execution"]), origin["run"])
+        self._task = self.loop.start(self._main(payload["input"], event.types))
+        if payload["cancel"] and not self._uses_cancel_heard:
+            self.run()  # inherited from the previous run: raised at the first await, not before the function starts
+            self._request_cancel(event.seq, event.recorded_at)
+
+    async def _main(self, form: Any, types: RawJson | None) -> Any:
+        isolate_decimals()
+        constraints = bool(self._workflow.constraints)
+        args, kwargs = self.converter.unpack_input(self._workflow.function, form, types, constraints=constraints)
+        self._fill_defaults(kwargs or args, form if kwargs else split_input(form)[0], types, "input")
+        return await self._workflow.function(self.context, *args, **kwargs)
+
+    def _begin_rerun(self, event: Event, payload: Any) -> None:
+        """Go on as the new run. Only commands that are open here take over their old deadlines."""
+        self.context.take_over(ExecutionRef.decode(payload["execution"]), payload["run"], is_fork=payload["fork"])
+        self.undos.note_rerun(is_fork=payload["fork"])
+        if "outdated" in payload:
+            self.context.ask_anew(payload["outdated"])
+        if event.seq <= self._copied:  # of an earlier rerun
+            return
+        self.shelf.apply_rerun(payload)
+        for id, wake_at in payload["wakes"].items():
+            if command := self.commands.by_id.get(id):
+                command.wake_at = Instant(wake_at)
+
+    def _mark_started(self, event: Event, payload: Any) -> None:
+        if UNDOES in payload and payload["command"] not in self.commands.by_id:
+            self._add_undo(payload[UNDOES], payload["command"], event)
+        command = self._locate(payload["command"], payload["type"], event)
+        _compare_arguments(command, payload, event)
+        if self.routed.leaving:  # new commands have ceased to wait for them
+            self.routed.leaving.clear()
+        if command.has_undo:
+            self.undos.note_start(command)
+        command.started_seq = event.seq
+        self.shelf.apply_start(command, payload)
+        command.key = payload.get("key")
+        command.tried_by = event.fence
+        if isinstance(command.request, Sleep):
+            command.wake_at = Instant(payload["wake_at"])
+        elif isinstance(command.request, RunStep) and command.request.step.has_transaction:
+            self.receipts.apply_start(command, event, payload)
+
+    def _add_undo(self, step: str, id: str, event: Event) -> None:
+        """Add an undo that an earlier owner has begun."""
+        if not self.done:
+            raise NonDeterminism(f"the undo of step {step}", "a workflow that goes on", _at(event))
+        self.undos.begin()
+        if not self.undos.add(step, id):
+            raise NonDeterminism(f"the undo of step {step}", "a step without an undo", _at(event))
+
+    def _mark_retried(self, event: Event, payload: Any) -> None:
+        command = self._locate(payload["command"], RunStep.TYPE, event)
+        command.tried_by = event.fence
+        command.attempts = payload["attempt"]
+        command.first_failed_at = command.first_failed_at or Instant(payload["at"])
+        command.retry_at = Instant(payload["retry_at"])
+        command.held_by, command.lost_owners = None, 0
+        self.blocked_steps.apply_retry(command, payload)
+        self.routed.close(command)
+        self.receipts.apply_retry(command, event, payload)
+
+    def _mark_delayed(self, event: Event, payload: Any) -> None:
+        """Note the step's turn. Its rate isn't compared, so the code may have another one by now, or none."""
+        command = self._locate(payload["command"], RunStep.TYPE, event)
+        command.lost_owners = self._count_lost_during(command, event.fence)
+        command.tried_by = event.fence
+        command.held_by, command.retry_at = payload.get("rate"), Instant(payload["until"])
+        command.demand = budget_waits.Demand.parse(payload.get("budget") or "")
+
+    def _give_up_turns(self) -> None:
+        """Let the steps that a rate or budget holds ask again at once, because the line or the code may differ."""
+        for command in self.commands.by_id.values():
+            command.demand = None
+            if command.held_by is not None:
+                command.held_by, command.retry_at, command.lost_owners = None, None, 0
+
+    def _end_command(self, event: Event, payload: Any) -> None:
+        command = self._locate(payload["command"], payload["type"], event)
+        if "digest" in payload:
+            _compare_arguments(command, payload, event)
+        if isinstance(command.request, Announce):
+            self.open_requests.pop(command.request.event.message_id or "", None)
+        self.context.advance_time(Instant(payload["at"]))
+        if self.routed.open:
+            self.routed.close(command)
+        if self._workflow.serves_step and isinstance(command.request, RunStep):
+            self.step_end = event
+        if self.receipts.steps:
+            self.receipts.apply_end(command)
+        if command.has_undo and not self.loop.is_detached:
+            self._register_undo(command, event, payload)
+        if event.kind == EventKind.STEP_FAILED:
+            failure, is_bug = read_failure(payload["failure"]), payload.get("bug", False)
+            of_step = BudgetUsedUp if failure[0] == BudgetUsedUp.__name__ else StepFailed
+            cls = ChildFailed if isinstance(command.request, ChildRequest) else of_step
+            command.failure = cls(_name_in(command.id), *failure, is_bug=is_bug)
+            self._fulfil(command, command.failure)
+        elif isinstance(command.request, Sleep):
+            self._wake(command)
+        elif isinstance(command.request, AwaitBatch):
+            items = self.taken_messages.pop(command, [])
+            self._fulfil(command, message_batches.build_result(command, items, set(payload["set_aside"]), _at(event)))
+        elif isinstance(command.request, StopRequest):
+            self._fulfil(command, payload["found"])
+        elif isinstance(command.request, ChildRequest):
+            self._fulfil_child(command, command.request, payload["result"])
+        elif isinstance(command.request, RunStep) and not command.future.done() and not self.loop.is_detached:
+            name = _name_in(command.id)
+            receiver = _Receiver(
+                command.id, f"the result of step {name}", command.request.result_type, StepFailed, name
+            )
+            result = self._decode(payload.get("result"), event, receiver)
+            if isinstance(result, StepFailed) and "replaced" in payload:  # the function must not react to a typo
+                actual = f"a type that it doesn't fit ({' '.join(result.message.split())})"
+                raise NonDeterminism(f"a replaced result for {command.label}", actual, _at(event))
+            self._fulfil(command, result)
+        else:
+            self._fulfil(command, None)
+
+    def _register_undo(self, step: Command, event: Event, payload: Any) -> None:
+        """Give the undo its own copy of the result. One that doesn't fit its type must be undone all the same."""
+        if event.kind == EventKind.STEP_FAILED or self._workflow.serves_step:
+            return self.undos.note_failure(step)
+        assert isinstance(step.request, RunStep)
+        name, form, own = _name_in(step.id), payload.get("result"), self.context.execution
+        receiver = _Receiver(step.id, f"the result of step {name}", step.request.result_type, StepFailed, name)
+        if isinstance(result := self._decode(form, event, receiver), StepFailed):
+            result = self._decode(form, event, receiver._replace(annotation=Any))
+        key = step.make_key(own.execution_id, own.incarnation)
+        self.undos.note_result(step, result, key, is_kept=shelves.MEMBER in payload)
+
+    def _decode(self, form: Any, event: Event, receiver: _Receiver) -> Any:
+        """Return the value in an event, or the error for the workflow function if the value doesn't fit."""
+        try:
+            value = self.converter.unpack(form, event.types, receiver.annotation, receiver.subject)
+            self._fill_defaults(value, form, event.types, receiver.id)
+        except UnsupportedValue:
+            raise
+        except RAISED_BY_USERS as mismatch:  # pydantic's ValidationError, or an exception from a user's validator
+            return receiver.error(receiver.name, type(mismatch).__name__, str(mismatch), is_bug=True)
+        return value
+
+    def _fill_defaults(self, value: Any, form: Any, types: RawJson | None, origin: str) -> None:
+        if self._records_defaults:
+            self.defaults.fill(value, form, types, origin)
+
+    def _wake(self, command: Command) -> None:
+        assert isinstance(command.request, Sleep)
+        event = command.request.event
+        # Keep this text: a workflow may pass it to a step, whose arguments must be the same in every replay.
+        error = None if event is None else MessageTimeout(f"{event} did not come within {command.request.delay_ms} ms")
+        command.failure = error
+        self._fulfil(command, error)
+
+    def _deliver_message(self, event: Event, payload: Any) -> None:
+        if payload["wait"] is None:
+            return
+        command = self._locate(command_of(payload["wait"]), AwaitMessage.TYPE, event)
+        assert isinstance(command.request, AwaitMessage)
+        if command.ended:
+            raise NonDeterminism("a second message, as the first one didn't fit", f"ended {command.label}", _at(event))
+        self.context.advance_time(event.recorded_at)
+        name, types = payload["name"], command.request.types
+        if name not in types:
+            raise NonDeterminism(f"the message {name}", f"{command.label} for {' or '.join(types)}", _at(event))
+        receiver = _Receiver(command.id, f"the message {name}", types[name], StepFailed, name)
+        if isinstance(command.request, AwaitDecision):
+            value = self._decode(payload["payload"]["value"], event, receiver._replace(subject="the decision"))
+            self._fulfil(command, value if isinstance(value, StepFailed) else (value, payload["payload"]["by"]))
+            return
+        if isinstance(command.request, AwaitBatch):
+            items = self.taken_messages.setdefault(command, [])
+            items.append(self._decode(payload["payload"], event, receiver._replace(id=f"{command.id}.{len(items)}")))
+            if isinstance(items[-1], StepFailed):
+                self._misfits[event.seq] = items[-1]
+            return
+        message = self._decode(payload["payload"], event, receiver)
+        if isinstance(message, StepFailed):
+            self._misfits[event.seq] = message
+            if isinstance(command.request, AwaitRequest):
+                self.unfit_requests[event.seq] = payload["message_id"]
+        elif isinstance(command.request, AwaitRequest):
+            self.open_requests[payload["message_id"]] = name
+            self._fulfil(command, command.request.make_result(payload["message_id"], name, message))
+        else:
+            self._fulfil(command, Received(name, message) if command.request.returns_name else message)
+
+    def _deliver_child(self, event: Event, payload: Any) -> None:
+        command = self._child_requests.get(payload["key"])
+        if command is None and (route := read_route(payload["key"])):
+            self._children.add(route.key)
+            step = self._locate(route.command, RunStep.TYPE, event)
+            return self.routed.apply_start(step, route, payload["child"]["execution_id"])
+        if command is None:
+            raise NonDeterminism(f"child {payload['key']}", self._describe_latest_for(payload["key"]), _at(event))
+        request = command.request
+        assert isinstance(request, ChildRequest)
+        if isinstance(request, BeginChild) and request.workflow != payload["workflow"]:
+            raise NonDeterminism(f"a child of {payload['workflow']}", f"a child of {request.workflow}", _at(event))
+        self.shelf.apply_start(command, payload)
+        self._fulfil_child(command, request, payload["child"])
+
+    def _fulfil_child(self, command: Command, request: ChildRequest, child: Any) -> None:
+        ref = ExecutionRef.decode(child)
+        self._children.add(request.key)
+        self._fulfil(command, ChildHandle(self.context, request.key, request.workflow, ref))
+
+    def _deliver_outcome(self, event: Event, payload: Any) -> None:
+        key = payload["key"]
+        started = self._child_requests.get(key)
+        if started is None and (route := read_route(key)):
+            return self.routed.apply_outcome(route, event)
+        if started is None or not self.child_waits.was_awaited(key):
+            raise NonDeterminism(f"a wait for child {key}", self._describe_latest_for(key), _at(event))
+        self.context.advance_time(event.recorded_at)
+        assert isinstance(started.request, ChildRequest)
+        if payload["status"] == "completed":
+            name = started.request.workflow
+            receiver = _Receiver(
+                started.id, f"the result of child {name}", started.request.result_type, ChildFailed, name
+            )
+            outcome = self._decode(payload["outcome"], event, receiver)
+        else:
+            outcome = _failure_of(started.request, payload)
+        self.context.add_outcome(key, outcome)
+        for command in self.child_waits.end(key, failed=isinstance(outcome, BaseException)):
+            if isinstance(command.request, AwaitGroup):
+                self._changed_groups[command.id] = command
+            else:
+                self._fulfil(command, outcome)
+        if not self._parked:
+            self._settle_groups()
+
+    def _settle_groups(self) -> list[Command]:
+        """Complete the changed groups that have enough outcomes, and return them."""
+        changed, self._changed_groups, settled = self._changed_groups, {}, []
+        for command in changed.values():
+            group = command.request
+            assert isinstance(group, AwaitGroup)
+            if command.open and self.child_waits.is_met(command, group):
+                self._settle_group(command, group)
+                settled.append(command)
+        return settled
+
+    def _settle_group(self, command: Command, group: AwaitGroup) -> None:
+        try:
+            self._fulfil(command, groups.result_of(group.policy, group.on_error, self.context.arrivals_of(group.keys)))
+        except ChildFailed as error:
+            self._fulfil(command, error)
+
+    def _compare_park(self, event: Event, payload: Any) -> None:
+        self._parked = True
+        self.context.maps.room.apply_park(payload)
+        self.blocked_steps.apply_park(payload)
+        if self.receipts.steps:
+            self.receipts.apply_park(event, payload)
+        self._left_over.clear()
+        if event.seq <= self._copied:  # its timers and marks were those of another run
+            return
+        for wait in payload["waits"]:
+            if wait["id"] == questions.WAIT_ID and "operator" in wait:
+                self._asked_at = event.recorded_at
+                self.shelf.apply_question(wait["operator"]["at"], wait["operator"]["reason"])
+            if wait["id"] in WAIT_IDS:
+                self._compare_marks(event, payload.get("begun", ()), payload.get("ceased", ()))
+            if "operator" in wait:
+                self.routed.apply_block()
+            if "operator" in wait or wait["id"] in WAIT_IDS or wait["id"].startswith(_SHARED_WAITS):
+                continue
+            command = self._locate(command_of(wait["id"]), None, event)
+            if isinstance(command.request, AwaitBatch) and wait["id"].endswith(WITHIN_MARK):
+                continue
+            if not command.waits or _form_of(command.waits[0]) not in wait:
+                kind = next(name for name in wait if name != "id")
+                raise NonDeterminism(f"a {kind} wait {wait['id']}", command.label, _at(event))
+            if isinstance(command.request, Sleep):
+                command.wake_at = Instant(wait["timer"]["wake_at"])
+            elif isinstance(command.request, AwaitGroup):
+                self.child_waits.doubt(command.request.keys)
+
+    def _compare_marks(self, event: Event, begun: list[str], ceased: list[str]) -> None:
+        for key in begun:
+            if not self.child_waits.was_awaited(key):
+                raise NonDeterminism(f"a wait for child {key}", self._describe_latest_for(key), _at(event))
+        self.child_waits.apply_marks(begun, ceased)
+
+    def _deliver_resume(self, event: Event, payload: Any) -> None:
+        self._parked = False
+        self.blocked_steps.apply_resume(payload)
+        if self.receipts.steps:
+            self.receipts.apply_resume(event)
+        if self._asked_at is not None:
+            self._end_question(payload, event.recorded_at - self._asked_at)
+        if payload.get("by") == "operator":
+            self._give_up_turns()
+        self._reset_lost_owners(event)
+        for group in self._settle_groups():
+            if payload["wait"] in WAIT_IDS:
+                self._left_over |= self.child_waits.list_unneeded(group)
+        self.context.advance_time(event.recorded_at)
+        command = self.commands.by_id.get(payload["wait"] or "")
+        if command is not None and isinstance(command.request, Sleep):
+            self._wake(command)
+
+    def _end_question(self, payload: Any, waited_ms: int) -> None:
+        """Note the answers. Timeouts have stood still, or the question would end them and so start a cleanup."""
+        self._asked_at = None
+        self.shelf.apply_answers(payload)
+        for command in self.commands.by_id.values():
+            if command.open and command.wake_at is not None and _name_in(command.id) != "sleep":
+                command.wake_at = Instant(command.wake_at + max(0, waited_ms))
+
+    def _reset_lost_owners(self, event: Event) -> None:
+        """Stop counting the owners before this event as lost: they parked the execution, or it was evicted."""
+        self._counted_from = event.fence.next(event.fence.epoch)
+
+    def _request_cancel(self, request: Sequence, at: Instant) -> None:
+        assert self._task is not None
+        self.context.advance_time(at)
+        self.seen_cancel_seq = request
+        self.routed.apply_cancel()
+        if self._has_stops and not self._has_ended:  # otherwise only cleanups are left
+            self.cancels.request(self._task, has_earlier_runs=self._has_earlier_runs)
+        self._task.cancel()
+
+    # Commands.
+
+    def _index_new_commands(self) -> None:
+        """Add new commands to the tables of child requests and watchers."""
+        new_commands = self.commands.new
+        for command in new_commands[self._indexed :]:
+            match command.request:
+                case BeginChild(key=key) | AttachChild(key=key):
+                    self._child_requests[key] = command
+                case AwaitChild(key=key):
+                    self.child_waits.add(command, (key,))
+                case AwaitGroup(keys=keys):
+                    known = self.context.arrivals_of(keys)
+                    ended = {index for index, _ in known}
+                    self.child_waits.add(command, (key for index, key in enumerate(keys) if index not in ended), known)
+        self._indexed = len(new_commands)
+
+    def _locate(self, id: str, type_name: str | None, event: Event) -> Command:
+        """Return the command with this id. Raises NonDeterminism if there is none, or its type differs."""
+        command = self.commands.by_id.get(id)
+        if command is None:
+            expected, actual = f"{type_name or 'wait'} {id}", self.commands.describe_latest(id.split("/", 1)[0])
+            if (command := self._widen_maps_for(id)) is None:
+                raise NonDeterminism(expected, actual, _at(event))
+        if type_name is not None and type_name != command.request.TYPE:
+            raise NonDeterminism(f"{type_name} {id}", command.label, _at(event))
+        return command
+
+    def _widen_maps_for(self, id: str) -> Command | None:
+        """Return a command that the first run has made earlier, because its map had a higher limit."""
+        while id not in self.commands.by_id and self.context.maps.widen(id):
+            self.run()
+        self._index_new_commands()
+        return self.commands.by_id.get(id)
+
+    def _describe_latest_for(self, key: str) -> str:
+        return self.commands.describe_latest(key.split("/", 1)[0])
+
+    def _fulfil(self, command: Command, result: Any | BaseException) -> None:
+        """Set the result of a command's future, unless the workflow has cancelled it (loop rule 5)."""
+        command.ended = True
+        if isinstance(command.request, RunStep):
+            command.request.arguments.clear()
+        if command.future.done():
+            return
+        if isinstance(result, BaseException):
+            command.future.set_exception(result)
+        else:
+            command.future.set_result(result)
+
+
+_SHARED_WAITS = (rates.WAIT_PREFIX, budget_waits.WAIT_PREFIX, KEY_PREFIX)  # prefixes of ids that name no command
+_NO_COMMANDS = (defaults.TYPE, map_progress.TYPE)  # types of STEP_COMPLETED that end no command
+_WITH_PROGRESS = (EventKind.STEP_STARTED, EventKind.STEP_COMPLETED)
+_PARSED = frozenset(
+    {
+        EventKind.EXECUTION_STARTED,
+        EventKind.ANNOTATED,
+        EventKind.STEP_STARTED,
+        EventKind.STEP_RETRIED,
+        EventKind.EXECUTION_STEP_DELAYED,
+        EventKind.STEP_COMPLETED,
+        EventKind.STEP_FAILED,
+        EventKind.CANCEL_HEARD,
+        EventKind.MESSAGE_CONSUMED,
+        EventKind.MESSAGE_SET_ASIDE,
+        EventKind.CHILD_STARTED,
+        EventKind.CHILD_OUTCOME,
+        EventKind.EXECUTION_SUSPENDED,
+        EventKind.EXECUTION_RESUMED,
+        EventKind.EXECUTION_RERUN,
+    }
+)
+"""Kinds whose payload is parsed. The worker or the store wrote it. Payloads of the application's events never are."""
+
+
+class _Receiver(NamedTuple):
+    """The place in the workflow function where a value arrives, and the error that it gets for one that doesn't fit."""
+
+    id: str
+    subject: str
+    annotation: Any
+    error: type[StepFailed] | type[ChildFailed]
+    name: str
+
+
+def _compare_arguments(command: Command, payload: Any, event: Event) -> None:
+    """Raise NonDeterminism if the command has other arguments than the event says."""
+    digest = payload.get("digest", "")
+    if command.fingerprint is not None:
+        differing = command.fingerprint.list_differences(digest, payload.get("arguments", {}))
+    else:
+        differing = None if digest == command.digest else []
+    if differing is not None:
+        names = " and ".join(f"`{command.name_argument(key)}`" for key in differing)
+        actual = f"a different argument {names}" if names else "different arguments"
+        raise NonDeterminism(command.label, f"{command.label} with {actual}", _at(event))
+
+
+def _failure_of(started: ChildRequest, payload: Any) -> ChildFailed:
+    if payload["status"] == "failed":
+        return ChildFailed(started.workflow, *read_failure(payload["outcome"]))
+    outcome = payload["outcome"] or {}
+    return ChildFailed(started.workflow, payload["status"], str(outcome.get("reason") or ""), outcome)
+
+
+def _name_in(id: str) -> str:
+    return id.split("/", 1)[1].rpartition("/")[0]
+
+
+def _form_of(wait: Any) -> str:
+    return next(name for name in ("timer", "message", "child", "group") if hasattr(wait, name))
+
+
+def _at(event: Event) -> str:
+    return f"event {event.seq}"

@@ -1,0 +1,73 @@
+"""The steps with a transaction that have started and not ended, according to the event log."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import Any
+
+from loom.ids import Instant, Token
+from loom.kernel.model.events import Event
+from loom.worker.commands.commands import Command, RunStep
+
+IN_DOUBT = "in_doubt"
+"""In a STEP_RETRIED: an attempt may have committed, or still may."""
+
+
+@dataclass(slots=True)
+class OpenReceipt:
+    """`call`: what tells the step from another that has its idempotency key, because a failover has lost events.
+
+    `sure_for`: the owner who knows that no attempt before its own has committed, or still can.
+    """
+
+    call: str
+    sure_for: Token | None
+
+
+class OpenReceipts:
+    """`steps`: all of them. `unwanted`: those that the workflow function has cancelled.
+
+    `started_at`: the time of the first event. Reruns keep it, and another run under the id has its own.
+    """
+
+    def __init__(self) -> None:
+        self.started_at = Instant(0)
+        self.steps: dict[Command, OpenReceipt] = {}
+        self.unwanted: dict[Command, None] = {}
+
+    def apply_start(self, step: Command, event: Event, payload: Any) -> None:
+        """Note a STEP_STARTED. With a `key` in it, an earlier run may have made attempts. Deploys may change undos."""
+        assert isinstance(step.request, RunStep)
+        call = "" if step.is_undo else f" {step.request.step.name} {payload['digest']}"
+        self.steps[step] = OpenReceipt(call, None if "key" in payload else event.fence)
+        step.future.add_done_callback(lambda _: self._note_done(step))
+
+    def apply_retry(self, step: Command, event: Event, payload: Any) -> None:
+        """Note a STEP_RETRIED."""
+        if step in self.steps:
+            self.steps[step].sure_for = None if IN_DOUBT in payload else event.fence
+
+    def apply_end(self, step: Command) -> None:
+        """Note a STEP_COMPLETED or a STEP_FAILED."""
+        self.steps.pop(step, None)
+        self.unwanted.pop(step, None)
+
+    def apply_park(self, event: Event, payload: Any) -> None:
+        """Note a park. Its owner has recorded all attempts, unless it has stopped to ask an operator."""
+        is_orderly = not any("operator" in wait for wait in payload["waits"])
+        for receipt in self.steps.values():
+            receipt.sure_for = event.fence if is_orderly and receipt.sure_for == event.fence else None
+
+    def apply_resume(self, event: Event) -> None:
+        """Pass what the owner knew at its park to the first one after it. A later owner has a lost predecessor."""
+        for receipt in self.steps.values():
+            receipt.sure_for = None if receipt.sure_for is None else event.fence.next(event.fence.epoch)
+
+    def clear(self) -> None:
+        """Free the steps."""
+        self.steps.clear()
+        self.unwanted.clear()
+
+    def _note_done(self, step: Command) -> None:
+        if step in self.steps:
+            self.unwanted[step] = None

@@ -1,0 +1,240 @@
+"""What a rerun has from the old run: outcomes to take, idempotency keys, and the operator's answers."""
+
+from __future__ import annotations
+
+import shlex
+from collections import Counter, defaultdict
+from collections.abc import Iterable
+from typing import Any
+
+from loom.ids import Sequence
+from loom.kernel.model.events import Event
+from loom.kernel.reruns.entries import name_in
+from loom.kernel.store.digests import digest_of_text
+from loom.kernel.store.shelves import INPUT_DIGEST, MEMBER, Item, read_items
+from loom.worker.commands.commands import BeginChild, Command, RunStep, SendMessage
+
+_Likeness = tuple[str, str | None, str | None]  # a name, a digest of arguments, and a branch or None for any
+
+AFTER_FAILURE = "has completed in the old run, but may depend on what the rerun changes"
+UNDO_BEGUN = "may have been reversed, because its undo has begun but not ended"
+OTHER_ARGUMENTS = "has other arguments than in the old run"
+HIDDEN_ARGUMENTS = "has completed in the old run, but the workflow has changed and a closure hides its arguments"
+OTHER_PLACE = "has completed in the old run with the same arguments, but in another place"
+
+
+class Question(Exception):
+    """The run has reached a command about which an operator must decide. The workflow function never sees this."""
+
+    def __init__(self, command: Command, problem: str) -> None:
+        flag = shlex.quote(name_in(command.id))
+        super().__init__(
+            f"{command.label} {problem}: resume with --keep {flag} to use the old outcome, or with --repeat {flag} to "
+            "run it again"
+        )
+        self.command = command.id
+
+
+class Shelf:
+    """Matches the commands of a rerun with those of the old run. The log says which items are used up.
+
+    `stopped`: the children that the copied log has started, and that wait for their own reruns, by key.
+    `options`: the members of `OldChild` that pass the operator's wishes on to these reruns.
+    """
+
+    def __init__(self) -> None:
+        self.stopped: dict[str, Item] = {}
+        self.options: dict[str, Any] = {}
+        self.places: dict[str, Sequence] = {}  # by item: its event
+        self._unused: dict[str, Item] = {}
+        self._alike: dict[_Likeness, dict[str, Item]] = defaultdict(dict)
+        self._counts: Counter[str] = Counter()  # of the items, by name
+        self._is_used = False  # the old run has left an item or a key
+        self._same_tasks: set[str] = set()  # branches that have made a call of the old run in its place
+        self._is_patched = False
+        self._asking: set[str] = set()  # names
+        self._shifted: set[str] = set()  # names whose calls have come with other arguments
+        self._keys: dict[str, tuple[str, str | None]] = {}  # by command: the digest and the key
+        self._keys_alike: dict[tuple[str, str], dict[str, None]] = defaultdict(dict)  # their ids, by name and digest
+        self._owners: dict[str, str] = {}  # by key: its id in `_keys`
+        self._keeps: dict[str, bool] = {}  # the answers, by name
+        self._warned: set[str] = set()  # names whose last question was about other arguments
+
+    # Apply events.
+
+    def add_items(self, event: Event) -> None:
+        """Note the items of an EXECUTION_KEPT."""
+        for item in read_items(event.payload):
+            self.places[item.id] = event.seq
+            if item.child is not None and item.child.is_started:
+                self.stopped[item.id] = item
+                continue
+            self._unused[item.id] = item
+            self._counts[item.name] += 1
+            self._asking.update([item.name] if item.asks else ())
+            for likeness in _list_likenesses(item):
+                self._alike[likeness][item.id] = item
+
+    def apply_rerun(self, payload: Any) -> None:
+        """Note the keys and the answers of this run's own EXECUTION_RERUN."""
+        for id, (digest, key) in payload["keys"].items():
+            self._keys[id], self._owners[key] = (digest, key), id
+            self._keys_alike[name_in(id), digest][id] = None
+        self._is_used = bool(self.places or self._keys)
+        self.apply_answers(payload)
+        if "keep" in payload:
+            names = {"keep_names": tuple(payload["keep"]), "repeat_names": tuple(payload["repeat"])}
+            self.options = {"new_keys": payload["new_keys"], **names}
+
+    def apply_patch(self) -> None:
+        """Note an EXECUTION_PATCHED. One of this run may have moved the calls."""
+        self._is_patched = self._is_used
+
+    def apply_question(self, command: str, reason: str) -> None:
+        """Note a park with a question."""
+        if OTHER_ARGUMENTS in reason:
+            self._warned.add(name_in(command))
+
+    def apply_answers(self, payload: Any) -> None:
+        """Note the answers of a rerun or a resume. A later one replaces an earlier one."""
+        self._keeps |= dict.fromkeys(payload.get("keep", ()), True) | dict.fromkeys(payload.get("repeat", ()), False)
+
+    def apply_start(self, command: Command, payload: Any) -> None:
+        """Note a STEP_STARTED or a CHILD_STARTED."""
+        if not self._is_used:
+            return
+        command.input_digest = payload.get(INPUT_DIGEST, command.digest)
+        self._locate_own(command)
+        if "key" in payload and not isinstance(command.request, BeginChild):
+            self._drop_key(self._owners.get(payload["key"]))
+        if item := self._unused.get(payload.get(MEMBER)):
+            self._use(command, item)
+
+    def apply_child_rerun(self, event: Event) -> None:
+        """Note an EXECUTION_CHILD_RERUN."""
+        self.stopped.pop(event.payload.parse()["key"], None)
+
+    # Decide.
+
+    def choose(self, commands: Iterable[Command]) -> None:
+        """Give each command that is about to start its old outcome or its old key. Raises Question."""
+        for command in commands if self._is_used else ():
+            is_new = command.started_seq is None and isinstance(command.request, RunStep | SendMessage)
+            if command.kept is None and (is_new or isinstance(command.request, BeginChild)):
+                self._choose(command)
+
+    def _choose(self, command: Command) -> None:
+        name, branch, own = name_in(command.id), command.branch, self._locate_own(command)
+        is_same = own is not None and own.digest == command.digest_input()
+        key_id = None if is_same else self._locate_key(command)
+        twin = self._locate_twin(command, branch)
+        has_failed = key_id is not None or (own is not None and is_same and own.status in ("failed", "cancelled"))
+        if has_failed and (later := self._locate_later_success(command, branch)):
+            self._ask(command, later, AFTER_FAILURE)
+        elif own is not None and is_same:
+            may_differ = (self._is_patched or bool(self._shifted)) and self._counts[name] > 1
+            problem = HIDDEN_ARGUMENTS if may_differ and command.hides_arguments else None
+            self._ask(command, own, AFTER_FAILURE if own.asks else problem)
+        elif key_id is not None:
+            pass
+        elif twin is not None:
+            problem = None if name in self._shifted and not _is_of_agent(command) else OTHER_PLACE
+            self._ask(command, twin, AFTER_FAILURE if twin.asks else problem)
+        elif own is not None:
+            self._ask_about_arguments(command, own)
+        elif name in self._asking:
+            self._ask(command, None, AFTER_FAILURE)
+        if command.kept is None and key_id is not None:
+            command.key = self._keys[key_id][1]
+            self._drop_key(key_id)
+
+    def _ask(self, command: Command, item: Item | None, problem: str | None) -> None:
+        """Take the item if there is no problem, or the answer is to keep it. Without an item the command runs."""
+        keeps = problem is None or self._keeps.get(name_in(command.id))
+        if keeps is None:
+            raise Question(command, UNDO_BEGUN if item and item.is_undoing else problem or "")
+        if keeps and item is not None:
+            self._use(command, item)
+
+    def _ask_about_arguments(self, command: Command, item: Item) -> None:
+        """Among several calls, or in an agent, the outcome may be another's. Only a warned operator can keep it."""
+        may_be_other = _is_of_agent(command) or self._counts[item.name] > 1
+        if self._keeps.get(item.name) and may_be_other and item.name not in self._warned:
+            raise Question(command, OTHER_ARGUMENTS)
+        self._ask(command, item, OTHER_ARGUMENTS)
+
+    def repeats(self, command: Command) -> bool:
+        """Return whether the operator wants this command to run again."""
+        return self._keeps.get(name_in(command.id)) is False
+
+    # Find.
+
+    def _locate_own(self, command: Command) -> Item | None:
+        """Return the unused item at the command's place. Note if the old run had other arguments there."""
+        request = command.request
+        item = self._unused.get(request.key if isinstance(request, BeginChild) else command.id)
+        item = item if item is not None and (item.type, item.name) == (request.TYPE, name_in(command.id)) else None
+        digest = item.digest if item is not None else self._keys.get(command.id, (None,))[0]
+        if digest == command.digest_input():
+            self._same_tasks.add(command.branch)
+        elif digest is not None:
+            self._shifted.add(name_in(command.id))
+        return item
+
+    def _locate_key(self, command: Command) -> str | None:
+        """Return the id under which the old run has started this call. New code may have moved it."""
+        alike = self._keys_alike.get((name_in(command.id), command.digest_input()), {})
+        if command.id in alike or self._keys.get(command.id, (None,))[0] == command.digest:  # it had no input digest
+            return command.id
+        return None if command.hides_arguments else next(iter(alike), None)
+
+    def _locate_twin(self, command: Command, branch: str) -> Item | None:
+        """Return an unused item with the same arguments. A task that goes on after its failure has no other's."""
+        name = name_in(command.id)
+        if command.hides_arguments and self._counts[name] > 1 and not _is_of_agent(command):
+            return None
+        arguments = _digest_arguments(command)
+        if twin := next(iter(self._alike.get((name, arguments, branch), {}).values()), None):
+            return twin
+        twin = next(iter(self._alike.get((name, arguments, None), {}).values()), None)
+        return twin if twin and (twin.asks or name in self._shifted or branch not in self._same_tasks) else None
+
+    def _locate_later_success(self, command: Command, branch: str) -> Item | None:
+        """Return the outcome that the task got when it made the same call again, after this one had failed."""
+        name = name_in(command.id)
+        if name not in self._asking or command.hides_arguments:
+            return None
+        alike = self._alike.get((name, _digest_arguments(command), branch), {}).values()
+        return next((item for item in alike if item.asks and item.status == "completed"), None)
+
+    def _use(self, command: Command, item: Item) -> None:
+        """An item that is kept for other arguments stays, because the call with its own may still come."""
+        command.kept, command.key = item, item.key
+        likenesses = _list_likenesses(item)
+        if command.digest_input() == item.digest or (item.name, _digest_arguments(command), None) in likenesses:
+            del self._unused[item.id]
+            for likeness in likenesses:
+                del self._alike[likeness][item.id]
+
+    def _drop_key(self, id: str | None) -> None:
+        if id in self._keys:
+            del self._keys_alike[name_in(id), self._keys.pop(id)[0]][id]
+
+
+def _is_of_agent(command: Command) -> bool:
+    """Return whether it calls a model or a tool. Its digest lacks the agent's context, such as the customer."""
+    part = command.request.step._part if isinstance(command.request, RunStep) else None
+    return part is not None and part.kind != "chore"
+
+
+def _list_likenesses(item: Item) -> tuple[_Likeness, ...]:
+    """The digest of a child's command covers its key, and so its place. Its edge has one of the input alone."""
+    arguments = item.digest if item.child is None else item.child.input_digest
+    return (item.name, arguments, item.branch), (item.name, arguments, None)
+
+
+def _digest_arguments(command: Command) -> str:
+    request = command.request
+    if not isinstance(request, BeginChild):
+        return command.digest_input()
+    return request.input_digest or digest_of_text(request.input.json)

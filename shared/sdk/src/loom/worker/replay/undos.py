@@ -1,0 +1,138 @@
+"""The undos of a workflow function's steps, according to its event log.
+
+They run one at a time after the function has failed or was cancelled. No task awaits them, so a second cancel can't
+interrupt them. Their arguments aren't compared in a replay, so a deploy can mend an undo that has blocked. An undo's
+idempotency key derives from that of its step, so it stays the same if a rerun keeps the step.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from datetime import datetime
+from typing import Any
+
+from loom.worker.commands.commands import FIRST_BRANCH, Command, Commands, RunStep
+from loom.worker.commands.snapshots import Snapshot
+from loom.worker.step_options.undos import bind_undo
+
+EVENTS_PER_STEP = 2  # its start and its end
+EVENTS_OF_CHILD = 4  # of a routed step: its child's start and outcome, a park and its answer
+
+
+class LogFull(Exception):
+    """The event log would have no room for the undos. Users see this name in the reason of the block."""
+
+
+class Undos:
+    """The steps with an undo that have started. `now`: the time that the workflow function sees."""
+
+    def __init__(self, commands: Commands, now: Callable[[], datetime]) -> None:
+        self.has_begun = False  # the function's own commands are closed
+        self.is_idle = False  # the event that is being applied shows that no attempt is under way
+        self.first: Command | None = None
+        self._commands = commands
+        self._now = now
+        self._due: dict[str, tuple[RunStep, str]] = {}  # undos and their keys by step, in the order of the results
+        self._unended: dict[Command, bool] = {}  # the others, and whether an attempt at them may have been lost
+        self._current: Command | None = None
+        self._count = 0
+        self._routed_events = 0  # further ones, for the undos that have a queue
+        self._is_fork = False
+
+    def __bool__(self) -> bool:
+        return bool(self._due or self._unended)
+
+    @property
+    def is_waiting(self) -> bool:
+        """True while an undo hasn't ended, or a step that is repeated for its result."""
+        return self._current is not None and self._current.open
+
+    def note_start(self, step: Command) -> None:
+        """Note the STEP_STARTED of a step with an undo."""
+        assert isinstance(step.request, RunStep)
+        self._unended[step] = False
+        self._routed_events += EVENTS_OF_CHILD if step.request.step.undo and step.request.step.undo.queue else 0
+        step.future.add_done_callback(lambda _: self._give_up(step))
+
+    def note_failure(self, step: Command) -> None:
+        """Note that a step has ended without a result, so that there is nothing to undo."""
+        self._unended.pop(step, None)
+
+    def note_result(self, step: Command, result: Any, key: str, *, is_kept: bool) -> None:
+        """Register the undo of a step, whether or not the function still awaits it. `key`: that of the step."""
+        self._unended.pop(step, None)
+        if is_kept and self._is_fork:
+            return
+        request = step.request
+        assert isinstance(request, RunStep)
+        assert request.step.undo is not None
+        undo = request.step.undo
+        args, kwargs = bind_undo(undo.plain, request.step.plain, request.copy_arguments(), result)
+        arguments = Snapshot(args, kwargs, shared=request.context)
+        result_type = self._commands.converter.read_result_type(undo.plain)
+        call = RunStep(undo, arguments, request.context, result_type, request.variables, step.id)
+        self._due[step.id] = call, f"{key}/undo"
+
+    def locate_lack(self, events_left: int) -> LogFull | None:
+        """Return an error unless the new commands and all undos fit into this many events."""
+        count = len(self._due) + len(self._unended)
+        if EVENTS_PER_STEP * (count + len(self._commands.new)) + self._routed_events <= events_left:
+            return None
+        return LogFull(f"the event log would have no room for {count:,} undos: cancel the execution to run them")
+
+    def note_rerun(self, *, is_fork: bool) -> None:
+        """Note an EXECUTION_RERUN. A fork must not undo the steps of its original, whether it copies or keeps them."""
+        self._is_fork = is_fork
+        if is_fork:
+            self._due.clear()
+
+    def begin(self) -> None:
+        """Close the commands that the ended function has left open. Its tasks don't run again."""
+        if self.has_begun:
+            return
+        self.has_begun = True
+        for command in self._commands.by_id.values():
+            if command.open:
+                command.future.cancel()
+                self._give_up(command)
+
+    def take_next(self) -> bool:
+        """Add the next command, and return whether there is one. No attempt may be running.
+
+        A step whose attempt may have been lost with its worker comes first. One more attempt brings its result.
+        """
+        if lost := next((step for step, is_lost in self._unended.items() if is_lost), None):
+            lost.future = self._commands.loop.create_future()
+            self._commands.new.append(lost)
+            self._current = lost
+        elif self._due:
+            step, (undo, _) = next(reversed(self._due.items()))
+            self.add(step, f"{FIRST_BRANCH}/undo {undo.step.name}/{self._count}")
+        return self.is_waiting
+
+    def add(self, step: str, id: str) -> bool:
+        """Add the undo of this step as the command `id`. Return False if the step has none."""
+        if step not in self._due:
+            return False
+        undo, key = self._due.pop(step)
+        self._current = Command(id, FIRST_BRANCH, undo, "", self._commands.loop.create_future(), key=key)
+        self._current.is_cleanup = self._commands.marks_cleanups
+        self._commands.add(self._current)
+        self.first = self.first or self._current
+        self._count += 1
+        return True
+
+    def close(self) -> None:
+        """Free the arguments of the undos."""
+        self._due.clear()
+        self._unended.clear()
+        self.first = self._current = None
+
+    def _give_up(self, step: Command) -> None:
+        """Note that the function no longer awaits a step. Unless it pauses, only its end shows what it has done.
+
+        A pause that is over still counts if nobody has begun the next attempt, as during an outage.
+        """
+        if step in self._unended and not self._unended[step]:
+            is_pausing = step.retry_at is not None and (self.is_idle or step.retry_at > self._now().timestamp() * 1000)
+            self._unended[step] = not (is_pausing or step.demand) or step.lost_owners > 0

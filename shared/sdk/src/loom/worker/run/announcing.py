@@ -1,0 +1,80 @@
+"""The writing of events that the store acts on: replies, patches, and requests and withdrawals of approvals."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from loom.client.values.converter import Packed
+from loom.errors import AlreadyDecided, IllegalTransition, StepFailed
+from loom.ids import Instant, Sequence
+from loom.kernel import calls as c
+from loom.kernel.model.events import APPROVAL_KINDS
+from loom.kernel.model.gates import REPLAY_5, REPLAY_7
+from loom.worker.commands.commands import Announce, Command
+from loom.worker.event_log import event_factory
+from loom.worker.event_log.gates import Gates
+from loom.worker.event_log.owned_log import OwnedLog
+from loom.worker.requests import build_rejection, explain_misfit
+
+
+def put_approvals_first(commands: list[Command]) -> list[Command]:
+    """Return the commands in the order in which they begin. A step, message or reply may tell people of an approval."""
+    return sorted(commands, key=lambda command: not _is_for_approval(command))
+
+
+def _is_for_approval(command: Command) -> bool:
+    return isinstance(command.request, Announce) and command.request.event.kind in APPROVAL_KINDS
+
+
+class Announcer:
+    """Writes such events for one run. Its methods raise StepFailed, which blocks the execution, if the gate is off."""
+
+    def __init__(self, log: OwnedLog, gates: Gates, replay: int) -> None:
+        self._log = log
+        self._gates = gates
+        self._replay = replay
+
+    async def announce(self, command: Command, request: Announce, now: Instant) -> None:
+        """Write the command's event together with its end. If the store refuses the event, fail the command."""
+        await self._check_gate()
+        event = request.event
+        if request.has_value:
+            value = await self._log.values.write_packed(Packed(event.payload, event.types))
+            event = replace(event, payload=value.json, types=value.types)
+        try:
+            await self._log.append(event, event_factory.event_written(command, now))
+        except (AlreadyDecided, IllegalTransition) as error:
+            await self._log.record(event_factory.step_failed(command, error, now))
+
+    async def reject_unfit(self, message_id: str, consumed_seq: Sequence, error: StepFailed) -> None:
+        """Set a request aside whose payload doesn't fit its type, and return the reason to its sender."""
+        await self._check_gate()
+        rejection = build_rejection(message_id, f"the payload of {error.name} doesn't fit: {explain_misfit(error)}")
+        await self._log.append(event_factory.message_set_aside(consumed_seq, error), rejection)
+
+    async def record_patch(self, name: str) -> None:
+        """Record that the execution takes the new branch of a patch."""
+        await self._check_gate("patches")
+        await self._log.record(event_factory.patch_applied(name))
+
+    async def _check_gate(self, feature: str = "replies and approvals") -> None:
+        """Ask the store, because an older one would accept the event as an application's own, and not act on it."""
+        if self._replay >= 5 or self._gates.has_replay_5:
+            return
+        self._gates.note(await self._log.ask(c.ReadStore()))
+        if not self._gates.has_replay_5:
+            raise explain_gate(feature, REPLAY_5)
+
+    async def check_gate_of_batches(self) -> None:
+        """Ask the store, because an older one would hand a new message to the park, ahead of the unread ones."""
+        if self._replay >= 7 or self._gates.has_replay_7:
+            return
+        self._gates.note(await self._log.ask(c.ReadStore()))
+        if not self._gates.has_replay_7:
+            raise explain_gate("batches of messages", REPLAY_7)
+
+
+def explain_gate(feature: str, gate: str) -> StepFailed:
+    """Return the error that blocks an execution, because the gate of this feature is off."""
+    remedy = f"upgrade the services, run `loom features on {gate}`, and resume the execution"
+    return StepFailed("the store", "FeatureOff", f"{feature} need the gate {gate}: {remedy}")

@@ -1,0 +1,57 @@
+"""The note that tells `loom why` which steps wait for an operator."""
+
+from __future__ import annotations
+
+import asyncio
+from contextlib import suppress
+
+from loom.errors import Invalid, Refused, StepFailed
+from loom.kernel import calls as c
+from loom.kernel.store.blocked_steps import REF, STEPS_MAX, write_note
+from loom.kernel.text.events import shorten
+from loom.worker.commands.commands import Command, RunStep
+from loom.worker.event_log.owned_log import OwnedLog
+from loom.worker.replay.blocked_steps import BlockedSteps
+
+PAUSE_S = 0.5  # between two notes, because in an outage thousands of steps fail one after another
+ERROR_CHARS_MAX = 200
+
+
+class BlockedNote:
+    """Keeps the note of one run up to date."""
+
+    def __init__(self, log: OwnedLog, steps: BlockedSteps) -> None:
+        self._log = log
+        self._steps = steps
+        self._noted: list[tuple[Command, StepFailed]] = []
+        self._next_at = 0.0
+
+    async def write_if_due(self) -> float | None:
+        """Write the note unless the last one is recent. Return the seconds until it is due, or None."""
+        left_s = self._next_at - asyncio.get_running_loop().time()
+        if left_s > 0:
+            return left_s
+        await self.write()
+        return None
+
+    async def write(self) -> None:
+        """Write the note if the steps have changed."""
+        steps, own = list(self._steps), self._log.credential
+        if steps == self._noted:
+            return
+        data = write_note(
+            own.token, [(step.id, _describe(step, error)) for step, error in steps[:STEPS_MAX]], len(steps)
+        )
+        call = c.PutTranscript(
+            namespace=own.namespace, execution_id=own.execution_id, credential=own, ref=REF, data=data
+        )
+        with suppress(Invalid, Refused):  # the execution doesn't depend on the note
+            await self._log.ask(call)
+        self._noted, self._next_at = steps, asyncio.get_running_loop().time() + PAUSE_S
+
+
+def _describe(command: Command, error: StepFailed) -> str:
+    assert isinstance(command.request, RunStep)
+    label = f"{command.request.step.label}: " if isinstance(command.request.step.label, str) else ""
+    text = shorten(" ".join(f"{label}{error.type_name}: {error.message}".split()), ERROR_CHARS_MAX)
+    return "".join(char if char.isprintable() else "?" for char in text)

@@ -1,0 +1,106 @@
+"""The commands that a rerun takes from its shelf instead of running them."""
+
+from __future__ import annotations
+
+import logging
+import secrets
+from collections import deque
+from collections.abc import Callable
+from dataclasses import replace
+
+from loom.errors import Invalid, Refused
+from loom.ids import Instant
+from loom.kernel import calls as c
+from loom.kernel.model.raw_json import encode
+from loom.kernel.store.digests import chain_id
+from loom.kernel.store.shelves import MEMBER, Item
+from loom.worker.commands.commands import BeginChild, Command
+from loom.worker.event_log import event_factory
+from loom.worker.event_log.owned_log import OwnedLog
+from loom.worker.replay.shelves import Question, Shelf
+from loom.worker.run.other_executions import OtherExecutions
+
+PAUSE_MS = 3_000  # between two calls for a child that is still cleaning up
+
+logger = logging.getLogger("loom.worker.run")
+
+
+class Keeper:
+    """Takes the items of one run. It must not park while a child is due, or it would get the child's old end."""
+
+    def __init__(self, log: OwnedLog, shelf: Shelf, others: OtherExecutions, now: Callable[[], Instant]) -> None:
+        self._log = log
+        self._shelf = shelf
+        self._others = others
+        self._now = now
+        self.children: deque[tuple[int, Item, Command | None]] = deque()  # to take, each from a time on
+
+    def begin(self) -> None:
+        """Plan the reruns of the children that the copied log has started. Call this after the replay."""
+        self.children += ((0, item, None) for item in self._shelf.stopped.values())
+
+    @property
+    def due_at(self) -> Instant | None:
+        """When the next child is to be taken, or None if none waits for that."""
+        return Instant(self.children[0][0]) if self.children else None
+
+    async def take(self, command: Command, item: Item) -> None:
+        """Record the old outcome of a command that has started. Raises Question if its child is of no use."""
+        if item.child is None:
+            await self._log.record(event_factory.step_kept(command, item, self._now()))
+        else:
+            await self._take_child(item, command)
+
+    async def take_due(self, *, is_cancelled: bool) -> bool:
+        """Take the next child that is due, and return whether there was one. After a cancel request none is rerun."""
+        if not self.children or self.children[0][0] > self._now():
+            return False
+        _, item, command = self.children.popleft()
+        if command.open if command else not is_cancelled:
+            await self._take_child(item, command)
+        else:
+            self._give_up(item)
+        return True
+
+    async def _take_child(self, item: Item, command: Command | None) -> None:
+        assert item.child is not None
+        call = self._make_call(item, command)
+        try:
+            taken = await self._log.ask(call)
+        except (Refused, Invalid) as error:
+            return await self._do_without(item, command, error)
+        if taken.seq is None:
+            return self.children.append((self._now() + PAUSE_MS, item, command))
+        payload = {"key": call.child_key, "child": taken.child, "workflow": item.name, MEMBER: item.id}
+        await self._log.apply_recorded(item.child.event_kind, encode(payload), taken.seq)
+        self._log.pending, self._log.has_unchecked_work = None, True  # it may have its outcome already
+
+    async def _do_without(self, item: Item, command: Command | None, error: Exception) -> None:
+        if command is None:
+            logger.warning("%s keeps the failure of its child %s: %s", self._log.credential, item.id, error)
+            self._give_up(item)
+        elif self._shelf.repeats(command):
+            assert isinstance(command.request, BeginChild)
+            await self._others.begin_child(command, command.request)
+        else:
+            raise Question(command, f"can't be kept ({error})")
+
+    def _give_up(self, item: Item) -> None:
+        self._shelf.stopped.pop(item.id, None)
+        self._log.pending, self._log.has_unchecked_work = None, True
+
+    def _make_call(self, item: Item, command: Command | None) -> c.StartChild:
+        assert item.child is not None
+        own, seq = self._log.credential, self._shelf.places[item.id]
+        call = c.StartChild(
+            namespace=own.namespace,
+            execution_id=own.execution_id,
+            credential=own,
+            batch_id=secrets.token_hex(16),
+            child_key=item.id,
+            workflow=item.name,
+            kept=c.OldChild(seq=seq, item=item.id, child_id=chain_id(item.child.execution), **self._shelf.options),
+        )
+        if command is None or not isinstance(request := command.request, BeginChild):
+            return call
+        return replace(call, child_key=request.key, on_parent_close=request.on_parent_close, scope=request.scope)

@@ -1,0 +1,56 @@
+"""The note that tells `loom why` what a workflow waits for while one of its steps runs."""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import Iterable
+from contextlib import suppress
+from itertools import islice
+
+from loom.errors import Invalid, Refused
+from loom.kernel import calls as c
+from loom.kernel.model.open_waits import REF, write_note
+from loom.kernel.model.parks import Wait
+from loom.worker.commands.commands import Command
+from loom.worker.event_log.owned_log import OwnedLog
+
+DELAY_S = 0.5  # after a change; so short steps cost no further call, and long ones at most two calls a second
+WAITS_MAX = 100
+
+
+class OpenWaits:
+    """Keeps the note of one run up to date."""
+
+    def __init__(self, log: OwnedLog) -> None:
+        self._log = log
+        self._noted: tuple[Wait, ...] = ()
+        self._is_changed = False
+        self._due_at: float | None = None
+
+    def mark_changed(self) -> None:
+        """Remember that a wait has begun or ended."""
+        self._is_changed = True
+
+    async def note(self, commands: Iterable[Command]) -> float | None:
+        """Write the waits of these commands if that is due. Return the seconds until it is, or None."""
+        if not self._is_changed:
+            return None
+        now = asyncio.get_running_loop().time()
+        waits = tuple(islice((wait for command in commands for wait in command.waits), WAITS_MAX))
+        self._due_at = self._due_at or now + DELAY_S
+        if waits != self._noted and now < self._due_at:
+            return self._due_at - now
+        if waits != self._noted:
+            await self._write(waits)
+        self._noted, self._is_changed, self._due_at = waits, False, None
+        return None
+
+    async def _write(self, waits: tuple[Wait, ...]) -> None:
+        own = self._log.credential
+        data = write_note(own.token, waits)
+        with suppress(Invalid, Refused):  # the execution doesn't depend on the note
+            await self._log.ask(
+                c.PutTranscript(
+                    namespace=own.namespace, execution_id=own.execution_id, credential=own, ref=REF, data=data
+                )
+            )

@@ -1,0 +1,168 @@
+"""The commands that act on other executions: messages, and starts, adoptions and cancels of children."""
+
+from __future__ import annotations
+
+import logging
+import math
+import secrets
+from collections.abc import Callable
+from dataclasses import replace
+
+from loom.client.values.converter import Packed
+from loom.errors import Invalid, KeyReused, NotFound, Refused, Shredded
+from loom.ids import ExecutionId, Instant
+from loom.kernel import calls as c
+from loom.kernel.explain.why import is_stuck
+from loom.kernel.model.events import EventKind, NewEvent
+from loom.kernel.model.raw_json import encode
+from loom.kernel.model.store_limits import Limits
+from loom.worker.commands.commands import BeginChild, CancelChildren, CheckChildren, ChildRequest, Command, SendMessage
+from loom.worker.event_log import event_factory
+from loom.worker.event_log.batches import split_children
+from loom.worker.event_log.owned_log import OwnedLog
+from loom.worker.run.step_ends import StepEnds
+
+logger = logging.getLogger("loom.worker.run")
+
+
+class OtherExecutions:
+    """Makes the calls for one run's messages and children, and records their ends. `queue`: that of the run."""
+
+    def __init__(
+        self, log: OwnedLog, ends: StepEnds, limits: Limits, now: Callable[[], Instant], queue: str | None
+    ) -> None:
+        self._log = log
+        self._own = log.credential
+        self._ends = ends
+        self._limits = limits
+        self._now = now
+        self._queue = queue
+
+    async def send(self, command: Command, request: SendMessage) -> None:
+        """Send a message, and first start its receiver if the request asks for that."""
+        try:
+            if (start := request.start) is not None:
+                start = await self._log.values.write_start(replace(start, queue=start.queue or self._queue))
+            values = await self._log.values.for_receiver(request.execution_id, start.subject if start else None)
+            payload = await values.write_packed(request.payload, is_compared=bool(request.message_id))
+            await self._send_once(command, replace(request, payload=payload, start=start))
+        except (Refused, Invalid, Shredded) as error:
+            self._ends.raise_if_shredded(error)
+            await self._ends.record_failure(command, error)
+        else:
+            await self._log.record(event_factory.step_completed(command, self._now()))
+            if request.execution_id == self._own.execution_id:
+                await self._log.flush()  # its response reports the message, so that no park is needed
+
+    async def _send_once(self, command: Command, request: SendMessage) -> None:
+        try:
+            await self._log.ask(request.call(self._own, self._effect_key(command)))
+        except KeyReused as error:
+            if not request.is_repeat(error):
+                raise
+
+    async def begin_child(self, command: Command, request: ChildRequest) -> None:
+        """Start or attach a child. If the key already has one, for example from the previous run, use that."""
+        try:
+            if isinstance(request, BeginChild):
+                input = await self._log.values.write_packed(request.input)
+                request = replace(request, input=input, is_cleanup=command.must_wait())
+            started = await self._log.ask(request.call(self._own, self._effect_key(command)))
+        except (Refused, Invalid) as error:
+            await self._ends.record_failure(command, error)
+            return
+        await self._record_child(command, request, started)
+
+    async def begin_with_events(self, commands: list[Command], groups: list[tuple[NewEvent, ...]]) -> bool:
+        """If the commands only start new children, do that in the call that writes their events.
+
+        Return False if nothing was written. A child's key for retries can be random, because a later owner finds
+        both its events or neither.
+        """
+        are_new = all(isinstance(each.request, BeginChild) and each.started_seq is None for each in commands)
+        if not are_new or not 0 < len(commands) <= self._limits.append_events or not self._log.can_carry:
+            return False
+        children = [child for each in commands if (child := await self._make_child(each, secrets.token_hex(16)))]
+        events = [event for group in groups for event in group]
+        started = await self._log.start_children(events, children) if len(children) == len(commands) else []
+        for command, item in zip(commands, started, strict=False):
+            assert isinstance(command.request, BeginChild)
+            await self._record_child(command, command.request, item)
+        return bool(started)
+
+    async def begin_together(self, commands: list[Command]) -> None:
+        """Start the children of these commands with as few calls as possible.
+
+        Leave those that the store refuses to `begin_child`, which gets the reason. An older store refuses all.
+        """
+        wanted = [(each, child) for each in commands if (child := await self._make_child(each, self._effect_key(each)))]
+        for some in split_children(wanted, self._limits):
+            call = c.StartChildren(
+                namespace=self._own.namespace,
+                execution_id=self._own.execution_id,
+                credential=self._own,
+                children=tuple(child for _, child in some),
+            )
+            try:
+                answer = await self._log.ask(call)
+            except (Refused, Invalid) as error:
+                logger.debug("%s: starting each child alone: %s", self._own, error)
+                return
+            started = [(command, item) for (command, _), item in zip(some, answer.items, strict=True) if item]
+            for command, item in sorted(started, key=lambda each: each[1].seq or math.inf):  # in the order of the log
+                assert isinstance(command.request, BeginChild)
+                await self._record_child(command, command.request, item)
+
+    async def stop_children(self, command: Command) -> None:
+        """Cancel or check children. Both may be repeated, so only the end is recorded."""
+        if isinstance(command.request, CancelChildren):
+            found: object = await self._cancel_children(command.request)
+        else:
+            assert isinstance(command.request, CheckChildren)
+            found = await self._are_stuck(command.request.ids)
+        await self._log.record(event_factory.children_found(command, found, self._now()))
+
+    async def _cancel_children(self, request: CancelChildren) -> list[str]:
+        spared: list[str] = []
+        for first in range(0, len(request.keys), most := self._limits.append_events):
+            call = c.CancelChildren(
+                namespace=self._own.namespace,
+                execution_id=self._own.execution_id,
+                credential=self._own,
+                keys=request.keys[first : first + most],
+                reason=request.reason,
+            )
+            spared += (await self._log.ask(call)).spared
+        return spared
+
+    async def _are_stuck(self, ids: tuple[str, ...]) -> bool:
+        for id in ids:
+            try:
+                why = await self._log.ask(c.ReadWhy(namespace=self._own.namespace, execution_id=ExecutionId(id)))
+            except NotFound:  # its outcome is on its edge
+                return False
+            if not is_stuck(why):
+                return False
+        return True
+
+    async def _record_child(self, command: Command, request: ChildRequest, started: c.ChildStarted) -> None:
+        if started.seq is None:
+            await self._log.record(event_factory.step_completed(command, self._now(), Packed(encode(started.child))))
+        else:
+            payload = {"key": request.key, "child": started.child, "workflow": request.workflow}
+            await self._log.apply_recorded(EventKind.CHILD_STARTED, encode(payload), started.seq)
+
+    async def _make_child(self, command: Command, batch_id: str) -> c.NewChild | None:
+        """Return the child that the command asks for, None if its input is too large."""
+        assert isinstance(command.request, BeginChild)
+        try:
+            input = await self._log.values.write_packed(command.request.input)
+        except (Refused, Invalid):
+            return None
+        return replace(command.request, input=input, is_cleanup=command.must_wait()).make_child(batch_id)
+
+    def _effect_key(self, command: Command) -> str:
+        """Return an idempotency key: the same for every attempt at this command, and different for all others."""
+        if command.key is not None:
+            return command.key.partition("@")[2]
+        return f"{int(self._own.incarnation)}/{command.started_seq}"

@@ -1,0 +1,231 @@
+"""The caller's part of routed steps: it starts and cancels their children, and records how the steps have ended."""
+
+from __future__ import annotations
+
+import secrets
+from collections.abc import Callable
+
+from loom.client.values.converter import Converter, Packed
+from loom.client.values.failures import RAISED_BY_USERS, describe, read_failure
+from loom.client.values.storage import INLINE_BYTES
+from loom.errors import Contended, Invalid, OwnershipLost, Refused, StepFailed
+from loom.ids import ExecutionId, Instant
+from loom.kernel import calls as c
+from loom.kernel.model.events import Event, EventKind, NewEvent
+from loom.kernel.model.gates import REPLAY_7
+from loom.kernel.model.heads import Head
+from loom.kernel.model.raw_json import encode, split_members
+from loom.kernel.model.routed_steps import PATCH, WORKFLOW_PREFIX, Route
+from loom.worker.commands.commands import Command, RunStep
+from loom.worker.commands.routed_calls import pack_call
+from loom.worker.event_log import event_factory
+from loom.worker.event_log.batches import split_children
+from loom.worker.event_log.owned_log import OwnedLog, Unreadable
+from loom.worker.replay.instance import WorkflowInstance
+from loom.worker.replay.routed_steps import RoutedStep
+from loom.worker.retry import Retry
+from loom.worker.run.runtime import WorkerRuntime
+from loom.worker.run.step_ends import StepEnds
+
+CANCEL_REASON = "its caller no longer needs the step"
+
+
+class Router:
+    """Acts for the routed steps of one run. `retry`: the policy for steps without one. `unstarted`: add steps here."""
+
+    def __init__(
+        self,
+        log: OwnedLog,
+        instance: WorkflowInstance,
+        ends: StepEnds,
+        runtime: WorkerRuntime,
+        head: Head,
+        retry: Retry,
+        now: Callable[[], Instant],
+    ) -> None:
+        self.unstarted: list[Command] = []
+        self._log = log
+        self._own = log.credential
+        self._instance = instance
+        self._steps = instance.routed
+        self._ends = ends
+        self._runtime = runtime
+        self._head = head
+        self._is_marked = head.replay >= 7
+        self._retry = retry
+        self._now = now
+
+    # Start.
+
+    async def start(self) -> None:
+        """Start the children of the unstarted steps. Raises StepFailed while the gate is off."""
+        commands, self.unstarted = self.unstarted, []
+        await self._mark_log()
+        made = [(each, child) for each in commands if each.open and (child := await self._make_child(each))]
+        for some in split_children(made, self._runtime.limits):
+            await self._start_together(some)
+        self._log.has_unchecked_work = True
+
+    async def _mark_log(self) -> None:
+        """Keep older workers away from a log that has begun before the gate was on."""
+        gates = self._runtime.gates
+        if self._is_marked:
+            return
+        if not gates.has_replay_7:
+            gates.note(await self._log.ask(c.ReadStore()))
+        if not gates.has_replay_7:
+            remedy = f"upgrade the services, run `loom features on {REPLAY_7}`, and resume the execution"
+            raise StepFailed("the store", "FeatureOff", f"a step with a queue needs the gate {REPLAY_7}: {remedy}")
+        await self._log.record(event_factory.patch_applied(PATCH))
+        self._is_marked = True
+
+    async def _make_child(self, command: Command) -> c.NewChild | None:
+        """Return the step's next child. If its call can't be stored, record the step's failure and return None."""
+        assert isinstance(command.request, RunStep)
+        step, own = command.request.step, self._own
+        assert step.queue is not None
+        key, converter = command.make_key(own.execution_id, own.incarnation), self._make_converter()
+        try:
+            input = await self._log.values.write_packed(
+                pack_call(command, own.execution_id, key, self._retry, converter)
+            )
+        except (OwnershipLost, Contended, Unreadable):
+            raise
+        except RAISED_BY_USERS as error:  # encoding may call user code
+            self._ends.raise_if_shredded(error)
+            await self._fail(command, error)
+            return None
+        return c.NewChild(
+            batch_id=secrets.token_hex(16),
+            child_key=Route(command.id, f"{self._head.link}.{self._steps.counts[command.id] + 1}", step.queue).key,
+            workflow=WORKFLOW_PREFIX + step.name,
+            code_version="0",
+            queue=step.queue,
+            input=input.json,
+            scope="run",
+            is_cleanup=command.must_wait(),
+        )
+
+    def _make_converter(self) -> Converter:
+        """The child has the newest rules for values, whichever this log has."""
+        return Converter(has_codec=self._runtime.codec is not None)
+
+    async def _start_together(self, some: list[tuple[Command, c.NewChild]]) -> None:
+        own, children = self._own, tuple(child for _, child in some)
+        call = c.StartChildren(
+            namespace=own.namespace, execution_id=own.execution_id, credential=own, children=children
+        )
+        try:
+            items = (await self._log.ask(call)).items
+        except (Refused, Invalid):
+            items = (None,) * len(some)
+        started = [(child, item) for child, item in zip(children, items, strict=True) if item]
+        for child, item in sorted(started, key=lambda each: each[1].seq or 0):
+            await self._record_child(child, item)
+        for (command, child), refused in zip(some, items, strict=True):
+            if refused is None:
+                await self._start_alone(command, child)
+
+    async def _start_alone(self, command: Command, child: c.NewChild) -> None:
+        """Only this call returns the reason for a refusal."""
+        try:
+            started = await self._log.ask(child.start_alone(self._own.namespace, self._own.execution_id, self._own))
+        except (Refused, Invalid) as error:
+            return await self._fail(command, error)
+        await self._record_child(child, started)
+
+    async def _record_child(self, child: c.NewChild, started: c.ChildStarted) -> None:
+        assert started.seq is not None, "the log has no child with this key"
+        payload = {"key": child.child_key, "child": started.child, "workflow": child.workflow}
+        await self._log.apply_recorded(EventKind.CHILD_STARTED, encode(payload), started.seq)
+
+    async def _fail(self, command: Command, error: BaseException) -> None:
+        """Nothing is recorded after a bug has ended the function, so the next owner tries again (loop rule 13)."""
+        if command.is_undo:
+            await self._log.record(event_factory.step_blocked(command, command.attempts + 1, error, self._now()))
+        elif not self._instance.done or self._ends.locate_bug(self._instance.outcome) is None:
+            await self._ends.record_failure(command, error)
+
+    # Cancel.
+
+    async def cancel_unwanted(self) -> None:
+        """Request a cancel of the children whose steps the function no longer needs."""
+        steps, self._steps.unwanted = dict.fromkeys(self._steps.unwanted), []
+        due = [step for step in steps if not step.wait.ended and not step.is_cancelled and not await self._spares(step)]
+        own, most = self._own, self._runtime.limits.append_events
+        for first in range(0, len(due), most):
+            keys = tuple(step.route.key for step in due[first : first + most])
+            call = c.CancelChildren(
+                namespace=own.namespace, execution_id=own.execution_id, credential=own, keys=keys, reason=CANCEL_REASON
+            )
+            await self._log.ask(call)
+        for step in due:
+            step.is_cancelled = True
+        self._log.pending, self._log.has_unchecked_work = None, True  # a child that hasn't begun ends at once
+
+    async def _spares(self, step: RoutedStep) -> bool:
+        """After a failure, an undo waits for its running step without a limit. A cancel request would set one."""
+        if not step.command.has_undo or not self._instance.is_unwinding or self._log.cancel_seq is not None:
+            return False
+        call = c.ReadHead(namespace=self._own.namespace, execution_id=ExecutionId(step.child_id))
+        return (await self._log.ask(call)).owner is not None
+
+    # End.
+
+    async def record_end(self, step: RoutedStep) -> bool:
+        """Record the end of a step whose child has ended. Return False if the step must begin again instead."""
+        assert step.outcome is not None
+        command, members = step.command, split_members(step.outcome.payload)
+        status, now = members["status"].parse(), self._now()
+        if status == "completed":
+            event = event_factory.step_completed(command, now, await self._store_result(step.outcome))
+        else:
+            form = members["outcome"].parse()
+            is_bug = status == "failed" and isinstance(form, dict) and bool(form.get("bug"))
+            if step.is_wanted and (step.has_seen_block if is_bug else status != "failed" and _has_moved(step)):
+                self._steps.close(command)
+                return False
+            event = event_factory.step_failed_elsewhere(command, _describe_failure(status, form), now, is_bug=is_bug)
+        if await self._ends.record_end(command, event):
+            self._log.forget_step(command.id, f"checkpoints/{command.started_seq}")
+        return True
+
+    async def _store_result(self, outcome: Event) -> Packed:
+        """Return what stands for the child's result in an event. A large one keeps its place, instead of a copy."""
+        if len(outcome.payload) + len(outcome.types or "") <= INLINE_BYTES // 2:
+            return await self._log.values.write_packed(Packed(split_members(outcome.payload)["outcome"], outcome.types))
+        own = self._own
+        call = c.ReadEvents(
+            namespace=own.namespace,
+            execution_id=own.execution_id,
+            incarnation=own.incarnation,
+            from_seq=outcome.seq,
+            limit=1,
+        )
+        (stored,) = (await self._log.ask(call)).events
+        return Packed(split_members(stored.payload)["outcome"], stored.types)
+
+
+def _has_moved(step: RoutedStep) -> bool:
+    """Return whether a deploy has taken the step from its child's queue."""
+    assert isinstance(step.command.request, RunStep)
+    return step.command.request.step.queue != step.route.queue
+
+
+def _describe_failure(status: str, form: object) -> dict[str, object]:
+    if status == "failed":
+        return dict(zip(("type", "message", "details", "traceback"), read_failure(form), strict=True))
+    reason = form.get("reason") if isinstance(form, dict) else None
+    return describe("Cancelled", f"the step was cancelled: {reason or 'cancel'}")
+
+
+def pass_on_end(end: Event, terminal: NewEvent | BaseException) -> NewEvent | BaseException:
+    """Return the last event of a step's child, whose step has this end. Only a cancelled one keeps `terminal`."""
+    members = split_members(end.payload)
+    if end.kind == EventKind.STEP_COMPLETED:
+        return NewEvent(kind=EventKind.EXECUTION_COMPLETED, payload=members["result"], types=end.types)
+    failure = members["failure"].parse()
+    if failure["type"] == "Cancelled" and getattr(terminal, "kind", None) == EventKind.EXECUTION_CANCELLED:
+        return terminal
+    bug = {"bug": True} if members["bug"].parse() else {}
+    return NewEvent(kind=EventKind.EXECUTION_FAILED, payload=encode(failure | bug))

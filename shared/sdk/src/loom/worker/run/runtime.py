@@ -1,0 +1,37 @@
+"""The parts of a worker that its runs use."""
+
+from __future__ import annotations
+
+from concurrent.futures import Executor
+from dataclasses import dataclass
+from random import Random
+
+from loom.buckets.port import Bucket
+from loom.client.values import Codec
+from loom.kernel.model.store_limits import Limits
+from loom.stores.event_store import EventStore
+from loom.worker.event_log.gates import Gates
+from loom.worker.leases.renewals import LeaseRenewer
+from loom.worker.retry import Retry
+from loom.worker.run.warm_cache import WarmCache
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class WorkerRuntime:
+    """The store, limits and settings that all runs of a worker share."""
+
+    store: EventStore
+    renewals: LeaseRenewer
+    limits: Limits
+    gates: Gates
+    cache: WarmCache
+    threads: Executor
+    rng: Random
+    ttl_ms: int
+    drain_ms: int
+    codec: Codec | None
+    bucket: Bucket | None  # for values that are too large for the store
+    value_bytes_max: int  # of a result, in the store or in the bucket
+    retry: Retry
+    tries_alone: bool  # the worker can run a suspicious execution in a separate process
+    receipt_salt: str  # for the keys of receipts in tests, whose idempotency keys repeat

@@ -1,0 +1,213 @@
+"""The choice of the event for the end of a step: a result, a failure, another attempt, or none."""
+
+from __future__ import annotations
+
+import asyncio
+import logging
+from collections.abc import Callable
+from functools import cached_property, partial
+from typing import cast
+
+from loom.client.values.converter import Packed
+from loom.client.values.failures import RAISED_BY_USERS
+from loom.errors import OwnershipLost, Shredded, StoreUnavailable, UnsupportedValue
+from loom.ids import Instant
+from loom.kernel.model.events import EventKind, NewEvent
+from loom.kernel.store import blocked_steps
+from loom.worker.attempts.attempts import RunningAttempt
+from loom.worker.attempts.budgets import NoRoom
+from loom.worker.attempts.rates import Delayed, Unanswered
+from loom.worker.commands import bugs
+from loom.worker.commands.bugs import outline_error
+from loom.worker.commands.commands import Command, RunStep
+from loom.worker.commands.outcomes import check_size
+from loom.worker.event_log import event_factory
+from loom.worker.event_log.conversations import describe_end
+from loom.worker.event_log.owned_log import EventRejected, OwnedLog
+from loom.worker.replay.instance import WorkflowInstance
+from loom.worker.run.receipts import Receipts
+from loom.worker.run.runtime import WorkerRuntime
+from loom.worker.step_options.transactions import Committed
+
+logger = logging.getLogger("loom.worker.run")
+
+
+class StepEnds:
+    """Records for one run how its commands and their attempts have ended."""
+
+    def __init__(
+        self,
+        log: OwnedLog,
+        instance: WorkflowInstance,
+        runtime: WorkerRuntime,
+        now: Callable[[], Instant],
+        *,
+        blocks_on_bug: bool,
+    ) -> None:
+        self._log = log
+        self._own = log.credential
+        self._instance = instance
+        self._runtime = runtime
+        self._now = now
+        self._blocks_on_bug = blocks_on_bug
+
+    @cached_property
+    def receipts(self) -> Receipts:
+        """The receipts of the steps with a transaction."""
+        return Receipts(
+            self._log, self._instance.receipts, self._runtime, partial(_pack, self._instance, self._runtime)
+        )
+
+    async def record_attempt(self, running: RunningAttempt) -> bool:
+        """Record the end of an attempt. Return False if the next owner must run it again instead."""
+        await running.view.finish_reports()
+        ran_ms = running.count_ms()
+        has_transaction = running.request.step.has_transaction
+        event = await (self._event_for_transaction(running) if has_transaction else self._event_for(running))
+        if event is not None and running.has_begun:
+            if running.view._usages or running.view._answers:
+                event = describe_end(event, running.view, self._log.values, self._runtime.limits)
+            event = event_factory.add_duration(event, ran_ms)
+        if event is None or not await self.record_end(running.command, event):
+            return False
+        if running.command.ended and self._has_traces(running):
+            self._log.forget_step(running.command.id, running.view.checkpoint.ref)
+        return True
+
+    async def record_failure(self, command: Command, error: BaseException) -> None:
+        """Record that a command which has no attempts has failed."""
+        await self.record_end(command, event_factory.step_failed(command, bugs.blame_arguments(error), self._now()))
+
+    async def record_given_up(self, step: Command) -> None:
+        """Record the end of a step with a transaction that gets no further attempt. Raises InDoubt."""
+        await self._log.record(await self._close(step, event_factory.step_cancelled(step, "cancel", self._now())))
+
+    def locate_bug(self, error: object) -> BaseException | None:
+        """Return the bug that blocks the execution if the workflow function ends with `error`, or None."""
+        return bugs.locate_bug(error) if self._blocks_on_bug else None
+
+    def raise_if_shredded(self, error: BaseException) -> None:
+        """Raise the error if this execution's own key is gone. The workflow function must not catch that."""
+        if isinstance(error, Shredded) and error.subject == self._log.values.subject:
+            raise error
+
+    async def record_end(self, command: Command, event: NewEvent) -> bool:
+        """Record the end of a command or attempt, and return True.
+
+        Return False if the command failed with a bug that at once ended the workflow function. The log then doesn't get
+        the failure (loop rule 13).
+        """
+        await self._log.record(event)
+        if command.failure is None or self.locate_bug(command.failure) is None or not self._instance.done:
+            return True
+        if self.locate_bug(self._instance.outcome) is None or not self._log.withdraw():
+            return True
+        command.failure = None
+        return False
+
+    def _has_traces(self, running: RunningAttempt) -> bool:
+        """Return whether any attempt at the step, perhaps of another worker, may have left reports or a checkpoint."""
+        command = running.command
+        has_run_before = command.attempts > 0 or command.lost_owners > 0 or command.tried_by != self._own.token
+        return running.view.has_traces or has_run_before
+
+    async def _event_for(self, running: RunningAttempt) -> NewEvent | None:
+        """Return the event that records the end of an attempt.
+
+        Return None if the next owner must run the step again.
+        """
+        command, now = running.command, self._now()
+        error = asyncio.CancelledError() if running.task.cancelled() else running.task.exception()
+        if error is None:
+            return await self._result_of(running, now)
+        if isinstance(error, Delayed):
+            return event_factory.step_delayed(command, error.rate, now, error.until)
+        if isinstance(error, NoRoom):
+            return event_factory.step_refused(command, error, now)
+        if isinstance(error, Unanswered):
+            if self._instance.loop.is_detached:
+                return None
+            raise error.error
+        self.raise_if_shredded(error)
+        if self._is_left_open(running, error):
+            return None
+        if running.task.cancelled() and not command.is_undo:
+            return event_factory.step_cancelled(command, running.view.ending or "by itself", now)
+        number = running.view.attempt
+        if self._is_needed(command) and running.blocks(error, now):
+            logger.warning("%s: step %s waits for a resume after %s", self._own, command.id, outline_error(error))
+            return event_factory.step_blocked(command, number, error, now)
+        if not self._is_needed(command) or running.is_last(error, now):
+            return event_factory.step_failed(command, error, now)
+        retry_at = running.plan_next(error, now, self._runtime.rng)
+        return event_factory.step_retried(command, number, error, now, retry_at)
+
+    async def _event_for_transaction(self, running: RunningAttempt) -> NewEvent | None:
+        """Return the same for a step with a transaction, whose receipt has the last word. Raises InDoubt."""
+        if (step := running.command).ended:  # the run has given it up
+            return None
+        is_in_doubt = self.receipts.end_attempts(step)
+        if not running.task.cancelled() and running.task.exception() is None:
+            return await self._complete(step, cast(Committed, running.task.result()))
+        event = await self._event_for(running)
+        if event is None or event.kind == EventKind.EXECUTION_STEP_DELAYED:
+            return event
+        if event.kind == EventKind.STEP_RETRIED and blocked_steps.MEMBER not in event.payload.parse():
+            return event_factory.add_doubt(event) if is_in_doubt else event
+        return None if is_in_doubt and self._instance.loop.is_detached else await self._close(step, event)
+
+    async def _close(self, step: Command, failure: NewEvent) -> NewEvent:
+        """Return the event with the step's result if it has committed. Otherwise it never will: return `failure`."""
+        if committed := await self.receipts.close(step):
+            return await self._complete(step, committed)
+        if failure.kind == EventKind.STEP_FAILED:
+            self.receipts.forget(step)
+        return failure
+
+    async def _complete(self, step: Command, committed: Committed) -> NewEvent:
+        """An error here must not fail the step, so it ends the run. The next owner reads the receipt."""
+        self.receipts.forget(step)
+        return event_factory.step_completed(step, self._now(), await self._log.values.write_packed(committed.result))
+
+    def _is_left_open(self, running: RunningAttempt, error: BaseException) -> bool:
+        """Return whether the log must not get this failure, because the workflow function was stopped (loop rule 13).
+
+        With fixed code, or in another worker, it may still need the step.
+        """
+        if running.task.cancelled() and running.view.ending == "detached":
+            return True
+        if not self._instance.loop.is_detached:
+            return False
+        blocks = running.blocks(error, self._now())
+        return blocks or self._instance.done or self.locate_bug(error) is not None
+
+    def _is_needed(self, command: Command) -> bool:
+        """Return whether the workflow function still needs the result."""
+        return command.is_undo or (not command.future.done() and not self._instance.done)
+
+    async def _result_of(self, running: RunningAttempt, now: Instant) -> NewEvent | None:
+        """Return the event with the step's result. Raises UnsupportedValue, which the workflow function must not catch.
+
+        The step has had its effect, so the function would be wrong to react as it does to a failure.
+        """
+        try:
+            packed = _pack(self._instance, self._runtime, running.request, running.task.result())
+            return event_factory.step_completed(running.command, now, await self._log.values.write_packed(packed))
+        except (EventRejected, OwnershipLost):  # not the step's fault
+            raise
+        except StoreUnavailable as error:  # the worker has stopped during the upload; the next must not just repeat it
+            lost = StoreUnavailable(f"its result is lost, because {error}")
+            return event_factory.step_blocked(running.command, running.view.attempt, lost, now)
+        except RAISED_BY_USERS as error:  # encoding may call user code
+            self.raise_if_shredded(error)
+            if self._is_left_open(running, error):
+                return None
+            if isinstance(error, UnsupportedValue) and self._blocks_on_bug and self._is_needed(running.command):
+                raise
+            return event_factory.step_failed(running.command, error, now)
+
+
+def _pack(instance: WorkflowInstance, runtime: WorkerRuntime, request: RunStep, result: object) -> Packed:
+    """Return a step's result for the event log. Raises UnsupportedValue and ResultTooLarge."""
+    packed = instance.converter.pack(result, f"the result of step {request.step.name}", request.result_type)
+    return check_size(packed, runtime.value_bytes_max)

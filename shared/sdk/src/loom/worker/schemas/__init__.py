@@ -1,0 +1,1 @@
+"""JSON Schemas of the arguments of workflows and of decisions, made from their annotations."""

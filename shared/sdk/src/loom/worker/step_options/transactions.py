@@ -1,0 +1,253 @@
+"""Steps in the application's own transaction. The result commits with the step's writes, as a row: its *receipt*.
+
+An attempt inserts the receipt as its last statement, and commits only if that works. So one attempt at most commits.
+To *close* a receipt is to note in it that no attempt so far may commit, and to read the result if one has. The insert
+comes last, so that a function which hangs doesn't hold up the worker that closes.
+
+A receipt is *in doubt* if an attempt may have committed, or still may. Then the next attempt closes it first, and so
+does the worker before it records that the step has failed or was cancelled (`run/receipts.py`).
+"""
+
+from __future__ import annotations
+
+import functools
+import inspect
+import logging
+import threading
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+from contextvars import ContextVar
+from dataclasses import dataclass, field
+from typing import Any, NamedTuple
+
+from loom.client.values.annotations import read_signature
+from loom.client.values.converter import Packed
+from loom.client.values.storage import Values
+from loom.kernel.model.raw_json import RawJson
+from loom.kernel.text.times import show_duration
+from loom.outbox.drivers import finish
+from loom.outbox.transactions import Driver, connect, locate_sqlstate, refuse
+from loom.worker.this_step import locate_step
+
+# Postgres ends the session of a frozen worker, whose locks would hold up its successor. A stricter setting stays.
+_LIMIT_IDLE = """
+set_config('idle_in_transaction_session_timeout', CAST(CAST(least(CAST(:idle_ms AS bigint), 1000 * extract(epoch FROM
+    CAST(nullif(current_setting('idle_in_transaction_session_timeout'), '0') AS interval))) AS bigint) AS text), true)
+"""
+# A commit runs the query of such a cursor, which fails. So the function can't commit its writes without the receipt.
+_NO_COMMIT = "loom commits the transaction of this step"
+_FORBID_COMMIT = f"""
+DECLARE loom_step CURSOR WITH HOLD FOR
+SELECT current_setting('{_NO_COMMIT}' || count(*)) FROM loom_receipts WHERE false
+"""
+_ALLOW_COMMIT = "CLOSE loom_step"
+# Neither statement reads the table. With SERIALIZABLE, that would make unrelated steps conflict.
+_INSERT = """
+INSERT INTO loom_receipts AS receipt (namespace, execution_id, started_ms, key, attempt, result, types)
+VALUES (:namespace, :execution_id, :started_ms, :key, ARRAY[CAST(:fence AS bigint), CAST(:count AS bigint)], {}, {})
+ON CONFLICT (namespace, execution_id, started_ms, key) DO UPDATE SET written_at = now(),
+"""
+_WRITE = f"""{_INSERT.format(":result", ":types")}
+    attempt = excluded.attempt, result = excluded.result, types = excluded.types
+ WHERE receipt.result IS NULL AND receipt.attempt < excluded.attempt
+RETURNING {_LIMIT_IDLE}
+"""
+_CLOSE = f"""{_INSERT.format("NULL", "NULL")} attempt = greatest(receipt.attempt, excluded.attempt)
+RETURNING result, types, {_LIMIT_IDLE}
+"""
+
+_NO_TABLE = "the table loom_receipts is missing: create it with the statement that `loom receipts sql` prints"
+_ENDED = "the step has ended its transaction, which only Loom may do: remove the commit or rollback"
+_ABORTED = "the step has caught an error that aborts its transaction: raise it, or put the statement in a savepoint"
+_AUTOCOMMIT = "the connection begins no transaction: use one without the isolation level AUTOCOMMIT"
+_AT_BEGIN = {"42P01": _NO_TABLE, "42704": _AUTOCOMMIT}
+_AT_END = {
+    "34000": _ENDED,
+    "InvalidRequestError": _ENDED,
+    "25P02": _ABORTED,
+    "PendingRollbackError": _ABORTED,
+    "TransactionManagementError": _ABORTED,
+}
+_CLOSED = ("25P03", "08003", "InterfaceError", "OperationalError")
+
+logger = logging.getLogger("loom.worker.transactions")
+
+
+class Committed(NamedTuple):
+    """The result in a receipt."""
+
+    result: Packed
+
+
+class Overtaken(Exception):
+    """The attempt may no longer commit. Users see this name in the failure."""
+
+
+@dataclass(slots=True, kw_only=True, eq=False)
+class Receipt:
+    """The receipt of one step, for the worker that owns its execution. Attempts use it from their threads.
+
+    `row`: the columns of its key, and the fence token. `pack` raises for a result that the event log wouldn't take.
+    """
+
+    function: object
+    row: dict[str, str | int]
+    idle_ms: int
+    pack: Callable[[Any], Packed]
+    values: Values
+    is_in_doubt: bool
+    _count: int = 0  # grows at the beginning and the end of each attempt
+    _lock: threading.Lock = field(default_factory=threading.Lock)
+
+    def next_turn(self) -> int:
+        """Keep the attempts so far from beginning to commit, and return the number of the next one."""
+        with self._lock:
+            self._count += 1
+            return self._count
+
+    async def close(self, driver: Driver, count: int) -> Committed | None:
+        """Close it for all attempts before this one. Return the result if one of them has committed."""
+        with _explain(_AT_BEGIN):
+            async with driver.transaction():
+                row = await driver.fetch(_CLOSE, **self.row, count=count - 1, idle_ms=self.idle_ms)
+        assert row is not None
+        if row[0] is not None:
+            logger.info("%s: the step has committed before, so its receipt has the result", self.row["execution_id"])
+            return Committed(Packed(self._decode(row[0]), row[1] and self._decode(row[1])))
+        with self._lock:
+            self.is_in_doubt = self.is_in_doubt and count != self._count
+        return None
+
+    async def run(self, driver: Driver, count: int, call: Callable[[], Any]) -> Committed:
+        """Make an attempt, unless an earlier one has committed."""
+        if self.is_in_doubt and (committed := await self.close(driver, count)):
+            return committed
+        async with driver.transaction():
+            await driver.fetch(f"SELECT {_LIMIT_IDLE}", idle_ms=self.idle_ms)
+            with _explain(_AT_BEGIN):
+                await driver.fetch(_FORBID_COMMIT)
+            result = await _call_uncommitted(call)
+            await driver.flush()
+            with _explain(_AT_END):
+                await driver.fetch(_ALLOW_COMMIT)
+            packed = self.pack(result)
+            await self._write(driver, count, packed)
+        return Committed(packed)
+
+    async def _write(self, driver: Driver, count: int, packed: Packed) -> None:
+        coded = {"result": self._encode(packed.json), "types": packed.types and self._encode(packed.types)}
+        view = locate_step()
+        with self._lock:
+            if count != self._count or (view is not None and view.ending == "detached"):
+                raise Overtaken("the worker has given up this attempt, so its transaction is rolled back")
+            self.is_in_doubt = True
+        if await driver.fetch(_WRITE, **self.row, count=count, idle_ms=self.idle_ms, **coded) is None:
+            raise Overtaken("another worker has taken over this step, so this transaction is rolled back")
+
+    def _encode(self, value: RawJson) -> bytes:
+        """The value stays in the row however large it is, because the store deletes values that no event uses."""
+        return self.values.code_checkpoint(value.encode())
+
+    def _decode(self, data: Any) -> RawJson:
+        return RawJson(self.values.read_checkpoint(bytes(data)).decode())
+
+
+class Turn(NamedTuple):
+    """The permission for one call of a step's function to use its receipt."""
+
+    receipt: Receipt
+    number: int
+    only_closes: bool = False
+
+
+TURN: ContextVar[Turn | None] = ContextVar("loom_turn", default=None)
+
+
+def in_transaction(function: Callable[..., Any], source: object) -> Callable[..., Any]:
+    """Return a function that lacks the first parameter, and passes a connection from `source` inside a transaction.
+
+    With a TURN it returns Committed, or None after a close without a result. Raises TypeError for a method, and for a
+    function without such a parameter.
+    """
+    signature, is_async = _drop_connection(function), inspect.iscoroutinefunction(function)
+
+    async def run(*args: Any, **kwargs: Any) -> Any:
+        turn = _take_turn(wrapper)
+        async with connect(source, is_async=is_async) as driver:
+            call = functools.partial(_call, function, driver, args, kwargs)
+            if turn is None:
+                async with driver.transaction():
+                    return await call()
+            if turn.only_closes:
+                return await turn.receipt.close(driver, turn.number)
+            with _mention_idle_limit(turn.receipt.idle_ms):
+                return await turn.receipt.run(driver, turn.number, call)
+
+    def run_in_thread(*args: Any, **kwargs: Any) -> Any:
+        return finish(run(*args, **kwargs))
+
+    wrapper: Any = functools.wraps(function)(run if is_async else run_in_thread)
+    wrapper.__signature__ = signature
+    return wrapper  # type: ignore[no-any-return]
+
+
+def _take_turn(function: object) -> Turn | None:
+    """A hook or the step itself may call other functions with a transaction. Those have no receipt."""
+    turn = TURN.get()
+    if turn is None or turn.receipt.function is not function:
+        return None
+    TURN.set(None)
+    return turn
+
+
+def _drop_connection(function: Callable[..., Any]) -> inspect.Signature:
+    signature = read_signature(function)
+    parameters = list(signature.parameters.values())
+    first = parameters[0] if parameters else None
+    if first is None or first.kind > first.POSITIONAL_OR_KEYWORD or first.name in ("self", "cls"):
+        raise TypeError(
+            f"{getattr(function, '__name__', 'a step')} can't have a `transaction`: "
+            "it must be a function, not a method, and its first parameter must take the connection"
+        )
+    return signature.replace(parameters=parameters[1:])
+
+
+async def _call(function: Callable[..., Any], driver: Driver, args: Any, kwargs: Any) -> Any:
+    result = function(driver.connection, *args, **kwargs)
+    if inspect.isawaitable(result) and not driver.is_async:
+        raise refuse("the step is sync, but returns something to await after its transaction: return the value")
+    return await result if driver.is_async else result
+
+
+async def _call_uncommitted(call: Callable[[], Any]) -> Any:
+    try:
+        return await call()
+    except Exception as error:
+        if _NO_COMMIT in str(error):
+            raise refuse(_ENDED) from error
+        raise
+
+
+@contextmanager
+def _explain(texts: dict[str, str]) -> Iterator[None]:
+    """Replace errors by their cause and remedy. `texts` has these by the code of Postgres, or by the error's class."""
+    try:
+        yield
+    except Exception as error:
+        if text := texts.get(type(error).__name__) or texts.get(locate_sqlstate(error) or ""):
+            raise refuse(text) from error
+        raise
+
+
+@contextmanager
+def _mention_idle_limit(idle_ms: int) -> Iterator[None]:
+    """Most drivers only report a closed connection."""
+    try:
+        yield
+    except Exception as error:
+        if (locate_sqlstate(error) or type(error).__name__) not in _CLOSED:
+            raise
+        raise ConnectionError(
+            f"the step has lost its connection ({error}). Postgres also ends it after {show_duration(idle_ms)} without "
+            "a statement: for longer pauses, begin the step with SET LOCAL idle_in_transaction_session_timeout"
+        ) from error

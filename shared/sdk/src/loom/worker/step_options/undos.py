@@ -1,0 +1,42 @@
+"""The parameters of an undo. They get the arguments of its step by name, and one other parameter gets the result."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from inspect import Parameter
+from types import NoneType
+from typing import Any
+
+from loom.client.values.annotations import read_result_type, read_signature
+from loom.worker.step_options.labels import Arguments
+
+_VARIADIC = (Parameter.VAR_POSITIONAL, Parameter.VAR_KEYWORD)
+
+
+def why_unfit(undo: Callable[..., Any], function: Callable[..., Any]) -> str | None:
+    """Return why `undo` can't be called for the step `function`, or None."""
+    others = _list_unmatched(undo, function)
+    known = ", ".join(read_signature(function).parameters)
+    if len(others) > 1:
+        return f"only one of {', '.join(others)} can get the result: name the others as the step does ({known})"
+    if others and read_result_type(function) in (None, NoneType):
+        return f"the step returns nothing for {others[0]}: name that parameter as the step does ({known})"
+    return None
+
+
+def bind_undo(undo: Callable[..., Any], function: Callable[..., Any], arguments: Arguments, result: Any) -> Arguments:
+    """Return the arguments of `undo` after a call of the step `function`."""
+    called = read_signature(function).bind(*arguments[0], **arguments[1])
+    called.apply_defaults()
+    values = called.arguments | dict.fromkeys(_list_unmatched(undo, function), result)
+    bound = read_signature(undo).bind_partial()
+    bound.arguments.update({name: values[name] for name in bound.signature.parameters if name in values})
+    bound.apply_defaults()
+    return bound.args, bound.kwargs
+
+
+def _list_unmatched(undo: Callable[..., Any], function: Callable[..., Any]) -> list[str]:
+    """Return the required parameters of `undo` that the step doesn't have."""
+    known, parameters = read_signature(function).parameters, read_signature(undo).parameters.values()
+    required = (each.name for each in parameters if each.default is each.empty and each.kind not in _VARIADIC)
+    return [name for name in required if name not in known]
