@@ -3,8 +3,8 @@ import pytest
 from loom_conformance import Outcome, Report
 from tests.fixtures.mutants.broken_stores import EarlyTimers
 from tests.fixtures.mutants.contract import MUTANTS, Mutant
+from tools.drills.conformance.__main__ import is_even, is_whole, kill
 from tools.drills.conformance.mutant_runs import CASES, fails_case
-from tools.drills.conformance.run_all import is_even, is_whole, kill
 
 SOUND = Mutant(name="none", case="append/start-writes-event-one")
 DEMANDED = {

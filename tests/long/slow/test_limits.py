@@ -3,9 +3,9 @@
 from tools.drills.limits.course import run_course
 
 
-def test_limits_weights_and_a_rate_hold_although_workers_die_and_freeze():
+def test_limits_weights_and_a_rate_hold_although_workers_die_and_freeze(tmp_path):
     """I69: on Postgres, with two event stores."""
-    verdicts = run_course(size=0.2)
+    findings = run_course(tmp_path, size=0.2)
 
-    assert len(verdicts) == 5
-    assert [str(verdict) for verdict in verdicts if not verdict.holds] == []
+    assert findings.counts["checks"] == 5
+    assert findings.violations == []

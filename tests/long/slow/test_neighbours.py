@@ -6,16 +6,16 @@ from pathlib import Path
 import pytest
 
 from tools.drills.neighbours.course import run
-from tools.drills.neighbours.verdict import End, Findings
+from tools.drills.neighbours.verdict import End, Evidence
 
 NAMED = End("blocked", "killer is blocked: the step die ended its process")
 
 
 def test_executions_beside_one_that_kills_its_worker_complete(tmp_path: Path):
     """I27: each healthy step runs at most three times, and the harmful execution is blocked with the reason."""
-    findings = run(tmp_path, healthy=4, parents=1, culprits=("killer",), seconds=150, alone=True)
+    evidence = run(tmp_path, healthy=4, parents=1, culprits=("killer",), seconds=150, alone=True)
 
-    assert findings.hold, findings
+    assert evidence.list_harms() == []
 
 
 @pytest.mark.parametrize(
@@ -31,6 +31,6 @@ def test_executions_beside_one_that_kills_its_worker_complete(tmp_path: Path):
 )
 def test_the_check_of_make_neighbours_detects_every_harm(ends: dict[str, End], runs: int, holds: bool):
     """Negative control for executions beside a harmful one."""
-    found = Findings(ends=ends, runs=Counter(healthy=runs), culprits={"killer": "the step die ended its process"})
+    found = Evidence(ends=ends, runs=Counter(healthy=runs), culprits={"killer": "the step die ended its process"})
 
-    assert found.hold is holds
+    assert (found.list_harms() == []) is holds

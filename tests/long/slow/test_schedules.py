@@ -15,7 +15,7 @@ import pytest
 import pytest_asyncio
 
 from tests.fixtures.postgres import Postgres, make_server_folder
-from tools.drills.schedules import run_all, scenarios
+from tools.drills.schedules import scenarios
 from tools.drills.schedules.marks import FUNCTIONS, add_marks
 from tools.drills.schedules.mutants import MUTANTS, Mutant
 from tools.drills.schedules.offers import calls_of_port, list_offers
@@ -96,7 +96,7 @@ def test_killed_schedules_run_leaves_no_process_and_no_folder(tmp_path: Path) ->
     """SIGKILL runs no `finally`: workers notice that their parent is gone, and a watching process ends the server."""
     with make_server_folder() as folder:
         environ = {**os.environ, "TMPDIR": str(folder), "LOOM_TEST_POSTGRES_URL": ""}
-        command = [sys.executable, "-m", run_all.__name__, "--journal", str(tmp_path)]
+        command = [sys.executable, "-m", "tools.drills.schedules", "--journal", str(tmp_path)]
         run = subprocess.Popen(command, env=environ, stdout=subprocess.DEVNULL)
         try:
             _await(lambda: _commands_in(folder) >= {"python", "postgres", "sh"} and list(folder.glob("*/data/*.pid")))

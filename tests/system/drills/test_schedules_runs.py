@@ -5,9 +5,9 @@ import multiprocessing
 import pytest
 
 from tools.drills.schedules import jobs
+from tools.drills.schedules.__main__ import complete_parts
 from tools.drills.schedules.journal import Journal, digest_sources
 from tools.drills.schedules.parts import Part, Report, list_parts
-from tools.drills.schedules.run_all import complete_parts
 
 FIRST, SECOND, THIRD = (Part("pair", f"{call} x {call}") for call in ("renew", "release", "heartbeat"))
 BROKEN = Part("pair", "renew x no_such_call")

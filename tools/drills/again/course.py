@@ -4,7 +4,8 @@ from __future__ import annotations
 
 import asyncio
 from collections import Counter, defaultdict, deque
-from contextlib import closing, suppress
+from contextlib import suppress
+from pathlib import Path
 from random import Random
 
 import loom
@@ -14,11 +15,11 @@ from loom.kernel import calls as c
 from loom.kernel.model.events import EventKind
 from loom.kernel.model.heads import LIVE, Head, Status
 from loom.kernel.store.digests import chain_id
-from tests.fixtures.stack import Stack
 from tools.drills.again import worker
 from tools.drills.again.checks import Run, list_violations
-from tools.drills.asks.faults import Faults
+from tools.drills.faults import Faults, running_faults
 from tools.drills.findings import Findings
+from tools.drills.waiting import wait_for
 
 SENDERS = 8
 BURST_MAX = 10
@@ -35,20 +36,24 @@ NEEDED = (
 )
 
 
-async def run_course(stack: Stack, per_id: int, ids: int, kills: int) -> Findings:
-    """Send all messages on a stack with two event stores, wait until no run is open, and check every id."""
-    findings = Findings(needed=NEEDED)
-    with closing(Faults(stack, worker)) as faults:
-        async with loom.Client(stack.url) as client:
-            senders = _Senders(client, faults, findings.counts, per_id, ids, kills)
-            await asyncio.gather(*(senders.send_bursts() for _ in range(SENDERS)))
-            await _settle(client)
-            runs = await _read_runs(client, findings.counts)
-            findings.violations += (f"audit: {finding}" for finding in await client.audit())
+def run_course(folder: Path, messages: int, ids: int, kills: int, without_kafka: bool) -> Findings:
+    """Send all messages, wait until no run is open, and check every id."""
+    findings = Findings(NEEDED)
+    with running_faults(folder, worker.__name__, findings.counts, with_kafka=not without_kafka) as faults:
+        asyncio.run(_run(faults, messages // ids, ids, kills, findings))
+    return findings
+
+
+async def _run(faults: Faults, per_id: int, ids: int, kills: int, findings: Findings) -> None:
+    async with loom.Client(faults.stack.url) as client:
+        senders = _Senders(client, faults, findings.counts, per_id, ids, kills)
+        await asyncio.gather(*(senders.send_bursts() for _ in range(SENDERS)))
+        async with asyncio.timeout(SETTLE_S):
+            await wait_for(lambda: _have_all_ended(client), every_s=1)
+        runs = await _read_runs(client, findings.counts)
+        findings.violations += (f"audit: {finding}" for finding in await client.audit())
     for id in map(_name, range(ids)):
         findings.violations += (f"{id}: {text}" for text in list_violations(runs[id], per_id))
-    findings.counts += faults.counts
-    return findings
 
 
 def _name(nth: int) -> str:
@@ -64,7 +69,7 @@ class _Senders:
         self._client, self._faults, self._counts, self._per_id = client, faults, counts, per_id
         self._turns = deque((_name(nth), 0) for nth in range(ids))
         self._kills_every = per_id * ids // (kills + 1) + 1
-        self._killing, self._rng = asyncio.Lock(), Random(1)
+        self._rng = Random(1)
 
     async def send_bursts(self) -> None:
         while self._turns:
@@ -79,8 +84,7 @@ class _Senders:
         await self._send(id, number)
         self._counts["messages"] += 1
         if self._counts["messages"] % self._kills_every == 0:
-            async with self._killing:
-                await self._faults.kill()
+            await self._faults.kill()
         if self._rng.random() < REPEATED:
             await self._send(id, self._rng.randint(0, number))
             self._counts["messages sent again"] += 1
@@ -94,16 +98,10 @@ class _Senders:
                 return
 
 
-async def _settle(client: loom.Client) -> None:
-    """Wait until no run is open. One list isn't a snapshot, so ask for the counts."""
-    async with asyncio.timeout(SETTLE_S):
-        while await _count_open(client):  # noqa: ASYNC110 - nothing announces it
-            await asyncio.sleep(1)
-
-
-async def _count_open(client: loom.Client) -> int:
+async def _have_all_ended(client: loom.Client) -> bool:
+    """Ask for the counts, because one list isn't a snapshot."""
     counts = await client.store.ask(c.CountExecutions(namespace=client.namespace))
-    return sum(counts.counts.get(status, 0) for status in LIVE)
+    return not any(map(counts.counts.get, LIVE))
 
 
 async def _read_runs(client: loom.Client, counts: Counter[str]) -> dict[str, list[Run]]:

@@ -5,7 +5,8 @@ from __future__ import annotations
 import asyncio
 import time
 from collections.abc import Iterator
-from contextlib import closing, suppress
+from contextlib import suppress
+from pathlib import Path
 from random import Random
 from typing import Any
 
@@ -16,29 +17,34 @@ from loom.kernel import calls as c
 from loom.kernel.model.events import EventKind
 from loom.kernel.model.heads import Head
 from tests.fixtures.stack import Stack
-from tools.drills.asks.faults import Faults
-from tools.drills.asks.worker import race, tally
+from tools.drills.asks import worker
+from tools.drills.asks.worker import LEASE_MS, race, tally
+from tools.drills.faults import Faults, running_faults
 from tools.drills.findings import Findings
 
 TALLIES, CALLERS = 5, 10
 KILLS_EVERY = 125  # asks
 TIMEOUT_S, SPREAD_S = 2.0, 0.1  # of a race; its deciders come within this time before or after the timeout
 RACES_AT_ONCE = 5
+FROZEN_S = 2 * LEASE_MS / 1000  # so that the worker loses its executions
 NEEDED = ("workers killed", "late appends refused", "races won by a decider", "races won by the timeout")
 
 
-async def run_course(stack: Stack, asks: int, races: int) -> Findings:
-    """Run both parts on a stack with two event stores."""
+def run_course(folder: Path, asks: int, races: int, without_kafka: bool) -> Findings:
+    """Run both parts on one stack."""
     findings = Findings(NEEDED)
-    with closing(Faults(stack)) as faults:
-        thawing = asyncio.create_task(faults.thaw_forever())
-        async with loom.Client(stack.url) as client:
-            replies = await _ask_all(client, faults, asks)
-            await _check_replies(client, replies, findings)
-            await _race_all(stack, client, races, findings)
-        thawing.cancel()
-    findings.counts += faults.counts
+    with running_faults(folder, worker.__name__, findings.counts, with_kafka=not without_kafka) as faults:
+        asyncio.run(_run(faults, asks, races, findings))
     return findings
+
+
+async def _run(faults: Faults, asks: int, races: int, findings: Findings) -> None:
+    thawing = asyncio.create_task(faults.thaw_forever(FROZEN_S))
+    async with loom.Client(faults.stack.url) as client:
+        replies = await _ask_all(client, faults, asks)
+        await _check_replies(client, replies, findings)
+        await _race_all(faults.stack, client, races, findings)
+    thawing.cancel()
 
 
 async def _ask_all(client: loom.Client, faults: Faults, asks: int) -> dict[int, Any]:
@@ -47,11 +53,10 @@ async def _ask_all(client: loom.Client, faults: Faults, asks: int) -> dict[int, 
     async def call(numbers: Iterator[int]) -> None:
         for number in numbers:
             if number % KILLS_EVERY == KILLS_EVERY - 1:
-                async with killing:
-                    await faults.kill()
+                await faults.kill()
             replies[number] = await _ask(client, number)
 
-    numbers, killing = iter(range(asks)), asyncio.Lock()
+    numbers = iter(range(asks))
     await asyncio.gather(*(call(numbers) for _ in range(CALLERS)))
     return replies
 

@@ -1,8 +1,7 @@
-"""`make budgets`: 100 agents share a budget, while their workers are killed and frozen in the middle of requests."""
-
-import sys
+"""100 agents share a budget, while their workers are killed and frozen in the middle of requests."""
 
 from tools.drills.budgets.course import run_course
+from tools.drills.command import Command
 
 if __name__ == "__main__":
-    sys.exit(0 if run_course() else 1)
+    Command("budgets", __doc__).run(run_course)

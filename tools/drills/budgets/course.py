@@ -5,19 +5,18 @@ Each answer uses all its `max_tokens`, so that the reservations have little slac
 
 import asyncio
 import itertools
-import os
 import threading
 import time
 from collections import Counter
-from dataclasses import dataclass
+from pathlib import Path
 
 import loom
 from loom.client.budgets import Balance
 from tests.fixtures.doubles.mock_provider import Asked, MockProvider, Say
-from tests.fixtures.paths import ROOT
-from tests.fixtures.replicas import Process
 from tests.fixtures.stack import running_stack
 from tools.drills.budgets.worker import LEASE_MS, MAX_TOKENS, TURNS, write_report
+from tools.drills.findings import Findings
+from tools.drills.workers import Worker, running_workers
 
 AGENTS = 100
 WORKERS = 3
@@ -28,16 +27,8 @@ FAULTS_MAX = 8
 SETTINGS = {"LOOM_LIMITS_CLAIMS_WITHOUT_PROGRESS": str(FAULTS_MAX + 1)}  # the workers take no quarantined agents
 ANSWER_S = 0.2
 PATIENCE_S = 900
-
-
-@dataclass(slots=True, kw_only=True)
-class Worker(Process):
-    """A worker process, with the URLs of its event store and of the provider."""
-
-    urls: tuple[str, str]
-
-    def start(self) -> None:
-        self.run(["-m", "tools.drills.budgets.worker", *self.urls], {**os.environ, "PYTHONPATH": str(ROOT)})
+PROGRAM = "tools.drills.budgets.worker"
+NEEDED = ("raises", "workers killed", "workers frozen", "lost requests")
 
 
 class Faults:
@@ -58,54 +49,47 @@ class Faults:
 
     def _strike(self, pid: int) -> None:
         for worker in [each for each in self.workers if each.runs and each.pid == pid]:
-            fate = "frozen" if self.counts.total() % 2 else "killed"
+            fate = "workers frozen" if self.counts.total() % 2 else "workers killed"
             self.counts[fate] += 1
-            if fate == "killed":
-                worker.kill()
-                worker.start()
+            if fate == "workers killed":
+                worker.restart()
             else:
                 worker.freeze()
                 time.sleep(1.5 * LEASE_MS / 1000)
                 worker.thaw()
 
 
-def run_course() -> bool:
-    """Return whether the budget has covered the bill at each halt, although requests were lost."""
+def run_course(folder: Path) -> Findings:
+    """Check that the budget covers the bill at each halt, although requests are lost."""
     faults = Faults()
-    with running_stack(replicas=REPLICAS, environ=SETTINGS) as stack, MockProvider(faults) as provider:
-        for nth, store in zip(range(WORKERS), itertools.cycle(stack.of("event-store"))):
-            log = stack.folder / f"worker-{nth}.log"
-            faults.workers.append(Worker(name=log.stem, log=log, urls=(store.url, provider.url)))
-        try:
+    with running_stack(replicas=REPLICAS, environ=SETTINGS, folder=folder) as stack, MockProvider(faults) as provider:
+        stores = itertools.islice(itertools.cycle(stack.of("event-store")), WORKERS)
+        with running_workers(folder, PROGRAM, *([store.url, provider.url] for store in stores), start=False) as workers:
+            faults.workers = workers
             return asyncio.run(_run(stack.url, provider, faults))
-        finally:
-            for worker in faults.workers:
-                worker.kill()
 
 
-async def _run(url: str, provider: MockProvider, faults: Faults) -> bool:
+async def _run(url: str, provider: MockProvider, faults: Faults) -> Findings:
+    findings = Findings(NEEDED, Counter(agents=AGENTS))
     async with loom.Client(url) as client, asyncio.timeout(PATIENCE_S):
         agents = [await client.start(write_report, f"topic {nth}", RAISE) for nth in range(AGENTS)]
         for worker in faults.workers:
             worker.start()
-        covered = []
         while True:
             balance = await _await_halt(client, faults)
-            print(
-                f"budget {balance.amount} · spent {balance.spent} · billed {provider.tokens}",
-                f"· waiting {balance.waiting}",
-            )
-            covered.append(provider.tokens <= balance.spent <= balance.amount)
+            line = f"budget {balance.amount} · spent {balance.spent} · billed {provider.tokens}"
+            print(f"{line} · waiting {balance.waiting}", flush=True)
+            if not provider.tokens <= balance.spent <= balance.amount:
+                findings.violations.append(f"the bill isn't covered: {line}")
             if not balance.waiting:
                 break
             await client.set_budget(name="tenant", key="acme", amount=balance.amount + RAISE)
+            findings.counts["raises"] += 1
         recorded = sum([await agent.result() for agent in agents])
-    lost = len(provider.requests) - AGENTS * TURNS
-    print(
-        f"agents {AGENTS} · workers killed {faults.counts['killed']} · frozen {faults.counts['frozen']} · "
-        f"lost requests {lost} with {provider.tokens - recorded} tokens · violations {covered.count(False)}"
-    )
-    return all(covered) and len(covered) > 1 and len(faults.counts) == 2 and lost > 0
+    findings.counts.update(faults.counts)
+    findings.counts["lost requests"] = len(provider.requests) - AGENTS * TURNS
+    findings.counts["tokens of lost requests"] = provider.tokens - recorded
+    return findings
 
 
 async def _await_halt(client: loom.Client, faults: Faults) -> Balance:

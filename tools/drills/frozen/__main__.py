@@ -1,13 +1,9 @@
-"""`make frozen`: 100 answers whose worker is frozen in the middle, while readers follow them."""
+"""Readers end with the recorded answer, although its worker is frozen in the middle."""
 
-from __future__ import annotations
-
-import sys
-import tempfile
-from pathlib import Path
-
+from tools.drills.command import Command
 from tools.drills.frozen.course import run_course
 
 if __name__ == "__main__":
-    with tempfile.TemporaryDirectory(prefix="loom-frozen-") as folder:
-        sys.exit(0 if run_course(Path(folder), takeovers=int(sys.argv[1])).holds else 1)
+    command = Command("frozen", __doc__)
+    command.add_argument("takeovers", nargs="?", type=int, default=100, help="number of answers to interrupt")
+    command.run(run_course)

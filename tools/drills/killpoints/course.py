@@ -3,23 +3,26 @@
 from __future__ import annotations
 
 import asyncio
-import signal
-import sys
-from asyncio.subprocess import PIPE
 from collections import Counter
-from collections.abc import AsyncIterator, Callable
-from contextlib import asynccontextmanager, suppress
 from dataclasses import dataclass
 from pathlib import Path
 
 import loom
 from loom.kernel.model.heads import Status
-from tests.fixtures.cli.processes import environ, loom_dev
-from tools.drills.killpoints.worker import order
+from tests.fixtures.cli.processes import loom_dev
+from tools.drills.findings import Findings
+from tools.drills.killpoints.worker import EFFECTS, LAST_WRITE, order
+from tools.drills.waiting import wait_for
+from tools.drills.workers import running_workers
 
 NAME = "abcd"
 PAID_ONCE = Counter(["reserve", *(f"part {number}" for number in range(len(NAME)))])
 AT_ONCE = 4
+POINTS_MIN = 12
+PATIENCE_S = 60
+PROGRAM = "tools.drills.killpoints.worker"
+UNKNOWN = "?"  # the write of a worker that didn't kill itself
+REPEATS = "points with a repeated effect"
 
 
 @dataclass(frozen=True, slots=True)
@@ -39,13 +42,18 @@ class Point:
         return f"{self.side:6} {self.write:58} repeated: {repeated:10} {'; '.join(self.faults)}".rstrip()
 
 
-def run_course(folder: Path, say: Callable[[str], None] = print) -> list[Point]:
-    """Kill a worker at each write. Return the points."""
+def run_course(folder: Path) -> Findings:
+    """Kill a worker at each write, and print a line for each point."""
     with loom_dev(folder) as (_, started):
-        return asyncio.run(_run(started["url"], folder, say))
+        points = asyncio.run(_run(started["url"], folder))
+    violations = [str(point) for point in points if point.faults]
+    if len(points) < POINTS_MIN:
+        violations.append(f"the workflow has only {len(points)} of at least {POINTS_MIN} points")
+    counts = {"points": len(points), REPEATS: sum(bool(point.repeated) for point in points)}
+    return Findings((REPEATS,), Counter(counts), violations)
 
 
-async def _run(url: str, folder: Path, say: Callable[[str], None]) -> list[Point]:
+async def _run(url: str, folder: Path) -> list[Point]:
     points: list[Point] = []
     first = 1
     while True:
@@ -53,42 +61,39 @@ async def _run(url: str, folder: Path, say: Callable[[str], None]) -> list[Point
         found = await asyncio.gather(*(_kill_at(url, folder, nth, side) for nth, side in group))
         points += [point for point in found if point is not None]
         for point in found:
-            say(str(point or "no further write"))
-        if None in found:
+            print(point or "no further write", flush=True)
+        if any(point is None or point.write == UNKNOWN for point in found):
             return points
         first += AT_ONCE // 2
 
 
 async def _kill_at(url: str, folder: Path, nth: int, side: str) -> Point | None:
     """Run an execution whose first worker dies at its nth write. Return None if it has fewer writes."""
-    queue, paid = f"{side}-{nth}", folder / f"{side}-{nth}.txt"
-    paid.touch()
+    queue = f"{side}-{nth}"
+    (place := folder / queue).mkdir()
+    (place / EFFECTS).touch()
     async with loom.Client(url) as client:
         started = await client.start(order.options(id=queue, queue=queue), NAME)
-        async with _worker(url, queue, paid, nth, side) as first:
+        with running_workers(place, PROGRAM, [url, queue, place, nth, side]) as (worker,):
             ended = asyncio.create_task(started.result())
-            died = asyncio.create_task(first.communicate())
-            await asyncio.wait([ended, died], return_when=asyncio.FIRST_COMPLETED, timeout=60)
-            if not died.done() and not ended.done():
-                return Point("?", side, (), ("nothing happened within a minute",))
-            with suppress(ProcessLookupError):
-                first.terminate()  # it waits for the response to its last write, which may still kill it
-            write = (await died)[0].decode().strip()
-        if first.returncode == 0:
-            return None
-        async with _worker(url, queue, paid, 0, side):
-            result = await asyncio.wait_for(ended, 60)
-        faults = [] if first.returncode == -signal.SIGKILL else [f"the worker exited with {first.returncode}"]
-        return await _judge(client, queue, write, side, result, paid, faults)
+            if not await wait_for(lambda: ended.done() or not worker.runs, PATIENCE_S):
+                return Point(UNKNOWN, side, (), ("nothing happened within a minute",))
+            code = await asyncio.to_thread(worker.stop)  # the response to its last write may still kill it
+            if code == 0:
+                return None
+            if not worker.was_killed:
+                return Point(UNKNOWN, side, (), (f"the worker exited with {code}",))
+            worker.words = [url, queue, place, 0, side]
+            worker.start()
+            result = await asyncio.wait_for(ended, PATIENCE_S)
+        return await _judge(client, queue, side, result, place)
 
 
-async def _judge(
-    client: loom.Client, id: str, write: str, side: str, result: list[int], paid: Path, faults: list[str]
-) -> Point:
+async def _judge(client: loom.Client, id: str, side: str, result: list[int], place: Path) -> Point:
     head = await client.get(id)
     events = [event async for event in client.events(id)]
     ends = [event for event in events if event.kind.startswith("EXECUTION_COMPLETED")]
-    effects = _read_effects(paid)
+    effects = Counter((place / EFFECTS).read_text().splitlines())
     repeated = effects - PAID_ONCE
     checks = {
         "wrong result": result != list(range(len(NAME))),
@@ -99,24 +104,5 @@ async def _judge(
         "more than one effect repeated": sum(repeated.values()) > 1,
         "wrong status": await client.status(id) != "builds",
     }
-    wrong = (*faults, *(fault for fault, is_so in checks.items() if is_so))
-    return Point(write, side, tuple(repeated), wrong)
-
-
-def _read_effects(paid: Path) -> Counter[str]:
-    return Counter(paid.read_text().splitlines())
-
-
-@asynccontextmanager
-async def _worker(url: str, queue: str, paid: Path, nth: int, side: str) -> AsyncIterator[asyncio.subprocess.Process]:
-    """Run a worker. Kill it at the end, if it lives."""
-    script = str(Path(__file__).with_name("worker.py"))
-    process = await asyncio.create_subprocess_exec(
-        sys.executable, script, url, queue, str(nth), side, env=environ(PAID=str(paid)), stdout=PIPE
-    )
-    try:
-        yield process
-    finally:
-        if process.returncode is None:
-            process.kill()
-            await process.wait()
+    faults = tuple(fault for fault, is_so in checks.items() if is_so)
+    return Point((place / LAST_WRITE).read_text(), side, tuple(repeated), faults)

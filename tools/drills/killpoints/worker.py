@@ -15,12 +15,12 @@ from loom.kernel import calls as c
 OWNERSHIP = (c.ClaimRunnable, c.Renew, c.RenewBatch, c.Release, c.Query, c.DescribeWorkflows, c.DeclareLimits)
 """Calls that write nothing of the workflow."""
 
-PAID = Path(os.environ.get("PAID", os.devnull))
+EFFECTS, LAST_WRITE = "effects", "last-write"  # files in the worker's folder
 
 
 def pay(what: str) -> None:
     """Note an effect outside of Loom."""
-    with PAID.open("a") as file:
+    with Path(sys.argv[3], EFFECTS).open("a") as file:
         file.write(f"{what}\n")
 
 
@@ -78,11 +78,10 @@ class Dying(HttpEventStore):
 
 def _die(call: c.Call[Any]) -> None:
     kinds = "+".join(event.kind for event in getattr(call, "events", ()))
-    sys.stdout.write(f"{type(call).__name__} {kinds}".strip())
-    sys.stdout.flush()
+    Path(sys.argv[3], LAST_WRITE).write_text(f"{type(call).__name__} {kinds}".strip())
     os.kill(os.getpid(), signal.SIGKILL)
 
 
 if __name__ == "__main__":
-    _, url, queue, nth, side = sys.argv
+    _, url, queue, _, nth, side = sys.argv
     loom.run_worker(Dying(url, int(nth), side), [order], queue=queue, ttl_ms=1_000, poll_wait_ms=500)

@@ -1,11 +1,9 @@
-"""`make limits`: limits, weights and a rate with real workers, which are killed and frozen. ARGS=0.2 is shorter."""
+"""Limits, weights and a rate hold with real workers, which are killed and frozen."""
 
-from __future__ import annotations
-
-import sys
-
+from tools.drills.command import Command
 from tools.drills.limits.course import run_course
 
 if __name__ == "__main__":
-    verdicts = run_course(size=float(sys.argv[1]))
-    sys.exit(0 if all(verdict.holds for verdict in verdicts) else 1)
+    command = Command("limits", __doc__)
+    command.add_argument("size", nargs="?", type=float, default=1, help="scale of faults and load; 0.2 is shorter")
+    command.run(run_course)

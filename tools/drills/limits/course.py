@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import asyncio
 from collections import Counter
-from collections.abc import AsyncIterator, Callable
+from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
-from dataclasses import dataclass
 from itertools import pairwise
+from pathlib import Path
 from typing import Any
 
 import asyncpg
@@ -18,10 +18,14 @@ from loom.ids import Namespace
 from loom.kernel import calls as c
 from loom.worker.registry import Workflow
 from tests.fixtures.stack import Stack, running_stack
-from tools.drills.limits.ground import NAMESPACE, RECORD_PERMITS, Ground, Worker
+from tools.drills.findings import Claim, Findings
+from tools.drills.limits.ground import NAMESPACE, RECORD_PERMITS, Ground
 from tools.drills.limits.peaks import count_busiest_second, find_peaks, list_ownerships, list_taken_slots
 from tools.drills.limits.worker import RATE, caller, job, probe, trifle
+from tools.drills.workers import Worker, running_workers
 
+PROGRAM = "tools.drills.limits.worker"
+WORKERS = 3
 LIMITS = {"one": 1, "two": 2, "three": 3}
 WEIGHTS = {"heavy": 3, "light-1": 1, "light-2": 1, "light-3": 1}
 TOLERANCE = 0.05
@@ -37,48 +41,40 @@ SELECT "group" FROM event_store.grants JOIN event_store.heads USING (head) WHERE
 """
 
 
-@dataclass(frozen=True, slots=True)
-class Verdict:
-    """A promise, whether it was kept, and what was found."""
-
-    holds: bool
-    promise: str
-    found: str
-
-    def __str__(self) -> str:
-        return f"{'holds ' if self.holds else 'BROKEN'}  {self.promise:58} {self.found}"
+def run_course(folder: Path, size: float) -> Findings:
+    """Run all parts on a stack of their own, and print their claims. `size` scales the faults and the load."""
+    with (
+        running_stack(replicas={"event-store": 2, "supervisor": 1, "timers": 1}, folder=folder) as stack,
+        running_workers(folder, PROGRAM, *[()] * WORKERS, start=False) as workers,
+    ):
+        return asyncio.run(_run(stack, workers, size))
 
 
-def run_course(size: float, say: Callable[[str], None] = print) -> list[Verdict]:
-    """Run all parts on a stack of their own. `size` scales the faults and the load."""
-    with running_stack(replicas={"event-store": 2, "supervisor": 1, "timers": 1}) as stack:
-        return asyncio.run(_run(stack, size, say))
-
-
-async def _run(stack: Stack, size: float, say: Callable[[str], None]) -> list[Verdict]:
-    ground, verdicts = Ground(stack, await asyncpg.connect(stack.owner_url)), []
+async def _run(stack: Stack, workers: list[Worker], size: float) -> Findings:
+    ground, findings = Ground(stack, workers, await asyncpg.connect(stack.owner_url)), Findings(("checks",))
     try:
         async with HttpEventStore(stack.url) as store:
             course = Course(ground, loom.Client(store), size)
             for part in (course.share_by_weight, course.lose_workers, course.fill_slots, course.keep_rate):
-                async for verdict in part():
-                    say(str(verdict))
-                    verdicts.append(verdict)
+                async for claim in part():
+                    print(claim, flush=True)
+                    findings.counts["checks"] += 1
+                    if not claim.holds:
+                        findings.violations.append(str(claim))
     finally:
-        ground.kill(*ground.workers)
         await ground.connection.close()
-    return verdicts
+    return findings
 
 
 class Course:
-    """The parts of the drill, in their order. Each yields its verdicts."""
+    """The parts of the drill, in their order. Each yields its claims."""
 
     def __init__(self, ground: Ground, client: loom.Client, size: float) -> None:
         self._ground = ground
         self._client = client
         self._size = size
 
-    async def share_by_weight(self) -> AsyncIterator[Verdict]:
+    async def share_by_weight(self) -> AsyncIterator[Claim]:
         """Let all workers begin with equal backlogs, and count the claims until the first group has none left."""
         each = max(240, round(600 * self._size))
         for group, weight in WEIGHTS.items():
@@ -91,9 +87,9 @@ class Course:
         counts = Counter(claims[: rounds * sum(WEIGHTS.values())])
         are_met = all(abs(counts[group] / (rounds * weight) - 1) <= TOLERANCE for group, weight in WEIGHTS.items())
         found = "claims " + ", ".join(str(counts[group]) for group in WEIGHTS)
-        yield Verdict(has_ended and are_met, "weights of 3, 1, 1 and 1 are met within 5 %", found)
+        yield Claim("weights of 3, 1, 1 and 1 are met within 5 %", found, has_ended and are_met)
 
-    async def lose_workers(self) -> AsyncIterator[Verdict]:
+    async def lose_workers(self) -> AsyncIterator[Claim]:
         """Kill owners, and then also freeze them. A frozen step may outlast its slot, so then only the grants count."""
         for group, running in LIMITS.items():
             await self._set_limit(group, running=running)
@@ -101,7 +97,7 @@ class Course:
         for _ in range(faults):
             await self._kill()
         peaks = find_peaks(self._ground.list_attempts())
-        yield Verdict(peaks == LIMITS, f"{faults} kills: the side file shows no group above its limit", _show(peaks))
+        yield Claim(f"{faults} kills: the side file shows no group above its limit", _show(peaks), peaks == LIMITS)
         for nth in range(faults):
             await (self._kill() if nth % 4 == 3 else self._freeze())
         await self._ground.wait_for_ends()
@@ -110,7 +106,7 @@ class Course:
         claims = [[grant.token for grant in grants] for grants in tables.grants.values()]
         takeovers = sum(token + 1 in tokens for tokens in claims for token in tokens)
         promise = f"{2 * faults} kills and freezes: nor do the store's grants"
-        yield Verdict(peaks == LIMITS and takeovers > 0, promise, f"{_show(peaks)}; takeovers {takeovers}")
+        yield Claim(promise, f"{_show(peaks)}; takeovers {takeovers}", peaks == LIMITS and takeovers > 0)
 
     @asynccontextmanager
     async def _holding_owner(self) -> AsyncIterator[Worker]:
@@ -134,7 +130,7 @@ class Course:
         await asyncio.sleep(LEASE_MS / 1000 + 1)
         worker.thaw()
 
-    async def fill_slots(self) -> AsyncIterator[Verdict]:
+    async def fill_slots(self) -> AsyncIterator[Claim]:
         """Check that nothing has a slot, and that each group can use all of its slots again."""
         taken = list_taken_slots(await self._ground.read_tables())
         hold = self._ground.hold_steps()
@@ -143,9 +139,9 @@ class Course:
         are_used = await self._ground.wait_for(_PROBES, sum(LIMITS.values()))
         hold.release()
         found = f"{len(taken)} taken; new executions {'got all' if are_used else 'did not get them all'}"
-        yield Verdict(not taken and are_used, "afterwards every slot is free", found)
+        yield Claim("afterwards every slot is free", found, not taken and are_used)
 
-    async def keep_rate(self) -> AsyncIterator[Verdict]:
+    async def keep_rate(self) -> AsyncIterator[Claim]:
         """Build two lines at the rate, stop both event stores while turns come due, and let the lines run out."""
         ground, steps = self._ground, RATE * max(12, round(25 * self._size))
         await ground.connection.execute(RECORD_PERMITS)
@@ -167,7 +163,7 @@ class Course:
         was_reached = min(gaps_after, default=None) == 1000 // RATE  # a busy machine may never fill a whole second
         holds = has_ended and len(times) >= steps and busiest <= RATE and was_reached
         found = f"{len(times)} permits for {steps} steps; at most {busiest} in a second, {after} after the outage"
-        yield Verdict(holds, f"no second has more than {RATE} permits", found)
+        yield Claim(f"no second has more than {RATE} permits", found, holds)
 
     async def _set_limit(self, group: str, **numbers: int) -> None:
         await self._client.store.ask(

@@ -3,25 +3,23 @@
 from __future__ import annotations
 
 import asyncio
-import os
 import secrets
 import time
 from collections.abc import Iterator
-from dataclasses import dataclass
+from itertools import cycle
 from typing import Any
 
 import asyncpg
 
-from tests.fixtures.paths import ROOT
-from tests.fixtures.replicas import Process
 from tests.fixtures.stack import Stack
 from tools.drills.holds import Hold
 from tools.drills.limits.peaks import Span
 from tools.drills.limits.worker import HOLD, SIDE_FILE
 from tools.drills.schedules.tables import Tables, read_tables
+from tools.drills.waiting import wait_for
+from tools.drills.workers import Worker
 
 NAMESPACE = "default"
-WORKERS = 3
 PATIENCE_S = 120
 
 RECORD_PERMITS = """
@@ -40,37 +38,21 @@ CREATE TRIGGER record_permit AFTER INSERT OR UPDATE ON event_store.rates
 """Keeps the time of every permit, also of those whose worker dies before it hears of them."""
 
 
-@dataclass(slots=True, kw_only=True)
-class Worker(Process):
-    """A worker process that uses the event store at `url`."""
-
-    url: str
-    lease_ms: int = 0
-
-    def start(self) -> None:
-        name = f"{self.name}-{secrets.token_hex(4)}"  # a new name, or it would end its old leases early
-        words = ["-m", "tools.drills.limits.worker", self.url, str(self.log.parent), name, str(self.lease_ms)]
-        self.run(words, {**os.environ, "PYTHONPATH": str(ROOT)})
-
-
 class Ground:
     """The workers, divided among the event stores, and a connection as the database's owner."""
 
-    def __init__(self, stack: Stack, connection: asyncpg.Connection[asyncpg.Record]) -> None:
+    def __init__(self, stack: Stack, workers: list[Worker], connection: asyncpg.Connection[asyncpg.Record]) -> None:
         self.stack = stack
         self.connection = connection
         self.event_stores = stack.of("event-store")
-        self.workers = [
-            Worker(name=f"worker-{nth}", log=stack.folder / f"worker-{nth}.log", url=self.event_stores[nth % 2].url)
-            for nth in range(WORKERS)
-        ]
+        self.workers = workers
         self._killed_at: dict[int, int] = {}  # by process id
 
     def start_workers(self, lease_ms: int) -> None:
         """Replace the workers by new ones."""
         self.kill(*self.workers)
-        for worker in self.workers:
-            worker.lease_ms = lease_ms
+        for worker, event_store in zip(self.workers, cycle(self.event_stores)):
+            worker.words = [event_store.url, self.stack.folder, lease_ms]
             worker.start()
 
     def kill(self, *workers: Worker) -> None:
@@ -86,12 +68,9 @@ class Ground:
         async with self.connection.transaction(isolation="repeatable_read"):
             return (await read_tables(self.connection, [NAMESPACE]))[NAMESPACE]
 
-    async def wait_for(self, query: str, *args: Any) -> Any:
-        """Return the value of the query once it is true, or its last value after PATIENCE_S."""
-        until = time.monotonic() + PATIENCE_S
-        while not (value := await self.connection.fetchval(query, *args)) and time.monotonic() < until:  # noqa: ASYNC110
-            await asyncio.sleep(0.1)
-        return value
+    async def wait_for(self, query: str, *args: Any) -> bool:
+        """Return whether the query becomes true within PATIENCE_S."""
+        return await wait_for(lambda: self.connection.fetchval(query, *args), PATIENCE_S, every_s=0.1)
 
     def hold_steps(self) -> Hold:
         """Keep the steps of jobs and probes from ending."""
@@ -100,13 +79,12 @@ class Ground:
     async def wait_for_held(self, hold: Hold) -> Worker:
         """Return one of the workers in which a step waits. Raises TimeoutError after PATIENCE_S."""
         async with asyncio.timeout(PATIENCE_S):
-            while not (held := [worker for worker in self.workers if hold.holds(worker.pid)]):  # noqa: ASYNC110
-                await asyncio.sleep(0.05)
-        return secrets.choice(held)
+            await wait_for(lambda: any(hold.holds(worker.pid) for worker in self.workers))
+        return secrets.choice([worker for worker in self.workers if hold.holds(worker.pid)])
 
     async def wait_for_ends(self) -> bool:
         """Return whether all executions end in time."""
-        return bool(await self.wait_for("SELECT NOT EXISTS (SELECT FROM event_store.heads WHERE ended_at IS NULL)"))
+        return await self.wait_for("SELECT NOT EXISTS (SELECT FROM event_store.heads WHERE ended_at IS NULL)")
 
     def list_attempts(self) -> Iterator[Span]:
         """Yield the attempts in the side file. One without an end has lasted until its worker was killed."""

@@ -1,4 +1,4 @@
-"""A worker of the drill: `python -m tools.drills.limits.worker URL FOLDER NAME LEASE_MS`. It writes to the folder."""
+"""A worker of the drill: `python -m tools.drills.limits.worker URL FOLDER LEASE_MS`. It writes to the folder."""
 
 from __future__ import annotations
 
@@ -11,6 +11,7 @@ from pathlib import Path
 
 import loom
 from tools.drills.holds import is_held
+from tools.drills.waiting import wait_for
 
 CONCURRENCY = 40
 STEP_S = 0.15
@@ -24,8 +25,7 @@ def _write(*words: object) -> None:
 
 
 async def _wait_while_held() -> None:
-    while is_held(Path(sys.argv[2], HOLD)):  # noqa: ASYNC110 - another process releases it
-        await asyncio.sleep(0.05)
+    await wait_for(lambda: not is_held(Path(sys.argv[2], HOLD)))
 
 
 @loom.step
@@ -75,6 +75,7 @@ async def caller(ctx: loom.Context, calls: int) -> None:
 
 
 if __name__ == "__main__":
+    name = f"worker-{secrets.token_hex(4)}"  # a new name, or it would end its old leases early
     loom.run_worker(
-        sys.argv[1], [job, probe, trifle, caller], name=sys.argv[3], ttl_ms=int(sys.argv[4]), concurrency=CONCURRENCY
+        sys.argv[1], [job, probe, trifle, caller], name=name, ttl_ms=int(sys.argv[3]), concurrency=CONCURRENCY
     )

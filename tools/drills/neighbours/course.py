@@ -13,9 +13,13 @@ import loom
 from loom.ids import ExecutionId, GrantSecret, Namespace
 from loom.kernel import calls as c
 from loom.kernel.model.parks import Message, MessageWait
-from tests.fixtures.cli.processes import LOOM, environ, loom_dev
+from loom_cli.frame.output import Output, TableBlock
+from tests.fixtures.cli.processes import loom_dev
+from tools.drills.findings import Findings
 from tools.drills.neighbours import workflows
-from tools.drills.neighbours.verdict import RUNS_MAX, End, Findings
+from tools.drills.neighbours.verdict import RUNS_MAX, End, Evidence
+from tools.drills.waiting import wait_for
+from tools.drills.workers import Worker, running_workers
 
 CULPRITS = {
     "killer": "the step die ended its process: killed, signal 9",
@@ -25,33 +29,58 @@ CULPRITS = {
     "stranger": "can't read what it waits for",
 }
 LOOK_S = 2.0
+SECONDS = 480  # limit; a run ends when nothing changes any more, after about two minutes
+CONTROL = "negative control: harms without a quarantine"
+
+
+def run_course(folder: Path) -> Findings:
+    """Check that the quarantine protects every healthy execution, and that they suffer without it."""
+    harms = {}
+    for title, alone in (("With a quarantine", True), ("Without a quarantine", False)):
+        (place := folder / title.partition(" ")[0].lower()).mkdir()
+        evidence = run(place, healthy=50, parents=10, culprits=tuple(CULPRITS), seconds=SECONDS, alone=alone)
+        Output().result(None, _draw(evidence, title))
+        harms[alone] = evidence.list_harms()
+    return Findings((CONTROL,), Counter({CONTROL: len(harms[False])}), harms[True])
+
+
+def _draw(evidence: Evidence, title: str) -> TableBlock:
+    """Return a table with a row for the healthy executions and one for each harmful one."""
+    healthy = len(evidence.healthy)
+    rows = [(f"{healthy} healthy", f"{evidence.completed} completed", f"a step ran at most {evidence.most_runs} times")]
+    rows += [(name, evidence.ends[name].shown, evidence.ends[name].why) for name in evidence.culprits]
+    caption = f"{title}: {evidence.seconds:.0f} s, {evidence.crashes} crashes"
+    return TableBlock(("execution", "state", "why"), tuple(rows), caption)
 
 
 def run(
     folder: Path, *, healthy: int, parents: int, culprits: tuple[str, ...], seconds: float, alone: bool
-) -> Findings:
-    """Return the findings when nothing changes any more, a healthy step ran too often, or the time is over.
+) -> Evidence:
+    """Return the evidence when nothing changes any more, a healthy step ran too often, or the time is over.
 
     If `alone` is False, nothing is quarantined and no step is suspected.
     """
     limits = {} if alone else {"LOOM_LIMITS_CLAIMS_WITHOUT_PROGRESS": "1000000"}
+    variables = {"NEIGHBOURS_BEGUN": str(folder / "begun")} | ({} if alone else {"NEIGHBOURS_TOGETHER": "1"})
     with loom_dev(folder, **limits) as (_, output):
-        course = Course(output["url"], folder, {name: CULPRITS[name] for name in culprits}, alone)
-        return asyncio.run(course.run(healthy, parents, seconds))
+        words = ["run", workflows.__file__, "--url", output["url"], "--lease", "5s"]
+        with running_workers(folder, "loom_cli", words, start=False, variables=variables) as (worker,):
+            course = Course(output["url"], folder, {name: CULPRITS[name] for name in culprits}, worker)
+            return asyncio.run(course.run(healthy, parents, seconds))
 
 
 class Course:
     """One run over the Loom at `url`, whose state is in `folder`."""
 
-    def __init__(self, url: str, folder: Path, culprits: dict[str, str], alone: bool) -> None:
+    def __init__(self, url: str, folder: Path, culprits: dict[str, str], worker: Worker) -> None:
         self._url = url
         self._folder = folder
         self._culprits = culprits
-        self._environ = environ(LOOM_URL=url, **({} if alone else {"NEIGHBOURS_TOGETHER": "1"}))
+        self._worker = worker
         self._crashes = 0
         self._began = time.monotonic()
 
-    async def run(self, healthy: int, parents: int, seconds: float) -> Findings:
+    async def run(self, healthy: int, parents: int, seconds: float) -> Evidence:
         """Start the executions, then the worker, and watch them."""
         async with loom.Client(self._url) as client:
             names = [f"healthy-{number}" for number in range(healthy)]
@@ -80,32 +109,23 @@ class Course:
 
     async def _work_forever(self) -> None:
         """Run `loom run`, and restart it whenever it exits."""
-        words = [*LOOM, "run", workflows.__file__, "--lease", "5s"]
-        with (self._folder / "worker.log").open("wb") as log:
-            while True:
-                worker = await asyncio.create_subprocess_exec(
-                    *words, cwd=self._folder, env=self._environ, stdout=log, stderr=log
-                )
-                try:
-                    await worker.wait()
-                finally:
-                    with suppress(ProcessLookupError):
-                        worker.kill()
-                    await worker.wait()
-                self._crashes += 1
+        while True:
+            self._worker.start()
+            await wait_for(lambda: not self._worker.runs)
+            self._crashes += 1
 
-    async def _watch(self, client: loom.Client, names: list[str], seconds: float) -> Findings:
+    async def _watch(self, client: loom.Client, names: list[str], seconds: float) -> Evidence:
         while True:
             await asyncio.sleep(LOOK_S)
-            findings = await self._look(client, names)
-            if findings.are_settled or findings.most_runs > RUNS_MAX or findings.seconds > seconds:
-                return findings
+            evidence = await self._look(client, names)
+            if evidence.are_settled or evidence.most_runs > RUNS_MAX or evidence.seconds > seconds:
+                return evidence
 
-    async def _look(self, client: loom.Client, names: list[str]) -> Findings:
+    async def _look(self, client: loom.Client, names: list[str]) -> Evidence:
         begun = self._folder / "begun"
         heads = await client.store.ask(c.ListExecutions(namespace=Namespace("default"), limit=1_000))
         ends = {head.execution_id: End(head.display_status) for head in heads.items if head.execution_id in names}
-        return Findings(
+        return Evidence(
             ends=ends | {name: await _explain(client, name) for name in self._culprits},
             runs=Counter(begun.read_text().splitlines() if begun.exists() else ()),
             culprits=self._culprits,

@@ -19,10 +19,8 @@ class End:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Findings:
-    """The result of a run. `ends` by execution, `runs` of each healthy step, `culprits` with the
-    expected explanation.
-    """
+class Evidence:
+    """The state of a run. `ends` by execution, `runs` of each healthy step, `culprits` with the expected reason."""
 
     ends: Mapping[str, End]
     runs: Counter[str]
@@ -54,8 +52,12 @@ class Findings:
         """Has every execution reached its final state?"""
         return self.completed == len(self.healthy) and all(self.ends[name].shown == "blocked" for name in self.culprits)
 
-    @property
-    def hold(self) -> bool:
-        """Did every healthy execution complete, and was each harmful one blocked?"""
-        is_paid = self.completed < len(self.healthy) or self.most_runs > RUNS_MAX
-        return not is_paid and all(map(self.is_named, self.culprits))
+    def list_harms(self) -> list[str]:
+        """Return a line for each broken promise: healthy executions complete, and harmful ones are blocked."""
+        harms = [
+            f"{name} is {self.ends[name].shown}"
+            for name in sorted(self.healthy)
+            if self.ends[name].shown != "completed"
+        ]
+        harms += [f"the step of {name} ran {runs} times" for name, runs in self.runs.items() if runs > RUNS_MAX]
+        return harms + [f"{name} isn't blocked with its reason" for name in self.culprits if not self.is_named(name)]

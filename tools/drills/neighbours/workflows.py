@@ -23,7 +23,7 @@ if "NEIGHBOURS_TOGETHER" in os.environ:
 @loom.step
 def work(name: str) -> None:
     """Note that the step has begun, then take a while."""
-    with Path("begun").open("a") as begun:
+    with Path(os.environ["NEIGHBOURS_BEGUN"]).open("a") as begun:
         begun.write(f"{name}\n")
     time.sleep(HEALTHY_S)
 

@@ -1,13 +1,9 @@
-"""`make receipts`: 1,000 steps with a transaction, whose workers are killed and frozen around the commit."""
+"""Each step with a transaction leaves one row, although workers are killed and frozen around the commit."""
 
-from __future__ import annotations
-
-import sys
-import tempfile
-from pathlib import Path
-
+from tools.drills.command import Command
 from tools.drills.receipts.course import run_course
 
 if __name__ == "__main__":
-    with tempfile.TemporaryDirectory(prefix="loom-receipts-") as folder:
-        sys.exit(0 if run_course(Path(folder), steps=int(sys.argv[1])) else 1)
+    command = Command("receipts", __doc__)
+    command.add_argument("steps", nargs="?", type=int, default=1000, help="number of steps; 252 have every fault")
+    command.run(run_course)

@@ -16,7 +16,7 @@ from loom.kernel import calls as c
 from loom.stores.event_store import EventStore
 from loom_servicekit.database.tables import Elsewhere
 from tools.drills.shards.workflows import LEDGERS, Ledger, label, order, tick
-from tools.drills.storm.waiting import is_set_within
+from tools.drills.waiting import is_set_within
 
 LIMIT = 2
 TICK_S = 3

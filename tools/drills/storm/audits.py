@@ -9,7 +9,7 @@ from loom.client.audit import audit_pages
 from loom.client.event_store import HttpEventStore
 from loom.errors import Contended
 from loom_cli.commands.audit import format_finding
-from tools.drills.storm.waiting import is_set_within
+from tools.drills.waiting import is_set_within
 
 EVERY_S = 5.0
 FULL_EVERY = 4  # passes; the others only read new events

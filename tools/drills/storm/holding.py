@@ -14,7 +14,7 @@ from pathlib import Path
 from typing import Any
 
 from tools.drills.storm.history import Record, RecordingStore
-from tools.drills.storm.waiting import is_set_within
+from tools.drills.waiting import is_set_within
 
 WANTED = 4  # results that a freeze waits for
 GATHER_S = 3.0  # after this long, one result is enough

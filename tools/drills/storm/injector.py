@@ -16,7 +16,7 @@ from tools.drills.storm.gauges import Gauges
 from tools.drills.storm.holding import holding_results
 from tools.drills.storm.quorum import Progress
 from tools.drills.storm.replicas import WorkerReplica
-from tools.drills.storm.waiting import is_set_within
+from tools.drills.waiting import is_set_within
 
 
 class FaultInjector:

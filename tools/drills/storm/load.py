@@ -15,8 +15,8 @@ from loom.client.event_store import HttpEventStore
 from loom.errors import Contended, LoomError
 from tools.drills.storm.gauges import Gauges
 from tools.drills.storm.history import Record, RecordingStore
-from tools.drills.storm.waiting import is_set_within
 from tools.drills.storm.workflows import GO, parent
+from tools.drills.waiting import is_set_within
 
 IN_FLIGHT_MAX = 120
 """Limit of parents that have not ended. Most of them are parked, until a hint or a sweep resumes them."""
