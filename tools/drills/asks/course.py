@@ -27,7 +27,8 @@ KILLS_EVERY = 125  # asks
 TIMEOUT_S, SPREAD_S = 2.0, 0.1  # of a race; its deciders come within this time before or after the timeout
 RACES_AT_ONCE = 5
 FROZEN_S = 2 * LEASE_MS / 1000  # so that the worker loses its executions
-NEEDED = ("workers killed", "late appends refused", "races won by a decider", "races won by the timeout")
+REPLY_SURFACES = ("events", "park")  # a reply travels in an append, or with the park that follows it
+NEEDED = ("workers killed", "late writes refused", "races won by a decider", "races won by the timeout")
 
 
 def run_course(folder: Path, asks: int, races: int, without_kafka: bool) -> Findings:
@@ -87,7 +88,8 @@ async def _check_replies(client: loom.Client, replies: dict[int, Any], findings:
 async def _read(client: loom.Client, head: Head, findings: Findings) -> list[Any]:
     """Return the replies of one run. Each must come from the process that held the newest token at its time."""
     ownership = await client.store.ask(c.ReadOwnership(namespace=head.namespace, execution_id=head.execution_id))
-    findings.counts["late appends refused"] += sum(row.count for row in ownership.refusals if row.surface == "events")
+    late = [row for row in ownership.refusals if row.surface in REPLY_SURFACES]
+    findings.counts["late writes refused"] += sum(row.count for row in late)
     replies = []
     async for event in read_between(client.store, head.ref, 1, head.last_seq):
         if event.kind == EventKind.EXECUTION_MESSAGE_REPLIED:

@@ -53,6 +53,7 @@ class FreezingStore:
             self._replies += 1
             if self._replies == FREEZES_AFTER:
                 os.kill(os.getpid(), signal.SIGSTOP)
+                return await asyncio.shield(self._store.ask(call))  # or the worker may notice its loss and send nothing
         return await self._store.ask(call)
 
 

@@ -135,8 +135,10 @@ class Course:
 
 
 async def _explain(client: loom.Client, name: str) -> End:
+    """Prefer the reason of a block to the sentence, which only names the audit's finding once there is one."""
     why = await client.store.ask(c.ReadWhy(namespace=Namespace("default"), execution_id=ExecutionId(name)))
-    return End(why.head.display_status, why.sentence)
+    blocks = [f"{name} {reason.text}." for reason in why.reasons if reason.code == "blocked"]
+    return End(why.head.display_status, " ".join(blocks) or why.sentence)
 
 
 async def _park(client: loom.Client, name: str) -> None:
