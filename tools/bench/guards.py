@@ -3,13 +3,9 @@
 from __future__ import annotations
 
 import re
-from collections.abc import AsyncIterator, Iterator
-from contextlib import ExitStack, asynccontextmanager, contextmanager
-from typing import Any
-from unittest.mock import patch
+from collections.abc import AsyncIterator
+from contextlib import asynccontextmanager
 
-from loom.kernel.model.legality import Writer
-from loom.kernel.rules import append, park, resume
 from loom_event_store.postgres.schema import SCHEMA
 from loom_event_store.postgres.store import PostgresEventStore
 from loom_servicekit.database.tables import read_scripts
@@ -25,20 +21,6 @@ _GUARDS = re.compile(
 )
 _GUARDED = 4
 """The functions that append, park, resume and acquire have a guard each."""
-
-
-@contextmanager
-def without_guards() -> Iterator[None]:
-    """Replace the kernel's guards by one that lets every call pass."""
-
-    def passes(*_: Any) -> Writer:
-        return Writer.OWNER
-
-    with ExitStack() as stack:
-        for module in (append, park):
-            stack.enter_context(patch.object(module, "authorize_writer", passes))
-        stack.enter_context(patch.object(resume, "is_parked_at", lambda *_: True))
-        yield
 
 
 @asynccontextmanager

@@ -12,7 +12,6 @@ from loom.kernel import calls as c
 from loom.stores.event_store import EventStore
 from tools.bench import calls
 from tools.bench.callers import call_for_each
-from tools.bench.fence import park, run_through
 from tools.bench.guards import postgres_store
 from tools.bench.targets.measurements import Bench, Round
 
@@ -66,11 +65,19 @@ async def measure_resumes(
     parks: list[Parked] = []
 
     async def park_one(id: str) -> None:
-        parks.append(await park(store, id))
+        owner = await calls.start_owned(store, id)
+        parks.append((owner, await store.ask(calls.park(owner))))
 
     await call_for_each(make_ids(bench), park_one)
     with bench.measure(name) as took:
         took += await call_for_each(parks, partial(resume, store))
+
+
+async def run_through(store: EventStore, id: str) -> None:
+    """Start, claim, append, complete."""
+    owner = await calls.start_owned(store, id)
+    await store.ask(calls.append(owner, "a"))
+    await store.ask(calls.append(owner, "c", "EXECUTION_COMPLETED"))
 
 
 async def resume(store: EventStore, parked: Parked) -> None:

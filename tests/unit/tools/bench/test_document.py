@@ -2,8 +2,8 @@ import pytest
 
 from tools.bench import document, shards, sizes
 from tools.bench.document import BENCHMARKS, SIZING, wait_until_quiet
+from tools.bench.growth import retention
 from tools.bench.peers.document import README, update_document
-from tools.bench.targets import retention
 from tools.bench.targets.measurements import Bench
 from tools.generate.sections import replace_sections, write_sections
 

@@ -1,4 +1,4 @@
-"""A part of `make crowds`: the cost of a claim beside executions that a limit holds.
+"""The cost of a claim beside executions that a limit holds.
 
 The claims run beside a hundredth of `--size` such executions, and then beside all of them. First these are of one full
 group with the highest priority, and then each has a full group of its own. The exit code is 1 if a claim reads more
@@ -7,9 +7,6 @@ than 1.5 times as many buffers beside the large crowd.
 
 from __future__ import annotations
 
-import argparse
-import asyncio
-import sys
 from collections.abc import Awaitable, Callable
 
 import asyncpg
@@ -21,7 +18,7 @@ from loom_conformance.harness import Harness
 from loom_event_store.postgres.store import PostgresEventStore
 from tests.fixtures.event_stores import migrated_database
 from tests.fixtures.postgres import running_postgres
-from tools.bench.crowds import BOUND, DAY_MS, TIMES, Cost, CrowdedDatabase, judge
+from tools.bench.crowds.waiting import BOUND, DAY_MS, TIMES, Cost, CrowdedDatabase, judge
 
 FULL = "full"
 SPREAD = """UPDATE event_store.heads SET "group" = 'g' || head WHERE queue = $1 AND "group" = 'spread'"""
@@ -98,9 +95,3 @@ async def run(size: int) -> bool:
         "full groups: " + (f"too many buffers for {', '.join(failed)}" if failed else f"every ratio is within {BOUND}")
     )
     return not failed
-
-
-if __name__ == "__main__":
-    parser = argparse.ArgumentParser(prog="make crowds", description="Measure what claims read beside full groups.")
-    parser.add_argument("--size", type=int, default=100_000, help="number of executions in the large crowds")
-    sys.exit(0 if asyncio.run(run(parser.parse_known_args()[0].size)) else 1)

@@ -15,10 +15,10 @@ from loom.client.audit import audit_pages
 from loom.client.event_store import HttpEventStore
 from loom_supervisor.audit import EVERY_MS
 from tests.fixtures.cpu_time import read_cpu_s
+from tools.bench.growth.retention import IN_FLIGHT, Installation, running_installation
 from tools.bench.targets.floors import Target
 from tools.bench.targets.measurements import Bench
 from tools.bench.targets.report import format_targets
-from tools.bench.targets.retention import IN_FLIGHT, Installation, running_installation
 
 ROUND_S = EVERY_MS / 1000
 

@@ -1,4 +1,4 @@
-"""`make crowds`: the cost of claims, polls and sweeps beside 100,000 executions that only wait.
+"""The cost of claims, polls and sweeps beside 100,000 executions that only wait.
 
 The calls run on a real Postgres with a history of ended executions: first alone, then again after each further crowd
 has joined. The crowds are starts that are due in a week, live leases, parents with one of two children ended, and
@@ -10,9 +10,6 @@ control: a sweep that forgets which children it has handled.
 
 from __future__ import annotations
 
-import argparse
-import asyncio
-import sys
 import time
 from collections.abc import Awaitable, Callable
 from dataclasses import dataclass
@@ -260,13 +257,3 @@ async def run(size: int, *, marks: bool) -> bool:
 
 async def forget(unmet: tuple[Unmet, ...]) -> None:
     """Mark nothing."""
-
-
-if __name__ == "__main__":
-    parser = argparse.ArgumentParser(prog="make crowds", description="Measure what calls read beside large crowds.")
-    parser.add_argument("--size", type=int, default=100_000, help="number of executions in each crowd")
-    parser.add_argument(
-        "--without-marks", action="store_true", help="run the negative control: sweeps check everything each time"
-    )
-    args = parser.parse_args()
-    sys.exit(0 if asyncio.run(run(args.size, marks=not args.without_marks)) else 1)

@@ -1,13 +1,10 @@
-"""The part of `make crowds` for schedules: what a sweep reads beside 100,000 that aren't due, and beside ten.
+"""The cost of a sweep beside 100,000 schedules that aren't due, and beside ten.
 
 The exit code is 1 if anything reads more than 1.5 times as many buffers. `--without-index` is the negative control.
 """
 
 from __future__ import annotations
 
-import argparse
-import asyncio
-import sys
 from functools import partial
 
 import asyncpg
@@ -18,7 +15,7 @@ from loom_conformance.harness import WORKFLOW, Harness
 from loom_event_store.postgres.store import PostgresEventStore
 from tests.fixtures.event_stores import migrated_database
 from tests.fixtures.postgres import running_postgres
-from tools.bench.crowds import BOUND, Cost, CrowdedDatabase, judge
+from tools.bench.crowds.waiting import BOUND, Cost, CrowdedDatabase, judge
 
 FEW = 10
 
@@ -63,11 +60,3 @@ async def run(size: int, *, has_index: bool) -> bool:
     failed = judge(found)
     print(f"schedules: {', '.join(failed)} read too much" if failed else f"schedules: every ratio is within {BOUND}")
     return not failed
-
-
-if __name__ == "__main__":
-    parser = argparse.ArgumentParser(description="Measure what a sweep reads beside many schedules.")
-    parser.add_argument("--size", type=int, default=100_000, help="number of schedules")
-    parser.add_argument("--without-index", action="store_true", help="run the negative control")
-    args = parser.parse_known_args()[0]  # `make crowds` passes the options of its other parts, too
-    sys.exit(0 if asyncio.run(run(args.size, has_index=not args.without_index)) else 1)

@@ -23,9 +23,9 @@ from loom.kernel import calls as c
 from loom.kernel.model.heads import Status
 from tests.fixtures.postgres import DURABLE, running_postgres
 from tools.bench.calls import NAMESPACE
-from tools.bench.targets import audit, retention
+from tools.bench.growth import audit, retention
+from tools.bench.growth.filled_store import EVENTS, FIRST, FilledStore, filled_store, name_copy
 from tools.bench.targets.appends import append_for
-from tools.bench.targets.filled_store import EVENTS, FIRST, FilledStore, filled_store, name_copy
 from tools.bench.targets.floors import Target
 from tools.bench.targets.measurements import Bench
 from tools.bench.targets.report import format_targets
