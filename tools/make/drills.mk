@@ -14,11 +14,7 @@ drill-%: $(DEV)
 ##@ The store
 
 drill-conformance: .postgres .pgbouncer ## Run the conformance tests on every event store, and on broken ones
-	@$(BIN)/python -u -m tools.drills.conformance.run_all
-
-drill-interleavings: $(DEV) .postgres ## Run every pair of store calls in every order, for hours; ARGS="--most 30" is shorter; continues the last run unless ARGS has --fresh
-	@$(BIN)/python -u -m tools.drills.schedules.run_all $(ARGS)
-
+drill-interleavings: .postgres ## Run every pair of store calls in every order, for hours; ARGS="--most 30" is shorter; continues the last run unless ARGS has --fresh
 drill-soak: .postgres ## Let processes compete for an execution on every store, and check each late write; ARGS=--short is shorter
 drill-failover: .postgres .pgbouncer ## Promote a standby that lacks acknowledged writes, and check that former owners are rejected
 drill-shards: .postgres .kafka ## Split a shard under load, with kills after each step; ARGS="calm services" selects rounds
@@ -35,12 +31,8 @@ drill-killpoints: ## Kill a worker before and after each write of a workflow, an
 drill-neighbours: ## Check that executions that kill or block their worker don't harm others
 drill-again: .postgres ## Kill workers and servers among 10,000 messages that start 100 ids again and again
 drill-asks: .postgres ## Kill workers and servers among 1,000 requests, and race deciders against 100 timeouts
-
-drill-receipts: $(DEV) .postgres ## Kill and freeze workers around the commits of 1,000 steps with a transaction, and count the rows
-	@$(BIN)/python -m tools.drills.receipts $(or $(ARGS),1000)
-
+drill-receipts: .postgres ## Kill and freeze workers around the commits of 1,000 steps with a transaction, and count the rows
 drill-limits: .postgres .kafka ## Check limits, weights and a rate while workers are killed and frozen; ARGS=0.2 is shorter
-	@$(BIN)/python -u -m tools.drills.limits $(or $(ARGS),1)
 
 drill-embedded: $(DEV) ## Run the SDK's tests with each call going through the thread and the routes of an embedded Loom
 	LOOM_TEST_PROGRAMS=10 $(call pytest,tests/unit/sdk tests/system/sdk/test_replay_laws.py tests/system/sdk/test_rerun_law.py) -p tests.fixtures.sdk.through_embedded
@@ -51,9 +43,7 @@ drill-agents: $(AGENTS) ## Run agents of all frameworks with real clients, and k
 	$(call pytest,tests/long/test_frameworks.py tests/long/frameworks tests/long/agents) --timeout 1800
 
 drill-budgets: $(AGENTS) .postgres .kafka ## Let 100 agents share a budget while workers are killed and frozen, and compare the provider's bill
-
-drill-frozen: $(DEV) ## Freeze workers in the middle of 100 answers, and check that every reader ends with the recorded one
-	@$(BIN)/python -m tools.drills.frozen $(or $(ARGS),100)
+drill-frozen: ## Freeze workers in the middle of 100 answers, and check that every reader ends with the recorded one
 
 ##@ The services
 
