@@ -19,11 +19,11 @@ from loom_event_store.postgres.store import PostgresEventStore
 from tests.fixtures.cluster import Cluster
 from tests.fixtures.kernel.drivers import child, event, message
 from tests.fixtures.postgres import Postgres
-from tools.drills.schedules.plays import CHUNK, ScheduleRun, Server, branches, play, run_server, switches_of
-from tools.drills.schedules.scenarios import Scenario, parent_of_two
+from tools.drills.interleavings.plays import CHUNK, InterleavingRun, Server, branches, play, run_server, switches_of
+from tools.drills.interleavings.scenarios import Scenario, parent_of_two
 
 LOCK_TIMEOUT = "50ms"
-"""The supervisor's lock timeout. When a schedule holds a lock for longer, the supervisor leaves a re-drive row."""
+"""The supervisor's lock timeout. When an interleaving holds a lock for longer, the supervisor leaves a re-drive row."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -53,9 +53,9 @@ class WakeUpRace:
 
 @dataclass(slots=True)
 class Outcome:
-    """The number of schedules, how many had a step that waited, and each whose parent stayed asleep."""
+    """The number of interleavings, how many had a step that waited, and each whose parent stayed asleep."""
 
-    schedules: int = 0
+    interleavings: int = 0
     blocked: int = 0
     asleep: list[str] = field(default_factory=list)
 
@@ -85,14 +85,14 @@ class WakeUpHarness:
     ends: int = 0
 
     async def run_all(self, race: WakeUpRace, most: int) -> Outcome:
-        """Run every schedule, or the `most` with the fewest switches, until one leaves the parent asleep.
+        """Run every interleaving, or the `most` with the fewest switches, until one leaves the parent asleep.
 
-        Each schedule must wake the parent, which must then get the other answer as well.
+        Each interleaving must wake the parent, which must then get the other answer as well.
         """
         outcome = Outcome()
         waiting: list[tuple[int, tuple[int, ...]]] = [(0, ())]
         scenarios: list[Scenario] = []
-        while waiting and outcome.schedules < most and not outcome.asleep:
+        while waiting and outcome.interleavings < most and not outcome.asleep:
             scenarios = scenarios or await self.server.put(race, CHUNK)  # type: ignore[arg-type]
             scenario = scenarios.pop()
             await self._deliver()
@@ -100,7 +100,7 @@ class WakeUpHarness:
             run = await play(self.server, race, scenario, prefix, after=self._deliver_if_committed)  # type: ignore[arg-type]
             for branch in branches(run):
                 heapq.heappush(waiting, (switches_of(branch, run.enabled), branch))
-            outcome.schedules += 1
+            outcome.interleavings += 1
             outcome.blocked += run.blocked
             await self._check(race, run, outcome)
         return outcome
@@ -117,7 +117,7 @@ class WakeUpHarness:
         self.cluster.clock.advance(60_000)
         await self.cluster.deliver()
 
-    async def _check(self, race: WakeUpRace, run: ScheduleRun, outcome: Outcome) -> None:
+    async def _check(self, race: WakeUpRace, run: InterleavingRun, outcome: Outcome) -> None:
         """Check that the parent was woken once, and woken again by its child if the message came first."""
         refused = [answer for answer in run.answers if isinstance(answer, BaseException)]
         assert not refused, f"{race.name}, {run.name}: {refused}"

@@ -12,8 +12,8 @@ from loom_conformance.harness import LEASE_MS, Harness, mint_budget
 from loom_event_store.postgres.store import PostgresEventStore
 from tests.fixtures.event_stores import migrated_database
 from tests.integration.event_store.test_races import until_blocked
-from tools.drills.schedules.mutants import MUTANTS, NoBudgetLock
-from tools.drills.schedules.plays import explore, run_server
+from tools.drills.interleavings.mutants import MUTANTS, NoBudgetLock
+from tools.drills.interleavings.plays import explore, run_server
 
 UNLOCKED = [mutant for mutant in MUTANTS if mutant.hook is NoBudgetLock]
 

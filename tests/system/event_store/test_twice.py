@@ -24,10 +24,10 @@ from loom_event_store.sqlite.store import SqliteEventStore
 from tests.fixtures.event_stores import DatabaseClock, migrated_database
 from tests.fixtures.postgres import Postgres
 from tools.drills.fuzz.calls import MAKERS
-from tools.drills.schedules.offers import NOT_RECOGNISED, calls_of_port, list_offers
-from tools.drills.schedules.oracle import ALIKE, try_alone, without_pending_work
-from tools.drills.schedules.scenarios import SCENARIOS, build_scenario
-from tools.drills.schedules.tables import from_memory, to_canonical_text
+from tools.drills.interleavings.offers import NOT_RECOGNISED, calls_of_port, list_offers
+from tools.drills.interleavings.oracle import ALIKE, try_alone, without_pending_work
+from tools.drills.interleavings.scenarios import SCENARIOS, build_scenario
+from tools.drills.interleavings.tables import from_memory, to_canonical_text
 
 ROWS = """
 SELECT (SELECT count(*) FROM {0}heads), (SELECT sum(token) FROM {0}heads), (SELECT count(*) FROM {0}events),

@@ -4,7 +4,7 @@
 from tests.fixtures.sdk.virtually import virtually
 from tools.drills.limits.peaks import Span, count_busiest_second, find_peaks, list_ownerships, list_taken_slots
 from tools.drills.limits.worker import caller
-from tools.drills.schedules.tables import from_memory
+from tools.drills.interleavings.tables import from_memory
 
 
 def test_spans_overlap_unless_one_begins_at_the_end_of_the_other():

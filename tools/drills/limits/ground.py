@@ -15,7 +15,7 @@ from tests.fixtures.stack import Stack
 from tools.drills.holds import Hold
 from tools.drills.limits.peaks import Span
 from tools.drills.limits.worker import HOLD, SIDE_FILE
-from tools.drills.schedules.tables import Tables, read_tables
+from tools.drills.interleavings.tables import Tables, read_tables
 from tools.drills.waiting import wait_for
 from tools.drills.workers import Worker
 

@@ -8,7 +8,7 @@ from collections.abc import Iterable, Iterator
 from itertools import accumulate
 from typing import NamedTuple
 
-from tools.drills.schedules.tables import Tables
+from tools.drills.interleavings.tables import Tables
 
 
 class Span(NamedTuple):

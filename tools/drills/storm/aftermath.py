@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from loom.kernel.model.heads import Head
-from tools.drills.schedules.tables import Tables
+from tools.drills.interleavings.tables import Tables
 from tools.drills.storm.audits import Audits
 from tools.drills.storm.checker import Violation
 from tools.drills.storm.forms import Form

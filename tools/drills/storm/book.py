@@ -12,7 +12,7 @@ from typing import Any
 
 from loom.kernel.model.events import Event
 from loom.kernel.model.heads import Head, Status
-from tools.drills.schedules.tables import Tables
+from tools.drills.interleavings.tables import Tables
 from tools.drills.storm.history import End, Operation
 
 COPIED = frozenset({"MESSAGE_CONSUMED", "CHILD_OUTCOME", "EXECUTION_CANCELLED"})

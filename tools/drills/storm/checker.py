@@ -11,8 +11,8 @@ from typing import Any
 from loom.kernel.model.events import Event
 from loom.kernel.model.fold import fold, why_drifted
 from loom.kernel.model.heads import Head, InboxMessage
-from tools.drills.schedules.invariants import why_broken
-from tools.drills.schedules.tables import Tables
+from tools.drills.interleavings.invariants import why_broken
+from tools.drills.interleavings.tables import Tables
 from tools.drills.storm.book import RecordedCall, RunRecord, why_different
 from tools.drills.storm.history import Operation
 

@@ -11,7 +11,7 @@ import asyncpg
 from loom.ids import ExecutionId, Incarnation, Namespace, Sequence
 from loom.kernel import calls as c
 from tests.fixtures.stack import Stack
-from tools.drills.schedules.tables import Tables, read_tables
+from tools.drills.interleavings.tables import Tables, read_tables
 
 NAMESPACE = "default"
 _TAKE_OVERS = """

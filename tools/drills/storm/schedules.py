@@ -23,7 +23,7 @@ from loom.kernel import calls as c
 from loom.kernel.schedules.rows import WriteSchedule, firing_id
 from loom_servicekit.database.connecting import FAULTS
 from tests.fixtures.stack import Stack, running_stack
-from tools.drills.schedules.tables import Tables
+from tools.drills.interleavings.tables import Tables
 from tools.drills.storm.faults import REPLICAS, Lane, faults_of
 from tools.drills.storm.gauges import Gauges
 from tools.drills.storm.injector import FaultInjector

@@ -18,7 +18,7 @@ from loom.kernel.model.heads import GrantRow, Status
 from loom.kernel.model.parks import Child, ChildWait, Message, MessageWait, Wait
 from loom.kernel.model.raw_json import RawJson
 from loom.stores.memory import MemoryEventStore
-from tools.drills.schedules.tables import Tables, from_memory
+from tools.drills.interleavings.tables import Tables, from_memory
 from tools.drills.storm.checker import CHECKS, LOCK_WAIT_MS, check
 from tools.drills.storm.history import Operation, Record, RecordingStore, read_histories
 

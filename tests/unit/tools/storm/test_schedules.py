@@ -8,7 +8,7 @@ import loom
 from loom.clock import ManualClock
 from loom.stores.memory import MemoryEventStore
 from loom.testing.sweeps import sweep
-from tools.drills.schedules.tables import from_memory
+from tools.drills.interleavings.tables import from_memory
 from tools.drills.storm.schedules import EVERY_MS, check_firings
 
 

@@ -1,4 +1,4 @@
-"""Every schedule of racing calls: enumerated, run on the server, then checked against the oracle and the invariants."""
+"""Every interleaving of racing calls: enumerated, run on the server, then checked against the oracle and the invariants."""
 
 from __future__ import annotations
 
@@ -20,24 +20,24 @@ from loom_event_store.postgres.writes import encode_writes
 from tests.fixtures.event_stores import migrated_database
 from tests.fixtures.postgres import Postgres
 from tests.fixtures.traces import in_span
-from tools.drills.schedules.invariants import why_broken
-from tools.drills.schedules.marks import FUNCTIONS, MARK, add_marks
-from tools.drills.schedules.offers import Tick
-from tools.drills.schedules.oracle import ALIKE, AllowedOutcomes, Meeting, list_allowed_outcomes
-from tools.drills.schedules.scenarios import LIMITS, NOW, SCENARIOS_KEPT, Scenario, build_scenario
-from tools.drills.schedules.sessions import Calls, Gated, Session, SessionStepper, SessionStore, StatementHook
-from tools.drills.schedules.tables import Tables, from_memory, read_tables, to_canonical_text, writes_of
+from tools.drills.interleavings.invariants import why_broken
+from tools.drills.interleavings.marks import FUNCTIONS, MARK, add_marks
+from tools.drills.interleavings.offers import Tick
+from tools.drills.interleavings.oracle import ALIKE, AllowedOutcomes, Meeting, list_allowed_outcomes
+from tools.drills.interleavings.scenarios import LIMITS, NOW, SCENARIOS_KEPT, Scenario, build_scenario
+from tools.drills.interleavings.sessions import Calls, Gated, Session, SessionStepper, SessionStore, StatementHook
+from tools.drills.interleavings.tables import Tables, from_memory, read_tables, to_canonical_text, writes_of
 
 MERGES = 500
-"""Schedules to run of one race. If it has more, those with the fewest switches between sessions are run."""
+"""Interleavings to run of one race. If it has more, those with the fewest switches between sessions are run."""
 SWITCHES = 3
-"""How often a session may be continued in a race that has more than `MERGES` schedules."""
+"""How often a session may be continued in a race that has more than `MERGES` interleavings."""
 CHUNK = 16
 """The most scenarios that are written to the database at once."""
 CHUNK_MIN = 4
 """With fewer, a read of all namespaces would find too few others."""
 JUDGED = 48
-"""Schedules that are checked at once. The first violation ends the race."""
+"""Interleavings that are checked at once. The first violation ends the race."""
 _NEW_ROW_IDS = f"SELECT setval(pg_get_serial_sequence('event_store.heads', 'head'), {10**12})"
 """Leaves the lower row ids to scenarios. They must be positive, or lists and counts wouldn't find them."""
 
@@ -68,10 +68,10 @@ _MOVE_CLOCK = "UPDATE event_store.test_clock SET now = now + $1"
 
 @dataclass(slots=True)
 class Found:
-    """The results of all schedules of one race."""
+    """The results of all interleavings of one race."""
 
     meeting: Meeting
-    schedules: int = 0
+    interleavings: int = 0
     blocked: int = 0
     bounded: bool = False
     outcomes: Counter[str] = field(default_factory=Counter)
@@ -92,7 +92,7 @@ class Server:
         tables: list[str],
     ) -> None:
         self.owner = owner
-        self.application = application  # URL for clients outside the schedule
+        self.application = application  # URL for clients outside the interleaving
         self.sessions = sessions
         self.stepper = stepper
         self.hook = hook
@@ -131,7 +131,7 @@ async def run_server(
     hook: StatementHook | None = None,
     mutate: Callable[[str], str] | None = None,
 ) -> AsyncIterator[Server]:
-    """Create a migrated database for schedules. `mutate` changes the SQL functions first."""
+    """Create a migrated database for interleavings. `mutate` changes the SQL functions first."""
     async with migrated_database(server) as database:
         owner = await asyncpg.connect(database.owner, server_settings={"jit": "off"})
         await owner.execute(f"ALTER DATABASE \"{database.name}\" SET deadlock_timeout = '10ms'")
@@ -173,12 +173,12 @@ After = Callable[[], Awaitable[object]]
 
 
 @dataclass(slots=True)
-class ScheduleRun:
-    """The result of one schedule."""
+class InterleavingRun:
+    """The result of one interleaving."""
 
     scenario: Scenario
     choices: tuple[int, ...]
-    prescribed: int  # number of choices that the schedule prescribed
+    prescribed: int  # number of choices that the interleaving prescribed
     enabled: list[list[int]]
     answers: list[Any]
     blocked: int
@@ -192,8 +192,8 @@ class ScheduleRun:
 
 async def play(
     server: Server, meeting: Meeting, scenario: Scenario, prefix: tuple[int, ...], *, after: After | None = None
-) -> ScheduleRun:
-    """Run the schedule that begins with `prefix`; after it, each session runs as far as it can. Call `after` after each
+) -> InterleavingRun:
+    """Run the interleaving that begins with `prefix`; after it, each session runs as far as it can. Call `after` after each
     step.
     """
     calls = meeting.calls(scenario)
@@ -223,7 +223,7 @@ async def play(
         if server.stepper.deadlocked and not broken:
             broken = len(choices)
     answers = [answer for session in server.sessions[: len(sessions)] for answer in session.answers]
-    return ScheduleRun(scenario, tuple(choices), len(prefix), enabled, answers, blocked, broken, steps)
+    return InterleavingRun(scenario, tuple(choices), len(prefix), enabled, answers, blocked, broken, steps)
 
 
 def _on(server: Server, session: int, scenario: Scenario, calls: dict[int, Any]) -> Calls:
@@ -248,7 +248,7 @@ def _next(choices: list[int], ready: list[int]) -> int:
 
 
 async def explore(server: Server, meeting: Meeting, *, most: int = MERGES, switches: int = SWITCHES) -> Found:
-    """Run and check every schedule of the race, those with few switches first."""
+    """Run and check every interleaving of the race, those with few switches first."""
     found = Found(meeting)
     judged = Judge(meeting)
     found.orders = len(judged.allowed.serial)
@@ -258,14 +258,14 @@ async def explore(server: Server, meeting: Meeting, *, most: int = MERGES, switc
     queued: set[tuple[int, ...]] = set()
     scenarios: list[Scenario] = []
     limit = 0
-    batch: list[ScheduleRun] = []
-    while waiting and found.schedules < most and not found.violations:
+    batch: list[InterleavingRun] = []
+    while waiting and found.interleavings < most and not found.violations:
         if not scenarios:
-            scenarios = await server.put(meeting, min(CHUNK, most - found.schedules, max(len(waiting), CHUNK_MIN)))
+            scenarios = await server.put(meeting, min(CHUNK, most - found.interleavings, max(len(waiting), CHUNK_MIN)))
         _, prefix = heapq.heappop(waiting)
         run = await play(server, meeting, scenarios.pop(), prefix)
         batch.append(run)
-        found.schedules += 1
+        found.interleavings += 1
         found.blocked += run.blocked
         if not prefix:
             limit = switches if _merges(run) > MERGES else 0
@@ -283,17 +283,17 @@ async def explore(server: Server, meeting: Meeting, *, most: int = MERGES, switc
     found.bounded |= bool(waiting)
     if not found.bounded and not found.violations:
         unseen = set(judged.allowed.serial.values()) - set(found.outcomes)
-        found.violations += [f"no schedule had the outcome of the order {order}" for order in sorted(unseen)]
+        found.violations += [f"no interleaving had the outcome of the order {order}" for order in sorted(unseen)]
     return found
 
 
-def _merges(run: ScheduleRun) -> int:
-    """Return the number of schedules there would be if no session ever waited for another."""
+def _merges(run: InterleavingRun) -> int:
+    """Return the number of interleavings there would be if no session ever waited for another."""
     return factorial(len(run.choices)) // prod(map(factorial, Counter(run.choices).values()))
 
 
-def branches(run: ScheduleRun) -> Iterator[tuple[int, ...]]:
-    """Yield the schedules that first differ from this one at a later step."""
+def branches(run: InterleavingRun) -> Iterator[tuple[int, ...]]:
+    """Yield the interleavings that first differ from this one at a later step."""
     for at in range(run.prescribed, run.broken or len(run.choices)):
         for other in run.enabled[at]:
             if other != run.choices[at]:
@@ -341,7 +341,7 @@ def _words(text: str) -> set[str]:
     }
 
 
-async def _judge(server: Server, judge: Judge, batch: list[ScheduleRun], found: Found) -> None:
+async def _judge(server: Server, judge: Judge, batch: list[InterleavingRun], found: Found) -> None:
     tables = await read_tables(server.owner, [run.scenario.namespace for run in batch])
     for run in batch:
         name = run.scenario.namespace
@@ -354,7 +354,7 @@ async def _judge(server: Server, judge: Judge, batch: list[ScheduleRun], found: 
             found.outcomes[judge.allowed.name_of(text) or "?"] += 1
 
 
-def _why_broken(run: ScheduleRun) -> str | None:
+def _why_broken(run: InterleavingRun) -> str | None:
     """Return why no race may end like this, whatever the tables hold; None if it may."""
     if run.broken:
         return "a deadlock"

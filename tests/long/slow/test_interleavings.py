@@ -15,18 +15,18 @@ import pytest
 import pytest_asyncio
 
 from tests.fixtures.postgres import Postgres, make_server_folder
-from tools.drills.schedules import scenarios
-from tools.drills.schedules.marks import FUNCTIONS, add_marks
-from tools.drills.schedules.mutants import MUTANTS, Mutant
-from tools.drills.schedules.offers import calls_of_port, list_offers
-from tools.drills.schedules.oracle import Meeting, Move, meetings_of, twins_of
-from tools.drills.schedules.parts import report_pair
-from tools.drills.schedules.plays import Server, explore, run_server
-from tools.drills.schedules.reasons import READS
-from tools.drills.schedules.sets import SETS, Sets
+from tools.drills.interleavings import scenarios
+from tools.drills.interleavings.marks import FUNCTIONS, add_marks
+from tools.drills.interleavings.mutants import MUTANTS, Mutant
+from tools.drills.interleavings.offers import calls_of_port, list_offers
+from tools.drills.interleavings.oracle import Meeting, Move, meetings_of, twins_of
+from tools.drills.interleavings.parts import report_pair
+from tools.drills.interleavings.plays import Server, explore, run_server
+from tools.drills.interleavings.reasons import READS
+from tools.drills.interleavings.sets import SETS, Sets
 
 MOST = 30
-"""Schedules of a meeting here, those with the fewest switches first."""
+"""Interleavings of a meeting here, those with the fewest switches first."""
 HERE = (
     "append",
     "append_batch",
@@ -51,7 +51,7 @@ PAIRS = tuple(combinations_with_replacement([call.name for call in calls_of_port
 
 
 @pytest_asyncio.fixture(scope="module", loop_scope="module")
-async def schedule_server(postgres: Postgres) -> AsyncIterator[Server]:
+async def interleaving_server(postgres: Postgres) -> AsyncIterator[Server]:
     """Create a database with marked functions and two sessions on it."""
     async with run_server(postgres) as server:
         yield server
@@ -59,44 +59,44 @@ async def schedule_server(postgres: Postgres) -> AsyncIterator[Server]:
 
 @pytest.mark.asyncio(loop_scope="module")
 @pytest.mark.parametrize("pair", PAIRS, ids=" x ".join)
-async def test_racing_calls_have_the_outcome_of_a_serial_order(schedule_server: Server, pair: tuple[str, str]) -> None:
+async def test_racing_calls_have_the_outcome_of_a_serial_order(interleaving_server: Server, pair: tuple[str, str]) -> None:
     """I9, I10, I16, I19, I41: in every interleaving the invariants hold, and there is no deadlock."""
-    report = await report_pair(schedule_server, pair, most=MOST, meetings=1)
+    report = await report_pair(interleaving_server, pair, most=MOST, meetings=1)
 
     assert report.violations == []
 
 
 @pytest.mark.asyncio(loop_scope="module")
 @pytest.mark.parametrize("name", [call.name for call in calls_of_port() if not call.reads])
-async def test_a_retry_racing_its_first_call_has_no_second_effect(schedule_server: Server, name: str) -> None:
+async def test_a_retry_racing_its_first_call_has_no_second_effect(interleaving_server: Server, name: str) -> None:
     """I3: a retry that overtakes the first call, or overlaps it, is still recognised as a retry."""
     for twins in twins_of(name)[:2]:
-        found = await explore(schedule_server, twins, most=MOST)
+        found = await explore(interleaving_server, twins, most=MOST)
 
         assert found.violations == [], twins.name
 
 
 @pytest.mark.asyncio(loop_scope="module")
 @pytest.mark.parametrize("sets", SETS, ids=lambda sets: sets.name)
-async def test_each_call_of_a_set_wins_or_loses_on_its_own(schedule_server: Server, sets: Sets) -> None:
+async def test_each_call_of_a_set_wins_or_loses_on_its_own(interleaving_server: Server, sets: Sets) -> None:
     """I9, I16, I19, I41: a rival of one call changes nothing for the other one, and two sets never deadlock."""
-    found = await explore(schedule_server, sets, most=MOST)
+    found = await explore(interleaving_server, sets, most=MOST)
 
     assert found.violations == []
     assert len(found.outcomes) >= found.orders
 
 
 @pytest.mark.parametrize("mutant", [mutant for mutant in MUTANTS if mutant.exists], ids=lambda mutant: mutant.name)
-async def test_schedules_catch_every_broken_store(postgres: Postgres, mutant: Mutant) -> None:
-    """Negative control for the schedules: each of these stores is wrong in some schedule."""
+async def test_interleavings_catch_every_broken_store(postgres: Postgres, mutant: Mutant) -> None:
+    """Negative control for the interleavings: each of these stores is wrong in some interleaving."""
     assert await mutant.violation(postgres) is not None
 
 
-def test_killed_schedules_run_leaves_no_process_and_no_folder(tmp_path: Path) -> None:
+def test_killed_interleavings_run_leaves_no_process_and_no_folder(tmp_path: Path) -> None:
     """SIGKILL runs no `finally`: workers notice that their parent is gone, and a watching process ends the server."""
     with make_server_folder() as folder:
         environ = {**os.environ, "TMPDIR": str(folder), "LOOM_TEST_POSTGRES_URL": ""}
-        command = [sys.executable, "-m", "tools.drills.schedules", "--journal", str(tmp_path)]
+        command = [sys.executable, "-m", "tools.drills.interleavings", "--journal", str(tmp_path)]
         run = subprocess.Popen(command, env=environ, stdout=subprocess.DEVNULL)
         try:
             _await(lambda: _commands_in(folder) >= {"python", "postgres", "sh"} and list(folder.glob("*/data/*.pid")))
@@ -125,7 +125,7 @@ def _await(is_so: Callable[[], object], within_s: float = 60) -> None:
 
 
 def test_every_call_of_the_port_has_an_offer_in_some_scenario() -> None:
-    """H33: a call without an offer would be in no schedule, although its pairs are counted."""
+    """H33: a call without an offer would be in no interleaving, although its pairs are counted."""
     made = [scenarios.build_scenario(setting, "loom_0000000") for setting in scenarios.SCENARIOS]
 
     assert [
@@ -135,7 +135,7 @@ def test_every_call_of_the_port_has_an_offer_in_some_scenario() -> None:
 
 @pytest.mark.parametrize("pair", PAIRS, ids=" x ".join)
 def test_every_pair_of_calls_races_at_one_execution(pair: tuple[str, str]) -> None:
-    """H33: schedules of calls that share nothing prove nothing."""
+    """H33: interleavings of calls that share nothing prove nothing."""
     assert meetings_of(*pair, 1)
 
 
@@ -171,16 +171,16 @@ def test_marks_do_not_change_the_found_variable() -> None:
 
 
 @pytest.mark.asyncio(loop_scope="module")
-async def test_explore_runs_every_interleaving_once(schedule_server: Server) -> None:
+async def test_explore_runs_every_interleaving_once(interleaving_server: Server) -> None:
     """H33: an append's three statements and one move of the clock have four interleavings, counted by hand."""
     found = await explore(
-        schedule_server, Meeting(scenarios.two_running_executions, (Move("append", 0), Move("tick", 0)))
+        interleaving_server, Meeting(scenarios.two_running_executions, (Move("append", 0), Move("tick", 0)))
     )
 
-    assert (found.schedules, found.blocked, found.bounded, found.violations) == (4, 0, False, [])
+    assert (found.interleavings, found.blocked, found.bounded, found.violations) == (4, 0, False, [])
 
 
-def test_schedules_distinguish_reads_from_writes() -> None:
+def test_interleavings_distinguish_reads_from_writes() -> None:
     """A read races every write, but no other read."""
     assert {"read_head", "list_due", "count_executions"} <= READS
     assert not READS & {"append", "claim_runnable", "acquire_leadership"}

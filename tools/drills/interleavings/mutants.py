@@ -1,4 +1,4 @@
-"""Stores that are broken on purpose. Some schedule must catch each of them."""
+"""Stores that are broken on purpose. Some interleaving must catch each of them."""
 
 from __future__ import annotations
 
@@ -13,12 +13,12 @@ from loom_event_store.postgres import kernel_decisions
 from loom_event_store.postgres.view import LockedView, PostgresView
 from tests.fixtures.mutants.patches import patch_function
 from tests.fixtures.postgres import Postgres
-from tools.drills.schedules import scenarios
-from tools.drills.schedules.offers import calls_of_port
-from tools.drills.schedules.oracle import Meeting, Move, meetings_of
-from tools.drills.schedules.plays import explore, run_server
-from tools.drills.schedules.sessions import Gated, StatementHook
-from tools.drills.schedules.sets import beside, children_end
+from tools.drills.interleavings import scenarios
+from tools.drills.interleavings.offers import calls_of_port
+from tools.drills.interleavings.oracle import Meeting, Move, meetings_of
+from tools.drills.interleavings.plays import explore, run_server
+from tools.drills.interleavings.sessions import Gated, StatementHook
+from tools.drills.interleavings.sets import beside, children_end
 
 MOST = 400
 
@@ -48,13 +48,13 @@ class Mutant:
         return self.needs is None or self.needs in {call.name for call in calls_of_port()}
 
     async def violation(self, server: Postgres) -> str | None:
-        """Return the first violation that its schedules show. None: the mutant survived."""
+        """Return the first violation that its interleavings show. None: the mutant survived."""
         with self.around():
             async with run_server(server, hook=self.hook(), mutate=self.functions) as playing:
                 for meeting in self.meetings:
                     found = await explore(playing, meeting, most=MOST)
                     if found.violations:
-                        return f"{meeting.name}: {len(found.violations)} of {found.schedules}, {found.violations[0]}"
+                        return f"{meeting.name}: {len(found.violations)} of {found.interleavings}, {found.violations[0]}"
         return None
 
 

@@ -9,9 +9,9 @@ from typing import Any
 from loom.ids import ExecutionId
 from loom.kernel import calls as c
 from tests.fixtures.kernel.drivers import ExecutionDriver, child, event, message, timer
-from tools.drills.schedules import scenarios
-from tools.drills.schedules.oracle import Meeting, Move
-from tools.drills.schedules.scenarios import CANCEL_MS, LONG, Scenario
+from tools.drills.interleavings import scenarios
+from tools.drills.interleavings.oracle import Meeting, Move
+from tools.drills.interleavings.scenarios import CANCEL_MS, LONG, Scenario
 
 
 def _start_next(it: ExecutionDriver) -> c.Start:

@@ -13,10 +13,10 @@ from loom.kernel import calls as c
 from loom.kernel.rules.budgets import list_locked
 from tests.fixtures.kernel.drivers import attempt
 from tests.fixtures.traces import in_span
-from tools.drills.schedules import scenarios
-from tools.drills.schedules.offers import NOT_RECOGNISED, STORE_WIDE, Tick, calls_of_port, list_offers
-from tools.drills.schedules.scenarios import Scenario, build_scenario, list_scenarios
-from tools.drills.schedules.tables import from_memory, to_canonical_text
+from tools.drills.interleavings import scenarios
+from tools.drills.interleavings.offers import NOT_RECOGNISED, STORE_WIDE, Tick, calls_of_port, list_offers
+from tools.drills.interleavings.scenarios import Scenario, build_scenario, list_scenarios
+from tools.drills.interleavings.tables import from_memory, to_canonical_text
 
 ALIKE = "loom_0000000"
 """The name of scenarios that are never put into a database."""
@@ -148,7 +148,7 @@ def _make_call(scenario: Scenario, call: Any) -> Any:
 
 @dataclass(frozen=True, slots=True)
 class AllowedOutcomes:
-    """Each outcome that a schedule may have, with its name. `serial`: outcomes of one session after another."""
+    """Each outcome that an interleaving may have, with its name. `serial`: outcomes of one session after another."""
 
     serial: dict[str, str]
     passing: dict[str, str]

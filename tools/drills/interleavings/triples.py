@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from tools.drills.schedules import scenarios
-from tools.drills.schedules.offers import calls_of_port
-from tools.drills.schedules.oracle import Meeting, Move
+from tools.drills.interleavings import scenarios
+from tools.drills.interleavings.offers import calls_of_port
+from tools.drills.interleavings.oracle import Meeting, Move
 
 _NAMED = (
     ("send x park x cancel", scenarios.two_running_executions, (("send", 0), ("park", 0), ("cancel", 0))),

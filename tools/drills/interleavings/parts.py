@@ -7,19 +7,19 @@ from dataclasses import dataclass, field
 from typing import Literal, NamedTuple
 
 from tests.fixtures.postgres import Postgres
-from tools.drills.schedules.mutants import MUTANTS
-from tools.drills.schedules.oracle import meetings_of, pairs_of_port
-from tools.drills.schedules.plays import MERGES, Found, Server, explore
-from tools.drills.schedules.reasons import READS, why_never_blocked, why_one_outcome
-from tools.drills.schedules.sets import SETS
-from tools.drills.schedules.triples import triples
+from tools.drills.interleavings.mutants import MUTANTS
+from tools.drills.interleavings.oracle import meetings_of, pairs_of_port
+from tools.drills.interleavings.plays import MERGES, Found, Server, explore
+from tools.drills.interleavings.reasons import READS, why_never_blocked, why_one_outcome
+from tools.drills.interleavings.sets import SETS
+from tools.drills.interleavings.triples import triples
 
 MEETINGS = 3
 """Races to run of each pair of writing calls. A pair with a read has one."""
 OF_READS = 100
-"""Schedules of a race with a read. A read takes one snapshot, so these place it before and after each step."""
+"""Interleavings of a race with a read. A read takes one snapshot, so these place it before and after each step."""
 TIMES_MORE = 4
-"""A triple or a set has this many times the schedules of a pair's race."""
+"""A triple or a set has this many times the interleavings of a pair's race."""
 TRIPLE_SWITCHES = 2
 
 Pair = tuple[str, str]
@@ -38,7 +38,7 @@ class Report:
     """The results of a part. It has passed if there are no violations."""
 
     part: Part
-    schedules: int = 0
+    interleavings: int = 0
     blocked: int = 0
     bounded: bool = False
     violations: list[str] = field(default_factory=list)
@@ -80,7 +80,7 @@ async def run_part(postgres: Postgres, server: Server, part: Part, most: int) ->
 
 
 async def report_pair(server: Server, pair: Pair, *, most: int = MERGES, meetings: int = MEETINGS) -> Report:
-    """Run every schedule of the pair's races. A pair without races, or without a reason for looking harmless, is a
+    """Run every interleaving of the pair's races. A pair without races, or without a reason for looking harmless, is a
     fault.
     """
     if READS & set(pair):
@@ -93,7 +93,7 @@ async def report_pair(server: Server, pair: Pair, *, most: int = MERGES, meeting
     if not report.blocked:
         _explain(report, "no step waited for a lock", why_never_blocked(pair, founds))
     if not report.violations and all(len(found.outcomes) < 2 for found in founds):
-        _explain(report, "all schedules had the same outcome", why_one_outcome(pair, founds))
+        _explain(report, "all interleavings had the same outcome", why_one_outcome(pair, founds))
     return report
 
 
@@ -115,12 +115,12 @@ async def _report_mutant(postgres: Postgres, part: Part) -> Report:
 def _sum_up(part: Part, founds: Sequence[Found]) -> Report:
     return Report(
         part=part,
-        schedules=sum(found.schedules for found in founds),
+        interleavings=sum(found.interleavings for found in founds),
         blocked=sum(found.blocked for found in founds),
         bounded=any(found.bounded for found in founds),
         violations=[f"{found.meeting.name}: {violation}" for found in founds for violation in found.violations],
         races=[
-            f"{found.meeting.name}: {found.schedules} schedules, {found.blocked} waited, {dict(found.outcomes)}"
+            f"{found.meeting.name}: {found.interleavings} interleavings, {found.blocked} waited, {dict(found.outcomes)}"
             for found in founds
         ],
     )

@@ -4,10 +4,10 @@ import multiprocessing
 
 import pytest
 
-from tools.drills.schedules import jobs
-from tools.drills.schedules.__main__ import complete_parts
-from tools.drills.schedules.journal import Journal, digest_sources
-from tools.drills.schedules.parts import Part, Report, list_parts
+from tools.drills.interleavings import jobs
+from tools.drills.interleavings.__main__ import complete_parts
+from tools.drills.interleavings.journal import Journal, digest_sources
+from tools.drills.interleavings.parts import Part, Report, list_parts
 
 FIRST, SECOND, THIRD = (Part("pair", f"{call} x {call}") for call in ("renew", "release", "heartbeat"))
 BROKEN = Part("pair", "renew x no_such_call")
@@ -16,15 +16,15 @@ BROKEN = Part("pair", "renew x no_such_call")
 def test_run_only_repeats_parts_that_have_not_passed(postgres, tmp_path):
     """A failed part runs again, and the error of one part doesn't stop the next."""
     journal = Journal(tmp_path)
-    journal.add(Report(part=FIRST, schedules=999))
-    journal.add(Report(part=SECOND, schedules=999, violations=["a deadlock"]))
+    journal.add(Report(part=FIRST, interleavings=999))
+    journal.add(Report(part=SECOND, interleavings=999, violations=["a deadlock"]))
 
     reports = complete_parts(postgres, [FIRST, BROKEN, SECOND], journal, jobs=1, most=10)
 
     kept, crashed, repeated = reports
-    assert kept == Report(part=FIRST, schedules=999)
+    assert kept == Report(part=FIRST, interleavings=999)
     assert "KeyError: 'no_such_call'" in crashed.violations[0]
-    assert (repeated.violations, 0 < repeated.schedules < 999) == ([], True)
+    assert (repeated.violations, 0 < repeated.interleavings < 999) == ([], True)
     assert list(Journal(tmp_path).read())[2:] == [crashed, repeated]
 
 
@@ -75,9 +75,9 @@ def test_reports_only_count_for_their_conditions_and_until_cleared(tmp_path):
         ("shared/sdk/src/loom/ids.py", True),
         ("services/event-store/src/loom_event_store/postgres/functions/fence.sql", True),
         ("tests/fixtures/postgres.py", True),
-        ("tools/drills/schedules/oracle.py", True),
+        ("tools/drills/interleavings/oracle.py", True),
         ("tools/pins/dev.txt", True),
-        ("tools/drills/schedules/__pycache__/oracle.pyc", False),
+        ("tools/drills/interleavings/__pycache__/oracle.pyc", False),
         ("docs/index.md", False),
     ],
 )

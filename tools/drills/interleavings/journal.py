@@ -9,9 +9,9 @@ from contextlib import suppress
 from dataclasses import asdict
 from pathlib import Path
 
-from tools.drills.schedules.parts import Part, Report
+from tools.drills.interleavings.parts import Part, Report
 
-SOURCES = ("shared/*/src", "services/*/src", "tests/fixtures", "tools/drills/schedules")
+SOURCES = ("shared/*/src", "services/*/src", "tests/fixtures", "tools/drills/interleavings")
 """The folders whose files can change a report."""
 SUFFIXES = (".py", ".sql", ".toml")
 

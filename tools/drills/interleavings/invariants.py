@@ -1,4 +1,4 @@
-"""The invariants that an execution's rows must keep in any schedule, whatever the oracle says (invariants.md)."""
+"""The invariants that an execution's rows must keep in any interleaving, whatever the oracle says (invariants.md)."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from loom.kernel.model.events import Event
 from loom.kernel.model.fold import fold, why_drifted
 from loom.kernel.model.heads import ENDED, Head, Status
 from tests.fixtures.kernel.scripts import check_log
-from tools.drills.schedules.tables import Tables
+from tools.drills.interleavings.tables import Tables
 
 
 def why_broken(before: Tables, after: Tables) -> str | None:

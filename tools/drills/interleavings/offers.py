@@ -22,7 +22,7 @@ from loom_conformance.approvals import FOR_DECISION, KEY, requested, timed_out
 from loom_conformance.waits import awaited, batch
 from tests.fixtures.kernel.drivers import ExecutionDriver, child, event, message, timer
 from tests.fixtures.plain_calls import list_plain_calls, plain_call
-from tools.drills.schedules.scenarios import AGAIN, BUDGET, CANCEL_MS, LONG, ROOM, Scenario
+from tools.drills.interleavings.scenarios import AGAIN, BUDGET, CANCEL_MS, LONG, ROOM, Scenario
 
 Offers = Callable[[Scenario], Iterator[Any]]
 _OFFERS: dict[str, Offers] = {}

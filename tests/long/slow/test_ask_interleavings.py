@@ -1,9 +1,9 @@
 """The races that approvals and requests are about, in every order of their steps."""
 
-from tools.drills.schedules import scenarios
-from tools.drills.schedules.offers import list_offers
-from tools.drills.schedules.oracle import Meeting, Move
-from tools.drills.schedules.plays import explore, run_server
+from tools.drills.interleavings import scenarios
+from tools.drills.interleavings.offers import list_offers
+from tools.drills.interleavings.oracle import Meeting, Move
+from tools.drills.interleavings.plays import explore, run_server
 
 SETTING = scenarios.open_approval_and_requests
 RACES = [

@@ -21,10 +21,10 @@ from loom.stores.memory import MemoryEventStore
 from loom_conformance.approvals import FOR_DECISION, requested
 from loom_conformance.waits import awaited, batch, operator
 from tests.fixtures.kernel.drivers import LEASE_MS, ExecutionDriver, StoreHarness, child, event, group, message, timer
-from tools.drills.schedules.tables import Numbers
+from tools.drills.interleavings.tables import Numbers
 
 NOW = 1_700_000_000_000
-"""Timestamp at which the calls of a schedule run; every scenario ends at it."""
+"""Timestamp at which the calls of an interleaving run; every scenario ends at it."""
 LIMITS = Limits(claims_without_progress=3)
 CANCEL_MS = 5_000
 SCENARIOS_KEPT = 2048

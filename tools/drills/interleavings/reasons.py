@@ -4,16 +4,16 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from tools.drills.schedules.offers import UNCOMPARED, calls_of_port
-from tools.drills.schedules.oracle import apart, at_different_heads
-from tools.drills.schedules.plays import Found
+from tools.drills.interleavings.offers import UNCOMPARED, calls_of_port
+from tools.drills.interleavings.oracle import apart, at_different_heads
+from tools.drills.interleavings.plays import Found
 
 READS = frozenset(call.name for call in calls_of_port() if call.reads)
 OF_QUEUES = frozenset({"set_limit", "unset_limit", "declare_limits", "pause_queue", "resume_queue"})
 
 
 def why_never_blocked(pair: tuple[str, str], founds: Sequence[Found]) -> str | None:
-    """Return why none of the pair's schedules had to wait. None: no known reason."""
+    """Return why none of the pair's interleavings had to wait. None: no known reason."""
     reads = [name for name in pair if name in READS]
     if reads:
         return f"{reads[0]} reads one snapshot and locks nothing"
@@ -39,7 +39,7 @@ def _is_of_no_execution(pair: tuple[str, str]) -> bool:
 
 
 def why_one_outcome(pair: tuple[str, str], founds: Sequence[Found]) -> str | None:
-    """Return why all of the pair's schedules had the same outcome. None: no known reason."""
+    """Return why all of the pair's interleavings had the same outcome. None: no known reason."""
     uncompared = [name for name in pair if name in UNCOMPARED]
     if uncompared:
         return f"the response of {uncompared[0]} is not compared: it {UNCOMPARED[uncompared[0]]}"

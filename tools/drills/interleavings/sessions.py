@@ -12,8 +12,8 @@ from loom.kernel.model.store_limits import Limits
 from loom_event_store.postgres.statements import STATEMENTS
 from loom_event_store.postgres.store import PostgresEventStore
 from loom_servicekit.database.postgres import MEANINGS
-from tools.drills.schedules.marks import MARKED, ODD
-from tools.drills.schedules.tables import Numbers
+from tools.drills.interleavings.marks import MARKED, ODD
+from tools.drills.interleavings.tables import Numbers
 
 PATIENCE_S = 0.004
 """Time a step may take before the server is asked whether another session blocks it. It doubles after each question,
@@ -21,7 +21,7 @@ because a step that is only slow means a busy machine."""
 HANG_S = 30.0
 
 UNGATED = frozenset({"clock", "next_heads"})
-"""Statements that read nothing a call can change, so a stop before them would add no new schedules."""
+"""Statements that read nothing a call can change, so a stop before them would add no new interleavings."""
 
 _NAMES = {statement.text: name for name, statement in STATEMENTS.items()}
 
@@ -41,8 +41,8 @@ class StatementHook:
         return await gated.statement(text, parameters)
 
 
-class ScheduleStuck(Exception):
-    """A schedule does not end."""
+class InterleavingStuck(Exception):
+    """An interleaving does not end."""
 
 
 class Session:
@@ -280,7 +280,7 @@ class SessionStepper:
                     session.state = BLOCKED
                     return
             patience_s *= 2
-        raise ScheduleStuck(
+        raise InterleavingStuck(
             f"a step after {session.at} does not end: {[(each.state, each.at) for each in self._sessions]}"
         )
 
@@ -306,5 +306,5 @@ class SessionStepper:
         for task in rest:
             task.cancel()
         if not done:
-            raise ScheduleStuck("the sessions are deadlocked, and the server aborts none")
+            raise InterleavingStuck("the sessions are deadlocked, and the server aborts none")
         await self._unblock()

@@ -21,14 +21,14 @@ import asyncpg
 
 from tests.fixtures.paths import ROOT
 from tests.fixtures.postgres import Postgres, running_postgres
-from tools.drills.schedules.jobs import run_parts
-from tools.drills.schedules.journal import Journal, digest_sources
-from tools.drills.schedules.mutants import MUTANTS
-from tools.drills.schedules.offers import calls_of_port
-from tools.drills.schedules.oracle import pairs_of_port
-from tools.drills.schedules.parts import OF_READS, TRIPLE_SWITCHES, Kind, Part, Report, list_parts, name_pair
-from tools.drills.schedules.plays import MERGES, SWITCHES
-from tools.drills.schedules.triples import triples
+from tools.drills.interleavings.jobs import run_parts
+from tools.drills.interleavings.journal import Journal, digest_sources
+from tools.drills.interleavings.mutants import MUTANTS
+from tools.drills.interleavings.offers import calls_of_port
+from tools.drills.interleavings.oracle import pairs_of_port
+from tools.drills.interleavings.parts import OF_READS, TRIPLE_SWITCHES, Kind, Part, Report, list_parts, name_pair
+from tools.drills.interleavings.plays import MERGES, SWITCHES
+from tools.drills.interleavings.triples import triples
 
 PARTS_PER_LINE = 20
 """Parts between two lines of progress."""
@@ -36,7 +36,7 @@ INTERRUPTED = 130
 
 
 def main() -> int:
-    """Return 0 if no schedule violated anything and every mutant that the port allows was caught."""
+    """Return 0 if no interleaving violated anything and every mutant that the port allows was caught."""
     options = _parse_options()
     try:
         with running_postgres() as postgres:
@@ -50,7 +50,7 @@ def _parse_options() -> argparse.Namespace:
     parser = argparse.ArgumentParser(description=__doc__)
     add = parser.add_argument
     add("--jobs", type=int, default=2 * (os.cpu_count() or 1), help="number of processes")
-    add("--most", type=int, default=MERGES, help="limit of schedules for each race")
+    add("--most", type=int, default=MERGES, help="limit of interleavings for each race")
     add("--only", type=_parse_pair, help="run only this pair of calls, such as append,resume, and record nothing")
     add(
         "--with",
@@ -60,7 +60,7 @@ def _parse_options() -> argparse.Namespace:
         help="leave out pairs without one of these calls, such as claim,rerun",
     )
     add("--fresh", action="store_true", help="forget which parts have passed, and run all of them")
-    add("--journal", type=Path, default=ROOT / ".loom-schedules", help="folder for the records of finished parts")
+    add("--journal", type=Path, default=ROOT / ".loom-interleavings", help="folder for the records of finished parts")
     return parser.parse_args()
 
 
@@ -144,8 +144,8 @@ def _print(text: str) -> None:
 
 
 def _print_progress(done: Mapping[Part, Report], parts: int, elapsed_s: float) -> None:
-    schedules = sum(report.schedules for report in done.values())
-    _print(f"{len(done)} of {parts} parts, {schedules} schedules, {elapsed_s:.0f} s")
+    interleavings = sum(report.interleavings for report in done.values())
+    _print(f"{len(done)} of {parts} parts, {interleavings} interleavings, {elapsed_s:.0f} s")
 
 
 def _print_violations(report: Report) -> None:
@@ -183,7 +183,7 @@ def _print_races(title: str, reports: Iterable[Report], switches: int) -> None:
     _print(f"\n{title}")
     for report in reports:
         limit = f" (there are more; these continue each session at most {switches} times)" if report.bounded else ""
-        _print(f"  {report.part.name}: {report.schedules} schedules, {report.blocked} waited{limit}")
+        _print(f"  {report.part.name}: {report.interleavings} interleavings, {report.blocked} waited{limit}")
 
 
 def _print_mutants(reports: Iterable[Report]) -> None:
@@ -206,14 +206,14 @@ def _print_former_violations(journal: Journal, reports: Iterable[Report]) -> Non
 def _print_summary(parts: Sequence[Part], reports: Sequence[Report], most: int) -> None:
     pairs = _select(reports, "pair")
     _print(
-        f"\n{sum(report.bounded for report in pairs)} of {len(pairs)} pairs have more than {most} schedules"
-        f" (with a read: {min(most, OF_READS)}). Of these, only schedules that continue each session at most"
+        f"\n{sum(report.bounded for report in pairs)} of {len(pairs)} pairs have more than {most} interleavings"
+        f" (with a read: {min(most, OF_READS)}). Of these, only interleavings that continue each session at most"
         f" {SWITCHES} times ran, those with the fewest switches first"
     )
     passed = Counter(report.part.kind for report in reports if not report.violations)
     shares = [f"{kind}s {passed[kind]}/{sum(part.kind == kind for part in parts)}" for kind in get_args(Kind)]
     _print(
-        f"passed: {' · '.join(shares)} · schedules {sum(report.schedules for report in reports)}"
+        f"passed: {' · '.join(shares)} · interleavings {sum(report.interleavings for report in reports)}"
         f" · blocked steps {sum(report.blocked for report in reports)}"
         f" · violations {sum(len(report.violations) for report in reports)}"
     )

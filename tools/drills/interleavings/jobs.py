@@ -18,8 +18,8 @@ from typing import TYPE_CHECKING
 import uvloop
 
 from tests.fixtures.postgres import Postgres
-from tools.drills.schedules.parts import Part, Report, run_part
-from tools.drills.schedules.plays import run_server
+from tools.drills.interleavings.parts import Part, Report, run_part
+from tools.drills.interleavings.plays import run_server
 
 if TYPE_CHECKING:
     from multiprocessing.connection import Connection
@@ -29,7 +29,7 @@ PARTS_PER_DATABASE = 100
 REPLACEMENTS_MAX = 10
 """If more processes die, the cause is probably not in their parts. The remaining parts are then left out."""
 ALLOCATIONS_PER_COLLECTION = 50_000
-"""With Python's default, the garbage collector keeps visiting the objects of schedules that are still running."""
+"""With Python's default, the garbage collector keeps visiting the objects of interleavings that are still running."""
 
 
 def run_parts(postgres: Postgres, parts: Iterable[Part], *, jobs: int, most: int) -> Generator[Report]:
