@@ -1,4 +1,4 @@
-"""`make upgrade` needs the repository's history, which not every clone has."""
+"""`make drill NAME=upgrade` needs the repository's history, which not every clone has."""
 
 import pytest
 

@@ -58,7 +58,7 @@ async def test_cases_of_mutants_pass_without_a_fault(case: str) -> None:
 
 
 async def test_surviving_mutant_is_reported_and_fails_the_run(capsys, monkeypatch) -> None:
-    """`make conformance` fails if no case notices a mutant, or another case than the named one."""
+    """`make drill NAME=conformance` fails if no case notices a mutant, or another case than the named one."""
     few = {id: case for id, case in CASES.items() if id == SOUND.case or id.startswith("timer")}
     monkeypatch.setattr("tools.drills.conformance.mutant_runs.CASES", few)
     misplaced = Mutant(name="misplaced", case=SOUND.case, timers=EarlyTimers)
@@ -71,7 +71,7 @@ async def test_surviving_mutant_is_reported_and_fails_the_run(capsys, monkeypatc
 
 
 def test_failed_or_missing_case_fails_the_run() -> None:
-    """`make conformance` fails if an implementation fails a case or has fewer cases than the memory store."""
+    """`make drill NAME=conformance` fails if a store fails a case or has fewer cases than the memory store."""
     passed, failed, unreachable = (
         Outcome(CASES[SOUND.case]),
         Outcome(CASES[SOUND.case], "x"),

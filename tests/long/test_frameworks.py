@@ -1,4 +1,4 @@
-"""`make agents`: the agents of docs/agents.md survive crashes and replay alike under ten hash seeds.
+"""`make drill NAME=agents`: the agents of docs/agents.md survive crashes and replay alike under ten hash seeds.
 
 They are not part of `make test`, because the frameworks bring dozens of packages, and each process needs seconds to
 import them.

@@ -1,4 +1,4 @@
-"""`make test-brokers`: tests that need three brokers.
+"""`make drill NAME=brokers`: tests that need three brokers.
 
 The leader dies, a partition has no leader, too few replicas are in sync. They are not part of `make test`, since three
 brokers take 600 MB and a minute on a small machine.

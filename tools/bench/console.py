@@ -1,4 +1,4 @@
-"""`make bench-console`: each page of the console beside 500,000 executions, and beside 10,000.
+"""Each page of the console beside 500,000 executions, and beside 10,000.
 
 Both stores are in one Postgres, and requests take turns, so that a noisy machine affects both alike. The small store is
 large enough to fill most lists. A second table shows how the page of an execution grows with its event log.

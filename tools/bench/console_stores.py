@@ -1,4 +1,4 @@
-"""Stores for `make bench-console`: the sample's executions, copies of them, and long event logs."""
+"""Stores for `make bench NAME=console`: the sample's executions, copies of them, and long event logs."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""`make bench-shards`: the CPU time and WAL of 1, 2 and 4 shards on this machine, and the cost of the hop.
+"""The CPU time and WAL of 1, 2 and 4 shards on this machine, and the cost of the hop.
 
 Each shard has a Postgres server, services, a namespace, a worker and a client. All share one Kafka broker. Processes
 that share cores make each other dearer, so the shards run beside as many installations that were never split.

@@ -1,4 +1,4 @@
-"""`make bench-streams`: what open streams of updates cost one `loom dev` on Postgres.
+"""The cost of open streams of updates to one `loom dev` on Postgres.
 
 Each stream watches a parked execution of its own. Then some of these get a message, a tenth as many readers watch one
 step that reports words, and the server is stopped. The exit code is 1 if a reader misses anything.
@@ -134,7 +134,9 @@ async def run(server: subprocess.Popen[str], url: str, count: int) -> None:
 
 def main() -> int:
     """Run the benchmark."""
-    parser = argparse.ArgumentParser(prog="bench-streams", description="Measure what open streams of updates cost.")
+    parser = argparse.ArgumentParser(
+        prog="make bench NAME=streams", description="Measure what open streams of updates cost."
+    )
     parser.add_argument("--streams", type=int, default=10_000, help="number of open streams (default: 10000)")
     count = parser.parse_args().streams
     resource.setrlimit(resource.RLIMIT_NOFILE, (resource.getrlimit(resource.RLIMIT_NOFILE)[1],) * 2)

@@ -1,4 +1,4 @@
-"""`make bench-tallies`: the CPU time that the console's counters and its groups of failures cost healthy workflows.
+"""The CPU time that the console's counters and its groups of failures cost healthy workflows.
 
 Two `loom dev`, each with its own database and worker, run the same workflows at the same time, so that a noisy machine
 affects both alike. One has lost the triggers and indexes that serve the console, and counts nothing. The time is that
@@ -104,7 +104,7 @@ def measure(database: str, workflows: int, *, is_control: bool) -> float:
 
 def main() -> int:
     """Print the measurements as Markdown. Return 1 if a ratio is more than RATIO_MAX."""
-    parser = ArgumentParser(prog="make bench-tallies", description=__doc__)
+    parser = ArgumentParser(prog="make bench NAME=tallies", description=__doc__)
     parser.add_argument("--workflows", type=int, default=5_000, help="on each side (default: 5000)")
     parser.add_argument("--only", choices=("postgres", "sqlite"))
     parser.add_argument("--control", action="store_true", help="strip both sides, which shows the noise")

@@ -140,7 +140,7 @@ def find_returned() -> list[type]:
 
 
 def _import_without_framework(name: str) -> ModuleType:
-    """Import a module. Only `make agents` installs most frameworks, so empty classes stand for theirs and for seams."""
+    """Import a module. Most frameworks aren't installed, so empty classes stand for theirs and for seams."""
     if name not in _FRAMEWORKS or name in sys.modules:
         return import_module(name)
     if not find_spec(name):  # in an older release

@@ -1,4 +1,4 @@
-"""The epoch on a server other than the one that set it. `make failover` makes these changes to real servers."""
+"""The epoch on a server other than the one that set it. `make drill NAME=failover` does this to real servers."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The network of `make bench-peers`."""
+"""The network of `make bench NAME=peers`."""
 
 import subprocess
 import sys

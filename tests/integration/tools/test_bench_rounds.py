@@ -1,4 +1,4 @@
-"""The rounds of `make bench-peers`, with programs that only leave marks."""
+"""The rounds of `make bench NAME=peers`, with programs that only leave marks."""
 
 import sys
 from contextlib import ExitStack, nullcontext

@@ -1,4 +1,4 @@
-"""The laws hold in the stories of fixed seeds, and each law fails on a broken Loom. `make laws` tries many more."""
+"""The laws hold for fixed seeds, and each law fails on a broken Loom. `make drill NAME=laws` tries many more."""
 
 import os
 import subprocess

@@ -1,4 +1,4 @@
-"""A short form of `make frozen`."""
+"""A short form of `make drill NAME=frozen`."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Two calls on two sessions of a real server, in every order of their steps. `make schedules` runs all pairs."""
+"""Two calls on two sessions of a real server, in every order of their steps. The drill runs all pairs."""
 
 from __future__ import annotations
 
@@ -59,7 +59,9 @@ async def interleaving_server(postgres: Postgres) -> AsyncIterator[Server]:
 
 @pytest.mark.asyncio(loop_scope="module")
 @pytest.mark.parametrize("pair", PAIRS, ids=" x ".join)
-async def test_racing_calls_have_the_outcome_of_a_serial_order(interleaving_server: Server, pair: tuple[str, str]) -> None:
+async def test_racing_calls_have_the_outcome_of_a_serial_order(
+    interleaving_server: Server, pair: tuple[str, str]
+) -> None:
     """I9, I10, I16, I19, I41: in every interleaving the invariants hold, and there is no deadlock."""
     report = await report_pair(interleaving_server, pair, most=MOST, meetings=1)
 

@@ -1,4 +1,4 @@
-"""A short form of `make limits`."""
+"""A short form of `make drill NAME=limits`."""
 
 from tools.drills.limits.course import run_course
 

@@ -1,4 +1,4 @@
-"""The short form of `make neighbours`, and the test of its check."""
+"""The short form of `make drill NAME=neighbours`, and the test of its check."""
 
 from collections import Counter
 from pathlib import Path

@@ -8,7 +8,7 @@ from tools.drills.storm.forms import CONTROL, SHORT
 
 @pytest.mark.parametrize("seed", [5])
 def test_short_storm_loses_nothing_and_every_parent_finishes_once(seed: int) -> None:
-    """I20, I42, I60: the full stack in the short form of `make storm`, with leases of two seconds."""
+    """I20, I42, I60: the full stack in the short form of `make drill NAME=storm`, with leases of two seconds."""
     aftermath = storm(SHORT, seed, say=print)
 
     assert aftermath.violations == []

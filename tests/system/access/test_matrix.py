@@ -13,7 +13,7 @@ from tools.drills.access.matrix import ask_everywhere
 
 
 def test_every_route_refuses_callers_without_access(tmp_path: Path) -> None:
-    """Route by caller, with a foreign execution in every place of path and body; `make access` has the control."""
+    """Route by caller, with a foreign execution in every place of path and body. The drill has the control."""
     found = ask_everywhere(tmp_path)
 
     assert found.violations == []

@@ -1,4 +1,4 @@
-"""A sample of the contract through two Postgres servers. `make conformance` runs all of it."""
+"""A sample of the contract through two Postgres servers. `make drill NAME=conformance` runs all of it."""
 
 import pytest
 

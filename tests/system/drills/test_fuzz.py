@@ -1,4 +1,4 @@
-"""The services match their OpenAPI documents. This is a short run; `make fuzz` is the long one."""
+"""The services match their OpenAPI documents. This is a short run; `make drill NAME=fuzz` is the long one."""
 
 from __future__ import annotations
 

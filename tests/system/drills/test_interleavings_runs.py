@@ -1,4 +1,4 @@
-"""`make schedules` continues where it stopped, and a part that crashes fails alone."""
+"""`make drill NAME=interleavings` continues where it stopped, and a part that crashes fails alone."""
 
 import multiprocessing
 

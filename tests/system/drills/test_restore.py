@@ -85,7 +85,7 @@ async def test_a_dump_that_breaks_off_leaves_nothing_behind_and_keeps_the_old_da
 
 
 async def test_the_commands_that_the_guide_runs_in_the_pod_of_postgres_restore_the_dump(server, backup):
-    """There, the owner is a superuser. `make cluster-e2e` runs them through kubectl."""
+    """There, the owner is a superuser. `make drill NAME=cluster` runs them through kubectl."""
     (dump, heads), url = backup, server.database_url("loom", OWNER)
     await server.execute(f"ALTER ROLE {OWNER} SUPERUSER")
     blocks = "".join(list_blocks("docs/kubernetes.md", "Restore a backup", "shell"))

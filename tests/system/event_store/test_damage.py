@@ -1,4 +1,4 @@
-"""Each way to damage a store, once. `make test-slow` draws 200 more."""
+"""Each way to damage a store, once. `make drill NAME=slow` draws 200 more."""
 
 from random import Random
 

@@ -1,4 +1,4 @@
-"""The counts that keep the cost of a workflow linear in its wakes and children. `make bench-warm` has the times."""
+"""The counts that keep a workflow's cost linear in wakes and children. `make bench NAME=warm` has the times."""
 
 import itertools
 from functools import partial
@@ -53,7 +53,7 @@ async def test_a_warm_wake_reads_at_most_ten_events_after_a_thousand_parks(env):
 
 
 async def test_the_cache_stays_within_its_bounds_with_100_000_parks():
-    """`make bench-warm` does the same with real workflows."""
+    """`make bench NAME=warm` does the same with real workflows."""
     cache, closes = WarmCache(Warm(executions_max=1_000, bytes_max=5_000_000)), itertools.count()
 
     for number in range(100_000):

@@ -1,6 +1,6 @@
 """The laws of replay on the whole runner: random programs, with a fault or a foreign write at every write.
 
-`make laws` checks 500 programs instead of a few.
+`make drill NAME=laws` checks 500 programs instead of a few.
 """
 
 import os

@@ -1,4 +1,4 @@
-"""The law of reruns, on the random programs of the laws of replay. `make laws` checks 500 instead of a few."""
+"""The law of reruns, on the random programs of the laws of replay. `make drill NAME=laws` checks 500 of them."""
 
 import asyncio
 from collections import defaultdict

@@ -1,4 +1,4 @@
-"""PydanticAI follows the shared rules. `make agents` shows the same with real clients."""
+"""PydanticAI follows the shared rules. `make drill NAME=agents` shows the same with real clients."""
 
 import asyncio
 

@@ -1,6 +1,6 @@
 """The law of values, for generated types: same type and data, and the JSON of earlier releases.
 
-`make laws` checks 5,000 examples instead of a few hundred.
+`make drill NAME=laws` checks 5,000 examples instead of a few hundred.
 """
 
 import dataclasses

@@ -1,4 +1,4 @@
-"""The checks of `make again` notice each fault that the drill looks for."""
+"""The checks of `make drill NAME=again` notice each fault that the drill looks for."""
 
 from dataclasses import replace
 

@@ -1,10 +1,10 @@
-"""The checks of `make limits` and of the storm's slots notice an excess."""
+"""The checks of `make drill NAME=limits` and of the storm's slots notice an excess."""
 # ruff: noqa: D103 - the names say it all
 
 from tests.fixtures.sdk.virtually import virtually
+from tools.drills.interleavings.tables import from_memory
 from tools.drills.limits.peaks import Span, count_busiest_second, find_peaks, list_ownerships, list_taken_slots
 from tools.drills.limits.worker import caller
-from tools.drills.interleavings.tables import from_memory
 
 
 def test_spans_overlap_unless_one_begins_at_the_end_of_the_other():

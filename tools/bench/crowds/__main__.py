@@ -10,7 +10,7 @@ from argparse import ArgumentParser
 from tools.bench.crowds import full_groups, schedules, waiting
 
 if __name__ == "__main__":
-    parser = ArgumentParser(prog="crowds", description=__doc__)
+    parser = ArgumentParser(prog="make bench NAME=crowds", description=__doc__)
     parser.add_argument("--size", type=int, default=100_000, help="size of each crowd (default: 100000)")
     parser.add_argument("--without-marks", action="store_true", help="negative control: sweeps check all children")
     parser.add_argument("--without-index", action="store_true", help="negative control: schedules have no index")

@@ -1,4 +1,4 @@
-"""`make bench-growth`: a store with 500,000 executions and 10 million events beside one with a hundredth.
+"""A store with 500,000 executions and 10 million events beside one with a hundredth.
 
 Appends go to the newest 2,000 executions, to 2,000 random ones, and to all of them after a checkpoint, when Postgres
 writes whole pages. A list by a prefix takes longer if few of the newest executions have the prefix.

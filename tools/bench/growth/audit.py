@@ -1,4 +1,4 @@
-"""The part of `make bench-growth` about the audit: its rate, and what the continuous audit costs whole workflows.
+"""The part of `make bench NAME=growth` about the audit: its rate, and what the continuous audit costs whole workflows.
 
 Workflows of three steps run as fast as the machine can, in turn with and without the continuous audit at its default
 budget. The CPU time that the audit adds to an idle installation, while it spends its whole budget, is less noisy.

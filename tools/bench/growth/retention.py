@@ -1,4 +1,4 @@
-"""The part of `make bench-growth` about retention: the rate and cost of deleting, and a store that stays level.
+"""The part of `make bench NAME=growth` about retention: the rate and cost of deleting, and a store that stays level.
 
 Each round runs workflows of three steps as fast as the machine can, and then deletes them in one sweep. Deleting
 includes the audit and the purge of the tombstones. Postgres' CPU time includes a vacuum, after running and deleting.

@@ -1,6 +1,6 @@
-"""`make bench-peers`: workflows per second of Loom and other durable-execution systems on the same machine.
+"""Workflows per second of Loom and other durable-execution systems on the same machine.
 
-    make bench-peers ARGS="--only loom,dbos --shapes three --workers 1 --rounds 3"
+    make bench NAME=peers ARGS="--only loom,dbos --shapes three --workers 1 --rounds 3"
 
 The systems take turns, so that a noisy machine affects all of them alike. Each step leaves a mark in a file, and the
 turn fails if a mark is missing. After the downloads, everything runs in a network that has only loopback.

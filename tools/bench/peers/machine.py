@@ -26,7 +26,7 @@ def describe_run(folder: Path, arguments: Sequence[str]) -> dict[str, str]:
     options = f' ARGS="{" ".join(arguments)}"' if arguments else ""
     return {
         "date": time.strftime("%Y-%m-%d", time.gmtime()),
-        "command": f"`make bench-peers{options}`",
+        "command": f"`make bench NAME=peers{options}`",
         "Loom": version("loom-durable"),
         "commit": _run("git", "-C", str(ROOT), "rev-parse", "--short", "HEAD"),
         "CPU": describe_cpu(),

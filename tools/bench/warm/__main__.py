@@ -72,7 +72,7 @@ async def park_many(count: int) -> bool:
 
 def main() -> int:
     """Print the measurements as Markdown."""
-    parser = argparse.ArgumentParser(prog="make bench-warm", description=__doc__)
+    parser = argparse.ArgumentParser(prog="make bench NAME=warm", description=__doc__)
     parser.add_argument("--wakes", type=int, default=100, help="the smaller number of wakes")
     parser.add_argument("--children", type=int, default=50, help="the smaller number of children")
     parser.add_argument("--rounds", type=int, default=3)

@@ -1,4 +1,4 @@
-"""`make access`: try every route without access, then do the same with access control off, which must be noticed."""
+"""Try every route without access, then do the same with access control off, which must be noticed."""
 
 from __future__ import annotations
 

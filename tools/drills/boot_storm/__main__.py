@@ -1,4 +1,4 @@
-"""`make boot-storm`: rounds on an empty database, one on each earlier schema, and one without the migration lock."""
+"""Rounds on an empty database, one on each earlier schema, and one without the migration lock."""
 
 from __future__ import annotations
 

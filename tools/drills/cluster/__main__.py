@@ -1,4 +1,4 @@
-"""`make cluster-e2e`: Loom on a real cluster, from `helm install` to `helm uninstall`.
+"""Loom on a real cluster, from `helm install` to `helm uninstall`.
 
 LOOM_CLUSTER_KUBECONFIG is the file that leads to the cluster, LOOM_CLUSTER_LOAD the command that loads an image archive
 into it, such as `kind load image-archive`. The guide's commands take the ports 4318, 7300, 15432 and 16686 here.

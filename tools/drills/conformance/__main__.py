@@ -1,4 +1,4 @@
-"""`make conformance`: run all cases against every implementation and every mutant. Exits with 1 on any failure."""
+"""Run all cases against every implementation and every mutant. Exits with 1 on any failure."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""`make failover`: print the results of a failover, and of every order of two of restore, promotion and upgrade."""
+"""Print the results of a failover, and of every order of two of restore, promotion and upgrade."""
 
 from __future__ import annotations
 

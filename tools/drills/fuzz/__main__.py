@@ -1,4 +1,4 @@
-"""`make fuzz`: random requests, generated from the OpenAPI documents of all services on Postgres, for ten minutes.
+"""Random requests, generated from the OpenAPI documents of all services on Postgres, for ten minutes.
 
 Half of them go to services that require a key. Afterwards the run must detect routes with flaws.
 """

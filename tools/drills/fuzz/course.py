@@ -25,7 +25,7 @@ from tools.drills.fuzz.tally import Tally
 Operation = APIOperation[Any, Any, Any, Any]
 
 PLAIN = schemathesis.Config.from_dict({"generation": {"with-security-parameters": False}})
-"""Requests are not forbidden for their missing key: each gets one, and `make access` tests those without."""
+"""Requests are not forbidden for their missing key: each gets one, and `make drill NAME=access` tests those without."""
 
 
 def draw_allowed(url: str, document: dict[str, Any], tally: Tally, *, examples: int, number: int) -> None:

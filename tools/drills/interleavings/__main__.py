@@ -1,4 +1,4 @@
-"""`make schedules`: every schedule of every pair of the store's calls, of some triples and sets, and on broken stores.
+"""Every interleaving of every pair of the store's calls, of some triples and sets, and on broken stores.
 
 A run leaves out the parts that have passed with the same sources, Python, Postgres and `--most`.
 """

@@ -54,7 +54,9 @@ class Mutant:
                 for meeting in self.meetings:
                     found = await explore(playing, meeting, most=MOST)
                     if found.violations:
-                        return f"{meeting.name}: {len(found.violations)} of {found.interleavings}, {found.violations[0]}"
+                        return (
+                            f"{meeting.name}: {len(found.violations)} of {found.interleavings}, {found.violations[0]}"
+                        )
         return None
 
 

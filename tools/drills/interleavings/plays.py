@@ -1,4 +1,4 @@
-"""Every interleaving of racing calls: enumerated, run on the server, then checked against the oracle and the invariants."""
+"""Every interleaving of racing calls: enumerated, run on the server, and checked against oracle and invariants."""
 
 from __future__ import annotations
 
@@ -193,8 +193,9 @@ class InterleavingRun:
 async def play(
     server: Server, meeting: Meeting, scenario: Scenario, prefix: tuple[int, ...], *, after: After | None = None
 ) -> InterleavingRun:
-    """Run the interleaving that begins with `prefix`; after it, each session runs as far as it can. Call `after` after each
-    step.
+    """Run the interleaving that begins with `prefix`, after which each session runs as far as it can.
+
+    Call `after` after each step.
     """
     calls = meeting.calls(scenario)
     if meeting.ticks:

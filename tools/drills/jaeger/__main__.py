@@ -1,4 +1,4 @@
-"""`make jaeger`: run the demo's parent on the full stack and check its trace in a real Jaeger.
+"""Run the demo's parent on the full stack and check its trace in a real Jaeger.
 
 Exits with 1 if a claim is broken or the negative control finds nothing, and with 2 if Jaeger can't be started.
 """

@@ -13,9 +13,9 @@ import asyncpg
 
 from tests.fixtures.stack import Stack
 from tools.drills.holds import Hold
+from tools.drills.interleavings.tables import Tables, read_tables
 from tools.drills.limits.peaks import Span
 from tools.drills.limits.worker import HOLD, SIDE_FILE
-from tools.drills.interleavings.tables import Tables, read_tables
 from tools.drills.waiting import wait_for
 from tools.drills.workers import Worker
 

@@ -1,4 +1,4 @@
-"""The workflows of `make neighbours`: healthy ones, and some that harm every execution on the same worker."""
+"""The workflows of the drill: healthy ones, and some that harm every execution on the same worker."""
 
 from __future__ import annotations
 

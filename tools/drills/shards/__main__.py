@@ -1,4 +1,4 @@
-"""`make shards`: splits under load, with a kill after each step. ARGS="calm services" selects rounds."""
+"""Splits under load, with a kill after each step. ARGS="calm services" selects rounds."""
 
 from __future__ import annotations
 

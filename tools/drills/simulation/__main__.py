@@ -52,7 +52,7 @@ def explain(seed: int, law: str) -> str:
     return (
         f"seed {seed} breaks the law {law}: {LAWS[law].__doc__.splitlines()[0]}\n"
         f"{judge(story, [law])[law]}\n{format_story(story)}\n"
-        f'repeat it with: make simulation ARGS="--seed {seed} --law {law}"\n'
+        f'repeat it with: make drill NAME=simulation ARGS="--seed {seed} --law {law}"\n'
     )
 
 

@@ -1,4 +1,4 @@
-"""`make soak`: competing processes on every store, and then on stores without one of their fences.
+"""Competing processes on every store, and then on stores without one of their fences.
 
 The first runs must find no violation, the others must find one.
 """

@@ -1,4 +1,4 @@
-"""`make storm`: run the full stack through random faults and check its clients' histories.
+"""Run the full stack through random faults and check its clients' histories.
 
 Afterwards a store without one of its guards has a short storm, in which the check must find violations.
 """

@@ -1,4 +1,4 @@
-"""The forms of a storm: length and required faults of the long one (`make storm`) and the short one."""
+"""The forms of a storm: length and required faults of the long one (`make drill NAME=storm`) and the short one."""
 
 from __future__ import annotations
 

@@ -7,8 +7,8 @@ from dataclasses import dataclass
 from loom.client.event_store import HttpEventStore
 from loom.ids import Namespace
 from loom.kernel import calls as c
-from tools.drills.limits.peaks import find_peaks, list_ownerships, list_taken_slots
 from tools.drills.interleavings.tables import Tables
+from tools.drills.limits.peaks import find_peaks, list_ownerships, list_taken_slots
 from tools.drills.storm.gauges import NAMESPACE
 
 GROUPS = ("tenant-a", "tenant-b")

@@ -1,4 +1,4 @@
-"""`make upgrade`: upgrade from a release to today's version, on SQLite and on Postgres."""
+"""Upgrade from a release to today's version, on SQLite and on Postgres."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ def say(text: str) -> None:
 
 def main() -> int:
     """Return 0 if nothing failed or was lost and the negative controls worked, 2 without the release."""
-    parser = ArgumentParser(prog="make upgrade")
+    parser = ArgumentParser(prog="make drill NAME=upgrade")
     newest = commit_of(RECORDS[-1])
     parser.add_argument("revision", nargs="?", default=newest, help=f"tag or commit of the release (default: {newest})")
     revision = parser.parse_args().revision

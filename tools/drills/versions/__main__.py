@@ -1,4 +1,4 @@
-"""`make test-versions`: Loom works with the oldest and the newest Python and libraries that pyproject.toml allows.
+"""Loom works with the oldest and the newest Python and libraries that pyproject.toml allows.
 
 `make test` covers the locked versions. These environments are resolved anew each time, as a user's would be.
 """

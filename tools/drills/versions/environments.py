@@ -39,7 +39,7 @@ class Environment:
 
 
 EXTRAS = tuple(extra for extra in PROJECT["optional-dependencies"] if extra not in ("langchain", "openai-agents"))
-"""The two frameworks have one tested version each, which `make agents` installs."""
+"""The two frameworks have one tested version each, which `make drill NAME=agents` installs."""
 
 ENVIRONMENTS = {
     "oldest-sdk": Environment(OLDEST, "lowest-direct", ()),  # extras would raise the lowest versions of the SDK
