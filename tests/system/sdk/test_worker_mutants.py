@@ -3,6 +3,7 @@
 
 import asyncio
 from collections.abc import Callable
+from dataclasses import replace
 from typing import Any
 
 import pytest
@@ -84,7 +85,7 @@ def raise_cancel_where_it_was_requested(patch: pytest.MonkeyPatch) -> None:
 
     def give_by_old_rules(body: WorkflowInstance, event: Any) -> None:
         if asyncio._get_running_loop() is None:  # in the test's replay, not in the first run
-            body._uses_cancel_heard = False
+            body.rules = replace(body.rules, hears_cancels=False)
         give(body, event)
 
     patch.setattr(WorkflowInstance, "apply", give_by_old_rules)

@@ -7,9 +7,9 @@ import pytest
 from loom.errors import IllegalTransition, LeaseHeld, NotClaimable, NotYet, ResumeContended, Stale
 from loom.ids import Token
 from loom.kernel import calls as c
-from loom.kernel.model.gates import REPLAY
 from loom.kernel.model.heads import Status
 from loom.kernel.model.raw_json import RawJson, encode
+from loom.kernel.model.replay_rules import REPLAY
 from loom.kernel.model.store_limits import Limits
 from loom.kernel.rules.quarantine import DELAY_MAX_MS
 from loom.wire.codec import decode_answer

@@ -11,6 +11,7 @@ from typing import Any, ClassVar
 import loom
 from loom.errors import RetryAfter
 from loom.kernel.model.heads import Head
+from loom.kernel.model.replay_rules import ReplayFor
 from loom.worker.registry import Workflow
 from loom.worker.this_step import ThisStep
 from tools.drills.simulation import programs as p
@@ -146,6 +147,7 @@ class _Interpreter:
     def __init__(self, shop: Shop, ctx: loom.Context, deploys: int) -> None:
         self._shop = shop
         self._ctx = ctx
+        self._rules = ctx._commands.rules
         self._deploys = deploys
         self._began = ctx.now()
         self._own_diary = Diary()
@@ -180,7 +182,7 @@ class _Interpreter:
 
     def _step(self, step: p.Step, place: str, what: str = "", cleans: str | None = None) -> Awaitable[str]:
         what = what or place
-        pace = "" if step.pace == "costly" and self._ctx.replay < 7 else step.pace
+        pace = "" if step.pace == "costly" and self._rules.number < ReplayFor.RATE_COSTS else step.pace
         rate = (COSTLY_RATE if pace == "costly" else RATE) if step.rated else None
         options: dict[str, Any] = {"rate": rate, "heartbeat": HEARTBEAT_S if pace else None}
         options |= {"reserve": {"coins": RESERVED}} if self._shop.budget else {}
@@ -289,12 +291,14 @@ class _Interpreter:
         try:
             await self._run_body(saga.body, place)
         except (asyncio.CancelledError, *FAILURES) as cause:
-            if self._ctx.replay >= 7 or not self._has_ended:
+            if self._rules.finishes_cleanups or not self._has_ended:
                 self._diary.owed.add(place)
             try:
                 await self._step(p.Step("refund", rated=saga.rated), f"{place}/refund", cleans=place)
             except asyncio.CancelledError:
-                if not (self._has_ended and isinstance(cause, asyncio.CancelledError) and self._ctx.replay >= 7):
+                if not (
+                    self._has_ended and isinstance(cause, asyncio.CancelledError) and self._rules.finishes_cleanups
+                ):
                     self._diary.owed.discard(place)  # the manual lists a cancel during a cleanup as an exception
                 raise
             self._diary.owed.discard(place)

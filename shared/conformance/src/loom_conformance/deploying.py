@@ -6,7 +6,8 @@ from typing import Any
 
 from loom.errors import Gone, IllegalTransition, Invalid, KeyReused, LeaseHeld, Stale, UnchangedMismatch
 from loom.kernel import calls as c
-from loom.kernel.model.gates import REPLAY, REPLAY_5, REPLAY_7
+from loom.kernel.model.gates import REPLAY_5, REPLAY_7
+from loom.kernel.model.replay_rules import REPLAY
 from loom_conformance.case import Suite
 from loom_conformance.checks import check_equal, check_refused
 from loom_conformance.harness import WORKFLOW, Execution, Harness, event, mint, mint_grant_secret

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from loom.kernel import calls as c
 from loom.kernel.model.events import Event
-from loom.kernel.model.gates import REPLAY
+from loom.kernel.model.replay_rules import REPLAY
 from loom.kernel.rules.tails import TAIL_EVENTS, TAILS_BYTES
 from loom.wire.codec import decode_answer
 from loom_conformance.case import Suite

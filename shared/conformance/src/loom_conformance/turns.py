@@ -6,10 +6,10 @@ from dataclasses import replace
 
 from loom.errors import IllegalTransition, KeyReused, LimitReached, Stale, TooLarge
 from loom.kernel import calls as c
-from loom.kernel.model.gates import REPLAY
 from loom.kernel.model.heads import Status
 from loom.kernel.model.hints import ExecutionParked
 from loom.kernel.model.raw_json import RawJson
+from loom.kernel.model.replay_rules import REPLAY
 from loom_conformance.case import Suite
 from loom_conformance.checks import check, check_equal, check_refused
 from loom_conformance.harness import WORKFLOW, Execution, Harness, event, mint_grant_secret

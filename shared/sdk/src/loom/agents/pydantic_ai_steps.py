@@ -132,7 +132,7 @@ class _Operation(BoundDurableOperation[Any, Any, Any]):
 
     async def __call__(self, params: Any, *, config: object | None = None) -> Any:
         workflow, config = current_context(), partial(self.as_step, params)
-        if self.isolated is None or workflow is None or workflow.replay < 4:
+        if self.isolated is None or workflow is None or not workflow._commands.rules.keeps_types:
             return await self.direct(params, config=config)
         outcome = await self.isolated(params, config=config)
         getattr(params, _name_context(params)).usage.incr(outcome.usage)

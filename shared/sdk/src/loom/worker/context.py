@@ -69,15 +69,13 @@ class Context:
     the worker stops or another worker has taken over.
     """
 
-    def __init__(
-        self, commands: Commands, execution: ExecutionRef, run: int, replay: int, workflow: WorkflowRef[..., Any]
-    ) -> None:
+    def __init__(self, commands: Commands, execution: ExecutionRef, run: int, workflow: WorkflowRef[..., Any]) -> None:
         self.execution = execution
-        self.replay = replay  # the log's replay rules (`loom.kernel.model.gates`), for the adapters of agents
+        rules = commands.rules
         self.own_keys: set[str] = set()  # generated keys of children, which no later run can use
-        self._run = run if replay > 1 else None
-        self._wait = waiting.wait if replay > 2 else old_waiting.wait
-        self._gather = waiting.gather if replay > 2 else old_waiting.gather
+        self._run = run if rules.numbers_child_keys else None
+        self._wait = waiting.wait if rules.gathers_one_by_one else old_waiting.wait
+        self._gather = waiting.gather if rules.gathers_one_by_one else old_waiting.gather
         self._commands = commands
         self._workflow = workflow
         commands.context = commands.loop.context = self
@@ -86,13 +84,13 @@ class Context:
         self._children: dict[str, Start] = {}
         self._keys: dict[asyncio.Future[Any], str] = {}  # of children, by the futures of their handles
         self.cancels = Cancels(commands, self._children, self._outcomes)
-        self._timeout = self.cancels.timeout if replay >= 7 else waiting.timeout
+        self._timeout = self.cancels.timeout if rules.stops_children else waiting.timeout
         self.board = StatusBoard()
         self._approvals = Approvals(commands, run)
         self.patches = Patches()
         self.budgets = Declarations(commands)
         self.maps = Maps(self.patches)
-        commands.loop.is_tolerant = None if replay > 6 else self.patches.is_tolerant
+        commands.loop.is_tolerant = None if rules.tolerates_data else self.patches.is_tolerant
         commands.maps = self.maps
         self._now = Instant(0)
         self._scheduled_at: datetime | None = None
@@ -400,7 +398,7 @@ class Context:
             version=ref.version,
             queue=options.get("queue"),
             input=input,
-            input_digest=input.digest_value() if self.replay > 6 else None,
+            input_digest=input.digest_value() if self._commands.rules.digests_inputs else None,
             result_type=ref.read_result_type(self._commands.converter),
             delay_ms=ms_left(options.get("delay")),
             timeout_ms=ms_left(options.get("timeout")),
@@ -439,7 +437,7 @@ class Context:
         return self._ask_for_child("attach", request, {"execution_id": execution_id})
 
     def _own_key(self, key: str) -> str:
-        """Add this run's number to a generated key (`loom.kernel.model.gates`, replay rules 2)."""
+        """Add this run's number to a generated key, if the log's rules have `numbers_child_keys`."""
         if self._run is None:
             return key
         self.own_keys.add(f"{key}@{self._run}")
@@ -685,7 +683,7 @@ class Context:
 
     def take_schedule(self, schedule: dict[str, Any]) -> None:
         """Set `scheduled_at` from the first event. It has the zone's rules, so that every replay computes the same."""
-        has_zone = self.replay >= 7 and "zone" in schedule
+        has_zone = self._commands.rules.records_zones and "zone" in schedule
         offset = timezone(timedelta(seconds=schedule["offset_s"]))
         zone = decode_rules(schedule["zone"], schedule["rules"]) if has_zone else offset
         self._scheduled_at = datetime.fromtimestamp(schedule["time"] / 1000, zone)

@@ -21,8 +21,8 @@ from loom.errors import Contended, Invalid
 from loom.ids import GrantSecret, Namespace
 from loom.kernel import calls as c
 from loom.kernel.model.backoff import full_jitter_ms
-from loom.kernel.model.gates import REPLAY
 from loom.kernel.model.objects import OBJECT_BYTES
+from loom.kernel.model.replay_rules import REPLAY
 from loom.kernel.model.store_limits import Limits
 from loom.stores.event_store import EventStore, SharedStore
 from loom.stores.surfaces import why_unguarded

@@ -25,8 +25,8 @@ from loom.errors import (
 )
 from loom.ids import WorkflowKey
 from loom.kernel import calls as c
-from loom.kernel.model.gates import REPLAY
 from loom.kernel.model.heads import Head
+from loom.kernel.model.replay_rules import REPLAY
 from loom.stores.event_store import EventStore
 from loom_cli.commands.replay import logs
 from loom_cli.commands.replay.processes import Replayer

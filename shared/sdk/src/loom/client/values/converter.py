@@ -24,6 +24,7 @@ from loom.client.values.unpacking import unpack
 from loom.errors import UnsupportedValue
 from loom.kernel.model.canonical_json import make_canonical
 from loom.kernel.model.raw_json import RawJson
+from loom.kernel.model.replay_rules import ReplayRules
 from loom.kernel.store.digests import digest_of_text
 
 Function = Callable[..., Any]
@@ -177,9 +178,9 @@ class FormerConverter(Converter):
         return former.encode_value(value)
 
 
-def choose_converter(replay: int, *, has_codec: bool) -> Converter:
+def choose_converter(rules: ReplayRules, *, has_codec: bool) -> Converter:
     """Return the converter for a log with these replay rules."""
-    return (Converter if replay > 3 else FormerConverter)(has_codec=has_codec, reads_base64=replay >= 7)
+    return (Converter if rules.keeps_types else FormerConverter)(has_codec=has_codec, reads_base64=rules.reads_base64)
 
 
 def encode_note(note: Note) -> RawJson | None:

@@ -15,6 +15,7 @@ from loom.kernel.model.fold import Execution, fold
 from loom.kernel.model.heads import ENDED
 from loom.kernel.model.log_digests import digest_log
 from loom.kernel.model.pages import size_of_event
+from loom.kernel.model.replay_rules import ReplayFor
 from loom.kernel.store.digests import digest_of_text
 from loom.kernel.text.events import list_running_steps
 
@@ -95,21 +96,16 @@ def _read_workflow(event: Event) -> str | None:
 def _read_needed_replay(event: Event) -> int:
     """Return the replay number of a log that has this event, or 0 if any will do."""
     if event.kernel and event.kind in (EventKind.EXECUTION_KEPT, EventKind.EXECUTION_CHILD_RERUN):
-        return 7
+        return ReplayFor.KEPT_OUTCOMES
     if event.kernel and event.kind == EventKind.EXECUTION_DEBOUNCED:
-        return 7
+        return ReplayFor.DEBOUNCES
     if event.kernel and event.kind == EventKind.EXECUTION_STEP_DELAYED:
-        return 6
+        return ReplayFor.RATES
     if event.kernel and event.kind == EventKind.EXECUTION_RERUN and '"outdated":[' in event.payload:
-        return 7
-    return 5 if _needs_replay_5(event) else 0
-
-
-def _needs_replay_5(event: Event) -> bool:
-    """Return whether the event is of a kind of that number, or a park that marks children as awaited."""
-    if event.kind == EventKind.EXECUTION_SUSPENDED:
-        return '"begun":[' in event.payload  # in a text, its quotes would be escaped
-    return event.kernel and event.kind in REPLAY_5_KINDS
+        return ReplayFor.RENEWED_APPROVALS
+    if event.kind == EventKind.EXECUTION_SUSPENDED and '"begun":[' in event.payload:  # a text would escape its quotes
+        return ReplayFor.UNNAMED_CHILDREN
+    return ReplayFor.ANNOUNCEMENTS if event.kernel and event.kind in REPLAY_5_KINDS else 0
 
 
 def _list_dangling(before: Progress, events: list[Event]) -> tuple[str, ...]:

@@ -19,6 +19,7 @@ from loom.kernel.model import open_waits
 from loom.kernel.model.events import Event
 from loom.kernel.model.heads import LIVE, Head, Status
 from loom.kernel.model.records import Meta
+from loom.kernel.model.replay_rules import ReplayFor
 from loom.kernel.model.store_limits import Limits
 from loom.kernel.reruns.aftermath import Aftermath
 from loom.kernel.reruns.text import format_names
@@ -119,7 +120,9 @@ def _cause(
         replacement=locate_replacement(view, head),
         is_debounced=locate_window(view, head) is not None,
         pins=view.pins(head.row_id),
-        approvals=view.open_approvals(head.namespace, head.row_id, 0, CAUSES_MAX, now) if head.replay >= 5 else (),
+        approvals=view.open_approvals(head.namespace, head.row_id, 0, CAUSES_MAX, now)
+        if head.replay >= ReplayFor.ANNOUNCEMENTS
+        else (),
         limits=limits,
         now=now,
     )
@@ -171,7 +174,7 @@ def count_outdated(view: OriginView, head: Head, now: Instant) -> int:
     since = Instant(now - POLL_SEEN_MS)
     if head.status not in (Status.PENDING, Status.RUNNING) or view.pollers(head, since):
         return 0
-    return view.pollers(replace(head, replay=1), since)
+    return view.pollers(replace(head, replay=ReplayFor.ANY_LOG), since)
 
 
 def _read_blocked_steps(view: OriginView, head: Head, limit: int) -> tuple[c.Reason, ...]:

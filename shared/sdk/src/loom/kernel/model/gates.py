@@ -54,39 +54,9 @@ FEATURES: tuple[str, ...] = tuple(
 )
 """All gates that this version knows. In a new database they are on. An upgrade turns none on."""
 
-REPLAY = 7
-"""The newest replay number. A worker only claims logs whose `Head.replay` is at most its own.
-
-Numbers 1 to 4 and 7 are sets of rules. A log keeps its first set, or new workers would block old executions.
-
-1: the default key of a child is `<branch>/<name>/<index>`, the same in every run of a chain.
-2: it is `<branch>/<name>/<index>@<run>`, so that a later run does not get the child of an earlier one.
-3: the workflow sees a cancel request where its worker recorded CANCEL_HEARD. Events of other writers have no place in
-   the order of a replay, so the worker may apply an event before it is written. `ctx.gather` and `ctx.wait` take
-   members one by one as they end.
-4: values come back with their types (`loom.client.values`), and defaults from factories are recorded. Arguments are
-   compared field by field. Messages arrive in order. A codec covers more than values.
-5: adds kinds of events and changes no rule. A log only gets this number with its first such event, under any rules.
-6: adds the event and the wait of a step that a rate holds, in the same way.
-7: includes 4 to 6. An older log that gets one of its events gets the number, and keeps its rules.
-   At an EXECUTION_RERUN with `outdated`, the workflow asks for its open approvals under new keys.
-   Past times and other data with an obvious meaning raise no error (`loom.misuse`). Children get an `input_digest`.
-   A rerun takes outcomes from its EXECUTION_KEPT events, and asks before it repeats one.
-   A cancel request and `ctx.timeout` cancel the awaited children, and wait for their end.
-   The workflow gets the input of the last EXECUTION_DEBOUNCED, if there is one.
-   A run only ends after the cleanups of its cancelled tasks.
-   `ctx.scheduled_at` has the zone of the first event, and a start after its `expires_at` is dropped.
-   `ctx.receive_many` parks on a number of unread messages, and a STEP_COMPLETED ends its batch.
-   A step may have children, which run it on another queue (`routed_steps.py`).
-   Without a note, `{"base64": ...}` becomes bytes where these are expected.
-   `ctx.tag` keeps the `tags` of the first event.
-   A large value may be a pointer to an object in a bucket.
-   A head may have budgets, which its steps reserve from and wait for.
-"""
-
 
 def replay_of(features: tuple[str, ...]) -> int:
-    """Return the set of replay rules for a new log while these features are on."""
+    """Return the number of the `ReplayRules` for a new log while these features are on."""
     if REPLAY_4 in features:
         return 7 if REPLAY_5 in features and REPLAY_6 in features and REPLAY_7 in features else 4
     if REPLAY_3 in features:

@@ -105,7 +105,7 @@ class Head:
     result_digest: str | None = None
     traceparent: str | None = None  # of the newest STARTED or RESUMED, which began the segment that runs now
     note: str | None = None  # written by operators, for operators
-    replay: int = 1  # the number that a worker must know to claim this log (`loom.kernel.model.gates`)
+    replay: int = 1  # the number that a worker must know to claim this log (`replay_rules.py`)
     rules: int | None = None  # < replay; the rules that the log began with, if `replay` was raised since
     subject: str | None = None
     deletion: str | None = None
@@ -137,7 +137,7 @@ class Head:
 
     @property
     def replay_rules(self) -> int:
-        """The set of rules by which a worker replays this log."""
+        """The number of the `ReplayRules` by which a worker replays this log."""
         return self.rules or self.replay
 
     @property

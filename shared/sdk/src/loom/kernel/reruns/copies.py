@@ -18,6 +18,7 @@ from loom.kernel.model.events import Event
 from loom.kernel.model.events import EventKind as K
 from loom.kernel.model.heads import Head
 from loom.kernel.model.raw_json import RawJson, encode, split_members
+from loom.kernel.model.replay_rules import ReplayFor
 from loom.kernel.reruns.entries import KEYED, SLEEP, Entry, name_in
 from loom.kernel.store.digests import chain_id
 
@@ -149,7 +150,8 @@ def read_key(head: Head, start: Entry) -> str:
 
 def list_keys(old: Head, starts: Iterable[Entry]) -> dict[str, Any]:
     """Return the digest and the key of each of these steps, by its id. Older workers have no input digests."""
-    digests = {entry: entry.input_digest if old.replay >= 7 else entry.form.get("digest") for entry in starts}
+    has_input_digests = old.replay >= ReplayFor.KEPT_OUTCOMES
+    digests = {entry: entry.input_digest if has_input_digests else entry.form.get("digest") for entry in starts}
     return {entry.form["command"]: [digest or None, read_key(old, entry)] for entry, digest in digests.items()}
 
 

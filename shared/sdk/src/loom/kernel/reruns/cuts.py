@@ -11,6 +11,7 @@ from loom.kernel.calls import NewResult, Rerun
 from loom.kernel.model.events import TERMINAL_KINDS, request_in
 from loom.kernel.model.events import EventKind as K
 from loom.kernel.model.heads import Head, Status
+from loom.kernel.model.replay_rules import rules_of
 from loom.kernel.reruns.causes import locate_cause
 from loom.kernel.reruns.effects import Effect, Effects
 from loom.kernel.reruns.entries import NAMES_SHOWN, Entry
@@ -120,7 +121,7 @@ def _list_names(log: Iterable[Entry]) -> str:
 
 def _locate_cancel(head: Head, log: Sequence[Entry]) -> int | None:
     """Return the first event at which the workflow function knew of a cancel request."""
-    if head.replay_rules > 2:
+    if rules_of(head.replay_rules).hears_cancels:
         return next((entry.seq for entry in log if entry.kind == K.CANCEL_HEARD), None)
     return next((max(2, entry.seq) for entry in log if request_in(entry.event) is not None), None)
 

@@ -18,6 +18,7 @@ from loom.kernel.model.large_values import list_digests
 from loom.kernel.model.parks import Edge
 from loom.kernel.model.questions import check_answers
 from loom.kernel.model.raw_json import encode
+from loom.kernel.model.replay_rules import ReplayFor
 from loom.kernel.model.routed_steps import read_route
 from loom.kernel.reruns import copies, inbox, routed_steps, slots, text
 from loom.kernel.reruns.aftermath import UNCHECKED, Aftermath
@@ -293,7 +294,7 @@ def _list_notes(plan: _Plan) -> Iterator[str]:
 def _make_head(old: Head, call: c.Rerun, tx: TxContext) -> Head:
     """Return a runnable head without events, deadlines and cancel requests. Its token continues the old one."""
     incarnation, now = tx.new_incarnation(), tx.now
-    replay = max(old.replay, 7 if REPLAY_7 in tx.features else 5)
+    replay = max(old.replay, ReplayFor.KEPT_OUTCOMES if REPLAY_7 in tx.features else ReplayFor.RERUNS)
     head = Head(
         row_id=tx.new_head(),
         namespace=old.namespace,
@@ -338,7 +339,8 @@ def _make_head(old: Head, call: c.Rerun, tx: TxContext) -> Head:
 def _copy_log(following: ChangeBuilder, plan: _Plan, result: c.RerunResult) -> None:
     new = following.head
     is_fork = plan.call.new_id is not None
-    outdated = inbox.list_outdated(plan.log, plan.selection, is_fork=is_fork) if new.replay >= 7 else []
+    renews_approvals = new.replay >= ReplayFor.RENEWED_APPROVALS
+    outdated = inbox.list_outdated(plan.log, plan.selection, is_fork=is_fork) if renews_approvals else []
     news = inbox.list_news(plan.log, plan.selection, outdated)
     following.copy(copies.rewrite(plan.old, new, plan.selection.copied, news))
     for page in write_items(plan.shelving.all):
@@ -352,8 +354,9 @@ def _copy_log(following: ChangeBuilder, plan: _Plan, result: c.RerunResult) -> N
         "keys": keys if plan.keeps_keys else {command: [digest, None] for command, (digest, _) in keys.items()},
         "wakes": copies.list_wakes(plan.log, plan.selection, plan.cut.start_at),
     }
-    if new.replay >= 7:
+    if new.replay >= ReplayFor.KEPT_OUTCOMES:
         payload |= {"keep": plan.call.keep_names, "repeat": plan.call.repeat_names, "new_keys": plan.call.new_keys}
+    if renews_approvals:
         payload[inbox.OUTDATED] = outdated
     following.with_idempotency_key(plan.call.batch_id, digest_of(plan.call)).add(K.EXECUTION_RERUN, encode(payload))
     inbox.carry_approvals(following, plan.selection, outdated)

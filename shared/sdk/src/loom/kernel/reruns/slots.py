@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 from loom.kernel.model.heads import Head
+from loom.kernel.model.replay_rules import ReplayFor
 from loom.kernel.reruns.relatives import Relatives
 from loom.kernel.rules.change_builder import ChangeBuilder
 from loom.kernel.store.change import TxContext, Write
@@ -33,7 +34,8 @@ def needs_adoption(child: Head, parent: Head) -> bool:
         parent.group,
         parent.queue,
     )
-    return is_beside and child.rerun_of is not None and child.replay >= 7 and not child.ended and is_new(child)
+    is_rerun = child.rerun_of is not None and child.replay >= ReplayFor.KEPT_OUTCOMES
+    return is_beside and is_rerun and not child.ended and is_new(child)
 
 
 def adopt(view: View, tx: TxContext, child: Head, parent: Head, on_parent_close: str) -> tuple[Write, ...]:

@@ -18,6 +18,7 @@ from loom.kernel.model.events import AUDIT_KINDS, TERMINAL_KINDS, EventKind, New
 from loom.kernel.model.gates import REPLAY_5
 from loom.kernel.model.heads import Head, Status
 from loom.kernel.model.legality import Writer, check_appendable, check_legal
+from loom.kernel.model.replay_rules import ReplayFor
 from loom.kernel.model.store_limits import TOGETHER_MAX
 from loom.kernel.rules import approvals, budgets, rates, requests, versions
 from loom.kernel.rules.change_builder import ChangeBuilder, PendingEdges, merge_changes
@@ -164,9 +165,9 @@ def _record(changes: ChangeBuilder, event: NewEvent, writer: Writer) -> None:
 
 def _require_replay_5(changes: ChangeBuilder, kind: str) -> None:
     """Keep older workers away from the log. Raises IllegalTransition while older servers may still run."""
-    if REPLAY_5 not in changes.tx.features and changes.head.replay < 5:
+    if REPLAY_5 not in changes.tx.features and changes.head.replay < ReplayFor.ANNOUNCEMENTS:
         raise IllegalTransition(f"{kind} needs the feature gate {REPLAY_5}: finish the upgrade and turn it on")
-    changes.raise_replay(5)
+    changes.raise_replay(ReplayFor.ANNOUNCEMENTS)
 
 
 def _consume_named_message(changes: ChangeBuilder, event: NewEvent) -> None:

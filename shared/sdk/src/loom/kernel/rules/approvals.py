@@ -15,6 +15,7 @@ from loom.kernel.model.heads import Head, InboxMessage
 from loom.kernel.model.pages import fit, size_of
 from loom.kernel.model.parks import message_wait
 from loom.kernel.model.raw_json import NULL, RawJson, encode
+from loom.kernel.model.replay_rules import ReplayFor
 from loom.kernel.model.store_limits import Limits
 from loom.kernel.rules.change_builder import ChangeBuilder
 from loom.kernel.rules.fence import of_chain
@@ -160,7 +161,7 @@ def request(changes: ChangeBuilder, event: NewEvent) -> None:
 
 def _may_reuse(head: Head, earlier: Approval) -> bool:
     """A rerun for older workers asks again under the old key."""
-    return head.rerun_of is not None and head.replay < 7 and earlier.head != head.row_id
+    return head.rerun_of is not None and head.replay < ReplayFor.RENEWED_APPROVALS and earlier.head != head.row_id
 
 
 def read_request(changes: ChangeBuilder, event: NewEvent) -> Approval:

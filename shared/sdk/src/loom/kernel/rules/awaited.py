@@ -23,6 +23,7 @@ from loom.kernel.model.parks import (
     is_for_children,
     is_unnamed,
 )
+from loom.kernel.model.replay_rules import ReplayFor
 from loom.kernel.rules.change_builder import ChangeBuilder
 from loom.kernel.store.view import View
 
@@ -47,7 +48,7 @@ def mark_awaited(changes: ChangeBuilder, call: c.Park) -> dict[str, tuple[str, .
         return {}
     if REPLAY_5 not in changes.tx.features:
         raise Invalid(f"a group needs members while the feature {REPLAY_5} is off")
-    changes.raise_replay(5)
+    changes.raise_replay(ReplayFor.UNNAMED_CHILDREN)
     for key in call.ceased:
         changes.write_edge(replace(_require_edge(changes, key), awaited=False))
     for key in call.begun:

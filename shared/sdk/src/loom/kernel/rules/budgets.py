@@ -24,6 +24,7 @@ from loom.kernel.model.gates import REPLAY_7
 from loom.kernel.model.heads import Head
 from loom.kernel.model.legality import check_legal
 from loom.kernel.model.parks import Wait
+from loom.kernel.model.replay_rules import ReplayFor
 from loom.kernel.model.store_limits import Limits
 from loom.kernel.rules.change_builder import ChangeBuilder
 from loom.kernel.rules.fence import authorize, check_own, require_found
@@ -43,14 +44,14 @@ PURGED_MAX = 10_000
 def declare_budgets(view: View, call: c.DeclareBudgets, tx: TxContext) -> Change:
     """Add budgets to the head, and keep older workers away from it. Raises FleetBehind and LimitReached."""
     head = authorize_owner(view, call, tx)
-    if REPLAY_7 not in tx.features and head.replay < 7:
+    if REPLAY_7 not in tx.features and head.replay < ReplayFor.BUDGETS:
         raise FleetBehind(f"a budget needs the feature gate {REPLAY_7}: finish the upgrade, then turn the gate on")
     budgets = merge_budgets(head.budgets, call.budgets)
     if len(budgets) > BUDGETS_MAX:
         raise LimitReached(f"{head.execution_id} would have more than {BUDGETS_MAX} budgets, with those it inherits")
     changes = ChangeBuilder(view, tx, head)
     changes.update_head(budgets=budgets)
-    changes.raise_replay(7)
+    changes.raise_replay(ReplayFor.BUDGETS)
     for budget in budgets:
         if budget not in head.budgets:
             row = redeclare(read_row(view, changes.head, budget.id), budget)

@@ -16,6 +16,7 @@ from loom.kernel.model.hints import ChildDone, Envelope, ExecutionParked, Hint, 
 from loom.kernel.model.large_values import has_references, list_digests, measure_largest
 from loom.kernel.model.parks import Edge, TimerWait
 from loom.kernel.model.raw_json import RawJson
+from loom.kernel.model.replay_rules import ReplayFor
 from loom.kernel.rules.sizes import size_of
 from loom.kernel.store.change import (
     Change,
@@ -107,8 +108,8 @@ class ChangeBuilder:
             last_position=self.head.last_position if position is None else position,
             log_bytes=self.head.log_bytes + size_of(payload, types),
         )
-        if self.head.replay < 7 and REPLAY_7 in self.tx.features and self._has_object(payload, types):
-            self.raise_replay(7)
+        if self.head.replay < ReplayFor.OBJECTS and REPLAY_7 in self.tx.features and self._has_object(payload, types):
+            self.raise_replay(ReplayFor.OBJECTS)
         return seq
 
     def _has_object(self, payload: RawJson, types: RawJson | None) -> bool:

@@ -20,6 +20,7 @@ from loom.kernel.model.events import EventKind, NewEvent
 from loom.kernel.model.gates import REPLAY_6, REPLAY_7
 from loom.kernel.model.heads import Head
 from loom.kernel.model.legality import check_legal
+from loom.kernel.model.replay_rules import ReplayFor
 from loom.kernel.rules.change_builder import ChangeBuilder
 from loom.kernel.rules.fence import authorize, check_own
 from loom.kernel.store.change import Change, ForgetRates, TxContext, WriteRate
@@ -174,19 +175,20 @@ def is_next(row: RateRow, call: c.RequestPermit, now_us: int) -> bool:
 def record_delay(changes: ChangeBuilder, event: NewEvent) -> None:
     """Add the event, and keep older workers away from the log. Raises FleetBehind while the feature gate is off."""
     check_gate(changes.head, changes.tx)
-    changes.raise_replay(6)
+    changes.raise_replay(ReplayFor.RATES)
     changes.add(event.kind, event.payload, types=event.types, position=event.position, reserved=False)
 
 
 def check_gate(head: Head, tx: TxContext) -> None:
     """Raise FleetBehind while older servers may still run, unless the log needs a newer one anyway."""
-    if REPLAY_6 not in tx.features and head.replay < 6:
+    if REPLAY_6 not in tx.features and head.replay < ReplayFor.RATES:
         raise FleetBehind(f"a rate needs the feature gate {REPLAY_6}: finish the upgrade, then turn the gate on")
 
 
 def check_members(head: Head, call: c.RequestPermit, tx: TxContext) -> None:
     """Raise FleetBehind for a cost or a hold while older servers may still run. They would forget the cost."""
-    if (call.extra_us is not None or call.hold_ms is not None) and REPLAY_7 not in tx.features and head.replay < 7:
+    has_members = call.extra_us is not None or call.hold_ms is not None
+    if has_members and REPLAY_7 not in tx.features and head.replay < ReplayFor.RATE_COSTS:
         raise FleetBehind(
             f"a cost or a hold of a rate needs the feature gate {REPLAY_7}: finish the upgrade, then turn the gate on"
         )

@@ -15,6 +15,7 @@ from loom.kernel.model.events import Event, EventKind, TraceLength
 from loom.kernel.model.gates import REPLAY_5, replay_of
 from loom.kernel.model.heads import Head, Status
 from loom.kernel.model.raw_json import encode
+from loom.kernel.model.replay_rules import ReplayFor
 from loom.kernel.model.tombstones import ERASED
 from loom.kernel.rules.change_builder import ChangeBuilder
 from loom.kernel.rules.idempotency import first_event, read_input
@@ -216,7 +217,7 @@ def record_start(
     `tags`: for a next link, those of the chain's start. It gets its meta from the link before.
     """
     if changes.head.budgets:  # also while the gate is off again
-        changes.raise_replay(7)
+        changes.raise_replay(ReplayFor.BUDGETS)
     head = changes.head
     if not isinstance(call, c.ContinueAsNew):
         write_tags(changes, tags := call.tags)

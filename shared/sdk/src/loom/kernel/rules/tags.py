@@ -6,6 +6,7 @@ from loom.errors import FleetBehind
 from loom.kernel.model.gates import REPLAY_7
 from loom.kernel.model.raw_json import NULL
 from loom.kernel.model.records import Meta, NewMeta
+from loom.kernel.model.replay_rules import ReplayFor
 from loom.kernel.rules.change_builder import ChangeBuilder
 from loom.kernel.rules.sizes import check_meta_size
 from loom.kernel.store.change import WriteMeta
@@ -20,7 +21,7 @@ def write_tags(changes: ChangeBuilder, tags: tuple[str, ...]) -> None:
         return
     head = changes.head
     check_meta_size(NewMeta(tags=tags), changes.tx.limits)
-    if head.replay < 7:
+    if head.replay < ReplayFor.START_TAGS:
         raise FleetBehind(
             f"tags at a start need the feature gate {REPLAY_7}: finish the upgrade, then turn the gate on"
         )

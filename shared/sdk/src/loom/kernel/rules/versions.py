@@ -9,6 +9,7 @@ from loom.kernel.model.events import EventKind, NewEvent
 from loom.kernel.model.gates import REPLAY_7
 from loom.kernel.model.heads import Head, Status
 from loom.kernel.model.raw_json import encode
+from loom.kernel.model.replay_rules import ReplayFor
 from loom.kernel.rules.change_builder import ChangeBuilder
 from loom.kernel.rules.fence import require_live
 from loom.kernel.rules.idempotency import first_event, named_head
@@ -58,5 +59,5 @@ def record_patch(changes: ChangeBuilder, event: NewEvent) -> None:
     if not isinstance(form, dict) or not isinstance(form.get("name"), str):
         raise Invalid(f'{event.kind} needs a payload with a name, such as {{"name": "fraud-check"}}')
     if form["name"] == routed_steps.PATCH and REPLAY_7 in changes.tx.features:
-        changes.raise_replay(7)
+        changes.raise_replay(ReplayFor.ROUTED_STEPS)
     changes.add(event.kind, event.payload, types=event.types, position=event.position, reserved=False)

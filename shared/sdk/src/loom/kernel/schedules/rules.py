@@ -22,6 +22,7 @@ from loom.kernel.model.heads import LIVE, Head
 from loom.kernel.model.hints import Envelope, ExecutionParked
 from loom.kernel.model.large_values import list_digests
 from loom.kernel.model.raw_json import NULL
+from loom.kernel.model.replay_rules import rules_of
 from loom.kernel.rules.change_builder import ChangeBuilder
 from loom.kernel.rules.end import cancel
 from loom.kernel.rules.sizes import check_payload_size
@@ -613,6 +614,6 @@ def _describe_time(schedule: c.ScheduleState, time: Instant, head: Head) -> dict
     """Record the rules of the zone, because an update of tzdata must not change what a replay computes."""
     calendar, zone = read_calendar(schedule.timing), schedule.timing.zone
     members: dict[str, Any] = {"name": schedule.name, "time": time, "offset_s": calendar.offset_at(time)}
-    if zone is not None and calendar.can_move and head.replay_rules >= 7:
+    if zone is not None and calendar.can_move and rules_of(head.replay_rules).records_zones:
         members |= {"zone": zone, "rules": encode_rules(zone)}
     return members

@@ -4,7 +4,7 @@ Both begin a *stop*: a task that cancels the children and waits for them. Meanwh
 code are held back, and so is the end of the execution.
 
 A cancel request is raised at once, so that steps are cancelled. A timeout is only raised after the stop, so that a
-child which completes anyway returns its result. Logs with rules before 7 have no stops.
+child which completes anyway returns its result. Logs without the rule `stops_children` have no stops.
 """
 
 from __future__ import annotations

@@ -39,6 +39,7 @@ from loom.kernel.model.parks import (
     Wait,
 )
 from loom.kernel.model.raw_json import RawJson
+from loom.kernel.model.replay_rules import ReplayRules
 from loom.kernel.store import rates
 from loom.kernel.store.shelves import Item
 from loom.kernel.store.validation import text_form
@@ -399,7 +400,7 @@ class Command:
     request: Request
     digest: str  # hash of the arguments; empty for waits
     future: WorkflowFuture
-    fingerprint: Fingerprint | None = None  # from replay rules 4 on, the source of `digest`
+    fingerprint: Fingerprint | None = None  # with `compares_fields`, the source of `digest`
     input_digest: str | None = None  # see `digest_input`
     started_seq: Sequence | None = None  # sequence of its STEP_STARTED, which is part of the idempotency key
     key: str | None = None  # the idempotency key instead, if it is from before a rerun
@@ -520,15 +521,14 @@ def command_of(wait_id: str) -> str:
 class Commands:
     """All commands of a workflow function. Only the running function adds to them."""
 
-    def __init__(self, loop: WorkflowLoop, converter: Converter, replay: int) -> None:
+    def __init__(self, loop: WorkflowLoop, converter: Converter, rules: ReplayRules) -> None:
         self.loop = loop
         self.converter = converter
-        self._has_fingerprints = replay > 3
+        self.rules = rules
         self.by_id: dict[str, Command] = {}
         self.new: list[Command] = []  # in the order of the calls; emptied by `take_new_commands`
         self.context: object = None  # the workflow function's first argument
         self.maps: Maps | None = None
-        self.marks_cleanups = replay >= 7  # older event stores would reject the mark
         self.cleanups = 0  # how many its cancelled tasks have begun
         self._counts: defaultdict[tuple[str, str], int] = defaultdict(int)
         loop.call_step = self.call_step
@@ -572,7 +572,7 @@ class Commands:
             command.under = OPEN_CALLS.get()
             task = cast(WorkflowTask, asyncio.current_task())
             self.cleanups += task.note_command(sys.exception())
-            command.is_cleanup = self.marks_cleanups and task.is_of_cleanup
+            command.is_cleanup = self.rules.marks_cleanups and task.is_of_cleanup
             if self.loop.has_budgets:
                 command.site = CallSite.capture(task.site)
             self.add(command)
@@ -587,7 +587,7 @@ class Commands:
         self.new.append(command)
 
     def _add_digest(self, command: Command, compared: dict[str, Any]) -> None:
-        if not self._has_fingerprints:
+        if not self.rules.compares_fields:
             assert isinstance(command.request, LoggedRequest | Emit | Announce)
             command.digest = digest_value(command.request.digested)
             return

@@ -13,8 +13,8 @@ def locate_overfull_map(instance: WorkflowInstance, log: OwnedLog, limits: Limit
     """Return an error if the log has no room for a map's items."""
     if log.has_unseen_cancel():  # it ends the map, or else the execution would block again
         return None
-    context = instance.context
-    return context.maps.room.locate_overfull(_count_left(instance, log, limits), is_new_only=context.replay < 7)
+    left = _count_left(instance, log, limits)
+    return instance.context.maps.room.locate_overfull(left, is_new_only=not instance.rules.blocks_begun_maps)
 
 
 def locate_crowded_undos(instance: WorkflowInstance, log: OwnedLog, limits: Limits) -> LogFull | None:

@@ -83,7 +83,7 @@ class OwnedLog:
     """Writes events and passes them to the workflow function.
 
     `append` writes first. `record` passes the event on at once and writes it later: with the next append, or before any
-    other call (loop rule 2). Executions with the first two sets of replay rules write everything first, and read what
+    other call (loop rule 2). Without the rule `writes_later`, both write everything first, and read what
     others have written before they pass on their own events.
 
     Contended calls are retried with the same idempotency key while the lease is valid. Errors:
@@ -137,10 +137,7 @@ class OwnedLog:
         self._pickup = Pickup(claimed)
         self._lost: Exception | None = None
         self._unwritten = Batch(limits)  # events that the workflow function has, but the store does not
-        self._is_write_first = (
-            claimed.head.replay_rules < 3
-        )  # old replay rules: others' events have a place in the replay
-        self._codes_everything = claimed.head.replay_rules > 3  # workers for older rules only decode values
+        self._rules = instance.rules
 
     def start_renewing(self) -> None:
         """Start renewing the lease."""
@@ -281,7 +278,7 @@ class OwnedLog:
 
     async def record(self, event: NewEvent) -> None:
         """Pass an event to the workflow function and write it later. It is lost if the worker dies before that."""
-        if self._is_write_first:
+        if not self._rules.writes_later:
             return await self.append(event)
         if not self._unwritten.add(event):
             await self.flush()
@@ -301,7 +298,7 @@ class OwnedLog:
 
     async def record_cancel(self, now: Instant, *, is_idle: bool) -> None:
         """Pass the newest cancel request to the workflow function. `is_idle`: no attempt can be under way."""
-        if self._is_write_first:
+        if not self._rules.hears_cancels:
             return await self.catch_up()
         assert self.cancel_seq is not None
         await self.record(event_factory.cancel_heard(self.cancel_seq, now, is_idle=is_idle))
@@ -360,7 +357,7 @@ class OwnedLog:
         await self._apply_written([NewEvent(kind=kind, payload=payload)], seq)
 
     async def _apply_written(self, events: Sequence[NewEvent], first_seq: Seq) -> None:
-        if self._is_write_first:
+        if not self._rules.writes_later:
             await self.catch_up(first_seq - 1)
         await self.apply([self._as_written(event, first_seq + nth) for nth, event in enumerate(events)])
 
@@ -391,7 +388,9 @@ class OwnedLog:
             self._observe(self._as_written(event, first_seq + nth))
 
     async def _code(self, events: Iterable[NewEvent]) -> tuple[NewEvent, ...]:
-        return tuple([await self.values.code_event(event) for event in events] if self._codes_everything else events)
+        return tuple(
+            [await self.values.code_event(event) for event in events] if self._rules.codes_everything else events
+        )
 
     async def _write(self, events: tuple[NewEvent, ...], ignore_outcomes: tuple[str, ...] = ()) -> Seq:
         events = await self._code(events)
@@ -430,7 +429,7 @@ class OwnedLog:
 
     async def save_checkpoint(self, ref: str, data: bytes) -> None:
         """Save the checkpoint of a running step."""
-        own, data = self.credential, self.values.code_checkpoint(data) if self._codes_everything else data
+        own, data = self.credential, self.values.code_checkpoint(data) if self._rules.codes_everything else data
         call = c.PutTranscript(
             namespace=own.namespace, execution_id=own.execution_id, credential=own, ref=ref, data=data
         )
@@ -446,7 +445,7 @@ class OwnedLog:
             data = (await self._ask(call)).data
         except NotFound:
             return None
-        return self.values.read_checkpoint(data) if self._codes_everything else data
+        return self.values.read_checkpoint(data) if self._rules.codes_everything else data
 
     async def report(self, step: str, start: int, values: RawJson) -> None:
         """Store values that a running step has reported."""
@@ -457,7 +456,7 @@ class OwnedLog:
             credential=own,
             step=step,
             start=start,
-            values=self.values.code_reports(values) if self._codes_everything else values,
+            values=self.values.code_reports(values) if self._rules.codes_everything else values,
         )
         await self._ask(call)
 
@@ -478,7 +477,7 @@ class OwnedLog:
     @property
     def can_carry(self) -> bool:
         """True if the recorded events can travel with a park or a start of children, instead of being written first."""
-        is_possible = self._gates.has_replay_5 and not self._is_write_first and not (self._spent or self._settlements)
+        is_possible = self._gates.has_replay_5 and self._rules.writes_later and not (self._spent or self._settlements)
         return is_possible and self._unwritten.bytes <= CARRIED_BYTES and all(map(can_carry, self._unwritten.events))
 
     async def start_children(self, events: Sequence[NewEvent], children: Sequence[c.NewChild]) -> list[c.ChildStarted]:

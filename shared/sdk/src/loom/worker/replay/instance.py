@@ -17,6 +17,7 @@ from loom.kernel.model.heads import Head
 from loom.kernel.model.late_starts import is_too_late
 from loom.kernel.model.parks import WITHIN_MARK
 from loom.kernel.model.raw_json import RawJson
+from loom.kernel.model.replay_rules import rules_of
 from loom.kernel.model.routed_steps import KEY_PREFIX, read_route
 from loom.kernel.reruns.undos import UNDOES
 from loom.kernel.store import map_progress, rates, shelves
@@ -69,21 +70,18 @@ class WorkflowInstance:
     """
 
     def __init__(self, workflow: Workflow[..., Any], head: Head, *, has_codec: bool = True) -> None:
-        rules = head.replay_rules
+        self.rules = rules = rules_of(head.replay_rules)
         self.loop = WorkflowLoop()
         self.loop.has_budgets = bool(head.budgets)
         self.converter = choose_converter(rules, has_codec=has_codec)
         self.defaults = defaults.Defaults(self.converter)
         self.commands = Commands(self.loop, self.converter, rules)
-        self.context = Context(self.commands, head.ref, head.link, rules, workflow)
+        self.context = Context(self.commands, head.ref, head.link, workflow)
         self.cancels = self.context.cancels
         self.is_too_late = False  # for its schedule, so the function doesn't run
         self._claimed = head
-        self._has_stops = rules >= 7
         self._has_earlier_runs = head.link > 1
-        self._records_defaults = rules > 3
         self.seen_cancel_seq: Sequence | None = None  # the newest cancel request that the function got
-        self._uses_cancel_heard = rules > 2  # CANCEL_HEARD delivers cancel requests (`loom.kernel.model.gates`)
         self.child_waits = ChildWaits()
         self.routed = RoutedSteps(self.child_waits)
         self.step_end: Event | None = None  # in the child of a routed step
@@ -189,10 +187,10 @@ class WorkflowInstance:
                 self._begin_rerun(event, payload)
             case EventKind.ANNOTATED if isinstance(payload, dict) and "evicted" in payload:
                 self._reset_lost_owners(event)
-            case EventKind.CANCEL_HEARD if self._uses_cancel_heard:
+            case EventKind.CANCEL_HEARD if self.rules.hears_cancels:
                 self.undos.is_idle = "idle" in payload
                 self._request_cancel(Sequence(payload["request"]), Instant(payload["at"]))
-            case EventKind.EXECUTION_CANCEL_REQUESTED if not self._uses_cancel_heard:
+            case EventKind.EXECUTION_CANCEL_REQUESTED if not self.rules.hears_cancels:
                 self._request_cancel(event.seq, event.recorded_at)
         if not self.done:  # after the return, other tasks could still change the returned object
             self.run()
@@ -209,7 +207,7 @@ class WorkflowInstance:
     def _wind_down(self) -> bool:
         """Return whether the ended function's other tasks are done. A bug blocks the execution, so it stops none."""
         is_blocked = self._workflow.on_bug == "block" and locate_bug(self.outcome) is not None
-        if not self._has_stops or is_blocked or not self.loop.has_tasks:
+        if not self.rules.finishes_cleanups or is_blocked or not self.loop.has_tasks:
             return True
         if not isinstance(self.outcome, BaseException):
             with suppress(*RAISED_BY_USERS):  # `decide_terminal` meets the error again
@@ -349,7 +347,7 @@ class WorkflowInstance:
             self._copied = origin["copied"]
             self.context.take_origin(ExecutionRef.decode(origin["execution"]), origin["run"])
         self._task = self.loop.start(self._main(payload["input"], event.types))
-        if payload["cancel"] and not self._uses_cancel_heard:
+        if payload["cancel"] and not self.rules.hears_cancels:
             self.run()  # inherited from the previous run: raised at the first await, not before the function starts
             self._request_cancel(event.seq, event.recorded_at)
 
@@ -492,7 +490,7 @@ class WorkflowInstance:
         return value
 
     def _fill_defaults(self, value: Any, form: Any, types: RawJson | None, origin: str) -> None:
-        if self._records_defaults:
+        if self.rules.records_defaults:
             self.defaults.fill(value, form, types, origin)
 
     def _wake(self, command: Command) -> None:
@@ -670,7 +668,7 @@ class WorkflowInstance:
         self.context.advance_time(at)
         self.seen_cancel_seq = request
         self.routed.apply_cancel()
-        if self._has_stops and not self._has_ended:  # otherwise only cleanups are left
+        if self.rules.stops_children and not self._has_ended:  # otherwise only cleanups are left
             self.cancels.request(self._task, has_earlier_runs=self._has_earlier_runs)
         self._task.cancel()
 

@@ -1,7 +1,7 @@
 """The tasks that still run when a workflow function has ended (loop rule 10).
 
 `ctx.gather` and `ctx.map` cancel their members without waiting, so these have often just begun their cleanups. A second
-cancel would drop those. Logs with rules before 7 have no such cleanups.
+cancel would drop those. Logs without the rule `finishes_cleanups` have no such cleanups.
 """
 
 from __future__ import annotations

@@ -10,6 +10,7 @@ from loom.ids import Instant, Sequence
 from loom.kernel import calls as c
 from loom.kernel.model.events import APPROVAL_KINDS
 from loom.kernel.model.gates import REPLAY_5, REPLAY_7
+from loom.kernel.model.replay_rules import ReplayFor
 from loom.worker.commands.commands import Announce, Command
 from loom.worker.event_log import event_factory
 from loom.worker.event_log.gates import Gates
@@ -59,7 +60,7 @@ class Announcer:
 
     async def _check_gate(self, feature: str = "replies and approvals") -> None:
         """Ask the store, because an older one would accept the event as an application's own, and not act on it."""
-        if self._replay >= 5 or self._gates.has_replay_5:
+        if self._replay >= ReplayFor.ANNOUNCEMENTS or self._gates.has_replay_5:
             return
         self._gates.note(await self._log.ask(c.ReadStore()))
         if not self._gates.has_replay_5:
@@ -67,7 +68,7 @@ class Announcer:
 
     async def check_gate_of_batches(self) -> None:
         """Ask the store, because an older one would hand a new message to the park, ahead of the unread ones."""
-        if self._replay >= 7 or self._gates.has_replay_7:
+        if self._replay >= ReplayFor.BATCHES or self._gates.has_replay_7:
             return
         self._gates.note(await self._log.ask(c.ReadStore()))
         if not self._gates.has_replay_7:

@@ -15,6 +15,7 @@ from loom.kernel.model.events import Event, EventKind, NewEvent
 from loom.kernel.model.gates import REPLAY_7
 from loom.kernel.model.heads import Head
 from loom.kernel.model.raw_json import encode, split_members
+from loom.kernel.model.replay_rules import ReplayFor
 from loom.kernel.model.routed_steps import PATCH, WORKFLOW_PREFIX, Route
 from loom.worker.commands.commands import Command, RunStep
 from loom.worker.commands.routed_calls import pack_call
@@ -51,7 +52,7 @@ class Router:
         self._ends = ends
         self._runtime = runtime
         self._head = head
-        self._is_marked = head.replay >= 7
+        self._is_marked = head.replay >= ReplayFor.ROUTED_STEPS
         self._retry = retry
         self._now = now
 

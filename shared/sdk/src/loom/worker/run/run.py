@@ -736,7 +736,7 @@ class Run:
         if not self._has_waits and not self._is_pausing:
             return await self._block_because("deadlock: it waits, but not for a step, timer, message or child")
         cache = self._runtime.cache
-        keeps = not self._instance.done and cache.is_worth_keeping(self._head, self._instance, self._log.last_seq)
+        keeps = not self._instance.done and cache.is_worth_keeping(self._instance, self._log.last_seq)
         with cache.expect(self._own.incarnation) if keeps else nullcontext():
             parked = await self._write_park()
             if keeps:

@@ -53,13 +53,13 @@ class WarmCache:
     def __len__(self) -> int:
         return len(self._kept)
 
-    def is_worth_keeping(self, head: Head, instance: WorkflowInstance, events: int) -> bool:
+    def is_worth_keeping(self, instance: WorkflowInstance, events: int) -> bool:
         """Return whether the cache wants a function whose log has so many events.
 
-        Under the first two sets of replay rules, a function must also get the events that others write.
+        Without the rule `writes_later`, a function must also get the events that others write.
         """
         has_room = self.limits.executions_max > 0 and instance.size_bytes <= self.limits.bytes_max
-        return has_room and events >= self.limits.events_min and head.replay_rules > 2
+        return has_room and events >= self.limits.events_min and instance.rules.writes_later
 
     def keep(self, incarnation: Incarnation, warm: WarmExecution) -> None:
         """Add a function after its park, and close the oldest ones that no longer fit."""

@@ -1,0 +1,105 @@
+"""Replay numbers, by which old logs and old workers outlive an upgrade. A head has two of them.
+
+- `Head.replay_rules` selects the `ReplayRules`. A log keeps them, or new workers would block old executions.
+- `Head.replay` is the number that a worker must know to claim the log. It begins as that of the rules, and rises when
+  the log gets something that older workers would misread (`ReplayFor`).
+
+Numbers 1 to 4 and 7 are sets of rules. 5 and 6 change no rule, so no log begins with them.
+"""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, field, fields
+from functools import cache
+from typing import Any, Final
+
+REPLAY = 7
+"""The newest replay number. A worker only claims logs whose `Head.replay` is at most its own."""
+
+
+def _since(number: int) -> Any:
+    return field(metadata={"since": number})
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ReplayRules:
+    """The rules by which a worker runs and replays one log. A released flag must keep its number."""
+
+    number: int
+
+    numbers_child_keys: bool = _since(2)
+    """The default key of a child ends in `@<run>`, so that a later run doesn't get the child of an earlier one."""
+
+    hears_cancels: bool = _since(3)
+    """The workflow sees a cancel request where its worker recorded CANCEL_HEARD, not where the store added it."""
+
+    writes_later: bool = _since(3)
+    """Events of other writers have no place in a replay, so a worker may apply its own before they are written."""
+
+    gathers_one_by_one: bool = _since(3)
+    """`ctx.gather` and `ctx.wait` take members as they end, so that their cost doesn't grow with the square."""
+
+    keeps_types: bool = _since(4)
+    """Values come back with their types (`loom.client.values`). The conversions before lose data."""
+
+    records_defaults: bool = _since(4)
+    """The defaults from factories are in the log, because a random id would differ in a replay."""
+
+    compares_fields: bool = _since(4)
+    """Arguments are compared field by field, so that a deploy may add a field to a model."""
+
+    codes_everything: bool = _since(4)
+    """A codec also covers details, reports and checkpoints. Workers for older rules only decode values."""
+
+    reads_base64: bool = _since(7)
+    """Without a note, `{"base64": ...}` becomes bytes where these are expected, because results show bytes so."""
+
+    tolerates_data: bool = _since(7)
+    """Past times and other data with an obvious meaning raise no error (`loom.misuse`)."""
+
+    digests_inputs: bool = _since(7)
+    """Children get an `input_digest`, because a codec may turn the same input into other bytes."""
+
+    stops_children: bool = _since(7)
+    """A cancel request and `ctx.timeout` end the awaited children first, or a cleanup could overtake their work."""
+
+    finishes_cleanups: bool = _since(7)
+    """A run only ends after the cleanups of its cancelled tasks, which would otherwise be dropped."""
+
+    marks_cleanups: bool = _since(7)
+    """The steps of a cleanup go first at a rate. Older event stores would reject the mark."""
+
+    records_zones: bool = _since(7)
+    """`ctx.scheduled_at` has the zone of the first event, not only its offset, so that it can count local days."""
+
+    blocks_begun_maps: bool = _since(7)
+    """A map without room in the log also blocks after its first item. Older maps go on, as they did before."""
+
+
+@cache
+def rules_of(number: int) -> ReplayRules:
+    """Return the rules of a log whose `Head.replay_rules` is this number."""
+    flags = {each.name: number >= each.metadata["since"] for each in fields(ReplayRules) if each.metadata}
+    return ReplayRules(number=number, **flags)
+
+
+class ReplayFor:
+    """The `Head.replay` that a log needs for each of its contents, under any rules. The log keeps those rules."""
+
+    ANY_LOG: Final = 1
+
+    ANNOUNCEMENTS: Final = 5  # replies, approvals and patches, on which the store acts
+    UNNAMED_CHILDREN: Final = 5  # a park that marks the awaited children instead of naming each
+    RERUNS: Final = 5
+
+    RATES: Final = 6  # the event and the wait of a step that a rate holds
+
+    RATE_COSTS: Final = 7  # a cost or a hold of a rate
+    KEPT_OUTCOMES: Final = 7  # a rerun takes outcomes from its EXECUTION_KEPT events, and asks before it repeats one
+    RENEWED_APPROVALS: Final = 7  # at an EXECUTION_RERUN with `outdated`, open approvals are asked under new keys
+    DEBOUNCES: Final = 7  # the workflow gets the input of the last EXECUTION_DEBOUNCED
+    BATCHES: Final = 7  # `ctx.receive_many` parks on a number of unread messages, and a STEP_COMPLETED ends its batch
+    ROUTED_STEPS: Final = 7  # a step has children, which run it on another queue
+    START_TAGS: Final = 7  # `ctx.tag` keeps the `tags` of the first event
+    OBJECTS: Final = 7  # a large value is a pointer to an object in a bucket
+    BUDGETS: Final = 7  # the head has budgets, which its steps reserve from and wait for
