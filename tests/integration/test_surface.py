@@ -9,9 +9,12 @@ from pathlib import Path
 
 import pytest
 
+import loom
+from loom.testing import Loom, run_virtually
 from tests.compatibility.records import RECORDS
 from tests.compatibility.surface.facts import collect, list_breaks, read_surface
 from tests.compatibility.surface.parts import PARTS
+from tests.compatibility.surface.python import list_members
 
 DEFINED_IN = {
     "loom.client.approvals": "DecidedApproval OpenApproval",
@@ -68,3 +71,21 @@ def test_public_name_stays_in_its_module(module: str) -> None:
     homes = {getattr(import_module(module), name).__module__ for name in DEFINED_IN[module].split()}
 
     assert homes == {module}
+
+
+def test_context_shows_only_the_users_api() -> None:
+    """An editor offers every member without an underscore. `list_members` leaves out those that are internal."""
+    shown = set()
+
+    @loom.workflow
+    async def look(ctx: loom.Context) -> None:
+        shown.update(name for name in dir(ctx) if not name.startswith("_"))
+
+    async def run() -> None:
+        async with Loom() as env:
+            env.work(look)
+            await (await env.client.start(look)).result()
+
+    run_virtually(run)
+
+    assert {"sleep", "execution"} <= shown <= set(list_members(loom.Context))

@@ -28,4 +28,5 @@ def test_a_number_has_the_rules_that_it_was_released_with(number):
 
 
 def test_a_log_in_a_new_database_has_all_rules():
+    """A new flag needs a gate that leads to its number."""
     assert all(asdict(rules_of(replay_of(FEATURES))).values())

@@ -539,7 +539,7 @@ def treat_continuation_as_failure(patch: pytest.MonkeyPatch) -> None:
 
 def request_cancel_before_the_workflow_begins(patch: pytest.MonkeyPatch) -> None:
     def begin(body: WorkflowInstance, event: Any, payload: Any) -> None:
-        body.context.advance_time(event.recorded_at)
+        body.state.advance_time(event.recorded_at)
         body._task = body.loop.start(body._main(payload["input"]))
         if payload["cancel"]:
             body._request_cancel(event.seq, event.recorded_at)

@@ -63,7 +63,7 @@ def replay_events(
     """
     instance = WorkflowInstance(workflow, head)
     instance.loop.is_replaying = is_silent
-    instance.context.preview(events)
+    instance.state.preview(events)
     try:
         for event in filter(defaults.may_hold, events):
             instance.preview(event)

@@ -5,9 +5,9 @@ from __future__ import annotations
 import asyncio
 import uuid
 from collections import defaultdict
-from collections.abc import Awaitable, Callable, Generator, Iterable, Iterator, Sequence
+from collections.abc import Awaitable, Callable, Generator, Iterable, Iterator
 from contextlib import AbstractAsyncContextManager
-from datetime import UTC, datetime, timedelta, timezone
+from datetime import UTC, datetime
 from functools import partial
 from random import Random
 from typing import Any, Generic, Literal, NoReturn, ParamSpec, TypeVar, overload
@@ -17,15 +17,12 @@ from loom.client.values.converter import UNKNOWN
 from loom.client.workflow_ref import Close, Scope, WorkflowRef, as_ref
 from loom.clock import WAIT_MAX_MS, Duration, ms_left
 from loom.errors import Continuation
-from loom.ids import ExecutionRef, Instant
-from loom.kernel.model.events import Event, kind_of
+from loom.ids import ExecutionRef
+from loom.kernel.model.events import kind_of
 from loom.kernel.model.parks import UNREAD_MARK
-from loom.kernel.schedules.zones import decode_rules
 from loom.misuse import misuse, tolerate
-from loom.worker.approvals import Approvals
-from loom.worker.commands.budgets import Declarations, Key
+from loom.worker.commands.budgets import Key
 from loom.worker.commands.bugs import has_workflow_bug
-from loom.worker.commands.cancels import Cancels, Start
 from loom.worker.commands.commands import (
     ID_CHARS_MAX,
     RUN_CHARS_MAX,
@@ -36,7 +33,6 @@ from loom.worker.commands.commands import (
     AwaitRequest,
     BeginChild,
     ChildRequest,
-    Commands,
     Emit,
     SendMessage,
     Sleep,
@@ -44,15 +40,13 @@ from loom.worker.commands.commands import (
     check_key,
     check_name,
 )
-from loom.worker.commands.maps import Maps
-from loom.worker.commands.patches import Patches
-from loom.worker.commands.status import StatusBoard
 from loom.worker.event_loop import groups, mapping, old_waiting, waiting
 from loom.worker.event_loop.loop import WorkflowLoop
 from loom.worker.received import Names, Received, describe_batch, match_types
 from loom.worker.requests import Request
 from loom.worker.step_calls.spending import Amount
 from loom.worker.steps import Step
+from loom.worker.workflow_state import WorkflowState
 
 P = ParamSpec("P")
 R = TypeVar("R")
@@ -69,38 +63,25 @@ class Context:
     the worker stops or another worker has taken over.
     """
 
-    def __init__(self, commands: Commands, execution: ExecutionRef, run: int, workflow: WorkflowRef[..., Any]) -> None:
-        self.execution = execution
-        rules = commands.rules
-        self.own_keys: set[str] = set()  # generated keys of children, which no later run can use
-        self._run = run if rules.numbers_child_keys else None
-        self._wait = waiting.wait if rules.gathers_one_by_one else old_waiting.wait
-        self._gather = waiting.gather if rules.gathers_one_by_one else old_waiting.gather
-        self._commands = commands
+    def __init__(self, state: WorkflowState, workflow: WorkflowRef[..., Any]) -> None:
+        self._state = state
+        self._commands = commands = state.commands
         self._workflow = workflow
-        commands.context = commands.loop.context = self
-        self._outcomes: dict[str, tuple[int, Any]] = {}  # by child key: place in the log's order, and result or error
+        self._wait = waiting.wait if state.rules.gathers_one_by_one else old_waiting.wait
+        self._gather = waiting.gather if state.rules.gathers_one_by_one else old_waiting.gather
+        self._timeout = state.cancels.timeout if state.rules.stops_children else waiting.timeout
         self._sent: defaultdict[tuple[str, str], set[str]] = defaultdict(set)  # digests, by receiver and message id
-        self._children: dict[str, Start] = {}
-        self._keys: dict[asyncio.Future[Any], str] = {}  # of children, by the futures of their handles
-        self.cancels = Cancels(commands, self._children, self._outcomes)
-        self._timeout = self.cancels.timeout if rules.stops_children else waiting.timeout
-        self.board = StatusBoard()
-        self._approvals = Approvals(commands, run)
-        self.patches = Patches()
-        self.budgets = Declarations(commands)
-        self.maps = Maps(self.patches)
-        commands.loop.is_tolerant = None if rules.tolerates_data else self.patches.is_tolerant
-        commands.maps = self.maps
-        self._now = Instant(0)
-        self._scheduled_at: datetime | None = None
-        self._generators: dict[str, Random] = {}
-        self._seed = execution.incarnation
+        commands.context = commands.loop.context = self
+
+    @property
+    def execution(self) -> ExecutionRef:
+        """The namespace, id and incarnation of this run: `ctx.execution.namespace`."""
+        return self._state.execution
 
     @property
     def execution_id(self) -> str:
         """The id that this execution was started with."""
-        return self.execution.execution_id
+        return self._state.execution.execution_id
 
     @property
     def scheduled_at(self) -> datetime | None:
@@ -109,7 +90,7 @@ class Context:
         It is in the schedule's zone, so `ctx.scheduled_at.date()` is the local day, and
         `ctx.scheduled_at - timedelta(days=1)` is the same local time on the day before.
         """
-        return self._scheduled_at
+        return self._state.scheduled_at
 
     # Steps.
 
@@ -153,7 +134,7 @@ class Context:
         `then`: whether a step waits for an operator if the budget is used up, or raises BudgetUsedUp. Cleanups always
         wait. Raises ValueError for a bad argument, and for a new key while other tasks or steps are under way.
         """
-        self.budgets.add(amount, unit, name, key, then)
+        self._state.budgets.add(amount, unit, name, key, then)
 
     # Waits.
 
@@ -163,7 +144,7 @@ class Context:
         The timer survives restarts. If the execution has nothing else to do, it uses no worker meanwhile. A time in the
         past or a negative duration ends at once, as all timeouts do. Raises TypeError for a time without a zone.
         """
-        return self._commands.ask("sleep", Sleep.of(duration, self._now))
+        return self._commands.ask("sleep", Sleep.of(duration, self._state.now))
 
     @overload
     def receive(
@@ -296,7 +277,7 @@ class Context:
 
         Raises MessageTimeout after `timeout`. The store accepts either one decision or the timeout, never both.
         """
-        return await self._approvals.ask(name, show, type, by, ms_left(timeout))
+        return await self._state.approvals.ask(name, show, type, by, ms_left(timeout))
 
     def timeout(self, duration: Duration | None) -> AbstractAsyncContextManager[None]:
         """Limit the time for a block of code, like asyncio.timeout: `async with ctx.timeout(60):`.
@@ -393,12 +374,12 @@ class Context:
         arguments = ref.arrange_input(args, kwargs)
         input = ref.pack_input(arguments, self._commands.converter)
         request = BeginChild(
-            key=options.get("key") or self._own_key(self._commands.peek_id(check_name(ref.name))),
+            key=options.get("key") or self._state.make_child_key(self._commands.peek_id(check_name(ref.name))),
             workflow=ref.name,
             version=ref.version,
             queue=options.get("queue"),
             input=input,
-            input_digest=input.digest_value() if self._commands.rules.digests_inputs else None,
+            input_digest=input.digest_value() if self._state.rules.digests_inputs else None,
             result_type=ref.read_result_type(self._commands.converter),
             delay_ms=ms_left(options.get("delay")),
             timeout_ms=ms_left(options.get("timeout")),
@@ -429,40 +410,32 @@ class Context:
         attached child keeps running by default. Awaiting the future raises ChildFailed if no execution has this id, or
         if `key` already belongs to another child.
         """
-        room = ID_CHARS_MAX if self._run is None else ID_CHARS_MAX - RUN_CHARS_MAX
-        key = key or self._own_key(f"attach/{execution_id}"[:room])
+        room = ID_CHARS_MAX - RUN_CHARS_MAX if self._state.rules.numbers_child_keys else ID_CHARS_MAX
+        key = key or self._state.make_child_key(f"attach/{execution_id}"[:room])
         request = AttachChild(
             key=key, execution_id=execution_id, result_type=type, on_parent_close=on_parent_close, scope=scope
         )
         return self._ask_for_child("attach", request, {"execution_id": execution_id})
 
-    def _own_key(self, key: str) -> str:
-        """Add this run's number to a generated key, if the log's rules have `numbers_child_keys`."""
-        if self._run is None:
-            return key
-        self.own_keys.add(f"{key}@{self._run}")
-        return f"{key}@{self._run}"
-
     def _ask_for_child(
         self, name: str, request: ChildRequest, compared: dict[str, Any]
     ) -> asyncio.Future[ChildHandle[Any]]:
         """Request one child for each key. Raises ValueError if this run used the key for a different child."""
-        if request.key not in self._children:
-            self._children[request.key] = (
-                request,
-                self._commands.ask(name, request, compared={"key": request.key, **compared}),
-            )
-        there, future = self._children[request.key]
-        self._keys[future] = request.key
+        starts = self._state.starts
+        if request.key not in starts:
+            starts[request.key] = request, self._commands.ask(name, request, compared={"key": request.key, **compared})
+        there, future = starts[request.key]
+        self._state.child_keys[future] = request.key
         if there is request:
             return future
         error = misuse(
             f"the key {request.key} already has a child of {there.workflow}, started with other arguments: "
             f"start {request.workflow} under a key of its own"
         )
-        if there.workflow != request.workflow or (self._run is not None and not request.is_for(there)):
+        is_strict = self._state.rules.numbers_child_keys
+        if there.workflow != request.workflow or (is_strict and not request.is_for(there)):
             raise error
-        if self._run is not None and request.digested[-1] != there.digested[-1]:  # the same input in another order
+        if is_strict and request.digested[-1] != there.digested[-1]:  # the same input in another order
             tolerate(error)
         return future
 
@@ -476,8 +449,8 @@ class Context:
         The arguments are those of `start_child`. Raises ChildFailed if the child can't be started or doesn't complete.
         """
         started = self.start_child(workflow, *args, **kwargs)
-        key = self._keys[started]
-        async with self.cancels.awaiting((key,), is_own=key in self.own_keys):
+        key = self._state.child_keys[started]
+        async with self._state.cancels.awaiting((key,), is_own=key in self._state.own_keys):
             return await (await started)
 
     @overload
@@ -527,10 +500,10 @@ class Context:
         if len(set(keys)) < len(keys):
             tolerate(ValueError(f"the members of a group must be distinct: {keys}"))
             return await self._gather(waiting.as_futures(handles), policy, on_error)
-        known = self.arrivals_of(keys)
+        known = self._state.arrivals_of(keys)
         if groups.is_met(policy, on_error, known, len(keys)):
             return groups.result_of(policy, on_error, known)
-        async with self.cancels.awaiting(keys):
+        async with self._state.cancels.awaiting(keys):
             return await self._commands.ask("gather", AwaitGroup(keys, policy, on_error))
 
     @overload
@@ -580,16 +553,16 @@ class Context:
         begin = partial(self.run_child, function) if is_child else function
         raises = has_workflow_bug if on_error == "collect" else lambda error: True
         name = as_ref(function).name if is_child else _name_of(function)
-        with self.maps.track(branch, name, len(items), limit) as progress:
-            return await mapping.call_each(begin, items, raises, progress, self.maps.choose_limit)
+        with self._state.maps.track(branch, name, len(items), limit) as progress:
+            return await mapping.call_each(begin, items, raises, progress, self._state.maps.choose_limit)
 
     async def await_child(self, handle: ChildHandle[R]) -> R:
         """Return the child's result, as `await handle` does. Raises ChildFailed if the child didn't complete."""
-        if handle.key not in self._outcomes:
-            async with self.cancels.awaiting((handle.key,)):
+        if handle.key not in self._state.outcomes:
+            async with self._state.cancels.awaiting((handle.key,)):
                 result: R = await self._commands.ask(f"await {handle.workflow}", AwaitChild(handle.key))
             return result
-        outcome: R | BaseException = self._outcomes[handle.key][1]
+        outcome: R | BaseException = self._state.outcomes[handle.key][1]
         if isinstance(outcome, BaseException):
             raise outcome
         return outcome
@@ -619,7 +592,7 @@ class Context:
         first call with a name decides until the run ends. `loom replay` reports when you can remove the old branch.
         """
         self._commands.branch()
-        return self.patches.decide(check_name(name))
+        return self._state.patches.decide(check_name(name))
 
     # What others see while the workflow runs or waits.
 
@@ -630,12 +603,12 @@ class Context:
         `loom list` if it is a short text. The worker writes it together with the next event.
         """
         self._commands.branch()
-        self.board.set_status(value)
+        self._state.board.set_status(value)
 
     def tag(self, *tags: str) -> None:
         """Add tags to those of the start, by which others can list executions: `ctx.tag("eu", f"plan:{plan}")`."""
         self._commands.branch()
-        self.board.add_tags(*tags)
+        self._state.board.add_tags(*tags)
 
     # The log.
 
@@ -654,74 +627,18 @@ class Context:
 
     def now(self) -> datetime:
         """Return the current time in UTC, the same in every replay. It only advances while the workflow waits."""
-        return datetime.fromtimestamp(self._now / 1000, UTC)
+        return datetime.fromtimestamp(self._state.now / 1000, UTC)
 
     def random(self) -> Random:
         """Return a random number generator that yields the same numbers in every replay: `ctx.random().random()`.
 
         Each task has its own.
         """
-        branch = self._commands.branch()
-        if branch not in self._generators:
-            self._generators[branch] = Random(f"{int(self._seed)}/{branch}")
-        return self._generators[branch]
+        return self._state.find_generator(self._commands.branch())
 
     def uuid(self) -> uuid.UUID:
         """Return a random UUID that is the same in every replay."""
         return uuid.UUID(int=self.random().getrandbits(128), version=4)
-
-    # Called by the replay.
-
-    def preview(self, events: Sequence[Event]) -> None:
-        """Look at all events of a replay before it begins. Their values needn't be decoded."""
-        self.patches.preview(events)
-        self.maps.preview(events)
-
-    def advance_time(self, at: Instant) -> None:
-        """Set the time to that of the event that the workflow function gets next. It never goes back."""
-        self._now = max(self._now, at)
-
-    def take_schedule(self, schedule: dict[str, Any]) -> None:
-        """Set `scheduled_at` from the first event. It has the zone's rules, so that every replay computes the same."""
-        has_zone = self._commands.rules.records_zones and "zone" in schedule
-        offset = timezone(timedelta(seconds=schedule["offset_s"]))
-        zone = decode_rules(schedule["zone"], schedule["rules"]) if has_zone else offset
-        self._scheduled_at = datetime.fromtimestamp(schedule["time"] / 1000, zone)
-
-    def take_origin(self, execution: ExecutionRef, run: int) -> None:
-        """Act as the run that began a copied log, so that random values and keys are those that the log has."""
-        self.take_over(execution, run, is_fork=True)
-        self._run = self._run and run
-
-    def take_over(self, execution: ExecutionRef, run: int, *, is_fork: bool) -> None:
-        """Act as the rerun from here on. A fork draws other random values, which the workflow may use as keys."""
-        self.execution = execution
-        self._approvals.set_run(run)
-        if is_fork:
-            self._seed, self._generators = execution.incarnation, {}
-
-    def ask_anew(self, outdated: Iterable[str]) -> None:
-        """Give up the approvals with these keys, and those that no run has recorded. Ask again with this run's keys."""
-        self._approvals.ask_anew(set(outdated))
-
-    def forget_children(self) -> None:
-        """Drop the handles of all children, which refer to this context. For the worker, when the run has ended."""
-        self._children.clear()
-        self._keys.clear()
-        self.cancels.close()
-
-    def add_outcome(self, key: str, outcome: Any | BaseException) -> None:
-        """Store a child's result or error, which the log has now."""
-        self._outcomes[key] = len(self._outcomes), outcome
-
-    def list_outcomes(self) -> dict[str, Any]:
-        """Return the results and errors of the children that have ended, by key."""
-        return {key: outcome for key, (_, outcome) in self._outcomes.items()}
-
-    def arrivals_of(self, keys: Iterable[str]) -> groups.Arrivals:
-        """Return the outcomes of those children that have ended, in the order of the log."""
-        ended = sorted((self._outcomes[key][0], place, key) for place, key in enumerate(keys) if key in self._outcomes)
-        return [(place, self._outcomes[key][1]) for _, place, key in ended]
 
 
 def _name_of(function: Any) -> str:

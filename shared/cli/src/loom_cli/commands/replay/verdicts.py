@@ -69,7 +69,7 @@ def judge(workflow: Workflow[..., Any], job: ReplayJob) -> Verdict:
     try:
         verdict = _decide(workflow, job.head, instance, frames, _replay(instance, job))
         scopes = frames.list_scopes() if job.wants_scopes else ()
-        return replace(verdict, patches=dict(instance.context.patches.decided), scopes=scopes)
+        return replace(verdict, patches=dict(instance.state.patches.decided), scopes=scopes)
     finally:
         instance.close()
 
@@ -77,7 +77,7 @@ def judge(workflow: Workflow[..., Any], job: ReplayJob) -> Verdict:
 def _replay(instance: WorkflowInstance, job: ReplayJob) -> BaseException | None:
     """Return the error that stopped the replay, or None."""
     try:
-        instance.context.preview(job.events)
+        instance.state.preview(job.events)
         for event in filter(defaults.may_hold, job.events):
             instance.preview(event)
         for event in merge_starts(job.events)[: job.until]:

@@ -14,7 +14,7 @@ def locate_overfull_map(instance: WorkflowInstance, log: OwnedLog, limits: Limit
     if log.has_unseen_cancel():  # it ends the map, or else the execution would block again
         return None
     left = _count_left(instance, log, limits)
-    return instance.context.maps.room.locate_overfull(left, is_new_only=not instance.rules.blocks_begun_maps)
+    return instance.state.maps.room.locate_overfull(left, is_new_only=not instance.rules.blocks_begun_maps)
 
 
 def locate_crowded_undos(instance: WorkflowInstance, log: OwnedLog, limits: Limits) -> LogFull | None:
@@ -26,4 +26,4 @@ def locate_crowded_undos(instance: WorkflowInstance, log: OwnedLog, limits: Limi
 
 
 def _count_left(instance: WorkflowInstance, log: OwnedLog, limits: Limits) -> int:
-    return limits.log_events - limits.log_reserved - max(instance.context.maps.events, log.last_seq)
+    return limits.log_events - limits.log_reserved - max(instance.state.maps.events, log.last_seq)

@@ -125,7 +125,7 @@ class OwnedLog:
         self._instance = instance
         self._spent: dict[str, str] = {}  # steps whose end is recorded, with their checkpoints; for the next append
         self._settlements: tuple[c.Settlement, ...] = ()  # of attempts whose end is recorded; for the next append
-        self._board = instance.context.board
+        self._board = instance.state.board
         self._claimed_log = claimed.log  # emptied by `replay`
         self._claimed_seq = claimed.head.last_seq
         self._lease = Lease(claimed.credential, valid_until, self)
@@ -199,7 +199,7 @@ class OwnedLog:
             events += [event async for page in self._read_pages(last_seq) for event in page]
         if EventKind.EXECUTION_DEBOUNCED in map(attrgetter("kind"), events):
             events = merge_starts(events)
-        self._instance.context.preview(events)
+        self._instance.state.preview(events)
         self.last_event_at = events[-1].recorded_at if events else self.last_event_at
         for event in filter(defaults.may_hold, events):
             self._instance.preview(await self.values.read_event(event))

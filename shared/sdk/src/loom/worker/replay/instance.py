@@ -57,6 +57,7 @@ from loom.worker.replay.routed_steps import RoutedSteps
 from loom.worker.replay.shelves import Shelf
 from loom.worker.replay.undos import Undos
 from loom.worker.step_calls.variables import isolate_decimals
+from loom.worker.workflow_state import WorkflowState
 
 COMMAND_BYTES = 1_200  # the usual memory of a command beyond its values
 CHILD_BYTES = 3_000  # and of a child beyond its commands: its handle, its waits and its task
@@ -76,8 +77,9 @@ class WorkflowInstance:
         self.converter = choose_converter(rules, has_codec=has_codec)
         self.defaults = defaults.Defaults(self.converter)
         self.commands = Commands(self.loop, self.converter, rules)
-        self.context = Context(self.commands, head.ref, head.link, workflow)
-        self.cancels = self.context.cancels
+        self.state = WorkflowState(self.commands, head.ref, head.link)
+        self.context = Context(self.state, workflow)
+        self.cancels = self.state.cancels
         self.is_too_late = False  # for its schedule, so the function doesn't run
         self._claimed = head
         self._has_earlier_runs = head.link > 1
@@ -150,9 +152,9 @@ class WorkflowInstance:
         """
         self._index_new_commands()
         self._payload_bytes += len(event.payload)
-        self.context.patches.seq = event.seq
+        self.state.patches.seq = event.seq
         payload = self._parse(event)
-        self.context.maps.observe(payload if event.kind in _WITH_PROGRESS else None)
+        self.state.maps.observe(payload if event.kind in _WITH_PROGRESS else None)
         match event.kind:
             case EventKind.EXECUTION_STARTED:
                 self._begin(event, payload)
@@ -295,7 +297,7 @@ class WorkflowInstance:
 
     def list_causes(self, error: BaseException) -> list[str] | None:
         """Return the commands and children whose errors have led to this one. None if none has failed or timed out."""
-        commands, outcomes = self.commands.by_id.values(), self.context.list_outcomes()
+        commands, outcomes = self.commands.by_id.values(), self.state.list_outcomes()
         has_errors = any(isinstance(outcome, BaseException) for outcome in outcomes.values()) or any(
             each.failure is not None or (isinstance(each.request, Sleep) and each.ended) for each in commands
         )
@@ -303,7 +305,7 @@ class WorkflowInstance:
 
     def children_out_of_reach(self) -> set[str]:
         """Return the keys of children that were not awaited and that no later run can refer to."""
-        return {key for key in self._children & self.context.own_keys if not self.context.arrivals_of((key,))}
+        return {key for key in self._children & self.state.own_keys if not self.state.arrivals_of((key,))}
 
     def cancel_branches(self) -> None:
         """Cancel the tasks that still run after the workflow function has returned."""
@@ -322,7 +324,7 @@ class WorkflowInstance:
         if self.receipts.steps:
             self.receipts.clear()
         self.commands.new.clear()
-        self.context.forget_children()
+        self.state.close()
         self.commands.context = self.loop.context = None
         del self.loop.call_step
 
@@ -334,18 +336,18 @@ class WorkflowInstance:
         return event.payload.parse() if event.kind in _PARSED else None
 
     def _begin(self, event: Event, payload: Any) -> None:
-        self.context.advance_time(event.recorded_at)
+        self.state.advance_time(event.recorded_at)
         if "tags" in payload:
-            self.context.board.start_tags = payload["tags"]
+            self.state.board.start_tags = payload["tags"]
         self.receipts.started_at = event.recorded_at
         if schedule := payload.get("schedule"):
-            self.context.take_schedule(schedule)
+            self.state.take_schedule(schedule)
         if is_too_late(self._claimed, schedule, self._claimed.status_at):
             self.is_too_late = True
             return
         if origin := payload.get("rerun"):
             self._copied = origin["copied"]
-            self.context.take_origin(ExecutionRef.decode(origin["execution"]), origin["run"])
+            self.state.take_origin(ExecutionRef.decode(origin["execution"]), origin["run"])
         self._task = self.loop.start(self._main(payload["input"], event.types))
         if payload["cancel"] and not self.rules.hears_cancels:
             self.run()  # inherited from the previous run: raised at the first await, not before the function starts
@@ -360,10 +362,10 @@ class WorkflowInstance:
 
     def _begin_rerun(self, event: Event, payload: Any) -> None:
         """Go on as the new run. Only commands that are open here take over their old deadlines."""
-        self.context.take_over(ExecutionRef.decode(payload["execution"]), payload["run"], is_fork=payload["fork"])
+        self.state.take_over(ExecutionRef.decode(payload["execution"]), payload["run"], is_fork=payload["fork"])
         self.undos.note_rerun(is_fork=payload["fork"])
         if "outdated" in payload:
-            self.context.ask_anew(payload["outdated"])
+            self.state.approvals.ask_anew(set(payload["outdated"]))
         if event.seq <= self._copied:  # of an earlier rerun
             return
         self.shelf.apply_rerun(payload)
@@ -429,7 +431,7 @@ class WorkflowInstance:
             _compare_arguments(command, payload, event)
         if isinstance(command.request, Announce):
             self.open_requests.pop(command.request.event.message_id or "", None)
-        self.context.advance_time(Instant(payload["at"]))
+        self.state.advance_time(Instant(payload["at"]))
         if self.routed.open:
             self.routed.close(command)
         if self._workflow.serves_step and isinstance(command.request, RunStep):
@@ -471,7 +473,7 @@ class WorkflowInstance:
         if event.kind == EventKind.STEP_FAILED or self._workflow.serves_step:
             return self.undos.note_failure(step)
         assert isinstance(step.request, RunStep)
-        name, form, own = _name_in(step.id), payload.get("result"), self.context.execution
+        name, form, own = _name_in(step.id), payload.get("result"), self.state.execution
         receiver = _Receiver(step.id, f"the result of step {name}", step.request.result_type, StepFailed, name)
         if isinstance(result := self._decode(form, event, receiver), StepFailed):
             result = self._decode(form, event, receiver._replace(annotation=Any))
@@ -508,7 +510,7 @@ class WorkflowInstance:
         assert isinstance(command.request, AwaitMessage)
         if command.ended:
             raise NonDeterminism("a second message, as the first one didn't fit", f"ended {command.label}", _at(event))
-        self.context.advance_time(event.recorded_at)
+        self.state.advance_time(event.recorded_at)
         name, types = payload["name"], command.request.types
         if name not in types:
             raise NonDeterminism(f"the message {name}", f"{command.label} for {' or '.join(types)}", _at(event))
@@ -561,7 +563,7 @@ class WorkflowInstance:
             return self.routed.apply_outcome(route, event)
         if started is None or not self.child_waits.was_awaited(key):
             raise NonDeterminism(f"a wait for child {key}", self._describe_latest_for(key), _at(event))
-        self.context.advance_time(event.recorded_at)
+        self.state.advance_time(event.recorded_at)
         assert isinstance(started.request, ChildRequest)
         if payload["status"] == "completed":
             name = started.request.workflow
@@ -571,7 +573,7 @@ class WorkflowInstance:
             outcome = self._decode(payload["outcome"], event, receiver)
         else:
             outcome = _failure_of(started.request, payload)
-        self.context.add_outcome(key, outcome)
+        self.state.add_outcome(key, outcome)
         for command in self.child_waits.end(key, failed=isinstance(outcome, BaseException)):
             if isinstance(command.request, AwaitGroup):
                 self._changed_groups[command.id] = command
@@ -593,13 +595,13 @@ class WorkflowInstance:
 
     def _settle_group(self, command: Command, group: AwaitGroup) -> None:
         try:
-            self._fulfil(command, groups.result_of(group.policy, group.on_error, self.context.arrivals_of(group.keys)))
+            self._fulfil(command, groups.result_of(group.policy, group.on_error, self.state.arrivals_of(group.keys)))
         except ChildFailed as error:
             self._fulfil(command, error)
 
     def _compare_park(self, event: Event, payload: Any) -> None:
         self._parked = True
-        self.context.maps.room.apply_park(payload)
+        self.state.maps.room.apply_park(payload)
         self.blocked_steps.apply_park(payload)
         if self.receipts.steps:
             self.receipts.apply_park(event, payload)
@@ -646,7 +648,7 @@ class WorkflowInstance:
         for group in self._settle_groups():
             if payload["wait"] in WAIT_IDS:
                 self._left_over |= self.child_waits.list_unneeded(group)
-        self.context.advance_time(event.recorded_at)
+        self.state.advance_time(event.recorded_at)
         command = self.commands.by_id.get(payload["wait"] or "")
         if command is not None and isinstance(command.request, Sleep):
             self._wake(command)
@@ -665,7 +667,7 @@ class WorkflowInstance:
 
     def _request_cancel(self, request: Sequence, at: Instant) -> None:
         assert self._task is not None
-        self.context.advance_time(at)
+        self.state.advance_time(at)
         self.seen_cancel_seq = request
         self.routed.apply_cancel()
         if self.rules.stops_children and not self._has_ended:  # otherwise only cleanups are left
@@ -684,7 +686,7 @@ class WorkflowInstance:
                 case AwaitChild(key=key):
                     self.child_waits.add(command, (key,))
                 case AwaitGroup(keys=keys):
-                    known = self.context.arrivals_of(keys)
+                    known = self.state.arrivals_of(keys)
                     ended = {index for index, _ in known}
                     self.child_waits.add(command, (key for index, key in enumerate(keys) if index not in ended), known)
         self._indexed = len(new_commands)
@@ -702,7 +704,7 @@ class WorkflowInstance:
 
     def _widen_maps_for(self, id: str) -> Command | None:
         """Return a command that the first run has made earlier, because its map had a higher limit."""
-        while id not in self.commands.by_id and self.context.maps.widen(id):
+        while id not in self.commands.by_id and self.state.maps.widen(id):
             self.run()
         self._index_new_commands()
         return self.commands.by_id.get(id)

@@ -140,7 +140,7 @@ class Run:
         self._is_kept = False  # the cache has the workflow function
         has_codec = runtime.codec is not None
         self._instance = warm.instance if warm else WorkflowInstance(workflow, claimed.head, has_codec=has_codec)
-        self._instance.context.patches.may_tolerate = runtime.gates.has_replay_7
+        self._instance.state.patches.may_tolerate = runtime.gates.has_replay_7
         self._trace = RunTrace(claimed, warm.traces if warm else TraceLog())
         self._samples = warm.samples if warm else None if runtime.codec is None else KeySamples(runtime.codec)
         self._log = OwnedLog(
@@ -303,7 +303,7 @@ class Run:
 
     async def _leave_to_newer_code(self) -> RunResult | None:
         """Release an execution that doesn't replay if it has a patch which this code lacks. None: block it instead."""
-        unknown = self._instance.context.patches.list_unknown()
+        unknown = self._instance.state.patches.list_unknown()
         if not unknown or self._has_begun or self._now() - self._log.last_event_at >= OUTDATED_MAX_MS:
             return None
         logger.warning("released %s for a worker with newer code: this one lacks the patch %s", self._own, unknown[0])
@@ -330,7 +330,7 @@ class Run:
         Two at once could wake tasks in a different order than a replay does. The workflow function gets everything that
         has finished before its new commands start. Each step takes three turns, so unused features aren't asked.
         """
-        maps = self._instance.context.maps
+        maps = self._instance.state.maps
         if self._instance.taken_messages:  # an earlier owner was lost before their end
             await self._end_batches()
         while True:
@@ -346,10 +346,10 @@ class Run:
                 return await self._drain()
             if made := self._instance.defaults.take_new():
                 await self._log.record(event_factory.defaults_made(await self._log.values.write_packed(made), now))
-            for name in self._instance.context.patches.take_new():
+            for name in self._instance.state.patches.take_new():
                 await self._announcer.record_patch(name)
-            if self._instance.context.budgets.are_new:
-                await self._budgets.declare(self._instance.context.budgets)
+            if self._instance.state.budgets.are_new:
+                await self._budgets.declare(self._instance.state.budgets)
             if self._keeper.children and await self._keeper.take_due(is_cancelled=self._log.cancel_seq is not None):
                 continue
             if self._receipts.unwanted and await self._give_up(self._receipts.unwanted):
@@ -395,7 +395,7 @@ class Run:
 
     async def _make_room(self) -> Exception | None:
         """Record the new limits of maps. Return an error if the log has no room for a map's items, or for the undos."""
-        maps, limits = self._instance.context.maps, self._runtime.limits
+        maps, limits = self._instance.state.maps, self._runtime.limits
         if overfull := locate_overfull_map(self._instance, self._log, limits):
             return overfull
         if new := maps.take_new_limits():
@@ -458,7 +458,7 @@ class Run:
             self._batches[command] = MessageBatch(command, command.request, self._log, self._runtime.limits)
 
     def _make_start_events(self, new_commands: list[Command]) -> Iterable[tuple[NewEvent, ...]]:
-        now, maps = self._now(), self._instance.context.maps
+        now, maps = self._now(), self._instance.state.maps
         news = maps.describe_news() if maps.is_used else {}
         for command in new_commands:
             if isinstance(command.request, Emit):

@@ -1,0 +1,110 @@
+"""The state behind a `Context`. The workflow function changes it through the context, and the replay from the log."""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import Iterable, Sequence
+from datetime import datetime, timedelta, timezone
+from random import Random
+from typing import Any
+
+from loom.ids import ExecutionRef, Instant
+from loom.kernel.model.events import Event
+from loom.kernel.schedules.zones import decode_rules
+from loom.worker.approvals import Approvals
+from loom.worker.commands.budgets import Declarations
+from loom.worker.commands.cancels import Cancels, Start
+from loom.worker.commands.commands import Commands
+from loom.worker.commands.maps import Maps
+from loom.worker.commands.patches import Patches
+from loom.worker.commands.status import StatusBoard
+from loom.worker.event_loop import groups
+
+
+class WorkflowState:
+    """The time, identity, children and declarations of one workflow function. `run`: its number in the chain."""
+
+    def __init__(self, commands: Commands, execution: ExecutionRef, run: int) -> None:
+        self.commands = commands
+        self.rules = commands.rules
+        self.execution = execution
+        self.now = Instant(0)
+        self.scheduled_at: datetime | None = None
+        self.starts: dict[str, Start] = {}  # by child key
+        self.outcomes: dict[str, tuple[int, Any]] = {}  # by child key: place in the log's order, and result or error
+        self.child_keys: dict[asyncio.Future[Any], str] = {}  # by the futures of the children's handles
+        self.own_keys: set[str] = set()  # generated keys of children, which no later run can use
+        self.cancels = Cancels(commands, self.starts, self.outcomes)
+        self.approvals = Approvals(commands, run)
+        self.board = StatusBoard()
+        self.budgets = Declarations(commands)
+        self.patches = Patches()
+        self.maps = commands.maps = Maps(self.patches)
+        commands.loop.is_tolerant = None if self.rules.tolerates_data else self.patches.is_tolerant
+        self._run = run  # in generated keys
+        self._seed = execution.incarnation
+        self._generators: dict[str, Random] = {}  # by branch
+
+    # For the context.
+
+    def make_child_key(self, key: str) -> str:
+        """Return the key for a child that the workflow has given none."""
+        if not self.rules.numbers_child_keys:
+            return key
+        self.own_keys.add(f"{key}@{self._run}")
+        return f"{key}@{self._run}"
+
+    def find_generator(self, branch: str) -> Random:
+        """Return the random number generator of a task."""
+        if branch not in self._generators:
+            self._generators[branch] = Random(f"{int(self._seed)}/{branch}")
+        return self._generators[branch]
+
+    def arrivals_of(self, keys: Iterable[str]) -> groups.Arrivals:
+        """Return the outcomes of those children that have ended, in the order of the log."""
+        ended = sorted((self.outcomes[key][0], place, key) for place, key in enumerate(keys) if key in self.outcomes)
+        return [(place, self.outcomes[key][1]) for _, place, key in ended]
+
+    # For the replay.
+
+    def preview(self, events: Sequence[Event]) -> None:
+        """Look at all events of a replay before it begins. Their values needn't be decoded."""
+        self.patches.preview(events)
+        self.maps.preview(events)
+
+    def advance_time(self, at: Instant) -> None:
+        """Set the time to that of the event that the workflow function gets next. It never goes back."""
+        self.now = max(self.now, at)
+
+    def take_schedule(self, schedule: dict[str, Any]) -> None:
+        """Set `scheduled_at` from the first event. It has the zone's rules, so that every replay computes the same."""
+        has_zone = self.rules.records_zones and "zone" in schedule
+        offset = timezone(timedelta(seconds=schedule["offset_s"]))
+        zone = decode_rules(schedule["zone"], schedule["rules"]) if has_zone else offset
+        self.scheduled_at = datetime.fromtimestamp(schedule["time"] / 1000, zone)
+
+    def take_origin(self, execution: ExecutionRef, run: int) -> None:
+        """Act as the run that began a copied log, so that random values and keys are those that the log has."""
+        self.take_over(execution, run, is_fork=True)
+        self._run = run
+
+    def take_over(self, execution: ExecutionRef, run: int, *, is_fork: bool) -> None:
+        """Act as the rerun from here on. A fork draws other random values, which the workflow may use as keys."""
+        self.execution = execution
+        self.approvals.set_run(run)
+        if is_fork:
+            self._seed, self._generators = execution.incarnation, {}
+
+    def add_outcome(self, key: str, outcome: Any | BaseException) -> None:
+        """Store a child's result or error, which the log has now."""
+        self.outcomes[key] = len(self.outcomes), outcome
+
+    def list_outcomes(self) -> dict[str, Any]:
+        """Return the results and errors of the children that have ended, by key."""
+        return {key: outcome for key, (_, outcome) in self.outcomes.items()}
+
+    def close(self) -> None:
+        """Drop the handles of all children. They refer to the context, and so to this state."""
+        self.starts.clear()
+        self.child_keys.clear()
+        self.cancels.close()
