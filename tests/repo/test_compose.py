@@ -10,7 +10,7 @@ from typing import Any
 import yaml
 
 from loom.wire.scopes import NONE
-from loom_cli.__main__ import COMMANDS
+from loom_cli.commands import load_commands
 from loom_servicekit.access.judge import EVERYWHERE
 from loom_servicekit.access.keys import KeyFile
 from tests.fixtures.cli.processes import loom
@@ -29,7 +29,7 @@ def test_every_container_runs_an_existing_command() -> None:
     services = read_services()
 
     assert set(services) == {*SETTINGS, *PREPARING}
-    assert {service["command"][0] for service in services.values()} <= {command.name for command in COMMANDS}
+    assert {service["command"][0] for service in services.values()} <= {command.name for command in load_commands()}
     assert all(service["command"][0] == name for name, service in services.items())
 
 

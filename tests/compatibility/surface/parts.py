@@ -25,12 +25,19 @@ from pydantic import TypeAdapter
 import loom
 from loom.instruments import Metric
 from loom.metrics import CATALOGUE
-from loom_cli.__main__ import COMMANDS, parser_of
 from tests.compatibility.surface.facts import Facts, collect, write_surface
 from tests.compatibility.surface.finding import find_class
 from tests.compatibility.surface.python import plain, read_python
 from tests.compatibility.surface.schemas import read_input, read_openapi
 from tests.fixtures.cli.processes import environ, loom_dev
+
+try:
+    from loom_cli.commands import load_commands
+    from loom_cli.frame.parsing import parser_of
+
+    COMMANDS = load_commands()
+except ImportError:  # releases up to 0.3.0
+    from loom_cli.__main__ import COMMANDS, parser_of
 
 TREE = Path(loom.__file__).parents[4]
 """The repository of the imported Loom, which may be that of a release."""

@@ -6,9 +6,10 @@ from pkgutil import iter_modules
 import pytest
 
 from loom_cli import commands
-from loom_cli.__main__ import COMMANDS, parser_of
-from loom_cli.commands import services
+from loom_cli.commands import load_commands, services
 from loom_cli.exits import Exit
+from loom_cli.frame.parsing import parser_of
+from loom_cli.menu import SUMMARIES
 from tests.fixtures.cli.processes import LOOM, loom
 from tests.fixtures.cli.shell import Shell
 
@@ -18,7 +19,7 @@ async def test_help_lists_every_command_and_exit_code(shell: Shell) -> None:
     result = await shell("--help")
 
     assert result.exit == 0
-    for command in COMMANDS:
+    for command in load_commands():
         assert f"  {command.name} " in result.out
         assert command.summary in result.out
     for exit in Exit:
@@ -33,14 +34,19 @@ async def test_help_lists_the_commands_under_headings_with_the_everyday_ones_fir
 
     assert sections[0].startswith("Everyday commands:\n")
     assert {"new", "dev", "start", "list", "why"} <= set(names[0])
-    assert sorted(name for section in names for name in section) == sorted({command.name for command in COMMANDS})
+    assert sorted(name for section in names for name in section) == sorted(
+        {command.name for command in load_commands()}
+    )
 
 
 def test_each_command_is_in_the_module_of_its_name() -> None:
     """A newcomer can guess the file, and no module is missing from the help."""
     modules = {module.name for module in iter_modules(commands.__path__)} - {"services"}
 
-    assert modules == {command.name.replace("-", "_") for command in COMMANDS if command not in services.COMMANDS}
+    assert modules == {command.name.replace("-", "_") for command in load_commands()} - {
+        name.replace("-", "_") for name in services.COMMANDS
+    }
+    assert [command.name for command in load_commands()] == list(SUMMARIES)
 
 
 async def test_an_unknown_command_exits_with_2_and_a_suggestion(shell: Shell) -> None:
@@ -112,7 +118,7 @@ async def test_a_request_refused_as_invalid_exits_with_2(shell: Shell) -> None:
     assert "loom: invalid:" in result.err
 
 
-@pytest.mark.parametrize("command", COMMANDS, ids=lambda command: command.name)
+@pytest.mark.parametrize("command", load_commands(), ids=lambda command: command.name)
 def test_every_command_offers_json(command: object) -> None:
     """Scripts can rely on `--json` everywhere."""
     parser = parser_of(command)  # type: ignore[arg-type]

@@ -5,8 +5,8 @@ from pathlib import Path
 
 import pytest
 
-from loom_cli.__main__ import run
 from loom_cli.frame.command import connect
+from loom_cli.running import run
 from tests.fixtures.postgres import Postgres
 
 

@@ -8,8 +8,8 @@ import pytest
 
 from loom.errors import Stale
 from loom.kernel import calls as c
-from loom_cli.__main__ import run
 from loom_cli.frame.command import connect
+from loom_cli.running import run
 from loom_conformance import Subject
 from loom_conformance.harness import Harness
 from loom_event_store.postgres.store import PostgresEventStore

@@ -310,7 +310,7 @@ def test_missing_extra_is_named(monkeypatch):
     monkeypatch.delitem(sys.modules, "loom_embedded.store", raising=False)
     monkeypatch.setitem(sys.modules, "uvloop", None)
 
-    with pytest.raises(ImportError, match=r"needs uvloop.*extra `server`"):
+    with pytest.raises(ImportError, match=r"needs uvloop.*extra `embedded`"):
         loom.embedded("data")
     loom.embedded("http://127.0.0.1:7300")
 

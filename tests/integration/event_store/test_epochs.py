@@ -9,8 +9,8 @@ import asyncpg
 import pytest
 
 from loom.errors import Stale
-from loom_cli.__main__ import run
 from loom_cli.frame.command import connect
+from loom_cli.running import run
 from loom_conformance import Subject
 from loom_conformance.harness import Harness
 from loom_event_store.postgres.schema import SCHEMA

@@ -12,7 +12,7 @@ import httpx
 import pytest
 
 from loom.stores.memory import MemoryEventStore
-from loom.wire.members import NAMES, fields_of
+from loom.wire.members import fields_of, list_names
 from loom.wire.paths import PATHS, Path
 from loom_event_store.app import OwnStore, build_service
 from loom_event_store.postgres.store import PostgresEventStore
@@ -60,7 +60,7 @@ def draw(rng: Random, path: Path) -> dict[str, Any]:
     names = [name for name in fields_of(path.call) if name not in path.in_path and name != "batch_id"]
     drawn = {name: rng.choice(ODD) for name in names if rng.random() < odd}
     usual = {name: USUAL[name] for name in names if name in USUAL and rng.random() < as_usual}
-    stray = {rng.choice(sorted(NAMES)): rng.choice(ODD)} if rng.random() < 0.05 else {}
+    stray = {rng.choice(sorted(list_names())): rng.choice(ODD)} if rng.random() < 0.05 else {}
     return {**drawn, **usual, **stray, **({"wait_ms": 0} if "wait_ms" in drawn else {})}
 
 

@@ -21,8 +21,8 @@ from loom.kernel.model.raw_json import RawJson
 from loom.kernel.text.times import show_second
 from loom.retention.policies import DAY_MS, RetentionPolicy
 from loom.subjects import KeyedCodec
-from loom_cli.__main__ import run
 from loom_cli.frame.command import Server, connect
+from loom_cli.running import run
 from loom_conformance import Subject
 from loom_conformance.harness import Harness
 from loom_retention.app import build_service

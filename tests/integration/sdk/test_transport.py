@@ -17,7 +17,8 @@ from cryptography.x509.oid import NameOID
 
 from loom.client.http.batching import BatchingTransport
 from loom.client.http.connection import HttpClient
-from loom.client.http.transport import Connections, HungUp, NoResponse, Request, Response, Unreachable
+from loom.client.http.pool import Connections
+from loom.client.http.transport import HungUp, NoResponse, Request, Response, Unreachable
 from loom.errors import Invalid, StoreUnavailable
 from tests.fixtures.ports import keepable_ports
 

@@ -13,21 +13,22 @@ from typing import Any
 import pytest
 
 import loom
-from loom.client.http.transport import Connections, Request
+from loom.client.http.pool import Connections
+from loom.client.http.transport import Request
 from loom.errors import LoopRunning
 
 FORKING = """
 import gc, os, sys
 import aiohttp, loom
-from loom.client import transport
+from loom.client.http import pool
 
 url, mode = sys.argv[1:]
 if mode == "closing":
-    transport._Connector.__del__ = aiohttp.TCPConnector.__del__
-connections = transport.Connections()
+    pool._Connector.__del__ = aiohttp.TCPConnector.__del__
+connections = pool.Connections()
 
 def send():
-    loom.wait(connections.send(transport.Request(method="GET", url=url, timeout_s=3)))
+    loom.wait(connections.send(pool.Request(method="GET", url=url, timeout_s=3)))
 
 send()
 if not (child := os.fork()):

@@ -73,7 +73,7 @@ async def test_a_body_with_another_content_type_than_json_is_refused(media_type:
     async def act(call: None, request: Request) -> int:
         return len(request.read_json())
 
-    route = Route(method="POST", template="/v1/written", need=Need(None), act=act, operation=None)
+    route = Route(method="POST", template="/v1/written", need=Need(None), act=act, describe=None)
     transport = httpx.ASGITransport(create_app([Service(name="a", routes=(route,))]))
     async with httpx.AsyncClient(transport=transport, base_url="http://loom") as client:
         answer = await client.post("/v1/written", content=b"{}", headers={"Content-Type": media_type})

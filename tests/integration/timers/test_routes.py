@@ -37,7 +37,7 @@ JSON = {"Content-Type": "application/json"}
 @pytest.fixture
 def transport(timers: TimerStore) -> httpx.ASGITransport:
     """Return the routes of the service, without a network."""
-    service = Service(name="timers", routes=routes(timers), schemas=schemas_of(PATHS))
+    service = Service(name="timers", routes=routes(timers), build_schemas=lambda: schemas_of(PATHS))
     return httpx.ASGITransport(create_app([service]))
 
 

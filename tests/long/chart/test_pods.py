@@ -10,7 +10,7 @@ from typing import Any
 
 import pytest
 
-from loom_cli.__main__ import COMMANDS
+from loom_cli.commands import load_commands
 from loom_servicekit.database.migrations import DatabaseUnreachable, LockNotTaken, MigrationFault
 from tests.fixtures.variables import PREPARING, SETTINGS, list_faults
 from tests.long.chart.profile import list_violations
@@ -101,7 +101,7 @@ def test_every_image_can_be_set_in_the_chart_values() -> None:
 def test_every_container_runs_a_command_with_settings_that_it_accepts(values: Path, tmp_path: Path) -> None:
     """A service gets only variables that it reads, and each path among them is a file of a mounted Secret."""
     objects = render(LOOM, values)
-    commands = {command.name for command in COMMANDS}
+    commands = {command.name for command in load_commands()}
     for name, pod in pods_of(objects).items():
         role = role_of(pod)
         if role not in (*SETTINGS, *PREPARING):

@@ -7,7 +7,7 @@ from argparse import ArgumentParser
 
 import pytest
 
-from loom_cli.__main__ import COMMANDS
+from loom_cli.commands import load_commands
 from tests.long.chart.rendering import LOOM, NotRendered, of_kind, pods_of, render, scenario
 from tests.long.chart.test_pods import environ_of, list_mounted_secrets
 from tests.long.chart.traffic import is_allowed, labels_by_role
@@ -30,7 +30,7 @@ def test_a_worker_runs_its_target_and_has_time_to_drain():
     pod = worker_of(with_worker(queue="gpu", concurrency=3, drainSeconds=3_600_000, leaseSeconds=90))
     (container,) = pod["spec"]["containers"]
     parser = ArgumentParser()
-    next(command for command in COMMANDS if command.name == "run").declare(parser)
+    next(command for command in load_commands() if command.name == "run").declare(parser)
 
     args = parser.parse_args(container["args"][1:])
 

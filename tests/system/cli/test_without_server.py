@@ -1,4 +1,4 @@
-"""The CLI where only the requirements of clients and workers are installed, without the extra `server`."""
+"""The CLI without the extra `server`, and without any extra."""
 
 import subprocess
 import sys
@@ -8,32 +8,43 @@ import pytest
 
 from tests.fixtures.cli.processes import PATIENCE_S, environ
 
-SERVER = (
-    *("aiokafka", "asyncpg", "cryptography", "fastapi", "grpc", "htpy", "httptools", "jwt", "opentelemetry.exporter"),
-    *("opentelemetry.sdk", "prometheus_client", "starlette", "tenacity", "uvicorn", "uvloop", "zstandard"),
+SERVER = ("aiokafka", "grpc", "obstore", "opentelemetry.exporter", "opentelemetry.sdk", "prometheus_client")
+EMBEDDED = (
+    *("asyncpg", "cryptography", "fastapi", "htpy", "httptools", "jwt", "starlette", "tenacity", "uvicorn", "uvloop"),
+    "zstandard",
 )
-PROGRAM = f"""
+PROGRAM = """
 import sys
-sys.modules.update(dict.fromkeys({SERVER}))  # importing them raises ModuleNotFoundError
+sys.modules.update(dict.fromkeys({}))  # importing them raises ModuleNotFoundError
 from loom_cli.__main__ import main
 sys.exit(main())
 """
 
 
-def loom(*words: str, cwd: Path) -> subprocess.CompletedProcess[str]:
-    """Run a command in a process that can't import a server's packages."""
-    command = [sys.executable, "-c", PROGRAM, *words]
-    return subprocess.run(command, cwd=cwd, env=environ(), capture_output=True, text=True, timeout=PATIENCE_S)
+def loom(*words, cwd, without=SERVER + EMBEDDED, **variables):
+    """Run a command in a process that can't import these packages."""
+    command, env = [sys.executable, "-c", PROGRAM.format(without), *words], {**environ(), **variables}
+    return subprocess.run(command, cwd=cwd, env=env, capture_output=True, text=True, timeout=PATIENCE_S)
 
 
-@pytest.mark.parametrize("words", [("dev", "--port", "0"), ("migrate", "--database", "postgresql://x@127.0.0.1:1/x")])
-def test_command_that_needs_server_packages_says_how_to_install_them(words: tuple[str, ...], tmp_path: Path) -> None:
+@pytest.mark.parametrize(
+    ("words", "without", "variables", "extra"),
+    [
+        ("dev --port 0", SERVER + EMBEDDED, {}, "embedded"),
+        ("migrate --database postgresql://x@127.0.0.1:1/x", SERVER + EMBEDDED, {}, "embedded"),
+        ("timers", SERVER + EMBEDDED, {}, "server"),
+        ("dev --port 0", SERVER, {"OTEL_EXPORTER_OTLP_ENDPOINT": "http://127.0.0.1:1"}, "server"),
+        ("topics check", SERVER, {"LOOM_KAFKA_BOOTSTRAP": "127.0.0.1:1"}, "server"),
+        ("dev --port 0", SERVER, {"LOOM_ARCHIVE": "s3://archive"}, "s3"),
+    ],
+)
+def test_command_names_the_extra_that_it_needs(words, without, variables, extra, tmp_path):
     """One line says it, without a traceback."""
-    result = loom(*words, cwd=tmp_path)
+    result = loom(*words.split(), cwd=tmp_path, without=without, **variables)
 
     assert result.returncode == 2
-    assert result.stderr.startswith(f"loom {words[0]} needs ")
-    assert result.stderr.endswith(": install Loom again, with its extra `server`\n")
+    assert result.stderr.startswith(f"loom {words.split()[0]} needs ")
+    assert result.stderr.endswith(f": install Loom again, with its extra `{extra}`\n")
     assert result.stderr.count("\n") == 1
 
 

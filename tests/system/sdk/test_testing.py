@@ -24,8 +24,8 @@ import loom
 from loom.stores.timer_store import MemoryTimerStore
 from loom.testing import Deadlock, Loom, local_store, replay, run_virtually, virtual_time
 from loom.testing.virtual_time import LoopClock
-from loom_cli.__main__ import run as run_command
 from loom_cli.frame.command import Server
+from loom_cli.running import run as run_command
 from tests.fixtures.paths import ROOT
 
 PAGE = ROOT / "docs" / "testing.md"

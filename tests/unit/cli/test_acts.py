@@ -7,14 +7,14 @@ from functools import cache
 import pytest
 
 from loom.errors import Invalid
+from loom_cli.commands import load_commands
 from loom_cli.frame import parsing
 from loom_cli.frame.parsing import parse_words
-from loom_cli.menu import COMMANDS
 from tests.compatibility.records import RECORDS
 from tests.compatibility.surface.facts import read_surface
 from tests.fixtures.cli.spellings import EVERYWHERE, FORMS, spell, split_flags
 
-BY_NAME = {command.name: command for command in COMMANDS}
+BY_NAME = {command.name: command for command in load_commands()}
 each_form = pytest.mark.parametrize("form", FORMS, ids=lambda form: f"{form.command} {form.act}".strip())
 
 
@@ -108,7 +108,7 @@ async def test_the_help_of_an_act_has_only_its_own_flags(shell, capsys, line):
     assert set(re.findall("--[a-z-]+", text)) == {"--help", "--last", "--url", "--namespace", "--env-file", "--json"}
 
 
-@pytest.mark.parametrize("command", [each for each in COMMANDS if each.acts], ids=lambda command: command.name)
+@pytest.mark.parametrize("command", [each for each in load_commands() if each.acts], ids=lambda command: command.name)
 async def test_the_help_of_a_command_lists_its_acts_and_each_has_a_help(shell, capsys, command):
     """Required flags aren't needed for it."""
     assert (await shell(command.name, "--help")).exit == 0

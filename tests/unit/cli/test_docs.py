@@ -4,11 +4,12 @@ import re
 
 import pytest
 
+from loom_cli.commands import load_commands
 from loom_cli.exits import Exit
 from loom_cli.frame.command import DEFAULT_URL, Command
 from loom_cli.frame.help import list_shown
 from loom_cli.frame.parsing import parser_of
-from loom_cli.menu import COMMANDS, MENU
+from loom_cli.menu import MENU
 from tools.generate.reference.commands import EVERYWHERE, PAGE
 
 
@@ -24,7 +25,7 @@ def rows_of(text: str) -> list[list[str]]:
     return [line.strip("| ").split(" | ") for line in lines[2:]]
 
 
-@pytest.mark.parametrize("command", COMMANDS, ids=lambda command: command.name)
+@pytest.mark.parametrize("command", load_commands(), ids=lambda command: command.name)
 def test_cli_md_lists_every_argument_with_its_help_text(command: Command) -> None:
     """The rows under the heading of a command or act equal those of its help, with none missing or added."""
     whole = parser_of(command)
@@ -41,7 +42,7 @@ def test_cli_md_lists_only_existing_commands() -> None:
     text = PAGE.read_text(encoding="utf-8")
     headings = re.findall(r"^###? (.*)$", text[text.index(f"\n## {next(iter(MENU))}\n") :], flags=re.MULTILINE)
 
-    assert headings == [line for name, group in MENU.items() for line in (name, *(f"loom {c.name}" for c in group))]
+    assert headings == [line for name, group in MENU.items() for line in (name, *(f"loom {each}" for each in group))]
     assert section("loom evaporate") == ""
 
 

@@ -1,5 +1,6 @@
 from loom.errors import ERRORS, Contended, ExecutionGone, Invalid, NotFound, StoreUnavailable
-from loom_cli.exits import Exit, exit_of_error, exit_of_status
+from loom_cli.exits import Exit
+from loom_cli.frame.advice import exit_of_error, exit_of_status
 
 
 def test_exit_codes_have_their_documented_numbers() -> None:

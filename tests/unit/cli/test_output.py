@@ -7,7 +7,7 @@ from loom.client.http.transport import Unreachable
 from loom.errors import ERRORS, NotFound, Stale, StoreUnavailable
 from loom.ids import Token
 from loom.wire.scopes import Scope
-from loom_cli.exits import advise
+from loom_cli.frame.advice import advise
 from loom_cli.frame.output import FieldsBlock, Output, TableBlock
 from loom_servicekit.access.judge import Allowance, Caller, judge
 
@@ -136,12 +136,12 @@ def test_the_error_for_an_unreachable_server_has_its_url_and_advice() -> None:
 @pytest.mark.parametrize("code", ERRORS)
 def test_advice_contains_only_existing_commands(code: str) -> None:
     """Users copy it."""
-    from loom_cli.__main__ import COMMANDS
+    from loom_cli.commands import load_commands
 
     advice = advise(ERRORS[code]("no", execution_id="x"), "http://localhost") or ""
 
     if advice.startswith("loom "):
-        assert advice.split()[1] in {command.name for command in COMMANDS}
+        assert advice.split()[1] in {command.name for command in load_commands()}
 
 
 def test_advice_for_a_forbidden_namespace_is_to_set_loom_namespace() -> None:

@@ -10,8 +10,9 @@ import pytest
 from loom.kernel import calls as c
 from loom.kernel.model import parks as p
 from loom.kernel.text.commands import Commands
-from loom_cli.__main__ import COMMANDS, run
+from loom_cli.commands import load_commands
 from loom_cli.frame.parsing import parse_words
+from loom_cli.running import run
 from tests.fixtures.cli.projects import flow
 from tests.fixtures.cli.projects import project as project
 
@@ -42,7 +43,7 @@ def test_any_text_reaches_the_command_as_an_argument_or_an_option(word):
     line = Commands(namespace=word, url=URL).format("send", word, word, "PAYLOAD", key=word)
 
     verb, *words = paste(line)
-    args = parse_words(next(command for command in COMMANDS if command.name == verb), words)
+    args = parse_words(next(command for command in load_commands() if command.name == verb), words)
 
     assert line.isprintable()
     assert [args.execution, args.name, args.key, args.namespace] == [word] * 4

@@ -12,7 +12,8 @@ from typing import Any
 import pytest
 
 from loom.client.http.batching import BYTES_MAX, IN_FLIGHT_MAX, BatchingTransport
-from loom.client.http.transport import Connections, HungUp, NoResponse, Request, Response, Unreachable
+from loom.client.http.pool import Connections
+from loom.client.http.transport import HungUp, NoResponse, Request, Response, Unreachable
 from loom.wire.batches import BATCH_CALLS, BATCH_PATH
 from loom_servicekit.http.bodies import SMALL_BYTES
 

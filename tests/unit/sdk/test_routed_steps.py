@@ -33,8 +33,8 @@ from loom.worker.replay.routed_steps import RoutedSteps
 from loom.worker.run import routed_steps as routing
 from loom.worker.run import run as runs
 from loom.worker.warm import Warm
-from loom_cli.__main__ import run as run_cli
 from loom_cli.frame.command import Server
+from loom_cli.running import run as run_cli
 from tests.fixtures.mutants.mutant import always_false, no_op
 
 ledger: list[str] = []

@@ -2,6 +2,7 @@ from __future__ import annotations
 
 import json
 import time
+from functools import partial
 from typing import Any
 
 import pytest
@@ -12,11 +13,14 @@ from loom.errors import Invalid, LoomError, TooLarge
 from loom.kernel import calls as c
 from loom.kernel.model.heads import Head
 from loom.kernel.model.store_limits import Limits
-from loom.wire.members import CARRIED, carried_in, dataclasses_within, fields_of, is_carried
+from loom.wire import scanner
+from loom.wire.members import carried_in, dataclasses_within, fields_of, is_carried
 from loom.wire.paths import PATHS
-from loom.wire.scanner import _end_of_deep, _is_plainly_valid, _Scan, carry_payloads, depth_of, scan
+from loom.wire.scanner import _end_of_deep, _is_plainly_valid, _Scan, carry_payloads, depth_of
 
 LIMITS = Limits()
+CARRIED = frozenset(name for path in PATHS for noun in (path.call, path.answer) for name in carried_in(noun))
+scan = partial(scanner.scan, carried=CARRIED)
 SOME = settings(max_examples=300, deadline=None)
 
 # --- a corpus: valid, nearly valid and invalid JSON -------------------------------------------------------------------

@@ -109,8 +109,8 @@ def test_only_values_that_loom_reads_in_a_request_are_limited_in_number() -> Non
     many = json.dumps([0] * 270_000).encode()
 
     with pytest.raises(TooLarge, match="too many values, the last of them in keys"):
-        scan(b'{"keys":' + many + b"}", LIMITS)
-    assert scan(b'{"payload":' + many + b"}", LIMITS)
+        scan(b'{"keys":' + many + b"}", LIMITS, carried=frozenset({"payload"}))
+    assert scan(b'{"payload":' + many + b"}", LIMITS, carried=frozenset({"payload"}))
     assert decode_answer(c.Inbox, b'{"items":[],"waiting":0,"\\u0061":' + many + b"}").items == ()
 
 

@@ -123,7 +123,7 @@ async def test_the_call_that_a_route_reads_in_its_own_way_is_checked_for_access(
         return c.CountExecutions(namespace=parse_qs(request.query.decode())["of"][0])
 
     need = Need(Scope.READ, anywhere=True)
-    route = Route(method="GET", template="/v1/counts", need=need, read=read, act=echo, operation=None)
+    route = Route(method="GET", template="/v1/counts", need=need, read=read, act=echo, describe=None)
 
     async with connect_with_key(tmp_path, "read:shop", route) as client:
         assert (await client.get("/v1/counts?of=shop")).json() == {"namespace": "shop"}
@@ -133,7 +133,7 @@ async def test_the_call_that_a_route_reads_in_its_own_way_is_checked_for_access(
 
 async def test_a_path_cannot_forge_a_line_of_the_audit_log(tmp_path: File, caplog: pytest.LogCaptureFixture) -> None:
     """A name in a path may have line breaks."""
-    route = Route(method="PUT", template="/v1/things/{name}", need=Need(Scope.ADMIN), act=echo, operation=None)
+    route = Route(method="PUT", template="/v1/things/{name}", need=Need(Scope.ADMIN), act=echo, describe=None)
 
     async with connect_with_key(tmp_path, "admin", route) as client:
         with caplog.at_level("INFO", "loom.audit"):
@@ -148,7 +148,7 @@ async def test_a_stream_is_sent_alone_and_refused_in_a_batch() -> None:
     async def stream(call, request):
         return StreamingResponse(iter(["one ", "two"]))
 
-    route = Route(method="GET", template="/v1/stream", need=Need(None), act=stream, operation=None)
+    route = Route(method="GET", template="/v1/stream", need=Need(None), act=stream, describe=None)
 
     async with connect(route) as client:
         alone = await client.get("/v1/stream")
@@ -174,7 +174,7 @@ async def test_no_spelling_puts_a_batch_in_a_batch(path: str) -> None:
         made.append(request.path)
 
     inner = {"calls": [{"method": "GET", "path": "/v1/note"}]}
-    async with connect(Route(method="GET", template="/v1/note", need=Need(None), act=note, operation=None)) as client:
+    async with connect(Route(method="GET", template="/v1/note", need=Need(None), act=note, describe=None)) as client:
         await client.post(BATCH_PATH, json=inner)
         response = await client.post(
             BATCH_PATH, json={"calls": [{"method": "POST", "path": path, "body": json.dumps(inner)}]}

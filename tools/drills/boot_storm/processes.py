@@ -13,7 +13,8 @@ from multiprocessing.process import BaseProcess
 from tests.fixtures.postgres import free_port
 
 PRELOADED = [
-    "loom_cli.__main__",
+    "loom_cli.running",
+    "loom_cli.commands.migrate",
     "loom_event_store.__main__",
     "loom_event_store.postgres.store",
     "loom_timers.__main__",

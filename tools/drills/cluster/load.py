@@ -13,7 +13,7 @@ import sys
 
 from loom.client.event_store import HttpEventStore
 from loom.client.http import connection as http
-from loom.client.http import transport
+from loom.client.http import pool
 from loom.errors import LoomError
 from loom.ids import ExecutionId, Namespace, Sequence
 from loom.kernel import calls as c
@@ -23,7 +23,7 @@ from loom.kernel.model.raw_json import RawJson
 NAMESPACE = Namespace("load")
 WRITERS = 8
 PAUSE_S = 0.02
-http.RESPONSE_S = transport.CONNECT_S = 60.0  # a machine that is busy with other things may be slow, but mustn't fail
+http.RESPONSE_S = pool.CONNECT_S = 60.0  # a machine that is busy with other things may be slow, but mustn't fail
 
 
 class Writer:

@@ -12,8 +12,8 @@ import tempfile
 from pathlib import Path
 from textwrap import dedent
 
-from loom_cli.__main__ import run
 from loom_cli.frame.command import connect
+from loom_cli.running import run
 from tests.fixtures.paths import ROOT
 from tests.fixtures.postgres import Postgres, locate
 

@@ -23,8 +23,8 @@ from loom.kernel.model.heads import LIVE, Status
 from loom.kernel.model.questions import locate_question
 from loom.kernel.reruns.entries import name_in
 from loom.retention.erasures import Erase
-from loom_cli.__main__ import run as run_command
 from loom_cli.frame.command import Server
+from loom_cli.running import run as run_command
 from loom_retention.sweep_loop import LEADER_TTL_MS
 from tools.drills.simulation import stories as s
 from tools.drills.simulation.ledger import (

@@ -7,11 +7,12 @@ import textwrap
 from argparse import Action, ArgumentParser
 from collections.abc import Iterator
 
+from loom_cli.commands import load_commands
 from loom_cli.exits import Exit
 from loom_cli.frame.command import Command
 from loom_cli.frame.help import EXAMPLE_INDENT, format_synopsis, list_shown
 from loom_cli.frame.parsing import parser_of
-from loom_cli.menu import COMMANDS, MENU
+from loom_cli.menu import MENU
 from tests.fixtures.paths import ROOT
 from tools.generate.sections import format_table
 
@@ -27,12 +28,12 @@ def render_sections() -> dict[str, str]:
     return {
         "menu": format_table(("topic", "commands"), menu),
         "exit-codes": format_table(("code", "meaning"), ((f"{exit:d}", exit.meaning) for exit in Exit)),
-        **{f"loom-{command.name}": "\n\n".join(_render_command(command)) for command in COMMANDS},
+        **{f"loom-{command.name}": "\n\n".join(_render_command(command)) for command in load_commands()},
     }
 
 
-def _link(command: Command) -> str:
-    return f"[{command.name}](#loom-{command.name})"
+def _link(name: str) -> str:
+    return f"[{name}](#loom-{name})"
 
 
 def _render_command(command: Command) -> Iterator[str]:

@@ -89,7 +89,9 @@ def build_service(
                 stats_loop,
             ),
         ),
-        schemas=schemas_of(FORWARDED if forwards else ()) | clients.add_schemas(schemas_of(PATHS, settings.limits)),
+        build_schemas=lambda: (
+            schemas_of(FORWARDED if forwards else ()) | clients.add_schemas(schemas_of(PATHS, settings.limits))
+        ),
         pages=PAGES,
         body_bytes=settings.body_bytes,
         bodies_bytes=settings.bodies_bytes,

@@ -52,5 +52,5 @@ def build_service(
         name="retention",
         routes=(*routes(store, catalogue, schedule, settings.keep), *reader.routes, *erasures.routes),
         background=(Heartbeats(store, "retention", owner, requires_store=True), schedule),
-        schemas=describe_bodies(settings.keep),
+        build_schemas=lambda: describe_bodies(settings.keep),
     )

@@ -63,5 +63,5 @@ def build_service(
             Sweep(store, Leadership(store, "supervisor.closes", owner), "closes", actions.close, every_ms=every_ms),
             *([audit] if settings.audit_events_per_s else []),
         ),
-        schemas=schemas_of(PATHS),
+        build_schemas=lambda: schemas_of(PATHS),
     )

@@ -57,5 +57,5 @@ def build_service(
             schedules,
             Sweep(store, leadership, "overdue", overdue.wake, grace_ms=GRACE_MS, every_ms=settings.sweep_ms),
         ),
-        schemas=schemas_of(PATHS),
+        build_schemas=lambda: schemas_of(PATHS),
     )

@@ -1,125 +1,98 @@
-"""All commands, under the headings of `loom --help`."""
+"""The names and summaries of all commands. `loom --help` prints them without importing a command or the SDK."""
 
 from __future__ import annotations
 
-from loom_cli.commands import (
-    approvals,
-    archive,
-    ask,
-    audit,
-    budget,
-    cancel,
-    conformance,
-    dead_letters,
-    decide,
-    delete,
-    erase,
-    erasures,
-    evict,
-    fail,
-    features,
-    healthcheck,
-    key,
-    limit,
-    migrate,
-    needs,
-    new,
-    note,
-    outbox,
-    ownership,
-    pin,
-    policy,
-    queues,
-    receipts,
-    restore,
-    result,
-    resume,
-    run,
-    schedule,
-    send,
-    services,
-    show,
-    soak,
-    start,
-    terminate,
-    topics,
-    trace,
-    unpin,
-    why,
-    workflows,
-)
-from loom_cli.commands import list as list_
-from loom_cli.commands.dev import command as dev
-from loom_cli.commands.doctor import command as doctor
-from loom_cli.commands.replay import command as replay
-from loom_cli.commands.rerun import command as rerun
-from loom_cli.commands.shard import command as shard
-from loom_cli.exits import Exit
-from loom_cli.frame.command import Command
+from collections.abc import Sequence
 
-MENU: dict[str, tuple[Command, ...]] = {
-    "Everyday commands": (
-        new.COMMAND,
-        dev.COMMAND,
-        run.COMMAND,
-        start.COMMAND,
-        list_.COMMAND,
-        show.COMMAND,
-        result.COMMAND,
-        why.COMMAND,
-        needs.COMMAND,
-    ),
-    "Talk to an execution": (
-        send.COMMAND,
-        ask.COMMAND,
-        approvals.COMMAND,
-        decide.COMMAND,
-        cancel.COMMAND,
-        note.COMMAND,
-    ),
-    "Deploy and recover": (
-        replay.COMMAND,
-        workflows.COMMAND,
-        resume.COMMAND,
-        rerun.COMMAND,
-        terminate.COMMAND,
-        fail.COMMAND,
-        evict.COMMAND,
-        ownership.COMMAND,
-        trace.COMMAND,
-    ),
-    "Control what starts when": (schedule.COMMAND, queues.COMMAND, limit.COMMAND, budget.COMMAND, outbox.COMMAND),
-    "Keep and delete executions": (
-        policy.COMMAND,
-        pin.COMMAND,
-        unpin.COMMAND,
-        archive.COMMAND,
-        delete.COMMAND,
-        erase.COMMAND,
-        erasures.COMMAND,
-        receipts.COMMAND,
-    ),
-    "Operate an installation": (
-        doctor.COMMAND,
-        key.COMMAND,
-        migrate.COMMAND,
-        features.COMMAND,
-        audit.COMMAND,
-        restore.COMMAND,
-        shard.COMMAND,
-        topics.COMMAND,
-        dead_letters.COMMAND,
-    ),
-    "Run and test services": (*services.COMMANDS, healthcheck.COMMAND, conformance.COMMAND, soak.COMMAND),
+from loom_cli.exits import Exit
+
+MENU = {
+    "Everyday commands": {
+        "new": "create a file with a first workflow",
+        "dev": "run all Loom services in one process",
+        "run": "run a worker for the workflows of a file or module",
+        "start": "start an execution of a workflow",
+        "list": "list executions, newest first",
+        "show": "show an execution's status, children and timeline",
+        "result": "wait for an execution to end and print its result",
+        "why": "explain what an execution is waiting for",
+        "needs": "list what needs attention",
+    },
+    "Talk to an execution": {
+        "send": "send a message to an execution",
+        "ask": "send a request to an execution and print its reply",
+        "approvals": "list the approvals that wait for a decision",
+        "decide": "decide an approval",
+        "cancel": "ask executions to stop, and let them clean up",
+        "note": "add a note to an execution",
+    },
+    "Deploy and recover": {
+        "replay": "check new code against all open executions",
+        "workflows": "list the workflows of workers, with their arguments",
+        "resume": "resume a blocked or parked execution",
+        "rerun": "run a failed execution again, from the step that failed",
+        "terminate": "end an execution immediately, without cleanup",
+        "fail": "end an execution as failed",
+        "evict": "take a running execution away from its worker",
+        "ownership": "show who owned an execution, and which late writes were refused",
+        "trace": "list the OpenTelemetry traces of an execution",
+    },
+    "Control what starts when": {
+        "schedule": "start a workflow at regular times, and show what became of them",
+        "queues": "list the queues and their waiting executions, or pause one",
+        "limit": "list or set how many executions of a group may run",
+        "budget": "list budgets, or change how much steps may spend",
+        "outbox": "start workflows from your own database's transactions",
+    },
+    "Keep and delete executions": {
+        "policy": "list or set how long ended executions are kept",
+        "pin": "keep an execution beyond its retention time",
+        "unpin": "remove a pin",
+        "archive": "list an ID's archived executions, or write one as JSON lines",
+        "delete": "delete the event log of an execution that has ended",
+        "erase": "erase a subject or an execution for good",
+        "erasures": "list erasures, or print the receipt of one",
+        "receipts": "keep the table for steps in your own database's transactions",
+    },
+    "Operate an installation": {
+        "doctor": "check a running installation and suggest fixes",
+        "key": "create, list or remove API keys",
+        "migrate": "create or upgrade Loom's tables in a Postgres database",
+        "features": "list running services and feature gates, or turn a gate on or off",
+        "audit": "compare heads with their event logs, and repair them",
+        "restore": "make a restored database safe to use",
+        "shard": "spread namespaces over several Postgres servers",
+        "topics": "check or create the Kafka topics",
+        "dead-letters": "list or replay dead letters",
+    },
+    "Run and test services": {
+        "event-store": "run only the event store",
+        "supervisor": "run only the supervisor",
+        "timers": "run only timers",
+        "retention": "run only retention",
+        "healthcheck": "check whether a service on this machine is ready",
+        "conformance": "run the conformance tests against a server",
+        "soak": "check that lost owners can't write, with competing processes",
+    },
 }
 """The commands by their headings, in the order of the help and of docs/cli.md."""
 
-COMMANDS = tuple(command for commands in MENU.values() for command in commands)
+SUMMARIES = {name: summary for commands in MENU.values() for name, summary in commands.items()}
 
 
-def format_menu() -> str:
-    """Return the text of `loom --help`."""
-    width = max(len(command.name) for command in COMMANDS)
+def answer_at_once(words: Sequence[str]) -> str | None:
+    """Return the help or the version, if the words ask for one of them."""
+    if not words or words[0] in ("-h", "--help", "help"):
+        return _format_menu()
+    if words[0] in ("-V", "--version", "version"):
+        from importlib.metadata import version
+
+        return f"loom {version('loom-durable')}"
+    return None
+
+
+def _format_menu() -> str:
+    width = max(map(len, SUMMARIES))
     lines = [
         "loom: durable execution for Python",
         "",
@@ -127,5 +100,5 @@ def format_menu() -> str:
         "       loom --version",
     ]
     for heading, commands in MENU.items():
-        lines += ["", f"{heading}:", *(f"  {command.name:{width}}  {command.summary}" for command in commands)]
+        lines += ["", f"{heading}:", *(f"  {name:{width}}  {summary}" for name, summary in commands.items())]
     return "\n".join([*lines, "", "Exit codes:", *(f"  {exit:d}  {exit.meaning}" for exit in Exit)])

@@ -10,7 +10,8 @@ from collections.abc import Callable, Iterable
 from dataclasses import dataclass
 
 from loom.client.event_store import HttpEventStore
-from loom.client.http.transport import Connections, Request, Response, Transport
+from loom.client.http.pool import Connections
+from loom.client.http.transport import Request, Response, Transport
 from loom.clock import ManualClock
 from loom.kernel import calls as c
 from loom.kernel.model.store_limits import Limits

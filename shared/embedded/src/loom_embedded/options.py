@@ -4,8 +4,6 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from loom.embedding import CONNECTIONS
-
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Options:
@@ -16,8 +14,8 @@ class Options:
     """
 
     leads: bool
+    connections: int
     creates: bool = True
     migrates: bool = False
-    connections: int = CONNECTIONS
     address: tuple[str, int] | None = None
     large_values: str | None = None

@@ -19,6 +19,7 @@ from loom.client.event_store import HttpEventStore
 from loom.client.executions import UNCHOSEN, Client
 from loom.client.loop_thread import LoopThread
 from loom.client.values import Codec
+from loom.extras import explain_missing
 from loom.stores.event_store import EventStore
 from loom.worker.process.step_workflows import Work, split_by_queue
 from loom.worker.runner import Worker
@@ -61,7 +62,7 @@ def embedded(
     - `options`: those of `loom.Worker`, such as `concurrency`
 
     Nothing runs until you open the result. Raises ValueError for invalid arguments, and ImportError without the extra
-    `server`.
+    `embedded`.
     """
     if connections < 2:
         raise ValueError(f"connections must be at least 2, not {connections}")
@@ -257,4 +258,4 @@ def _load_store() -> Any:
     try:
         return importlib.import_module("loom_embedded.store").EmbeddedStore
     except ModuleNotFoundError as error:
-        raise ImportError(f"loom.embedded needs {error.name}: install Loom again, with its extra `server`") from None
+        raise ImportError(explain_missing(error, "loom.embedded")) from None

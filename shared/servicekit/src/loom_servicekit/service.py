@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import logging
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any, Protocol
 
@@ -33,16 +33,17 @@ class Background(Protocol):
 class Service:
     """One service of a process.
 
-    `routes`: its API. `schemas`: the OpenAPI components that they refer to. `routers`: its pages. `pages`: their names
-    by address, for the header of every page. `body_bytes`: the maximum size of a request body. `bodies_bytes`: that of
-    all bodies at a time. `signed_prefixes`: those of paths whose callers sign the body instead of sending a key.
+    `routes`: its API. `build_schemas`: returns the OpenAPI components that they refer to. `routers`: its pages.
+    `pages`: their names by address, for the header of every page. `body_bytes`: the maximum size of a request body.
+    `bodies_bytes`: that of all bodies at a time. `signed_prefixes`: those of paths whose callers sign the body instead
+    of sending a key.
     """
 
     name: str
     routes: tuple[Route, ...] = ()
     routers: tuple[APIRouter, ...] = ()
     background: tuple[Background, ...] = ()
-    schemas: Mapping[str, Any] = field(default_factory=dict)
+    build_schemas: Callable[[], Mapping[str, Any]] = dict
     pages: Mapping[str, str] = field(default_factory=dict)
     body_bytes: int = 1 << 20
     bodies_bytes: int = BODIES_BYTES

@@ -22,7 +22,7 @@ from loom.wire.results import ENDS, ENDS_MAX, Awaited, ReadEnds
 from loom_event_store.polls.long_polls import HELD_S, LongPolls
 from loom_servicekit.api.batches import LINE_RESPONSES, LINES
 from loom_servicekit.api.routes import Request, Route, route_of
-from loom_servicekit.api.schemas import LIMITS, schema_of, schemas_of
+from loom_servicekit.api.schemas import LIMITS, operation, schema_of, schemas_of
 from loom_servicekit.http.bodies import free_room
 from loom_servicekit.http.headers import STREAM_HEADERS
 from loom_servicekit.http.memory_budget import MemoryBudget
@@ -45,8 +45,7 @@ def ends_route(store: EventStore, polls: LongPolls, *, tag: str) -> Route:
         lines = _Watch(call, store, request.path).send_lines(polls)
         return _Response(lines, room, len(request.body) + ITEM_BYTES * len(call.items))
 
-    route = route_of(ENDS, act, tag=tag)
-    return replace(route, operation={**(route.operation or {}), **_describe()})
+    return replace(route_of(ENDS, act, tag=tag), describe=lambda: {"tags": [tag], **operation(ENDS), **_describe()})
 
 
 class _Watch:

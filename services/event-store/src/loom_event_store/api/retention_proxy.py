@@ -9,7 +9,7 @@ from urllib.parse import urlsplit
 from starlette.responses import Response
 
 from loom import tracing
-from loom.client.http import transport
+from loom.client.http import pool, transport
 from loom.client.http.connection import SWEEP_MS
 from loom.errors import Invalid, StoreUnavailable
 from loom.retention.paths import PATHS
@@ -31,7 +31,7 @@ class RetentionProxy:
     def __init__(self, url: str | None, shard: str) -> None:
         self._shard = shard
         self._url = url and url.rstrip("/")
-        self._connections = transport.Connections()
+        self._connections = pool.Connections()
 
     @property
     def routes(self) -> tuple[Route, ...]:

@@ -78,7 +78,7 @@ _SURFACES = Route(
     template="/v1/surfaces",
     need=Need(Scope.READ, anywhere=True),
     act=_read_surfaces,
-    operation={
+    describe=lambda: {
         "tags": [TAG],
         "summary": "The table of surfaces",
         "operationId": "read_surfaces_v1_surfaces_get",

@@ -15,6 +15,7 @@ from loom.wire.scanner import scan
 from loom_event_store.clients.client_request import as_json
 from loom_event_store.clients.operations import TAG
 from loom_servicekit.api.routes import Request, Route
+from loom_servicekit.api.schemas import operation
 from loom_servicekit.http.origins import refuse_other_origins
 
 PATH = BY_CALL[c.Cancel]
@@ -34,9 +35,11 @@ def allow_short_form(route: Route, limits: Limits) -> Route:
         refuse_other_origins(request.headers)
         return route.read(replace(as_json(request), body=json.dumps({"chain": ANY, **members}).encode()))
 
-    operation = dict(route.operation or {})
-    body = {**operation["requestBody"], "required": False}
-    return replace(route, read=read, operation={**operation, "tags": [TAG], "requestBody": body})
+    def describe() -> dict[str, Any]:
+        described = operation(PATH, limits)
+        return {"tags": [TAG], **described, "requestBody": {**described["requestBody"], "required": False}}
+
+    return replace(route, read=read, describe=describe)
 
 
 def describe_short_form(schemas: Mapping[str, Any]) -> dict[str, Any]:

@@ -65,7 +65,7 @@ class Operation:
             template=self.full_template,
             need=Need(self.scope),
             act=act,
-            operation=self._describe(parameters),
+            describe=lambda: self._describe(parameters),
         )
 
     def _describe(self, parameters: Sequence[Parameter[Any]]) -> dict[str, Any]:

@@ -42,4 +42,4 @@ def add_routes(backend: Backend, protocol: Iterable[Route]) -> tuple[Route, ...]
 
 def add_schemas(protocol: Mapping[str, Any]) -> dict[str, Any]:
     """Return the OpenAPI components for the routes that `add_routes` returns."""
-    return cancel.describe_short_form(protocol) | SCHEMAS
+    return cancel.describe_short_form(protocol) | updates.describe_messages() | SCHEMAS

@@ -9,7 +9,7 @@ from contextlib import asynccontextmanager
 import aiohttp
 from starlette.responses import Response, StreamingResponse
 
-from loom.client.http import transport
+from loom.client.http import pool, transport
 from loom.client.http.connection import SWEEP_MS, error_of
 from loom.errors import Busy, Invalid, StoreUnavailable
 from loom.wire.codec import SHARD_HEADER, VIA_HEADER
@@ -43,7 +43,7 @@ class Peer:
     def __init__(self, name: str, url: str) -> None:
         self.name = name
         self.url = url.rstrip("/")
-        self._connections = transport.Connections()
+        self._connections = pool.Connections()
         self._rooms = {may_wait: MemoryBudget(ROOM_BYTES) for may_wait in (False, True)}
         self._is_stopping = False
 
@@ -51,7 +51,7 @@ class Peer:
         """Close the connections whenever no request is under way. A process that stops still gets a few."""
         self._is_stopping = True
         if not any(room.held_bytes for room in self._rooms.values()):
-            idle, self._connections = self._connections, transport.Connections()
+            idle, self._connections = self._connections, pool.Connections()
             await idle.close()
 
     @asynccontextmanager

@@ -41,7 +41,7 @@ def make_route(backend: Backend, webhooks: Sequence[Webhook]) -> Route:
         request.names = {**request.names, "namespace": webhook.namespace}
         return await backend.router.act_on_owner(TEMPLATE, receive, call, request)
 
-    return Route(method="POST", template=TEMPLATE, need=Need(None), act=act, operation=_OPERATION)
+    return Route(method="POST", template=TEMPLATE, need=Need(None), act=act, describe=_OPERATION.copy)
 
 
 async def _receive(backend: Backend, webhook: Webhook, signed: Signed, call: None, request: Request) -> Response:

@@ -76,4 +76,4 @@ def _format_decide(approval: Approval, commands: Commands) -> str:
 
 
 DETAILS = "The oldest is first. With an ID, the command also prints their schemas and deadlines."
-COMMAND = Command("approvals", "list the approvals that wait for a decision", _declare, _approvals, details=DETAILS)
+COMMAND = Command("approvals", _declare, _approvals, details=DETAILS)

@@ -126,7 +126,6 @@ ACTS = (
 )
 COMMAND = Command(
     "archive",
-    "list an ID's archived executions, or write one as JSON lines",
     declare_server,
     details="The exit code is 6 if the archive doesn't have the execution.",
     acts=ACTS,

@@ -76,4 +76,4 @@ async def _read_value(values: Values, stored: RawJson, output: Output) -> RawJso
 
 
 DETAILS = "The exit code is 1 if the workflow rejects the request, or ends without a reply."
-COMMAND = Command("ask", "send a request to an execution and print its reply", _declare, _ask, details=DETAILS)
+COMMAND = Command("ask", _declare, _ask, details=DETAILS)

@@ -221,4 +221,4 @@ The command prints a line for each finding, and exits with code 0 only if none i
     loom audit order-17 --repair
     loom audit order-17 --accept "restored without its last events"
 """
-COMMAND = Command("audit", "compare heads with their event logs, and repair them", _declare, _audit, details=DETAILS)
+COMMAND = Command("audit", _declare, _audit, details=DETAILS)

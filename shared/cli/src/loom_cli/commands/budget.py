@@ -61,4 +61,4 @@ ACTS = (
     Act("set", "change the amount of a budget", _declare_set, with_store(_override), details=_SET),
     Act("unset", "return to the amount in the code", _declare_filter, with_store(_override)),
 )
-COMMAND = Command("budget", "list budgets, or change how much steps may spend", declare_server, _LIST.run, acts=ACTS)
+COMMAND = Command("budget", declare_server, _LIST.run, acts=ACTS)

@@ -136,4 +136,4 @@ The workflow function gets a `CancelledError`. An execution that no worker has c
 Instead of an ID, pass the filters of `loom list`. You get a preview of the matches that haven't ended. --yes searches
 again and cancels them. To cancel exactly what you saw, use --plan and then --apply.
 """
-COMMAND = Command("cancel", "ask executions to stop, and let them clean up", _declare, _cancel, details=DETAILS)
+COMMAND = Command("cancel", _declare, _cancel, details=DETAILS)

@@ -154,4 +154,4 @@ Three suites also run against a complete installation: `append` checks the event
 heartbeats, and `door` sends invalid input. No case switches anything in `loom features`, but `fleet` leaves two made-up
 services there for ten minutes.
 """
-COMMAND = Command("conformance", "run the conformance tests against a server", _declare, _conformance, details=DETAILS)
+COMMAND = Command("conformance", _declare, _conformance, details=DETAILS)

@@ -70,4 +70,4 @@ ACTS = (
     Act("list", "list the dead letters that weren't replayed yet", _declare_list, with_brokers(_list)),
     Act("replay", _REPLAY, declare_nothing, with_brokers(_replay), ignores=("--all",)),
 )
-COMMAND = Command("dead-letters", "list or replay dead letters", declare_nothing, details=DETAILS, acts=ACTS)
+COMMAND = Command("dead-letters", declare_nothing, details=DETAILS, acts=ACTS)

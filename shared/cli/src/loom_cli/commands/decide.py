@@ -57,4 +57,4 @@ async def _send(store: EventStore, call: c.Decide, word: str | None) -> Approval
 
 
 DETAILS = "No worker has to run. Only the first decision counts."
-COMMAND = Command("decide", "decide an approval", _declare, _decide, details=DETAILS)
+COMMAND = Command("decide", _declare, _decide, details=DETAILS)

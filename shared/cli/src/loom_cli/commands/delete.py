@@ -39,4 +39,4 @@ DETAILS = """
 This fails while a parent still waits for the result, or if the execution is pinned. Loom keeps the ID and the final
 status. To use the ID again, run `loom start --recreate`.
 """
-COMMAND = Command("delete", "delete the event log of an execution that has ended", _declare, _delete, details=DETAILS)
+COMMAND = Command("delete", _declare, _delete, details=DETAILS)

@@ -51,4 +51,4 @@ archive. Pinned executions go when their pins do. The receipt lists what remains
 
 Retention does the work, and continues when the command has ended. The exit code is only 0 if the erasure is done.
 """
-COMMAND = Command("erase", "erase a subject or an execution for good", _declare, with_store(_erase), details=DETAILS)
+COMMAND = Command("erase", _declare, with_store(_erase), details=DETAILS)

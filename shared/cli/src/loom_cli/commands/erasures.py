@@ -87,4 +87,4 @@ def _list_remnants(receipt: Erasure) -> Iterator[tuple[str, str, str]]:
             yield f"and {count - len(shown):,} more", kind, ""
 
 
-COMMAND = Command("erasures", "list erasures, or print the receipt of one", _declare, with_store(_show))
+COMMAND = Command("erasures", _declare, with_store(_show))

@@ -50,4 +50,4 @@ DETAILS = """
 Use this if the worker hangs. Loom rejects anything that it still writes, and another worker can continue immediately.
 The command prints the new token.
 """
-COMMAND = Command("evict", "take a running execution away from its worker", _declare, _evict, details=DETAILS)
+COMMAND = Command("evict", _declare, _evict, details=DETAILS)

@@ -39,4 +39,4 @@ async def _fail(args: Namespace, session: Session) -> Exit:
 
 
 DETAILS = "Use this if it can't continue, even with fixed code."
-COMMAND = Command("fail", "end an execution as failed", _declare, _fail, details=DETAILS)
+COMMAND = Command("fail", _declare, _fail, details=DETAILS)

@@ -56,7 +56,6 @@ ACTS = (
 )
 COMMAND = Command(
     "features",
-    "list running services and feature gates, or turn a gate on or off",
     declare_server,
     with_store(_list),
     details=DETAILS,

@@ -20,7 +20,8 @@ def _declare(parser: ArgumentParser) -> None:
 
 async def _healthcheck(args: Namespace, session: Session) -> Exit:
     """Exit with 0 or 1, the only codes that a container's health check may use."""
-    from loom.client.http.transport import Connections, NoResponse, Request
+    from loom.client.http.pool import Connections
+    from loom.client.http.transport import NoResponse, Request
 
     url = f"{service_url(args.service, os.environ)}/healthz/{'live' if args.live else 'ready'}"
     try:
@@ -50,6 +51,4 @@ DETAILS = """
 Use it as the health check of a container. The port is `LOOM_PORT`, or the service's default. The exit code is 0 or 1,
 and the reason is on stderr.
 """
-COMMAND = Command(
-    "healthcheck", "check whether a service on this machine is ready", _declare, _healthcheck, details=DETAILS
-)
+COMMAND = Command("healthcheck", _declare, _healthcheck, details=DETAILS)

@@ -144,4 +144,4 @@ ACTS = (
     Act("list", "list the IDs, names and scopes of the keys", declare_nothing, _with_file(_list), ignores=_OF_CREATE),
     Act("remove", "remove a key", _declare_remove, _with_file(_remove), ignores=_OF_CREATE),
 )
-COMMAND = Command("key", "create, list or remove API keys", _declare, acts=ACTS)
+COMMAND = Command("key", _declare, acts=ACTS)

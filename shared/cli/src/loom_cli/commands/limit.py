@@ -93,4 +93,4 @@ ACTS = (
     Act("set", "set the limits of a group", _declare_set, with_store(_set), details=_SET),
     Act("unset", "remove all three numbers that you have set for a group", _declare_group, with_store(_unset)),
 )
-COMMAND = Command("limit", "list or set how many executions of a group may run", declare_server, _LIST.run, acts=ACTS)
+COMMAND = Command("limit", declare_server, _LIST.run, acts=ACTS)

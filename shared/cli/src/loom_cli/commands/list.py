@@ -146,4 +146,4 @@ DETAILS = """
 --counts includes runnable executions in `running`, and blocked ones in `parked`. A run that a rerun has replaced isn't
 counted, and --status doesn't list it.
 """
-COMMAND = Command("list", "list executions, newest first", _declare, _list, details=DETAILS)
+COMMAND = Command("list", _declare, _list, details=DETAILS)

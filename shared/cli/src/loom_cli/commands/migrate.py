@@ -110,6 +110,4 @@ The command has exit codes of its own:
 - 10: an applied migration differs from the one in this version
 - 11: the database was migrated by a newer version of Loom
 """
-COMMAND = Command(
-    "migrate", "create or upgrade Loom's tables in a Postgres database", _declare, _migrate, details=DETAILS
-)
+COMMAND = Command("migrate", _declare, _migrate, details=DETAILS)

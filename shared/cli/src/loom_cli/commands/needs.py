@@ -52,4 +52,4 @@ DETAILS = """
 The list is that of the console's first page: failed and blocked executions by error and line, open approvals, missing
 workers and findings of the audit. Each entry ends with the commands to run next.
 """
-COMMAND = Command("needs", "list what needs attention", _declare, _list, details=DETAILS)
+COMMAND = Command("needs", _declare, _list, details=DETAILS)

@@ -69,4 +69,4 @@ def _name(text: str) -> str:
 
 
 DETAILS = "The workflow's steps are retried for an hour. The command never overwrites a file."
-COMMAND = Command("new", "create a file with a first workflow", _declare, _new, details=DETAILS)
+COMMAND = Command("new", _declare, _new, details=DETAILS)

@@ -30,4 +30,4 @@ async def _note(args: Namespace, session: Session) -> Exit:
 
 
 DETAILS = "`loom show` prints the note. It is kept when the execution continues as new, and deleted with the event log."
-COMMAND = Command("note", "add a note to an execution", _declare, _note, details=DETAILS)
+COMMAND = Command("note", _declare, _note, details=DETAILS)

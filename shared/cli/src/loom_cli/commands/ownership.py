@@ -77,7 +77,6 @@ def _format_refusal(row: RefusalRow) -> str:
 DETAILS = "There is a row for each token, with its owner, when and how it was granted, and what was written with it."
 COMMAND = Command(
     "ownership",
-    "show who owned an execution, and which late writes were refused",
     declare_execution,
     _ownership,
     details=DETAILS,

@@ -86,4 +86,4 @@ def format_pins(pins: c.Pins) -> Block:
 
 
 DETAILS = "The command prints the execution's pins. A second pin of the same owner replaces the first."
-COMMAND = Command("pin", "keep an execution beyond its retention time", _declare, _pin, details=DETAILS)
+COMMAND = Command("pin", _declare, _pin, details=DETAILS)

@@ -217,4 +217,4 @@ ACTS = (
     Act("remove", "remove a policy", _declare_change, with_store(_remove), details=_CHANGE),
     Act("sweep", "archive and delete expired executions now", _declare_dry_run, with_store(_sweep), details=_SWEEP),
 )
-COMMAND = Command("policy", "list or set how long ended executions are kept", declare_server, _LIST.run, acts=ACTS)
+COMMAND = Command("policy", declare_server, _LIST.run, acts=ACTS)

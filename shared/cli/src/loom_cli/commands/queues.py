@@ -98,4 +98,4 @@ ACTS = (
     Act("pause", "pause a queue; executions that have a worker go on", _declare_queue, partial(_switch, c.PauseQueue)),
     Act("resume", "end the pause of a queue", _declare_queue, partial(_switch, c.ResumeQueue)),
 )
-COMMAND = Command("queues", "list the queues and their waiting executions, or pause one", _declare, _list, acts=ACTS)
+COMMAND = Command("queues", _declare, _list, acts=ACTS)

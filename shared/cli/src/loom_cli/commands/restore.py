@@ -50,4 +50,4 @@ It also asks the other shards. If one claims a namespace of this database, or ca
 start the services. While other shards are stopped, compare all databases with `loom shard list` instead.
 """
 ACTS = (Act("finish", "lock out workers from before the restore", _declare_finish, _finish, details=_FINISH),)
-COMMAND = Command("restore", "make a restored database safe to use", declare_nothing, acts=ACTS)
+COMMAND = Command("restore", declare_nothing, acts=ACTS)

@@ -22,7 +22,8 @@ from loom.kernel.model.raw_json import NULL, RawJson
 from loom.kernel.rules.fence import require_not_deleted
 from loom.kernel.text.events import format_event, format_wait, why_blocked
 from loom.stores.event_store import EventStore
-from loom_cli.exits import Exit, exit_of_status
+from loom_cli.exits import Exit
+from loom_cli.frame.advice import exit_of_status
 from loom_cli.frame.archived import choose_source
 from loom_cli.frame.arguments import declare_execution, duration
 from loom_cli.frame.command import Command, Session
@@ -205,4 +206,4 @@ In a terminal, the command shows meanwhile what the execution is waiting for. If
 is blocked, the reason is on stderr. --timeout ends only the command, not the execution. The result of a deleted
 execution is read from the archive.
 """
-COMMAND = Command("result", "wait for an execution to end and print its result", _declare, _result, details=DETAILS)
+COMMAND = Command("result", _declare, _result, details=DETAILS)

@@ -169,4 +169,4 @@ After you have deployed a fix, resume all blocked executions of a workflow:
 A rerun blocks before it would repeat a step or child that has completed. Answer with --keep or --repeat. With
 --blocked, these only resume the executions that ask about such a name.
 """
-COMMAND = Command("resume", "resume a blocked or parked execution", _declare, _resume, details=DETAILS)
+COMMAND = Command("resume", _declare, _resume, details=DETAILS)

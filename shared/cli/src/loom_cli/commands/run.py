@@ -391,6 +391,4 @@ With the URL of a Postgres database, the worker also runs the services of an emb
 
     loom run hello.py --start Ada
 """
-COMMAND = Command(
-    "run", "run a worker for the workflows of a file or module", _declare, _run, service="worker", details=DETAILS
-)
+COMMAND = Command("run", _declare, _run, service="worker", details=DETAILS)

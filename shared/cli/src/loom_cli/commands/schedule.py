@@ -240,6 +240,4 @@ ACTS = (
     Act("backfill", "start executions for past times", _declare_backfill, with_store(_backfill), ignores=_CODEC),
     Act("delete", "delete a schedule; its executions go on", _declare_name, with_store(_delete), ignores=_CODEC),
 )
-COMMAND = Command(
-    "schedule", "start a workflow at regular times, and show what became of them", declare_server, _LIST.run, acts=ACTS
-)
+COMMAND = Command("schedule", declare_server, _LIST.run, acts=ACTS)

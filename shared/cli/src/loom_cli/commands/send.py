@@ -116,4 +116,4 @@ The command prints the message's ID. If the execution is waiting for the message
 stays in its inbox until the workflow reads it. With --start, the start and the delivery are one transaction.
 With --if-exists again, a message that a completed run hasn't read starts the next run.
 """
-COMMAND = Command("send", "send a message to an execution", _declare, _send, details=DETAILS)
+COMMAND = Command("send", _declare, _send, details=DETAILS)

@@ -68,9 +68,10 @@ After SIGTERM or SIGINT it finishes the requests that it has accepted, and exits
 _AS_EVENT_STORE = "The command reads its settings and stops as `loom event-store` does."
 _NEEDS_STORE = f"{_AS_EVENT_STORE} It needs the event store at `LOOM_EVENT_STORE_URL`."
 _NEEDS_BOTH = f"{_NEEDS_STORE} It needs timers at `LOOM_TIMERS_URL`."
-COMMANDS = (
-    Command("event-store", "run only the event store", declare_nothing, _event_store, details=DETAILS, service=None),
-    Command("supervisor", "run only the supervisor", declare_nothing, _supervisor, details=_NEEDS_BOTH, service=None),
-    Command("timers", "run only timers", declare_nothing, _timers, details=_NEEDS_STORE, service=None),
-    Command("retention", "run only retention", declare_nothing, _retention, details=_NEEDS_STORE, service=None),
+_ALL = (
+    Command("event-store", declare_nothing, _event_store, details=DETAILS, service=None),
+    Command("supervisor", declare_nothing, _supervisor, details=_NEEDS_BOTH, service=None),
+    Command("timers", declare_nothing, _timers, details=_NEEDS_STORE, service=None),
+    Command("retention", declare_nothing, _retention, details=_NEEDS_STORE, service=None),
 )
+COMMANDS = {command.name: command for command in _ALL}

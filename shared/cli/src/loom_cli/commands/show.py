@@ -214,4 +214,4 @@ their failures below. A step that ran again because its first worker was lost is
 happened twice. A deleted execution is read from the archive. An agent's conversation comes first, with the tokens
 and the cost of its whole tree.
 """
-COMMAND = Command("show", "show an execution's status, children and timeline", _declare, _show, details=DETAILS)
+COMMAND = Command("show", _declare, _show, details=DETAILS)

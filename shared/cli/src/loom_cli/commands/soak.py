@@ -122,6 +122,4 @@ code is 1 if it finds a violation, or if the server was too slow for enough writ
 
 A Postgres database must have been prepared with `loom migrate`. An SQLite file is created if it doesn't exist.
 """
-COMMAND = Command(
-    "soak", "check that lost owners can't write, with competing processes", _declare, _soak, details=DETAILS
-)
+COMMAND = Command("soak", _declare, _soak, details=DETAILS)

@@ -127,4 +127,4 @@ With --debounce, raise becomes again. Many starts in a row then lead to one run,
 --timeout limits the execution, not the time that --wait waits. An execution that exceeds it is cancelled, and --wait
 exits with code 4. To limit the time you wait, use `loom result ID --timeout`.
 """
-COMMAND = Command("start", "start an execution of a workflow", _declare, _start, details=DETAILS)
+COMMAND = Command("start", _declare, _start, details=DETAILS)

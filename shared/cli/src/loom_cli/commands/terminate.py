@@ -44,4 +44,4 @@ def report_ended(session: Session, ended: c.Ended) -> Exit:
 
 
 DETAILS = "Loom rejects anything that its worker still writes."
-COMMAND = Command("terminate", "end an execution immediately, without cleanup", _declare, _terminate, details=DETAILS)
+COMMAND = Command("terminate", _declare, _terminate, details=DETAILS)

@@ -73,4 +73,4 @@ ACTS = (
     Act("check", _CHECK, declare_nothing, with_brokers(_check), ignores=("--replication",)),
     Act("create", "create the missing topics", _declare_create, with_brokers(_create), details=_CREATE),
 )
-COMMAND = Command("topics", "check or create the Kafka topics", declare_nothing, details=DETAILS, acts=ACTS)
+COMMAND = Command("topics", declare_nothing, details=DETAILS, acts=ACTS)

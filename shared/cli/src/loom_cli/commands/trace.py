@@ -153,4 +153,4 @@ tool. There are no traces until services and workers run with `OTEL_EXPORTER_OTL
 A segment lasts from a start or resume to the next park or end. If it begins more than a minute after its park or its
 cause, it has a trace of its own.
 """
-COMMAND = Command("trace", "list the OpenTelemetry traces of an execution", declare_execution, _show, details=DETAILS)
+COMMAND = Command("trace", declare_execution, _show, details=DETAILS)

@@ -26,4 +26,4 @@ async def _unpin(args: Namespace, session: Session) -> Exit:
 
 
 DETAILS = "The command prints the pins that remain. The exit code is 6 if only other owners have pins."
-COMMAND = Command("unpin", "remove a pin", declare_owner, _unpin, details=DETAILS)
+COMMAND = Command("unpin", declare_owner, _unpin, details=DETAILS)

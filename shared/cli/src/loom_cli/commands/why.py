@@ -192,4 +192,4 @@ what deleted it, and the line `archive` shows where its copy is.
 The command asks timers at `LOOM_TIMERS_URL`, or else at the server's URL, which is right for `loom dev`. The table
 reports if timers can't be reached.
 """
-COMMAND = Command("why", "explain what an execution is waiting for", declare_execution, _why, details=DETAILS)
+COMMAND = Command("why", declare_execution, _why, details=DETAILS)

@@ -57,4 +57,4 @@ def _make_row(item: c.KnownWorkflow, now: Instant) -> tuple[str, ...]:
 
 
 DETAILS = "Arguments in brackets have a default. With --json you also get whole docstrings and JSON Schemas."
-COMMAND = Command("workflows", "list the workflows of workers, with their arguments", _declare, _list, details=DETAILS)
+COMMAND = Command("workflows", _declare, _list, details=DETAILS)

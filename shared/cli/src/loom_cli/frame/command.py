@@ -9,13 +9,15 @@ from contextlib import AbstractAsyncContextManager, asynccontextmanager
 from dataclasses import KW_ONLY, dataclass, replace
 from typing import TYPE_CHECKING
 
-from loom.embedding import is_database, read_data
+from loom.embedding import CONNECTIONS, is_database, read_data
 from loom.errors import Invalid
 from loom.kernel.text.commands import Commands
 from loom.stores.event_store import EventStore
 from loom.stores.timer_store import TimerRows
-from loom_cli.exits import DEFAULT_PORT, Exit
+from loom_cli.exits import Exit
+from loom_cli.frame.advice import DEFAULT_PORT
 from loom_cli.frame.output import Output
+from loom_cli.menu import SUMMARIES
 
 if TYPE_CHECKING:
     from loom_embedded.store import EmbeddedStore
@@ -42,13 +44,17 @@ class Command:
     """
 
     name: str
-    summary: str
     declare: Declare
     run: Run | None = None
     _: KW_ONLY
     details: str = ""
     service: str | None = "client"
     acts: tuple[Act, ...] = ()
+
+    @property
+    def summary(self) -> str:
+        """The command's line in the menu."""
+        return SUMMARIES[self.name]
 
     def choose_run(self, args: Namespace) -> Run:
         """Return the function of the act that the arguments name, or else the command's own."""
@@ -112,7 +118,7 @@ def embed(url: str, *, leads: bool) -> EmbeddedStore:
     from loom_embedded.store import EmbeddedStore
 
     try:
-        return EmbeddedStore.on(read_data(url), leads=leads, creates=leads)
+        return EmbeddedStore.on(read_data(url), leads=leads, creates=leads, connections=CONNECTIONS)
     except ValueError as error:
         raise Invalid(str(error)) from None
 

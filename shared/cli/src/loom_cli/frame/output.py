@@ -13,7 +13,7 @@ from typing import TYPE_CHECKING, Any, TextIO
 from loom.errors import LoomError
 from loom.kernel.model.raw_json import RawJson, encode
 from loom.kernel.text.commands import Commands
-from loom_cli.exits import advise, exit_of_error
+from loom_cli.frame.advice import advise, exit_of_error
 
 if TYPE_CHECKING:
     from rich.console import Console, RenderableType

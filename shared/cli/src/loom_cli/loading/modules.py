@@ -15,6 +15,8 @@ from importlib.util import find_spec, module_from_spec, spec_from_file_location
 from pathlib import Path
 from types import ModuleType
 
+import loom.client.http.pool  # noqa: F401 - before a user's file, such as attr.py, can hide a module that aiohttp needs
+
 _NOT_SEARCHED = re.compile(r"\..*|__main__|__pycache__|node_modules|conftest|tests?|test_.*|.*_test")
 _SIGN_OF_WORKFLOWS = re.compile(rb"async\s+def|workflow|loom", re.IGNORECASE)
 _DECORATOR = re.compile(rb"@(loom\.)?workflow\b")

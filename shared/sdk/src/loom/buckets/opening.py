@@ -9,6 +9,7 @@ from pathlib import Path
 from loom.buckets.folder import Folder
 from loom.buckets.port import Bucket
 from loom.buckets.settings import BUCKET, S3Settings, check_location, read_s3_settings
+from loom.extras import explain_missing
 from loom.variables import Variables
 
 VARIABLE = "LOOM_LARGE_VALUES"
@@ -25,8 +26,7 @@ def open_bucket(location: str, s3: S3Settings, timeout: timedelta | None = None)
     try:
         from loom.buckets.s3 import S3Bucket
     except ModuleNotFoundError as error:
-        message = f"a bucket of S3 needs {error.name}: install Loom again, with its extra `s3`"
-        raise ModuleNotFoundError(message, name=error.name) from None
+        raise ModuleNotFoundError(explain_missing(error, "a bucket of S3"), name=error.name) from None
     return S3Bucket(found["name"], found["prefix"].strip("/"), s3, timeout)
 
 

@@ -18,7 +18,7 @@ from loom.ids import DecimalString
 from loom.kernel.calls import StoredBytes
 from loom.kernel.model.raw_json import Encoder, Encoders, Members, RawJson, encode
 from loom.kernel.model.store_limits import Limits
-from loom.wire.members import NAMES, carried_in, fields_of, parts_of
+from loom.wire.members import carried_in, fields_of, list_names, parts_of
 from loom.wire.paths import Path
 from loom.wire.scanner import carry_payloads, scan
 from loom.wire.shapes import FAULTS_MAX, parse_request, parser_of
@@ -187,11 +187,11 @@ def read_call(
     if key is not None and path.has_key:
         pairs += f'"batch_id":{_quote(key)},'
     if credential is not None and path.credential_header:
-        pairs += f'"credential":{scan(credential.encode("latin-1"), limits)},'
+        pairs += f'"credential":{scan(credential.encode("latin-1"), limits, carried=frozenset())},'
         taken |= {"credential"}
     if path.has_bytes:
         return replace(_validate(path, pairs, '{"data":""}', limits), data=body)
-    text = scan(body, limits, taken, layout.carried) if body and layout.takes_body else "{}"
+    text = scan(body, limits, taken, carried=layout.carried) if body and layout.takes_body else "{}"
     return _validate(path, pairs, text, limits)
 
 
@@ -335,7 +335,7 @@ def _field_of(fault: dict[str, Any]) -> str:
     kept = [
         str(part)
         for depth, part in enumerate(loc)
-        if isinstance(part, int) or part in NAMES or (unknown and depth == len(loc) - 1)
+        if isinstance(part, int) or part in list_names() or (unknown and depth == len(loc) - 1)
     ]
     if kept == ["batch_id"]:
         return f"the header {KEY_HEADER}"

@@ -39,8 +39,11 @@ def dataclasses_within(hints: Iterable[Any]) -> Iterator[type[Any]]:
                 yield part
 
 
-NOUNS = frozenset(dataclasses_within(noun for path in PATHS for noun in (path.call, path.answer)))
-NAMES = frozenset(name for noun in NOUNS for name in fields_of(noun))
+@cache
+def list_names() -> frozenset[str]:
+    """Return the names of the fields in all calls and answers."""
+    nouns = dataclasses_within(noun for path in PATHS for noun in (path.call, path.answer))
+    return frozenset(name for noun in nouns for name in fields_of(noun))
 
 
 def is_carried(noun: Any, name: str) -> bool:
@@ -54,5 +57,3 @@ def _carried_in(noun: Any) -> frozenset[str]:
 
 carried_in: Callable[[Any], frozenset[str]] = cache(_carried_in)
 """The fields of a dataclass and its parts whose values Loom only carries. Elsewhere, the same name may be a text."""
-
-CARRIED = frozenset(name for noun in NOUNS for name in carried_in(noun))

@@ -19,7 +19,6 @@ from typing import Any, NoReturn
 
 from loom.errors import Invalid, TooLarge
 from loom.kernel.model.store_limits import Limits
-from loom.wire.members import CARRIED
 
 VALUE_BYTES = 12
 """A body may have one value that Loom reads for this many bytes of its limit. Parsed, a value takes far more."""
@@ -38,7 +37,7 @@ _GREATEST = 2**63 - 1
 _quote = json.encoder.encode_basestring
 
 
-def scan(body: bytes, limits: Limits, taken: frozenset[str] = frozenset(), carried: frozenset[str] = CARRIED) -> str:
+def scan(body: bytes, limits: Limits, taken: frozenset[str] = frozenset(), *, carried: frozenset[str]) -> str:
     """Return the JSON object in `body`, with the value of each `carried` field replaced by a string of its source.
 
     Raises TooLarge if it is nested too deeply or has too many values, before anything is parsed, and Invalid with the

@@ -8,7 +8,7 @@ from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass
 from functools import lru_cache
 from http.cookies import CookieError, SimpleCookie
-from typing import Any, TypeVar
+from typing import TYPE_CHECKING, Any, TypeVar
 
 from fastapi import APIRouter
 from fastapi.routing import APIRoute
@@ -24,11 +24,13 @@ from loom_servicekit.access.cookies import read_plain_cookies
 from loom_servicekit.access.judge import EVERYWHERE, Caller, is_judged_by_path, judge, judge_call
 from loom_servicekit.access.keys import PREFIX, KeyFile
 from loom_servicekit.access.settings import AccessSettings
-from loom_servicekit.access.tokens import Tokens
 from loom_servicekit.http.headers import read_header
 from loom_servicekit.http.origins import refuse_other_origins
 from loom_servicekit.http.problems import format_path
 from loom_servicekit.settings import SettingsError
+
+if TYPE_CHECKING:
+    from loom_servicekit.access.tokens import Tokens
 
 audit = logging.getLogger("loom.audit")
 
@@ -213,6 +215,8 @@ def open_gate(settings: AccessSettings) -> Gate | None:
         raise SettingsError(f"LOOM_ACCESS_KEYS: {error}") from None
     tokens = None
     if settings.jwks and settings.issuer and settings.audience:
+        from loom_servicekit.access.tokens import Tokens
+
         tokens = Tokens(settings.jwks, issuer=settings.issuer, audience=settings.audience)
     return Gate(keys, tokens, rate=settings.rate)
 

@@ -12,7 +12,8 @@ from typing import Any
 
 import jwt
 
-from loom.client.http.transport import Connections, NoResponse, Request
+from loom.client.http.pool import Connections
+from loom.client.http.transport import NoResponse, Request
 from loom_servicekit.access.judge import Allowance, Caller
 
 log = logging.getLogger(__name__)

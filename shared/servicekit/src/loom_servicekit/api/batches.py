@@ -46,7 +46,9 @@ def batch_route(dispatcher: Dispatcher) -> Route:
     async def act(requests: Sequence[Request], batch: Request) -> Response:
         return _Responses(dispatcher, requests)
 
-    return Route(method="POST", template=BATCH_PATH, need=Need(None), read=_read_batch, act=act, operation=_OPERATION)
+    return Route(
+        method="POST", template=BATCH_PATH, need=Need(None), read=_read_batch, act=act, describe=_OPERATION.copy
+    )
 
 
 def _read_batch(batch: Request) -> list[Request]:
@@ -134,15 +136,16 @@ def _line_of(number: int, request: Request, response: Response) -> BatchedRespon
 
 # --- OpenAPI ----------------------------------------------------------------------------------------------------------
 
-_, _DEFINITIONS = TypeAdapter.json_schemas(
-    [(model.__name__, "validation", TypeAdapter(model)) for model in (CallBatch, BatchedCall, BatchedResponse)],
-    ref_template="#/components/schemas/{model}",
-    schema_generator=WithDocstrings,
-)
-_DEFINITIONS["$defs"]["CallBatch"]["properties"]["calls"] |= {"minItems": 1, "maxItems": BATCH_CALLS}
 
-SCHEMAS: dict[str, Any] = {name: describe_members(name, each) for name, each in _DEFINITIONS["$defs"].items()}
-"""The OpenAPI components of the route. Bodies and paths are longer than the names that other schemas describe."""
+def build_schemas() -> dict[str, Any]:
+    """Return the route's OpenAPI components. Bodies and paths are longer than the names that other schemas describe."""
+    _, definitions = TypeAdapter.json_schemas(
+        [(model.__name__, "validation", TypeAdapter(model)) for model in (CallBatch, BatchedCall, BatchedResponse)],
+        ref_template="#/components/schemas/{model}",
+        schema_generator=WithDocstrings,
+    )
+    definitions["$defs"]["CallBatch"]["properties"]["calls"] |= {"minItems": 1, "maxItems": BATCH_CALLS}
+    return {name: describe_members(name, each) for name, each in definitions["$defs"].items()}
 
 
 def _refer_to(model: type[object]) -> dict[str, object]:

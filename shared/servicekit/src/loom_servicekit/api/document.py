@@ -37,15 +37,16 @@ def build_document(own: Part, routes: Iterable[Route], schemas: Part) -> dict[st
     """Return FastAPI's `own` document with the dispatcher's routes and these schemas."""
     operations = [(path, method, each) for path, methods in own["paths"].items() for method, each in methods.items()]
     operations += [
-        (route.template, route.method.lower(), {**route.operation, **route.need.describe()})
+        (route.template, route.method.lower(), {**route.describe(), **route.need.describe()})
         for route in routes
-        if route.operation is not None
+        if route.describe is not None
     ]
     paths: dict[str, dict[str, Any]] = {}
     for path, method, operation in sorted(operations, key=lambda entry: _rank(entry[2])):
         paths.setdefault(path, {})[method] = _add_example(operation)
     used = {tag for _, _, operation in operations for tag in operation.get("tags", ())}
-    schemas = {**own.get("components", {}).get("schemas", {}), "Problem": PROBLEM, **batches.SCHEMAS, **schemas}
+    own_schemas = own.get("components", {}).get("schemas", {})
+    schemas = {**own_schemas, "Problem": PROBLEM, **batches.build_schemas(), **schemas}
     return {
         "openapi": own["openapi"],
         "info": {**own["info"], "description": INTRODUCTION},

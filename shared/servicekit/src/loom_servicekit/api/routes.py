@@ -82,7 +82,8 @@ class Route:
       access to all namespaces in the call.
     - `act` carries the call out. Its answer is sent as JSON, StoredBytes as a file, and a Response, such as a stream,
       as it is.
-    - `operation` describes the route in OpenAPI. With None, the document leaves it out.
+    - `describe` returns the route's operation in OpenAPI. Schemas are slow to make, so it only runs when somebody reads
+      the document. With None, the document leaves the route out.
     """
 
     method: str
@@ -91,7 +92,7 @@ class Route:
     read: Callable[[Request], Any] = lambda request: None
     act: Act
     status: int = 200
-    operation: Mapping[str, Any] | None
+    describe: Callable[[], Mapping[str, Any]] | None
 
 
 def route_of(path: Path, act: Act, *, tag: str, limits: Limits = LIMITS) -> Route:
@@ -103,7 +104,7 @@ def route_of(path: Path, act: Act, *, tag: str, limits: Limits = LIMITS) -> Rout
         read=partial(_read_call, path, limits),
         act=act,
         status=path.status,
-        operation={"tags": [tag], **operation(path, limits)},
+        describe=lambda: {"tags": [tag], **operation(path, limits)},
     )
 
 

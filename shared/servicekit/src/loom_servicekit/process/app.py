@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import AsyncIterator, Sequence
 from contextlib import asynccontextmanager
+from functools import cache
 from importlib.metadata import version
 from typing import TYPE_CHECKING, Any
 
@@ -132,8 +133,9 @@ def _describe_api(app: FastAPI, routes: Sequence[Route], services: Sequence[Serv
     """Add the dispatcher's routes to the OpenAPI document of FastAPI's own."""
     generate = app.openapi
 
+    @cache
     def openapi() -> dict[str, Any]:
-        schemas = {name: schema for service in services for name, schema in service.schemas.items()}
+        schemas = {name: schema for service in services for name, schema in service.build_schemas().items()}
         return build_document(generate(), routes, schemas)
 
     app.openapi = openapi  # type: ignore[method-assign]

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from contextlib import suppress
 from dataclasses import replace
-from typing import get_args
+from typing import Any, get_args
 
 from starlette.responses import Response
 
@@ -73,10 +73,14 @@ def report_outages(route: Route) -> Route:
     return replace(route, act=act) if route.template == UPDATES.full_template else route
 
 
+def describe_messages() -> dict[str, Any]:
+    """Return the schema of each message, to which `SCHEMAS` refers."""
+    return {message.__name__: schema_of(message) for message in _MESSAGES}
+
+
 _DATA = {**{m.type_of(message): message.__name__ for message in _MESSAGES}, "end": "Result", "problem": "Problem"}
 
 SCHEMAS = {
-    **{message.__name__: schema_of(message) for message in _MESSAGES},
     "Update": {
         "type": "object",
         "description": "A server-sent event in the stream of updates.",

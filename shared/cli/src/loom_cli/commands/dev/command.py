@@ -20,7 +20,8 @@ from loom.errors import Contended
 from loom.kernel.text.commands import quote
 from loom_cli.commands.dev.workers import DevWorkers
 from loom_cli.commands.services import PORTS
-from loom_cli.exits import DEFAULT_PORT, Exit
+from loom_cli.exits import Exit
+from loom_cli.frame.advice import DEFAULT_PORT
 from loom_cli.frame.arguments import declare_log_level, start_logging
 from loom_cli.frame.command import DEFAULT_URL, Command, Session, point_at
 from loom_cli.frame.output import FieldsBlock, Output
@@ -228,4 +229,4 @@ The services read their settings from the environment, such as `LOOM_KEEP_COMPLE
 With --postgres, the command migrates that database first, and the services connect as its owner. Only one process can
 serve it.
 """
-COMMAND = Command("dev", "run all Loom services in one process", _declare, _dev, service=None, details=DETAILS)
+COMMAND = Command("dev", _declare, _dev, service=None, details=DETAILS)

@@ -13,7 +13,8 @@ from loom.clock import SystemClock
 from loom.errors import LoomError, StoreUnavailable
 from loom.kernel.text.commands import Commands
 from loom.stores.event_store import EventStore
-from loom_cli.exits import CHECK_URL, Exit, is_server_absent
+from loom_cli.exits import Exit
+from loom_cli.frame.advice import CHECK_URL, is_server_absent
 from loom_cli.frame.arguments import declare_server
 from loom_cli.frame.command import Command, Session
 from loom_cli.frame.output import TableBlock
@@ -127,4 +128,4 @@ intervals and 30 seconds.
 The exit code is 1 if something is wrong, but not for a warning. It is 7 if the event store can't be reached. The
 database, the brokers and the collector are checked even then.
 """
-COMMAND = Command("doctor", "check a running installation and suggest fixes", _declare, _doctor, details=DETAILS)
+COMMAND = Command("doctor", _declare, _doctor, details=DETAILS)

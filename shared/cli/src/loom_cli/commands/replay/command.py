@@ -147,4 +147,4 @@ def _suggest(args: Namespace, report: Report, output: Output) -> None:
 DETAILS = """
 No step runs, and only --move writes. The exit code is 1 if an execution differs, hangs, wasn't checked or wasn't moved.
 """
-COMMAND = Command("replay", "check new code against all open executions", _declare, _replay, details=DETAILS)
+COMMAND = Command("replay", _declare, _replay, details=DETAILS)

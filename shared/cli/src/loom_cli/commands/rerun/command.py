@@ -166,4 +166,4 @@ DETAILS = """The execution may also be cancelled, blocked or completed. Without 
 
 The new run keeps the work that has completed, and failed children go on from their own logs. If a result may depend on
 the failure, the new run blocks until you answer with --keep or --repeat. Behind --from, it repeats without asking."""
-COMMAND = Command("rerun", "run a failed execution again, from the step that failed", _declare, _rerun, details=DETAILS)
+COMMAND = Command("rerun", _declare, _rerun, details=DETAILS)

@@ -195,4 +195,4 @@ ACTS = (
     Act("clean", "delete the old rows that a settled claim has left", _declare_clean, _clean, details=_CLEAN),
     Act("set-url", "change the URL of a shard's event store", _declare_set_url, _set_url),
 )
-COMMAND = Command("shard", "spread namespaces over several Postgres servers", _declare, acts=ACTS)
+COMMAND = Command("shard", _declare, acts=ACTS)

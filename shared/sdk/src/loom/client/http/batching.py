@@ -12,7 +12,8 @@ from weakref import WeakKeyDictionary
 import aiohttp
 from pydantic import TypeAdapter, ValidationError
 
-from loom.client.http.transport import Connections, HungUp, NoResponse, Request, Response, read_response
+from loom.client.http.pool import Connections, read_response
+from loom.client.http.transport import HungUp, NoResponse, Request, Response
 from loom.kernel.model.raw_json import encode
 from loom.wire.batches import BATCH_CALLS, BATCH_PATH, BatchedCall, BatchedResponse, CallBatch
 from loom.wire.codec import SHARD_HEADER, VIA_HEADER

@@ -10,10 +10,9 @@ from typing import Any, Self, TypeVar
 from urllib.parse import urlsplit
 
 from loom import tracing
-from loom.client.http.batching import BatchingTransport, read_lines
 from loom.client.http.keys import ApiKey
 from loom.client.http.proxies import explain_status
-from loom.client.http.transport import Connections, HungUp, NoResponse, Request, Transport, Unreachable
+from loom.client.http.transport import HungUp, NoResponse, Request, Transport, Unreachable
 from loom.errors import ERRORS, Busy, Invalid, LoomError, RateLimited, StoreUnavailable, TooLarge
 from loom.kernel.calls import (
     END,
@@ -65,6 +64,9 @@ class HttpClient:
         attempts: int = ATTEMPTS,
         own_shard: bool | str = False,
     ) -> None:
+        from loom.client.http.batching import BatchingTransport
+        from loom.client.http.pool import Connections
+
         self._url = url.rstrip("/")
         self._server = urlsplit(url).netloc.rpartition("@")[2]  # without credentials, for messages
         self._connections = Connections()
@@ -102,6 +104,8 @@ class HttpClient:
 
         Raises the errors of a `Transport`.
         """
+        from loom.client.http.batching import read_lines
+
         request = self._make_request(path.method, url_of(path, call), body_of(path, call), {}, call.wait_ms)
         async with self._connections.open(request) as response:
             if response.status == 200:

@@ -1,22 +1,10 @@
-"""HTTP requests and responses over pooled connections."""
+"""HTTP requests and responses, and the ways in which a response can be lost."""
 
 from __future__ import annotations
 
-import asyncio
-import os
-from collections.abc import AsyncIterator, Mapping
-from contextlib import asynccontextmanager
+from collections.abc import Mapping
 from dataclasses import dataclass, field
-from io import BytesIO
-from typing import Any, Protocol, Self
-
-import aiohttp
-from yarl import URL
-
-CONNECT_S = 2.0
-IDLE_S = 5.0  # less than any service keeps an idle connection, so that requests rarely meet a closing one
-WHOLE_BYTES = 1 << 20  # longer bodies are sent in pieces, or aiohttp warns
-CONNECTIONS = 256  # for requests that the service doesn't hold; `Polls` limits the others
+from typing import Protocol
 
 
 @dataclass(slots=True, kw_only=True)
@@ -24,7 +12,7 @@ class Request:
     """An HTTP request. `url` is percent-encoded. `timeout_s` includes connecting and reading the whole response.
 
     `may_share`: it may travel with others, see `BatchingTransport`. `is_held`: the service may hold it open, so it
-    doesn't count towards `CONNECTIONS`.
+    doesn't count towards `pool.CONNECTIONS`.
     """
 
     method: str
@@ -68,99 +56,3 @@ class Transport(Protocol):
         """Return the response. Raises NoResponse, and ValueError for a request that HTTP can't carry."""
 
     async def close(self) -> None: ...
-
-
-class Connections:
-    """Sends requests over the network. Follows no redirects, keeps no cookies and ignores proxy variables.
-
-    Each event loop has connections of its own, so the same client works in every loop, and after a fork.
-    """
-
-    def __init__(self) -> None:
-        self._sessions: dict[asyncio.AbstractEventLoop, dict[bool, aiohttp.ClientSession]] = {}  # then by `is_held`
-
-    async def send(self, request: Request) -> Response:
-        """Send the request once. aiohttp repeats an idempotent method if a pooled connection turns out to be closed."""
-        async with self.open(request) as response:
-            return await read_response(response)
-
-    @asynccontextmanager
-    async def open(self, request: Request) -> AsyncIterator[aiohttp.ClientResponse]:
-        """Send the request once, and yield the response to read. Raises the errors of `send`."""
-        timeout = aiohttp.ClientTimeout(total=request.timeout_s, sock_connect=CONNECT_S)
-        url = URL(request.url, encoded=True)
-        body = BytesIO(request.body) if request.body and len(request.body) > WHOLE_BYTES else request.body
-        sessions = self._sessions.get(asyncio.get_running_loop()) or await self._open_sessions()
-        try:
-            async with sessions[request.is_held].request(
-                request.method, url, data=body, headers=request.headers, timeout=timeout, allow_redirects=False
-            ) as response:
-                yield response
-        except (aiohttp.InvalidURL, aiohttp.NonHttpUrlClientError) as error:
-            raise ValueError(f"{request.url} is not a valid server URL") from error
-        except aiohttp.ClientSSLError as error:
-            raise HandshakeFailed(_why_no_tls(error)) from error
-        except (aiohttp.ClientConnectorError, aiohttp.ConnectionTimeoutError) as error:
-            raise Unreachable(_why_unreachable(error)) from error
-        except (aiohttp.ServerDisconnectedError, aiohttp.ClientOSError) as error:
-            raise HungUp(str(error)) from error
-        except (aiohttp.ClientError, TimeoutError) as error:
-            raise NoResponse(str(error) or f"no response within {request.timeout_s:g} s") from error
-
-    async def _open_sessions(self) -> dict[bool, aiohttp.ClientSession]:
-        sessions = self._sessions[asyncio.get_running_loop()] = {
-            is_held: aiohttp.ClientSession(
-                connector=_Connector(limit=limit, keepalive_timeout=IDLE_S), cookie_jar=aiohttp.DummyCookieJar()
-            )
-            for is_held, limit in ((False, CONNECTIONS), (True, 0))
-        }
-        for loop in [loop for loop in list(self._sessions) if loop.is_closed()]:
-            for old in self._sessions.pop(loop, {}).values():
-                await old.close()
-        return sessions
-
-    async def close(self) -> None:
-        """Close the connections of the running loop."""
-        for session in self._sessions.get(asyncio.get_running_loop(), {}).values():
-            await session.close()
-
-    async def __aenter__(self) -> Self:
-        return self
-
-    async def __aexit__(self, *exc: object) -> None:
-        await self.close()
-
-
-async def read_response(response: aiohttp.ClientResponse) -> Response:
-    """Read the whole response."""
-    return Response(response.status, await response.read(), response.headers.get("Server", ""))
-
-
-class _Connector(aiohttp.TCPConnector):
-    """Connections that only the process closes that opened them.
-
-    A forked process has them, too. If it closed them, the parent's event loop would no longer notice their responses,
-    because both share one epoll instance.
-    """
-
-    def __init__(self, *, limit: int, keepalive_timeout: float) -> None:
-        self._process = os.getpid()
-        super().__init__(limit=limit, keepalive_timeout=keepalive_timeout)
-
-    def __del__(self, *args: Any) -> None:
-        if self._process == os.getpid():
-            super().__del__(*args)
-
-
-def _why_no_tls(error: aiohttp.ClientSSLError) -> str:
-    if isinstance(error, aiohttp.ClientConnectorCertificateError):  # it has no `os_error` in aiohttp 3.13.0
-        fix = "set SSL_CERT_FILE to a file with its CA's certificate, and check its host name and expiry date"
-        return f"its certificate isn't trusted ({error.certificate_error}): {fix}"
-    fix = "if this port has no TLS, use http:// in the URL; otherwise check the server's TLS settings"
-    return f"the TLS handshake failed ({error.strerror}): {fix}"
-
-
-def _why_unreachable(error: aiohttp.ClientConnectorError | aiohttp.ConnectionTimeoutError) -> str:
-    if isinstance(error, aiohttp.ClientConnectorError):
-        return error.strerror or type(error.os_error).__name__
-    return f"no connection within {CONNECT_S:g} s"

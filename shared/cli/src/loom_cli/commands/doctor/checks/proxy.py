@@ -6,8 +6,9 @@ import asyncio
 from urllib.parse import urlsplit
 
 from loom.client.http.keys import ApiKey
+from loom.client.http.pool import Connections
 from loom.client.http.proxies import BODY_ADVICE, TIMEOUT_ADVICE
-from loom.client.http.transport import Connections, NoResponse, Request, Response
+from loom.client.http.transport import NoResponse, Request, Response
 from loom.kernel.model.store_limits import Limits
 from loom_cli.commands.doctor.checks.findings import Finding, ok, wrong
 from loom_event_store.polls.long_polls import HELD_S

@@ -1,0 +1,70 @@
+"""A process imports only what it uses, because imports are most of the time that its start takes."""
+
+import json
+import subprocess
+import sys
+
+import pytest
+
+from tests.fixtures.cli.processes import PATIENCE_S, environ
+
+LIST_MODULES = (
+    "import atexit, json, sys; atexit.register(lambda: print(json.dumps(list(sys.modules)), file=sys.stderr))\n"
+)
+COMMAND = "from loom_cli.__main__ import main; main({!r})"
+WORKFLOW = """
+import loom
+
+@loom.workflow
+async def hello(ctx: loom.Context, name: str) -> str:
+    return name
+"""
+LIBRARY = """
+import asyncio, loom, pydantic
+
+async def main():
+    async with loom.embedded("data"):
+        pass
+
+del pydantic.TypeAdapter.json_schema, pydantic.TypeAdapter.json_schemas
+asyncio.run(main())
+"""
+OF_SERVERS = {"aiokafka", "grpc", "obstore", "opentelemetry.exporter", "opentelemetry.sdk", "prometheus_client"}
+OF_THE_LIBRARY = {"asyncpg", "fastapi", "jwt", "loom_embedded", "loom_event_store", "uvicorn"}
+
+
+def run_python(program, folder):
+    """Run a program in a new process."""
+    command = [sys.executable, "-c", program]
+    return subprocess.run(command, cwd=folder, env=environ(), capture_output=True, text=True, timeout=PATIENCE_S)
+
+
+@pytest.mark.parametrize(
+    ("program", "own_max", "unused"),
+    [
+        pytest.param(COMMAND.format(["--help"]), 4, {"loom", "asyncio"}, id="help"),
+        pytest.param(WORKFLOW, 380, {"aiohttp", "loom_cli", *OF_THE_LIBRARY}, id="workflow"),
+        pytest.param(COMMAND.format(["list", "-h"]), 400, {"loom_cli.commands.show", *OF_THE_LIBRARY}, id="command"),
+        pytest.param(LIBRARY, 800, {"jwt", "loom_cli"}, id="library"),
+    ],
+)
+def test_start_imports_only_what_it_uses(program, own_max, unused, tmp_path):
+    """The number of Loom's own modules has a bound, too. The library opens without making a JSON Schema."""
+    done = run_python(LIST_MODULES + program, tmp_path)
+    modules = set(json.loads(done.stderr.splitlines()[-1]))
+
+    assert done.returncode == 0, done.stderr
+    assert modules & (unused | OF_SERVERS) == set()
+    assert len([name for name in modules if name.startswith("loom")]) <= own_max
+
+
+def test_file_of_a_project_hides_no_module_that_a_command_imports_late(tmp_path):
+    """The project's folder is searched first, and aiohttp needs a package called attr."""
+    project = tmp_path / "project"
+    project.mkdir()
+    (project / "attr.py").touch()
+    (project / "hello.py").write_text(WORKFLOW)
+
+    done = run_python(COMMAND.format(["start", "project/hello.py", "x", "--url", "http://127.0.0.1:1"]), tmp_path)
+
+    assert "127.0.0.1:1 can't be reached" in done.stderr
