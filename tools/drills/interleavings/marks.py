@@ -37,7 +37,7 @@ $$;
 # An IF leaves FOUND as the statement before it set it; a PERFORM would not.
 _STOP = "IF event_store.mark() THEN NULL; END IF;"
 _BODY = re.compile(r"(LANGUAGE plpgsql.*?AS \$\$)(.*?)(\$\$;)", re.DOTALL)
-_SQL_BODY = re.compile(r"(LANGUAGE sql.*?AS \$\$)(.*?)(\$\$;?)", re.DOTALL)
+_SQL_BODY = re.compile(r"(LANGUAGE sql[^;]*?AS \$\$)(.*?)(\$\$;?)", re.DOTALL)
 _STATEMENT = re.compile(
     r"(?:^|(?<=;)|(?<=\bTHEN)|(?<=\bELSE)|(?<=\bLOOP)|(?<=\bBEGIN))(\s*)"
     r"(?=(UPDATE|INSERT|DELETE|SELECT|PERFORM|WITH|RETURN QUERY|FOR \w+ IN"
