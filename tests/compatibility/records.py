@@ -1,6 +1,7 @@
 """The records of releases, which `make record-release` writes. Each is a folder named by a date and a commit.
 
-A record has the release's public surface, and the data of a scene as the release left it when it was killed.
+A record has the release's public surface, and the data of the scenes as the release left it when it was killed.
+From 0.3.0 on, it also has the databases of two shards, and open logs of agents.
 """
 
 from __future__ import annotations

@@ -12,22 +12,27 @@ from contextlib import AsyncExitStack, closing, contextmanager
 from dataclasses import dataclass
 from pathlib import Path
 
+import asyncpg
 import pytest
 
 from loom.client.event_store import HttpEventStore
 from loom.kernel.calls import AuditStore
-from tests.compatibility import records
+from loom_embedded.schemas import SCHEMAS
+from loom_servicekit.database.migrations import migrate
 from tests.compatibility.dumps.keeping import restored_database
+from tests.compatibility.records import RECORDS
+from tests.compatibility.scene import shards
 from tests.compatibility.scene.comparing import compare
 from tests.compatibility.scene.place import SETTINGS, Place, service_of
 from tests.compatibility.scene.scenes import finish, list_staged
 from tests.fixtures.audits import list_findings
-from tests.fixtures.cli.processes import loom_dev
-from tests.fixtures.postgres import Postgres
+from tests.fixtures.cli.processes import loom_dev, running_shards
+from tests.fixtures.postgres import Postgres, free_port
+from tests.fixtures.shards import fetch, run_loom
 from tools.drills.upgrade.releases import extract_all
 
-RECORDS = [record for record in records.RECORDS if (record / "sqlite.tar.xz").exists()]
-SCENES = ("scene", "scene-features")
+SCENES = ("scene", "scene-features", "scene-effects")
+"""Each of the first three releases has added one."""
 FIRST, *LATER = RECORDS
 """The first record is older than the scene of features, and its store doesn't know its server."""
 SAME_SERVER = """
@@ -38,7 +43,7 @@ UPDATE event_store.store SET system_identifier = event_store.system_identifier()
 
 @dataclass(frozen=True)
 class Data:
-    """The data of a release: files in `folder`, or a `database` on `server`. `application`: the outbox's database."""
+    """The data of a release: files in `folder`, or a `database` on `server`. `application`: a database of steps."""
 
     folder: Path
     server: Postgres
@@ -75,11 +80,11 @@ def compare_all(places, namespaces, is_compared):
     return [line for place in places if place.namespace in namespaces for line in compare(place, is_compared)]
 
 
-def each_store(*records: Path):
+def each_store(*records: Path, stores=("sqlite", "postgres")):
     """Run a test with the data of these records, on SQLite and on Postgres."""
     return pytest.mark.parametrize(
         "data",
-        [record / f"{store}.tar.xz" for record in records for store in ("sqlite", "postgres")],
+        [record / f"{store}.tar.xz" for record in records for store in stores],
         ids=lambda path: f"{path.parent.name}-{path.name.partition('.')[0]}",
         indirect=True,
     )
@@ -113,7 +118,7 @@ async def test_data_audits_clean(data: Data) -> None:
     """I8: the audit only finds the head that a scene has damaged, so it pins nothing else after an upgrade."""
     with data.served("--only", "event-store") as (place, *others):
         async with HttpEventStore(place.url) as store:
-            assert [finding.name for finding in await list_findings(store)] == ["damaged"] * len(others)
+            assert [finding.name for finding in await list_findings(store)] == (["damaged"] if others else [])
             assert (await store.ask(AuditStore())).executions > 20
 
 
@@ -128,7 +133,7 @@ async def test_lost_checkpoints_are_noticed(data: Data) -> None:
     assert unfinished == ["scene: in-step: expected ['before', True, 'after'], got ['before', False, 'after']"]
 
 
-@each_store(LATER[-1])
+@each_store(LATER[0])
 async def test_lost_firings_are_noticed(data: Data) -> None:
     """Negative control: the comparison misses the firings, and so does the check of the backfill."""
     await data.lose("firings")
@@ -139,14 +144,57 @@ async def test_lost_firings_are_noticed(data: Data) -> None:
     assert [line.split(": ")[1] for line in unfinished] == ["the firings of the backfill"]
 
 
+@each_store(LATER[1], stores=["sqlite"])
+async def test_lost_reservations_and_receipts_are_noticed(data: Data) -> None:
+    """Negative control: the comparison misses a reservation. Without its receipt, an effect happens twice."""
+    await data.lose("reservations")
+    await data.server.execute("DELETE FROM loom_receipts", data.application)
+
+    changed, unfinished = await data.upgrade("scene-effects")
+
+    assert {line.split(":")[0] for line in changed} == {"/v1/namespaces/scene-effects/budgets"}
+    assert [line.split(": ")[1] for line in unfinished] == ["receipt", "the effects of receipt"]
+
+
+@pytest.mark.parametrize("record", LATER[1:], ids=lambda record: record.name)
+async def test_shards_keep_their_namespaces(record: Path, postgres: Postgres, tmp_path: Path) -> None:
+    """Each execution finishes on its own shard, and the fence of `main` still refuses a placed namespace."""
+    with tarfile.open(record / "shards.tar.xz") as packed:
+        extract_all(packed, tmp_path)
+    urls = {shard: f"http://127.0.0.1:{free_port()}" for shard in ("main", "east")}
+    async with AsyncExitStack() as stack:
+        databases = {}
+        for shard in urls:
+            name = await stack.enter_async_context(restored_database(postgres, tmp_path / f"{shard}.sql"))
+            databases[shard] = postgres.database_url(name)
+            await postgres.execute(SAME_SERVER, name)
+            await migrate(databases[shard], SCHEMAS)
+        for shard, url in urls.items():
+            named = [f"--database={each}" for each in databases.values()]
+            assert (await run_loom("shard", "set-url", "--shard", shard, "--url", url, *named))[0] == 0
+
+        places = shards.list_places(tmp_path, urls, databases["main"])
+        with running_shards(tmp_path, databases, urls):
+            changed = [line for place in places for line in compare(place)]
+            unfinished = await shards.finish(places)
+
+        heads = "SELECT namespace FROM event_store.heads"
+        found = [(namespace, shard) for shard, url in databases.items() for namespace in await fetch(url, heads)]
+        assert (changed, unfinished, sorted(found)) == ([], [], sorted(shards.SHARDS.items()))
+        with pytest.raises(asyncpg.PostgresError, match="placed"):
+            await fetch(databases["main"], "UPDATE event_store.heads SET namespace = 'placed'")
+
+
 @pytest.mark.parametrize("record", RECORDS, ids=lambda record: record.name)
 def test_record_has_its_scenes_and_no_path_of_a_machine(record: Path) -> None:
     """Tracebacks name files, which must be those in the recorder's own folder."""
+    for path in record.glob("*.tar.xz"):
+        assert re.findall(rb"/(?:home|root|Users)/\w|site-packages", lzma.decompress(path.read_bytes())) == []
     for path in (record / "sqlite.tar.xz", record / "postgres.tar.xz"):
         with tarfile.open(path) as packed:
             scenes = {name.removesuffix(".json") for name in packed.getnames()} & set(SCENES)
         files = re.findall(rb'File \\*"(/[^"\\]{10})', lzma.decompress(path.read_bytes()))
 
-        assert scenes == ({"scene"} if record == FIRST else set(SCENES))
+        assert scenes == set(SCENES[: RECORDS.index(record) + 1])
         assert files
         assert [file for file in files if not file.startswith(b"/tmp/loom-")] == []

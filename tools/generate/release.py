@@ -3,19 +3,23 @@
 from __future__ import annotations
 
 import asyncio
+import json
 import os
 import shutil
 import sys
 import tarfile
 from argparse import ArgumentParser
 from concurrent.futures import ThreadPoolExecutor
+from functools import partial
 from pathlib import Path
 
 from tests.compatibility.dumps.keeping import pg_dump
 from tests.compatibility.records import FOLDER
+from tests.compatibility.scene.effects.ledger import BUCKET
 from tests.compatibility.scene.place import SETTINGS, Place
-from tests.fixtures.cli.processes import loom_dev
-from tests.fixtures.postgres import Postgres, running_postgres
+from tests.fixtures.cli.processes import loom_dev, running_shards
+from tests.fixtures.postgres import Postgres, free_port, running_postgres
+from tools.drills.failover.standby import streaming_pair
 from tools.drills.upgrade.clocks import SOON_S, shift_clock
 from tools.drills.upgrade.releases import NoRelease, Release, extract_release
 
@@ -24,6 +28,13 @@ WORK = Path("/tmp/loom-record")
 PAST = "-5y"
 """The clock of the release and of Postgres. Timers that are due soon can't fire while the scene is staged, and are
 overdue in every test. So the tests also behave on the first day as they will in years."""
+PACKED = {
+    "sqlite": (".loom", "*.sql", "*.json", "archive", BUCKET),
+    "postgres": ("*.sql", "*.json", "archive", BUCKET),
+    "shards": ("*.sql", "*.json"),
+    "agents": ("*",),
+}
+"""The archives of a record, each with the files that it takes from the folder of its name."""
 
 
 def main() -> int:
@@ -48,9 +59,11 @@ def main() -> int:
 
 def record(release: Release, folder: Path) -> None:
     """Write the record to `folder`/record."""
-    for name in ("record", "sqlite", "postgres"):
+    for name in ("record", *PACKED):
         (folder / name).mkdir()
     release.run("-m", "tests.compatibility.surface.parts", str(folder / "record"))
+    stage_agents(release, folder / "agents")
+    stage_shards(release, folder / "shards")
     os.environ.update(shift_clock(PAST))
     with running_postgres() as server:
         database = asyncio.run(server.create_database())
@@ -58,11 +71,10 @@ def record(release: Release, folder: Path) -> None:
         with ThreadPoolExecutor() as threads:
             list(threads.map(lambda store: stage(release, folder / store, server, urls[store]), urls))
         (folder / "postgres/dump.sql").write_text(pg_dump(server, database), "utf-8")
-    for store, data in (("sqlite", ".loom"), ("postgres", "dump.sql")):
-        notes = sorted(path.name for path in (folder / store).glob("*.json"))
-        with tarfile.open(folder / "record" / f"{store}.tar.xz", "w:xz") as packed:
-            for name in (data, "application.sql", "archive", *notes):
-                packed.add(folder / store / name, name)
+    for name, patterns in PACKED.items():
+        with tarfile.open(folder / "record" / f"{name}.tar.xz", "w:xz") as packed:
+            for path in sorted({path for pattern in patterns for path in (folder / name).glob(pattern)}):
+                packed.add(path, path.name)
 
 
 def stage(release: Release, folder: Path, server: Postgres, store_url: str | None) -> None:
@@ -73,6 +85,31 @@ def stage(release: Release, folder: Path, server: Postgres, store_url: str | Non
     with loom_dev(folder, "--port", "0", *words, PYTHONPATH=release.python_path, **SETTINGS) as (_, announced):
         release.stage(Place(folder=folder, url=announced["url"], **databases), SOON_S)
     (folder / "application.sql").write_text(pg_dump(server, application), "utf-8")
+
+
+def stage_agents(release: Release, folder: Path) -> None:
+    """Leave agents open on the release's `loom dev`, and kill it."""
+    with loom_dev(folder, PYTHONPATH=release.python_path, **shift_clock(PAST)) as (_, announced):
+        release.run("-m", "tests.long.agents.open_logs", announced["url"], str(folder))
+
+
+def stage_shards(release: Release, folder: Path) -> None:
+    """Split a database and place a namespace with the release's commands. Stage the scene of shards, and dump both."""
+    with streaming_pair() as pair:
+        servers, database = {"main": pair.primary, "east": pair.standby}, asyncio.run(pair.primary.create_database())
+        databases = {shard: server.database_url(database) for shard, server in servers.items()}
+        urls = {shard: f"http://127.0.0.1:{free_port()}" for shard in servers}
+        main, east = databases.values()
+        run = partial(release.run, "-m", "loom_cli")
+        run("migrate", "--database", main)
+        asyncio.run(pair.await_shipped())
+        split = ("--to", "east", "--url", urls["east"], "--main-url", urls["main"], "--no-check", "--yes")
+        run("shard", "split", "moved", *split, "--database", main, "--standby", east)
+        run("shard", "place", "placed", "--to", "east", "--database", main, "--database", east)
+        with running_shards(folder, databases, urls, PYTHONPATH=release.python_path):
+            release.run("-m", "tests.compatibility.scene.shards", str(folder), json.dumps(urls), main)
+        for shard, server in servers.items():
+            (folder / f"{shard}.sql").write_text(pg_dump(server, database), "utf-8")
 
 
 if __name__ == "__main__":

@@ -41,5 +41,5 @@ image: $(DEV)
 	@$(call install,$(IMAGES) --missing $(ARGS))
 	@$(IMAGES) $(ARGS)
 
-record-release: $(DEV) .postgres .faketime
+record-release: $(AGENTS) .postgres .faketime
 	@$(BIN)/python -m tools.generate.release $(ARGS)

@@ -43,7 +43,7 @@ class Place:
     """`url` is that of the event store. `loom dev` serves timers and retention there, too.
 
     `store_database`: the URL of the event store's database, or None for the SQLite file in `folder`.
-    `application_database`: the URL of the Postgres database that has the table of `loom.Outbox`.
+    `application_database`: the URL of the Postgres database that has the outbox, receipts and effects.
     """
 
     folder: Path
@@ -106,7 +106,7 @@ class Place:
         return loom.Client(self.url, namespace=self.namespace, codec=codec)
 
     @contextmanager
-    def running_worker(self, workflows: ModuleType, side: str, *flags: str) -> Iterator[None]:
+    def running_worker(self, workflows: ModuleType, side: str, *flags: str, **variables: str) -> Iterator[None]:
         """Run a worker of the Loom that this process imports, and kill it at the end. `flags` may name `{program}`.
 
         It runs a copy of the program, so that recorded tracebacks don't name the folder of the repository.
@@ -120,7 +120,7 @@ class Place:
             (self.folder / f"{self.namespace}-{side}.txt").open("ab") as log,
             subprocess.Popen(
                 [sys.executable, "-m", "loom_cli", *words],
-                env={**os.environ, "SCENE_SIDE": side},
+                env={**os.environ, "SCENE_SIDE": side, **variables},
                 stdout=log,
                 stderr=log,
             ) as worker,
@@ -140,7 +140,7 @@ class Place:
         self.notes.write_text(json.dumps(notes, indent=1), "utf-8")
 
     def read_notes(self) -> dict[str, Any]:
-        """Return the saved `responses` by path, and `credentials` by execution."""
+        """Return the saved `responses` by path, and whatever else the scene has noted."""
         return json.loads(self.notes.read_text("utf-8"))
 
 

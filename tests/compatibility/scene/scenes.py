@@ -1,7 +1,7 @@
 """The scenes of a release. Each has a namespace of its own, and runs on a thread of its own, because it blocks.
 
-The first one has executions in every state. The second one has the features that came with 0.2.0, so its modules can't
-be imported with the code of 0.1.0.
+The first one has executions in every state. `features` has the features that came with 0.2.0, and `effects` those of
+0.3.0, so their modules can't be imported with the code of earlier releases.
 """
 
 from __future__ import annotations
@@ -17,19 +17,19 @@ from typing import Any
 import loom
 from tests.compatibility.scene.place import Place
 
-FEATURES = "-features"
-"""The end of the second scene's namespace."""
+LATER = {"features": "Cron", "effects": "embedded"}
+"""The folders of the later scenes, which also end their namespaces, each with a name of `loom` that is as old."""
 
 
 def stage(place: Place, soon_s: float) -> None:
     """Stage the scenes that the imported Loom can have. Their timers are due `soon_s` from now."""
-    places = _list_places(place) if hasattr(loom, "Cron") else [place]
+    places = _list_places(place, [scene for scene, name in LATER.items() if hasattr(loom, name)])
     _run_all(_import(each, "staging").stage(each, soon_s) for each in places)
 
 
 def list_staged(place: Place) -> list[Place]:
     """Return the places of the scenes that `stage` has staged for this place."""
-    return [each for each in _list_places(place) if each.notes.exists()]
+    return [each for each in _list_places(place, LATER) if each.notes.exists()]
 
 
 def finish(places: Iterable[Place]) -> list[str]:
@@ -37,12 +37,13 @@ def finish(places: Iterable[Place]) -> list[str]:
     return [line for lines in _run_all(_import(each, "finishing").finish(each) for each in places) for line in lines]
 
 
-def _list_places(first: Place) -> list[Place]:
-    return [first, replace(first, namespace=first.namespace + FEATURES)]
+def _list_places(first: Place, later: Iterable[str]) -> list[Place]:
+    return [first, *(replace(first, namespace=f"{first.namespace}-{scene}") for scene in later)]
 
 
 def _import(place: Place, module: str) -> ModuleType:
-    return import_module(f".features.{module}" if place.namespace.endswith(FEATURES) else f".{module}", __package__)
+    scene = place.namespace.rpartition("-")[2]
+    return import_module(f".{scene}.{module}" if scene in LATER else f".{module}", __package__)
 
 
 def _run_all(works: Iterable[Coroutine[Any, Any, Any]]) -> list[Any]:

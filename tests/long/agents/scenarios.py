@@ -2,8 +2,11 @@
 
 The prompt is the path of a ledger. The provider and the tools write a line there for each effect, and their results
 contain that line. So the event log shows which effects are recorded.
+
+Releases have recorded open logs of these scenarios, so add a scenario instead of changing one.
 """
 
+import asyncio
 from dataclasses import dataclass, replace
 from pathlib import Path
 
@@ -94,3 +97,14 @@ def make_workflow(adapter, scenario, provider_url, mcp_url):
         return await run(ledger)
 
     return agent
+
+
+async def run_to_end(client, workflow, execution_id):
+    """Run a worker on the queue that has the execution's name, and return the result."""
+    worker = loom.Worker(client, [workflow], queue=execution_id, poll_wait_ms=50)
+    working = asyncio.create_task(worker.run())
+    try:
+        return await client.result(execution_id, timeout=60)
+    finally:
+        worker.stop()
+        await working

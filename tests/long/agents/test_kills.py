@@ -13,7 +13,7 @@ from loom.kernel import calls as c
 from tests.fixtures.cli.processes import loom_dev
 from tests.fixtures.doubles.mock_provider import MockProvider
 from tests.long.agents.mcp_server import serve_mcp
-from tests.long.agents.scenarios import SCENARIOS, follow_instructions, make_workflow, open_ticket
+from tests.long.agents.scenarios import SCENARIOS, follow_instructions, make_workflow, open_ticket, run_to_end
 from tests.long.agents.table import ADAPTERS
 from tests.long.agents.victims import breed_victims
 
@@ -81,16 +81,10 @@ async def _read_log(client, execution_id):
 
 async def _rescue(client, workflow, execution_id):
     """Finish the execution here, without a wait for the end of the victim's lease."""
-    worker = loom.Worker(client, [workflow], queue=execution_id, poll_wait_ms=50)
     if (head := await client.get(execution_id)).display_status == "running":
         seen = {name: getattr(head, name) for name in ("namespace", "execution_id", "incarnation", "token")}
         await client.store.ask(c.Evict(**seen))
-    working = asyncio.create_task(worker.run())
-    try:
-        return await client.result(execution_id, timeout=60)
-    finally:
-        worker.stop()
-        await working
+    return await run_to_end(client, workflow, execution_id)
 
 
 async def _check_budget(client, execution_id, billed, *, is_exact):

@@ -55,16 +55,20 @@ async def _loop_anthropic(ask, call, spec, schemas, prompt):
         messages += [{"role": "assistant", "content": response.content}, {"role": "user", "content": blocks}]
 
 
-@loom.step
-async def _list_remote(url: str) -> dict:
-    async with mcp.Client(url) as server:
-        return {tool.name: tool.input_schema for tool in (await server.list_tools()).tools}
+def _make_remote_steps(url):
+    """Return the steps of an MCP server. Its URL isn't an argument, because a recorded log outlives the port."""
 
+    @loom.step
+    async def list_remote() -> dict:
+        async with mcp.Client(url) as server:
+            return {tool.name: tool.input_schema for tool in (await server.list_tools()).tools}
 
-@loom.step
-async def _call_remote(url: str, name: str, arguments: dict) -> str:
-    async with mcp.Client(url) as server:
-        return (await server.call_tool(name, arguments)).content[0].text
+    @loom.step
+    async def call_remote(name: str, arguments: dict) -> str:
+        async with mcp.Client(url) as server:
+            return (await server.call_tool(name, arguments)).content[0].text
+
+    return list_remote, call_remote
 
 
 def _build(loop, connect, spec, url, **options):
@@ -72,13 +76,14 @@ def _build(loop, connect, spec, url, **options):
     helpers = {each.name: _build(loop, connect, each, url, **options) for each in spec.helpers}
     functions = {each.__name__: each for each in (*spec.tools, *spec.approved)} | helpers
     schemas = {name: _describe(function) for name, function in functions.items()}
+    list_remote, call_remote = _make_remote_steps(spec.mcp_url)
 
     async def run(input):
-        remote = await _list_remote(spec.mcp_url) if spec.mcp_url else {}
+        remote = await list_remote() if spec.mcp_url else {}
 
         async def call(tool_call, name, arguments):
             if name in remote:
-                return await _call_remote(spec.mcp_url, name, json.loads(arguments))
+                return await call_remote(name, json.loads(arguments))
             return await (helpers[name](**json.loads(arguments)) if name in helpers else agent.call(tool_call))
 
         return await loop(agent.ask, call, spec, schemas | remote, input)

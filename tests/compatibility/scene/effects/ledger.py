@@ -1,0 +1,41 @@
+"""The effects that the steps of the scene have written, and the workers that write them."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from contextlib import AbstractContextManager
+
+import asyncpg
+
+from tests.compatibility.scene.effects import workflows as w
+from tests.compatibility.scene.place import Place
+
+BUCKET = "values"
+"""The bucket of large values, in the folder of the scene."""
+_TABLE = "CREATE TABLE IF NOT EXISTS effects (number serial, namespace text, story text, effect text, key text)"
+
+
+def running_worker(place: Place, side: str, *flags: str) -> AbstractContextManager[None]:
+    """Run a worker that writes to the ledger, and kill it at the end."""
+    variables = {
+        "SCENE_DATABASE": place.application_database,
+        "SCENE_NAMESPACE": place.namespace,
+        "LOOM_LARGE_VALUES": str(place.folder / BUCKET),
+    }
+    return place.running_worker(w, side, *flags, **variables)
+
+
+async def create_ledger(place: Place) -> None:
+    """Create the table of effects in the application's database, which several places may share."""
+    async with asyncpg.create_pool(place.application_database, min_size=1) as pool:
+        await pool.execute(_TABLE)
+
+
+async def read_effects(place: Place) -> dict[str, list[str]]:
+    """Return the effects of each story, oldest first. One that has the key of an earlier one ends in `, same key`."""
+    effects, keys = defaultdict(list), set()
+    async with asyncpg.create_pool(place.application_database, min_size=1) as pool:
+        for row in await pool.fetch("SELECT * FROM effects WHERE namespace = $1 ORDER BY number", place.namespace):
+            effects[row["story"]].append(row["effect"] + (", same key" if row["key"] in keys else ""))
+            keys.add(row["key"])
+    return effects
