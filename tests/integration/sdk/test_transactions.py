@@ -34,7 +34,7 @@ from loom.testing.crashes import CrashingStore
 from loom.worker.event_log import event_factory
 from loom.worker.replay.receipts import OpenReceipts
 from loom.worker.run import receipts as closer
-from loom.worker.run.run import Run
+from loom.worker.run.steps import Steps
 from loom.worker.step_options import transactions
 from tests.fixtures.documents import list_blocks
 from tests.fixtures.mutants.patches import patch_function
@@ -737,9 +737,9 @@ async def _do_nothing(*_, **__):
 
 
 def _give_up_only(when):
-    right = Run._give_up
+    right = Steps.close_receipts
     return patch_function(
-        "_give_up", lambda *args, **kwargs: right(*args, **kwargs) if when(kwargs) else _do_nothing(), Run
+        "close_receipts", lambda *args, **kwargs: right(*args, **kwargs) if when(kwargs) else _do_nothing(), Steps
     )
 
 

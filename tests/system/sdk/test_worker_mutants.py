@@ -23,8 +23,10 @@ from loom.worker.event_loop import groups
 from loom.worker.leases.renewals import LeaseRenewer, ThreadedLeaseRenewer
 from loom.worker.replay.instance import WorkflowInstance
 from loom.worker.replay.leftovers import Leftovers
+from loom.worker.run.exits import Exits
 from loom.worker.run.run import Run
 from loom.worker.run.step_ends import StepEnds
+from loom.worker.run.steps import Steps
 from loom.worker.runner import Worker
 from loom.worker.step_calls.places import Seat
 from tests.fixtures.sdk.programs import Op, play
@@ -196,9 +198,7 @@ def report_a_drain_as_cancel(patch: pytest.MonkeyPatch) -> None:
 
 
 def drain_without_waiting(patch: pytest.MonkeyPatch) -> None:
-    async def leave(run: Run, ending: Any) -> None: ...
-
-    patch.setattr(Run, "_finish_steps", leave)
+    patch.setattr(Steps, "plan_drain", lambda steps, after: None)
 
 
 def forget_seen_cancel_in_parks(patch: pytest.MonkeyPatch) -> None:
@@ -219,10 +219,10 @@ def clean_up_at_once(patch: pytest.MonkeyPatch) -> None:
 
 
 def ignore_deadlocks(patch: pytest.MonkeyPatch) -> None:
-    async def wait(run: Run, reason: str) -> Any:
+    async def wait(exits: Exits, reason: str) -> Any:
         await asyncio.sleep(1000)
 
-    patch.setattr(Run, "_block_because", wait)
+    patch.setattr(Exits, "_block_because", wait)
 
 
 def ignore_pending_work(patch: pytest.MonkeyPatch) -> None:

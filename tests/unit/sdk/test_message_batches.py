@@ -16,7 +16,7 @@ from loom.kernel.model.gates import FEATURES, REDRIVES, REPLAY_7
 from loom.kernel.model.store_limits import Limits
 from loom.reruns import DryReplay
 from loom.testing import Loom, run_virtually
-from loom.worker.run import run
+from loom.worker.run import waits
 from tests.fixtures.doubles.store_stub import StoreStub
 from tests.fixtures.sdk.virtually import virtually
 
@@ -232,7 +232,7 @@ def test_a_crash_while_a_batch_is_taken_loses_no_message(crash_at, taken):
 
 def test_a_worker_that_leaves_a_batch_unended_loses_messages(monkeypatch):
     """Negative control for the test above."""
-    monkeypatch.setattr(run, "list_unended", lambda taken: [])
+    monkeypatch.setattr(waits, "list_unended", lambda taken: [])
 
     assert crash_and_cancel(2) == ([], [3, 4, 5])
 

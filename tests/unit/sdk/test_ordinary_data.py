@@ -23,7 +23,8 @@ from loom.worker import registry
 from loom.worker.commands import bugs
 from loom.worker.commands.commands import Sleep
 from loom.worker.commands.patches import Patches
-from loom.worker.run.run import Run
+from loom.worker.run.exits import Exits
+from loom.worker.run.waits import Waits
 from loom.worker.schemas.workflows import describe_workflow
 from tests.fixtures.sdk.scenes import read_payloads, scene
 
@@ -365,20 +366,20 @@ MUTANTS = {
         older_log(1, "caught"),
     ),
     "a step begins without time": (
-        Run,
-        "_is_over",
+        Waits,
+        "is_over",
         lambda self, command: False,
         lambda _: test_a_wait_without_time_ends_at_once_and_begins_nothing(name="timeout", left=PAST),
     ),
     "a child begins without time": (
-        Run,
+        Exits,
         "_leave_to_deadline",
         lambda self: asyncio.sleep(0),
         lambda _: test_an_execution_without_time_waits_for_the_sweep_that_cancels_it(),
     ),
     "a timeout overtakes a message": (
-        Run,
-        "_is_over",
+        Waits,
+        "is_over",
         lambda self, command: False,
         lambda _: test_a_waiting_message_comes_before_a_timeout_without_time(),
     ),

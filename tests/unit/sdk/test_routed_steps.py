@@ -31,7 +31,7 @@ from loom.worker.commands.routed_calls import apply_options
 from loom.worker.process import step_workflows
 from loom.worker.replay.routed_steps import RoutedSteps
 from loom.worker.run import routed_steps as routing
-from loom.worker.run import run as runs
+from loom.worker.run.steps import Steps
 from loom.worker.warm import Warm
 from loom_cli.frame.command import Server
 from loom_cli.running import run as run_cli
@@ -676,7 +676,7 @@ async def do_nothing(*_, **__):
 
 MUTANTS = {
     "no wait at the end": (
-        (runs.Run, "_finish_routed", do_nothing),
+        (Steps, "are_routed", False),
         test_an_unawaited_step_ends_before_its_execution_and_in_each_run,
     ),
     "no cancel": (

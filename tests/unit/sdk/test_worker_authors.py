@@ -24,7 +24,7 @@ from loom.kernel.model.raw_json import RawJson
 from loom.testing import Loom, run_virtually
 from loom.worker.registry import Workflow
 from loom.worker.replay.instance import WorkflowInstance
-from loom.worker.run import run
+from loom.worker.run import exits
 from tests.fixtures.doubles.store_stub import StoreStub, claim_without_logs
 
 
@@ -253,7 +253,7 @@ def test_an_execution_that_breaks_every_worker_is_quarantined(monkeypatch: pytes
         raise ZeroDivisionError("a bug of the worker's")
 
     monkeypatch.setattr(WorkflowInstance, "apply", fail)
-    monkeypatch.setattr(run, "CRASH_BACKOFF_MS", 250)
+    monkeypatch.setattr(exits, "CRASH_BACKOFF_MS", 250)
 
     @loom.workflow
     async def unlucky(ctx: loom.Context) -> None: ...

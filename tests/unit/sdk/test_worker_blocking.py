@@ -153,7 +153,7 @@ def test_a_resume_while_children_run_gives_the_step_its_attempt(warm):
 
 
 def test_deploys_neither_repeat_the_step_nor_make_it_a_suspect(monkeypatch):
-    monkeypatch.setattr("loom.worker.run.run.Run._check_crash_loop", note_lost_owners(lost := []))
+    monkeypatch.setattr("loom.worker.run.exits.Exits._check_crash_loop", note_lost_owners(lost := []))
 
     async def scenario(env, execution):
         for _ in range(4):
@@ -173,8 +173,8 @@ def test_deploys_neither_repeat_the_step_nor_make_it_a_suspect(monkeypatch):
 
 
 def note_lost_owners(lost):
-    async def check(run):
-        lost.append(run._instance.count_lost_owners(run._own.token))
+    async def check(exits):
+        lost.append(exits._instance.count_lost_owners(exits._own.token))
 
     return check
 

@@ -18,9 +18,9 @@ from loom.kernel.model.raw_json import encode
 from loom.testing import Loom, run_virtually
 from loom.worker.commands.commands import Commands
 from loom.worker.replay.instance import WorkflowInstance
-from loom.worker.run import run as runs
+from loom.worker.run import exits
+from loom.worker.run.exits import Exits
 from loom.worker.run.other_executions import OtherExecutions
-from loom.worker.run.run import Run
 
 
 async def nap(seconds: float) -> float:
@@ -534,7 +534,7 @@ def test_send_does_not_start_missing_or_deleted_executions():
 
 
 def treat_continuation_as_failure(patch: pytest.MonkeyPatch) -> None:
-    patch.setattr(runs, "continuation_in", lambda outcome: None)
+    patch.setattr(exits, "continuation_in", lambda outcome: None)
 
 
 def request_cancel_before_the_workflow_begins(patch: pytest.MonkeyPatch) -> None:
@@ -557,13 +557,13 @@ def forget_start_of_inherited_child(patch: pytest.MonkeyPatch) -> None:
 
 
 def keep_unneeded_group_members(patch: pytest.MonkeyPatch) -> None:
-    continue_ = Run._continue
+    continue_ = Exits._continue
 
-    async def continue_without_ignoring(run: Run, continuation: Any) -> Any:
-        run._children_to_ignore = set()
-        return await continue_(run, continuation)
+    async def continue_without_ignoring(exits: Exits, continuation: Any) -> Any:
+        exits._waits.ignored_children = set()
+        return await continue_(exits, continuation)
 
-    patch.setattr(Run, "_continue", continue_without_ignoring)
+    patch.setattr(Exits, "_continue", continue_without_ignoring)
 
 
 def let_any_branch_continue(patch: pytest.MonkeyPatch) -> None:

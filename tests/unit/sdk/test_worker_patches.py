@@ -9,7 +9,7 @@ import loom
 from loom.kernel import calls as c
 from loom.kernel.model.gates import FEATURES, REPLAY_5
 from loom.reruns import DryReplay
-from loom.worker.run.run import OUTDATED_MAX_MS
+from loom.worker.run.exits import OUTDATED_MAX_MS
 from loom.worker.warm import Warm
 from tests.fixtures.sdk.scenes import scene
 

@@ -24,7 +24,7 @@ from loom.wire.codec import decode_answer
 from loom.worker.attempts.attempts import Attempts
 from loom.worker.event_log.batches import Batch
 from loom.worker.event_log.owned_log import OwnedLog
-from loom.worker.run.run import Run
+from loom.worker.run.steps import Steps
 from tests.fixtures.doubles.store_stub import StoreStub
 from tests.fixtures.kernel.drivers import StoreHarness
 from tests.fixtures.paths import ROOT
@@ -400,17 +400,17 @@ def test_old_logs_do_not_replay_by_newer_rules(rules: int):
 
 
 def begin_attempts_before_writing(patch: pytest.MonkeyPatch) -> None:
-    async def end_unwanted(run: Run) -> None:
-        run._attempts.end_unwanted()
+    async def end_unwanted(steps: Steps) -> None:
+        steps._attempts.end_unwanted()
 
-    begin = Run._begin
+    begin = Steps.begin
 
-    async def begin_unwritten(run: Run, command: Any) -> None:
+    async def begin_unwritten(steps: Steps, command: Any) -> None:
         with pytest.MonkeyPatch.context() as inner:
-            inner.setattr(Run, "_catch_up", end_unwanted)
-            await begin(run, command)
+            inner.setattr(Steps, "catch_up", end_unwanted)
+            await begin(steps, command)
 
-    patch.setattr(Run, "_begin", begin_unwritten)
+    patch.setattr(Steps, "begin", begin_unwritten)
 
 
 def make_calls_before_writing(patch: pytest.MonkeyPatch) -> None:

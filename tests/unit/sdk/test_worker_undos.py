@@ -17,7 +17,7 @@ from loom.reruns import DryReplay
 from loom.testing import Loom, explore, run_virtually
 from loom.worker.attempts.attempts import Attempts, RunningAttempt
 from loom.worker.replay.undos import Undos
-from loom.worker.run.run import Run
+from loom.worker.run.steps import Steps
 from loom.worker.step_options.undos import bind_undo
 from loom.worker.warm import Warm
 
@@ -538,13 +538,13 @@ MUTANTS = {
         lambda: test_a_cancel_gives_a_waiting_step_no_attempt({"rate": loom.Rate("cards", 1, per=HOUR)}),
     ),
     "no run is idle": (
-        Run,
+        Steps,
         "_is_idle_with_undos",
         lambda _: False,
         lambda: test_a_step_whose_turn_came_during_an_outage_gets_no_attempt_either(None),
     ),
     "each run is idle": (
-        Run,
+        Steps,
         "_is_idle_with_undos",
         lambda _: True,
         test_a_step_whose_worker_died_after_its_turn_is_finished_and_undone,

@@ -169,7 +169,7 @@ async def test_a_warm_workflow_keeps_no_earlier_run_alive(env):
     await say(env, "a", times=20)
 
     gc.collect()
-    assert sum(type(each) is Run and each._workflow is guarded for each in gc.get_objects()) <= 1
+    assert sum(type(each) is Run and each._owned.workflow is guarded for each in gc.get_objects()) <= 1
 
 
 @virtually

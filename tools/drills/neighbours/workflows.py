@@ -10,14 +10,14 @@ import time
 from pathlib import Path
 
 import loom
-from loom.worker.run import run
+from loom.worker.run import exits
 
 HEALTHY_S = 4.0
 CRASH_S = 2.0
 """A healthy step is still running when a culprit ends the process."""
 
 if "NEIGHBOURS_TOGETHER" in os.environ:
-    run.SUSPECT_AFTER = sys.maxsize  # no step is suspected of anything
+    exits.SUSPECT_AFTER = sys.maxsize  # no step is suspected of anything
 
 
 @loom.step

@@ -41,7 +41,8 @@ from loom.worker.process.step_workflows import Work, list_workflows
 from loom.worker.registry import register, warn_of_constraints
 from loom.worker.replay.log_records import mark_log_records
 from loom.worker.retry import DEFAULT_RETRY, Retry, read_retry
-from loom.worker.run.run import Run, RunResult
+from loom.worker.run.exits import RunResult
+from loom.worker.run.run import Run
 from loom.worker.run.runtime import WorkerRuntime
 from loom.worker.run.warm_cache import WarmCache
 from loom.worker.step_calls.forks import default_signals_in_forks

@@ -153,11 +153,6 @@ class Attempts:
         self._is_unwinding = is_unwinding
 
     @property
-    def live(self) -> bool:
-        """True while a step is running, or has finished and isn't recorded."""
-        return bool(self._running or self.ended)
-
-    @property
     def steps(self) -> list[str]:
         """The ids of the running steps, as `branch/name/index`."""
         return list(self._running)
@@ -172,7 +167,7 @@ class Attempts:
         """True while the function of an attempt that has ended still runs."""
         return any(not running.has_left for running in self.outlived)
 
-    def launch(self, command: Command, turn: Turn | None = None) -> None:
+    def launch(self, command: Command, turn: Turn | None = None) -> RunningAttempt:
         """Start the next attempt at a step. Its STEP_STARTED must be in the log."""
         assert isinstance(command.request, RunStep)
         own, request = self.credential, command.request
@@ -197,6 +192,7 @@ class Attempts:
         self._running[command.id] = running
         running.task.add_done_callback(lambda _: self._on_done(running))
         command.future.add_done_callback(lambda _: self._on_future_done(running))
+        return running
 
     def note_running(self) -> None:
         """Count the running steps as cancelled. A cancel request misses shielded ones and those of other tasks."""
@@ -225,11 +221,9 @@ class Attempts:
             if running.view.ending is not None and not running.cancels:
                 self._interrupt(running, "cancel")
 
-    def drop_waiting(self) -> None:
-        """Cancel the steps that still wait for a place or a permit, so that they don't start."""
-        for running in list(self._running.values()):
-            if not running.has_begun:
-                self._end(running, "detached")
+    def withdraw(self, running: RunningAttempt) -> None:
+        """Cancel an attempt so that its end isn't recorded. Nothing happens if it has ended."""
+        self._interrupt(running, "detached")
 
     async def _run(self, running: RunningAttempt) -> object:
         step = running.request.step

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import heapq
 import math
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 
 from loom.ids import Instant
 from loom.worker.attempts.deadlines import Deadlines
@@ -32,9 +32,9 @@ class Pauses(Deadlines):
         """Yield for each rate the step with the last turn, if it is still open."""
         return (step for rate, (_, step) in self._last_held.items() if step.open and step.held_by == rate)
 
-    def keep_only_held(self) -> None:
-        """Remove the steps that wait after a failure."""
-        self._heap = [entry for entry in self._heap if entry[-1].held_by]
+    def keep(self, is_kept: Callable[[Command], bool]) -> None:
+        """Remove the other steps."""
+        self._heap = [entry for entry in self._heap if is_kept(entry[-1])]
         heapq.heapify(self._heap)
 
     def count_seconds(self, now: Instant, until: Instant | None) -> float:

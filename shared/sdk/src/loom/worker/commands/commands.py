@@ -501,10 +501,8 @@ class Command:
                 timer = TimerWait(id=self.id + WITHIN_MARK, timer=Timer(wake_at=self.wake_at))
                 return (unread,) if self.wake_at is None else (unread, timer)
             case AwaitMessage(types=names, key=key):
-                return tuple(
-                    MessageWait(id=self.name_wait(nth), message=Message(name=name, key=key))
-                    for nth, name in enumerate(names)
-                )
+                messages = [Message(name=name, key=key) for name in names]
+                return tuple([MessageWait(id=self.name_wait(nth), message=each) for nth, each in enumerate(messages)])
             case AwaitChild(key=key):
                 return (ChildWait(id=self.id, child=Child(key=key)),)
             case AwaitGroup():

@@ -34,11 +34,6 @@ def decide_terminal(
     return NewEvent(kind=EventKind.EXECUTION_COMPLETED, payload=result.json, types=result.types)
 
 
-def is_completion(terminal: NewEvent | BaseException) -> bool:
-    """Return whether a result of `decide_terminal` completes the execution."""
-    return isinstance(terminal, NewEvent) and terminal.kind == EventKind.EXECUTION_COMPLETED
-
-
 def failed_event(error: BaseException, cause: Sequence[str] | None = None) -> NewEvent:
     """Build the event for an execution that failed with `error`. `cause`: the commands and children behind it."""
     members = describe_exception(error) | ({} if cause is None else {causes.MEMBER: list(cause)})

@@ -23,7 +23,7 @@ class Patches:
         self.seq = 0  # of the event that the workflow function is getting
         self.decided: dict[str, bool] = {}
         self._recorded: set[str] = set()
-        self._new: list[str] = []
+        self.new: list[str] = []  # those that are on, but not in the log
         self._bound_until = 0
         self.may_tolerate = True  # false while older workers may run, which lack that patch
         self._is_tolerant: bool | None = None
@@ -35,8 +35,8 @@ class Patches:
 
     def preview(self, events: Sequence[Event]) -> None:
         """Look at all events of a replay before it begins. Their values needn't be decoded."""
-        patched = (event for event in events if event.kind == EventKind.EXECUTION_PATCHED)
-        self._recorded.update(event.payload.parse()["name"] for event in patched)
+        patched = [event for event in events if event.kind == EventKind.EXECUTION_PATCHED]
+        self._recorded |= {event.payload.parse()["name"] for event in patched}
         self._bound_until = max(self._bound_until, locate_last_binding(events))
 
     def decide(self, name: str) -> bool:
@@ -44,7 +44,7 @@ class Patches:
         if name not in self.decided:
             self.decided[name] = name in self._recorded or self.is_unbound
             if self.decided[name] and name not in self._recorded:
-                self._new.append(name)
+                self.new.append(name)
         return self.decided[name]
 
     def is_tolerant(self) -> bool:
@@ -56,7 +56,7 @@ class Patches:
 
     def take_new(self) -> list[str]:
         """Return the patches that are on, but not in the log. Record them before any command that follows them."""
-        new, self._new = self._new, []
+        new, self.new = self.new, []
         return new
 
     def list_unknown(self) -> list[str]:

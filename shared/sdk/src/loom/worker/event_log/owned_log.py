@@ -347,7 +347,7 @@ class OwnedLog:
         `ignore_outcomes`: keys of children that nothing waits for any more.
         """
         first_seq = await self.write(*events, ignore_outcomes=ignore_outcomes)
-        if any(event.kind in _COPIED for event in events):
+        if not _COPIED.isdisjoint(map(attrgetter("kind"), events)):
             await self.catch_up(first_seq + len(events) - 1)
         else:
             await self._apply_written(events, first_seq)

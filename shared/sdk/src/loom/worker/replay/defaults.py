@@ -37,7 +37,7 @@ class Defaults:
     def __init__(self, converter: Converter) -> None:
         self._converter = converter
         self._known: dict[str, Packed] = {}
-        self._new: dict[str, Packed] = {}
+        self.new: dict[str, Packed] = {}  # those that the log lacks
 
     def remember(self, result: Mapping[str, Any], types: RawJson | None) -> None:
         """Note the defaults of an event."""
@@ -58,15 +58,15 @@ class Defaults:
                     packed = self._converter.pack(getattr(record, name), path, annotation)
                 except UnsupportedValue:  # not data, such as a lock, or a secret from the environment
                     continue
-                self._known[path] = self._new[path] = packed
+                self._known[path] = self.new[path] = packed
             known = self._known[path]
             write_field(record, name, self._converter.unpack(known.json.parse(), known.types, annotation, path))
 
     def take_new(self) -> Packed | None:
         """Return the defaults that the log lacks, or None. The worker must record them before anything else."""
-        if not self._new:
+        if not self.new:
             return None
-        new, self._new = self._new, {}
+        new, self.new = self.new, {}
         notes = {path: decode_note(packed.types) for path, packed in new.items() if packed.types}
         return Packed(encode({path: packed.json for path, packed in new.items()}), encode_note({"items": notes}))
 

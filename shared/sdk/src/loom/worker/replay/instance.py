@@ -98,12 +98,12 @@ class WorkflowInstance:
         self._asked_at: Instant | None = None  # when the open park began, if it is a question
         self._workflow = workflow
         self._taken: list[Command] = []  # from `take_new_commands` since the last park, without waits for children
-        self._watched: set[str] = set()  # ids of the waits that `take_closed_waits` will return
-        self._closed: list[Command] = []
+        self._watched: set[str] = set()  # ids of the waits that a run has taken
+        self.closed_waits: list[Command] = []  # those among them that have closed; the run removes them
         self._task: WorkflowTask | None = None
         self._child_requests: dict[str, Command] = {}  # by child key: the command that started or attached it
         self._children: set[str] = set()  # keys of children that are started or attached
-        self._left_over: set[str] = set()  # keys of children that groups didn't need at the last resume
+        self.left_over: set[str] = set()  # keys of children that groups didn't need at the last resume
         self._indexed = 0  # how many of the new commands are in the tables above
         self._counted_from = Token(0)  # the first owner after the last park or eviction
         self._misfits: dict[Sequence, StepFailed] = {}  # by MESSAGE_CONSUMED: messages that didn't fit
@@ -238,15 +238,10 @@ class WorkflowInstance:
         self._taken = []
 
     def watch(self, wait: Command) -> None:
-        """Let `take_closed_waits` return this wait, once it has ended or is cancelled."""
+        """Add this wait to `closed_waits` once it has ended or is cancelled."""
         if wait.id not in self._watched:
             self._watched.add(wait.id)
-            wait.future.add_done_callback(lambda _: self._closed.append(wait))
-
-    def take_closed_waits(self) -> list[Command]:
-        """Return the watched waits that have closed since the last call."""
-        closed, self._closed = self._closed, []
-        return closed
+            wait.future.add_done_callback(lambda _: self.closed_waits.append(wait))
 
     def has_new_receive(self) -> bool:
         """Return whether `take_new_commands` would return a wait for a message."""
@@ -262,9 +257,7 @@ class WorkflowInstance:
 
         The store ignores the other members of a group itself, but only if the park has named them.
         """
-        if not self._left_over:
-            return set()
-        left_over, self._left_over = self._left_over, set()
+        left_over, self.left_over = self.left_over, set()
         return {key for key in left_over if not self.child_waits.locate_watcher(key)}
 
     @property
@@ -274,9 +267,9 @@ class WorkflowInstance:
 
     def count_lost_owners(self, own: Token) -> int:
         """Return how many owners before `own` in a row were lost while the same step was running."""
-        steps = (command for command in self.commands.by_id.values() if isinstance(command.request, RunStep))
-        steps = (step for step in steps if step not in self.blocked_steps and step.id not in self.routed.open)
-        return max((self._count_lost_during(step, own) for step in steps if step.open), default=0)
+        steps = [each for each in self.commands.by_id.values() if isinstance(each.request, RunStep) and each.open]
+        here = [step for step in steps if step not in self.blocked_steps and step.id not in self.routed.open]
+        return max([self._count_lost_during(step, own) for step in here], default=0)
 
     def _count_lost_during(self, step: Command, own: Token) -> int:
         """Count also those before a park for a rate, or a step that kills its workers could do so at each turn."""
@@ -605,7 +598,7 @@ class WorkflowInstance:
         self.blocked_steps.apply_park(payload)
         if self.receipts.steps:
             self.receipts.apply_park(event, payload)
-        self._left_over.clear()
+        self.left_over.clear()
         if event.seq <= self._copied:  # its timers and marks were those of another run
             return
         for wait in payload["waits"]:
@@ -647,7 +640,7 @@ class WorkflowInstance:
         self._reset_lost_owners(event)
         for group in self._settle_groups():
             if payload["wait"] in WAIT_IDS:
-                self._left_over |= self.child_waits.list_unneeded(group)
+                self.left_over |= self.child_waits.list_unneeded(group)
         self.state.advance_time(event.recorded_at)
         command = self.commands.by_id.get(payload["wait"] or "")
         if command is not None and isinstance(command.request, Sleep):

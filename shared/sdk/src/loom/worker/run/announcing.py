@@ -20,7 +20,7 @@ from loom.worker.requests import build_rejection, explain_misfit
 
 def put_approvals_first(commands: list[Command]) -> list[Command]:
     """Return the commands in the order in which they begin. A step, message or reply may tell people of an approval."""
-    return sorted(commands, key=lambda command: not _is_for_approval(command))
+    return sorted(commands, key=_is_for_approval, reverse=True)
 
 
 def _is_for_approval(command: Command) -> bool:

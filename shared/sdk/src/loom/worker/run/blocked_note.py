@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import math
 from contextlib import suppress
 
 from loom.errors import Invalid, Refused, StepFailed
@@ -26,13 +27,13 @@ class BlockedNote:
         self._noted: list[tuple[Command, StepFailed]] = []
         self._next_at = 0.0
 
-    async def write_if_due(self) -> float | None:
-        """Write the note unless the last one is recent. Return the seconds until it is due, or None."""
+    async def write_if_due(self) -> float:
+        """Write the note unless the last one is recent. Return the seconds until it is due, or infinity."""
         left_s = self._next_at - asyncio.get_running_loop().time()
         if left_s > 0:
             return left_s
         await self.write()
-        return None
+        return math.inf
 
     async def write(self) -> None:
         """Write the note if the steps have changed."""

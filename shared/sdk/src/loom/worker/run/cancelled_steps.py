@@ -29,6 +29,11 @@ class CancelledSteps:
         self._interruptions = 0  # how many of the function's timeouts and cleanups this run has seen
         self._go_on_at = Instant(0)  # the latest time to start commands after the last of them
 
+    @property
+    def have_threads(self) -> bool:
+        """True while the function of an attempt that has ended still runs."""
+        return bool(self._attempts.outlived) and self._attempts.has_outlived
+
     async def count_wait_ms(self) -> int:
         """Return how much longer to wait for them. When a cancel's time is over, also end the steps that it spared."""
         if (count := self._instance.cancels.timeouts + self._instance.commands.cleanups) != self._interruptions:
@@ -45,7 +50,7 @@ class CancelledSteps:
 
     async def choose_end_time(self) -> Instant:
         """Return until when the end of the run waits for them. It only does if runs use its id one after another."""
-        if not self._attempts.has_outlived or not (await self._read_head()).is_serial:
+        if not (await self._read_head()).is_serial:
             return Instant(0)
         if self._instance.seen_cancel_seq is None:
             return Instant(self._now() + WAIT_MAX_MS)

@@ -37,7 +37,7 @@ class Keeper:
 
     def begin(self) -> None:
         """Plan the reruns of the children that the copied log has started. Call this after the replay."""
-        self.children += ((0, item, None) for item in self._shelf.stopped.values())
+        self.children += [(0, item, None) for item in self._shelf.stopped.values()]
 
     @property
     def due_at(self) -> Instant | None:

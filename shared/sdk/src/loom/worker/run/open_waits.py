@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import math
 from collections.abc import Iterable
 from contextlib import suppress
 from itertools import islice
@@ -31,10 +32,10 @@ class OpenWaits:
         """Remember that a wait has begun or ended."""
         self._is_changed = True
 
-    async def note(self, commands: Iterable[Command]) -> float | None:
-        """Write the waits of these commands if that is due. Return the seconds until it is, or None."""
+    async def write_if_due(self, commands: Iterable[Command]) -> float:
+        """Write the waits of these commands if that is due. Return the seconds until it is, or infinity."""
         if not self._is_changed:
-            return None
+            return math.inf
         now = asyncio.get_running_loop().time()
         waits = tuple(islice((wait for command in commands for wait in command.waits), WAITS_MAX))
         self._due_at = self._due_at or now + DELAY_S
@@ -43,7 +44,7 @@ class OpenWaits:
         if waits != self._noted:
             await self._write(waits)
         self._noted, self._is_changed, self._due_at = waits, False, None
-        return None
+        return math.inf
 
     async def _write(self, waits: tuple[Wait, ...]) -> None:
         own = self._log.credential

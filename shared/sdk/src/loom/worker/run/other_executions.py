@@ -74,13 +74,12 @@ class OtherExecutions:
         await self._record_child(command, request, started)
 
     async def begin_with_events(self, commands: list[Command], groups: list[tuple[NewEvent, ...]]) -> bool:
-        """If the commands only start new children, do that in the call that writes their events.
+        """Start the new children of these commands in the call that writes their events.
 
         Return False if nothing was written. A child's key for retries can be random, because a later owner finds
         both its events or neither.
         """
-        are_new = all(isinstance(each.request, BeginChild) and each.started_seq is None for each in commands)
-        if not are_new or not 0 < len(commands) <= self._limits.append_events or not self._log.can_carry:
+        if len(commands) > self._limits.append_events or not self._log.can_carry:
             return False
         children = [child for each in commands if (child := await self._make_child(each, secrets.token_hex(16)))]
         events = [event for group in groups for event in group]

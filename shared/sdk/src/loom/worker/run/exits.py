@@ -1,0 +1,292 @@
+"""The ways out of a run: it parks, blocks, ends or releases its execution. None of them waits for steps."""
+
+from __future__ import annotations
+
+import asyncio
+import logging
+import secrets
+from contextlib import nullcontext
+from dataclasses import replace
+from enum import StrEnum
+
+from loom.client.values.converter import Packed
+from loom.client.values.failures import outline_exception
+from loom.errors import Continuation, LimitReached, NonDeterminism, NotReplaySafe, Shredded
+from loom.ids import Sequence
+from loom.kernel import calls as c
+from loom.kernel.model import late_starts, questions
+from loom.kernel.model.events import EventKind, NewEvent
+from loom.kernel.model.parks import Operator, OperatorWait
+from loom.kernel.model.raw_json import NULL, RawJson
+from loom.kernel.store.blocked_steps import REPEATED
+from loom.kernel.text.events import format_block
+from loom.worker.commands.bugs import explain_error, locate_bug, outline_error
+from loom.worker.commands.commands import Command
+from loom.worker.commands.outcomes import continuation_in, decide_terminal, failed_event
+from loom.worker.event_log.owned_log import in_callback
+from loom.worker.replay.shelves import Question
+from loom.worker.run.owned_execution import OwnedExecution
+from loom.worker.run.phases import End, Stop
+from loom.worker.run.routed_steps import pass_on_end
+from loom.worker.run.step_ends import StepEnds
+from loom.worker.run.step_states import Cause
+from loom.worker.run.steps import Steps
+from loom.worker.run.waits import Waits
+
+CRASH_BACKOFF_MS = 10_000  # before an execution can be claimed again that this worker failed to run
+OUTDATED_DELAY_MS = 5_000  # before an execution can be claimed again whose patch this worker lacks
+OUTDATED_MAX_MS = 600_000  # after its last event; then the patch may have been removed, and the execution is blocked
+DEADLINE_DELAY_MS = 60_000  # before an execution without any time can be claimed again, unless it is cancelled
+SUSPECT_AFTER = 2  # owners in a row that died during the same step: then it runs in a process of its own
+BLOCKED_AFTER = 5  # owners in a row that died during the same step, with a known cause: then the execution is blocked
+REASON_CHARS_MAX = 1_000
+
+logger = logging.getLogger("loom.worker.run")
+
+
+class RunResult(StrEnum):
+    """The way in which a run ended."""
+
+    PARKED = "parked"  # the execution waits for a timer, a message or a child
+    SETTLED = "settled"  # the execution has ended, or continues as new
+    BLOCKED = "blocked"  # the execution waits for an operator
+    LOST = "lost"  # the worker no longer owns the execution
+    RELEASED = "released"  # the worker is stopping or outdated; another one continues
+    BACKED_OFF = "backed-off"  # an unexpected error in the worker; another attempt follows later
+    SUSPECT = "suspect"  # the execution may have killed workers; run it in its own process, under the same grant
+
+
+class Exits:
+    """Makes the last call of a run. If running steps must be recorded first, a method returns a `Stop` instead."""
+
+    def __init__(self, owned: OwnedExecution, steps: Steps, waits: Waits, ends: StepEnds) -> None:
+        self.has_unread = False  # the execution has ended with messages in its inbox
+        self._owned = owned
+        self._log = owned.log
+        self._own = owned.log.credential
+        self._instance = owned.instance
+        self._steps = steps
+        self._waits = waits
+        self._ends = ends
+
+    # Before the first action.
+
+    async def turn_away(self) -> RunResult | None:
+        """Return a result if the execution that was just replayed must not run here, or None."""
+        if self._instance.is_too_late:
+            return await self._drop()
+        if self._owned.warm_since:
+            return None
+        await self._log.compare_status()
+        return await self._leave_to_deadline() or await self._check_crash_loop()
+
+    async def _drop(self) -> RunResult:
+        """End a scheduled execution that has got this worker too late."""
+        await self._log.write(NewEvent(kind=EventKind.EXECUTION_CANCELLED, payload=NULL))
+        logger.warning("dropped %s, because %s", self._own, late_starts.REASON)
+        return RunResult.SETTLED
+
+    async def _leave_to_deadline(self) -> RunResult | None:
+        """Release a new execution that was given no time, so that it does nothing until a sweep has cancelled it."""
+        head = self._owned.head
+        has_no_time = head.deadline_at == head.created_at and late_starts.has_only_started(head)
+        return await self.release(DEADLINE_DELAY_MS) if has_no_time and not self._log.has_unseen_cancel() else None
+
+    async def _check_crash_loop(self) -> RunResult | None:
+        """Return a result if the execution may have killed its last owners, or None to run it here.
+
+        The sign is a step that several owners in a row started and didn't finish, whatever else they completed.
+        """
+        lost, failure = self._instance.count_lost_owners(self._own.token), self._owned.head.failure
+        if lost >= BLOCKED_AFTER and failure is not None:
+            return await self._block_because(failure)
+        return RunResult.SUSPECT if lost >= SUSPECT_AFTER and self._owned.runtime.tries_alone else None
+
+    # Park.
+
+    async def park(self) -> RunResult:
+        """Park the execution, whose function waits. Block it if only an operator can end that."""
+        await self._steps.note_blocked()
+        instance, cache = self._instance, self._owned.runtime.cache
+        if instance.blocked_steps and not self._steps.are_pausing and not instance.child_waits.started:
+            reason, outline = instance.blocked_steps.explain()
+            return await self._ask_operator(Operator(reason=_sanitize(reason)), outline, instance.seen_cancel_seq)
+        if not self._waits.are_open and not self._steps.are_pausing:
+            return await self._block_because("deadlock: it waits, but not for a step, timer, message or child")
+        keeps = not instance.done and cache.is_worth_keeping(instance, self._log.last_seq)
+        with cache.expect(self._own.incarnation) if keeps else nullcontext():
+            parked = await self._waits.park(self._steps.list_for_park())
+            if keeps:
+                self._owned.keep_warm(parked.park_seq)
+        return RunResult.PARKED
+
+    async def park_for_budgets(self, steps: list[Command]) -> RunResult:
+        """Park the execution, whose function has ended, until the budget of one of these steps has room."""
+        await self._log.park([wait for step in steps for wait in step.waits], self._log.cancel_seq)
+        return RunResult.PARKED
+
+    async def park_for_queues(self) -> RunResult:
+        """Park the execution, whose function has ended, for its steps on other queues. They may lack a worker."""
+        self._steps.keep_only_routed()
+        await self._waits.park(self._steps.list_for_park())
+        return RunResult.PARKED
+
+    # Block.
+
+    async def refuse_replay(self, error: NonDeterminism | NotReplaySafe) -> RunResult | Stop:
+        """Block an execution that doesn't replay, or release it if it has a patch which this code lacks."""
+        if patch := self._locate_newer_patch():
+            logger.warning("released %s for a worker with newer code: this one lacks the patch %s", self._own, patch)
+            return await self.release(OUTDATED_DELAY_MS)
+        kind = type(error).__name__
+        if isinstance(error, NotReplaySafe):
+            return await self._block_because(f"{kind}: {error}")
+        if self._instance.done and (bug := locate_bug(self._instance.outcome)) is not None:
+            return Stop(bug)  # the cause of the difference
+        return await self._block_because(kind, expected=error.expected, actual=error.actual, at=error.at)
+
+    def _locate_newer_patch(self) -> str | None:
+        is_recent = self._owned.now() - self._log.last_event_at < OUTDATED_MAX_MS
+        unknown = self._instance.state.patches.list_unknown()
+        return unknown[0] if unknown and is_recent and not self._waits.have_begun else None
+
+    async def _block_because(self, reason: str, **members: str) -> RunResult:
+        """Park until an operator decides.
+
+        A pending cancel request counts as seen. Otherwise it would end this park at once, and every one after it.
+        """
+        await self._detach()
+        details = {name: _sanitize(text) for name, text in members.items()}
+        operator = Operator(reason=_sanitize(reason), **details)
+        return await self._ask_operator(operator, format_block(operator), self._log.cancel_seq)
+
+    async def _block_for(self, error: BaseException) -> RunResult:
+        """Park until an operator decides. The next owner repeats the steps that have failed since the error."""
+        advice = f". {REPEATED}" if self._instance.repeats(error) else ""
+        cause = next(iter(self._instance.list_causes(error) or ()), None) if advice else None
+        operator = Operator(reason=_sanitize(explain_error(error) + advice), at=cause)
+        return await self._ask_operator(operator, outline_error(error), self._log.cancel_seq)
+
+    async def _block_to_ask(self, question: Question) -> RunResult:
+        """Park until an operator says whether to keep or to repeat a command."""
+        operator = Operator(reason=_sanitize(str(question)), at=question.command)
+        return await self._ask_operator(operator, operator.reason, self._log.cancel_seq, questions.WAIT_ID)
+
+    async def _ask_operator(
+        self, operator: Operator, outline: str, seen_cancel_seq: Sequence | None, wait: str = "blocked"
+    ) -> RunResult:
+        await self._log.park((OperatorWait(id=wait, operator=operator),), seen_cancel_seq)
+        logger.error("%s is blocked: %s", self._own, outline)
+        return RunResult.BLOCKED
+
+    async def _detach(self) -> None:
+        await in_callback(self._instance.loop.detach)
+        self._steps.detach()
+
+    # End.
+
+    def decide_end(self) -> End | Stop:
+        """Return how the execution ends, now that its function has returned or raised. A bug blocks it instead."""
+        instance, bytes_max = self._instance, self._owned.runtime.value_bytes_max
+        outcome, cancel_seen = instance.outcome, instance.seen_cancel_seq is not None
+        terminal = decide_terminal(outcome, instance.pack_result, cancel_seen=cancel_seen, bytes_max=bytes_max)
+        if (bug := self._ends.locate_bug(terminal)) is not None:
+            return Stop(bug)
+        if (continuation := continuation_in(outcome)) is not None:
+            return End(Cause.CONTINUE, terminal, continuation)
+        if isinstance(terminal, BaseException):
+            return End(Cause.FAILURE, terminal)
+        return End(Cause.RETURN if terminal.kind == EventKind.EXECUTION_COMPLETED else Cause.CANCEL, terminal)
+
+    async def end(self, end: End) -> RunResult:
+        """Write the last event. The child of a routed step ends as its step has."""
+        if end.continuation is not None:
+            return await self._continue(end.continuation)
+        step_end = self._instance.step_end
+        return await self._write_end(end.terminal if step_end is None else pass_on_end(step_end, end.terminal))
+
+    async def _continue(self, continuation: Continuation) -> RunResult:
+        """Start the next run of the chain. An input that is too large is a bug."""
+        types = None if continuation.types is None else RawJson(continuation.types)
+        input = await self._log.values.write_packed(Packed(RawJson(continuation.input), types))
+        await self._log.write_status()
+        call = c.ContinueAsNew(
+            namespace=self._own.namespace,
+            execution_id=self._own.execution_id,
+            credential=self._own,
+            batch_id=secrets.token_hex(16),
+            input=input.json,
+            types=input.types,
+            workflow=continuation.workflow,
+            code_version=continuation.version,
+            ignore_outcomes=tuple(sorted(self._waits.ignored_children | self._instance.children_out_of_reach())),
+        )
+        await self._log.ask(call)
+        return RunResult.SETTLED
+
+    async def _write_end(self, terminal: NewEvent | BaseException) -> RunResult:
+        """Write the last event, or fail the execution with the given exception."""
+        if isinstance(terminal, BaseException):
+            await self._log.write(failed_event(terminal, self._instance.list_causes(terminal)))
+            place = outline_error(terminal, with_source=False)
+            logger.error("%s failed: %s\n%s", self._own, place, outline_exception(terminal))
+        elif terminal.kind == EventKind.EXECUTION_FAILED:  # of a routed step
+            await self._log.write(terminal)
+        else:
+            result = await self._log.values.write_packed(Packed(terminal.payload, terminal.types))
+            await self._log.write(replace(terminal, payload=result.json, types=result.types))
+        self.has_unread = self._log.pending is not None and self._log.pending.messages
+        return RunResult.SETTLED
+
+    async def fail(self, error: BaseException) -> RunResult | Stop:
+        """Fail the execution, or block it if the error is a bug or would drop undos. A full log has no park."""
+        undos = self._instance.undos
+        drops_undos = (undos or undos.is_waiting) and not isinstance(error, LimitReached)
+        bug = error if drops_undos else self._ends.locate_bug(error)
+        return await self._write_end(error) if bug is None else Stop(bug)
+
+    async def fail_shredded(self, error: Shredded) -> RunResult:
+        """Fail the execution with one event that needs no key. Blocked, it would pin others for ever."""
+        await self._detach()
+        while self._log.withdraw():
+            pass
+        return await self._write_end(Shredded(error.subject))
+
+    # Release.
+
+    async def leave(self, stop: Stop) -> RunResult:
+        """Block or release the execution of a stopped function, whose steps are recorded.
+
+        The child of a routed step ends with the step's result instead, because its queue may get no other worker.
+        """
+        if isinstance(stop.obstacle, Question):
+            return await self._block_to_ask(stop.obstacle)
+        if stop.obstacle is not None:
+            return await self._block_for(stop.obstacle)
+        if (end := self._instance.step_end) is not None and end.kind == EventKind.STEP_COMPLETED:
+            return await self._write_end(pass_on_end(end, asyncio.CancelledError()))
+        return await self.release()
+
+    async def release(self, delay_ms: int | None = None) -> RunResult:
+        """Leave the execution to any worker, perhaps only after a delay."""
+        await self._log.release(delay_ms=delay_ms)
+        return RunResult.RELEASED
+
+    async def back_off(self, cause: BaseException) -> RunResult:
+        """Release the execution with a delay, after an unexpected error of this worker.
+
+        This counts as a claim without progress: after some of them the execution is quarantined, and finally blocked.
+        """
+        own, delay_ms = self._own, CRASH_BACKOFF_MS
+        logger.exception("unexpected error while running %s; another attempt can start in %d ms", own, delay_ms)
+        failure = f"its worker failed at event {self._log.last_seq} of the log: {type(cause).__name__}: {cause}"
+        try:
+            await self._log.release(delay_ms=delay_ms, failure=_sanitize(failure))
+        except Exception as error:
+            logger.warning("could not release %s; another worker can claim it when the lease expires: %s", own, error)
+        return RunResult.BACKED_OFF
+
+
+def _sanitize(text: str) -> str:
+    """Shorten a text for the event log. Remove NUL and escape lone surrogates, which the store would reject."""
+    return text[:REASON_CHARS_MAX].replace("\x00", "").encode("utf-8", "backslashreplace").decode() or "?"

@@ -1,0 +1,78 @@
+"""One claimed execution: its workflow function and its event log, which all parts of a run share."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from loom.ids import Sequence
+from loom.kernel import calls as c
+from loom.worker.event_log.key_samples import KeySamples
+from loom.worker.event_log.owned_log import OwnedLog
+from loom.worker.event_log.run_trace import RunTrace
+from loom.worker.event_log.segments import TraceLog
+from loom.worker.event_log.store_clock import StoreClock
+from loom.worker.registry import Workflow
+from loom.worker.replay.instance import WorkflowInstance
+from loom.worker.run.runtime import WorkerRuntime
+from loom.worker.run.warm_cache import WarmExecution
+
+
+class OwnedExecution:
+    """Takes the workflow function from the warm cache or makes a new one, and may leave it to the cache again.
+
+    `head`: as it was at the claim. `now`: the store's time.
+    """
+
+    def __init__(
+        self, workflow: Workflow[..., Any], claimed: c.Claimed, requested_at: float, runtime: WorkerRuntime
+    ) -> None:
+        warm, codec = runtime.cache.take(workflow, claimed.head), runtime.codec
+        self.workflow = workflow
+        self.head = claimed.head
+        self.runtime = runtime
+        self.now = StoreClock(claimed).now
+        self.warm_since = warm.park_seq if warm else None
+        self.is_kept = False  # the cache has the workflow function
+        self.instance = warm.instance if warm else WorkflowInstance(workflow, self.head, has_codec=codec is not None)
+        self.instance.state.patches.may_tolerate = runtime.gates.has_replay_7
+        self.trace = RunTrace(claimed, warm.traces if warm else TraceLog())
+        self._samples = warm.samples if warm else None if codec is None else KeySamples(codec)
+        self.log = OwnedLog(
+            runtime.store,
+            claimed,
+            self.instance,
+            renewals=runtime.renewals,
+            limits=runtime.limits,
+            rng=runtime.rng,
+            valid_until=requested_at + claimed.ttl_ms / 1000,
+            trace=self.trace,
+            codec=codec,
+            bucket=runtime.bucket,
+            samples=self._samples,
+            gates=runtime.gates,
+        )
+
+    async def replay(self) -> None:
+        """Replay the event log. The trace begins afterwards, so replayed work gets no spans."""
+        try:
+            if self.log.retries is None:
+                return await self.log.replay(self.warm_since or 1)
+            with self.log.retries.replaying():
+                await self.log.replay(self.warm_since or 1)
+        finally:
+            self.trace.begin(self.now())
+
+    def keep_warm(self, park_seq: Sequence) -> None:
+        """Leave the workflow function to the cache. The next run may take it at once, so don't use it afterwards."""
+        own = self.log.credential
+        self.is_kept = True
+        self.instance.offer_again()
+        warm = WarmExecution(
+            workflow=self.workflow,
+            instance=self.instance,
+            traces=self.trace.log,
+            samples=self._samples,
+            park_seq=park_seq,
+            token=own.token,
+        )
+        self.runtime.cache.keep(own.incarnation, warm)

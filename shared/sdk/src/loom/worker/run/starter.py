@@ -1,0 +1,152 @@
+"""The start of what a workflow function has asked for: first the events, then the effects."""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import Iterator
+from itertools import groupby
+
+from loom.ids import Instant
+from loom.kernel.model.events import NewEvent
+from loom.kernel.reruns import causes
+from loom.worker.commands.commands import (
+    Announce,
+    AttachChild,
+    AwaitBatch,
+    BeginChild,
+    Command,
+    Emit,
+    LoggedRequest,
+    RunStep,
+    SendMessage,
+    Sleep,
+)
+from loom.worker.event_log import event_factory
+from loom.worker.event_log.batches import split_into_batches
+from loom.worker.event_log.conversations import describe_start
+from loom.worker.event_log.log_room import locate_crowded_undos, locate_overfull_map
+from loom.worker.run.announcing import Announcer, put_approvals_first
+from loom.worker.run.keeping import Keeper
+from loom.worker.run.other_executions import OtherExecutions
+from loom.worker.run.owned_execution import OwnedExecution
+from loom.worker.run.steps import Steps
+from loom.worker.run.waits import WAITS, Waits
+
+
+class Starter:
+    """Records new commands, and passes each to the part that carries it out. Once `stopping` is set, none begins."""
+
+    def __init__(
+        self,
+        owned: OwnedExecution,
+        stopping: asyncio.Event,
+        steps: Steps,
+        waits: Waits,
+        others: OtherExecutions,
+        keeper: Keeper,
+        announcer: Announcer,
+    ) -> None:
+        self._log = owned.log
+        self._instance = owned.instance
+        self._runtime = owned.runtime
+        self._now = owned.now
+        self._stopping = stopping
+        self._steps = steps
+        self._waits = waits
+        self._others = others
+        self._keeper = keeper
+        self._announcer = announcer
+
+    async def declare(self, now: Instant) -> None:
+        """Record the defaults, patches and budgets that are new. They must precede the commands that follow them."""
+        defaults, state = self._instance.defaults, self._instance.state
+        if defaults.new and (made := defaults.take_new()):
+            await self._log.record(event_factory.defaults_made(await self._log.values.write_packed(made), now))
+        if state.patches.new:
+            for name in state.patches.take_new():
+                await self._announcer.record_patch(name)
+        if state.budgets.are_new:
+            await self._steps.declare_budgets()
+
+    async def make_room(self) -> Exception | None:
+        """Record the new limits of maps. Return an error if the log has no room for a map's items, or for the undos."""
+        maps, limits = self._instance.state.maps, self._runtime.limits
+        if overfull := locate_overfull_map(self._instance, self._log, limits):
+            return overfull
+        if new := maps.take_new_limits():
+            await self._log.record(event_factory.progress_made(maps.events, **new))
+        return locate_crowded_undos(self._instance, self._log, limits)
+
+    async def start(self, commands: list[Command]) -> None:
+        """Record new commands as started, in the order of their calls. Then begin all that are still wanted."""
+        self._waits.have_begun = True
+        self._instance.shelf.choose(commands)
+        for command in commands:
+            if isinstance(command.request, WAITS):
+                self._waits.add(command)
+        groups = list(self._make_start_events(commands))
+        if not await self._begin_children_with(groups, commands):
+            for events in split_into_batches(groups, self._runtime.limits):
+                await self._log.append(*events, ignore_outcomes=self._waits.take_ignored())
+        for starts_child, group in groupby(put_approvals_first(commands), _starts_child):
+            in_a_row = list(group)
+            if starts_child and len(in_a_row) > 1 and not self._stopping.is_set():
+                await self._others.begin_together([each for each in in_a_row if each.open and not each.kept])
+            for command in in_a_row:
+                if command.open and not self._stopping.is_set():
+                    await self._begin(command)
+        if not self._stopping.is_set():
+            await self._steps.start_routed()
+
+    def _make_start_events(self, commands: list[Command]) -> Iterator[tuple[NewEvent, ...]]:
+        """Yield the events for the commands. Those in one tuple must be written together."""
+        instance, maps, has_codec = self._instance, self._instance.state.maps, self._runtime.codec is not None
+        now, news = self._now(), maps.describe_news() if maps.is_used else {}
+        for command in commands:
+            if isinstance(command.request, Emit):
+                yield event_factory.emitted_events(command, now)
+            elif isinstance(command.request, LoggedRequest) and command.started_seq is None:
+                if command is instance.undos.first and isinstance(error := instance.outcome, BaseException):
+                    news = {causes.MEMBER: instance.list_causes(error)}
+                started = event_factory.step_started(command, has_codec=has_codec, **news)
+                yield (describe_start(started, command.request, self._log.values, self._runtime.limits),)
+                news = {}
+        if self._waits.undated and (self._steps.are_busy() or any(map(_is_step, commands))):
+            yield from ((event,) for event in self._waits.date_sleeps())
+
+    async def _begin_children_with(self, groups: list[tuple[NewEvent, ...]], commands: list[Command]) -> bool:
+        """Write the events and start the children in one call, if no other command acts. False: nothing was written."""
+        acts = [each for each in commands if not isinstance(each.request, WAITS) or self._waits.is_over(each)]
+        are_new_children = acts and all(map(_starts_new_child, acts))
+        if not are_new_children or self._stopping.is_set() or self._waits.ignored_children:
+            return False
+        return await self._others.begin_with_events(acts, groups)
+
+    async def _begin(self, command: Command) -> None:
+        match command.request:
+            case _ if command.kept is not None:
+                await self._keeper.take(command, command.kept)
+            case RunStep():
+                await self._steps.begin(command)
+            case Sleep() if self._waits.is_over(command):
+                await self._waits.end_at_once(command, command.request)
+            case AwaitBatch():
+                await self._announcer.check_gate_of_batches()
+            case SendMessage():
+                await self._others.send(command, command.request)
+            case Announce():
+                await self._announcer.announce(command, command.request, self._now())
+            case BeginChild() | AttachChild():
+                await self._others.begin_child(command, command.request)
+
+
+def _is_step(command: Command) -> bool:
+    return isinstance(command.request, RunStep)
+
+
+def _starts_child(command: Command) -> bool:
+    return isinstance(command.request, BeginChild)
+
+
+def _starts_new_child(command: Command) -> bool:
+    return isinstance(command.request, BeginChild) and command.started_seq is None and not command.kept

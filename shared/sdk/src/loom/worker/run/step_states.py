@@ -1,0 +1,75 @@
+"""The states of a step, and the table of what becomes of each when a run ends.
+
+```
+ready ──▶ place ──▶ running ──▶ ended
+  ▲         │          │
+  │         ▼          ▼
+  └── rate, budget   retry, operator        a step with a queue: ready ──▶ queue ──▶ ended
+```
+
+The event log, the clock and the attempts of this worker decide a step's state (`Steps.state_of`). So the next owner
+finds each step as it was, except that one with an unrecorded attempt is ready again.
+"""
+
+from __future__ import annotations
+
+from enum import StrEnum
+
+
+class StepState(StrEnum):
+    """The one state of a step. All between READY and RUNNING are waits, named by their reason."""
+
+    READY = "ready"  # the workflow has called it, or its wait is over
+    PLACE = "place"  # its attempt waits for a place in this worker, a reservation or a permit
+    RETRY = "retry"  # it pauses after a failed attempt
+    RATE = "rate"  # it has a later turn at its rate
+    BUDGET = "budget"  # a budget has no room for it
+    QUEUE = "queue"  # a child on another queue makes its attempts
+    OPERATOR = "operator"  # its last attempt has blocked it
+    RUNNING = "running"  # an attempt has begun, and its end isn't recorded
+    ENDED = "ended"  # the log has its end, or the workflow has cancelled it between two attempts
+
+
+class Cause(StrEnum):
+    """The reason why the workflow function makes no further calls in this run."""
+
+    RETURN = "return"
+    CONTINUE = "continue_as_new"
+    FAILURE = "failure"
+    CANCEL = "cancel"  # there is a cancel request, however the function has ended
+    STOP = "stop"  # the worker stops, or the execution blocks; the function hasn't ended for good
+
+
+class Fate(StrEnum):
+    """The treatment of an open step at the end of a run."""
+
+    START = "start"  # it begins, and then has the fate of its new state
+    DRAIN = "drain"  # it may go on until the drain limit, and is cancelled then
+    AWAIT = "await"  # the execution parks until it has ended
+    AWAIT_CLEANUP = "await cleanup"  # AWAIT if it is part of a cleanup, and otherwise DROP
+    DROP = "drop"  # it gets no further attempt
+    LEAVE = "leave"  # it stays open in the log, for the next owner
+    NONE = "none"  # nothing is left to do
+
+
+_S, _F = StepState, Fate
+
+_ROWS = {
+    #             RETURN    CONTINUE  FAILURE           CANCEL            STOP
+    _S.READY:    (_F.START, _F.START, _F.START,         _F.START,         _F.LEAVE),
+    _S.PLACE:    (_F.DRAIN, _F.DRAIN, _F.DRAIN,         _F.DRAIN,         _F.LEAVE),
+    _S.RETRY:    (_F.DROP,  _F.DROP,  _F.DROP,          _F.DROP,          _F.LEAVE),
+    _S.RATE:     (_F.DRAIN, _F.DRAIN, _F.DRAIN,         _F.DRAIN,         _F.LEAVE),
+    _S.BUDGET:   (_F.AWAIT, _F.AWAIT, _F.AWAIT_CLEANUP, _F.AWAIT_CLEANUP, _F.LEAVE),
+    _S.QUEUE:    (_F.AWAIT, _F.AWAIT, _F.DRAIN,         _F.DRAIN,         _F.LEAVE),
+    _S.OPERATOR: (_F.DROP,  _F.DROP,  _F.DROP,          _F.DROP,          _F.LEAVE),
+    _S.RUNNING:  (_F.DRAIN, _F.DRAIN, _F.DRAIN,         _F.DRAIN,         _F.DRAIN),
+    _S.ENDED:    (_F.NONE,  _F.NONE,  _F.NONE,          _F.NONE,          _F.NONE),
+}  # fmt: skip
+
+FATES = {(state, cause): fate for state, row in _ROWS.items() for cause, fate in zip(Cause, row, strict=True)}
+"""The fate of a step that the workflow hasn't cancelled.
+
+A running step that is cancelled at a STOP stays open, so the next owner repeats it. If undos are due, they also wait
+for a step with an undo beyond the drain limit.
+"""

@@ -1,0 +1,383 @@
+"""The open steps of one run, from their call to their end. `step_states.py` has their states."""
+
+from __future__ import annotations
+
+import asyncio
+import logging
+from itertools import chain
+
+from loom.errors import NonDeterminism
+from loom.ids import Instant
+from loom.kernel import calls as c
+from loom.worker.attempts.attempts import Attempts, RunningAttempt
+from loom.worker.attempts.pauses import Pauses
+from loom.worker.attempts.rates import Permits
+from loom.worker.commands.commands import Command, RunStep
+from loom.worker.retry import choose_retry
+from loom.worker.run.blocked_note import BlockedNote
+from loom.worker.run.budgets import Budgets
+from loom.worker.run.cancelled_steps import CancelledSteps
+from loom.worker.run.hung_note import HungNote
+from loom.worker.run.owned_execution import OwnedExecution
+from loom.worker.run.phases import AwaitingQueues, Draining, End, Stop
+from loom.worker.run.routed_steps import Router
+from loom.worker.run.step_ends import StepEnds
+from loom.worker.run.step_states import FATES, Cause, Fate, StepState
+from loom.worker.run.waits import Waits
+from loom.worker.step_calls.places import Seat
+
+PAUSE_MAX_MS = 5_000  # if the next attempt is further away and nothing else runs, the execution parks until then
+_GIVEN_UP = (Fate.DROP, Fate.LEAVE)
+
+logger = logging.getLogger("loom.worker.run")
+
+
+class Steps:
+    """Moves each open step from state to state, and gives it its fate when the run ends.
+
+    Only this class puts a step into the queue of a state, or takes it out. No method waits for a step: the run does.
+    """
+
+    def __init__(self, owned: OwnedExecution, seat: Seat, ends: StepEnds, waits: Waits) -> None:
+        log, instance, runtime, head, now = owned.log, owned.instance, owned.runtime, owned.head, owned.now
+        retry = choose_retry(owned.workflow.retry, runtime.retry)
+        self._log = log
+        self._instance = instance
+        self._now = now
+        self._drain_ms = runtime.drain_ms
+        self._seat = seat
+        self._ends = ends
+        self._waits = waits
+        self._pauses = Pauses()  # RETRY and RATE
+        self._budgets = Budgets(log, head, now, has_codec=runtime.codec is not None)  # BUDGET
+        self._router = Router(log, instance, ends, runtime, head, retry, now)  # QUEUE
+        self._attempted: dict[Command, RunningAttempt] = {}  # PLACE and RUNNING
+        self._attempts = Attempts(
+            log.credential,
+            runtime.threads,
+            log.wake,
+            seat,
+            log,
+            retry,
+            Permits(log.credential, log.ask_aside, seat, now),
+            self._budgets.reservations,
+            lambda: instance.is_unwinding,
+        )
+        self._routed_report: c.PendingWork | None = None  # the last one for which `_consume_routed` has looked
+        self._blocked_note = BlockedNote(log, instance.blocked_steps)
+        self._hung_note = HungNote(log, head.owner or "", now)
+        self.cancelled = CancelledSteps(log, instance, self._attempts, now)
+
+    # States.
+
+    def state_of(self, step: Command) -> StepState:
+        """Return the state of a step. One that the workflow has cancelled keeps it while work is under way."""
+        if attempt := self._attempted.get(step):
+            return StepState.RUNNING if attempt.has_begun else StepState.PLACE
+        if step.id in self._instance.routed.open:
+            return StepState.QUEUE
+        if not step.open:
+            return StepState.ENDED
+        if step in self._instance.blocked_steps:
+            return StepState.OPERATOR
+        if step.demand is not None:
+            return StepState.BUDGET
+        if step.retry_at is not None and step.retry_at > self._now():
+            return _state_of_pause(step)
+        return StepState.READY
+
+    def fate_of(self, step: Command, cause: Cause) -> Fate:
+        """Return the step's entry in the table. A cancel request counts even if it comes after the function's end."""
+        is_cancelled = cause is not Cause.STOP and self._log.cancel_seq is not None
+        fate = FATES[self.state_of(step), Cause.CANCEL if is_cancelled else cause]
+        if fate is Fate.AWAIT_CLEANUP:
+            return Fate.AWAIT if step.must_wait() else Fate.DROP
+        return fate
+
+    def are_awaited(self, steps: list[Command], cause: Cause) -> bool:
+        """Return whether the ended execution must park for one of these steps."""
+        return any(self.fate_of(step, cause) is Fate.AWAIT for step in steps)
+
+    @property
+    def are_attempted(self) -> bool:
+        """True while this worker has an attempt whose end isn't recorded."""
+        return bool(self._attempted)
+
+    @property
+    def are_pausing(self) -> bool:
+        """True while a step waits for its next attempt, or for room in a budget."""
+        return bool(self._pauses or (self._budgets.lines and self._budgets.list_first()))
+
+    def are_busy(self) -> bool:
+        """Return whether the execution must not park: a step runs, or the next attempt at one is due soon."""
+        if self._attempted:
+            return True
+        retry_at = self._pauses.first
+        return retry_at is not None and retry_at <= self._now() + PAUSE_MAX_MS
+
+    def list_due_times(self) -> list[Instant | None]:
+        """Return when the first pause ends, and when to look at the budgets again."""
+        return [self._pauses.first, self._budgets.due_at if self._budgets.lines else None]
+
+    def list_for_park(self) -> list[Command]:
+        """Return the pausing steps whose waits a park needs. One may stand for others."""
+        return [*self._pauses.list_for_park(), *self._budgets.list_first()]
+
+    # From state to state.
+
+    async def begin(self, step: Command) -> None:
+        """Begin a step that is new to this run, or whose wait is over. The log may say that it has to wait."""
+        assert isinstance(step.request, RunStep)
+        match self.state_of(step):
+            case StepState.RETRY | StepState.RATE | StepState.BUDGET:
+                self._hold(step)
+            case StepState.READY if step.request.step.queue is not None:
+                self._router.unstarted.append(step)
+            case StepState.READY:
+                await self.catch_up()
+                turn = self._ends.receipts.begin_attempt(step) if step.request.step.has_transaction else None
+                self._attempted[step] = self._attempts.launch(step, turn)
+
+    def _hold(self, step: Command) -> None:
+        """Let a step wait for its budget, or for the time of its next attempt."""
+        if step.demand is not None:
+            return self._budgets.add(step)
+        assert step.retry_at is not None, "only a step with another attempt is still open"
+        self._pauses.add(step.retry_at, step)
+
+    async def advance(self, now: Instant) -> bool:
+        """Take the next action for a step of this worker, and return whether there was one."""
+        if self._attempts.ended:
+            await self._record(self._attempts.ended.popleft())
+        elif self._budgets.lines and await self.admit():
+            pass
+        elif step := self._pauses.take(now):
+            await self.begin(step)
+        else:
+            return False
+        return True
+
+    async def _record(self, attempt: RunningAttempt) -> None:
+        step = attempt.command
+        del self._attempted[step]
+        settlement = attempt.reservation and await self._budgets.close(attempt)
+        try:
+            is_recorded = await self._ends.record_attempt(attempt)
+        finally:
+            if settlement:
+                self._log.settle(settlement)
+        if is_recorded and step.open and step not in self._instance.blocked_steps:
+            self._hold(step)
+            self._waits.note.mark_changed()
+
+    async def admit(self) -> bool:
+        """Begin the steps whose wait for a budget is over. Return whether there were any."""
+        steps = await self._budgets.admit() if self._budgets.lines else []
+        for step in steps:
+            self._waits.note.mark_changed()
+            await self.begin(step)
+        return bool(steps)
+
+    async def declare_budgets(self) -> None:
+        """Send the budgets that the workflow function has declared. Raises StepFailed, which blocks the execution."""
+        await self._budgets.declare(self._instance.state.budgets)
+
+    # Steps on other queues.
+
+    async def start_routed(self) -> bool:
+        """Start the children of the ready steps that have a queue. Return whether there were any."""
+        if not self._router.unstarted:
+            return False
+        await self._router.start()
+        self._waits.note.mark_changed()
+        return True
+
+    async def advance_routed(self) -> bool:
+        """Take the next action for the steps on other queues, and return whether there was one."""
+        routed = self._instance.routed
+        if self._router.unstarted:
+            return await self.start_routed()
+        if not routed.open:
+            return False
+        if step := routed.take_ended():
+            if not await self._router.record_end(step) and self._waits.have_begun:
+                await self.begin(step.command)
+        elif routed.unwanted:
+            await self._router.cancel_unwanted()
+        elif not (routed.leaving or self._instance.done) or not await self._consume_routed():
+            return False
+        self._waits.note.mark_changed()
+        return True
+
+    async def _consume_routed(self) -> bool:
+        """Look for outcomes once for each report. `Waits` doesn't while new commands wait, or after the end."""
+        pending = self._log.pending
+        if pending is not None and (pending is self._routed_report or not pending.outcomes):
+            return False
+        self._log.pending = self._routed_report = pending or c.PendingWork(messages=True, outcomes=True)
+        return await self._waits.consume_outcomes()
+
+    # Cancelled steps.
+
+    async def hear_cancel(self) -> None:
+        """Pass the newest cancel request to the workflow function. Its cleanup waits for the steps that run now."""
+        self._attempts.note_running()
+        await self._log.record_cancel(self._now(), is_idle=self._is_idle_with_undos())
+
+    def _is_idle_with_undos(self) -> bool:
+        """Return whether there are undos, and no attempt runs here or may have been lost with an earlier owner."""
+        instance, token = self._instance, self._log.credential.token
+        return bool(instance.undos) and not self._attempted and not instance.count_lost_owners(token)
+
+    async def catch_up(self) -> None:
+        """Write the recorded events, then cancel the steps that the workflow no longer needs."""
+        await self._log.flush()
+        self._attempts.end_unwanted()
+
+    async def close_receipts(self, *, of_all: bool = False) -> bool:
+        """Record the end of the cancelled steps with a transaction, or `of_all`. Return whether there were any.
+
+        A frozen worker could otherwise commit one after the workflow has gone on without it. An attempt records the end
+        of its cancelled step itself.
+        """
+        receipts = self._instance.receipts
+        if self._attempts.ended and not of_all:
+            return False
+        idle = list(receipts.steps) if of_all else [step for step in receipts.unwanted if step not in self._attempted]
+        for step in idle:
+            await self._ends.record_given_up(step)
+        return bool(idle)
+
+    # The end of a run.
+
+    def apply_fates(self, cause: Cause) -> None:
+        """Take the steps of this worker out of their queues, unless the table lets them go on.
+
+        A step whose pause ends in this very turn still counts as waiting.
+        """
+        if self._pauses:
+            self._pauses.keep(lambda step: FATES[_state_of_pause(step), cause] not in _GIVEN_UP)
+        for step, attempt in self._attempted.items():
+            if self.fate_of(step, cause) in _GIVEN_UP:
+                self._attempts.withdraw(attempt)
+
+    def plan_drain(self, after: End | Stop) -> Draining | None:
+        """Return the phase in which the steps of this worker finish, or None if there are none."""
+        if not (self._attempted or self._pauses):
+            return None
+        has_turns = FATES[StepState.RATE, after.cause] is Fate.DRAIN
+        turns_until = Instant(self._now() + self._drain_ms) if has_turns else None
+        return Draining(after, asyncio.get_running_loop().time() + self._drain_ms / 1000, turns_until)
+
+    async def drain(self, turns_until: Instant | None) -> bool:
+        """Record an attempt, or begin a step whose turn has come by `turns_until`. Return whether there was one."""
+        if self._attempts.ended:
+            await self._record(self._attempts.ended.popleft())
+        elif turns_until is not None and (step := self._pauses.take(min(self._now(), turns_until))):
+            await self.begin(step)
+        else:
+            return False
+        return True
+
+    def count_turn_s(self, turns_until: Instant | None) -> float:
+        """Return the time until the next turn at a rate, or infinity unless there is one by `turns_until`."""
+        return self._pauses.count_seconds(self._now(), turns_until)
+
+    async def end_drain(self, cause: Cause) -> None:
+        """Cancel the attempts, because the drain limit has passed."""
+        await self.catch_up()
+        own, ids = self._log.credential, ", ".join(self._attempts.steps)
+        logger.warning("%s: steps cancelled after the drain limit of %d ms: %s", own, self._drain_ms, ids)
+        self._attempts.end_all("detached" if cause is Cause.STOP else "cancel")
+
+    def detach(self) -> None:
+        """Cancel the attempts at once. Their ends aren't recorded, so the next owner repeats them."""
+        self._attempts.end_all("detached")
+
+    def list_awaited(self, cause: Cause) -> list[Command]:
+        """Return the steps for whose budgets the ended execution parks. Warn of those that it ends without."""
+        own = self._log.credential
+        if self._pauses:
+            ids = ", ".join(step.id for step in self._pauses)
+            logger.warning("%s ends without the steps that a rate still holds: %s; await them", own, ids)
+        waiting = self._budgets.list_waiting() if self._budgets.lines else []
+        if waiting and self.are_awaited(waiting, cause):
+            return self._budgets.list_first()
+        if waiting:
+            ids = ", ".join(step.id for step in waiting)
+            logger.warning("%s ends without the steps that wait for a budget: %s", own, ids)
+        return []
+
+    def plan_queues(self, after: End) -> AwaitingQueues | None:
+        """Return the phase in which the steps on other queues finish, or None. They may need the execution's place."""
+        if not self._instance.routed.open:
+            return None
+        self._seat.keep(False)
+        return AwaitingQueues(after, give_up_at=Instant(self._now() + self._drain_ms))
+
+    @property
+    def are_routed(self) -> bool:
+        """True while a step has a child on another queue, or is about to get one."""
+        return bool(self._instance.routed.open or self._router.unstarted)
+
+    def list_routed(self) -> list[Command]:
+        """Return the steps on other queues that are still wanted."""
+        return [step.command for step in self._instance.routed.open.values() if step.is_wanted]
+
+    def cancel_routed(self) -> None:
+        """Give up the steps on other queues. `advance_routed` then cancels their children."""
+        routed = self._instance.routed
+        for step in routed.open.values():
+            if step.is_wanted:
+                routed.give_up(step)
+
+    def keep_only_routed(self) -> None:
+        """Drop the pauses and waits of the ended function, so that a park only names its steps on other queues."""
+        self._pauses.keep(lambda _: False)
+        self._waits.keep_only_routed(with_undo=False)
+
+    # Undos.
+
+    @property
+    def are_undoing(self) -> bool:
+        """True while an undo is open, or the undos wait for running steps."""
+        undos = self._instance.undos
+        return undos.has_begun and (undos.is_waiting or self.are_attempted or self._instance.routed.has_undos)
+
+    def begin_undo(self, cause: Cause) -> bool:
+        """Begin the undos if they are due, or the next one. Return False if none is left."""
+        undos, is_due = self._instance.undos, cause in (Cause.FAILURE, Cause.CANCEL)
+        if undos.has_begun and not is_due:
+            raise NonDeterminism("undos", "a workflow that succeeds", f"event {self._log.last_seq}")
+        if not is_due or not undos:
+            return False
+        undos.begin()
+        self._waits.keep_only_routed(with_undo=True)
+        return self.are_attempted or self._instance.routed.has_undos or undos.take_next()
+
+    # The place in the worker, and notes for people.
+
+    async def tend(self) -> None:
+        """Note the threads that hang. Keep the execution's place between steps, unless it waits for something.
+
+        A cleanup also keeps its place beside timers and messages, because a wait for one would use up its time.
+        """
+        if self._attempts.outlived:
+            await self._hung_note.write(self._attempts.outlived)
+        seat, instance = self._seat, self._instance
+        seat.is_urgent = self._log.cancel_seq is not None
+        is_waiting = self._waits.are_open and (not seat.is_urgent or instance.child_waits.started)
+        seat.keep(not (is_waiting or instance.routed.leaving or self.are_pausing))
+
+    async def note_waits(self) -> float:
+        """Write the notes about waits and blocked steps if they are due. Return the seconds until the next is."""
+        waits = chain(self._pauses.list_last_held(), self._budgets.list_first(), self._waits)
+        return min(await self._waits.note.write_if_due(waits), await self._blocked_note.write_if_due())
+
+    async def note_blocked(self) -> None:
+        """Write the note about blocked steps now, because the execution parks."""
+        await self._blocked_note.write()
+
+
+def _state_of_pause(step: Command) -> StepState:
+    return StepState.RETRY if step.held_by is None else StepState.RATE

@@ -1,0 +1,208 @@
+"""The open waits of one run: for timers, messages and children."""
+
+from __future__ import annotations
+
+import logging
+from collections.abc import Iterable, Iterator
+from itertools import chain
+from operator import attrgetter
+
+from loom.errors import IllegalTransition, StepFailed
+from loom.ids import Instant, Sequence
+from loom.kernel import calls as c
+from loom.kernel.model.events import NewEvent
+from loom.kernel.model.parks import Wait
+from loom.worker.attempts.deadlines import Deadlines
+from loom.worker.commands.commands import AwaitBatch, AwaitChild, AwaitGroup, AwaitMessage, Command, Sleep
+from loom.worker.event_log import event_factory
+from loom.worker.event_log.batches import split_into_batches
+from loom.worker.event_log.owned_log import EventRejected
+from loom.worker.replay.message_batches import list_unended
+from loom.worker.run.announcing import Announcer
+from loom.worker.run.ended_children import EndedChildren
+from loom.worker.run.inbox import Inbox
+from loom.worker.run.message_batches import MessageBatch
+from loom.worker.run.open_waits import OpenWaits
+from loom.worker.run.owned_execution import OwnedExecution
+
+WAITS = (Sleep, AwaitMessage, AwaitChild, AwaitGroup)
+"""The requests that only wait, so that a park can take them over."""
+
+logger = logging.getLogger("loom.worker.run")
+
+
+class Waits:
+    """Ends waits while the execution runs, and passes the others to its park."""
+
+    def __init__(self, owned: OwnedExecution, announcer: Announcer) -> None:
+        self.have_begun = False  # the run has started the commands that the replay left open
+        self.note = OpenWaits(owned.log)
+        self.ignored_children: set[str] = set()  # keys whose outcome no gather needs; goes with the next append
+        self._log = owned.log
+        self._instance = owned.instance
+        self._runtime = owned.runtime
+        self._now = owned.now
+        self._announcer = announcer
+        self._open: dict[str, Command] = {}  # by id, oldest first, without those for children
+        self._batches: dict[Command, MessageBatch] = {}  # those among them for a batch of messages
+        self._sleeps = Deadlines()
+        self.undated: list[tuple[Command, Instant]] = []  # sleeps whose deadline isn't in the log yet
+        self._inbox = Inbox(owned.log)
+        self._children = owned.instance.child_waits
+        self._ended_children = EndedChildren(owned.log, self._children)
+
+    @property
+    def are_open(self) -> bool:
+        """A warm execution has its waits for children from the beginning. They count from when a replay has them."""
+        return self.have_begun and bool(self._open or self._children.started)
+
+    def __iter__(self) -> Iterator[Command]:
+        return chain(self._open.values(), self._children.started.values())
+
+    def list_due_times(self, *, with_batches: bool) -> list[Instant | None]:
+        """Return when the first sleep ends, and perhaps when the time of each batch is over."""
+        return [self._sleeps.first, *([batch.wake_at for batch in self._batches] if with_batches else ())]
+
+    # Begin and forget waits.
+
+    def add(self, wait: Command) -> None:
+        """Add a new command whose request is one of WAITS."""
+        self.note.mark_changed()
+        is_for_children = isinstance(wait.request, AwaitChild | AwaitGroup)
+        (self._children.started if is_for_children else self._open)[wait.id] = wait
+        self._instance.watch(wait)
+        self._log.has_unchecked_work = True
+        if isinstance(wait.request, Sleep):
+            due_at = wait.wake_at or wait.request.locate_end(self._now())
+            self._sleeps.add(due_at, wait)
+            if wait.wake_at is None:
+                self.undated.append((wait, due_at))
+        elif isinstance(wait.request, AwaitBatch):
+            self._batches[wait] = MessageBatch(wait, wait.request, self._log, self._runtime.limits)
+
+    def date_sleeps(self) -> list[NewEvent]:
+        """Return the events with the deadlines that the log lacks. They are needed beside a step (loop rule 6)."""
+        sleeps, self.undated = self.undated, []
+        return [event_factory.sleep_started(sleep, due_at) for sleep, due_at in sleeps if sleep.open]
+
+    def is_over(self, command: Command) -> bool:
+        """Return whether the command is a sleep or timeout without any time. A deadline in the log comes first."""
+        has_no_time = isinstance(command.request, Sleep) and command.request.delay_ms == 0
+        return has_no_time and (command.wake_at or 0) <= self._now() and not self._instance.done
+
+    async def end_at_once(self, command: Command, sleep: Sleep) -> None:
+        """End a timeout without time before the commands that it covers begin. A waiting message still comes first."""
+        if sleep.event is None:
+            return await self._log.record(event_factory.step_completed(command, self._now()))
+        await self._log.flush()
+        while command.open and not self._instance.has_new_receive() and await self._consume():
+            self.forget_closed()
+
+    def forget_closed(self) -> None:
+        """Remove the waits that have ended or were cancelled."""
+        closed = self._instance.closed_waits
+        for wait in closed:
+            self.note.mark_changed()
+            self._open.pop(wait.id, None)
+            self._batches.pop(wait, None)
+            self._children.started.pop(wait.id, None)
+            if self.have_begun and isinstance(wait.request, AwaitGroup):
+                self.ignored_children |= self._children.list_unneeded(wait)
+        closed.clear()
+        if self._instance.left_over:
+            self.ignored_children |= self._instance.take_left_over()
+
+    def keep_only_routed(self, *, with_undo: bool) -> None:
+        """Drop the waits of the ended function. Keep those for routed steps, or only for such steps `with_undo`."""
+        self._open.clear()
+        self._batches.clear()
+        self._instance.routed.await_only(with_undo=with_undo)
+
+    # End waits.
+
+    async def advance(self, now: Instant) -> bool:
+        """Take the next action for a wait, and return whether there was one."""
+        if misfit := self._instance.take_misfit():
+            await self._set_aside(*misfit)
+        elif sleep := self._sleeps.take(now):
+            await self._log.record(event_factory.step_completed(sleep, self._now()))
+        else:  # a new wait must start first, or a later message for another wait could overtake its own
+            return self.are_open and not self._instance.has_new_receive() and await self._consume()
+        return True
+
+    async def _consume(self) -> bool:
+        """Pass a message, or the outcomes of children, to the waits that need them. Return whether there were any.
+
+        Asks the store only if it has reported new ones.
+        """
+        pending = self._log.take_pending_work()
+        if self._batches and await self._take_batch(has_news=pending.messages):
+            return True
+        if pending.messages and (oldest := await self._inbox.take_oldest(self._open.values())):
+            try:
+                await self._log.append(event_factory.message_consumed(*oldest), ignore_outcomes=self.take_ignored())
+            except IllegalTransition:  # its sender has withdrawn it
+                self._log.has_unchecked_work = True
+            return True
+        return pending.outcomes and bool(self._children.started) and await self.consume_outcomes()
+
+    async def consume_outcomes(self) -> bool:
+        """Pass the outcomes of awaited children to their waits. Return whether there were any."""
+        are_many = self._runtime.gates.has_replay_5 and self._instance.has_many_children
+        keys = await (self._ended_children.take_among_many() if are_many else self._ended_children.take_among_few())
+        keys = [key for key in keys if key not in self._instance.shelf.stopped]
+        waits = {key: wait for key in keys if (wait := self._children.locate_watcher(key))}
+        outcomes = [(event_factory.outcome_consumed(wait.id, key),) for key, wait in waits.items()]
+        for events in split_into_batches(outcomes, self._runtime.limits):
+            await self._log.append(*events, ignore_outcomes=self.take_ignored())
+        return bool(outcomes)
+
+    def take_ignored(self) -> tuple[str, ...]:
+        """Return `ignored_children` for the next append, and forget them."""
+        keys, self.ignored_children = self.ignored_children, set()
+        return tuple(sorted(keys))
+
+    async def _take_batch(self, *, has_news: bool) -> bool:
+        """Pass the first batch that is due to the workflow function. Return whether there was one."""
+        for batch in self._batches.values():
+            if has_news:
+                await batch.look()
+            if batch.is_due(self._now()):
+                await batch.take()
+                await self.end_batches()
+                return True
+        return False
+
+    async def end_batches(self) -> None:
+        """Pass on the consumed messages of a batch. Before that, the function must get no cancel or timeout."""
+        while misfit := self._instance.take_misfit():
+            await self._set_aside(*misfit)
+        for command, unfit in list_unended(self._instance.taken_messages):
+            await self._log.record(event_factory.batch_ended(command, unfit, self._now()))
+
+    async def _set_aside(self, consumed_seq: Sequence, error: StepFailed) -> None:
+        """Record why a message didn't end its wait. The execution goes on waiting for one that fits."""
+        own = self._log.credential
+        logger.warning("%s: set aside the message %s of event %d: wrong type", own, error.name, consumed_seq)
+        if (message_id := self._instance.unfit_requests.pop(consumed_seq, None)) is not None:
+            return await self._announcer.reject_unfit(message_id, consumed_seq, error)
+        await self._log.record(event_factory.message_set_aside(consumed_seq, error))
+
+    # Park.
+
+    async def park(self, steps: list[Command]) -> c.Parked:
+        """Park for the waits and these steps. Many children get one wait for all, if the store allows that."""
+        seen = self._instance.seen_cancel_seq
+        if self._runtime.gates.has_replay_5 and self._children.are_many:
+            try:
+                waits = (self._children.make_wait(), *_list_waits(self._open.values(), steps))
+                return await self._log.park(waits, seen, self._children.list_changes())
+            except (EventRejected, IllegalTransition) as error:
+                logger.debug("%s: naming each child in the park: %s", self._log.credential, error)
+        return await self._log.park(_list_waits(self, steps), seen)
+
+
+def _list_waits(waits: Iterable[Command], steps: list[Command]) -> list[Wait]:
+    """Return the waits of these commands, oldest first, and then those of the steps."""
+    in_order = sorted(waits, key=attrgetter("future.number"))
+    return [wait for command in (*in_order, *steps) for wait in command.waits]
