@@ -106,13 +106,13 @@ def apply_completions_in_pairs(patch: pytest.MonkeyPatch) -> None:
 
 
 def forget_completions(patch: pytest.MonkeyPatch) -> None:
-    end = WorkflowInstance._end_command
+    end = WorkflowInstance._complete_command
 
     def forget(body: WorkflowInstance, event: Any, payload: Any) -> None:
         if not event.recorded_at or payload["type"] != "step":  # just written, not read from a log
             end(body, event, payload)
 
-    patch.setattr(WorkflowInstance, "_end_command", forget)
+    patch.setattr(WorkflowInstance, "_complete_command", forget)
 
 
 def ignore_step_arguments(patch: pytest.MonkeyPatch) -> None:

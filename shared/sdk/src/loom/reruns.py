@@ -13,6 +13,7 @@ from loom import ids
 from loom.client.reruns import Planned
 from loom.client.values.storage import Values
 from loom.errors import Invalid, NonDeterminism, NotReplaySafe, UnsupportedValue
+from loom.kernel.model import payloads as p
 from loom.kernel.model.approvals import DECISION
 from loom.kernel.model.events import Event
 from loom.kernel.model.events import EventKind as K
@@ -21,7 +22,6 @@ from loom.kernel.reruns import copies
 from loom.kernel.reruns.cuts import find_replaced
 from loom.kernel.reruns.entries import SLEEP, Entry, read_entries
 from loom.kernel.reruns.undos import list_undone
-from loom.kernel.store.shelves import INPUT_DIGEST
 from loom.worker.commands.commands import AwaitChild, AwaitGroup, AwaitMessage, ChildRequest, Command, Sleep
 from loom.worker.event_log.owned_log import in_callback
 from loom.worker.registry import Workflow, register
@@ -157,12 +157,13 @@ class _Search:
     def _fits(self, entry: Entry, command: Command) -> bool:
         """Return whether the entry is for this command. The replay itself compares types and arguments."""
         request = command.request
-        if INPUT_DIGEST in entry.form and entry.input_digest != command.digest_input():
+        if "input_digest" in entry.form and entry.input_digest != command.digest_input():
             return False
         if entry.kind == K.STEP_FAILED:  # it runs again, unless the function has lost interest
             return command.future.done() and not command.ended
         if entry.kind == K.MESSAGE_CONSUMED:
-            name, key = entry.form["name"], entry.form["key"]
+            message = entry.read(p.MessageConsumed)
+            name, key = message["name"], message["key"]
             is_wanted = isinstance(request, AwaitMessage) and name in request.types and request.key in (None, key)
             return command.open and is_wanted and (name != DECISION or key in self._asked)
         if entry.kind == K.CHILD_STARTED:
@@ -172,7 +173,7 @@ class _Search:
     async def _take(self, entry: Entry) -> None:
         await self._apply(entry.event)
         if entry.has_companion and (asked := self._log[entry.seq - 2]).kind == K.EXECUTION_APPROVAL_REQUESTED:
-            self._asked.add(asked.form["key"])
+            self._asked.add(asked.read(p.ApprovalRequested)["key"])
 
     async def _apply(self, event: Event) -> None:
         await in_callback(partial(self._instance.apply, await self._values.read_event(event)))

@@ -7,6 +7,7 @@ from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
 from typing import Any
 
+from loom.kernel.model import payloads as p
 from loom.kernel.model.events import Event, EventKind
 from loom.kernel.model.records import StepReport
 
@@ -50,7 +51,8 @@ class Follower:
         """Yield an update for each step that has changed. Results come last, because they end the reports."""
         for step in dict.fromkeys(self._add(report) for report in reports):
             yield StepUpdate(step=step, values=tuple(self._values[step]), run=self.run)
-        for payload in (event.payload.parse() for event in events if event.kind in _ENDS):
+        ends: list[p.StepCompleted] = [event.payload.parse() for event in events if event.kind in _ENDS]
+        for payload in ends:
             if payload["type"] == "step":
                 step, values = payload["command"], tuple(self._values.pop(payload["command"], ()))
                 yield StepUpdate(step=step, values=values, ended=True, result=payload.get("result"), run=self.run)

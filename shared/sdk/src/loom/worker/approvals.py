@@ -10,6 +10,7 @@ from typing import Any, Generic, TypeVar, get_args, get_origin
 
 from loom.client.values.plain import encode_plain
 from loom.errors import MessageTimeout, StepFailed
+from loom.kernel.model import payloads as p
 from loom.kernel.model.approvals import DECISION
 from loom.kernel.model.events import EventKind, NewEvent
 from loom.kernel.model.raw_json import RawJson, encode
@@ -101,10 +102,16 @@ class Approvals:
     async def _ask_once(self, question: _Question, problem: str | None) -> asyncio.Future[Any]:
         """Return the wait for the decision, once it is done. It is cancelled if the timeout was first in the store."""
         name, key, ask = question.name, self._make_key(question.name), self._commands.ask
-        members = {"show": question.show, "schema": question.schema, "by": question.by}
-        payload = encode({"key": key, **members, "timeout_ms": question.timeout_ms, "problem": problem})
+        payload = p.ApprovalRequested(
+            key=key,
+            show=question.show,
+            schema=question.schema,
+            by=question.by,
+            timeout_ms=question.timeout_ms,
+            problem=problem,
+        )
         compared = {"key": key, "show": question.show.parse()}  # people must have seen what the code now acts on
-        event = NewEvent(kind=EventKind.EXECUTION_APPROVAL_REQUESTED, payload=payload)
+        event = NewEvent(kind=EventKind.EXECUTION_APPROVAL_REQUESTED, payload=encode(payload))
         requested = ask(f"approval {name}", Announce(event, compared), compared=compared)
         decision = ask(f"decision {name}", AwaitDecision({DECISION: question.type}, key, False))
         self._asking[key] = _Asking(self._suffix, requested, decision)

@@ -9,6 +9,7 @@ from random import Random
 from typing import Any
 
 from loom.ids import ExecutionRef, Instant
+from loom.kernel.model import payloads as p
 from loom.kernel.model.events import Event
 from loom.kernel.schedules.zones import decode_rules
 from loom.worker.approvals import Approvals
@@ -76,7 +77,7 @@ class WorkflowState:
         """Set the time to that of the event that the workflow function gets next. It never goes back."""
         self.now = max(self.now, at)
 
-    def take_schedule(self, schedule: dict[str, Any]) -> None:
+    def take_schedule(self, schedule: p.Scheduled) -> None:
         """Set `scheduled_at` from the first event. It has the zone's rules, so that every replay computes the same."""
         has_zone = self.rules.records_zones and "zone" in schedule
         offset = timezone(timedelta(seconds=schedule["offset_s"]))

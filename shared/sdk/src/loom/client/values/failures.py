@@ -9,6 +9,7 @@ from typing import Any
 
 from loom.client.values.plain import encode_plain
 from loom.errors import ChildFailed, StepFailed
+from loom.kernel.model.payloads import Failure
 from loom.kernel.model.raw_json import RawJson
 from loom.kernel.text.tracebacks import HEADER, cut_causes, list_frames, locate_frame
 
@@ -24,7 +25,7 @@ RAISED_BY_USERS = (Exception, SystemExit, KeyboardInterrupt)
 _PLACE = re.compile(r'^  File "[^"\n]+", line \d+, in \S+$', re.MULTILINE)
 
 
-def describe_exception(error: BaseException) -> dict[str, Any]:
+def describe_exception(error: BaseException) -> Failure:
     """Return `{"type", "message", "details", "traceback"}`.
 
     `details` is the exception's attribute of that name if it can be serialized to JSON, else null. Never raises, even
@@ -38,7 +39,7 @@ def describe_exception(error: BaseException) -> dict[str, Any]:
     }
 
 
-def describe(type_name: str, message: str) -> dict[str, Any]:
+def describe(type_name: str, message: str) -> Failure:
     """Return the same fields for a failure that no exception caused."""
     return {"type": type_name, "message": _head(message, MESSAGE_CHARS_MAX), "details": None, "traceback": ""}
 

@@ -7,10 +7,10 @@ from contextlib import suppress
 
 from loom.ids import Instant
 from loom.kernel.calls import Reason
+from loom.kernel.model import payloads
 from loom.kernel.model.events import Event
 from loom.kernel.model.events import EventKind as K
 from loom.kernel.model.heads import Head
-from loom.kernel.store import blocked_steps
 from loom.kernel.store.view import View
 from loom.kernel.text.events import format_failure, format_value, shorten
 
@@ -37,8 +37,8 @@ def locate_retry(events: Sequence[Event], head: Head, now: Instant) -> Reason | 
         return None
     for event in (each for each in reversed(events) if each.kind in _AFTER_A_START):
         with suppress(*_UNREADABLE):
-            form = event.payload.parse()
-            is_paused = event.kind == K.STEP_RETRIED and not form.get(blocked_steps.MEMBER)
+            form: payloads.StepRetried = event.payload.parse()
+            is_paused = event.kind == K.STEP_RETRIED and not form.get("blocks")
             if is_paused and form["command"] not in later and _is_waiting(form["command"], form["retry_at"], head, now):
                 error = shorten(" ".join(format_failure(form["failure"]).split()), ERROR_CHARS)
                 return Reason(code="retry", key=form["command"], count=int(form["attempt"]), detail=error)

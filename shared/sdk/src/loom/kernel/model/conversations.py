@@ -7,15 +7,15 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import dataclass
-from typing import Any, Literal
+from typing import Any, Final, Literal
 
-PART = "part"  # of STEP_STARTED: a `Part`
-UNDER = (
+PART: Final = "part"  # of STEP_STARTED: a `Part`
+UNDER: Final = (
     "under"  # of a command's first event: `calls`, the tool calls around it from the outside in, and a child's `key`
 )
-INPUT = "input"  # of STEP_STARTED: a model call's new messages, or a step's arguments by name; coded
-ANSWER = "answer"  # of STEP_COMPLETED: a `Message`; coded
-USAGE = "usage"  # of an attempt's end: a list of `Usage`
+INPUT: Final = "input"  # of STEP_STARTED: a model call's new messages, or a step's arguments by name; coded
+ANSWER: Final = "answer"  # of STEP_COMPLETED: a `Message`; coded
+USAGE: Final = "usage"  # of an attempt's end: a list of `Usage`
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

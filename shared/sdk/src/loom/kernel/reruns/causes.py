@@ -6,6 +6,7 @@ import re
 from collections.abc import Collection, Sequence
 from typing import Any
 
+from loom.kernel.model import payloads as p
 from loom.kernel.model.events import EventKind as K
 from loom.kernel.model.heads import Head, Status
 from loom.kernel.model.parks import OperatorWait
@@ -13,12 +14,6 @@ from loom.kernel.reruns.effects import Effects
 from loom.kernel.reruns.entries import Entry, branch_in
 from loom.kernel.reruns.undos import locate_first_undo
 from loom.kernel.store.blocked_steps import REPEATED
-
-MEMBER = "cause"
-"""The ids of the commands and the keys of the children whose errors have ended the workflow.
-
-EXECUTION_FAILED has it, and so has the STEP_STARTED of the first undo, because the run may block before its end.
-"""
 
 _RAISED = re.compile(r"^[ |]*(?:loom\.errors\.)?(StepFailed|ChildFailed|MessageTimeout|TimeoutError)\b", re.MULTILINE)
 
@@ -31,10 +26,10 @@ def locate_cause(head: Head, log: Sequence[Entry], effects: Effects, end: int) -
     ends = [entry for entry in log if entry.is_failure or (entry.is_timeout and entry.is_end)]
     if head.status is Status.FAILED:
         error = _read_error(log[end - 1])
-        recorded = error.get(MEMBER)
+        recorded = error.get("cause")
         causes = _list_named(ends, recorded) if isinstance(recorded, list) else _guess_cause(ends, error)
     elif undo := locate_first_undo(log):
-        causes = _list_named(ends, undo.form.get(MEMBER) or ())
+        causes = _list_named(ends, undo.read(p.StepStarted).get("cause") or ())
     else:
         causes = _list_causes_of_block(head, ends)
     if causes:
@@ -77,7 +72,9 @@ def _list_causes_of_block(head: Head, ends: list[Entry]) -> list[Entry]:
     operator = next((wait.operator for wait in head.waits if isinstance(wait, OperatorWait)), None)
     if operator is None or REPEATED not in operator.reason:
         return []
-    return _list_named(ends, [operator.at]) if operator.at else [end for end in ends if end.form.get("bug")][-1:]
+    if operator.at:
+        return _list_named(ends, [operator.at])
+    return [end for end in ends if end.read(p.StepFailed).get("bug")][-1:]
 
 
 def _list_companions(log: Sequence[Entry], effects: Effects, failures: list[Entry], cause: Entry) -> list[Entry]:

@@ -13,6 +13,7 @@ from typing import Any
 from loom import ids
 from loom.errors import Invalid
 from loom.kernel.calls import NewResult
+from loom.kernel.model import payloads as p
 from loom.kernel.model.approvals import DECISION
 from loom.kernel.model.events import Event
 from loom.kernel.model.events import EventKind as K
@@ -50,13 +51,14 @@ def select(log: Sequence[Entry], cut: int, keep: Sequence[int], results: Mapping
     """
     chosen = [entry for entry in log[: cut - 1] if entry.kind not in _NEVER_COPIED]
     chosen += (entry for entry in log[cut - 1 :] if entry.kind == K.EXECUTION_PATCHED)  # kept events may need them
-    closings = {entry.form["key"]: entry for entry in log[cut - 1 :] if entry.kind == K.EXECUTION_APPROVAL_CLOSED}
+    closed = (entry for entry in log[cut - 1 :] if entry.kind == K.EXECUTION_APPROVAL_CLOSED)
+    closings = {entry.read(p.ApprovalClosed)["key"]: entry for entry in closed}
     kept = set(keep)
     for entry in _find_kept(log, cut, keep):
         if entry.has_companion and entry.seq > cut and entry.seq - 1 not in kept:
             chosen.append(log[entry.seq - 2])
-        if entry.kind == K.MESSAGE_CONSUMED and entry.form["name"] == DECISION and entry.form["key"] in closings:
-            chosen.append(closings[entry.form["key"]])
+        if entry.kind == K.MESSAGE_CONSUMED and (key := _read_decided_key(entry)) in closings:
+            chosen.append(closings[key])
         if not (entry.is_end and entry.command in results):
             chosen.append(as_later(entry))
     chosen += list(_list_results(chosen, results))
@@ -77,6 +79,12 @@ def _find_kept(log: Sequence[Entry], cut: int, keep: Sequence[int]) -> Iterator[
         yield entry
 
 
+def _read_decided_key(consumed: Entry) -> str:
+    """Return the key of the approval that a message decides. Empty for other messages."""
+    message = consumed.read(p.MessageConsumed)
+    return (message["key"] or "") if message["name"] == DECISION else ""
+
+
 def as_later(entry: Entry) -> Entry:
     """Return an entry as it is copied from behind the cut. No park is, so a sleep ends as in a running execution."""
     return _complete(entry) if entry.kind == K.EXECUTION_RESUMED else entry
@@ -85,7 +93,7 @@ def as_later(entry: Entry) -> Entry:
 def _list_results(entries: Iterable[Entry], results: Mapping[str, NewResult]) -> Iterator[Entry]:
     for entry in entries:
         if entry.kind == K.STEP_STARTED and entry.command in results:
-            result = results[entry.form["command"]]
+            result = results[entry.read(p.StepStarted)["command"]]
             yield _complete(entry, result.types, result=result.payload, replaced=True)
 
 
@@ -108,7 +116,7 @@ def rewrite(old: Head, new: Head, copied: Sequence[Entry], news: Sequence[int] =
             form = {name: text for name, text in split_members(event.payload).items() if name != "key"}
             payload = encode(form | ({"key": read_key(old, entry)} if new.chain == old.chain else {}))
         elif event.kind == K.MESSAGE_SET_ASIDE:
-            payload = encode(entry.form | {"event": numbers.get(entry.form["event"])})
+            payload = encode({**entry.form, "event": numbers.get(entry.read(p.MessageSetAside)["event"])})
         else:
             payload = event.payload
         events.append(
@@ -145,21 +153,25 @@ def rewrite_start(
 
 def read_key(head: Head, start: Entry) -> str:
     """Return the idempotency key of a step in the log of this run. A key from an earlier run is in the event."""
-    return str(start.form.get("key") or f"{head.execution_id}@{int(head.incarnation)}/{start.seq}")
+    return str(start.read(p.StepStarted).get("key") or f"{head.execution_id}@{int(head.incarnation)}/{start.seq}")
 
 
 def list_keys(old: Head, starts: Iterable[Entry]) -> dict[str, Any]:
     """Return the digest and the key of each of these steps, by its id. Older workers have no input digests."""
     has_input_digests = old.replay >= ReplayFor.KEPT_OUTCOMES
-    digests = {entry: entry.input_digest if has_input_digests else entry.form.get("digest") for entry in starts}
-    return {entry.form["command"]: [digest or None, read_key(old, entry)] for entry, digest in digests.items()}
+    keys = {}
+    for entry in starts:
+        start = entry.read(p.StepStarted)
+        digest = entry.input_digest if has_input_digests else start.get("digest")
+        keys[start["command"]] = [digest or None, read_key(old, entry)]
+    return keys
 
 
 def list_unused_keys(log: Sequence[Entry], rerun: Entry) -> dict[str, Any]:
     """Return the same for the steps that haven't started since this earlier rerun."""
     starts = [entry for entry in log[rerun.seq :] if entry.kind == K.STEP_STARTED]
-    used = {entry.form.get("key") for entry in starts}
-    return {command: pair for command, pair in rerun.form["keys"].items() if pair[1] not in used}
+    used = {entry.read(p.StepStarted).get("key") for entry in starts}
+    return {command: pair for command, pair in rerun.read(p.ExecutionRerun)["keys"].items() if pair[1] not in used}
 
 
 def list_wakes(log: Sequence[Entry], selection: Selection, start_at: str | None) -> dict[str, Any]:
@@ -167,10 +179,11 @@ def list_wakes(log: Sequence[Entry], selection: Selection, start_at: str | None)
     wakes: dict[str, Any] = {}
     for entry in log:
         if entry.kind == K.EXECUTION_RERUN:
-            wakes |= entry.form["wakes"]
+            wakes |= entry.read(p.ExecutionRerun)["wakes"]
         elif entry.kind == K.STEP_STARTED and entry.type == SLEEP:
-            wakes[entry.form["command"]] = entry.form.get("wake_at")
+            wakes[entry.read(p.StepStarted)["command"]] = entry.read(p.StepStarted).get("wake_at")
         elif entry.kind == K.EXECUTION_SUSPENDED:
-            wakes |= {wait["id"]: wait["timer"]["wake_at"] for wait in entry.form["waits"] if "timer" in wait}
+            waits = entry.read(p.ExecutionSuspended)["waits"]
+            wakes |= {wait["id"]: wait["timer"]["wake_at"] for wait in waits if "timer" in wait}
     ended = {start_at, *(entry.command for entry in selection.copied if entry.is_end)}
     return {command: at for command, at in wakes.items() if name_in(command) == SLEEP and command not in ended}

@@ -8,6 +8,7 @@ from itertools import pairwise
 
 from loom.errors import Invalid
 from loom.kernel.calls import NewResult, Rerun
+from loom.kernel.model import payloads as p
 from loom.kernel.model.events import TERMINAL_KINDS, request_in
 from loom.kernel.model.events import EventKind as K
 from loom.kernel.model.heads import Head, Status
@@ -87,7 +88,7 @@ def find_replaced(log: Sequence[Entry], results: Iterable[NewResult]) -> dict[st
     steps = [entry for entry in log if entry.kind == K.STEP_STARTED and entry.type == "step"] if results else []
     found: dict[str, NewResult] = {}
     for result in results:
-        ids = [entry.form["command"] for entry in steps if result.step in (entry.command, entry.name)]
+        ids = [entry.read(p.OfCommand)["command"] for entry in steps if result.step in (entry.command, entry.name)]
         if not ids:
             raise Invalid(f"no step {result.step} has run, so it has no result to replace: {_list_names(steps)}")
         if len(ids) > 1:
@@ -101,7 +102,7 @@ def _find_named(log: Sequence[Entry], name: str, end: int) -> Cut:
     """Cut at the end of the first command with this name, at the start of the first such child, or at a sequence."""
     names = (name, f"{name}~timeout", *(f"{verb} {name}" for verb in ("approval", "batch", "send", "emit")))
     for entry in log:
-        if entry.kind == K.CHILD_STARTED and name in (entry.child, entry.form["workflow"]):
+        if entry.kind == K.CHILD_STARTED and name in (entry.child, entry.read(p.ChildStarted)["workflow"]):
             return Cut(entry.seq, entry.child)
         is_of_child = entry.type in ("child", "attach") and not entry.is_failure
         if entry.command is not None and not is_of_child and (entry.command == name or entry.name in names):

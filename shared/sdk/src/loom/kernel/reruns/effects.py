@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 from collections import defaultdict, deque
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 
+from loom.kernel.model import payloads as p
 from loom.kernel.model.events import EventKind as K
 from loom.kernel.reruns.entries import KEYED, Entry, branch_in, name_in
-from loom.kernel.store import map_progress
 
 
 @dataclass(slots=True, eq=False)
@@ -44,7 +44,7 @@ class Effects:
 
     def __init__(self, log: Sequence[Entry]) -> None:
         starts = (entry for entry in log if entry.kind == K.STEP_STARTED and entry.type in (*KEYED, "child"))
-        by_command = {entry.form["command"]: Effect(entry.form["command"], entry) for entry in starts}
+        by_command = {(id := entry.read(p.OfCommand)["command"]): Effect(id, entry) for entry in starts}
         self.all = list(by_command.values())
         self._maps = dict(_list_running_maps(log))
         for entry in log:
@@ -117,12 +117,12 @@ def _list_running_maps(log: Sequence[Entry]) -> Iterator[tuple[int, tuple[_Map, 
     """Yield each sequence with the maps that run there, oldest first."""
     running: tuple[_Map, ...] = ()
     for entry in log:
-        if isinstance(progress := entry.form.get(map_progress.MEMBER), list):
+        if isinstance(progress := entry.read(p.News).get("maps"), list):
             running = tuple(_follow_maps(list(running), progress))
         yield entry.seq, running
 
 
-def _follow_maps(before: list[_Map], progress: list[object]) -> Iterator[_Map]:
+def _follow_maps(before: list[_Map], progress: Iterable[object]) -> Iterator[_Map]:
     for form in progress:
         match form:
             case [str(name), int(done), int(total)]:
@@ -138,7 +138,7 @@ def _pair_children(log: Sequence[Entry], effects: dict[str, Effect]) -> dict[str
     starts = [entry for entry in log if entry.kind == K.CHILD_STARTED]
     paired = {}
     for entry in starts:
-        key = entry.form["key"]
+        key = entry.read(p.OfChild)["key"]
         if effect := effects.get(key) or effects.get(key.rpartition("@")[0]):
             effect.begun, paired[key] = entry, effect
     waiting: dict[str, deque[Effect]] = defaultdict(deque)
@@ -146,7 +146,8 @@ def _pair_children(log: Sequence[Entry], effects: dict[str, Effect]) -> dict[str
         if effect.start.type == "child" and effect.begun is None and effect.end is None:
             waiting[effect.start.name].append(effect)
     for entry in starts:
-        if entry.child not in paired and not entry.form.get("attached") and waiting[entry.form["workflow"]]:
-            effect = waiting[entry.form["workflow"]].popleft()
-            effect.begun, paired[entry.form["key"]] = entry, effect
+        child = entry.read(p.ChildStarted)
+        if entry.child not in paired and not child.get("attached") and waiting[child["workflow"]]:
+            effect = waiting[child["workflow"]].popleft()
+            effect.begun, paired[child["key"]] = entry, effect
     return paired

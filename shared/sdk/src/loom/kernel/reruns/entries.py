@@ -2,16 +2,17 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+import builtins
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
-from typing import Any
+from typing import Any, TypeVar, cast
 
 from loom.errors import IllegalTransition
+from loom.kernel.model import payloads as p
 from loom.kernel.model.debounce import merge_starts
 from loom.kernel.model.events import Event
 from loom.kernel.model.events import EventKind as K
 from loom.kernel.model.routed_steps import read_route
-from loom.kernel.store.shelves import INPUT_DIGEST
 
 SLEEP = "sleep"
 NAMES_SHOWN = 10  # of steps, in an error
@@ -40,6 +41,8 @@ _MEMBERS: dict[str, dict[str, Any]] = {
 }
 """The kinds that are parsed, with the members that owners write and the store hasn't checked."""
 
+_Payload = TypeVar("_Payload")
+
 
 @dataclass(slots=True, eq=False)
 class Entry:
@@ -49,11 +52,15 @@ class Entry:
     """
 
     event: Event
-    form: dict[str, Any]
+    form: Mapping[str, Any]
     command: str | None = None
     type: str | None = None
     child: str | None = None
     routed: str | None = None
+
+    def read(self, shape: builtins.type[_Payload]) -> _Payload:
+        """Return the payload for the type checker, as the class in `payloads.py` that belongs to its kind."""
+        return cast(_Payload, self.form)
 
     @property
     def seq(self) -> int:
@@ -70,8 +77,8 @@ class Entry:
     @property
     def input_digest(self) -> str:
         """Of a start: the digest by which a rerun recognises the same call."""
-        digest: str = self.form.get(INPUT_DIGEST) or self.form.get("digest", "")
-        return digest
+        start = self.read(p.StepStarted)
+        return start.get("input_digest") or start.get("digest", "")
 
     @property
     def is_end(self) -> bool:
@@ -85,13 +92,13 @@ class Entry:
     @property
     def is_cancelled(self) -> bool:
         """Whether it ends a step that was cancelled while it ran."""
-        return self.kind == K.STEP_FAILED and self.form["failure"].get("type") == "Cancelled"
+        return self.kind == K.STEP_FAILED and self.read(p.StepFailed)["failure"].get("type") == "Cancelled"
 
     @property
     def is_failure(self) -> bool:
         """Whether a step has failed by itself, or a child hasn't completed."""
         is_of_step = self.kind == K.STEP_FAILED and not self.is_cancelled
-        return is_of_step or (self.kind == K.CHILD_OUTCOME and self.form["status"] != "completed")
+        return is_of_step or (self.kind == K.CHILD_OUTCOME and self.read(p.ChildOutcome)["status"] != "completed")
 
     @property
     def has_companion(self) -> bool:
@@ -104,18 +111,20 @@ def read_entries(events: Iterable[Event]) -> list[Entry]:
     entries, steps = [], set()
     for event in merge_starts(list(events)):
         entry = Entry(event, _parse(event))
-        form = entry.form
         if event.kind in _OF_STEPS:
-            entry.command, entry.type = form["command"], form["type"]
+            step = entry.read(p.OfCommand)
+            entry.command, entry.type = step["command"], step["type"]
             steps.add(entry.command if entry.type != SLEEP else None)
-        elif event.kind == K.MESSAGE_CONSUMED and form["wait"] is not None:
-            place, slash, index = form["wait"].rpartition("/")
+        elif event.kind == K.MESSAGE_CONSUMED and (wait := entry.read(p.MessageConsumed)["wait"]) is not None:
+            place, slash, index = wait.rpartition("/")
             entry.command, entry.type = place + slash + index.partition("#")[0], "message"
         elif event.kind in (K.CHILD_STARTED, K.CHILD_OUTCOME):
-            route = read_route(form["key"])
-            entry.child, entry.routed = (None, route.command) if route else (form["key"], None)
-        elif event.kind == K.EXECUTION_RESUMED and _is_timer(form) and form["wait"] not in steps:  # else a retry
-            entry.command, entry.type = form["wait"], SLEEP
+            route = read_route(key := entry.read(p.OfChild)["key"])
+            entry.child, entry.routed = (None, route.command) if route else (key, None)
+        elif event.kind == K.EXECUTION_RESUMED:
+            resumed = entry.read(p.ExecutionResumed)
+            if _is_timer(resumed) and resumed["wait"] not in steps:  # else a retry
+                entry.command, entry.type = resumed["wait"], SLEEP
         entries.append(entry)
     return entries
 
@@ -130,7 +139,7 @@ def branch_in(command: str) -> str:
     return command.partition("/")[0]
 
 
-def _is_timer(resumed: dict[str, Any]) -> bool:
+def _is_timer(resumed: p.ExecutionResumed) -> bool:
     name = "" if read_route(resumed["wait"]) else name_in(resumed["wait"] or "")
     return resumed["by"] == "resume" and (name in (SLEEP, "timeout") or name.endswith("~timeout"))
 

@@ -6,6 +6,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 
 from loom.kernel.calls import PastEffect
+from loom.kernel.model import payloads as p
 from loom.kernel.model.approvals import DECISION
 from loom.kernel.model.events import REPLY_KINDS, NewEvent
 from loom.kernel.model.events import EventKind as K
@@ -17,9 +18,6 @@ from loom.kernel.rules import approvals
 from loom.kernel.rules.change_builder import ChangeBuilder
 from loom.kernel.rules.requests import mark_withdrawn
 
-OUTDATED = "outdated"
-"""The member of EXECUTION_RERUN with the keys of approvals that the workflow must ask again under a new key."""
-
 
 def list_messages(
     log: Sequence[Entry], selection: Selection, messages: Iterable[InboxMessage]
@@ -27,8 +25,8 @@ def list_messages(
     """Yield the new inbox. A message whose receipt isn't kept is unread again, unless its sender has withdrawn it."""
     consumed = selection.number(K.MESSAGE_CONSUMED, "message_id")
     decided = selection.number(K.EXECUTION_APPROVAL_CLOSED, "key")
-    received = {entry.form["message_id"] for entry in log if entry.kind == K.MESSAGE_CONSUMED}
-    replied = {entry.form["message_id"] for entry in selection.list_kind(*REPLY_KINDS)}
+    received = {entry.read(p.MessageConsumed)["message_id"] for entry in log if entry.kind == K.MESSAGE_CONSUMED}
+    replied = {entry.read(p.MessageReplied)["message_id"] for entry in selection.list_kind(*REPLY_KINDS)}
     for message in messages:
         if message.message_id in consumed:
             message = replace(message, consumed_at_seq=consumed[message.message_id])
@@ -59,9 +57,9 @@ def explain_late_withdrawals(selection: Selection, messages: Iterable[InboxMessa
     """Yield a note for each request that was withdrawn after a receipt which is kept."""
     withdrawn = {message.message_id for message in messages if message.reply_status == "withdrawn"}
     for entry in selection.list_kind(K.MESSAGE_CONSUMED):
-        if entry.form["message_id"] in withdrawn:
+        if (request := entry.read(p.MessageConsumed))["message_id"] in withdrawn:
             yield (
-                f"the request {entry.form['name']} is carried out although its caller has withdrawn it, because the "
+                f"the request {request['name']} is carried out although its caller has withdrawn it, because the "
                 f"workflow had received it: start at event {entry.seq} to drop it"
             )
 
@@ -72,18 +70,19 @@ def list_outdated(log: Sequence[Entry], selection: Selection, *, is_fork: bool) 
     A repeat of the old decision would answer one that was decided behind the cut. A fork counts its runs from 1, so it
     would meet the key of a later run again.
     """
-    closings = (entry.form for entry in log if entry.kind == K.EXECUTION_APPROVAL_CLOSED)
+    closings = (entry.read(p.ApprovalClosed) for entry in log if entry.kind == K.EXECUTION_APPROVAL_CLOSED)
     decided = {form["key"] for form in closings if form["status"] == "decided"}
-    earlier = {key for entry in log if entry.kind == K.EXECUTION_RERUN for key in entry.form.get(OUTDATED, ())}
-    keys = (entry.form["key"] for entry in _list_open(selection))
+    reruns = (entry.read(p.ExecutionRerun) for entry in log if entry.kind == K.EXECUTION_RERUN)
+    earlier = {key for rerun in reruns for key in rerun.get("outdated", ())}
+    keys = (entry.read(p.ApprovalRequested)["key"] for entry in _list_open(selection))
     return [key for key in keys if key in earlier or ("@" in key if is_fork else key in decided)]
 
 
 def carry_approvals(following: ChangeBuilder, selection: Selection, outdated: Sequence[str]) -> None:
     """Open the approvals that are open at the cut, so that links to them still work. Close the `outdated` ones."""
     for entry in _list_open(selection):
-        if entry.form["key"] in outdated:
-            closing = {"key": entry.form["key"], "status": "withdrawn", "decision": None, "decided_by": None}
+        if (key := entry.read(p.ApprovalRequested)["key"]) in outdated:
+            closing = p.ApprovalClosed(key=key, status="withdrawn", decision=None, decided_by=None)
             following.add(K.EXECUTION_APPROVAL_CLOSED, encode(closing))
         else:
             request = NewEvent(kind=entry.kind, payload=entry.event.payload)
@@ -92,11 +91,12 @@ def carry_approvals(following: ChangeBuilder, selection: Selection, outdated: Se
 
 def list_news(log: Sequence[Entry], selection: Selection, outdated: Sequence[str]) -> list[int]:
     """Return the new sequences of the replaced results, and of the approvals that are opened again."""
-    opened = {entry for entry in _list_open(selection) if entry.form["key"] not in outdated}
+    opened = {entry for entry in _list_open(selection) if entry.read(p.ApprovalRequested)["key"] not in outdated}
     replaced = {entry for entry in selection.copied if "replaced" in entry.form} - set(log)
     return [seq for seq, entry in enumerate(selection.copied, 1) if entry in opened or entry in replaced]
 
 
 def _list_open(selection: Selection) -> list[Entry]:
     closed = selection.number(K.EXECUTION_APPROVAL_CLOSED, "key")
-    return [entry for entry in selection.list_kind(K.EXECUTION_APPROVAL_REQUESTED) if entry.form["key"] not in closed]
+    requests = selection.list_kind(K.EXECUTION_APPROVAL_REQUESTED)
+    return [entry for entry in requests if entry.read(p.ApprovalRequested)["key"] not in closed]

@@ -7,6 +7,7 @@ from dataclasses import replace
 from typing import Any
 
 from loom.kernel.calls import PastEffect, Rerun
+from loom.kernel.model import payloads as p
 from loom.kernel.model.approvals import DECISION
 from loom.kernel.model.events import REPLY_KINDS
 from loom.kernel.model.events import EventKind as K
@@ -18,7 +19,7 @@ from loom.kernel.reruns.effects import Effects
 from loom.kernel.reruns.entries import KEYED, Entry
 from loom.kernel.reruns.relatives import Relatives
 from loom.kernel.reruns.shelving import Shelving
-from loom.kernel.reruns.undos import UNDOES, list_undone
+from loom.kernel.reruns.undos import list_undone
 from loom.kernel.store.digests import chain_id
 from loom.kernel.store.shelves import Item
 
@@ -76,7 +77,7 @@ def sort_effects(
         if effect.is_undone or entry in shelving.undone:
             groups["again"].append(replace(effect, is_undone=True))
             continue
-        effect = replace(effect, keeps_key=keeps_keys and (entry.command in shelving.keys or UNDOES in entry.form))
+        effect = replace(effect, keeps_key=keeps_keys and (entry.command in shelving.keys or "undoes" in entry.form))
         is_meant = entry in reopened or entry in shelving.independent or (effect.type == "child" and effect.id in anew)
         groups["again" if is_meant else "behind"].append(effect)
         if effect.type == "child" or (effect.type in (*KEYED, "emit") and effect.status == "completed"):
@@ -113,7 +114,9 @@ def list_after_failure(
     """
     effects = Effects(log)
     if children is None:
-        children = {effect.begun.form["key"]: _status_of(effect.end) for effect in effects.all if effect.begun}
+        children = {
+            effect.begun.read(p.OfChild)["key"]: _status_of(effect.end) for effect in effects.all if effect.begun
+        }
     later = {effect.begun or effect.start for effect in list_later(head, log, effects)}
     return tuple(effect for entry, effect in _list_effects(log, children) if entry in later and not effect.is_undone)
 
@@ -127,29 +130,33 @@ def _list_effects(log: Sequence[Entry], children: Mapping[str, Any]) -> Iterator
     """Yield each effect with the entry that begins it. An undo that has ended only shows in its step."""
     undone = list_undone(log)
     ends = {entry.command: entry for entry in log if entry.is_end}
-    closed = {entry.form["key"]: entry.form["status"] for entry in log if entry.kind == K.EXECUTION_APPROVAL_CLOSED}
-    labels = {each.form.get("child_key"): each.form.get("label") for each in log if each.kind == K.STEP_STARTED}
+    closings = (entry.read(p.ApprovalClosed) for entry in log if entry.kind == K.EXECUTION_APPROVAL_CLOSED)
+    closed = {closing["key"]: closing["status"] for closing in closings}
+    starts = (entry.read(p.StepStarted) for entry in log if entry.kind == K.STEP_STARTED)
+    labels = {start.get("child_key"): start.get("label") for start in starts}
     for entry in log:
-        form = entry.form
         if entry.kind == K.STEP_STARTED and entry.type in KEYED:
-            status, label = _status_of(ends.get(entry.command)), form.get("label")
-            effect = PastEffect(id=form["command"], type=form["type"], status=status, name=entry.name, label=label)
+            start = entry.read(p.StepStarted)
+            status, label = _status_of(ends.get(entry.command)), start.get("label")
+            effect = PastEffect(id=start["command"], type=start["type"], status=status, name=entry.name, label=label)
             if entry.command not in undone:
                 yield entry, effect
-            elif UNDOES not in form:
+            elif "undoes" not in start:
                 yield entry, replace(effect, is_undone=True)
         elif entry.kind == K.CHILD_STARTED:
-            status, label = children.get(form["key"], "cancelled"), labels.get(form["key"])
-            yield entry, PastEffect(id=form["key"], type="child", status=status, name=form["workflow"], label=label)
+            child = entry.read(p.ChildStarted)
+            status, label = children.get(child["key"], "cancelled"), labels.get(child["key"])
+            yield entry, PastEffect(id=child["key"], type="child", status=status, name=child["workflow"], label=label)
         elif entry.type == "emit":
             yield entry, PastEffect(id=entry.name.removeprefix("emit "), type="emit", status="completed")
-        elif entry.kind == K.MESSAGE_CONSUMED and form["name"] != DECISION:
-            yield entry, PastEffect(id=form["name"], type="message", status="completed")
+        elif entry.kind == K.MESSAGE_CONSUMED and (name := entry.read(p.MessageConsumed)["name"]) != DECISION:
+            yield entry, PastEffect(id=name, type="message", status="completed")
         elif entry.kind in REPLY_KINDS:
-            yield entry, PastEffect(id=form["name"], type="reply", status="completed")
+            yield entry, PastEffect(id=entry.read(p.MessageReplied)["name"], type="reply", status="completed")
         elif entry.kind == K.EXECUTION_APPROVAL_REQUESTED:
-            is_decided = closed.get(form["key"]) == "decided"
-            yield entry, PastEffect(id=form["key"], type="approval", status="completed" if is_decided else "unfinished")
+            key = entry.read(p.ApprovalRequested)["key"]
+            is_decided = closed.get(key) == "decided"
+            yield entry, PastEffect(id=key, type="approval", status="completed" if is_decided else "unfinished")
 
 
 def _status_of(end: Entry | None) -> Any:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 
 from loom.errors import IllegalTransition
+from loom.kernel.model import payloads as p
 from loom.kernel.model.events import EventKind as K
 from loom.kernel.model.heads import Head
 from loom.kernel.model.parks import Edge
@@ -32,6 +33,6 @@ def list_results(log: Sequence[Entry], edges: Iterable[Edge]) -> dict[str, Resul
     completed = ((read_route(edge.child_key), edge) for edge in edges if edge.status == "completed")
     results: dict[str, Result] = {route.command: (edge.outcome, edge.types) for route, edge in completed if route}
     for entry in log:
-        if entry.routed and entry.event.kind == K.CHILD_OUTCOME and entry.form["status"] == "completed":
+        if entry.routed and entry.event.kind == K.CHILD_OUTCOME and entry.read(p.ChildOutcome)["status"] == "completed":
             results[entry.routed] = split_members(entry.event.payload)["outcome"], entry.event.types
     return results

@@ -9,6 +9,7 @@ from typing import Any
 from loom.errors import AlreadyExists, FleetBehind, IllegalTransition, Invalid, TooLarge, UnchangedMismatch
 from loom.ids import Chain, ExecutionId, ExecutionRef, Incarnation, Instant, Sequence
 from loom.kernel import calls as c
+from loom.kernel.model import payloads as p
 from loom.kernel.model.budgets import fork_budgets
 from loom.kernel.model.events import TERMINAL_KINDS
 from loom.kernel.model.events import EventKind as K
@@ -131,10 +132,10 @@ def _find_repeat(view: View, call: c.Rerun) -> c.RerunResult | None:
     event = first_event(view, new, call)
     if event is None or new is None:
         return None
-    form = event.payload.parse()
+    form: p.ExecutionRerun = event.payload.parse()
     of, execution = ExecutionRef.decode(form["of"]), ExecutionRef.decode(form["execution"])
-    places = {name: form[name] for name in ("last_seq", "cut", "start_at")}
-    return c.RerunResult(of=of, execution=execution, chain=new.chain, **places)
+    last_seq, cut, start_at = form["last_seq"], form["cut"], form["start_at"]
+    return c.RerunResult(of=of, execution=execution, chain=new.chain, last_seq=last_seq, cut=cut, start_at=start_at)
 
 
 def _check_rerunnable(old: Head, call: c.Rerun, tx: TxContext) -> None:
@@ -177,7 +178,7 @@ def _make_plan(call: c.Rerun, old: Head, log: list[Entry], relatives: Relatives)
     routed_steps.check_ended(old, relatives.routed)
     if call.new_id is None:
         check_undos_ended(old, log)
-    started = {entry.form["key"] for entry in log if entry.kind == K.CHILD_STARTED}
+    started = {entry.read(p.OfChild)["key"] for entry in log if entry.kind == K.CHILD_STARTED}
     lost = list_lost(call, old, log, relatives.children) & started
     results, effects = find_replaced(log, call.results), Effects(log)
     named = find_undone(effects, list_later(old, log, effects), call.undone) - results.keys() if call.undone else set()
@@ -346,18 +347,21 @@ def _copy_log(following: ChangeBuilder, plan: _Plan, result: c.RerunResult) -> N
     for page in write_items(plan.shelving.all):
         following.add(K.EXECUTION_KEPT, page)
     keys = plan.shelving.keys
-    payload: dict[str, Any] = {name: getattr(result, name) for name in ("of", "last_seq", "cut", "start_at")}
-    payload |= {
-        "execution": new.ref,
-        "run": new.link,
-        "fork": is_fork,
-        "keys": keys if plan.keeps_keys else {command: [digest, None] for command, (digest, _) in keys.items()},
-        "wakes": copies.list_wakes(plan.log, plan.selection, plan.cut.start_at),
-    }
+    payload = p.ExecutionRerun(
+        of=result.of,
+        last_seq=result.last_seq,
+        cut=result.cut,
+        start_at=result.start_at,
+        execution=new.ref,
+        run=new.link,
+        fork=is_fork,
+        keys=keys if plan.keeps_keys else {command: [digest, None] for command, (digest, _) in keys.items()},
+        wakes=copies.list_wakes(plan.log, plan.selection, plan.cut.start_at),
+    )
     if new.replay >= ReplayFor.KEPT_OUTCOMES:
         payload |= {"keep": plan.call.keep_names, "repeat": plan.call.repeat_names, "new_keys": plan.call.new_keys}
     if renews_approvals:
-        payload[inbox.OUTDATED] = outdated
+        payload["outdated"] = outdated
     following.with_idempotency_key(plan.call.batch_id, digest_of(plan.call)).add(K.EXECUTION_RERUN, encode(payload))
     inbox.carry_approvals(following, plan.selection, outdated)
 

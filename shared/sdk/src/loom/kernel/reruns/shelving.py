@@ -11,6 +11,7 @@ from dataclasses import dataclass, field, replace
 from typing import Any
 
 from loom.kernel import calls as c
+from loom.kernel.model import payloads as p
 from loom.kernel.model.conversations import ANSWER
 from loom.kernel.model.events import EventKind as K
 from loom.kernel.model.heads import Head
@@ -23,8 +24,7 @@ from loom.kernel.reruns.failed_children import can_go_on, is_rerun_in_place
 from loom.kernel.reruns.relatives import Child
 from loom.kernel.reruns.routed_steps import Result
 from loom.kernel.reruns.slots import needs_adoption
-from loom.kernel.reruns.undos import UNDOES
-from loom.kernel.store.shelves import MEMBER, Item, KeptChild, read_items
+from loom.kernel.store.shelves import Item, KeptChild, read_items
 
 
 @dataclass(frozen=True, slots=True)
@@ -81,7 +81,7 @@ class Shelver:
             keys |= {_claim_id(id, ids_of_keys): pair for id, pair in unused.items() if keys.get(id) != pair}
             carried = [replace(item, id=_claim_id(item.id, ids_of_items)) for item in self._list_carried(rerun)]
         undone = {
-            _first(each) for each in self.effects.all if each.command in self.undone and UNDOES not in each.start.form
+            _first(each) for each in self.effects.all if each.command in self.undone and "undoes" not in each.start.form
         }
         return Shelving(items, carried, keys, set(map(_first, independent)), undone)
 
@@ -95,16 +95,16 @@ class Shelver:
         start, end = effect.start, effect.end
         item = Item(
             id=effect.command,
-            type=start.form["type"],
+            type=start.read(p.StepStarted)["type"],
             name=start.name,
             branch=branch_in(effect.command),
             digest=start.input_digest,
             asks=asks or effect.command in self.undoing,
             is_undoing=effect.command in self.undoing,
-            label=start.form.get("label"),
+            label=start.read(p.StepStarted).get("label"),
         )
         if effect.begun is not None:
-            child = self.children.get(effect.begun.form["key"])
+            child = self.children.get(effect.begun.read(p.ChildStarted)["key"])
             return None if child is None else self._add_child(item, child)
         if start.type in KEYED and end is not None and _has_completed(effect):
             members = split_members(end.event.payload)
@@ -148,7 +148,8 @@ class Shelver:
         for key, entry in (inherited | begun).items():
             child = self.children.get(key or "")
             if child and not child.is_sound and key not in consumed and is_rerun_in_place(self.call, self.old, child):
-                name = entry.form.get("workflow") or (child.edge.workflow or entry.name).partition("@")[0]
+                logged = entry.read(p.ChildStarted).get("workflow")
+                name = logged or (child.edge.workflow or entry.name).partition("@")[0]
                 item = Item(id="", type="child", name=name, branch="", digest="")
                 yield entry, self._add_child(item, child, is_started=True)
 
@@ -158,17 +159,20 @@ class Shelver:
         for entry in self.selection.list_kind(K.CHILD_STARTED) if self.call.new_id is None else ():
             child = None if entry.child in consumed else self.children.get(entry.child or "")
             if child and child.is_sound and child.newest and needs_adoption(child.newest, self.old):
-                item = Item(id="", type="child", name=entry.form["workflow"], branch="", digest="")
+                item = Item(id="", type="child", name=entry.read(p.ChildStarted)["workflow"], branch="", digest="")
                 yield entry, self._add_child(item, child, is_started=True)
 
     def _list_carried(self, rerun: Entry) -> Iterator[Item]:
         """Yield the items of this log's own shelf that no call with their arguments has taken or repeated."""
         since = [each for each in self.effects.all if _first(each).seq > rerun.seq]
-        taken = {each.begun.form.get(MEMBER) for each in since if each.begun}
+        taken = {each.begun.read(p.ChildStarted).get("kept") for each in since if each.begun}
         used = {
-            (_first(each).form.get(MEMBER) or _first(each).child or each.command, each.start.input_digest)
+            (
+                _first(each).read(p.StepStarted).get("kept") or _first(each).child or each.command,
+                each.start.input_digest,
+            )
             for each in since
-            if each.begun or (each.end if MEMBER in each.start.form else each.start.type in KEYED)
+            if each.begun or (each.end if "kept" in each.start.form else each.start.type in KEYED)
         }
         for entry in self.log:
             for item in read_items(entry.event.payload) if entry.kind == K.EXECUTION_KEPT else ():

@@ -6,6 +6,7 @@ from dataclasses import replace
 
 from loom.errors import AlreadyExists, IllegalTransition, Invalid
 from loom.kernel import calls as c
+from loom.kernel.model import payloads as p
 from loom.kernel.model.budgets import fork_budgets, merge_budgets
 from loom.kernel.model.events import EventKind as K
 from loom.kernel.model.heads import EDGE_STATUS, Head, Status
@@ -18,7 +19,7 @@ from loom.kernel.rules.change_builder import ChangeBuilder
 from loom.kernel.store.change import Change, TxContext, Write, WriteHead
 from loom.kernel.store.digests import chain_id, child_id, digest_of
 from loom.kernel.store.flow_control import place_child
-from loom.kernel.store.shelves import MEMBER, Item, KeptChild, read_item
+from loom.kernel.store.shelves import Item, KeptChild, read_item
 from loom.kernel.store.view import View
 
 
@@ -50,7 +51,7 @@ def _take_child(view: View, call: c.StartChild, old: c.OldChild, tx: TxContext) 
         writes = slots.adopt(view, tx, child, parent, edge.on_parent_close)
 
     changes = ChangeBuilder(view, tx, parent).with_idempotency_key(call.batch_id, digest_of(call))
-    form = {"key": call.child_key, "child": edge.child, "workflow": item.name, "attached": False, MEMBER: item.id}
+    form = p.ChildStarted(key=call.child_key, child=edge.child, workflow=item.name, attached=False, kept=item.id)
     seq = changes.add(kept.event_kind, encode(form), reserved=False)
     changes.reset_claim_counts()
     changes.write_edge(edge)

@@ -5,19 +5,17 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Sequence
 
 from loom.errors import IllegalTransition, Invalid
+from loom.kernel.model import payloads as p
 from loom.kernel.model.events import EventKind as K
 from loom.kernel.model.heads import Head
 from loom.kernel.reruns.effects import Effect, Effects
 from loom.kernel.reruns.entries import NAMES_SHOWN, Entry, branch_in
 
-UNDOES = "undoes"
-"""In the STEP_STARTED of an undo: the id of the step that it undoes."""
-
 
 def list_undone(log: Sequence[Entry]) -> set[str]:
     """Return the ids of the undos that have ended, and those of their steps."""
     steps = pair_undos(log)
-    ended = [entry.form["command"] for entry in log if entry.is_end and entry.command in steps]
+    ended = [entry.read(p.OfCommand)["command"] for entry in log if entry.is_end and entry.command in steps]
     return {*ended, *(steps[undo] for undo in ended)}
 
 
@@ -66,10 +64,10 @@ def locate_first_undone(log: Sequence[Entry], named: Collection[str], replaced: 
 
 def locate_first_undo(log: Sequence[Entry]) -> Entry | None:
     """Return the start of the first undo."""
-    return next((entry for entry in log if entry.kind == K.STEP_STARTED and UNDOES in entry.form), None)
+    return next((entry for entry in log if entry.kind == K.STEP_STARTED and "undoes" in entry.form), None)
 
 
 def pair_undos(log: Sequence[Entry]) -> dict[str, str]:
     """Return the ids of the steps by those of their undos."""
-    starts = (entry for entry in log if entry.kind == K.STEP_STARTED and UNDOES in entry.form)
-    return {entry.form["command"]: str(entry.form[UNDOES]) for entry in starts}
+    starts = (entry.read(p.StepStarted) for entry in log if entry.kind == K.STEP_STARTED)
+    return {start["command"]: str(start["undoes"]) for start in starts if "undoes" in start}

@@ -8,6 +8,7 @@ from typing import Any
 from loom.errors import AlreadyDecided, Forbidden, IllegalTransition, Invalid, KeyReused, NotFound, TooLarge
 from loom.ids import ANY, Instant
 from loom.kernel import calls as c
+from loom.kernel.model import payloads
 from loom.kernel.model.approvals import DECISION, Approval
 from loom.kernel.model.canonical_json import make_canonical
 from loom.kernel.model.events import EventKind, NewEvent
@@ -119,7 +120,9 @@ def check_decision(approval: Approval, decision: RawJson, limits: Limits, types:
 
 
 def _close(changes: ChangeBuilder, approval: Approval, position: int | None = None) -> Approval:
-    members = {name: getattr(approval, name) for name in ("key", "status", "decision", "decided_by")}
+    members = payloads.ApprovalClosed(
+        key=approval.key, status=approval.status, decision=approval.decision, decided_by=approval.decided_by
+    )
     changes.add(EventKind.EXECUTION_APPROVAL_CLOSED, encode(members), position=position)
     closed = replace(approval, closed_at=changes.tx.now)
     changes.write_approval(closed)

@@ -11,6 +11,7 @@ from dataclasses import replace
 from loom.errors import IllegalTransition, Invalid
 from loom.ids import ExecutionRef, Incarnation
 from loom.kernel import calls as c
+from loom.kernel.model import payloads
 from loom.kernel.model.gates import REPLAY_5
 from loom.kernel.model.heads import Head
 from loom.kernel.model.parks import (
@@ -37,7 +38,7 @@ NOT_COMPLETED: tuple[EdgeStatus, ...] = ("cancelled", "failed", "removed")
 ENDED: tuple[EdgeStatus, ...] = ("completed", *NOT_COMPLETED)
 
 
-def mark_awaited(changes: ChangeBuilder, call: c.Park) -> dict[str, tuple[str, ...]]:
+def mark_awaited(changes: ChangeBuilder, call: c.Park) -> payloads.Marks:
     """Mark the edges that the park begins and ceases to await. Return these keys as members of its event.
 
     Raises Invalid if the keys don't fit the waits, while the gate is off, and if no child is awaited afterwards. Raises
@@ -54,7 +55,12 @@ def mark_awaited(changes: ChangeBuilder, call: c.Park) -> dict[str, tuple[str, .
     for key in call.begun:
         _await(changes, key)
     _check_still_awaited(changes, call)
-    return {name: keys for name, keys in (("begun", call.begun), ("ceased", call.ceased)) if keys}
+    marks = payloads.Marks()
+    if call.begun:
+        marks["begun"] = call.begun
+    if call.ceased:
+        marks["ceased"] = call.ceased
+    return marks
 
 
 def _check_keys(call: c.Park) -> None:

@@ -10,6 +10,7 @@ from functools import partial
 from loom.errors import AlreadyExists, IllegalTransition, Invalid, LimitReached, Refused
 from loom.ids import ExecutionId, ExecutionRef, Incarnation, Namespace, Sequence, WorkflowKey
 from loom.kernel import calls as c
+from loom.kernel.model import payloads
 from loom.kernel.model.events import Event, EventKind
 from loom.kernel.model.heads import EDGE_STATUS, Head, Status
 from loom.kernel.model.legality import check_legal
@@ -180,7 +181,7 @@ def _adopt(changes: ChangeBuilder, call: Adoption, edge: Edge, workflow: str) ->
 
 def encode_child_started(child_key: str, child: ExecutionRef, workflow: str, *, attached: bool) -> RawJson:
     """Return the payload of a CHILD_STARTED."""
-    return encode({"key": child_key, "child": child, "workflow": workflow, "attached": attached})
+    return encode(payloads.ChildStarted(key=child_key, child=child, workflow=workflow, attached=attached))
 
 
 def describe_parent(parent: ExecutionRef, child_key: str) -> dict[str, object]:

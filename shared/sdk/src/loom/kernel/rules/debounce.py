@@ -5,7 +5,8 @@ from __future__ import annotations
 from loom.errors import Invalid
 from loom.ids import Instant, Sequence
 from loom.kernel import calls as c
-from loom.kernel.model.debounce import MEMBER, Window, read_window
+from loom.kernel.model import payloads
+from loom.kernel.model.debounce import Window, read_window
 from loom.kernel.model.events import EventKind
 from loom.kernel.model.heads import Head, Status
 from loom.kernel.model.raw_json import encode
@@ -66,7 +67,8 @@ def move(changes: ChangeBuilder, call: c.Start, window: Window) -> None:
     """Add the start to the log of the waiting run. Its timeout begins anew, or it could pass before the beginning."""
     now, before = changes.tx.now, changes.head
     changes.with_idempotency_key(call.batch_id, digest_of(call))
-    changes.add(EventKind.EXECUTION_DEBOUNCED, encode({"input": call.input, MEMBER: window}), types=call.types)
+    payload = payloads.ExecutionDebounced(input=call.input, debounce=window)
+    changes.add(EventKind.EXECUTION_DEBOUNCED, encode(payload), types=call.types)
     changes.update_head(deadline_at=None if call.timeout_ms is None else Instant(now + call.timeout_ms))
     if before.is_replacement:  # it gets its beginning with its id
         return

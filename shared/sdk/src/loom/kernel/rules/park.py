@@ -4,10 +4,12 @@ from __future__ import annotations
 
 import json
 from dataclasses import replace
+from typing import Unpack
 
 from loom.errors import IllegalTransition, Invalid
 from loom.ids import ExecutionRef, Instant, Sequence
 from loom.kernel import calls as c
+from loom.kernel.model import payloads
 from loom.kernel.model.budget_waits import demand_of
 from loom.kernel.model.events import Event, EventKind
 from loom.kernel.model.heads import Head, InboxMessage, Status
@@ -117,14 +119,18 @@ def _prepare_edges(changes: ChangeBuilder, waits: tuple[Wait, ...]) -> None:
 
 
 def suspend(
-    changes: ChangeBuilder, waits: tuple[Wait, ...], *, seen_cancel_seq: Sequence | None, **more: object
+    changes: ChangeBuilder,
+    waits: tuple[Wait, ...],
+    *,
+    seen_cancel_seq: Sequence | None,
+    **marks: Unpack[payloads.Marks],
 ) -> Sequence:
-    """Add SUSPENDED and park the head. Clear the owner. `more`: further members of the event.
+    """Add SUSPENDED and park the head. Clear the owner.
 
     Grant and lease stay, so that the owner can still append events of steps that were running when it parked.
     """
     stamped = tuple(_stamp_timer(wait, changes.tx.now) for wait in waits)
-    payload = encode({"waits": stamped, "seen_cancel_seq": seen_cancel_seq, **more})
+    payload = encode(payloads.ExecutionSuspended(waits=stamped, seen_cancel_seq=seen_cancel_seq, **marks))
     seq = changes.add(EventKind.EXECUTION_SUSPENDED, payload)
     changes.update_head(
         status=Status.PARKED,

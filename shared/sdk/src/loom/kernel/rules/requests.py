@@ -7,6 +7,7 @@ from dataclasses import replace
 from loom.errors import IllegalTransition, Invalid, NotFound
 from loom.ids import Instant, Sequence
 from loom.kernel import calls as c
+from loom.kernel.model import payloads
 from loom.kernel.model.approvals import DECISION
 from loom.kernel.model.events import EventKind, NewEvent
 from loom.kernel.model.heads import Head, InboxMessage, ReplyStatus
@@ -34,7 +35,7 @@ def reply(changes: ChangeBuilder, event: NewEvent) -> None:
             f"the message {event.message_id} has a reply already, or this run hasn't received it",
             execution_id=changes.head.execution_id,
         )
-    payload = encode({"message_id": message.message_id, "name": message.name, "payload": event.payload})
+    payload = encode(payloads.MessageReplied(message_id=message.message_id, name=message.name, payload=event.payload))
     changes.add(event.kind, payload, types=event.types, position=event.position, reserved=False)
     status: ReplyStatus = "replied" if event.kind == EventKind.EXECUTION_MESSAGE_REPLIED else "rejected"
     message = replace(message, consumed_at=changes.tx.now)  # so that the next run keeps the reply, however late it is

@@ -3,10 +3,12 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from typing import Unpack
 
 from loom.errors import IllegalTransition, NotParked, NotYet, ResumeContended, Stale
 from loom.ids import Credential, Instant, Sequence
 from loom.kernel import calls as c
+from loom.kernel.model import payloads
 from loom.kernel.model.events import EventKind
 from loom.kernel.model.heads import Head, InboxMessage, Status
 from loom.kernel.model.legality import Writer, check_legal
@@ -188,7 +190,9 @@ def _ignore_others(changes: ChangeBuilder, wait: GroupWait, keys: tuple[str, ...
 
 def consume_outcome(changes: ChangeBuilder, edge: Edge, wait: str | None, position: int | None = None) -> None:
     """Copy the outcome of an ended child into the log. After that the child may be deleted."""
-    payload = {"key": edge.child_key, "child": edge.child, "status": edge.status, "outcome": edge.outcome, "wait": wait}
+    payload = payloads.ChildOutcome(
+        key=edge.child_key, child=edge.child, status=edge.status, outcome=edge.outcome, wait=wait
+    )
     seq = changes.add(EventKind.CHILD_OUTCOME, encode(payload), types=edge.types, position=position)
     changes.write_edge(replace(edge, consumed_at_seq=seq))
 
@@ -202,7 +206,7 @@ def consume_message(
     position: int | None = None,
 ) -> None:
     """Copy a message into the log and mark its row as consumed. The row stays, so that a resend is recognised (I16)."""
-    payload = {
+    payload: payloads.MessageConsumed = {
         "message_id": message.message_id,
         "name": message.name,
         "key": message.key,
@@ -235,9 +239,14 @@ def answer_with_message(changes: ChangeBuilder, message: InboxMessage, wait: Mes
 
 
 def _record_answer(
-    changes: ChangeBuilder, *, wait: str | None, keys: tuple[str, ...] | None, by: str, **more: object
+    changes: ChangeBuilder,
+    *,
+    wait: str | None,
+    keys: tuple[str, ...] | None,
+    by: str,
+    **answers: Unpack[payloads.Answers],
 ) -> Sequence:
-    payload = encode({"wait": wait, "keys": keys or None, "by": by, **more})
+    payload = encode(payloads.ExecutionResumed(wait=wait, keys=keys or None, by=by, **answers))
     seq = changes.add(EventKind.EXECUTION_RESUMED, payload, answers_park=changes.head.park_seq)
     if by != "park":  # then no hint about its timers has been sent yet
         changes.hint_unpark(wait)

@@ -9,7 +9,7 @@ from typing import Any
 from loom.errors import AlreadyExists, Deleted, FleetBehind
 from loom.ids import Chain, ExecutionId, Incarnation, Instant, Namespace, Sequence, Token
 from loom.kernel import calls as c
-from loom.kernel.model import debounce
+from loom.kernel.model import debounce, payloads
 from loom.kernel.model.budgets import inherit_budgets
 from loom.kernel.model.events import Event, EventKind, TraceLength
 from loom.kernel.model.gates import REPLAY_5, replay_of
@@ -221,13 +221,16 @@ def record_start(
     head = changes.head
     if not isinstance(call, c.ContinueAsNew):
         write_tags(changes, tags := call.tags)
-    payload = {
+    always: payloads.ExecutionStarted = {
         "workflow": head.workflow,
         "code_version": head.code_version,
         "queue": head.queue,
         "input": call.input,
         "parent": parent,
         "cancel": cancel or False,
+    }
+    payload = {
+        **always,
         **({"schedule": schedule} if schedule else {}),
         **({"follows": follows} if follows else {}),
         **({debounce.MEMBER: window} if window else {}),

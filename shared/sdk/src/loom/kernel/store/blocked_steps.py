@@ -10,9 +10,6 @@ from loom.kernel.model.heads import Head
 from loom.kernel.model.parks import OperatorWait
 from loom.kernel.model.raw_json import RawJson, encode
 
-MEMBER = "blocks"
-"""In STEP_RETRIED: the next attempt waits for an operator. An older worker ignores it, and tries again at once."""
-
 REF = "loom/blocked"
 """The name of the transcript with the note. It decides nothing, and only counts under the token that it names."""
 

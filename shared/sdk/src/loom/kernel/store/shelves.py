@@ -13,12 +13,6 @@ from loom.ids import Chain, ExecutionRef
 from loom.kernel.model.events import EventKind
 from loom.kernel.model.raw_json import RawJson, encode, split_members
 
-MEMBER = "kept"
-"""In the events of a command that was taken from the shelf: the id of the item."""
-
-INPUT_DIGEST = "input_digest"
-"""In the start of an agent's step: the digest of its tool call or conversation. Reruns compare it, but no replay."""
-
 ITEMS_MAX, CHARS_MAX = 200, 256 << 10  # an event ends after this much; the store parses one for each child
 
 

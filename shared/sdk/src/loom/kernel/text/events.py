@@ -7,8 +7,8 @@ from collections.abc import Callable, Iterable, Iterator, Mapping
 from typing import Any
 
 from loom.ids import Token, WorkflowKey
-from loom.kernel.model import debounce
 from loom.kernel.model import parks as p
+from loom.kernel.model import payloads
 from loom.kernel.model.approvals import DECISION
 from loom.kernel.model.budget_waits import Demand, demand_of
 from loom.kernel.model.events import Event
@@ -16,7 +16,7 @@ from loom.kernel.model.events import EventKind as K
 from loom.kernel.model.large_values import read_reference
 from loom.kernel.model.raw_json import RawJson
 from loom.kernel.model.routed_steps import Route, read_route
-from loom.kernel.store import blocked_steps, map_progress
+from loom.kernel.store import map_progress
 from loom.kernel.store.rates import WAIT_PREFIX, rate_of
 from loom.kernel.text.times import show_duration, show_instant
 
@@ -89,22 +89,22 @@ def _show_payload(event: Event) -> str:
     return "" if event.payload == "null" else _show_json(event.payload)
 
 
-def _format_started(form: Mapping[str, Any]) -> str:
+def _format_started(form: payloads.ExecutionStarted) -> str:
     parent = form.get("parent")
     workflow = WorkflowKey(form["workflow"], form["code_version"])
     text = f"{workflow} on {form['queue'] or 'no queue'}, input {format_value(form['input'])}"
     return text + (f", child {parent['key']} of {parent['execution_id']}" if parent else "")
 
 
-def _format_debounced(form: Mapping[str, Any]) -> str:
-    return f"input {format_value(form['input'])}, to begin at {show_instant(form[debounce.MEMBER]['until'])}"
+def _format_debounced(form: payloads.ExecutionDebounced) -> str:
+    return f"input {format_value(form['input'])}, to begin at {show_instant(form['debounce']['until'])}"
 
 
-def _format_suspended(form: Mapping[str, Any]) -> str:
+def _format_suspended(form: payloads.ExecutionSuspended) -> str:
     return "waits for " + "; ".join(map(format_wait, p.waits_from(form["waits"])))
 
 
-def _format_resumed(form: Mapping[str, Any]) -> str:
+def _format_resumed(form: payloads.ExecutionResumed) -> str:
     by, wait, keys = form["by"], form.get("wait"), form.get("keys")
     if keys:
         return f"{'child' if len(keys) == 1 else 'children'} {', '.join(keys)} ended"
@@ -127,44 +127,44 @@ _RESUMED_BY = {
 }
 
 
-def _format_rerun(form: Mapping[str, Any]) -> str:
+def _format_rerun(form: payloads.ExecutionRerun) -> str:
     start = f", to start at {form['start_at']}" if form["start_at"] else ""
     return f"{'fork' if form['fork'] else 'rerun'} of {form['of']['execution_id']}, cut at event {form['cut']}{start}"
 
 
-def _format_cancel_heard(form: Mapping[str, Any]) -> str:
+def _format_cancel_heard(form: payloads.CancelHeard) -> str:
     return f"the request of event {form['request']}"
 
 
-def _format_message(form: Mapping[str, Any]) -> str:
+def _format_message(form: payloads.MessageConsumed) -> str:
     if form["name"] == DECISION:
         return f"the decision of {form['key']}"
     key = f" with key {form['key']}" if form.get("key") is not None else ""
     return f"{form['name']}{key}: {format_value(form['payload'])}"
 
 
-def _format_approval_requested(form: Mapping[str, Any]) -> str:
-    by = f", by {' or '.join(form['by'])}" if form.get("by") else ""
-    within = f", within {show_duration(form['timeout_ms'])}" if form.get("timeout_ms") is not None else ""
+def _format_approval_requested(form: payloads.ApprovalRequested) -> str:
+    by = f", by {' or '.join(names)}" if (names := form.get("by")) else ""
+    within = f", within {show_duration(ms)}" if (ms := form.get("timeout_ms")) is not None else ""
     return f"{form['key']}{by}{within}" + ("" if form.get("show") is None else f": {format_value(form['show'])}")
 
 
-def _format_approval_closed(form: Mapping[str, Any]) -> str:
+def _format_approval_closed(form: payloads.ApprovalClosed) -> str:
     if form["status"] != "decided":
         return f"{form['key']} {'timed out' if form['status'] == 'timed-out' else 'was withdrawn'}"
     by = f" by {form['decided_by']}" if form["decided_by"] else ""
     return f"{form['key']} was decided{by}: {format_value(form['decision'])}"
 
 
-def _format_set_aside(form: Mapping[str, Any]) -> str:
+def _format_set_aside(form: payloads.MessageSetAside) -> str:
     return f"{form['name']} of event {form['event']} doesn't fit: {format_failure(form['failure'])}"
 
 
-def _format_child(form: Mapping[str, Any]) -> str:
+def _format_child(form: payloads.ChildStarted) -> str:
     return f"{form['key']} is {form['child']['execution_id']}, {form['workflow']}"
 
 
-def _format_outcome(form: Mapping[str, Any]) -> str:
+def _format_outcome(form: payloads.ChildOutcome) -> str:
     return f"{form['key']} {form['status']}: {format_value(form['outcome'])}"
 
 
@@ -178,29 +178,29 @@ def format_failure(form: Mapping[str, Any]) -> str:
     return f"{form['type']}: {form['message']}"
 
 
-def _format_step_started(form: Mapping[str, Any]) -> str:
+def _format_step_started(form: payloads.StepStarted) -> str:
     until = f", until {show_instant(form['wake_at'])}" if "wake_at" in form else ""
     label = f" ({form['label']})" if "label" in form else ""
     return f"{form['type']} {form['command']}{label}{until}"
 
 
-def _format_step_completed(form: Mapping[str, Any]) -> str:
+def _format_step_completed(form: payloads.StepCompleted) -> str:
     if form.get("type") == map_progress.TYPE:
         return "; ".join(f"map of {name}: {done} of {total}" for name, done, total in form["maps"]) or "map finished"
     replaced = " (replaced in a rerun)" if "replaced" in form else " (kept in a rerun)" if "kept" in form else ""
     return str(form["command"]) + (f": {format_value(form['result'])}" if "result" in form else "") + replaced
 
 
-def _format_step_failed(form: Mapping[str, Any]) -> str:
+def _format_step_failed(form: payloads.StepFailed) -> str:
     return f"{form['command']}: {format_failure(form['failure'])}"
 
 
-def _format_step_retried(form: Mapping[str, Any]) -> str:
-    blocks = ", waits for a resume" if form.get(blocked_steps.MEMBER) else ""
+def _format_step_retried(form: payloads.StepRetried) -> str:
+    blocks = ", waits for a resume" if form.get("blocks") else ""
     return f"{form['command']}, attempt {form['attempt']}{blocks}: {format_failure(form['failure'])}"
 
 
-def _format_step_delayed(form: Mapping[str, Any]) -> str:
+def _format_step_delayed(form: payloads.StepDelayed) -> str:
     if "budget" in form:
         return f"{form['command']} {'waits for room in a budget' if form['budget'] else 'asks its budgets again'}"
     return f"{form['command']} waits for the rate {form['rate']}, until {show_instant(form['until'])}"

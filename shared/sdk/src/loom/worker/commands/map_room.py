@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
-from typing import Any, Protocol
+from typing import Protocol
 
+from loom.kernel.model import payloads as p
 from loom.worker.event_loop.mapping import Progress
 
 _EVENTS = {"step": 2, "send": 2, "emit": 2, "announce": 2, "child": 3, "attach": 3, "await": 0, "gather": 0, "sleep": 0}
@@ -55,7 +56,7 @@ class Room:
         self._uses.pop(progress, None)
         self._changed.pop(progress, None)
 
-    def apply_park(self, payload: Any) -> None:
+    def apply_park(self, payload: p.ExecutionSuspended) -> None:
         """Note a block for a map in a replay. Somebody has resumed the execution since."""
         reason = payload["waits"][0].get("operator", {}).get("reason", "") if self._uses else ""
         for progress, use in self._uses.items() if reason.startswith(MapTooLarge.__name__) else ():

@@ -8,8 +8,9 @@ from contextlib import contextmanager
 from itertools import islice
 from typing import Any
 
+from loom.kernel.model import payloads as p
 from loom.kernel.model.events import Event, EventKind
-from loom.kernel.store.map_progress import EVENTS_READ, LIMITS, MEMBER, TYPE
+from loom.kernel.store.map_progress import EVENTS_READ, TYPE
 from loom.worker.commands.map_room import Logged, Room
 from loom.worker.commands.patches import Patches
 from loom.worker.event_loop.mapping import Progress
@@ -68,8 +69,9 @@ class Maps:
     def preview(self, events: Sequence[Event]) -> None:
         """Read the limits in the events of a replay before it begins."""
         for event in events:
-            if event.kind == EventKind.STEP_COMPLETED and f'"type":"{TYPE}","{LIMITS}":' in event.payload[:100]:
-                for id, done, limit in event.payload.parse()[LIMITS]:
+            if event.kind == EventKind.STEP_COMPLETED and f'"type":"{TYPE}","limits":' in event.payload[:100]:
+                news: p.News = event.payload.parse()
+                for id, done, limit in news["limits"]:
                     self._limits[id][done] = limit
 
     def choose_limit(self, progress: Progress) -> None:
@@ -88,10 +90,10 @@ class Maps:
         self._limits[id][done] = limit
         self._new_limits.append((id, done, limit))
 
-    def take_new_limits(self) -> dict[str, Any]:
+    def take_new_limits(self) -> p.News:
         """Return the members for an event that must precede the next commands. Empty if the log has all limits."""
         new, self._new_limits = self._new_limits, []
-        return {LIMITS: new, MEMBER: self._list_running()} if new else {}
+        return {"limits": new, "maps": self._list_running()} if new else {}
 
     def widen(self, command_id: str) -> bool:
         """Begin another item of the map that may make this command of the log. Return False if there is none."""
@@ -103,17 +105,17 @@ class Maps:
 
     # Progress.
 
-    def observe(self, payload: Any) -> None:
+    def observe(self, payload: p.News | None) -> None:
         """Count an event, with its payload if a worker has written it for a step."""
         self.events += 1
-        if payload is not None and MEMBER in payload:
-            self.is_used, self._logged, self._logged_at = True, payload[MEMBER], self.events
+        if payload is not None and "maps" in payload:
+            self.is_used, self._logged, self._logged_at = True, payload["maps"], self.events
 
-    def describe_news(self) -> dict[str, Any]:
+    def describe_news(self) -> p.News:
         """Return the member for an event. Empty if the log has this progress among its last events."""
         maps = self._list_running()
         is_far_back = bool(maps) and self.events - self._logged_at >= EVENTS_READ // 2
-        return {MEMBER: maps} if maps != self._logged or is_far_back else {}
+        return {"maps": maps} if maps != self._logged or is_far_back else {}
 
     def _list_running(self) -> list[list[str | int]]:
         return [[each.name, each.done, each.total] for each in islice(self._running.values(), MAPS_SHOWN)]

@@ -4,15 +4,15 @@ from __future__ import annotations
 
 import asyncio
 from collections.abc import Callable, Sequence
-from typing import Any
+from typing import Any, cast
 
 from loom.client.values.converter import Packed
 from loom.client.values.failures import RAISED_BY_USERS, describe_exception
 from loom.errors import Continuation
+from loom.kernel.model import payloads as p
 from loom.kernel.model.events import EventKind, NewEvent
 from loom.kernel.model.objects import ADVICE, OBJECT_BYTES
 from loom.kernel.model.raw_json import NULL, encode
-from loom.kernel.reruns import causes
 
 
 class ResultTooLarge(ValueError):
@@ -36,7 +36,9 @@ def decide_terminal(
 
 def failed_event(error: BaseException, cause: Sequence[str] | None = None) -> NewEvent:
     """Build the event for an execution that failed with `error`. `cause`: the commands and children behind it."""
-    members = describe_exception(error) | ({} if cause is None else {causes.MEMBER: list(cause)})
+    members = cast(p.ExecutionFailed, describe_exception(error))
+    if cause is not None:
+        members["cause"] = list(cause)
     return NewEvent(kind=EventKind.EXECUTION_FAILED, payload=encode(members))
 
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
+from loom.kernel.model import payloads as p
 from loom.kernel.model.events import TERMINAL_KINDS, Event, EventKind
 from loom.kernel.model.routed_steps import PATCH
 
@@ -35,8 +36,10 @@ class Patches:
 
     def preview(self, events: Sequence[Event]) -> None:
         """Look at all events of a replay before it begins. Their values needn't be decoded."""
-        patched = [event for event in events if event.kind == EventKind.EXECUTION_PATCHED]
-        self._recorded |= {event.payload.parse()["name"] for event in patched}
+        patched: list[p.ExecutionPatched] = [
+            event.payload.parse() for event in events if event.kind == EventKind.EXECUTION_PATCHED
+        ]
+        self._recorded |= {payload["name"] for payload in patched}
         self._bound_until = max(self._bound_until, locate_last_binding(events))
 
     def decide(self, name: str) -> bool:
@@ -81,7 +84,9 @@ def locate_last_binding(events: Sequence[Event]) -> int:
 
 def _is_binding(event: Event) -> bool:
     if event.kind == EventKind.EXECUTION_SUSPENDED:
-        return not any("operator" in wait for wait in event.payload.parse()["waits"])
+        park: p.ExecutionSuspended = event.payload.parse()
+        return not any("operator" in wait for wait in park["waits"])
     if event.kind in _ENDS:
-        return event.payload.parse()["type"] not in _UNBOUND_ENDS
+        end: p.OfCommand = event.payload.parse()
+        return end["type"] not in _UNBOUND_ENDS
     return event.kind in _ALWAYS_BINDING

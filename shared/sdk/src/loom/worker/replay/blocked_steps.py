@@ -4,11 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from itertools import islice
-from typing import Any
 
 from loom.client.values.failures import read_failure
 from loom.errors import StepFailed
-from loom.kernel.store.blocked_steps import MEMBER
+from loom.kernel.model import payloads as p
 from loom.worker.commands.bugs import explain_error, outline_error
 from loom.worker.commands.commands import Command, RunStep
 
@@ -34,18 +33,18 @@ class BlockedSteps:
     def __bool__(self) -> bool:
         return bool(self._errors) and any(True for _ in self)
 
-    def apply_retry(self, command: Command, payload: Any) -> None:
+    def apply_retry(self, command: Command, payload: p.StepRetried) -> None:
         """Note a failed attempt at this step."""
         assert isinstance(command.request, RunStep)
         self._errors.pop(command, None)
-        if payload.get(MEMBER):
+        if payload.get("blocks"):
             self._errors[command] = StepFailed(command.request.step.name, *read_failure(payload["failure"]))
 
-    def apply_park(self, payload: Any) -> None:
+    def apply_park(self, payload: p.ExecutionSuspended) -> None:
         """Note whether a park waits for an operator."""
         self._is_at_operator = any("operator" in wait for wait in payload["waits"])
 
-    def apply_resume(self, payload: Any) -> None:
+    def apply_resume(self, payload: p.ExecutionResumed) -> None:
         """Give each step another attempt, unless only a child, a timer or a message has ended the park."""
         if self._is_at_operator or payload.get("by") == "operator":
             self.release()

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+from collections.abc import Collection
 from contextlib import suppress
 from itertools import chain
 from typing import Any, NamedTuple
@@ -12,6 +13,7 @@ from loom.client.values.failures import RAISED_BY_USERS, read_failure
 from loom.errors import BudgetUsedUp, ChildFailed, MessageTimeout, NonDeterminism, StepFailed, UnsupportedValue
 from loom.ids import ExecutionRef, Instant, Sequence, Token
 from loom.kernel.model import budget_waits, questions
+from loom.kernel.model import payloads as p
 from loom.kernel.model.events import Event, EventKind
 from loom.kernel.model.heads import Head
 from loom.kernel.model.late_starts import is_too_late
@@ -19,8 +21,7 @@ from loom.kernel.model.parks import WITHIN_MARK
 from loom.kernel.model.raw_json import RawJson
 from loom.kernel.model.replay_rules import rules_of
 from loom.kernel.model.routed_steps import KEY_PREFIX, read_route
-from loom.kernel.reruns.undos import UNDOES
-from loom.kernel.store import map_progress, rates, shelves
+from loom.kernel.store import map_progress, rates
 from loom.worker.commands.bugs import locate_bug
 from loom.worker.commands.commands import (
     Announce,
@@ -140,7 +141,7 @@ class WorkflowInstance:
 
     def preview(self, event: Event) -> None:
         """Look at an event of `defaults.may_hold` before the replay begins."""
-        payload = event.payload.parse()
+        payload: p.StepCompleted = event.payload.parse()
         if payload["type"] == defaults.TYPE:
             self.defaults.remember(payload["result"], event.types)
 
@@ -164,12 +165,14 @@ class WorkflowInstance:
                 self._mark_retried(event, payload)
             case EventKind.EXECUTION_STEP_DELAYED:
                 self._mark_delayed(event, payload)
-            case EventKind.STEP_COMPLETED | EventKind.STEP_FAILED if payload["type"] not in _NO_COMMANDS:
-                self._end_command(event, payload)
+            case EventKind.STEP_COMPLETED if payload["type"] not in _NO_COMMANDS:
+                self._complete_command(event, payload)
+            case EventKind.STEP_FAILED:
+                self._fail_command(event, payload)
             case EventKind.MESSAGE_CONSUMED:
                 self._deliver_message(event, payload)
             case EventKind.MESSAGE_SET_ASIDE:
-                self._misfits.pop(payload["event"], None)
+                self._set_aside(payload)
             case EventKind.CHILD_STARTED:
                 self._deliver_child(event, payload)
             case EventKind.CHILD_OUTCOME:
@@ -190,8 +193,7 @@ class WorkflowInstance:
             case EventKind.ANNOTATED if isinstance(payload, dict) and "evicted" in payload:
                 self._reset_lost_owners(event)
             case EventKind.CANCEL_HEARD if self.rules.hears_cancels:
-                self.undos.is_idle = "idle" in payload
-                self._request_cancel(Sequence(payload["request"]), Instant(payload["at"]))
+                self._hear_cancel(payload)
             case EventKind.EXECUTION_CANCEL_REQUESTED if not self.rules.hears_cancels:
                 self._request_cancel(event.seq, event.recorded_at)
         if not self.done:  # after the return, other tasks could still change the returned object
@@ -328,7 +330,7 @@ class WorkflowInstance:
             return self.converter.parse(event.payload)
         return event.payload.parse() if event.kind in _PARSED else None
 
-    def _begin(self, event: Event, payload: Any) -> None:
+    def _begin(self, event: Event, payload: p.ExecutionStarted) -> None:
         self.state.advance_time(event.recorded_at)
         if "tags" in payload:
             self.state.board.start_tags = payload["tags"]
@@ -353,7 +355,7 @@ class WorkflowInstance:
         self._fill_defaults(kwargs or args, form if kwargs else split_input(form)[0], types, "input")
         return await self._workflow.function(self.context, *args, **kwargs)
 
-    def _begin_rerun(self, event: Event, payload: Any) -> None:
+    def _begin_rerun(self, event: Event, payload: p.ExecutionRerun) -> None:
         """Go on as the new run. Only commands that are open here take over their old deadlines."""
         self.state.take_over(ExecutionRef.decode(payload["execution"]), payload["run"], is_fork=payload["fork"])
         self.undos.note_rerun(is_fork=payload["fork"])
@@ -364,11 +366,11 @@ class WorkflowInstance:
         self.shelf.apply_rerun(payload)
         for id, wake_at in payload["wakes"].items():
             if command := self.commands.by_id.get(id):
-                command.wake_at = Instant(wake_at)
+                command.wake_at = wake_at
 
-    def _mark_started(self, event: Event, payload: Any) -> None:
-        if UNDOES in payload and payload["command"] not in self.commands.by_id:
-            self._add_undo(payload[UNDOES], payload["command"], event)
+    def _mark_started(self, event: Event, payload: p.StepStarted) -> None:
+        if "undoes" in payload and payload["command"] not in self.commands.by_id:
+            self._add_undo(payload["undoes"], payload["command"], event)
         command = self._locate(payload["command"], payload["type"], event)
         _compare_arguments(command, payload, event)
         if self.routed.leaving:  # new commands have ceased to wait for them
@@ -380,7 +382,7 @@ class WorkflowInstance:
         command.key = payload.get("key")
         command.tried_by = event.fence
         if isinstance(command.request, Sleep):
-            command.wake_at = Instant(payload["wake_at"])
+            command.wake_at = payload["wake_at"]
         elif isinstance(command.request, RunStep) and command.request.step.has_transaction:
             self.receipts.apply_start(command, event, payload)
 
@@ -392,23 +394,23 @@ class WorkflowInstance:
         if not self.undos.add(step, id):
             raise NonDeterminism(f"the undo of step {step}", "a step without an undo", _at(event))
 
-    def _mark_retried(self, event: Event, payload: Any) -> None:
+    def _mark_retried(self, event: Event, payload: p.StepRetried) -> None:
         command = self._locate(payload["command"], RunStep.TYPE, event)
         command.tried_by = event.fence
         command.attempts = payload["attempt"]
-        command.first_failed_at = command.first_failed_at or Instant(payload["at"])
-        command.retry_at = Instant(payload["retry_at"])
+        command.first_failed_at = command.first_failed_at or payload["at"]
+        command.retry_at = payload["retry_at"]
         command.held_by, command.lost_owners = None, 0
         self.blocked_steps.apply_retry(command, payload)
         self.routed.close(command)
         self.receipts.apply_retry(command, event, payload)
 
-    def _mark_delayed(self, event: Event, payload: Any) -> None:
+    def _mark_delayed(self, event: Event, payload: p.StepDelayed) -> None:
         """Note the step's turn. Its rate isn't compared, so the code may have another one by now, or none."""
         command = self._locate(payload["command"], RunStep.TYPE, event)
         command.lost_owners = self._count_lost_during(command, event.fence)
         command.tried_by = event.fence
-        command.held_by, command.retry_at = payload.get("rate"), Instant(payload["until"])
+        command.held_by, command.retry_at = payload.get("rate"), payload["until"]
         command.demand = budget_waits.Demand.parse(payload.get("budget") or "")
 
     def _give_up_turns(self) -> None:
@@ -418,28 +420,37 @@ class WorkflowInstance:
             if command.held_by is not None:
                 command.held_by, command.retry_at, command.lost_owners = None, None, 0
 
-    def _end_command(self, event: Event, payload: Any) -> None:
+    def _end_command(self, event: Event, payload: p.StepCompleted | p.StepFailed) -> Command:
+        """Return the command that the event ends, and note that end wherever the command is open."""
         command = self._locate(payload["command"], payload["type"], event)
         if "digest" in payload:
             _compare_arguments(command, payload, event)
         if isinstance(command.request, Announce):
             self.open_requests.pop(command.request.event.message_id or "", None)
-        self.state.advance_time(Instant(payload["at"]))
+        self.state.advance_time(payload["at"])
         if self.routed.open:
             self.routed.close(command)
         if self._workflow.serves_step and isinstance(command.request, RunStep):
             self.step_end = event
         if self.receipts.steps:
             self.receipts.apply_end(command)
+        return command
+
+    def _fail_command(self, event: Event, payload: p.StepFailed) -> None:
+        command = self._end_command(event, payload)
+        if command.has_undo and not self.loop.is_detached:
+            self.undos.note_failure(command)
+        failure, is_bug = read_failure(payload["failure"]), payload.get("bug", False)
+        of_step = BudgetUsedUp if failure[0] == BudgetUsedUp.__name__ else StepFailed
+        cls = ChildFailed if isinstance(command.request, ChildRequest) else of_step
+        command.failure = cls(_name_in(command.id), *failure, is_bug=is_bug)
+        self._fulfil(command, command.failure)
+
+    def _complete_command(self, event: Event, payload: p.StepCompleted) -> None:
+        command = self._end_command(event, payload)
         if command.has_undo and not self.loop.is_detached:
             self._register_undo(command, event, payload)
-        if event.kind == EventKind.STEP_FAILED:
-            failure, is_bug = read_failure(payload["failure"]), payload.get("bug", False)
-            of_step = BudgetUsedUp if failure[0] == BudgetUsedUp.__name__ else StepFailed
-            cls = ChildFailed if isinstance(command.request, ChildRequest) else of_step
-            command.failure = cls(_name_in(command.id), *failure, is_bug=is_bug)
-            self._fulfil(command, command.failure)
-        elif isinstance(command.request, Sleep):
+        if isinstance(command.request, Sleep):
             self._wake(command)
         elif isinstance(command.request, AwaitBatch):
             items = self.taken_messages.pop(command, [])
@@ -461,9 +472,9 @@ class WorkflowInstance:
         else:
             self._fulfil(command, None)
 
-    def _register_undo(self, step: Command, event: Event, payload: Any) -> None:
+    def _register_undo(self, step: Command, event: Event, payload: p.StepCompleted) -> None:
         """Give the undo its own copy of the result. One that doesn't fit its type must be undone all the same."""
-        if event.kind == EventKind.STEP_FAILED or self._workflow.serves_step:
+        if self._workflow.serves_step:
             return self.undos.note_failure(step)
         assert isinstance(step.request, RunStep)
         name, form, own = _name_in(step.id), payload.get("result"), self.state.execution
@@ -471,7 +482,7 @@ class WorkflowInstance:
         if isinstance(result := self._decode(form, event, receiver), StepFailed):
             result = self._decode(form, event, receiver._replace(annotation=Any))
         key = step.make_key(own.execution_id, own.incarnation)
-        self.undos.note_result(step, result, key, is_kept=shelves.MEMBER in payload)
+        self.undos.note_result(step, result, key, is_kept="kept" in payload)
 
     def _decode(self, form: Any, event: Event, receiver: _Receiver) -> Any:
         """Return the value in an event, or the error for the workflow function if the value doesn't fit."""
@@ -496,7 +507,7 @@ class WorkflowInstance:
         command.failure = error
         self._fulfil(command, error)
 
-    def _deliver_message(self, event: Event, payload: Any) -> None:
+    def _deliver_message(self, event: Event, payload: p.MessageConsumed) -> None:
         if payload["wait"] is None:
             return
         command = self._locate(command_of(payload["wait"]), AwaitMessage.TYPE, event)
@@ -529,7 +540,10 @@ class WorkflowInstance:
         else:
             self._fulfil(command, Received(name, message) if command.request.returns_name else message)
 
-    def _deliver_child(self, event: Event, payload: Any) -> None:
+    def _set_aside(self, payload: p.MessageSetAside) -> None:
+        self._misfits.pop(payload["event"], None)
+
+    def _deliver_child(self, event: Event, payload: p.ChildStarted) -> None:
         command = self._child_requests.get(payload["key"])
         if command is None and (route := read_route(payload["key"])):
             self._children.add(route.key)
@@ -541,7 +555,7 @@ class WorkflowInstance:
         assert isinstance(request, ChildRequest)
         if isinstance(request, BeginChild) and request.workflow != payload["workflow"]:
             raise NonDeterminism(f"a child of {payload['workflow']}", f"a child of {request.workflow}", _at(event))
-        self.shelf.apply_start(command, payload)
+        self.shelf.apply_child(command, payload)
         self._fulfil_child(command, request, payload["child"])
 
     def _fulfil_child(self, command: Command, request: ChildRequest, child: Any) -> None:
@@ -549,7 +563,7 @@ class WorkflowInstance:
         self._children.add(request.key)
         self._fulfil(command, ChildHandle(self.context, request.key, request.workflow, ref))
 
-    def _deliver_outcome(self, event: Event, payload: Any) -> None:
+    def _deliver_outcome(self, event: Event, payload: p.ChildOutcome) -> None:
         key = payload["key"]
         started = self._child_requests.get(key)
         if started is None and (route := read_route(key)):
@@ -592,7 +606,7 @@ class WorkflowInstance:
         except ChildFailed as error:
             self._fulfil(command, error)
 
-    def _compare_park(self, event: Event, payload: Any) -> None:
+    def _compare_park(self, event: Event, payload: p.ExecutionSuspended) -> None:
         self._parked = True
         self.state.maps.room.apply_park(payload)
         self.blocked_steps.apply_park(payload)
@@ -622,13 +636,13 @@ class WorkflowInstance:
             elif isinstance(command.request, AwaitGroup):
                 self.child_waits.doubt(command.request.keys)
 
-    def _compare_marks(self, event: Event, begun: list[str], ceased: list[str]) -> None:
+    def _compare_marks(self, event: Event, begun: Collection[str], ceased: Collection[str]) -> None:
         for key in begun:
             if not self.child_waits.was_awaited(key):
                 raise NonDeterminism(f"a wait for child {key}", self._describe_latest_for(key), _at(event))
         self.child_waits.apply_marks(begun, ceased)
 
-    def _deliver_resume(self, event: Event, payload: Any) -> None:
+    def _deliver_resume(self, event: Event, payload: p.ExecutionResumed) -> None:
         self._parked = False
         self.blocked_steps.apply_resume(payload)
         if self.receipts.steps:
@@ -646,7 +660,7 @@ class WorkflowInstance:
         if command is not None and isinstance(command.request, Sleep):
             self._wake(command)
 
-    def _end_question(self, payload: Any, waited_ms: int) -> None:
+    def _end_question(self, payload: p.ExecutionResumed, waited_ms: int) -> None:
         """Note the answers. Timeouts have stood still, or the question would end them and so start a cleanup."""
         self._asked_at = None
         self.shelf.apply_answers(payload)
@@ -657,6 +671,10 @@ class WorkflowInstance:
     def _reset_lost_owners(self, event: Event) -> None:
         """Stop counting the owners before this event as lost: they parked the execution, or it was evicted."""
         self._counted_from = event.fence.next(event.fence.epoch)
+
+    def _hear_cancel(self, payload: p.CancelHeard) -> None:
+        self.undos.is_idle = "idle" in payload
+        self._request_cancel(payload["request"], payload["at"])
 
     def _request_cancel(self, request: Sequence, at: Instant) -> None:
         assert self._task is not None
@@ -753,7 +771,7 @@ class _Receiver(NamedTuple):
     name: str
 
 
-def _compare_arguments(command: Command, payload: Any, event: Event) -> None:
+def _compare_arguments(command: Command, payload: p.OfCall, event: Event) -> None:
     """Raise NonDeterminism if the command has other arguments than the event says."""
     digest = payload.get("digest", "")
     if command.fingerprint is not None:
@@ -766,7 +784,7 @@ def _compare_arguments(command: Command, payload: Any, event: Event) -> None:
         raise NonDeterminism(command.label, f"{command.label} with {actual}", _at(event))
 
 
-def _failure_of(started: ChildRequest, payload: Any) -> ChildFailed:
+def _failure_of(started: ChildRequest, payload: p.ChildOutcome) -> ChildFailed:
     if payload["status"] == "failed":
         return ChildFailed(started.workflow, *read_failure(payload["outcome"]))
     outcome = payload["outcome"] or {}

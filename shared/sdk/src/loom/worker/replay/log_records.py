@@ -7,6 +7,7 @@ import logging
 from collections.abc import Callable, Sequence
 from typing import Any
 
+from loom.kernel.model import payloads as p
 from loom.kernel.model.events import Event, EventKind
 from loom.worker.event_loop.loop import WorkflowLoop
 from loom.worker.this_step import locate_step
@@ -37,7 +38,7 @@ def count_logged(events: Sequence[Event]) -> int:
 def _is_reaction(event: Event) -> bool:
     if event.kind != EventKind.EXECUTION_SUSPENDED:
         return event.kind == EventKind.STEP_STARTED
-    park: Any = event.payload.parse()
+    park: p.ExecutionSuspended = event.payload.parse()
     return not any("operator" in wait for wait in park["waits"])
 
 

@@ -3,14 +3,11 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
-from typing import Any
 
 from loom.ids import Instant, Token
+from loom.kernel.model import payloads as p
 from loom.kernel.model.events import Event
 from loom.worker.commands.commands import Command, RunStep
-
-IN_DOUBT = "in_doubt"
-"""In a STEP_RETRIED: an attempt may have committed, or still may."""
 
 
 @dataclass(slots=True)
@@ -35,24 +32,24 @@ class OpenReceipts:
         self.steps: dict[Command, OpenReceipt] = {}
         self.unwanted: dict[Command, None] = {}
 
-    def apply_start(self, step: Command, event: Event, payload: Any) -> None:
+    def apply_start(self, step: Command, event: Event, payload: p.StepStarted) -> None:
         """Note a STEP_STARTED. With a `key` in it, an earlier run may have made attempts. Deploys may change undos."""
         assert isinstance(step.request, RunStep)
         call = "" if step.is_undo else f" {step.request.step.name} {payload['digest']}"
         self.steps[step] = OpenReceipt(call, None if "key" in payload else event.fence)
         step.future.add_done_callback(lambda _: self._note_done(step))
 
-    def apply_retry(self, step: Command, event: Event, payload: Any) -> None:
+    def apply_retry(self, step: Command, event: Event, payload: p.StepRetried) -> None:
         """Note a STEP_RETRIED."""
         if step in self.steps:
-            self.steps[step].sure_for = None if IN_DOUBT in payload else event.fence
+            self.steps[step].sure_for = None if "in_doubt" in payload else event.fence
 
     def apply_end(self, step: Command) -> None:
         """Note a STEP_COMPLETED or a STEP_FAILED."""
         self.steps.pop(step, None)
         self.unwanted.pop(step, None)
 
-    def apply_park(self, event: Event, payload: Any) -> None:
+    def apply_park(self, event: Event, payload: p.ExecutionSuspended) -> None:
         """Note a park. Its owner has recorded all attempts, unless it has stopped to ask an operator."""
         is_orderly = not any("operator" in wait for wait in payload["waits"])
         for receipt in self.steps.values():

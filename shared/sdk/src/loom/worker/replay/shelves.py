@@ -8,10 +8,11 @@ from collections.abc import Iterable
 from typing import Any
 
 from loom.ids import Sequence
+from loom.kernel.model import payloads as p
 from loom.kernel.model.events import Event
 from loom.kernel.reruns.entries import name_in
 from loom.kernel.store.digests import digest_of_text
-from loom.kernel.store.shelves import INPUT_DIGEST, MEMBER, Item, read_items
+from loom.kernel.store.shelves import Item, read_items
 from loom.worker.commands.commands import BeginChild, Command, RunStep, SendMessage
 
 _Likeness = tuple[str, str | None, str | None]  # a name, a digest of arguments, and a branch or None for any
@@ -75,7 +76,7 @@ class Shelf:
             for likeness in _list_likenesses(item):
                 self._alike[likeness][item.id] = item
 
-    def apply_rerun(self, payload: Any) -> None:
+    def apply_rerun(self, payload: p.ExecutionRerun) -> None:
         """Note the keys and the answers of this run's own EXECUTION_RERUN."""
         for id, (digest, key) in payload["keys"].items():
             self._keys[id], self._owners[key] = (digest, key), id
@@ -95,24 +96,32 @@ class Shelf:
         if OTHER_ARGUMENTS in reason:
             self._warned.add(name_in(command))
 
-    def apply_answers(self, payload: Any) -> None:
+    def apply_answers(self, payload: p.Answers) -> None:
         """Note the answers of a rerun or a resume. A later one replaces an earlier one."""
         self._keeps |= dict.fromkeys(payload.get("keep", ()), True) | dict.fromkeys(payload.get("repeat", ()), False)
 
-    def apply_start(self, command: Command, payload: Any) -> None:
-        """Note a STEP_STARTED or a CHILD_STARTED."""
+    def apply_start(self, command: Command, payload: p.StepStarted) -> None:
+        """Note a STEP_STARTED."""
         if not self._is_used:
             return
-        command.input_digest = payload.get(INPUT_DIGEST, command.digest)
+        command.input_digest = payload.get("input_digest", command.digest)
         self._locate_own(command)
         if "key" in payload and not isinstance(command.request, BeginChild):
             self._drop_key(self._owners.get(payload["key"]))
-        if item := self._unused.get(payload.get(MEMBER)):
+        if item := self._unused.get(payload.get("kept", "")):
             self._use(command, item)
+
+    def apply_child(self, command: Command, payload: p.ChildStarted) -> None:
+        """Note a CHILD_STARTED."""
+        if self._is_used:
+            self._locate_own(command)
+            if item := self._unused.get(payload.get("kept", "")):
+                self._use(command, item)
 
     def apply_child_rerun(self, event: Event) -> None:
         """Note an EXECUTION_CHILD_RERUN."""
-        self.stopped.pop(event.payload.parse()["key"], None)
+        payload: p.ChildStarted = event.payload.parse()
+        self.stopped.pop(payload["key"], None)
 
     # Decide.
 

@@ -11,9 +11,10 @@ from dataclasses import replace
 from loom.errors import Invalid, Refused
 from loom.ids import Instant
 from loom.kernel import calls as c
+from loom.kernel.model import payloads as p
 from loom.kernel.model.raw_json import encode
 from loom.kernel.store.digests import chain_id
-from loom.kernel.store.shelves import MEMBER, Item
+from loom.kernel.store.shelves import Item
 from loom.worker.commands.commands import BeginChild, Command
 from loom.worker.event_log import event_factory
 from loom.worker.event_log.owned_log import OwnedLog
@@ -71,7 +72,7 @@ class Keeper:
             return await self._do_without(item, command, error)
         if taken.seq is None:
             return self.children.append((self._now() + PAUSE_MS, item, command))
-        payload = {"key": call.child_key, "child": taken.child, "workflow": item.name, MEMBER: item.id}
+        payload = p.ChildStarted(key=call.child_key, child=taken.child, workflow=item.name, kept=item.id)
         await self._log.apply_recorded(item.child.event_kind, encode(payload), taken.seq)
         self._log.pending, self._log.has_unchecked_work = None, True  # it may have its outcome already
 

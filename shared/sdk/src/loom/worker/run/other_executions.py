@@ -13,6 +13,7 @@ from loom.errors import Invalid, KeyReused, NotFound, Refused, Shredded
 from loom.ids import ExecutionId, Instant
 from loom.kernel import calls as c
 from loom.kernel.explain.why import is_stuck
+from loom.kernel.model import payloads as p
 from loom.kernel.model.events import EventKind, NewEvent
 from loom.kernel.model.raw_json import encode
 from loom.kernel.model.store_limits import Limits
@@ -148,7 +149,7 @@ class OtherExecutions:
         if started.seq is None:
             await self._log.record(event_factory.step_completed(command, self._now(), Packed(encode(started.child))))
         else:
-            payload = {"key": request.key, "child": started.child, "workflow": request.workflow}
+            payload = p.ChildStarted(key=request.key, child=started.child, workflow=request.workflow)
             await self._log.apply_recorded(EventKind.CHILD_STARTED, encode(payload), started.seq)
 
     async def _make_child(self, command: Command, batch_id: str) -> c.NewChild | None:

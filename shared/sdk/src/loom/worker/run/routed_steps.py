@@ -11,6 +11,7 @@ from loom.client.values.storage import INLINE_BYTES
 from loom.errors import Contended, Invalid, OwnershipLost, Refused, StepFailed
 from loom.ids import ExecutionId, Instant
 from loom.kernel import calls as c
+from loom.kernel.model import payloads as p
 from loom.kernel.model.events import Event, EventKind, NewEvent
 from loom.kernel.model.gates import REPLAY_7
 from loom.kernel.model.heads import Head
@@ -137,7 +138,7 @@ class Router:
 
     async def _record_child(self, child: c.NewChild, started: c.ChildStarted) -> None:
         assert started.seq is not None, "the log has no child with this key"
-        payload = {"key": child.child_key, "child": started.child, "workflow": child.workflow}
+        payload = p.ChildStarted(key=child.child_key, child=started.child, workflow=child.workflow)
         await self._log.apply_recorded(EventKind.CHILD_STARTED, encode(payload), started.seq)
 
     async def _fail(self, command: Command, error: BaseException) -> None:
@@ -213,9 +214,10 @@ def _has_moved(step: RoutedStep) -> bool:
     return step.command.request.step.queue != step.route.queue
 
 
-def _describe_failure(status: str, form: object) -> dict[str, object]:
+def _describe_failure(status: str, form: object) -> p.Failure:
     if status == "failed":
-        return dict(zip(("type", "message", "details", "traceback"), read_failure(form), strict=True))
+        type_name, message, details, traceback = read_failure(form)
+        return p.Failure(type=type_name, message=message, details=details, traceback=traceback)
     reason = form.get("reason") if isinstance(form, dict) else None
     return describe("Cancelled", f"the step was cancelled: {reason or 'cancel'}")
 

@@ -187,7 +187,7 @@ class Run:
         elif (commands := instance.take_new_commands()) or not waits.have_begun:
             await self._starter.start(commands)
         elif maps.is_used and (news := maps.describe_news()):
-            await log.record(event_factory.progress_made(maps.events, **news))
+            await log.record(event_factory.progress_made(maps.events, news))
         elif log.has_unwritten and (steps.are_busy() or not log.can_carry):
             await steps.catch_up()  # the response may report new messages or outcomes
         elif steps.are_busy():

@@ -7,8 +7,8 @@ from collections.abc import Iterator
 from itertools import groupby
 
 from loom.ids import Instant
+from loom.kernel.model import payloads as p
 from loom.kernel.model.events import NewEvent
-from loom.kernel.reruns import causes
 from loom.worker.commands.commands import (
     Announce,
     AttachChild,
@@ -74,7 +74,7 @@ class Starter:
         if overfull := locate_overfull_map(self._instance, self._log, limits):
             return overfull
         if new := maps.take_new_limits():
-            await self._log.record(event_factory.progress_made(maps.events, **new))
+            await self._log.record(event_factory.progress_made(maps.events, new))
         return locate_crowded_undos(self._instance, self._log, limits)
 
     async def start(self, commands: list[Command]) -> None:
@@ -101,14 +101,14 @@ class Starter:
     def _make_start_events(self, commands: list[Command]) -> Iterator[tuple[NewEvent, ...]]:
         """Yield the events for the commands. Those in one tuple must be written together."""
         instance, maps, has_codec = self._instance, self._instance.state.maps, self._runtime.codec is not None
-        now, news = self._now(), maps.describe_news() if maps.is_used else {}
+        now, news = self._now(), maps.describe_news() if maps.is_used else p.News()
         for command in commands:
             if isinstance(command.request, Emit):
                 yield event_factory.emitted_events(command, now)
             elif isinstance(command.request, LoggedRequest) and command.started_seq is None:
                 if command is instance.undos.first and isinstance(error := instance.outcome, BaseException):
-                    news = {causes.MEMBER: instance.list_causes(error)}
-                started = event_factory.step_started(command, has_codec=has_codec, **news)
+                    news = {"cause": instance.list_causes(error)}
+                started = event_factory.step_started(command, news, has_codec=has_codec)
                 yield (describe_start(started, command.request, self._log.values, self._runtime.limits),)
                 news = {}
         if self._waits.undated and (self._steps.are_busy() or any(map(_is_step, commands))):

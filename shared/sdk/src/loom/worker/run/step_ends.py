@@ -13,7 +13,6 @@ from loom.client.values.failures import RAISED_BY_USERS
 from loom.errors import OwnershipLost, Shredded, StoreUnavailable, UnsupportedValue
 from loom.ids import Instant
 from loom.kernel.model.events import EventKind, NewEvent
-from loom.kernel.store import blocked_steps
 from loom.worker.attempts.attempts import RunningAttempt
 from loom.worker.attempts.budgets import NoRoom
 from loom.worker.attempts.rates import Delayed, Unanswered
@@ -67,7 +66,7 @@ class StepEnds:
         if event is not None and running.has_begun:
             if running.view._usages or running.view._answers:
                 event = describe_end(event, running.view, self._log.values, self._runtime.limits)
-            event = event_factory.add_duration(event, ran_ms)
+            event = event_factory.add_to_end(event, {"ran_ms": ran_ms})
         if event is None or not await self.record_end(running.command, event):
             return False
         if running.command.ended and self._has_traces(running):
@@ -152,7 +151,7 @@ class StepEnds:
         event = await self._event_for(running)
         if event is None or event.kind == EventKind.EXECUTION_STEP_DELAYED:
             return event
-        if event.kind == EventKind.STEP_RETRIED and blocked_steps.MEMBER not in event.payload.parse():
+        if event.kind == EventKind.STEP_RETRIED and "blocks" not in event.payload.parse():
             return event_factory.add_doubt(event) if is_in_doubt else event
         return None if is_in_doubt and self._instance.loop.is_detached else await self._close(step, event)
 

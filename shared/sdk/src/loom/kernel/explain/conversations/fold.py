@@ -10,6 +10,7 @@ from typing import Any
 from loom.kernel.explain.conversations.entries import CODED, Call, Content, Entry, Thread, Turn, read_content
 from loom.kernel.explain.conversations.totals import NOTHING, UNMEASURED, Totals, read_usages
 from loom.kernel.explain.timeline.fold import TEXT_MAX, Form
+from loom.kernel.model import payloads
 from loom.kernel.model.conversations import ANSWER, INPUT, PART, UNDER, USAGE
 from loom.kernel.model.events import Event
 from loom.kernel.model.events import EventKind as K
@@ -53,8 +54,8 @@ class Conversation:
 
     # Beginnings.
 
-    def _begin(self, event: Event, form: Form) -> None:
-        command, kind = form["command"], form.get(PART, {}).get("kind")
+    def _begin(self, event: Event, form: payloads.StepStarted) -> None:
+        command, kind = form["command"], form[PART].get("kind") if PART in form else None
         if "key" in form.get(UNDER, ()):
             self._children[form[UNDER]["key"]] = self._enter(form)
         elif kind == "model":
@@ -66,7 +67,7 @@ class Conversation:
         elif form["type"] == "step":
             self._starts[command] = event.seq
 
-    def _begin_turn(self, event: Event, form: Form) -> Entry:
+    def _begin_turn(self, event: Event, form: payloads.StepStarted) -> Entry:
         part, thread, branch = form[PART], self._enter(form), branch_in(form["command"])
         agent, model, run = (_read_name(part, member) for member in ("agent", "name", "run"))
         turn = Turn(seq=event.seq, usage=Totals(calls=1), agent=agent, model=model, run=run, branch=branch)
@@ -94,7 +95,7 @@ class Conversation:
             self._set_result(call, message)
         return call is not None
 
-    def _begin_tool(self, event: Event, form: Form) -> Entry:
+    def _begin_tool(self, event: Event, form: payloads.StepStarted) -> Entry:
         """The ids around a tool's step may end with its own. A sub-agent's model may use the same id again."""
         id, ids, branch = _read_name(form[PART], "call_id"), _list_ids(form), branch_in(form["command"])
         thread = self._enter(form)
@@ -110,7 +111,7 @@ class Conversation:
         self.entries[event.seq] = call
         return call
 
-    def _begin_child(self, event: Event, form: Form) -> None:
+    def _begin_child(self, event: Event, form: payloads.ChildStarted) -> None:
         if thread := self._children.pop(form["key"], None):
             self._append(thread, Entry(seq=event.seq))
 
@@ -124,11 +125,11 @@ class Conversation:
 
     # Ends.
 
-    def _delay(self, event: Event, form: Form) -> None:
+    def _delay(self, event: Event, form: payloads.StepDelayed) -> None:
         if entry := self._steps.get(form["command"]):
             entry.usage += self._count_lost(event, form["command"])
 
-    def _resume(self, event: Event, form: Form) -> None:
+    def _resume(self, event: Event, form: payloads.ExecutionResumed) -> None:
         self._tokens |= dict.fromkeys(self._paused, event.fence + 1)  # the claim increments it
 
     def _count_lost(self, event: Event, command: str) -> Totals:
@@ -183,7 +184,7 @@ class Conversation:
         return content
 
 
-_APPLY: dict[str, Callable[[Conversation, Event, Form], None]] = {
+_APPLY: dict[str, Callable[[Conversation, Event, Any], None]] = {
     K.STEP_STARTED: Conversation._begin,
     K.CHILD_STARTED: Conversation._begin_child,
     K.EXECUTION_STEP_DELAYED: Conversation._delay,

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from dataclasses import replace
 from typing import Any
 
@@ -10,7 +11,7 @@ from loom.kernel.model.conversations import ANSWER, PART, UNDER
 from loom.kernel.text.events import format_value, make_line
 
 
-def name_part(row: Row, form: dict[str, Any]) -> Row:
+def name_part(row: Row, form: Mapping[str, Any]) -> Row:
     """Return a step's row under the name of its agent or tool. The tasks that a framework makes are left out."""
     match form.get(PART):
         case {"kind": "model", "agent": str(agent), "name": str(model)}:
@@ -22,7 +23,7 @@ def name_part(row: Row, form: dict[str, Any]) -> Row:
     return replace(row, branch="0") if UNDER in form else row
 
 
-def outline_answer(form: dict[str, Any]) -> str:
+def outline_answer(form: Mapping[str, Any]) -> str:
     """Return the answer in the end of a step, or the tools for which it asks. Empty if it has none."""
     match form.get(ANSWER):
         case {"calls": [_, *_] as calls}:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from dataclasses import replace
 from typing import Any
 
@@ -10,13 +10,13 @@ from loom.ids import Token
 from loom.kernel.explain.timeline.conversations import name_part, outline_answer
 from loom.kernel.explain.timeline.rows import Kind, Row, Span, State
 from loom.kernel.model import parks as p
+from loom.kernel.model import payloads
 from loom.kernel.model.approvals import DECISION
 from loom.kernel.model.budget_waits import demand_of
 from loom.kernel.model.events import TERMINAL_KINDS, Event, kind_of
 from loom.kernel.model.events import EventKind as K
 from loom.kernel.model.routed_steps import read_route
 from loom.kernel.reruns.entries import name_in
-from loom.kernel.store import blocked_steps
 from loom.kernel.store.rates import rate_of
 from loom.kernel.text.events import format_block, format_event, format_failure, format_value, shorten
 
@@ -25,7 +25,8 @@ ATTEMPTS_KEPT = 20  # a row has the times and events of its last attempts; a ste
 TIMEOUT = "timeout"
 """The name of a timer that limits another wait. A message's is `paid~timeout`."""
 
-Form = dict[str, Any]
+Form = Mapping[str, Any]
+"""A payload of one of several kinds."""
 Key = tuple[str, str]
 """An open row: `step`, `wait`, `child` or `approval`, and the whole id of its command, or its key."""
 
@@ -79,7 +80,7 @@ class Timeline:
 
     # Steps.
 
-    def _begin_step(self, event: Event, form: Form) -> None:
+    def _begin_step(self, event: Event, form: payloads.StepStarted) -> None:
         command, type = _read_text(form, "command"), form.get("type")
         if type == "sleep":
             self._begin_timer(event, command, form.get("wake_at"))
@@ -91,8 +92,8 @@ class Timeline:
             self._begin(("step", command), name_part(row, form))
             self._tokens["step", command] = event.fence
 
-    def _retry_step(self, event: Event, form: Form) -> None:
-        error, is_blocked = format_failure(form["failure"]), bool(form.get(blocked_steps.MEMBER))
+    def _retry_step(self, event: Event, form: payloads.StepRetried) -> None:
+        error, is_blocked = format_failure(form["failure"]), bool(form.get("blocks"))
         row, at = self._end_attempt(event, form)
         retry_at = max(at, _read_time(form.get("retry_at")) or at)
         failed = Span(kind="failed", began_at=row.attempt_began_at, ended_at=at)
@@ -101,7 +102,7 @@ class Timeline:
         row = replace(row, spans=spans, failures=row.failures + 1, due_at=retry_at, state=state, text=_cut(error))
         self._update(("step", form["command"]), event, row)
 
-    def _delay_step(self, event: Event, form: Form) -> None:
+    def _delay_step(self, event: Event, form: payloads.StepDelayed) -> None:
         key, note = ("step", form["command"]), "budget" if "budget" in form else _cut(f"rate {form['rate']}")
         self._tokens.pop(key, None)  # it hasn't run
         row, at = self._end_attempt(event, form)
@@ -149,7 +150,7 @@ class Timeline:
 
     # Waits.
 
-    def _park(self, event: Event, form: Form) -> None:
+    def _park(self, event: Event, form: payloads.ExecutionSuspended) -> None:
         waits = p.waits_from(form["waits"])
         named = {self._begin_wait(event, wait) for wait in waits}
         if _BLOCK not in named:  # a block names none of the other waits
@@ -182,11 +183,11 @@ class Timeline:
         row = _make_row(event, "timer", name_in(command), command, state="waiting", due_at=_read_time(wake_at))
         self._begin_once(("wait", command), row)
 
-    def _resume(self, event: Event, form: Form) -> None:
+    def _resume(self, event: Event, form: payloads.ExecutionResumed) -> None:
         self._resumed_at = self.runnable_at[event.fence] = event.recorded_at
         if _BLOCK in self._open:
             self._end(_BLOCK, event, "completed", note=_by(event, "resumed"))
-        elif ("wait", form["wait"]) in self._open:
+        elif form["wait"] is not None and ("wait", form["wait"]) in self._open:
             self._fire(event, form["wait"])
         if form["by"] == "operator":
             self._unblock_steps(event.recorded_at)
@@ -223,7 +224,7 @@ class Timeline:
 
     # Messages and approvals.
 
-    def _receive(self, event: Event, form: Form) -> None:
+    def _receive(self, event: Event, form: payloads.MessageConsumed) -> None:
         if form["name"] == DECISION:
             return
         command, text = _command_of(form["wait"] or ""), format_value(form["payload"])
@@ -231,19 +232,19 @@ class Timeline:
         self._begin_once(key, _make_row(event, "message", form["name"], command))
         self._end(key, event, "completed", name=_cut(form["name"]), label=_cut(form["key"] or ""), text=_cut(text))
 
-    def _reply(self, event: Event, form: Form) -> None:
+    def _reply(self, event: Event, form: payloads.MessageReplied) -> None:
         note = "rejected" if event.kind == K.EXECUTION_MESSAGE_REJECTED else ""
         text = _cut(format_value(form["payload"]))
         self._add(_make_row(event, "reply", form["name"], ended_at=event.recorded_at, text=text, note=note))
 
-    def _ask(self, event: Event, form: Form) -> None:
+    def _ask(self, event: Event, form: payloads.ApprovalRequested) -> None:
         text = "" if form.get("show") is None else _cut(format_value(form["show"]))
         timeout_ms = _read_time(form.get("timeout_ms"))
         due_at = None if timeout_ms is None else event.recorded_at + timeout_ms
         row = _make_row(event, "approval", form["key"], state="waiting", text=text, due_at=due_at)
         self._begin(("approval", form["key"]), row)
 
-    def _decide(self, event: Event, form: Form) -> None:
+    def _decide(self, event: Event, form: payloads.ApprovalClosed) -> None:
         changes = {}
         if form["status"] == "decided":
             by = f"decided by {form['decided_by']}" if form["decided_by"] else "decided"
@@ -265,7 +266,7 @@ class Timeline:
         self._begin(("child", key), replace(row, seqs=(event.seq,), note="kept in a rerun" if "kept" in form else ""))
         self.children[key] = self._open["child", key]
 
-    def _end_child(self, event: Event, form: Form) -> None:
+    def _end_child(self, event: Event, form: payloads.ChildOutcome) -> None:
         if (route := read_route(form["key"])) and (step := ("step", route.command)) in self._open:
             return self._update(step, event, self._rows[self._open[step]])
         text = format_outcome(form["status"], form["outcome"])
@@ -275,11 +276,11 @@ class Timeline:
 
     # Other events.
 
-    def _start(self, event: Event, form: Form) -> None:
+    def _start(self, event: Event, form: payloads.ExecutionStarted) -> None:
         if not form.get("rerun"):
             self.runnable_at[event.fence] = event.recorded_at
 
-    def _debounce(self, event: Event, form: Form) -> None:
+    def _debounce(self, event: Event, form: payloads.ExecutionDebounced) -> None:
         text, self._starts = _cut(f"input {format_value(form['input'])}"), self._starts + 1
         note = f"the last of {self._starts} starts"
         self._rows.pop(self._debounced, None)
@@ -287,7 +288,7 @@ class Timeline:
             _make_row(event, "event", "debounced", ended_at=event.recorded_at, text=text, note=note)
         )
 
-    def _rerun(self, event: Event, form: Form) -> None:
+    def _rerun(self, event: Event, form: payloads.ExecutionRerun) -> None:
         self.runnable_at[event.fence] = event.recorded_at
         self._drop_waits(event, self._waits & {_BLOCK})
         self._tokens.clear()
@@ -330,7 +331,7 @@ class Timeline:
             self._waits.discard(key)
 
 
-_APPLY: dict[str, Callable[[Timeline, Event, Form], None]] = {
+_APPLY: dict[str, Callable[[Timeline, Event, Any], None]] = {
     K.EXECUTION_STARTED: Timeline._start,
     K.EXECUTION_DEBOUNCED: Timeline._debounce,
     K.STEP_STARTED: Timeline._begin_step,

@@ -1,0 +1,280 @@
+"""The payloads of the events that the store and Loom's workers write. This format must last as long as any log.
+
+Each class has the name of its kind, and only exists for the type checker: a payload is a plain dict.
+
+- Add members only as optional ones, and never change the meaning of one. Older logs lack what is new.
+- `Any` is a value of the user's, or a noun with a class of its own, which a writer passes and a reader gets as JSON.
+- The store doesn't check what an owner appends, and another engine may write anything. So a reader outside the
+  worker must survive other forms.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import Any, NotRequired, Required, TypedDict
+
+from loom import ids
+from loom.ids import Instant
+
+# Parts of several payloads.
+
+
+class Failure(TypedDict):
+    """An exception as data."""
+
+    type: str
+    message: str
+    details: Any
+    traceback: str
+
+
+class OfCommand(TypedDict):
+    """The id of the command that an event is about, and the `TYPE` of its request."""
+
+    command: str
+    type: str
+
+
+class Under(TypedDict):
+    """The tool calls in which an agent has made a command, and the key of the command's child."""
+
+    calls: list[str]
+    key: NotRequired[str]
+
+
+class OfCall(OfCommand, total=False):
+    """A command's first event, by which a replay compares the call."""
+
+    digest: str  # of the arguments
+    arguments: Any  # a digest for each, to name the one that differs
+    under: Under
+
+
+class OfAttempt(TypedDict, total=False):
+    """The end of an attempt that has begun."""
+
+    usage: Any  # a list of `Usage`
+    ran_ms: int  # before that, the step has waited for a worker or a place
+    in_doubt: bool  # in a STEP_RETRIED: the step's transaction may have committed, or still may
+
+
+class News(TypedDict, total=False):
+    """The members that travel with the next event of any command."""
+
+    limits: Sequence[Any]  # of maps: id, finished items, and the new limit
+    maps: list[list[str | int]]  # the running ones: name, finished items, and all items
+    cause: list[str] | None  # in the first undo, as in `ExecutionFailed`, because the run may block before its end
+
+
+# Commands.
+
+
+class StepStarted(OfCall, News, total=False):
+    label: str
+    key: str  # the idempotency key, if it is from before a rerun or of an undo
+    undoes: str  # in an undo: the id of its step
+    kept: str  # the id of the item that a rerun takes from its shelf
+    child_key: str  # of a child that has a label
+    input_digest: str  # of an agent's tool call or conversation; reruns compare it, but no replay
+    wake_at: Instant  # of a sleep
+    part: Any  # a `Part`
+    input: Any  # a model call's new messages, or the step's arguments by name
+
+
+class StepCompleted(OfCall, OfAttempt, News, total=False):
+    at: Instant  # absent only if the event just records the progress of maps
+    result: Any
+    answer: Any  # a model's `Message`
+    kept: str
+    replaced: bool  # an operator has given the result, in a rerun
+    found: Any  # by a cancel or check of children
+    set_aside: list[int]  # in a batch: the places of the messages that didn't fit
+
+
+class StepFailed(OfCall, OfAttempt, total=False):
+    failure: Required[Failure]
+    bug: bool
+    at: Instant
+
+
+class StepRetried(OfCommand, OfAttempt):
+    attempt: int  # the one that has failed
+    failure: Failure
+    blocks: NotRequired[bool]  # the next attempt waits for an operator; an older worker tries again at once
+    at: Instant
+    retry_at: Instant
+
+
+class StepDelayed(OfCommand):
+    """EXECUTION_STEP_DELAYED, with either a rate or a budget."""
+
+    rate: NotRequired[str]
+    budget: NotRequired[str | None]  # the id of the wait; None ends it
+    at: Instant
+    until: Instant
+
+
+class CancelHeard(TypedDict):
+    request: ids.Sequence
+    at: Instant
+    idle: NotRequired[bool]  # no attempt can be under way
+
+
+# The life of an execution.
+
+
+class Scheduled(TypedDict):
+    """The firing of a schedule that has started a chain."""
+
+    name: str
+    time: Instant
+    offset_s: int
+    zone: NotRequired[str]  # with its `rules`, under the replay rule `records_zones`
+    rules: NotRequired[Any]
+    expires_at: NotRequired[Instant]  # the last moment to get a worker
+
+
+class Origin(TypedDict):
+    """The run that began a copied log."""
+
+    execution: Any  # an `ExecutionRef`
+    run: int
+    copied: int  # how many events
+    news: Sequence[int]  # those among them that a reader of the old log still needs
+
+
+class ExecutionStarted(TypedDict, total=False):
+    workflow: Required[str]
+    code_version: Required[str]
+    queue: Required[str | None]
+    input: Required[Any]
+    parent: Required[Any]
+    cancel: Required[Any]  # the open request of the previous run, or False
+    schedule: Scheduled
+    follows: Any  # the `execution` that a replacement waits for, and its own `delay_ms`
+    debounce: Any  # a `Window`
+    trace: Any  # a `TraceLength`
+    tags: Sequence[str]
+    rerun: Origin
+
+
+class ExecutionDebounced(TypedDict):
+    input: Any
+    debounce: Any  # a `Window`
+
+
+class Marks(TypedDict, total=False):
+    """The keys of the children that a park begins and ceases to await, instead of naming them all."""
+
+    begun: Sequence[str]
+    ceased: Sequence[str]
+
+
+class ExecutionSuspended(Marks):
+    waits: Sequence[Any]  # each a `Wait`
+    seen_cancel_seq: ids.Sequence | None
+
+
+class Answers(TypedDict, total=False):
+    """The names of the commands that an operator wants a rerun to keep, and to repeat."""
+
+    keep: Sequence[str]
+    repeat: Sequence[str]
+
+
+class ExecutionResumed(Answers):
+    wait: str | None  # the id of the one that has ended
+    keys: Sequence[str] | None  # of the children that have ended it
+    by: str
+
+
+class ExecutionRerun(Answers):
+    of: Any  # the old run's `ExecutionRef`
+    last_seq: ids.Sequence  # of the old log
+    cut: ids.Sequence
+    start_at: str | None
+    execution: Any  # the new run's `ExecutionRef`
+    run: int
+    fork: bool
+    keys: dict[str, Any]  # by command: the digest of its arguments, and its old idempotency key or None
+    wakes: dict[str, Instant]  # the deadlines of open sleeps
+    new_keys: NotRequired[bool]
+    outdated: NotRequired[list[str]]  # the keys of approvals that the workflow must ask again under a new key
+
+
+class ExecutionPatched(TypedDict):
+    name: str
+
+
+class ExecutionFailed(Failure, total=False):
+    cause: list[str]  # the ids of the commands and the keys of the children whose errors have ended the workflow
+    bug: bool  # in the child of a routed step
+
+
+# Messages and approvals.
+
+
+class MessageConsumed(TypedDict):
+    message_id: str
+    name: str
+    key: str | None
+    payload: Any
+    wait: str | None
+
+
+class MessageSetAside(TypedDict):
+    event: ids.Sequence  # its MESSAGE_CONSUMED
+    name: str
+    failure: Failure
+
+
+class MessageReplied(TypedDict):
+    """EXECUTION_MESSAGE_REPLIED and EXECUTION_MESSAGE_REJECTED."""
+
+    message_id: str
+    name: str
+    payload: Any
+
+
+class ApprovalRequested(TypedDict, total=False):
+    """EXECUTION_APPROVAL_REQUESTED."""
+
+    key: Required[str]
+    show: Any
+    schema: Any
+    by: Sequence[str] | None
+    timeout_ms: int | None
+    problem: str | None
+
+
+class ApprovalClosed(TypedDict):
+    """EXECUTION_APPROVAL_CLOSED."""
+
+    key: str
+    status: str
+    decision: Any
+    decided_by: str | None
+
+
+# Children.
+
+
+class OfChild(TypedDict):
+    """The key of the child that an event is about, and its `ExecutionRef`."""
+
+    key: str
+    child: Any
+
+
+class ChildStarted(OfChild):
+    """CHILD_STARTED and EXECUTION_CHILD_RERUN."""
+
+    workflow: str
+    attached: NotRequired[bool]
+    kept: NotRequired[str]
+
+
+class ChildOutcome(OfChild):
+    status: str
+    outcome: Any  # the result, a `Failure`, or details about the cancel
+    wait: str | None
