@@ -1,6 +1,7 @@
 """The runtime of a worker process. Code elsewhere cites the rules below as "loop rule N".
 
-The modules in this folder define what `loom` exports. The subpackages are internal. Loggers are named
+The modules in this folder define public names, apart from `workflow_state.py`. They must not move, because programs
+import them, and a stored value names the module of its class. The subpackages are internal. Loggers are named
 `loom.worker.<name>`, and keep that name when their module moves, because users configure them by it.
 
 Each workflow function has an event loop of its own (`event_loop/`), so that a replay runs its tasks in the same order
@@ -30,8 +31,8 @@ as the first run:
    thread has only one current task. Afterwards the worker's loop is the thread's running loop again.
 9. Meanwhile the thread's hooks for async generators do nothing. Otherwise a `finally` clause of the workflow could run
    later, on the worker's loop.
-10. When the function ends, its other tasks are cancelled, and finish their cleanups (`replay/leftovers.py`). The
-    worker then waits for running steps up to the drain limit.
+10. When the function ends, its other tasks are cancelled, and finish their cleanups (`replay/leftovers.py`). Each
+    open step then gets its fate from the table in `run/step_states.py`.
 11. Only a cancel request raises an exception in the function. If the execution parks or leaves this worker, its
     coroutines are closed instead, for a warm one when it leaves the cache. An exception would run the workflow's
     cleanup code because of a deploy.
