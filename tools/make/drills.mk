@@ -23,6 +23,8 @@ drill-shards: .postgres .kafka ## Split a shard under load, with kills after eac
 
 drill-simulation: ## Run random programs under a random operator, on virtual time; ARGS="--minutes 1" is shorter, ARGS="--seed 7" repeats one
 
+drill-shop: ## Check the books of a shop whose bank, carrier and workers fail, on virtual time; ARGS="--stories 50" is shorter, ARGS="--seed 7" repeats one
+
 drill-laws: $(DEV) ## Simulate all of Loom for MINUTES=15, then check 500 random workflows and 5,000 values; ARGS="-k crash" only checks one law of these
 	$(if $(ARGS),,@$(MAKE) drill-simulation ARGS="--minutes $(MINUTES)")
 	LOOM_TEST_PROGRAMS=500 LOOM_TEST_VALUES=5000 $(call pytest,tests/system/sdk/test_replay_laws.py tests/system/sdk/test_rerun_law.py tests/unit/sdk/test_values_law.py) -p no:logging --timeout 7200

@@ -1,0 +1,77 @@
+"""The record of what the outside services have done, and of what Loom has shown to the operator."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, field
+
+
+@dataclass(frozen=True, kw_only=True)
+class Request:
+    """A step's request to its service. A *sale* is what is paid at once: an order, or one of its items or months.
+
+    `order`: the order's number. `item`: the parcel to ship. `of`: the effect to reverse, or None for all of the sale.
+    `is_abandoned`: the program doesn't promise to wait for it. `has_undo`: false for a charge by code without one.
+    """
+
+    step: str
+    order: int
+    sale: str
+    item: int = 0
+    of: int | None = None
+    is_abandoned: bool = False
+    has_undo: bool = True
+
+
+@dataclass(frozen=True, kw_only=True)
+class Effect:
+    """A request on which its service has acted, `at` this time. Its attempt had begun at `began_at`.
+
+    `reverses`: the numbers of the effects that it has refunded or recalled. An effect's number is its index.
+    """
+
+    request: Request
+    at: float
+    began_at: float
+    reverses: tuple[int, ...] = ()
+    is_lease_lost: bool = False
+
+
+@dataclass(frozen=True, kw_only=True)
+class Placed:
+    """An order, and the number of parcels in each of its sales."""
+
+    execution_id: str
+    parcels: int = 1
+
+
+@dataclass
+class Ledger:
+    """`orders` are by number. `reruns` has an execution id and a time for each rerun or fork.
+
+    `listed` has the entry of `loom needs` for each execution id that is listed at the end, and `ever_listed` for each
+    that was listed whenever the operator looked. `diary` has all that happened in words, with the times.
+    """
+
+    orders: dict[int, Placed] = field(default_factory=dict)
+    effects: list[Effect] = field(default_factory=list)
+    reruns: list[tuple[str, float]] = field(default_factory=list)
+    listed: dict[str, str] = field(default_factory=dict)
+    ever_listed: dict[str, str] = field(default_factory=dict)
+    diary: list[tuple[float, str]] = field(default_factory=list)
+
+    def select(self, sale: str, *steps: str) -> dict[int, Effect]:
+        """Return the effects of these steps for a sale, by their numbers."""
+        return {
+            number: effect
+            for number, effect in enumerate(self.effects)
+            if effect.request.step in steps and effect.request.sale == sale
+        }
+
+    def list_standing(self, sale: str, step: str) -> list[int]:
+        """Return the numbers of a sale's payments or parcels that aren't refunded or recalled."""
+        gone = {number for effect in self.select(sale, "refund", "recall").values() for number in effect.reverses}
+        return [number for number in self.select(sale, step) if number not in gone]
+
+    def list_sales(self) -> dict[str, Placed]:
+        """Return the order of each sale that has had an effect."""
+        return {effect.request.sale: self.orders[effect.request.order] for effect in self.effects}

@@ -1,0 +1,145 @@
+"""The operator, who reads `loom needs`, follows the advice of `loom why`, and believes each preview."""
+
+from __future__ import annotations
+
+import io
+import json
+import re
+import shlex
+from collections import Counter
+from collections.abc import AsyncIterator
+from contextlib import asynccontextmanager
+from dataclasses import replace
+from itertools import count
+from typing import Any
+
+from loom.stores.timer_store import MemoryTimerStore
+from loom.testing.virtual_time import LoopClock
+from loom_cli.frame.command import Server
+from loom_cli.running import run as run_command
+from tools.drills.shop.ledger import Ledger
+from tools.drills.shop.outside import REVERSED
+from tools.drills.shop.world import World
+from tools.drills.simulation.ledger import read_time
+
+LISTED = re.compile("undo|doubt|abandon")  # in the code of a need
+RESUMES_MAX = 3  # with the same words, after which the operator cancels the execution
+RERUNS_MAX = 2
+
+
+class Operator:
+    def __init__(self, world: World, ledger: Ledger) -> None:
+        self._world = world
+        self._ledger = ledger
+        self._tries: Counter[tuple[str, ...]] = Counter()
+        self._forks = count(1)
+
+    async def look(self) -> list[str]:
+        """Note which orders are listed, and return the ids of all executions that need something."""
+        self._ledger.listed, needy = {}, []
+        for need in json.loads(await self._read("needs", "--json"))["items"]:
+            for id in (each["execution_id"] for each in need["oldest"]):
+                needy.append(id)
+                if LISTED.search(need["code"]) or (need["code"] == "blocked" and await self._is_blocked_in_undo(id)):
+                    self._ledger.listed[_name_order(id)] = need["text"]
+        self._ledger.ever_listed |= self._ledger.listed
+        return needy
+
+    async def attend(self) -> bool:
+        """Mend the services and the code, and act on each need. Return whether there was anything to do."""
+        needy = await self.look()
+        self._world.outside.mend()
+        if self._world.release.has_bug:
+            self._note("the operator deploys a fix")
+            self._world.deploy(replace(self._world.release, has_bug=False))
+            return True
+        if self._world.story.reruns:
+            needy += [head.execution_id async for head in self._world.client.list(statuses=["cancelled"], roots=True)]
+        return any([await self._follow_advice(id) for id in needy])
+
+    async def _is_blocked_in_undo(self, id: str) -> bool:
+        reasons = (await self._world.client.why(id)).reasons
+        return any(reason.code == "blocked-step" and "/undo " in reason.text for reason in reasons)
+
+    async def _follow_advice(self, id: str) -> bool:
+        advice = [
+            shlex.split(line)
+            for line in re.findall(r"^ +loom ((?:resume|rerun) .*)$", await self._read("why", id), re.M)
+        ]
+        if advice and advice[0][0] == "resume":
+            return await self._resume(advice)
+        return bool(advice) and self._world.story.reruns and await self._rerun(advice[0])
+
+    async def _resume(self, advice: list[list[str]]) -> bool:
+        words = advice[0] if len(advice) == 1 or self._is_still_right(advice[0][1], advice[0][-1]) else advice[1]
+        self._tries[*words] += 1
+        if self._tries[*words] <= RESUMES_MAX:
+            return await self._do(*words)
+        return self._tries[*words] == RESUMES_MAX + 1 and await self._do("cancel", words[1])
+
+    def _is_still_right(self, id: str, step: str) -> bool:
+        """Return whether to keep the old result of a step. The operator looks up payments and parcels in the books."""
+        sales = [sale for sale, order in self._ledger.list_sales().items() if order.execution_id == _name_order(id)]
+        effect = {"parcels": "ship", "sale": "charge"}.get(step, step)
+        return effect not in REVERSED and any(self._ledger.list_standing(sale, effect) for sale in sales[-1:])
+
+    async def _rerun(self, advice: list[str]) -> bool:
+        id = advice[1]
+        self._tries["rerun", id] += 1
+        if self._tries["rerun", id] > (1 if "--as" in advice else RERUNS_MAX):
+            return False
+        fork = f"{_name_order(id)}.fork{next(self._forks)}"
+        words = [fork if word == "NEW_ID" else word for word in advice if word not in ("--undone", "STEP")]
+        if (preview := await self._preview(words)) is None:
+            return False
+        for child in dict.fromkeys(each["child"] for each in preview["after_failure"] if each["child"]):
+            if any(each["child"] == child and each["name"] in REVERSED for each in preview["after_failure"]):
+                await self._rerun(["rerun", child])
+        words += [word for step in self._list_undone(preview) for word in ("--undone", step)]
+        if (preview := await self._preview(words)) is None or _warns(preview):
+            self._note(f"the preview keeps the operator from: loom {shlex.join(words)}")
+            return False
+        self._ledger.reruns.append((_name_order(id), read_time()))
+        return await self._do(*words, "--yes")
+
+    def _list_undone(self, preview: dict[str, Any]) -> list[str]:
+        """Return the steps that the program's own cleanup has reversed, as the preview shows them."""
+        cleanups = {each["name"] for each in preview["after_failure"] if not each["child"]}
+        names = {each["name"] for part in ("kept", "again", "behind") for each in preview[part]}
+        reversed = {"refund": {"charge"}, "recall": {"ship", "parcels"}}
+        return sorted(names & {step for name in cleanups for step in reversed.get(name, ())})
+
+    async def _preview(self, words: list[str]) -> dict[str, Any] | None:
+        """Return the preview of a rerun, or None if Loom rejects the rerun."""
+        code, text, _ = await self._run(*words, "--json")
+        return None if code else json.loads(text)["result"]["preview"]
+
+    async def _do(self, *words: str) -> bool:
+        code, _, problem = await self._run(*words)
+        self._note(f"the operator runs: loom {shlex.join(words)}" + (f", which prints: {problem}" if code else ""))
+        return code == 0
+
+    async def _read(self, *words: str) -> str:
+        return (await self._run(*words))[1]
+
+    async def _run(self, *words: str) -> tuple[int, str, str]:
+        @asynccontextmanager
+        async def connect(_: str) -> AsyncIterator[Server]:
+            yield Server(store=self._world.store, timers=MemoryTimerStore(LoopClock()))
+
+        out, err = io.StringIO(), io.StringIO()
+        return await run_command(words, connect, out, err), out.getvalue(), err.getvalue().strip()
+
+    def _note(self, text: str) -> None:
+        self._ledger.diary.append((read_time(), text))
+
+
+def _warns(preview: dict[str, Any]) -> bool:
+    """Return whether the preview says that a payment or a parcel may happen twice."""
+    warnings = [each for each in preview["summary"] if re.match("This (happens a second time|has no result)", each)]
+    return bool(preview["forks"]) or any(re.search("charge|ship|parcels|sale", each) for each in warnings)
+
+
+def _name_order(execution_id: str) -> str:
+    """Return the id with which the order of this child, fork or earlier run was started."""
+    return re.split("[~.]", execution_id)[0]

@@ -1,0 +1,84 @@
+"""The bank, the carrier, the warehouse and the mail server. They act when a request arrives, and answer later."""
+
+from __future__ import annotations
+
+import asyncio
+from collections import Counter, defaultdict
+from collections.abc import Callable
+
+import loom
+from tools.drills.shop import stories as s
+from tools.drills.shop.ledger import Effect, Ledger, Request
+from tools.drills.simulation.ledger import read_time
+
+TRAVEL_S = 0.2
+ANSWER_S = 1.5
+LOST_S = 20  # after which a step stops waiting for a lost answer
+REVERSED = {"refund": "charge", "recall": "ship"}
+
+
+class Outside:
+    """All services act once for each key, except the mail server. The answer is the number of the effect."""
+
+    def __init__(self, ledger: Ledger) -> None:
+        self._ledger = ledger
+        self._answers: dict[str, int] = {}
+        self._attempts: Counter[str] = Counter()
+        self._begun: defaultdict[tuple[str, int], asyncio.Event] = defaultdict(asyncio.Event)
+        self._down_until: dict[str, float] = {}
+        self._delays_s: dict[tuple[str, bool], float] = {}
+        self._losses: Counter[str] = Counter()
+        self._spared: dict[str, int] = {}
+
+    async def call(self, request: Request, key: str, has_lost_lease: Callable[[float], bool]) -> int:
+        """Send a request, and wait for the answer. A request that is cancelled before it arrives has no effect."""
+        step, began_at = request.step, read_time()
+        self._attempts[step] += 1
+        self._begun[step, self._attempts[step]].set()
+        await asyncio.sleep(self._delays_s.get((step, True), TRAVEL_S))
+        self._admit(request, key)
+        if key not in self._answers or s.SERVICES[step] == "mail server":
+            self._answers[key] = self._act(request, began_at, is_lease_lost=has_lost_lease(began_at))
+        if self._losses[step]:
+            self._losses[step] -= 1
+            await asyncio.sleep(LOST_S)
+            raise ConnectionError(f"the {s.SERVICES[step]} hasn't answered")
+        await asyncio.sleep(self._delays_s.get((step, False), ANSWER_S))
+        return self._answers[key]
+
+    async def wait_for(self, step: str, nth: int) -> None:
+        await self._begun[step, nth].wait()
+
+    def suffer(self, mishap: s.Down | s.Slow | s.Lose | s.Reject) -> None:
+        match mishap:
+            case s.Down():
+                self._down_until[s.SERVICES[mishap.step]] = read_time() + mishap.seconds
+            case s.Slow():
+                self._delays_s[mishap.step, mishap.arrival] = mishap.seconds
+            case s.Lose():
+                self._losses[mishap.step] += mishap.answers
+            case s.Reject():
+                self._spared[mishap.step] = mishap.spared
+
+    def mend(self) -> None:
+        """End all mishaps."""
+        for mishaps in (self._down_until, self._delays_s, self._losses, self._spared):
+            mishaps.clear()
+
+    def _admit(self, request: Request, key: str) -> None:
+        service = s.SERVICES[request.step]
+        if read_time() < self._down_until.get(service, 0):
+            raise ConnectionError(f"the {service} is down")
+        if request.step in self._spared and key not in self._answers:
+            self._spared[request.step] -= 1
+            if self._spared[request.step] < 0:
+                raise loom.Fatal(f"the {service} rejects the request")
+
+    def _act(self, request: Request, began_at: float, *, is_lease_lost: bool) -> int:
+        reverses = () if request.of is None else (request.of,)
+        if request.step in REVERSED and request.of is None:
+            reverses = tuple(self._ledger.list_standing(request.sale, REVERSED[request.step]))
+        self._ledger.effects.append(
+            Effect(request=request, at=read_time(), began_at=began_at, reverses=reverses, is_lease_lost=is_lease_lost)
+        )
+        return len(self._ledger.effects) - 1

@@ -1,0 +1,187 @@
+"""A story: the shop's program, its workers, and what happens to them. Each default is the simplest choice."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import Literal
+
+SERVICES = {
+    "quote": "warehouse",
+    "check": "warehouse",
+    "charge": "bank",
+    "refund": "bank",
+    "ship": "carrier",
+    "recall": "carrier",
+    "mail": "mail server",
+    "notice": "mail server",
+}
+"""The service that each step calls. `mail` confirms an order, and `notice` is any other mail."""
+
+TIMEOUT_S = 30  # of a step or a block that has one
+PATIENT_S = 3 * 3600
+
+STEP_TRAITS = {
+    "thread": "runs in a thread",
+    "nested": "leaves its request to another step that it calls",
+    "patient": "is retried for three hours",
+    "blocks": "blocks after three attempts",
+    "once": "is never retried",
+    "timeout": f"has {TIMEOUT_S} s for each attempt",
+    "rate": "may begin once in 20 s",
+}
+CALL_TRAITS = {
+    "task": "is called by a helper function in a task of its own",
+    "shielded": "is shielded",
+    "early": "is called before the stock check, and only awaited after it",
+    "beside": "runs beside the stock check, in ctx.gather",
+    "grouped": "runs beside the stock check, in a TaskGroup",
+    "limited": f"is inside ctx.timeout({TIMEOUT_S}), which fails the order",
+    "dropped": f"is given up after {TIMEOUT_S} s, and the workflow returns",
+    "raced": f"races a sleep of {TIMEOUT_S} s, and the order fails if the sleep wins",
+    "unawaited": "is never awaited",
+    "child": "runs in a child",
+}
+ORDER_TRAITS = {
+    "hand": "refunds and recalls in its own except clause, by the order's number",
+    "except": "sends a notice in its except clause",
+    "finally": "sends a notice in its finally clause",
+    "pause": "sleeps for five minutes between payment and shipping",
+    "child": "runs in a child",
+    "split": "pays and ships each item by itself, in ctx.map",
+    "monthly": "is a subscription for three months",
+    "continues": "ends each sale with continue_as_new",
+    "unprotected": "has no undo for the charge at first",
+}
+
+
+@dataclass(frozen=True, kw_only=True)
+class Event:
+    """Something that happens `after` so many seconds, counted from `when`.
+
+    `when` is the `start` of the story, its first `rest`, or a step, which means the beginning of its `nth` attempt.
+    """
+
+    when: str = "start"
+    nth: int = 1
+    after: int = 0
+
+
+@dataclass(frozen=True)
+class Order(Event):
+    """A customer orders. With `how`, all orders have the same execution id."""
+
+    items: int = 1
+    timeout: int = 0
+    how: Literal["", "again", "replace", "debounce"] = ""
+
+
+@dataclass(frozen=True)
+class Cancel(Event):
+    """`pick` chooses among the orders so far."""
+
+    pick: int = 0
+
+
+@dataclass(frozen=True)
+class Terminate(Event):
+    pick: int = 0
+
+
+@dataclass(frozen=True)
+class Down(Event):
+    """The service of a step takes no requests."""
+
+    step: str = "ship"
+    seconds: int = 1200
+
+
+@dataclass(frozen=True)
+class Slow(Event):
+    """The requests of a step take long to be answered, or with `arrival` to get to their service."""
+
+    step: str = "charge"
+    seconds: int = 10
+    arrival: bool = False
+
+
+@dataclass(frozen=True)
+class Lose(Event):
+    """The next answers to a step are lost, although its service acts."""
+
+    step: str = "charge"
+    answers: int = 1
+
+
+@dataclass(frozen=True)
+class Reject(Event):
+    """A service rejects a step, except for its first `spared` requests, until the operator looks into it."""
+
+    step: str = "ship"
+    spared: int = 0
+
+
+@dataclass(frozen=True)
+class Crash(Event):
+    """The workers are killed: at once, or the first that gets to its `write`th write from now, which is lost."""
+
+    write: int = 0
+    down: int = 0
+
+
+@dataclass(frozen=True)
+class Away(Event):
+    """The store can't be reached, by anybody or only by the first worker."""
+
+    seconds: int = 60
+    first_only: bool = False
+
+
+@dataclass(frozen=True)
+class Deploy(Event):
+    """New workers replace the old. The `change` adds or removes the undo of the charge, or has a bug before `ship`."""
+
+    change: Literal["", "undo", "bug"] = ""
+
+
+@dataclass(frozen=True)
+class Story:
+    """`traits` describe the program: `charge thread` is a key of STEP_TRAITS, and `order pause` one of ORDER_TRAITS.
+
+    `places`: the concurrency of each worker. `limit`: the kind of limit that lets the orders' group have one execution.
+    `reruns`: whether the owner wants failed and cancelled orders to be run again.
+    """
+
+    events: tuple[Event, ...] = ()
+    traits: tuple[str, ...] = ()
+    workers: int = 1
+    places: int = 10
+    limit: Literal["", "running", "open"] = ""
+    reruns: bool = False
+
+    def has(self, *traits: str) -> bool:
+        """Return whether the program has any of these traits."""
+        return any(trait in self.traits for trait in traits)
+
+    def select(self, *kinds: type[Event]) -> list[Event]:
+        return [event for event in self.events if isinstance(event, kinds)]
+
+
+def is_correct(story: Story) -> bool:
+    """Return whether the manual lets the shop expect balanced books. Loom isn't to blame for other stories."""
+    by_hand = story.has("order hand", "ship child")  # a parent's failure doesn't undo a completed child
+    has_many_sales = story.has("order split") or (story.has("order monthly") and not story.has("order continues"))
+    changes_undo = story.has("order unprotected") or any(each.change == "undo" for each in story.select(Deploy))
+    goes_on = [
+        f"{step} {trait}" for step in ("charge", "ship") for trait in ("task", "shielded", "early", "raced", "dropped")
+    ]
+    mistakes = (
+        by_hand and story.has(*goes_on),  # the except clause would overtake work that nothing has cancelled
+        by_hand and bool(story.select(Terminate)),  # Loom only knows of a refund that is an undo
+        by_hand and changes_undo,
+        by_hand and has_many_sales and not (story.has("order hand") and story.has("order split")),
+        story.has("ship child") and has_many_sales,
+        story.has("ship child") and story.has("ship beside", "ship grouped"),  # a child that loses goes on
+        story.has("order split") and story.has("order monthly"),
+        len({each.how == "" for each in story.select(Order)}) > 1,
+    )
+    return not any(mistakes)

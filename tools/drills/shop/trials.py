@@ -1,0 +1,145 @@
+"""The run of a story."""
+
+from __future__ import annotations
+
+import asyncio
+import logging
+import warnings
+from contextlib import suppress
+from dataclasses import replace
+from random import Random
+from unittest.mock import patch
+
+import loom
+from loom.errors import Refused
+from loom.flow import Limit
+from loom.testing import run_virtually
+from loom.testing.virtual_time import to_loop_time
+from tools.drills.shop import stories as s
+from tools.drills.shop.ledger import Ledger, Placed
+from tools.drills.shop.operator import Operator
+from tools.drills.shop.outside import Outside
+from tools.drills.shop.threads import Threads
+from tools.drills.shop.words import tell_event
+from tools.drills.shop.world import World
+from tools.drills.simulation.ledger import read_time
+
+GROUP = "shop"
+DEBOUNCE_S = 10
+LOOK_S = 300
+ROUNDS_MAX = 12  # in which the operator acts
+NEVER_S = 365 * 24 * 3600  # a replacement that waits for its id has a time beyond this
+LOOKS_MAX = 2_000  # for a rest
+ORDER = loom.workflow_ref("order@0")
+
+
+def play(story: s.Story) -> Ledger:
+    """Run a story until everything has come to rest, and the operator has nothing left to do."""
+    ledger, threads, tokens = Ledger(), Threads(), Random(0)
+    logging.disable()
+    try:
+        with (
+            threads.take_turns(),
+            patch("secrets.token_hex", lambda size: tokens.randbytes(size).hex()),
+            warnings.catch_warnings(action="ignore", category=RuntimeWarning),  # of steps that nothing awaits
+        ):
+            run_virtually(lambda: _Trial(story, ledger, threads).run())
+    finally:
+        logging.disable(logging.NOTSET)
+    return ledger
+
+
+class _Trial:
+    def __init__(self, story: s.Story, ledger: Ledger, threads: Threads) -> None:
+        self._story = story
+        self._ledger = ledger
+        self._threads = threads
+        self._rested = asyncio.Event()
+        self._busy_until = 0.0  # the end of the last event that is due or under way
+
+    async def run(self) -> None:
+        self._world = World(self._story, Outside(self._ledger), self._threads)
+        operator = Operator(self._world, self._ledger)
+        self._world.start()
+        try:
+            if self._story.limit:
+                await self._world.client.set_limit(Limit(GROUP, **{self._story.limit: 1}))
+            for event in self._story.events:
+                self._world.spawn(self._await_event(event))
+            for _ in range(ROUNDS_MAX):
+                await self._wait_for_rest()
+                has_acted = await operator.attend()
+                if self._rested.is_set() and not has_acted:
+                    break
+                self._rested.set()
+            await self._wait_for_rest()
+            await operator.look()
+            await self._note_ends()
+        finally:
+            await self._world.stop()
+
+    async def _wait_for_rest(self) -> None:
+        """Wait until no execution runs, has a timer or has changed since the last look."""
+        before = None
+        for _ in range(LOOKS_MAX):
+            await asyncio.sleep(LOOK_S)
+            heads = [head async for head in self._world.client.list(statuses=["pending", "running", "parked"])]
+            timers = [at for head in heads for at in (head.wake_at, head.not_before, head.deadline_at) if at]
+            due = [at for at in (*map(to_loop_time, timers), self._busy_until) if 0 < at - read_time() < NEVER_S]
+            now = [(head.execution_id, head.token, head.display_status) for head in heads]
+            if not any(head.display_status == "running" for head in heads):
+                if not due and now == before:
+                    return
+                await asyncio.sleep(min(due, default=0) - read_time())
+            before = now
+        raise TimeoutError("the shop doesn't come to rest")
+
+    async def _note_ends(self) -> None:
+        for head in reversed([head async for head in self._world.client.list(roots=True)]):
+            self._note(f"loom why: {(await self._world.client.why(head.execution_id)).sentence}")
+
+    async def _await_event(self, event: s.Event) -> None:
+        if event.when == "rest":
+            await self._rested.wait()
+        elif event.when != "start":
+            await self._world.outside.wait_for(event.when, event.nth)
+        lasts_s = event.down if isinstance(event, s.Crash) else event.seconds if isinstance(event, s.Away) else 0
+        self._busy_until = max(self._busy_until, read_time() + event.after + lasts_s + LOOK_S)
+        await asyncio.sleep(event.after)
+        if isinstance(event, s.Order | s.Cancel | s.Terminate):
+            await self._world.wait_for_store()
+        self._note(tell_event(event))
+        with suppress(Refused):  # as of a cancel that comes too late
+            await self._happen(event)
+
+    async def _happen(self, event: s.Event) -> None:
+        world, orders = self._world, list(self._ledger.orders.values())
+        match event:
+            case s.Order():
+                await self._place(event)
+            case s.Cancel() if orders:
+                await world.client.cancel(orders[event.pick % len(orders)].execution_id)
+            case s.Terminate() if orders:
+                await world.client.terminate(orders[event.pick % len(orders)].execution_id)
+                world.terminated_at = read_time()
+            case s.Down() | s.Slow() | s.Lose() | s.Reject():
+                world.outside.suffer(event)
+            case s.Crash():
+                world.crash(event)
+            case s.Away():
+                world.cut_off(event)
+            case s.Deploy():
+                has_undo = world.release.has_undo != (event.change == "undo")
+                world.deploy(replace(world.release, has_undo=has_undo, has_bug=event.change == "bug"))
+
+    async def _place(self, order: s.Order) -> None:
+        number = len(self._ledger.orders) + 1
+        id = "cart" if order.how else f"order-{number}"
+        parcels = 1 if self._story.has("order split") else order.items
+        self._ledger.orders[number] = Placed(execution_id=id, parcels=parcels)
+        options = {"debounce": DEBOUNCE_S} if order.how == "debounce" else {"if_exists": order.how or "raise"}
+        options |= {"timeout": order.timeout} if order.timeout else {}
+        await self._world.client.start(ORDER.options(id=id, group=GROUP, **options), number, order.items, 0)
+
+    def _note(self, text: str) -> None:
+        self._ledger.diary.append((read_time(), text))
