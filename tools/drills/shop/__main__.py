@@ -8,7 +8,7 @@ from argparse import ArgumentParser, Namespace
 from collections import defaultdict
 
 from tools.drills.shop.drawing import draw_story
-from tools.drills.shop.laws import LAWS, judge
+from tools.drills.shop.laws import LAWS, Symptom, judge
 from tools.drills.shop.stories import Story, is_correct
 from tools.drills.shop.trials import play
 from tools.drills.shop.words import tell
@@ -20,29 +20,30 @@ def main() -> int:
     args = _parse_arguments()
     gc.freeze()  # the collector would look through all modules after each few stories
     seeds = args.seed or range(args.first, args.first + args.stories)
-    broken: dict[str, list[int]] = defaultdict(list)
+    broken: dict[Symptom, list[int]] = defaultdict(list)
     for seed in seeds:
         story = draw_story(seed)
-        for law in judge(story, play(story)):
-            broken[law].append(seed)
-            if args.seed or args.all or len(broken[law]) == 1:
-                print(explain(seed, law), flush=True)
-    for law, found in broken.items():
-        print(f"{law} is broken by {len(found)} seeds: {', '.join(map(str, found[:20]))}")
-    print(f"{len(seeds):,} stories: {len(broken)} of {len(LAWS)} laws are broken")
+        for symptom in judge(story, play(story)):
+            is_new = symptom not in broken if args.all else all(symptom[0] != law for law, _ in broken)
+            broken[symptom].append(seed)
+            if args.seed or is_new:
+                print(explain(seed, symptom), flush=True)
+    for (law, text), found in sorted(broken.items()):
+        print(f"{law}: {text}: {len(found)} seeds, such as {', '.join(map(str, found[:5]))}")
+    print(f"{len(seeds):,} stories: {len({law for law, _ in broken})} of {len(LAWS)} laws are broken")
     return int(bool(broken))
 
 
-def explain(seed: int, law: str) -> str:
-    """Return the shortest story that was found for the violation of a law, and the command that repeats it."""
+def explain(seed: int, symptom: Symptom) -> str:
+    """Return the shortest story that was found for a symptom, and the command that repeats it."""
 
     def fails(story: Story) -> bool:
-        return is_correct(story) and law in judge(story, play(story))
+        return is_correct(story) and symptom in judge(story, play(story))
 
     story = shrink(draw_story(seed), fails)
     ledger = play(story)
     return (
-        f"seed {seed} breaks the law {law}: {judge(story, ledger)[law]}\n{tell(story, ledger)}\n"
+        f"seed {seed} breaks the law {symptom[0]}: {judge(story, ledger)[symptom]}\n{tell(story, ledger)}\n"
         f'repeat it with: make drill NAME=shop ARGS="--seed {seed}"\n'
     )
 
@@ -52,7 +53,7 @@ def _parse_arguments() -> Namespace:
     parser.add_argument("--stories", type=int, default=500, help="how many seeds to try")
     parser.add_argument("--first", type=int, default=0, help="the first seed")
     parser.add_argument("--seed", type=int, action="append", help="run only this seed; repeatable")
-    parser.add_argument("--all", action="store_true", help="tell each story that breaks a law, not only the first")
+    parser.add_argument("--all", action="store_true", help="tell a story for each symptom, not only for each law")
     return parser.parse_args()
 
 

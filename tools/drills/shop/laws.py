@@ -5,26 +5,46 @@ An order is *listed* if `loom needs` names an owed or blocked undo, a doubt or a
 
 from __future__ import annotations
 
+import re
 from collections import Counter
 from collections.abc import Callable, Iterator
+from math import inf
 
 from tools.drills.shop import stories as s
-from tools.drills.shop.ledger import Effect, Ledger
+from tools.drills.shop.ledger import Effect, Ledger, Placed
+from tools.drills.shop.outside import ANSWER_S, LOST_S, TRAVEL_S
+
+Symptom = tuple[str, str]
+"""A law, and its violation without names and numbers. A story is only shortened while its symptom stays."""
 
 DEADLINE_S = 600  # of a cancel
+HEEDED_S = 30  # within which a worker hears of a cancel, also through a parent
 
 
 def books_balance(story: s.Story, ledger: Ledger) -> Iterator[str]:
     """An order is either paid once and shipped once, or it holds neither money nor parcels, or it is listed."""
     for sale, order in ledger.list_sales().items():
-        charges = ledger.select(sale, "charge").values()
-        paid = len(charges) - sum(len(each.reverses) for each in ledger.select(sale, "refund").values())
-        parcels = Counter(ledger.effects[number].request.item for number in ledger.list_standing(sale, "ship"))
-        is_fulfilled = parcels == Counter(range(order.parcels))
-        unprotected = sum(not each.request.has_undo for each in charges)  # nobody has asked Loom to refund these
-        is_balanced = (is_fulfilled or not parcels) and 0 <= paid - is_fulfilled <= unprotected
-        if not is_balanced and order.execution_id not in ledger.listed:
-            yield f"{sale} isn't listed. Payments held: {paid}. Parcels out: {parcels.total()} of {order.parcels}"
+        if order.execution_id not in ledger.listed and (problem := _why_unbalanced(sale, order, ledger)):
+            standing = {number for step in ("charge", "ship") for number in ledger.list_standing(sale, step)}
+            doubt = ", and a step never got its answer" * bool(standing - ledger.answered)
+            yield f"{sale} {problem}{doubt}. Loom shows {ledger.ends[order.execution_id]}, and lists nothing"
+
+
+def _why_unbalanced(sale: str, order: Placed, ledger: Ledger) -> str | None:
+    charges = ledger.select(sale, "charge").values()
+    refunded = [number for each in ledger.select(sale, "refund").values() for number in each.reverses]
+    parcels = Counter(ledger.effects[number].request.item for number in ledger.list_standing(sale, "ship"))
+    is_fulfilled = len(parcels) == order.parcels
+    excess = len(charges) - len(refunded) - is_fulfilled
+    unprotected = sum(not each.request.has_undo for each in charges)  # nobody has asked Loom to refund these
+    problems = {
+        "is refunded twice": len(refunded) > len(set(refunded)),
+        "is shipped twice": parcels.total() > len(parcels),
+        "is paid twice" if is_fulfilled else "holds money, but isn't fulfilled": excess > unprotected,
+        "has parcels out that aren't paid": excess < 0 or (bool(parcels) and not is_fulfilled),
+        "had completed, but is refunded": not ledger.final.isdisjoint(refunded),
+    }
+    return next((problem for problem, is_there in problems.items() if is_there), None)
 
 
 def nothing_comes_late(story: s.Story, ledger: Ledger) -> Iterator[str]:
@@ -52,17 +72,23 @@ def _was_asked_for(effect: Effect, end: Effect, ledger: Ledger) -> bool:
     """Return whether the effect belongs to a rerun that the operator began after the order's end."""
     id = ledger.orders[effect.request.order].execution_id
     is_replaced = end.request.order != effect.request.order  # then a fork may also run beside the replacement
-    return any(each == id and (is_replaced or end.at <= at) and at <= effect.began_at for each, at in ledger.reruns)
+    return any(each == id and (is_replaced or end.at <= at) and at <= effect.sent_at for each, at in ledger.reruns)
 
 
 def nothing_listed_without_cause(story: s.Story, ledger: Ledger) -> Iterator[str]:
     """Nothing is listed unless the story has a cause that no program can outlast."""
-    if not any(_is_cause(event, story) for event in story.events):
+    if story.remedy != "fail" and not any(_is_cause(event, story) for event in story.events):
         yield from (f"{id} is listed without a cause: {text}" for id, text in ledger.ever_listed.items())
 
 
 def _is_cause(event: s.Event, story: s.Story) -> bool:
-    has_deadline = bool(story.select(s.Cancel)) or any(o.timeout or o.how == "replace" for o in story.select(s.Order))
+    deadlines = [each.deadline or DEADLINE_S for each in story.select(s.Cancel)]
+    deadlines += [DEADLINE_S for each in story.select(s.Order) if each.timeout or each.how == "replace"]
+    items = max((each.items for each in story.select(s.Order)), default=1)
+
+    def is_late(seconds: float) -> bool:
+        return any(4 * seconds > deadline for deadline in deadlines)  # retries pause, and an item has several steps
+
     gives_up = any(trait.split()[1] in ("timeout", "limited", "dropped", "raced") for trait in story.traits)
     match event:
         case s.Terminate() | s.Deploy(change="undo" | "bug"):
@@ -71,23 +97,48 @@ def _is_cause(event: s.Event, story: s.Story) -> bool:
             return event.step in ("refund", "recall")
         case s.Down() | s.Lose():
             steps = [step for step, service in s.SERVICES.items() if service == s.SERVICES[event.step]]
-            is_patient = all(story.has(f"{step} patient") for step in steps) and not story.has("order hand")
-            is_long = isinstance(event, s.Down) and event.seconds > DEADLINE_S / 2
-            is_one_loss = event == s.Lose(event.step, when=event.when, nth=event.nth, after=event.after)
-            is_outlasted = is_patient or (is_one_loss and not story.has(f"{event.step} once"))
-            return not is_outlasted or gives_up or (is_long and has_deadline)
+            is_patient = all(story.has("order patient", f"{step} patient") for step in steps)
+            is_outlasted = is_patient and not story.has(
+                *(f"{step} {how}" for step in steps for how in ("once", "blocks"))
+            )
+            seconds = event.seconds if isinstance(event, s.Down) else event.answers * LOST_S
+            return not is_outlasted or gives_up or is_late(seconds)
         case s.Slow():
-            return gives_up or (has_deadline and event.seconds > DEADLINE_S / 2)
+            return gives_up or is_late(event.seconds * items)
+        case s.Cancel():
+            return is_late(items * (TRAVEL_S + ANSWER_S))
         case s.Crash() | s.Away() | s.Deploy():
             return gives_up or any(trait.endswith(" once") for trait in story.traits)
     return False
 
 
+def customers_are_heard(story: s.Story, ledger: Ledger) -> Iterator[str]:
+    """A cancel stops further payments and parcels, and an order that comes after the cancel is begun."""
+    is_delayed = story.select(s.Crash, s.Away, s.Deploy) or story.has("ship shielded", "ship early", "ship unawaited")
+    for id, at in () if story.select(s.Terminate) else ledger.cancels:
+        later = [number for number, order in ledger.orders.items() if order.execution_id == id and order.at > at]
+        is_last = not any(each == id and other > at for each, other in ledger.cancels)
+        if later and is_last and not ledger.listed and ledger.begun.isdisjoint(later):
+            yield from (
+                f"order {each} comes after a cancel, and is lost" for each in later if not ledger.orders[each].may_lapse
+            )
+        until = min((other for each, other in ledger.reruns if each == id and other > at), default=inf)
+        for effect in () if is_delayed else ledger.effects:
+            request, order = effect.request, ledger.orders[effect.request.order]
+            is_cancelled = order.execution_id == id and order.at <= at and request.step in ("charge", "ship")
+            if is_cancelled and at + HEEDED_S < effect.began_at < until:
+                yield f"a {request.step} of {request.sale} begins {effect.began_at - at:.0f} s after the cancel"
+
+
 LAWS: dict[str, Callable[[s.Story, Ledger], Iterator[str]]] = {
-    law.__name__: law for law in (books_balance, nothing_comes_late, nothing_listed_without_cause)
+    law.__name__: law for law in (books_balance, nothing_comes_late, nothing_listed_without_cause, customers_are_heard)
 }
 
 
-def judge(story: s.Story, ledger: Ledger) -> dict[str, str]:
-    """Return the first violation of each law that is broken."""
-    return {name: violation for name, law in LAWS.items() if (violation := next(law(story, ledger), None))}
+def judge(story: s.Story, ledger: Ledger) -> dict[Symptom, str]:
+    """Return the first violation for each symptom."""
+    violations: dict[Symptom, str] = {}
+    for name, law in LAWS.items():
+        for violation in law(story, ledger):
+            violations.setdefault((name, re.sub(r"order[ -]\d+(, \w+ \d+)?|\d+", "…", violation)), violation)
+    return violations

@@ -9,7 +9,7 @@ from dataclasses import dataclass, field
 class Request:
     """A step's request to its service. A *sale* is what is paid at once: an order, or one of its items or months.
 
-    `order`: the order's number. `item`: the parcel to ship. `of`: the effect to reverse, or None for all of the sale.
+    `order`: the order's number. `item`: the parcel to ship. `of`: the effect to reverse, or a reservation for all.
     `is_abandoned`: the program doesn't promise to wait for it. `has_undo`: false for a charge by code without one.
     """
 
@@ -24,7 +24,7 @@ class Request:
 
 @dataclass(frozen=True, kw_only=True)
 class Effect:
-    """A request on which its service has acted, `at` this time. Its attempt had begun at `began_at`.
+    """A request on which its service has acted, `at` this time. The first with its key was sent at `began_at`.
 
     `reverses`: the numbers of the effects that it has refunded or recalled. An effect's number is its index.
     """
@@ -32,21 +32,27 @@ class Effect:
     request: Request
     at: float
     began_at: float
+    sent_at: float
     reverses: tuple[int, ...] = ()
     is_lease_lost: bool = False
 
 
 @dataclass(frozen=True, kw_only=True)
 class Placed:
-    """An order, and the number of parcels in each of its sales."""
+    """An order, and the number of parcels in each of its sales. With a timeout, it `may_lapse` before it begins."""
 
     execution_id: str
     parcels: int = 1
+    at: float = 0
+    may_lapse: bool = False
 
 
 @dataclass
 class Ledger:
-    """`orders` are by number. `reruns` has an execution id and a time for each rerun or fork.
+    """`orders` are by number. `reruns` and `cancels` have an execution id and a time for each rerun, and each cancel.
+
+    `begun`: the orders that have tried a step. `answered`: the effects whose answer a step has got. `final`: those of
+    an order that Loom has shown as completed. `ends`: how the first run of each execution id has ended.
 
     `listed` has the entry of `loom needs` for each execution id that is listed at the end, and `ever_listed` for each
     that was listed whenever the operator looked. `diary` has all that happened in words, with the times.
@@ -55,6 +61,11 @@ class Ledger:
     orders: dict[int, Placed] = field(default_factory=dict)
     effects: list[Effect] = field(default_factory=list)
     reruns: list[tuple[str, float]] = field(default_factory=list)
+    cancels: list[tuple[str, float]] = field(default_factory=list)
+    begun: set[int] = field(default_factory=set)
+    answered: set[int] = field(default_factory=set)
+    final: set[int] = field(default_factory=set)
+    ends: dict[str, str] = field(default_factory=dict)
     listed: dict[str, str] = field(default_factory=dict)
     ever_listed: dict[str, str] = field(default_factory=dict)
     diary: list[tuple[float, str]] = field(default_factory=list)

@@ -23,7 +23,6 @@ from tools.drills.shop.world import World
 from tools.drills.simulation.ledger import read_time
 
 LISTED = re.compile("undo|doubt|abandon")  # in the code of a need
-RESUMES_MAX = 3  # with the same words, after which the operator cancels the execution
 RERUNS_MAX = 2
 
 
@@ -41,7 +40,7 @@ class Operator:
             for id in (each["execution_id"] for each in need["oldest"]):
                 needy.append(id)
                 if LISTED.search(need["code"]) or (need["code"] == "blocked" and await self._is_blocked_in_undo(id)):
-                    self._ledger.listed[_name_order(id)] = need["text"]
+                    self._ledger.listed[name_order(id)] = need["text"]
         self._ledger.ever_listed |= self._ledger.listed
         return needy
 
@@ -57,6 +56,18 @@ class Operator:
             needy += [head.execution_id async for head in self._world.client.list(statuses=["cancelled"], roots=True)]
         return any([await self._follow_advice(id) for id in needy])
 
+    async def resend(self, id: str) -> None:
+        """Rerun the order from its confirmation, if it has completed."""
+        words = ["rerun", id, "--from", "mail"]
+        if (await self._world.client.get(id)).display_status != "completed":
+            return
+        if (preview := await self._preview(words)) is not None and not _warns(preview, is_only_way=False):
+            orders = [number for number in self._ledger.begun if self._ledger.orders[number].execution_id == id]
+            sale = f"order {max(orders)}"
+            self._ledger.final.update(*(self._ledger.list_standing(sale, step) for step in ("charge", "ship")))
+            self._ledger.reruns.append((id, read_time()))
+            await self._do(*words, "--yes")
+
     async def _is_blocked_in_undo(self, id: str) -> bool:
         reasons = (await self._world.client.why(id)).reasons
         return any(reason.code == "blocked-step" and "/undo " in reason.text for reason in reasons)
@@ -71,16 +82,17 @@ class Operator:
         return bool(advice) and self._world.story.reruns and await self._rerun(advice[0])
 
     async def _resume(self, advice: list[list[str]]) -> bool:
+        """Answer a question, or else try the story's remedy, then resumes, and at last end the execution."""
         words = advice[0] if len(advice) == 1 or self._is_still_right(advice[0][1], advice[0][-1]) else advice[1]
+        first = self._world.story.remedy if len(advice) == 1 else "resume"
+        remedies = (first, "resume", "resume", "cancel", "fail")[self._tries[*words] :]
         self._tries[*words] += 1
-        if self._tries[*words] <= RESUMES_MAX:
-            return await self._do(*words)
-        return self._tries[*words] == RESUMES_MAX + 1 and await self._do("cancel", words[1])
+        return bool(remedies) and await self._do(*(words if remedies[0] == "resume" else (remedies[0], words[1])))
 
     def _is_still_right(self, id: str, step: str) -> bool:
         """Return whether to keep the old result of a step. The operator looks up payments and parcels in the books."""
-        sales = [sale for sale, order in self._ledger.list_sales().items() if order.execution_id == _name_order(id)]
-        effect = {"parcels": "ship", "sale": "charge"}.get(step, step)
+        sales = [sale for sale, order in self._ledger.list_sales().items() if order.execution_id == name_order(id)]
+        effect = {"parcels": "ship", "payment": "charge", "sale": "charge"}.get(step, step)
         return effect not in REVERSED and any(self._ledger.list_standing(sale, effect) for sale in sales[-1:])
 
     async def _rerun(self, advice: list[str]) -> bool:
@@ -88,7 +100,7 @@ class Operator:
         self._tries["rerun", id] += 1
         if self._tries["rerun", id] > (1 if "--as" in advice else RERUNS_MAX):
             return False
-        fork = f"{_name_order(id)}.fork{next(self._forks)}"
+        fork = f"{name_order(id)}.fork{next(self._forks)}"
         words = [fork if word == "NEW_ID" else word for word in advice if word not in ("--undone", "STEP")]
         if (preview := await self._preview(words)) is None:
             return False
@@ -96,17 +108,17 @@ class Operator:
             if any(each["child"] == child and each["name"] in REVERSED for each in preview["after_failure"]):
                 await self._rerun(["rerun", child])
         words += [word for step in self._list_undone(preview) for word in ("--undone", step)]
-        if (preview := await self._preview(words)) is None or _warns(preview):
+        if (preview := await self._preview(words)) is None or _warns(preview, is_only_way="--as" in advice):
             self._note(f"the preview keeps the operator from: loom {shlex.join(words)}")
             return False
-        self._ledger.reruns.append((_name_order(id), read_time()))
+        self._ledger.reruns.append((name_order(id), read_time()))
         return await self._do(*words, "--yes")
 
     def _list_undone(self, preview: dict[str, Any]) -> list[str]:
         """Return the steps that the program's own cleanup has reversed, as the preview shows them."""
         cleanups = {each["name"] for each in preview["after_failure"] if not each["child"]}
         names = {each["name"] for part in ("kept", "again", "behind") for each in preview[part]}
-        reversed = {"refund": {"charge"}, "recall": {"ship", "parcels"}}
+        reversed = {"refund": {"charge", "payment"}, "recall": {"ship", "parcels"}}
         return sorted(names & {step for name in cleanups for step in reversed.get(name, ())})
 
     async def _preview(self, words: list[str]) -> dict[str, Any] | None:
@@ -134,12 +146,13 @@ class Operator:
         self._ledger.diary.append((read_time(), text))
 
 
-def _warns(preview: dict[str, Any]) -> bool:
-    """Return whether the preview says that a payment or a parcel may happen twice."""
-    warnings = [each for each in preview["summary"] if re.match("This (happens a second time|has no result)", each)]
-    return bool(preview["forks"]) or any(re.search("charge|ship|parcels|sale", each) for each in warnings)
+def _warns(preview: dict[str, Any], *, is_only_way: bool) -> bool:
+    """Return whether the preview says that a payment or a parcel happens twice, or that it may if there is a choice."""
+    beginnings = ("This happens a second time", *(() if is_only_way else ("This has no result",)))
+    warnings = " ".join(each for each in preview["summary"] if each.startswith(beginnings))
+    return bool(preview["forks"] or re.search("charge|payment|ship|parcels|sale", warnings))
 
 
-def _name_order(execution_id: str) -> str:
+def name_order(execution_id: str) -> str:
     """Return the id with which the order of this child, fork or earlier run was started."""
     return re.split("[~.]", execution_id)[0]

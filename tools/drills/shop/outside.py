@@ -23,6 +23,7 @@ class Outside:
     def __init__(self, ledger: Ledger) -> None:
         self._ledger = ledger
         self._answers: dict[str, int] = {}
+        self._began_at: dict[str, float] = {}
         self._attempts: Counter[str] = Counter()
         self._begun: defaultdict[tuple[str, int], asyncio.Event] = defaultdict(asyncio.Event)
         self._down_until: dict[str, float] = {}
@@ -32,18 +33,21 @@ class Outside:
 
     async def call(self, request: Request, key: str, has_lost_lease: Callable[[float], bool]) -> int:
         """Send a request, and wait for the answer. A request that is cancelled before it arrives has no effect."""
-        step, began_at = request.step, read_time()
+        step, sent_at = request.step, read_time()
+        began_at = self._began_at.setdefault(key, sent_at)
+        self._ledger.begun.add(request.order)
         self._attempts[step] += 1
         self._begun[step, self._attempts[step]].set()
         await asyncio.sleep(self._delays_s.get((step, True), TRAVEL_S))
         self._admit(request, key)
         if key not in self._answers or s.SERVICES[step] == "mail server":
-            self._answers[key] = self._act(request, began_at, is_lease_lost=has_lost_lease(began_at))
+            self._answers[key] = self._act(request, began_at, sent_at, is_lease_lost=has_lost_lease(sent_at))
         if self._losses[step]:
             self._losses[step] -= 1
             await asyncio.sleep(LOST_S)
             raise ConnectionError(f"the {s.SERVICES[step]} hasn't answered")
         await asyncio.sleep(self._delays_s.get((step, False), ANSWER_S))
+        self._ledger.answered.add(self._answers[key])
         return self._answers[key]
 
     async def wait_for(self, step: str, nth: int) -> None:
@@ -74,11 +78,20 @@ class Outside:
             if self._spared[request.step] < 0:
                 raise loom.Fatal(f"the {service} rejects the request")
 
-    def _act(self, request: Request, began_at: float, *, is_lease_lost: bool) -> int:
+    def _act(self, request: Request, began_at: float, sent_at: float, *, is_lease_lost: bool) -> int:
         reverses = () if request.of is None else (request.of,)
-        if request.step in REVERSED and request.of is None:
+        if request.step in REVERSED and (
+            request.of is None or self._ledger.effects[request.of].request.step == "reserve"
+        ):
             reverses = tuple(self._ledger.list_standing(request.sale, REVERSED[request.step]))
         self._ledger.effects.append(
-            Effect(request=request, at=read_time(), began_at=began_at, reverses=reverses, is_lease_lost=is_lease_lost)
+            Effect(
+                request=request,
+                at=read_time(),
+                began_at=began_at,
+                sent_at=sent_at,
+                reverses=reverses,
+                is_lease_lost=is_lease_lost,
+            )
         )
         return len(self._ledger.effects) - 1

@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 import inspect
 from collections.abc import Awaitable, Callable
+from contextlib import suppress
 from dataclasses import dataclass, replace
 from functools import partial
 from typing import Any
@@ -23,6 +24,7 @@ OPTIONS = {
     "patient": {"retry": loom.Retry(duration=PATIENT_S, initial=5, cap=300)},
     "timeout": {"timeout": TIMEOUT_S},
 }
+UNTIRING = loom.Retry(duration=PATIENT_S, initial=5, cap=300, then="block")
 Work = Callable[[], Awaitable[Any]]
 
 
@@ -71,10 +73,14 @@ class Program:
         async def sale(ctx: loom.Context, sale: Sale) -> None:
             await self._sell(ctx, sale)
 
-        async def parcels(ctx: loom.Context, sale: Sale, receipt: int) -> None:
-            await self._ship_all(ctx, sale, receipt)
+        async def payment(ctx: loom.Context, sale: Sale, cents: int) -> int:
+            return await self._steps["charge"](sale, cents)
 
-        return [loom.workflow(each) for each in (order, sale, parcels)]
+        async def parcels(ctx: loom.Context, sale: Sale, receipt: int, items: list[int]) -> None:
+            await self._ship_each(ctx, self._steps["ship"], sale, receipt, items)
+
+        policy = OPTIONS["patient"] if self._has("order patient") else {}
+        return [loom.workflow(**policy)(each) for each in (order, sale, payment, parcels)]
 
     async def _order(self, ctx: loom.Context, number: int, items: int, first: int) -> None:
         sell = partial(ctx.run_child, "sale@0") if self._has("order child") else partial(self._sell, ctx)
@@ -96,7 +102,8 @@ class Program:
         except Dropped:
             return
         except FAILURES:
-            await self._reverse_by_hand(sale)
+            if self._has("order hand"):
+                await self._reverse_by_hand(sale)
             raise
 
     async def _sell_with_notices(self, ctx: loom.Context, sale: Sale) -> None:
@@ -112,40 +119,64 @@ class Program:
                 await notify()
 
     async def _deliver(self, ctx: loom.Context, sale: Sale) -> None:
-        cents = await self._steps["quote"](sale)
-        charge = self._add_undo("charge", "refund") if self._release.has_undo else self._steps["charge"]
-        receipt = await self._call(ctx, sale, "charge", lambda: charge(sale, cents))
+        receipt = await self._pay(ctx, sale, await self._steps["quote"](sale))
         if self._has("order pause"):
             await ctx.sleep(PAUSE_S)
         if self._release.has_bug:
             raise KeyError("address")
-        if self._has("ship child"):
-            await self._call(ctx, sale, "ship", lambda: ctx.run_child("parcels@0", sale, receipt))
-        else:
-            await self._call(ctx, sale, "ship", lambda: self._ship_all(ctx, sale, receipt))
+        if self._has("ship child", "ship children", "ship batch"):
+            receipt = await self._add_undo("reserve", "recall")(sale)  # other arguments after an undo give new keys
+        await self._call(ctx, sale, "ship", lambda: self._ship(ctx, sale, receipt))
         await self._call(ctx, sale, "mail", lambda: self._steps["mail"](sale, receipt))
 
-    def _ship_all(self, ctx: loom.Context, sale: Sale, receipt: int) -> Awaitable[Any]:
-        ship = partial(self._add_undo("ship", "recall"), sale, receipt)
+    async def _pay(self, ctx: loom.Context, sale: Sale, cents: int) -> int:
+        charge = self._add_undo("charge", "refund") if self._release.has_undo else self._steps["charge"]
+        if self._has("charge child"):
+            cents += await self._add_undo("reserve", "refund")(sale)
+            charge = partial(ctx.run_child, "payment@0")
+        return await self._call(ctx, sale, "charge", lambda: charge(sale, cents))
 
+    def _ship(self, ctx: loom.Context, sale: Sale, receipt: int) -> Any:
+        items, ship = list(range(sale.items)), self._add_undo("ship", "recall")
+        if self._has("ship unawaited"):  # nothing would see a failure
+            return [ship.options(retry=UNTIRING)(sale, receipt, item) for item in items]
+        if self._has("ship child"):
+            return ctx.run_child("parcels@0", sale, receipt, items)
+        if self._has("ship children"):
+            return _await_in_turn([ctx.start_child("parcels@0", sale, receipt, [item]) for item in items])
+        if self._has("ship batch"):
+            return ctx.step("parcels", self._ship_batch, sale, receipt)
+        return self._ship_each(ctx, ship, sale, receipt, items)
+
+    def _ship_each(self, ctx: loom.Context, ship: Any, sale: Sale, receipt: int, items: list[int]) -> Awaitable[Any]:
         async def ship_one(item: int) -> int:
-            return await ship(item)
+            return await ship(sale, receipt, item)
 
-        return ship(0) if sale.items == 1 else ctx.map(ship_one, range(sale.items))
+        return ship(sale, receipt, items[0]) if len(items) == 1 else ctx.map(ship_one, items)
+
+    async def _ship_batch(self, sale: Sale, receipt: int) -> None:
+        checkpoint = loom.this_step().checkpoint
+        for item in range(int(await checkpoint.get() or 0), sale.items):
+            await self._steps["ship"](sale, receipt, item)
+            await checkpoint.put(b"%d" % (item + 1))
 
     def _add_undo(self, step: str, undo: str) -> Any:
         return self._steps[step].options(undo=None if self._has("order hand") else self._steps[undo])
 
     async def _reverse_by_hand(self, sale: Sale) -> None:
-        """Reverse whatever the sale has. A cancel interrupts a cleanup, so the step is then called again."""
-        names = ("recall", "refund") if self._has("order hand") else ("recall",) * self._has("ship child")
-        for name in names:
-            while True:
-                try:
-                    await self._steps[name].options(**OPTIONS["blocks"])(sale, None)
-                    break
-                except asyncio.CancelledError:
-                    continue
+        with suppress(loom.StepFailed, asyncio.CancelledError):
+            await self._steps["notice"](sale)
+        for name in ("recall", "refund"):
+            await self._insist(name, sale)
+
+    async def _insist(self, name: str, sale: Sale) -> None:
+        """Run a step of a cleanup. A cancel interrupts that, so the step is shielded, or else called again."""
+        call = partial(self._steps[name].options(retry=UNTIRING), sale, None)
+        try:
+            await (asyncio.shield(call()) if self._has(f"{name} shielded") else call())
+        except asyncio.CancelledError:
+            if not self._has(f"{name} shielded"):
+                await self._insist(name, sale)
 
     def _call(self, ctx: loom.Context, sale: Sale, step: str, work: Work) -> Awaitable[Any]:
         """Do the work of a step inside each form that the program has for it."""
@@ -158,7 +189,7 @@ class Program:
     def _make_step(self, describe: Callable[..., Request]) -> Any:
         name = describe.__name__
         facts = {
-            "is_abandoned": self._has(f"{name} unawaited", f"{name} dropped"),
+            "is_abandoned": self._has(f"{name} dropped") or (name == "mail" and self._has("mail unawaited")),
             "has_undo": self._release.has_undo or name != "charge",
         }
 
@@ -193,7 +224,18 @@ def _imitate(describe: Callable[..., Request], body: Callable[..., Any]) -> Call
 class Forms:
     """The ways to call a step, which `CALL_TRAITS` describes. `check` calls the step that checks the stock."""
 
-    INNERMOST_FIRST = ("task", "shielded", "early", "beside", "grouped", "raced", "limited", "dropped", "unawaited")
+    INNERMOST_FIRST = (
+        "task",
+        "shielded",
+        "early",
+        "beside",
+        "grouped",
+        "raced",
+        "limited",
+        "dropped",
+        "optional",
+        "unawaited",
+    )
 
     def __init__(self, ctx: loom.Context, check: Work) -> None:
         self._ctx = ctx
@@ -237,8 +279,17 @@ class Forms:
         except TimeoutError:
             raise Dropped from None
 
+    async def optional(self, work: Work) -> None:
+        with suppress(loom.StepFailed):
+            await work()
+
     async def unawaited(self, work: Work) -> None:
         work()
+
+
+async def _await_in_turn(starts: list[Awaitable[loom.ChildHandle[None]]]) -> None:
+    for child in [await start for start in starts]:
+        await child
 
 
 async def _help(work: Work) -> Any:
@@ -256,6 +307,11 @@ def quote(sale: Sale) -> Request:
 def check(sale: Sale) -> Request:
     """Check the stock."""
     return Request(step="check", order=sale.order, sale=sale.name)
+
+
+def reserve(sale: Sale) -> Request:
+    """Note the sale, so that an undo can reverse all its payments or parcels."""
+    return Request(step="reserve", order=sale.order, sale=sale.name)
 
 
 def charge(sale: Sale, cents: int) -> Request:
@@ -288,4 +344,4 @@ def notice(sale: Sale) -> Request:
     return Request(step="notice", order=sale.order, sale=sale.name)
 
 
-REQUESTS = (quote, check, charge, refund, ship, recall, mail, notice)
+REQUESTS = (quote, check, reserve, charge, refund, ship, recall, mail, notice)

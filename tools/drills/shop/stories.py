@@ -8,6 +8,7 @@ from typing import Literal
 SERVICES = {
     "quote": "warehouse",
     "check": "warehouse",
+    "reserve": "warehouse",
     "charge": "bank",
     "refund": "bank",
     "ship": "carrier",
@@ -39,10 +40,14 @@ CALL_TRAITS = {
     "dropped": f"is given up after {TIMEOUT_S} s, and the workflow returns",
     "raced": f"races a sleep of {TIMEOUT_S} s, and the order fails if the sleep wins",
     "unawaited": "is never awaited",
+    "optional": "may fail without failing the order",
     "child": "runs in a child",
+    "children": "runs in a child for each item, and the order starts all and awaits one after the other",
+    "batch": "is called for each item by one step, which continues from its checkpoint",
 }
 ORDER_TRAITS = {
-    "hand": "refunds and recalls in its own except clause, by the order's number",
+    "hand": "apologizes, recalls and refunds in its own except clause, by the order's number",
+    "patient": "retries its steps for three hours",
     "except": "sends a notice in its except clause",
     "finally": "sends a notice in its finally clause",
     "pause": "sleeps for five minutes between payment and shipping",
@@ -52,6 +57,9 @@ ORDER_TRAITS = {
     "continues": "ends each sale with continue_as_new",
     "unprotected": "has no undo for the charge at first",
 }
+APART = ("charge child", "ship child", "ship children", "ship batch")
+"""The workflow can't give these steps an undo. It first calls `reserve`, whose undo reverses all that the sale has."""
+GOING_ON = ("task", "shielded", "early", "raced", "dropped", "unawaited", "children")
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -77,13 +85,21 @@ class Order(Event):
 
 @dataclass(frozen=True)
 class Cancel(Event):
-    """`pick` chooses among the orders so far."""
+    """`pick` chooses among the orders so far. A `deadline` of 0 means the default."""
 
     pick: int = 0
+    deadline: int = 0
 
 
 @dataclass(frozen=True)
 class Terminate(Event):
+    pick: int = 0
+
+
+@dataclass(frozen=True)
+class Resend(Event):
+    """The operator reruns a completed order from its confirmation, which the customer hasn't found."""
+
     pick: int = 0
 
 
@@ -148,7 +164,8 @@ class Story:
     """`traits` describe the program: `charge thread` is a key of STEP_TRAITS, and `order pause` one of ORDER_TRAITS.
 
     `places`: the concurrency of each worker. `limit`: the kind of limit that lets the orders' group have one execution.
-    `reruns`: whether the owner wants failed and cancelled orders to be run again.
+    `reruns`: whether the owner wants failed and cancelled orders to be run again. `remedy`: the operator's choice among
+    those that `loom why` offers for a blocked execution.
     """
 
     events: tuple[Event, ...] = ()
@@ -157,6 +174,7 @@ class Story:
     places: int = 10
     limit: Literal["", "running", "open"] = ""
     reruns: bool = False
+    remedy: Literal["resume", "cancel", "fail"] = "resume"
 
     def has(self, *traits: str) -> bool:
         """Return whether the program has any of these traits."""
@@ -168,20 +186,27 @@ class Story:
 
 def is_correct(story: Story) -> bool:
     """Return whether the manual lets the shop expect balanced books. Loom isn't to blame for other stories."""
-    by_hand = story.has("order hand", "ship child")  # a parent's failure doesn't undo a completed child
-    has_many_sales = story.has("order split") or (story.has("order monthly") and not story.has("order continues"))
+    by_hand, is_apart = story.has("order hand"), story.has(*APART)
     changes_undo = story.has("order unprotected") or any(each.change == "undo" for each in story.select(Deploy))
-    goes_on = [
-        f"{step} {trait}" for step in ("charge", "ship") for trait in ("task", "shielded", "early", "raced", "dropped")
-    ]
+    is_long = story.has("order monthly") and not story.has("order continues")
+    goes_on = [f"{step} {form}" for step in ("charge", "ship") for form in GOING_ON]
+    losers = [f"{step} {form}" for step in ("charge", "ship") for form in ("beside", "grouped")]
+    rejected = {each.step for each in story.select(Reject)}
+    has_bug = any(each.change == "bug" for each in story.select(Deploy))
     mistakes = (
         by_hand and story.has(*goes_on),  # the except clause would overtake work that nothing has cancelled
-        by_hand and bool(story.select(Terminate)),  # Loom only knows of a refund that is an undo
-        by_hand and changes_undo,
-        by_hand and has_many_sales and not (story.has("order hand") and story.has("order split")),
-        story.has("ship child") and has_many_sales,
-        story.has("ship child") and story.has("ship beside", "ship grouped"),  # a child that loses goes on
+        by_hand and is_apart and story.has(*losers, "order split"),  # a child that loses goes on
+        by_hand and (story.select(Terminate) or story.remedy == "fail"),  # Loom only knows of a refund that is an undo
+        by_hand and has_bug and story.has("order finally"),  # only `loom fail` ends a run that has reacted to a bug
+        by_hand and rejected & {"refund", "recall"},  # a rejection fails a step, whatever its policy
+        by_hand and is_long,  # a rerun would need the ids of the refunded steps
+        changes_undo and (by_hand or story.has("charge child")),
+        story.has("charge child") and story.has("charge dropped"),  # a child that completes is final
+        story.has("ship unawaited")
+        and ("ship" in rejected or sum(each.startswith("ship ") for each in story.traits) > 1),
+        story.has("ship batch") and story.has("ship thread", "ship nested"),
         story.has("order split") and story.has("order monthly"),
+        story.select(Resend) and (by_hand or story.has("order split", "order monthly", "order child")),
         len({each.how == "" for each in story.select(Order)}) > 1,
     )
     return not any(mistakes)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import logging
+import re
 import warnings
 from contextlib import suppress
 from dataclasses import replace
@@ -17,7 +18,7 @@ from loom.testing import run_virtually
 from loom.testing.virtual_time import to_loop_time
 from tools.drills.shop import stories as s
 from tools.drills.shop.ledger import Ledger, Placed
-from tools.drills.shop.operator import Operator
+from tools.drills.shop.operator import Operator, name_order
 from tools.drills.shop.outside import Outside
 from tools.drills.shop.threads import Threads
 from tools.drills.shop.words import tell_event
@@ -59,7 +60,7 @@ class _Trial:
 
     async def run(self) -> None:
         self._world = World(self._story, Outside(self._ledger), self._threads)
-        operator = Operator(self._world, self._ledger)
+        self._operator = operator = Operator(self._world, self._ledger)
         self._world.start()
         try:
             if self._story.limit:
@@ -69,11 +70,12 @@ class _Trial:
             for _ in range(ROUNDS_MAX):
                 await self._wait_for_rest()
                 has_acted = await operator.attend()
-                if self._rested.is_set() and not has_acted:
+                if not has_acted and (self._rested.is_set() or all(each.when != "rest" for each in self._story.events)):
                     break
                 self._rested.set()
-            await self._wait_for_rest()
-            await operator.look()
+            else:
+                await self._wait_for_rest()
+                await operator.look()
             await self._note_ends()
         finally:
             await self._world.stop()
@@ -96,7 +98,10 @@ class _Trial:
 
     async def _note_ends(self) -> None:
         for head in reversed([head async for head in self._world.client.list(roots=True)]):
-            self._note(f"loom why: {(await self._world.client.why(head.execution_id)).sentence}")
+            sentence = (await self._world.client.why(head.execution_id)).sentence
+            self._note(f"loom why: {sentence}")
+            end = head.display_status + "".join(re.findall(r" by [a-z]+", sentence.split("ago", 1)[-1])[:1])
+            self._ledger.ends.setdefault(name_order(head.execution_id), end)
 
     async def _await_event(self, event: s.Event) -> None:
         if event.when == "rest":
@@ -106,7 +111,7 @@ class _Trial:
         lasts_s = event.down if isinstance(event, s.Crash) else event.seconds if isinstance(event, s.Away) else 0
         self._busy_until = max(self._busy_until, read_time() + event.after + lasts_s + LOOK_S)
         await asyncio.sleep(event.after)
-        if isinstance(event, s.Order | s.Cancel | s.Terminate):
+        if isinstance(event, s.Order | s.Cancel | s.Terminate | s.Resend):
             await self._world.wait_for_store()
         self._note(tell_event(event))
         with suppress(Refused):  # as of a cancel that comes too late
@@ -118,9 +123,12 @@ class _Trial:
             case s.Order():
                 await self._place(event)
             case s.Cancel() if orders:
-                await world.client.cancel(orders[event.pick % len(orders)].execution_id)
+                await world.client.cancel(id := _pick(event, orders), deadline=event.deadline or None)
+                self._ledger.cancels.append((id, read_time()))
+            case s.Resend() if orders:
+                await self._operator.resend(_pick(event, orders))
             case s.Terminate() if orders:
-                await world.client.terminate(orders[event.pick % len(orders)].execution_id)
+                await world.client.terminate(_pick(event, orders))
                 world.terminated_at = read_time()
             case s.Down() | s.Slow() | s.Lose() | s.Reject():
                 world.outside.suffer(event)
@@ -136,10 +144,16 @@ class _Trial:
         number = len(self._ledger.orders) + 1
         id = "cart" if order.how else f"order-{number}"
         parcels = 1 if self._story.has("order split") else order.items
-        self._ledger.orders[number] = Placed(execution_id=id, parcels=parcels)
+        self._ledger.orders[number] = Placed(
+            execution_id=id, parcels=parcels, at=read_time(), may_lapse=bool(order.timeout)
+        )
         options = {"debounce": DEBOUNCE_S} if order.how == "debounce" else {"if_exists": order.how or "raise"}
         options |= {"timeout": order.timeout} if order.timeout else {}
         await self._world.client.start(ORDER.options(id=id, group=GROUP, **options), number, order.items, 0)
 
     def _note(self, text: str) -> None:
         self._ledger.diary.append((read_time(), text))
+
+
+def _pick(event: s.Cancel | s.Terminate | s.Resend, orders: list[Placed]) -> str:
+    return orders[event.pick % len(orders)].execution_id

@@ -19,6 +19,7 @@ DEEDS = {
     "mail": "a mail confirms",
     "notice": "a notice goes out for",
 }
+ORDINALS = ("first", "second")
 HOW = {"": "", "again": ", with again", "replace": ", with replace", "debounce": ", with a debounce"}
 CHANGES = {"": "of the same code", "undo": "that adds or removes the undo of the charge", "bug": "with a bug"}
 
@@ -59,8 +60,13 @@ def tell_event(event: s.Event) -> str:
         case s.Order():
             timeout = f", with a timeout of {event.timeout} s" * bool(event.timeout)
             return f"a customer orders {event.items} item{'s' * (event.items > 1)}{HOW[event.how]}{timeout}"
-        case s.Cancel() | s.Terminate():
-            return f"the operator {type(event).__name__.lower()}s the {'second' if event.pick else 'first'} order"
+        case s.Cancel():
+            deadline = f", with a deadline of {event.deadline} s" * bool(event.deadline)
+            return f"the operator cancels the {ORDINALS[event.pick]} order{deadline}"
+        case s.Terminate():
+            return f"the operator terminates the {ORDINALS[event.pick]} order"
+        case s.Resend():
+            return f"the customer of the {ORDINALS[event.pick]} order asks for the confirmation again"
         case s.Down():
             return f"the {s.SERVICES[event.step]} goes down for {event.seconds} s"
         case s.Slow():
