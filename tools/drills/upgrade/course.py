@@ -200,7 +200,8 @@ class Upgrade:
         await advance_database(self._stack.postgres, self._stack.database, AHEAD_S)
         self._say("finishing the first scenes with today's client and worker, and the others with the release's")
         self._faults += await asyncio.to_thread(finish, list_staged(first))
-        self._faults += await asyncio.to_thread(self._release.finish, *others)
+        for place in others:  # the workers of all places at once can starve the one event store
+            self._faults += await asyncio.to_thread(self._release.finish, place)
 
     def _place(self, namespace: str) -> Place:
         stack = self._stack
