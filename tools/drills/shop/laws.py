@@ -41,7 +41,8 @@ def _why_unbalanced(sale: str, order: Placed, ledger: Ledger) -> str | None:
         "is refunded twice": len(refunded) > len(set(refunded)),
         "is shipped twice": parcels.total() > len(parcels),
         "is paid twice" if is_fulfilled else "holds money, but isn't fulfilled": excess > unprotected,
-        "has parcels out that aren't paid": excess < 0 or (bool(parcels) and not is_fulfilled),
+        "has parcels out that aren't paid": excess < 0,
+        "is only shipped in part": bool(parcels) and not is_fulfilled,
         "had completed, but is refunded": not ledger.final.isdisjoint(refunded),
     }
     return next((problem for problem, is_there in problems.items() if is_there), None)

@@ -100,7 +100,7 @@ class _Trial:
         for head in reversed([head async for head in self._world.client.list(roots=True)]):
             sentence = (await self._world.client.why(head.execution_id)).sentence
             self._note(f"loom why: {sentence}")
-            end = head.display_status + "".join(re.findall(r" by [a-z]+", sentence.split("ago", 1)[-1])[:1])
+            end = head.display_status + "".join(re.findall(" by (?:an )?[a-z]+", sentence)[:1])
             self._ledger.ends.setdefault(name_order(head.execution_id), end)
 
     async def _await_event(self, event: s.Event) -> None:

@@ -1,0 +1,111 @@
+"""Each law of the shop holds for plain stories, and fails on a broken ledger. `make drill NAME=shop` draws others."""
+
+from dataclasses import replace
+
+import pytest
+
+from tools.drills.shop.laws import LAWS, judge
+from tools.drills.shop.stories import Cancel, Down, Order, Reject, Slow, Story
+from tools.drills.shop.trials import play
+from tools.drills.shop.words import tell
+
+SOLD = Story((Order(),))
+REFUNDED = Story((Order(), Reject("mail")))
+CANCELLED = Story((Order(how="again"), Cancel(when="ship"), Order(how="again", after=100)))
+
+
+def list_deeds(ledger):
+    """Return the steps that have had an effect, in their order."""
+    return [each.request.step for each in ledger.effects if each.request.step != "quote"]
+
+
+def find(ledger, step):
+    """Return the first effect of a step."""
+    return next(each for each in ledger.effects if each.request.step == step)
+
+
+def list_violations(law, story, ledger):
+    """Return the sentences of one law."""
+    return list(LAWS[law](story, ledger))
+
+
+@pytest.mark.parametrize(
+    ("story", "deeds"),
+    [
+        (SOLD, "charge ship mail"),
+        (REFUNDED, "charge ship recall refund"),
+        (replace(REFUNDED, reruns=True), "charge ship recall refund charge ship mail"),
+        (CANCELLED, "charge ship recall refund charge ship mail"),
+    ],
+)
+def test_laws_hold_for_a_plain_story(story, deeds):
+    """The orders are sold, refunded, rerun or cancelled, and nothing else goes wrong."""
+    ledger = play(story)
+
+    assert list_deeds(ledger) == deeds.split()
+    assert judge(story, ledger) == {}
+
+
+def test_a_missing_refund_breaks_the_books_unless_it_is_listed():
+    """The parcel was recalled, so the order is unfulfilled."""
+    ledger = play(REFUNDED)
+    ledger.effects.remove(find(ledger, "refund"))
+
+    assert "order 1 holds money" in list_violations("books_balance", REFUNDED, ledger)[0]
+    assert list_violations("books_balance", REFUNDED, replace(ledger, listed={"order-1": "owes an undo"})) == []
+
+
+@pytest.mark.parametrize(("step", "problem"), [("charge", "is paid twice"), ("ship", "is shipped twice")])
+def test_a_second_effect_breaks_the_books(step, problem):
+    """A service acts again if it gets another key."""
+    ledger = play(SOLD)
+    ledger.effects.append(find(ledger, step))
+
+    assert problem in list_violations("books_balance", SOLD, ledger)[0]
+
+
+@pytest.mark.parametrize(("story", "end"), [(REFUNDED, "its refund"), (CANCELLED, "order 2 has replaced it")])
+def test_a_late_parcel_is_found_unless_its_lease_was_lost(story, end):
+    """Nothing can wait for a worker that is cut off."""
+    ledger = play(story)
+    late = replace(find(ledger, "ship"), at=ledger.effects[-1].at + 5)
+    broken, excused = (
+        replace(ledger, effects=[*ledger.effects, each]) for each in (late, replace(late, is_lease_lost=True))
+    )
+
+    assert list_violations("nothing_comes_late", story, broken)[0].endswith(end)
+    assert list_violations("nothing_comes_late", story, excused) == []
+
+
+def test_a_blocked_undo_is_listed_and_needs_its_outage_as_a_cause():
+    """The same ledger breaks the law for a story without the outage."""
+    story = Story((*REFUNDED.events, Down("refund", when="refund")))
+
+    ledger = play(story)
+
+    assert list(ledger.ever_listed) == ["order-1"]
+    assert judge(story, ledger) == {}
+    assert "order-1 is listed without a cause" in list_violations("nothing_listed_without_cause", REFUNDED, ledger)[0]
+
+
+def test_an_ignored_cancel_and_a_lost_order_are_found():
+    """The books balance in both cases, so only this law finds them."""
+    ledger = play(CANCELLED)
+    ledger.begun.remove(2)
+    ledger.effects.append(replace(find(ledger, "ship"), began_at=ledger.cancels[0][1] + 60))
+
+    assert list_violations("customers_are_heard", CANCELLED, ledger) == [
+        "order 2 comes after a cancel, and is lost",
+        "a ship of order 1 begins 60 s after the cancel",
+    ]
+
+
+def test_a_thread_outlasts_its_timeout_on_virtual_time():
+    """A real thread takes no real time, and gives the same ledger in each run."""
+    story = Story((Order(), Slow("ship", 45, arrival=True)), traits=("ship once", "ship thread", "ship timeout"))
+
+    ledger = play(story)
+
+    assert find(ledger, "ship").at - find(ledger, "ship").sent_at == pytest.approx(45)
+    assert "The step ship runs in a thread." in tell(story, ledger)
+    assert play(story) == ledger
