@@ -9,12 +9,25 @@ from collections.abc import Iterator
 import pytest
 
 from tests.conformance.counting import closing_line, count_cases, list_short
+from tests.fixtures import forking
 from tests.fixtures.cli.shell import Shell
 from tests.fixtures.event_stores import with_template
 from tests.fixtures.kafka import Kafka, running_kafka, started_kafka
 from tests.fixtures.postgres import Postgres, running_postgres
 
 pytest_plugins = ["tests.fixtures.cpu_report"]
+
+
+@pytest.fixture(scope="session", autouse=True)
+def _fork_server() -> Iterator[None]:
+    with forking.forking():
+        yield
+
+
+@pytest.fixture
+def cold_starts(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Start each Python program of the test anew, instead of forking it from a process that has imported Loom."""
+    monkeypatch.setattr(forking, "server", None)
 
 
 @pytest.fixture(scope="session")

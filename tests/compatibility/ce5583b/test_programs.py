@@ -5,7 +5,6 @@ import inspect
 import linecache
 import re
 import runpy
-import subprocess
 from contextlib import contextmanager
 from pathlib import Path
 
@@ -15,6 +14,7 @@ import loom
 from loom import old_spellings
 from loom.kernel import calls as c
 from loom.testing import Loom, run_virtually
+from tests.fixtures import forking
 from tests.fixtures.cli.processes import LOOM, environ, loom_dev
 from tests.fixtures.paths import ROOT
 
@@ -94,7 +94,7 @@ def test_loom_run_prints_the_warning(tmp_path):
     """Python would hide it, because the file isn't `__main__`. The command is that of the example's docstring."""
     with loom_dev(tmp_path) as (_, started):
         command = [*LOOM, "run", PROGRAMS / "hello.py", "ada", "--start"]
-        done = subprocess.run(command, env=environ(LOOM_URL=started["url"]), capture_output=True, text=True)
+        done = forking.run(command, env=environ(LOOM_URL=started["url"]), capture_output=True, text=True)
 
     assert (done.returncode, "Hello, ada!" in done.stdout) == (0, True)
     assert "hello.py:18: DeprecationWarning: ctx.step(step, ...) is an old spelling of Loom: write" in done.stderr

@@ -10,6 +10,7 @@ from loom_cli.commands import load_commands, services
 from loom_cli.exits import Exit
 from loom_cli.frame.parsing import parser_of
 from loom_cli.menu import SUMMARIES
+from tests.fixtures import forking
 from tests.fixtures.cli.processes import LOOM, loom
 from tests.fixtures.cli.shell import Shell
 
@@ -141,7 +142,7 @@ def test_an_unreachable_server_exits_with_7_and_advice(tmp_path: Path) -> None:
 
 def test_closing_the_pipe_of_a_command_is_not_an_error(tmp_path: Path) -> None:
     """`loom list | head -1` prints no error."""
-    with subprocess.Popen(
+    with forking.Popen(
         [*LOOM, "--help"],
         stdout=subprocess.PIPE,
         stderr=subprocess.PIPE,

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import asyncio
-import multiprocessing
 import re
 import sqlite3
 import time
@@ -29,6 +28,7 @@ from loom_event_store.postgres.statements import STATEMENTS as POSTGRES
 from loom_event_store.sqlite.statements import STATEMENTS
 from loom_event_store.sqlite.store import SqliteEventStore
 from loom_event_store.storage.best_effort import RateLimiter
+from tests.fixtures import forking
 from tests.integration.event_store.sharing import append_forever, claim_all
 
 NAMESPACE = Namespace("default")
@@ -600,7 +600,7 @@ async def test_pages_of_due_work_continue_at_their_cursor(store: SqliteEventStor
 def test_processes_sharing_a_sqlite_file_claim_each_execution_once(path: Path):
     """I20, I24: four processes claim 60 executions from one file."""
     asyncio.run(_start_many(path, 60))
-    context = multiprocessing.get_context("spawn")
+    context = forking.open_context()
     gate, claims = context.Barrier(4), context.Queue()
     processes = [context.Process(target=claim_all, args=(path, gate, claims)) for _ in range(4)]
     for process in processes:
@@ -622,7 +622,7 @@ async def _start_many(path: Path, count: int) -> None:
 
 async def test_acknowledged_events_survive_sigkill(path: Path):
     """I60: a process killed while it writes loses nothing that it has acknowledged."""
-    context = multiprocessing.get_context("spawn")
+    context = forking.open_context()
     mine, theirs = context.Pipe(duplex=False)
     process = context.Process(target=append_forever, args=(path, theirs))
     process.start()

@@ -2,7 +2,6 @@
 
 import asyncio
 import signal
-import subprocess
 import sys
 import threading
 from collections.abc import Iterator
@@ -16,6 +15,7 @@ import loom
 from loom.client.http.pool import Connections
 from loom.client.http.transport import Request
 from loom.errors import LoopRunning
+from tests.fixtures import forking
 
 FORKING = """
 import gc, os, sys
@@ -96,7 +96,7 @@ def test_parent_and_forked_process_both_go_on(url: str, mode: str, code: int) ->
     """Web servers load an application before they fork. `closing` is the control: the parent's next call has no answer,
     because the child has closed its connection.
     """
-    result = subprocess.run([sys.executable, "-c", FORKING, url, mode], capture_output=True, text=True, timeout=60)
+    result = forking.run([sys.executable, "-c", FORKING, url, mode], capture_output=True, text=True, timeout=60)
 
     assert result.returncode == code, result.stderr
     assert ("no response within 3 s" in result.stderr) == bool(code)

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import asyncio
-import multiprocessing
 import resource
 import sqlite3
 from collections.abc import Iterator
@@ -17,6 +16,7 @@ from loom.errors import StoreUnavailable
 from loom.ids import Instant
 from loom_servicekit.database.sqlite import GROUP_MAX, SqliteFile, Work, _Write, open_file
 from loom_servicekit.database.tables import OutcomeUnknown
+from tests.fixtures import forking
 from tests.integration.servicekit.booting import SCHEMA
 from tests.integration.servicekit.grouped_writes import Hold, die_in_a_group, note, queue_together
 
@@ -189,7 +189,7 @@ async def test_a_failed_commit_fails_every_write_of_its_transaction(file: Sqlite
 
 async def test_a_crash_loses_the_whole_group_that_is_not_committed(tmp_path: Path):
     """I60: the process dies in the middle of a group. The file has all groups before it, and nothing of this one."""
-    context = multiprocessing.get_context("spawn")
+    context = forking.open_context()
     mine, theirs = context.Pipe(duplex=False)
     process = context.Process(target=die_in_a_group, args=(tmp_path / "store.db", theirs))
     process.start()

@@ -6,7 +6,6 @@ import json
 import logging
 import os
 import pty
-import subprocess
 import sys
 from typing import Any
 
@@ -15,6 +14,7 @@ import pytest
 from loom.errors import ResumeContended
 from loom.ids import Credential, ExecutionId, GrantSecret, Incarnation, Namespace, Token
 from loom_servicekit.observing.logs import JsonFormatter, TextFormatter
+from tests.fixtures import forking
 
 GRANT_SECRET = "5ec2e7" * 6
 OWN = Credential(
@@ -86,9 +86,9 @@ def test_logs_contain_no_grant_secrets_and_no_quoted_data() -> None:
 
 def test_logs_are_text_on_a_terminal_and_json_elsewhere() -> None:
     """A terminal means that a person reads them."""
-    piped = subprocess.run([sys.executable, "-c", PROGRAM], capture_output=True, text=True, check=True)
+    piped = forking.run([sys.executable, "-c", PROGRAM], capture_output=True, text=True, check=True)
     ours, theirs = pty.openpty()
-    subprocess.run([sys.executable, "-c", PROGRAM], stderr=theirs, check=True)
+    forking.run([sys.executable, "-c", PROGRAM], stderr=theirs, check=True)
     shown = os.read(ours, 1000).decode()
     os.close(ours)
     os.close(theirs)

@@ -15,6 +15,7 @@ from opentelemetry.proto.collector.metrics.v1.metrics_service_pb2 import ExportM
 from loom.instruments import OTHER, Counter, Gauge, Histogram
 from loom.metrics import CATALOGUE, CLAIMS, REFUSED
 from loom_servicekit.observing.metric_export import is_pushed
+from tests.fixtures import forking
 from tests.fixtures.ports import keepable_ports
 from tests.fixtures.scrapes import Scrape
 
@@ -45,7 +46,7 @@ asyncio.run(main())
 def run(**environ: str) -> subprocess.Popen[str]:
     """Start a process that feeds every metric, with label values outside their sets, and ends when stdin closes."""
     pipes = {"stdin": subprocess.PIPE, "stdout": subprocess.PIPE, "stderr": subprocess.PIPE}
-    return subprocess.Popen([sys.executable, "-c", PROGRAM], env=environ, text=True, **pipes)  # type: ignore[call-overload]
+    return forking.Popen([sys.executable, "-c", PROGRAM], env=environ, text=True, **pipes)  # type: ignore[call-overload]
 
 
 @pytest.fixture(scope="module")

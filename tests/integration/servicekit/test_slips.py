@@ -15,6 +15,7 @@ from loom_servicekit.process.typos import list_typos
 from loom_servicekit.settings import SettingsError, list_variables, read_settings
 from loom_supervisor.settings import SupervisorSettings
 from loom_timers.settings import TimersSettings
+from tests.fixtures import forking
 from tests.fixtures.cli.processes import environ
 from tests.fixtures.event_stores import migrated_database
 
@@ -34,7 +35,7 @@ def test_a_service_logs_its_slips_its_store_and_its_times(command, tmp_path):
     env = environ() | variables | {"LOOM_DEV": "1", "LOOM_PORT": "0", "LOOM_EVENT_STORE_URL": "http://127.0.0.1:1"}
     log = ""
 
-    with subprocess.Popen(
+    with forking.Popen(
         [sys.executable, "-m", *command], cwd=tmp_path, env=env, stderr=subprocess.PIPE, text=True
     ) as process:
         try:

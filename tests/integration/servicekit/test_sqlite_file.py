@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import asyncio
-import multiprocessing
 import sqlite3
 import threading
 import time
@@ -15,6 +14,7 @@ from loom.clock import ManualClock
 from loom.errors import Busy, StoreUnavailable
 from loom_servicekit.database.sqlite import NewerFile, SqliteFile, open_file
 from loom_servicekit.database.tables import CannotWrite
+from tests.fixtures import forking
 from tests.integration.servicekit.booting import SCHEMA, boot
 
 DAY_MS = 24 * 3600 * 1000
@@ -245,7 +245,7 @@ def test_a_path_that_cannot_be_a_database_is_unavailable(tmp_path: Path):
 
 def test_eight_processes_can_create_one_file_at_once(tmp_path: Path):
     """I55: in 20 rounds no caller gets an error, and every write is in the file."""
-    context = multiprocessing.get_context("spawn")
+    context = forking.open_context()
     gates = [context.Barrier(PROCESSES) for _ in range(ROUNDS)]
     faults = context.Queue()
     processes = [context.Process(target=boot, args=(tmp_path, gates, faults)) for _ in range(PROCESSES)]

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import subprocess
 from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
@@ -10,6 +9,7 @@ from pathlib import Path
 import httpx
 
 from loom_servicekit.access.judge import Allowance
+from tests.fixtures import forking
 from tests.fixtures.cli.processes import LOOM, PATIENCE_S, environ, loom
 from tools.drills.access.matrix import Keys, access_of, running_services
 
@@ -19,7 +19,7 @@ WORKFLOWS = Path(__file__).with_name("trip.py")
 @contextmanager
 def worker(url: str, key: str) -> Iterator[None]:
     """`loom run` with this key."""
-    process = subprocess.Popen([*LOOM, "run", WORKFLOWS], env=environ(LOOM_URL=url, LOOM_API_KEY=key))
+    process = forking.Popen([*LOOM, "run", WORKFLOWS], env=environ(LOOM_URL=url, LOOM_API_KEY=key))
     try:
         yield
     finally:

@@ -9,6 +9,7 @@ from typing import Any
 
 import pytest
 
+from tests.fixtures import forking
 from tests.fixtures.cli.processes import LOOM, PATIENCE_S, environ, loom, loom_dev
 from tests.fixtures.cli.shell import Shell
 from tests.fixtures.ports import keepable_ports
@@ -70,7 +71,7 @@ def workflow_server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[tuple[
 def test_a_first_workflow_needs_one_file_and_three_commands(workflow_server: tuple[Path, str]) -> None:
     """`loom dev`, `loom run hello.py`, `loom start hello Ada --wait`. SIGTERM stops the worker."""
     folder, url = workflow_server
-    with subprocess.Popen([*LOOM, "run", "hello.py"], cwd=folder, env=environ(LOOM_URL=url)) as worker:
+    with forking.Popen([*LOOM, "run", "hello.py"], cwd=folder, env=environ(LOOM_URL=url)) as worker:
         result = loom("start", "hello", "Ada", "--wait", cwd=folder, LOOM_URL=url)
         worker.send_signal(signal.SIGTERM)
 
@@ -153,7 +154,7 @@ def test_run_waits_for_a_server_that_starts_later(workflow_server: tuple[Path, s
 def run_worker(folder: Path, *words: str, **variables: str) -> Iterator[subprocess.Popen[str]]:
     """Run `loom run` and kill it at the end."""
     environment = environ(XDG_STATE_HOME=str(folder / "state"), **variables)
-    with subprocess.Popen(
+    with forking.Popen(
         [*LOOM, "run", *words], cwd=folder, env=environment, stderr=subprocess.PIPE, text=True
     ) as process:
         try:

@@ -1,6 +1,5 @@
 """examples/chat.py in a real browser, with its server, its worker and Loom as processes that get killed."""
 
-import subprocess
 import sys
 from contextlib import ExitStack
 
@@ -8,6 +7,7 @@ import httpx
 import pytest
 from playwright.async_api import expect
 
+from tests.fixtures import forking
 from tests.fixtures.bus.waiting import until
 from tests.fixtures.cli.processes import LOOM, environ, loom_dev
 from tests.fixtures.paths import ROOT
@@ -56,7 +56,7 @@ class Site:
 
     def _start(self, *words):
         variables = environ(LOOM_URL=f"http://127.0.0.1:{self._loom_port}", LOOM_API_KEY=self.key)
-        process = self._opened.enter_context(subprocess.Popen(words, cwd=self._folder, env=variables))
+        process = self._opened.enter_context(forking.Popen(words, cwd=self._folder, env=variables))
         self._opened.callback(process.kill)
         return process
 

@@ -1,12 +1,12 @@
 """docs/clients.md: its Python blocks run in their order, and it describes the whole client."""
 
 import re
-import subprocess
 import sys
 from pathlib import Path
 
 import loom
 from loom import errors
+from tests.fixtures import forking
 from tests.fixtures.cli.processes import PATIENCE_S, environ, loom_dev
 from tests.fixtures.paths import ROOT
 
@@ -34,7 +34,7 @@ def test_blocks_of_the_clients_document_run(tmp_path: Path) -> None:
     (tmp_path / "shop.py").write_text(shop)
     with loom_dev(tmp_path, "shop.py", "--port", "0", XDG_STATE_HOME=str(tmp_path)) as (_, announced):
         program = "\0".join(blocks).replace(URL, announced["url"])
-        result = subprocess.run(
+        result = forking.run(
             [sys.executable, "-c", RUN],
             input=program,
             cwd=tmp_path,

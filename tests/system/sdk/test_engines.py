@@ -18,6 +18,7 @@ from urllib.request import urlopen
 
 import pytest
 
+from tests.fixtures import forking
 from tests.fixtures.cli.processes import environ, loom_dev
 from tests.fixtures.paths import ROOT
 
@@ -82,7 +83,7 @@ def play(url: str, folder: Path, run: str, *, faults: int) -> int:
 def start(folder: Path, url: str, run: str) -> subprocess.Popen[bytes]:
     """Start a process of the engine."""
     command = [sys.executable, "engine.py", url, run]
-    return subprocess.Popen(command, cwd=folder, env=environ())
+    return forking.Popen(command, cwd=folder, env=environ())
 
 
 def read(url: str, run: str, what: str) -> Any:

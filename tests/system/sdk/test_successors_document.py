@@ -1,10 +1,10 @@
 """docs/one-at-a-time.md: its blocks run in their order, against `loom dev`."""
 
 import re
-import subprocess
 import sys
 from pathlib import Path
 
+from tests.fixtures import forking
 from tests.fixtures.cli.processes import PATIENCE_S, environ, loom_dev
 from tests.fixtures.paths import ROOT
 from tests.system.sdk.test_clients_document import RUN, URL
@@ -29,7 +29,7 @@ def test_the_blocks_run(tmp_path: Path) -> None:
 
         def run(command, text):
             given = {"input": text.replace(URL, url), "cwd": tmp_path, "env": env, "timeout": PATIENCE_S}
-            done = subprocess.run(command, capture_output=True, text=True, **given)
+            done = forking.run(command, capture_output=True, text=True, **given)
             assert done.returncode == 0, done.stderr
             return done.stdout
 

@@ -11,6 +11,7 @@ import pytest
 
 import loom
 from loom.worker.step_calls.threads import StepThreads
+from tests.fixtures import forking
 from tests.fixtures.served_store import serve_store
 
 BLOCKED = """
@@ -46,7 +47,7 @@ asyncio.run(main())
 
 def test_a_sync_step_that_never_ends_does_not_keep_the_process_alive():
     """Running steps have until the drain limit. Then the execution is released and the process exits."""
-    ended = subprocess.run([sys.executable, "-c", BLOCKED], capture_output=True, text=True, timeout=50, check=False)
+    ended = forking.run([sys.executable, "-c", BLOCKED], capture_output=True, text=True, timeout=50, check=False)
 
     assert (ended.returncode, ended.stdout) == (0, "runnable\n"), ended.stderr
 
@@ -72,7 +73,7 @@ asyncio.run(main())
 
 def test_a_second_signal_ends_the_worker_at_once():
     """An operator does not have to wait for a step that ignores its cancellation."""
-    ended = subprocess.run([sys.executable, "-c", SIGNALLED], capture_output=True, text=True, timeout=50, check=False)
+    ended = forking.run([sys.executable, "-c", SIGNALLED], capture_output=True, text=True, timeout=50, check=False)
 
     assert (ended.returncode, ended.stdout) == (-15, "stop\n"), ended.stderr
 

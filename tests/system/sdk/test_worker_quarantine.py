@@ -22,6 +22,7 @@ from loom.kernel.model.heads import Head
 from loom.kernel.model.parks import OperatorWait
 from loom.stores.event_store import EventStore
 from loom.worker.runner import Worker
+from tests.fixtures import forking
 from tests.fixtures.cli.processes import loom_dev
 from tests.fixtures.doubles.store_stub import StoreStub
 from tests.unit.sdk.test_worker_of_a_client import Reversed
@@ -113,7 +114,7 @@ def run_worker(url: str, folder: Path, *words: str) -> Iterator[subprocess.Popen
     program.write_text(PROGRAM)
     with (
         (folder / "log").open("w") as log,
-        subprocess.Popen([sys.executable, program.name, url, *words], cwd=folder, stderr=log) as process,
+        forking.Popen([sys.executable, program.name, url, *words], cwd=folder, stderr=log) as process,
     ):
         try:
             yield process

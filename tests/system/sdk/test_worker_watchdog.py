@@ -12,6 +12,7 @@ import pytest
 
 import loom
 from loom.worker.runner import Worker
+from tests.fixtures import forking
 from tests.unit.sdk.test_worker_renewals import Twins
 
 WORKER = """
@@ -57,7 +58,7 @@ def run_blocked_worker(how: str, where: str, lease_ms: int) -> Iterator[subproce
     """Run a worker whose loop is blocked in this way, by a step or a workflow function."""
     words = [sys.executable, "-c", WORKER, how, where, str(lease_ms)]
     environ = {**os.environ, "PYTHONPATH": os.pathsep.join(sys.path)}
-    with subprocess.Popen(words, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True, env=environ) as process:
+    with forking.Popen(words, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True, env=environ) as process:
         try:
             assert process.stdout is not None
             assert process.stdout.readline() == "blocked\n"
@@ -157,7 +158,7 @@ def test_the_same_id_in_another_namespace_gets_no_blame():
     """Failures lead to the quarantine, and finally block an execution."""
     environ = {**os.environ, "PYTHONPATH": os.pathsep.join(sys.path)}
 
-    ended = subprocess.run(
+    ended = forking.run(
         [sys.executable, "-c", TWO_NAMESPACES], capture_output=True, text=True, env=environ, timeout=50, check=False
     )
 

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import asyncio
 import os
-import subprocess
 import sys
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -17,6 +16,7 @@ from loom.client.executions import Client
 from loom.client.workflow_ref import workflow_ref
 from loom.instruments import Gauge, Metric
 from loom.metrics import CATALOGUE
+from tests.fixtures import forking
 from tests.fixtures.ports import keepable_ports
 from tests.fixtures.scrapes import Scrape
 from tests.fixtures.stack import Stack
@@ -65,7 +65,7 @@ def worker(folder: Path, url: str) -> Iterator[int]:
     (port,) = keepable_ports(1)
     environ = {name: value for name, value in os.environ.items() if not name.startswith("LOOM_")}
     words = ["run", "orders.py", "--url", url, "--namespace", NAMESPACE, "--metrics-port", str(port)]
-    with subprocess.Popen([sys.executable, "-m", "loom_cli", *words], cwd=folder, env=environ) as process:
+    with forking.Popen([sys.executable, "-m", "loom_cli", *words], cwd=folder, env=environ) as process:
         try:
             yield port
         finally:

@@ -13,6 +13,7 @@ import pytest
 
 from loom.client.event_store import HttpEventStore
 from loom.kernel import calls as c
+from tests.fixtures import forking
 from tests.fixtures.replicas import ROLES, Replica
 from tests.fixtures.stack import Stack
 
@@ -22,7 +23,7 @@ HEALTHY_S = 10.0
 def loom(*words: str, **variables: str) -> subprocess.CompletedProcess[str]:
     """Run the CLI with no Loom variables except these."""
     environ = {name: value for name, value in os.environ.items() if not name.startswith("LOOM_")} | variables
-    return subprocess.run(
+    return forking.run(
         [sys.executable, "-m", "loom_cli", *words], env=environ, capture_output=True, text=True, timeout=60, check=False
     )
 

@@ -1,12 +1,12 @@
 """Commands reach the retention and the workers of two shards, whose services are processes."""
 
 import json
-import subprocess
 import sys
 
 import httpx
 import pytest
 
+from tests.fixtures import forking
 from tests.fixtures.cli.processes import environ, loom
 from tests.fixtures.cli.projects import flow
 from tests.fixtures.shard_stacks import join_shards, running_shard, url_of
@@ -42,7 +42,7 @@ def test_one_worker_serves_both_shards_and_outlasts_one_that_freezes(stacks, tmp
     (tmp_path / "hello.py").write_text(flow("hello", returns="7"))
     words = [sys.executable, "-m", "loom_cli", "run", "hello.py", "-n", "b,main", "--url", url_of(stacks["main"])]
     stacks["b"]["event-store-1"].freeze()
-    with subprocess.Popen(words, cwd=tmp_path, env=environ()) as worker:
+    with forking.Popen(words, cwd=tmp_path, env=environ()) as worker:
         try:
             assert json.loads(run("start", "hello", "-n", "main", "--wait").stdout) == 7
             listed = run("queues", "--partial")
