@@ -24,6 +24,10 @@ STACK_FOLDER := .loom-stack
 # Run the tests in these paths, unless ARGS names others.
 pytest = $(BIN)/pytest -n $(TEST_WORKERS) -o testpaths="$(1)" $(ARGS)
 
+# `make test` runs these folders, but leaves most variants of their exhaustive tests to `make test-system`.
+QUICK := tests/unit tests/integration tests/conformance
+EXHAUSTIVE = $(shell grep -rlE --include='test_*.py' 'mark\.exhaustive|quick=' $(QUICK))
+
 # Print the targets of a file that have a help text and begin with a prefix, without the prefix.
 list = awk -F ':.*\#\# ' '/^\#\#@ / { print "\n" substr($$0, 5) } \
 	/^$(2)[a-z][a-z0-9-]*:.*\#\# / { printf "  %-13s %s\n", substr($$1, length("$(2)") + 1), $$2 }' $(1)
@@ -75,10 +79,11 @@ check: $(DEV) ## Check lint rules, format, types, imports and the repository's o
 	$(BIN)/pytest -q -o testpaths="tests/repo"
 
 test: .postgres .pgbouncer .kafka ## Run the quick tests: unit, integration and conformance
-	$(call pytest,tests/unit tests/integration tests/conformance)
+	$(call pytest,$(QUICK)) --variants quick
 
-test-system: .postgres .pgbouncer .kafka .chromium .nginx .node ## Run the tests that start Loom's processes or a browser, and those of earlier releases
+test-system: .postgres .pgbouncer .kafka .chromium .nginx .node ## Run the slower tests: processes, a browser, earlier releases and exhaustive variants
 	$(call pytest,tests/system tests/compatibility)
+	$(if $(ARGS),,$(call pytest,$(EXHAUSTIVE)) --variants exhaustive)
 
 docs: $(DOCS) ## Build the manual in build/site, and fail on a broken link
 	$(BIN)/sphinx-build --quiet --fresh-env --fail-on-warning --conf-dir docs --doctree-dir build/doctrees . build/site

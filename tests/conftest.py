@@ -8,6 +8,7 @@ from collections.abc import Iterator
 
 import pytest
 
+from loom_cli.__main__ import GC_THRESHOLDS
 from tests.conformance.counting import closing_line, count_cases, list_short
 from tests.fixtures import forking
 from tests.fixtures.cli.shell import Shell
@@ -15,7 +16,7 @@ from tests.fixtures.event_stores import with_template
 from tests.fixtures.kafka import Kafka, running_kafka, started_kafka
 from tests.fixtures.postgres import Postgres, running_postgres
 
-pytest_plugins = ["tests.fixtures.cpu_report"]
+pytest_plugins = ["tests.fixtures.cpu_report", "tests.fixtures.exhaustive"]
 
 
 @pytest.fixture(scope="session", autouse=True)
@@ -60,6 +61,15 @@ def shell() -> Shell:
 def pytest_collection_finish() -> None:
     """Hide the collected tests from the garbage collector, which would pause for a second to look through them."""
     gc.freeze()
+    gc.set_threshold(*GC_THRESHOLDS)
+
+
+@pytest.hookimpl(trylast=True)
+def pytest_runtest_teardown(item: pytest.Item, nextitem: pytest.Item | None) -> None:
+    """After each file, collect its garbage, which shows what it left open. Hide the rest from later collections."""
+    if nextitem is None or nextitem.path != item.path:
+        gc.collect()
+        gc.freeze()
 
 
 def pytest_sessionfinish(session: pytest.Session) -> None:
@@ -76,6 +86,7 @@ def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter) -> None:
 
 
 def _counts(config: pytest.Config) -> Counter[str]:
+    """Return nothing for a run of some variants, which gives each implementation other cases."""
     reporter = config.pluginmanager.get_plugin("terminalreporter")
-    passed = reporter.stats.get("passed", []) if reporter else []
+    passed = reporter.stats.get("passed", []) if reporter and config.option.variants == "all" else []
     return count_cases(report.nodeid for report in passed if report.when == "call")

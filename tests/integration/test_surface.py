@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-import subprocess
 import sys
+from functools import cache
 from importlib import import_module
 from pathlib import Path
 
@@ -15,6 +15,7 @@ from tests.compatibility.records import RECORDS
 from tests.compatibility.surface.facts import collect, list_breaks, read_surface
 from tests.compatibility.surface.parts import PARTS
 from tests.compatibility.surface.python import list_members
+from tests.fixtures import forking
 
 DEFINED_IN = {
     "loom.client.approvals": "DecidedApproval OpenApproval",
@@ -44,11 +45,17 @@ DEFINED_IN = {
 """The modules in which the release 0.3.0 defines the public names of the client and the worker."""
 
 
+@cache
+def read_part(part: str) -> dict:
+    """Return this part of today's surface."""
+    return collect(PARTS[part]())
+
+
 @pytest.mark.parametrize("part", PARTS)
 @pytest.mark.parametrize("record", RECORDS, ids=lambda record: record.name)
 def test_surface_of_the_release_is_kept(record: Path, part: str) -> None:
     """If this fails, keep the old form beside the new one. Don't change the record."""
-    breaks = list_breaks(read_surface(record / f"{part}.yaml"), collect(PARTS[part]()))
+    breaks = list_breaks(read_surface(record / f"{part}.yaml"), read_part(part))
 
     if breaks:
         pytest.fail("\n".join([f"These changes break programs of the release {record.name}:", *breaks]), pytrace=False)
@@ -62,7 +69,7 @@ def test_path_in_an_earlier_reference_can_be_imported(path: str) -> None:
     module, _, name = f"loom.kernel.{path}".rpartition(".")
     program = f"from {module} import {name}; import {module}; assert {module}.{name} is {name}"
 
-    subprocess.run([sys.executable, "-c", program], check=True)
+    forking.run([sys.executable, "-c", program], check=True)
 
 
 @pytest.mark.parametrize("module", DEFINED_IN)

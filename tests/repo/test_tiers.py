@@ -5,11 +5,11 @@ import subprocess
 from pathlib import PurePosixPath
 
 from tests.fixtures.paths import ROOT
-from tests.repo.tree import list_files
+from tests.repo.tree import list_files, read_texts
 
 TARGETS = ("check", "test", "test-system", "test-long")
-RUN = re.compile(r'^\S*pytest .*testpaths="([^"]+)"', re.MULTILINE)
-"""A run of pytest. One that begins with a variable repeats tests of another target on more examples: not counted."""
+RUN = re.compile(r'^\S*pytest .*testpaths="([^"]+)"(?!.*--variants exhaustive)', re.MULTILINE)
+"""A run of pytest. One that begins with a variable, or takes the exhaustive variants, adds examples: not counted."""
 
 
 def read_paths(target):
@@ -29,6 +29,20 @@ def find_misplaced(files, paths):
 def test_each_test_file_belongs_to_exactly_one_target():
     """A test that no target runs proves nothing."""
     assert find_misplaced(list_files(), [path for target in TARGETS for path in read_paths(target)]) == {}
+
+
+def test_exhaustive_variants_run_with_the_system_tests():
+    """A variant that `make test` leaves out must run somewhere."""
+    dry_run = ["make", "--dry-run", "test-system", "ARGS="]
+    *_, command = subprocess.run(dry_run, cwd=ROOT, check=True, capture_output=True, text=True).stdout.splitlines()
+    marking = re.compile(r"\bmark\b.*\bexhaustive\b|\bimport\b.*\beach_case\b")
+    folders = tuple(read_paths("test"))
+    quick = [(path, text) for path, text in read_texts(".py") if path.startswith(folders)]
+
+    marked = {path for path, text in quick if marking.search(text)} - {"tests/conformance/samples.py"}
+
+    assert command.endswith("--variants exhaustive")
+    assert marked == set(re.findall(r"tests/\S+\.py", command))
 
 
 def test_misplaced_test_file_is_detected():

@@ -251,6 +251,7 @@ async def test_a_coded_result_stays_coded(length):
     assert json.loads(zlib.decompress(base64.b64decode(document["result"]["loom.coded"]))) == "x" * length
 
 
+@pytest.mark.exhaustive(every=5)
 @pytest.mark.parametrize(
     ("path", "body", "detail"),
     [

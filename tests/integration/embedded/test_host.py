@@ -61,6 +61,7 @@ async def test_processes_create_the_schemas_together_and_change_no_role(shop):
     assert await query(shop, STORED_SETTINGS) == before
 
 
+@pytest.mark.exhaustive
 async def test_behind_a_pooler_everything_finishes_and_no_session_changes(postgres, shop, caplog, monkeypatch):
     """The pooler has one session, which the application gets next. Nobody listens, so polls find the work."""
     name = shop.rpartition("/")[2]
@@ -108,6 +109,7 @@ async def test_interrupted_creation_leaves_nothing(shop, monkeypatch):
     assert await query(shop, SCHEMA_NAMES) == []
 
 
+@pytest.mark.exhaustive(every=2)
 @pytest.mark.parametrize("how", ["argument", "command"])
 async def test_earlier_database_is_only_migrated_when_asked(postgres, tmp_path, how):
     """Neither way configures a role."""

@@ -94,6 +94,7 @@ async def test_leases_and_delays_end_on_time_after_the_clock_was_set_back(
     assert await take_over(clock, store) == ({"owned", "delayed"}, "alive")
 
 
+@pytest.mark.exhaustive
 async def test_leases_without_a_stored_length_last_until_the_wrong_clock_time(
     clock: DatabaseClock, store: PostgresEventStore, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -91,6 +91,7 @@ async def test_bad_input_gets_the_right_problem_and_stores_nothing() -> None:
     assert len(rows) >= 100
 
 
+@pytest.mark.exhaustive
 async def test_sqlite_store_rejects_the_same_bad_input(tmp_path: Path) -> None:
     """Every store has the same contract."""
     assert list_differences(await rows_of(LIMITS, file=tmp_path / "door.db")) == []

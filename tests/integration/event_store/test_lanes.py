@@ -371,6 +371,7 @@ async def _play(scene, seed):
     return claims, findings
 
 
+@pytest.mark.exhaustive(every=3)
 @pytest.mark.parametrize("seed", range(2))
 async def test_all_stores_claim_in_the_same_order(opened, tmp_path, seed):
     """The rules exist in Python and in SQL. The audit finds no lane missing afterwards."""

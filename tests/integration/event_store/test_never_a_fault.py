@@ -111,6 +111,7 @@ async def open_store(body: str, folder: File, rng: Random, request: pytest.Fixtu
                 await store.close()
 
 
+@pytest.mark.exhaustive(every=2)
 @pytest.mark.parametrize("body", ["memory", "sqlite", "postgres"])
 async def test_random_requests_never_cause_an_internal_error(
     body: str, tmp_path: File, request: pytest.FixtureRequest

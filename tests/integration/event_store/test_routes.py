@@ -3,6 +3,7 @@ from __future__ import annotations
 import json
 import re
 from collections.abc import AsyncIterator
+from functools import cache
 from typing import Any
 
 import httpx
@@ -23,7 +24,7 @@ from loom.stores.surfaces import SURFACES
 from loom.wire.members import fields_of
 from loom.wire.paths import BY_CALL, PATHS, Path
 from loom_event_store.app import build_service
-from loom_event_store.openapi import document
+from loom_event_store.openapi import document as build_document
 from loom_event_store.settings import EventStoreSettings
 from loom_servicekit.api.schemas import schemas_of
 from loom_servicekit.bus.in_process import InProcessBus
@@ -36,6 +37,9 @@ from tools.generate.sections import replace_sections
 SHOP, ORDER = Namespace("shop"), ExecutionId("ord-17")
 SECRET = GrantSecret("0123456789abcdefSECRET")
 DOCS = ROOT / "docs"
+
+
+document = cache(build_document)
 
 
 @pytest.fixture
@@ -339,8 +343,14 @@ def test_generated_tables_in_protocol_md_are_up_to_date() -> None:
     assert page.read_text("utf-8") == replace_sections(protocol.render_sections(), page)
 
 
+@pytest.fixture(scope="module")
+def schemas() -> dict[str, Any]:
+    """Make the schemas of all calls, which takes a second."""
+    return schemas_of(PATHS)
+
+
 @pytest.mark.parametrize("path", PATHS, ids=lambda path: path.name)
-def test_openapi_describes_every_call_with_all_its_fields(path: Path) -> None:
+def test_openapi_describes_every_call_with_all_its_fields(path: Path, schemas: dict[str, Any]) -> None:
     """The routes bypass the framework's models but are still in its OpenAPI document, with each field in one place."""
     operation = document()["paths"][path.template][path.method.lower()]
 
@@ -349,7 +359,7 @@ def test_openapi_describes_every_call_with_all_its_fields(path: Path) -> None:
         named.append("data")
     elif "requestBody" in operation:
         reference = operation["requestBody"]["content"]["application/json"]["schema"]["$ref"]
-        named += schemas_of(PATHS)[reference.rpartition("/")[2]]["properties"]
+        named += schemas[reference.rpartition("/")[2]]["properties"]
     headers = {"Idempotency-Key": "batch_id", "Loom-Credential": "credential"}
     assert sorted(headers.get(name, name) for name in named) == sorted(fields_of(path.call))
     assert str(path.status) in operation["responses"]

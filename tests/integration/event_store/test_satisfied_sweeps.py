@@ -78,6 +78,7 @@ async def begin_in_memory(sweeper: type[MemorySweeper] = MemorySweeper) -> Famil
     return await Family(subject, sweeper(subject.store)).begin()  # type: ignore[arg-type]
 
 
+@pytest.mark.exhaustive
 async def test_no_order_of_events_loses_a_wake_up() -> None:
     """I38: ends, parks, answers and continuations before, between and after a sweep's two halves."""
     driver = await explore(begin_in_memory)

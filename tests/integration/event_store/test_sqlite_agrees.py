@@ -545,6 +545,7 @@ async def why_differs(seed: int, path: Path) -> str | None:
         sqlite.close()
 
 
+@pytest.mark.exhaustive(every=5)
 @pytest.mark.parametrize("seed", range(SCRIPTS + WITH_SUCCESSORS))
 async def test_sqlite_store_behaves_like_the_memory_store(seed: int, tmp_path: Path):
     """The store in memory is the oracle for random scripts of calls."""

@@ -125,6 +125,7 @@ async def test_migration_gives_way_to_a_call_that_locks_the_tables_in_another_or
         assert "event_store/0011_types" in await migration
 
 
+@pytest.mark.exhaustive
 async def test_call_of_the_last_release_that_waits_for_the_migration_succeeds(postgres):
     """It continues with the old text of its function, so all that this calls must still exist."""
     async with restored_database(postgres, POSTGRES / "event_store.9-timers.1-retention.1.sql") as name:

@@ -258,6 +258,7 @@ def make_step(bank, driver, *statements, result=lambda: None):
     return loom.step(transaction=(SYNC | ASYNC)[driver](bank), retry=QUICK)(run_sync if driver in SYNC else run_async)
 
 
+@pytest.mark.exhaustive(every=3)
 @pytest.mark.parametrize("driver", [*SYNC, *ASYNC])
 async def test_a_crash_after_the_commit_repeats_nothing(bank, driver):
     """The first attempt raises, and the second one's result is lost. The receipt keeps its type."""

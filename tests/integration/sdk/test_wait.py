@@ -91,6 +91,7 @@ def test_a_client_works_in_one_event_loop_after_another(url: str) -> None:
     assert asyncio.run(send(last=True)) == asyncio.run(send(last=True)) == 200
 
 
+@pytest.mark.exhaustive(every=2)
 @pytest.mark.parametrize(("mode", "code"), [("sharing", 0), ("closing", 1)])
 def test_parent_and_forked_process_both_go_on(url: str, mode: str, code: int) -> None:
     """Web servers load an application before they fork. `closing` is the control: the parent's next call has no answer,

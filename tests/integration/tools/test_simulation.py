@@ -27,6 +27,7 @@ for seed in (5, 34, 49):
 """
 
 
+@pytest.mark.exhaustive(every=7)
 @pytest.mark.parametrize("seed", SEEDS)
 def test_laws_hold(seed):
     """A failure prints the shortest story that was found, and the command that repeats it."""
@@ -41,6 +42,7 @@ def test_a_cleanup_waits_for_a_commit_that_the_cancel_has_met():
     assert judge(story) == {}
 
 
+@pytest.mark.exhaustive(every=5)
 @pytest.mark.parametrize("name", MUTANTS)
 def test_mutant_breaks_its_law(name):
     """If this fails, `python -m tools.drills.simulation --mutant NAME` looks for another seed."""
@@ -55,6 +57,7 @@ def test_each_law_has_a_mutant():
     assert {mutant.law for mutant in MUTANTS.values()} == set(LAWS)
 
 
+@pytest.mark.exhaustive
 def test_a_seed_writes_the_same_logs_in_every_process():
     """The times, ids and keys are the same, too, whatever order sets have."""
     command = [sys.executable, "-c", PRINT_LOGS]

@@ -105,6 +105,7 @@ async def test_events_keep_the_trace_context_of_their_request(spans: Spans, stor
     assert log.events[0].traceparent.startswith(f"00-{trace_id(server)}-{server.context.span_id:016x}-")
 
 
+@pytest.mark.exhaustive
 async def test_polls_renewals_health_checks_and_single_reads_create_no_spans(
     spans: Spans, store: HttpEventStore, caller: httpx.AsyncClient
 ) -> None:

@@ -33,6 +33,7 @@ def until(holds: Callable[[], bool], patience_s: float) -> None:
         time.sleep(0.05)
 
 
+@pytest.mark.usefixtures("cold_starts")
 def test_loom_dev_serves_from_a_fresh_folder(tmp_path: Path) -> None:
     """One process on one port, with its state in a folder. It needs no Docker, no Kafka and no account."""
     with loom_dev(tmp_path) as (_, announced):

@@ -14,6 +14,8 @@ from tests.fixtures.cli.projects import flow, write_files
 from tests.system.cli.test_work import run_worker
 from tests.system.sdk.test_worker_quarantine import quarantine
 
+pytestmark = pytest.mark.usefixtures("cold_starts")
+
 AT_IMPORT = """
 import asyncio, logging, os, signal
 import loom

@@ -34,6 +34,7 @@ def healthcheck(replica: Replica, *words: str) -> int:
 
 
 @pytest.mark.parametrize("role", ROLES)
+@pytest.mark.usefixtures("cold_starts")
 def test_a_service_with_invalid_settings_lists_all_of_them_and_exits(role: str) -> None:
     """It exits with 2."""
     result = loom(role, LOOM_PORT="many", LOOM_DEV="perhaps", LOOM_ACCESS_KEYS="keys")

@@ -56,6 +56,7 @@ def test_the_spellings_have_every_released_act_and_flag():
         assert sorted(form.act for form in list_forms(command) if form.act) == acts
 
 
+@pytest.mark.exhaustive(every=5)
 @each_form
 def test_every_released_spelling_means_the_same(form, one_parser):
     """A flag may stand anywhere and have `=`, the default act may be missing, and `--` may come before the act."""

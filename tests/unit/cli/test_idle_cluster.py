@@ -67,6 +67,7 @@ def test_an_idle_cluster_only_sends_heartbeats_and_sweeps(
     assert counted.total() <= PER_MINUTE, counted
 
 
+@pytest.mark.exhaustive
 def test_a_polling_background_is_noticed(tmp_path: Path, transactions: Counter[str], monkeypatch: pytest.MonkeyPatch):
     """The control: the relay reads the outbox every 50 ms, as it does beside other processes."""
     monkeypatch.setattr("loom_event_store.app.Relay", lambda *args, is_alone: Relay(*args))

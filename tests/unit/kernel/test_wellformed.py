@@ -158,6 +158,7 @@ def test_list_contains_every_call_that_writes():
     assert set(DECISIONS) <= {type(call) for call in CALLS}
 
 
+@pytest.mark.exhaustive(every=7)
 @pytest.mark.parametrize(("change", "path"), TEXTS)
 @pytest.mark.parametrize("text", ["", "a\x00b", "a\ud800b", "x" * 5_000], ids=["empty", "NUL", "surrogate", "long"])
 def test_invalid_text_is_refused_and_named(change, path, text):

@@ -205,6 +205,7 @@ def test_numbers_have_one_form_for_each_value():
     assert all(Fraction(form) == value for value, form in forms)
 
 
+@pytest.mark.exhaustive
 @given(VALUES)
 def test_the_form_has_the_value_and_nothing_of_its_spelling(value):
     form = make_canonical(RawJson.of(value))

@@ -70,6 +70,7 @@ async def work_until(env, workflow, payments):
     await env.stop(worker)
 
 
+@pytest.mark.exhaustive(every=5)
 @pytest.mark.parametrize("form", ["steps", "children", "tasks", "nested"])
 @pytest.mark.parametrize(
     ("limits", "is_recorded"), [((6, 2, 1), True), ((6, 2, 1), False), ((2, 6, 3), False), ((30, 2, 2), True)]

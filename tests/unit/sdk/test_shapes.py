@@ -104,6 +104,7 @@ def test_the_parser_never_sees_more_than_ten_values_that_belong_nowhere(stray: A
         parse_request(c.Append, json.dumps(long_enough | stray(FAULTS_MAX + 1)), LIMITS)
 
 
+@pytest.mark.exhaustive
 def test_only_values_that_loom_reads_in_a_request_are_limited_in_number() -> None:
     """A payload and a response may have any number."""
     many = json.dumps([0] * 270_000).encode()

@@ -428,6 +428,7 @@ def name_of(value):
     return type(value).__name__
 
 
+@pytest.mark.exhaustive(every=3)
 @pytest.mark.parametrize("value", STANDARD, ids=name_of)
 def test_standard_types_arrive_without_an_annotation(value):
     """Otherwise `await ctx.step("price", lambda: Decimal(10)) * 3` would be `101010`."""
@@ -436,6 +437,7 @@ def test_standard_types_arrive_without_an_annotation(value):
     assert {way: dissect(arrived[way]) for way in WAYS} == dict.fromkeys(WAYS, dissect(value))
 
 
+@pytest.mark.exhaustive(every=3)
 @pytest.mark.parametrize(("value", "annotation"), ANNOTATED, ids=name_of)
 def test_a_value_of_the_declared_type_arrives_unchanged(value, annotation):
     """The comparison includes classes, time zones and unset fields."""

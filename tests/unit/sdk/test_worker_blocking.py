@@ -96,6 +96,7 @@ def list_blocked(why):
     return [reason.detail for cause in why.explained for reason in cause.reasons if reason.code == "blocked-step"]
 
 
+@pytest.mark.exhaustive(every=3)
 @pytest.mark.parametrize("of", ["steps", "children"])
 @pytest.mark.parametrize("way", ["asyncio.gather", "ctx.gather", "semaphore", "map"])
 def test_all_other_documents_are_done_before_the_resume(way, of):
@@ -118,6 +119,7 @@ def test_all_other_documents_are_done_before_the_resume(way, of):
     assert tries.total() == DOCUMENTS + 4
 
 
+@pytest.mark.exhaustive(every=3)
 @WARM_OR_NOT
 @pytest.mark.parametrize("features", [(), (REPLAY_2,), (REPLAY_2, REPLAY_3), (REPLAY_2, REPLAY_3, REPLAY_4), FEATURES])
 def test_children_that_end_give_the_step_no_attempt(features, warm):

@@ -365,6 +365,7 @@ def test_no_child_starts_behind_a_cancel_request(at, loses):
     assert ledger in (["refunded"], ["a ended", "refunded"])
 
 
+@pytest.mark.exhaustive(every=5)
 @pytest.mark.parametrize("at", range(1, 13))
 @pytest.mark.parametrize("cancel", [{}, None], ids=["cancel", "timeout"])
 def test_a_crash_during_a_stop_changes_nothing(cancel, at):
@@ -797,6 +798,7 @@ def cancel_trips(count, clean_up, **cancel):
     return run_virtually(scenario)
 
 
+@pytest.mark.exhaustive
 def test_150_cancelled_trips_under_a_rate_get_150_refunds():
     assert cancel_trips(150, lambda ctx: refund(ctx.execution_id)) == {"request"}
     assert len(ledger) == len(set(ledger)) == 150

@@ -130,12 +130,14 @@ def count_calls(shape: Callable[[loom.Context, int], Any], n: int, features: tup
     return calls
 
 
+@pytest.mark.exhaustive(every=3)
 @pytest.mark.parametrize("shape", SHAPES)
 def test_cost_of_concurrent_steps_grows_linearly(shape: Any):
     """Eight times as many steps or sleeps take about eight times the work: 5,000 end in seconds."""
     assert count_calls(shape, 400) < 9 * count_calls(shape, 50)
 
 
+@pytest.mark.exhaustive
 def test_cost_of_gather_under_old_replay_rules_grows_with_the_square():
     """Negative control for the linear cost: there `ctx.gather` looks at every member at each end."""
     assert count_calls(steps_gathered, 400, OLD) > 14 * count_calls(steps_gathered, 50, OLD)
@@ -361,6 +363,7 @@ def check_kills_at_every_write(features: tuple[str, ...] = FEATURES) -> None:
             check_killed_trip(at, act, features)
 
 
+@pytest.mark.exhaustive(every=2)
 @pytest.mark.parametrize("features", [FEATURES, OLD], ids=["newest-rules", "older-rules"])
 def test_a_worker_killed_at_any_write_repeats_only_unrecorded_steps(features: tuple[str, ...]):
     """I53: steps, a sleep, a child and a cancel have the same result, and no recorded step runs again."""
@@ -475,6 +478,7 @@ FAULTS: list[tuple[Callable[[pytest.MonkeyPatch], None], Callable[[], None]]] = 
 ]
 
 
+@pytest.mark.exhaustive(every=3)
 @pytest.mark.parametrize(("fault", "test"), FAULTS, ids=lambda each: each.__name__)
 def test_each_recording_fault_is_caught_by_its_test(fault: Any, test: Any, monkeypatch: pytest.MonkeyPatch):
     """Negative control for the tests of recorded events."""

@@ -56,6 +56,7 @@ async def run_relay(env: Loom, size: int, **options: Any) -> int:
     return len(result)
 
 
+@pytest.mark.exhaustive(every=3)
 @pytest.mark.parametrize("size", [30, 300_000, 2 * MIB])
 def test_large_values_go_through_every_part_of_a_workflow(size: int):
     """I63: input, step, child, message, continue_as_new and result. Events stay small."""
