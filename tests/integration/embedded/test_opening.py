@@ -45,6 +45,7 @@ async def shout_all(ctx: loom.Context, texts: list[str]) -> list[str]:
     return await ctx.map(shout, texts)
 
 
+@pytest.mark.exhaustive(every=2)
 async def test_the_queue_of_a_step_gets_a_worker(data):
     """The rerun copies a log from which it drops the children of steps."""
     async with loom.embedded(data, [shout_all, shout]) as client:
@@ -98,6 +99,7 @@ async def test_schedules_descriptions_and_retention_work(data, monkeypatch):
         assert await until(is_deleted)
 
 
+@pytest.mark.exhaustive(every=2)
 async def test_stop_finishes_the_running_step(data):
     """The step is only released when the stop has begun, and doesn't run again afterwards."""
     began, released, runs = asyncio.Event(), asyncio.Event(), []
@@ -145,6 +147,7 @@ async def test_stop_ends_the_poll_and_loses_no_claim(url, monkeypatch):
     assert [item.credential for item in found.items] == [item.credential for item in handed.items] != []
 
 
+@pytest.mark.exhaustive(every=2)
 async def test_services_go_on_while_the_application_blocks_its_loop(data):
     """The timer fires, which another thread sees."""
 

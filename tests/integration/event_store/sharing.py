@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import multiprocessing
+import os
 from multiprocessing.connection import Connection
 from pathlib import Path
 from threading import Barrier
@@ -32,7 +33,7 @@ async def _claim_all(store: SqliteEventStore) -> list[str]:
             queue="default",
             workflows=("w@0",),
             max=2,
-            grant_secret=GrantSecret(f"{id(store)}-{len(mine):032}"),
+            grant_secret=GrantSecret(f"{os.getpid()}-{len(mine):032}"),
             owner="a process",
             ttl_ms=60_000,
         )

@@ -97,6 +97,7 @@ async def test_sqlite_store_rejects_the_same_bad_input(tmp_path: Path) -> None:
     assert list_differences(await rows_of(LIMITS, file=tmp_path / "door.db")) == []
 
 
+@pytest.mark.exhaustive
 async def test_postgres_store_rejects_the_same_bad_input(postgres: Postgres) -> None:
     """Every store has the same contract. Text that Postgres can't hold is refused before it gets there."""
     async with migrated_database(postgres) as database:

@@ -118,6 +118,7 @@ async def test_migration_starts_from_the_epoch_of_the_tokens(harness, owner):
     assert await owner.fetchval("SELECT event_store.epoch()") == 3
 
 
+@pytest.mark.exhaustive(every=2)
 @pytest.mark.parametrize("function", ["pg_current_wal_lsn", "pg_control_system"])
 async def test_server_that_refuses_a_function_is_fenced_at_each_start(postgres, function):
     """`loom migrate` reports the price, and the store works."""

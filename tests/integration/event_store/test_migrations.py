@@ -168,6 +168,7 @@ async def test_migrate_reports_an_unreachable_server() -> None:
     assert len(set(codes)) == len(codes) == 5
 
 
+@pytest.mark.exhaustive(every=5)
 @pytest.mark.parametrize(
     "statement",
     [

@@ -296,6 +296,7 @@ LATE = (
 )
 
 
+@pytest.mark.exhaustive(every=5)
 @pytest.mark.parametrize("call", LATE, ids=lambda call: type(call).__name__)
 async def test_refused_late_writes_are_counted_per_surface(call: c.Call[Any]) -> None:
     """Law 3: only writes refused by the fence count, not other refusals."""

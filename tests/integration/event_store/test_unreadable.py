@@ -70,6 +70,7 @@ async def create_satisfied_parent(harness: Harness) -> Execution:
     return parent
 
 
+@pytest.mark.exhaustive(every=3)
 @pytest.mark.parametrize("waits", STRANGE)
 async def test_an_unreadable_wait_is_listed_with_a_reason(store_and_sql: Any, waits: str) -> None:
     """Lists, sweeps and explanations still work for all other executions."""

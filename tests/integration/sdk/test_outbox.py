@@ -164,6 +164,7 @@ async def through_engine(shop, write):
         await write(connection)
 
 
+@pytest.mark.exhaustive(every=3)
 @pytest.mark.parametrize(
     ("through", "is_async"),
     [

@@ -796,6 +796,7 @@ MUTANTS = {
 }
 
 
+@pytest.mark.exhaustive(every=3)
 @pytest.mark.parametrize("name", MUTANTS)
 async def test_each_guard_is_needed(bank, name):
     patch, test = MUTANTS[name]

@@ -262,6 +262,7 @@ async def test_each_broken_timer_store_breaks_its_rule(
     assert not await rule(mutant(clock))
 
 
+@pytest.mark.exhaustive(every=5)
 @pytest.mark.parametrize("seed", range(20))
 async def test_sqlite_timer_store_behaves_like_the_memory_one(tmp_path: Path, seed: int) -> None:
     """The store in memory is the oracle for random calls."""

@@ -72,6 +72,7 @@ def test_hashing_by_address_changes_the_replay(kind: type, monkeypatch: pytest.M
     assert [body for body in WORKING if list_replay_faults(body)] != []
 
 
+@pytest.mark.exhaustive(every=3)
 @pytest.mark.parametrize("body", WORKING, ids=attrgetter("__name__"))
 def test_workflow_resumes_from_every_prefix_of_its_log(body: Body) -> None:
     """No command of the log is issued again, and the rest of the log replays as well."""

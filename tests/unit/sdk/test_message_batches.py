@@ -68,6 +68,7 @@ async def test_without_time_a_batch_has_what_is_there(env):
     assert "SUSPENDED" not in await env.kinds("w")
 
 
+@pytest.mark.exhaustive
 @virtually
 async def test_a_thousand_messages_take_two_parks_and_few_calls(env):
     calls = Counter()

@@ -518,6 +518,7 @@ def test_older_logs_keep_their_rules():
 # --- a timeout
 
 
+@pytest.mark.exhaustive(every=5)
 @pytest.mark.parametrize("warm", [WARM, None], ids=["warm", "cold"])
 @pytest.mark.parametrize("work", OWN)
 def test_a_timeout_is_raised_after_its_children_have_ended(work, warm):

@@ -46,6 +46,7 @@ async def read_why(env: Loom) -> c.Why:
     return await env.memory.ask(c.ReadWhy(namespace=env.client.namespace, execution_id="parent"))
 
 
+@pytest.mark.exhaustive(every=3)
 @WARM_OR_NOT
 @pytest.mark.parametrize(
     ("options", "outcome", "parks"),
