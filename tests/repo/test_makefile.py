@@ -13,7 +13,8 @@ MENTION = re.compile(r"`make ([a-z][a-z0-9 -]*[a-z0-9])\b(?: NAME=([a-z][a-z0-9-
 
 def make(*words):
     """Run make in the root, without the arguments of a make that runs this test."""
-    return subprocess.run(["env", "-u", "MAKEFLAGS", "make", *words], cwd=ROOT, capture_output=True, text=True)
+    command = ["env", "-u", "MAKEFLAGS", "-u", "MAKELEVEL", "make", *words]
+    return subprocess.run(command, cwd=ROOT, capture_output=True, text=True)
 
 
 def read_rules(*files):
