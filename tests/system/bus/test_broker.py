@@ -44,6 +44,9 @@ async def test_topics_of_one_prefix_are_created_and_deleted_independently(kafka:
             await asyncio.sleep(0.02)
     assert len([name for name in names if name.startswith(others)]) == len(TOPICS)
     await kafka.delete_topics(others)
+    async with asyncio.timeout(10):  # the next test lists the topics
+        while any(name.startswith((mine, others)) for name in await kafka.list_topics()):  # noqa: ASYNC110
+            await asyncio.sleep(0.02)
 
 
 async def test_proxy_can_stall_or_refuse_connections(kafka: Kafka) -> None:

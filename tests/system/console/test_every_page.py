@@ -23,7 +23,7 @@ async def test_every_page_works_for_everybody(page, tmp_path):
     await page.add_init_script(Axe().axe_script + ";window.EventSource = class { close() {} };")
 
     async with open_sample(tmp_path / "shop.db") as store, serve_console(store) as console:
-        async with httpx.AsyncClient(base_url=console.url) as http:
+        async with httpx.AsyncClient(base_url=console.url, timeout=60) as http:
             found = await crawl(http, "console", "console/executions/shop/report-2026-03-09", each_max=8)
         faults = {}
         for address in (*map(choose_richest, found.values()), "docs", "console/executions/shop/nobody"):
@@ -87,7 +87,7 @@ async def test_hostile_text_stays_text_on_every_page(page, tmp_path):
     await page.set_viewport_size(PHONE)
 
     async with open_sample(tmp_path / "hostile.db") as store, serve_console(store) as console:
-        async with httpx.AsyncClient(base_url=console.url) as http:
+        async with httpx.AsyncClient(base_url=console.url, timeout=60) as http:
             found = await crawl(http, "console", "console/executions/shop/parent", each_max=8)
         faults = {}
         for address in map(choose_richest, found.values()):

@@ -25,7 +25,7 @@ EXAMPLES = 3
 
 def document_of(url: str) -> dict[str, object]:
     """Return the OpenAPI document of the server at `url`."""
-    document: dict[str, object] = httpx.get(f"{url}/openapi.json").json()
+    document: dict[str, object] = httpx.get(f"{url}/openapi.json", timeout=60).json()
     return document
 
 

@@ -22,7 +22,6 @@ from loom.kernel.model.heads import Head
 from loom.kernel.model.parks import OperatorWait
 from loom.stores.event_store import EventStore
 from loom.worker.runner import Worker
-from tests.fixtures import forking
 from tests.fixtures.cli.processes import loom_dev
 from tests.fixtures.doubles.store_stub import StoreStub
 from tests.unit.sdk.test_worker_of_a_client import Reversed
@@ -109,12 +108,12 @@ def url(tmp_path_factory: pytest.TempPathFactory) -> Iterator[str]:
 
 @contextmanager
 def run_worker(url: str, folder: Path, *words: str) -> Iterator[subprocess.Popen[bytes]]:
-    """Run a worker in a process of its own."""
+    """Run a worker in a process of its own. It isn't forked, because it notes how it was started."""
     program = folder / "program.py"
     program.write_text(PROGRAM)
     with (
         (folder / "log").open("w") as log,
-        forking.Popen([sys.executable, program.name, url, *words], cwd=folder, stderr=log) as process,
+        subprocess.Popen([sys.executable, program.name, url, *words], cwd=folder, stderr=log) as process,
     ):
         try:
             yield process

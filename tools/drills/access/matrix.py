@@ -162,7 +162,7 @@ async def await_first_sweep(url: str, key: str) -> None:
 
 def routes_of(url: str) -> Iterator[Route]:
     """Yield the operations that the service at this address documents."""
-    document = httpx.get(f"{url}/openapi.json", trust_env=False).json()
+    document = httpx.get(f"{url}/openapi.json", timeout=60, trust_env=False).json()
     for template, methods in document["paths"].items():
         for method, operation in methods.items():
             scope = parse_scope(",".join(operation[SCOPES])) if SCOPES in operation else None

@@ -55,7 +55,7 @@ def _access(folder: Path) -> dict[str, str]:
 
 
 def _run(url: str, tally: Tally, options: Namespace) -> None:
-    document = httpx.get(f"{url}/openapi.json").json()
+    document = httpx.get(f"{url}/openapi.json", timeout=60).json()
     until = time.monotonic() + options.minutes * 30
     number = options.seed
     while time.monotonic() < until:
@@ -67,7 +67,7 @@ def _run(url: str, tally: Tally, options: Namespace) -> None:
 def _detects_flaws() -> bool:
     tally = Tally()
     with serve_app(flawed_app()) as url:
-        document = httpx.get(f"{url}/openapi.json").json()
+        document = httpx.get(f"{url}/openapi.json", timeout=60).json()
         draw_allowed(url, document, tally, examples=1, number=1)
         draw_forbidden(url, document, tally, examples=1, number=1)
     kinds = (tally.faults, tally.undocumented, tally.refused, tally.taken, tally.without_success)

@@ -46,7 +46,7 @@ router = APIRouter(include_in_schema=False)
 @needs(None)
 async def read_reference(request: Request) -> Response:
     """Show every operation and every schema."""
-    document = request.app.openapi()
+    document = await request.app.state.read_document()
     schemas = document.get("components", {}).get("schemas", {})
     main = (
         show_header("API", about=["For programs: ", a(href="openapi.json")["openapi.json"]]),

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import asyncio
 from collections.abc import AsyncIterator, Sequence
 from contextlib import asynccontextmanager
 from functools import cache
@@ -10,6 +11,9 @@ from typing import TYPE_CHECKING, Any
 
 from fastapi import APIRouter, Depends, FastAPI
 from starlette.responses import JSONResponse
+from starlette.routing import Route as StarletteRoute
+from starlette.types import Receive, Send
+from starlette.types import Scope as ASGIScope
 
 from loom_servicekit.access.cookies import PlainCookies
 from loom_servicekit.access.gate import Gate, document_needs, needs, refuse_forgery
@@ -130,12 +134,26 @@ def _json(**members: Any) -> dict[str, Any]:
 
 
 def _describe_api(app: FastAPI, routes: Sequence[Route], services: Sequence[Service]) -> None:
-    """Add the dispatcher's routes to the OpenAPI document of FastAPI's own."""
-    generate = app.openapi
+    """Add the dispatcher's routes to the OpenAPI document of FastAPI's own.
+
+    Its first reader waits for seconds while a thread makes it. Other requests go on.
+    """
+    generate, making = app.openapi, asyncio.Lock()
+    (route,) = (each for each in app.routes if isinstance(each, StarletteRoute) and each.path == app.openapi_url)
+    respond = route.app
 
     @cache
     def openapi() -> dict[str, Any]:
         schemas = {name: schema for service in services for name, schema in service.build_schemas().items()}
         return build_document(generate(), routes, schemas)
 
+    async def read_document() -> dict[str, Any]:
+        async with making:
+            return await asyncio.to_thread(openapi)
+
+    async def respond_when_made(scope: ASGIScope, receive: Receive, send: Send) -> None:
+        await read_document()
+        await respond(scope, receive, send)
+
     app.openapi = openapi  # type: ignore[method-assign]
+    app.state.read_document, route.app = read_document, respond_when_made
