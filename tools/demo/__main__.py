@@ -105,6 +105,7 @@ def main() -> int:
     stack = parser.parse_args().stack
     output, names = Output(), list_packages()
     folder = Path(tempfile.mkdtemp(prefix="loom-demo-"))
+    output.note(f"starting Loom, with its data and logs in {folder}")
     try:
         with running_server(stack, folder) as server:
             records, frozen = asyncio.run(run(names, server, folder, output))
