@@ -25,7 +25,7 @@ OUTCOMES = {
     Fate.LEAVE: ("next owner", "next owner"),
     Fate.NONE: ("before", "before"),
 }
-"""When a step with each fate finishes, if it can do so soon, and if only late."""
+"""The moment at which a step finishes, by its fate: first for a step that can finish soon, then for a slow step."""
 
 
 async def subject(is_forerunner: bool = False) -> None:

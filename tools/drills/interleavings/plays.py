@@ -31,7 +31,7 @@ from tools.drills.interleavings.tables import Tables, from_memory, read_tables, 
 MERGES = 500
 """Interleavings to run of one race. If it has more, those with the fewest switches between sessions are run."""
 SWITCHES = 3
-"""How often a session may be continued in a race that has more than `MERGES` interleavings."""
+"""The most switches to any one session, in a race that has more than `MERGES` interleavings."""
 CHUNK = 16
 """The most scenarios that are written to the database at once."""
 CHUNK_MIN = 4
