@@ -13,6 +13,7 @@ from loom import ids
 from loom.client.reruns import Planned
 from loom.client.values.storage import Values
 from loom.errors import Invalid, NonDeterminism, NotReplaySafe, UnsupportedValue
+from loom.kernel.model import payloads
 from loom.kernel.model import payloads as p
 from loom.kernel.model.approvals import DECISION
 from loom.kernel.model.events import Event
@@ -180,9 +181,9 @@ class _Search:
 
     async def _has_kept_defaults(self, entry: Entry) -> bool:
         """Return whether the entry has defaults for a value that is kept. Their paths begin with its command's id."""
-        paths = (await self._values.read_event(entry.event)).payload.parse()["result"]
+        defaults: payloads.StepCompleted = (await self._values.read_event(entry.event)).payload.parse()
         commands = self._instance.commands.by_id
-        origins = {path[:end] for path in paths for end, char in enumerate(path) if char == "."}
+        origins = {path[:end] for path in defaults["result"] for end, char in enumerate(path) if char == "."}
         return "input" in origins or any(commands[id].ended for id in origins if id in commands)
 
 

@@ -18,6 +18,7 @@ from loom.kernel.explain.conversations.fold import Conversation
 from loom.kernel.explain.timeline.fold import TEXT_MAX, Timeline
 from loom.kernel.explain.timeline.present import apply_children, list_rows
 from loom.kernel.explain.timeline.rows import Row
+from loom.kernel.model import payloads
 from loom.kernel.model.events import AUDIT_KINDS, TERMINAL_KINDS, Event
 from loom.kernel.model.events import EventKind as K
 from loom.kernel.model.heads import Head, Status
@@ -81,8 +82,8 @@ class FoldedLog:
             self.start |= {name: RawJson(text[: VALUE_CHARS + 1]) for name, text in members.items()}
             self.input_seq = event.seq
         elif event.kind == K.EXECUTION_RERUN:
-            members = split_members(event.payload)
-            self.rerun = _keep(event, RawJson(f'{{"of":{members["of"]},"fork":{members["fork"]}}}'))
+            rerun: payloads.ExecutionRerun = event.payload.parse()
+            self.rerun = _keep(event, RawJson.of({"of": rerun["of"], "fork": rerun["fork"]}))
         elif event.kind in TERMINAL_KINDS:
             chars = FAILURE_CHARS if event.kind == K.EXECUTION_FAILED else VALUE_CHARS
             self.end = _keep(event, RawJson(event.payload[: chars + 1]))

@@ -8,7 +8,7 @@ from dataclasses import replace
 
 from loom.errors import NotFound
 from loom.ids import ExecutionId, ExecutionRef, Incarnation
-from loom.kernel.model.events import EventKind
+from loom.kernel.model.events import EventKind, read_next
 from loom.kernel.model.heads import Head, Status
 from loom.kernel.store.digests import ended_link_id
 from loom.kernel.text.times import show_second
@@ -117,7 +117,7 @@ async def _list_links(store: EventStore, last: Head, output: Output) -> AsyncIte
         if end is None:
             output.warn(f"the lines end after {name}, whose log lacks the event that names the next run")
             return
-        run = replace(run, incarnation=Incarnation.parse(end.payload.parse()["next"]["incarnation"]))
+        run = replace(run, incarnation=read_next(end).incarnation)
 
 
 ACTS = (

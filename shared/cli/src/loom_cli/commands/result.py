@@ -16,6 +16,7 @@ from loom.errors import Gone, LoomError, Shredded, UnsupportedValue
 from loom.ids import Chain, ExecutionId, Incarnation, Sequence
 from loom.ids import Namespace as NamespaceName
 from loom.kernel import calls as c
+from loom.kernel.model import payloads
 from loom.kernel.model.events import Event
 from loom.kernel.model.heads import Head, Status
 from loom.kernel.model.raw_json import NULL, RawJson
@@ -125,8 +126,8 @@ class WaitResult:
     @property
     def exit(self) -> Exit:
         """The exit code of a command that reports on the execution."""
-        by = self.payload.parse().get("by") if self.head.status == "cancelled" and self.last_event else None
-        return exit_of_status(self.head.display_status, by)
+        end: payloads.ExecutionCancelled | None = self.payload.parse() if self.head.status == "cancelled" else None
+        return exit_of_status(self.head.display_status, end.get("by") if end else None)
 
 
 async def await_end(

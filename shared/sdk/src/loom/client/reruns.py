@@ -15,7 +15,7 @@ from loom.client.values.storage import Values
 from loom.errors import Invalid, Refused
 from loom.ids import ExecutionId, Namespace, lenient_dataclass
 from loom.kernel import calls as c
-from loom.kernel.model.events import Event
+from loom.kernel.model.events import Event, read_start
 from loom.kernel.model.heads import Head, Status
 from loom.kernel.model.parks import Edge
 from loom.kernel.reruns.entries import KEYED
@@ -167,7 +167,7 @@ class Planner:
         if child.parent_incarnation is None:
             return None
         started = [event async for event in read_between(self.store, child.ref, 1, 1)]
-        named = started[0].payload.parse()["parent"]  # a later run of the child lacks it
+        named = read_start(started[0])["parent"]  # a later run of the child lacks it
         parent = await self._read_head(named["execution_id"] if named else child.execution_id.rpartition("~c")[0])
         call = c.ReadChildren(
             namespace=self.namespace, execution_id=parent.execution_id, incarnation=parent.incarnation

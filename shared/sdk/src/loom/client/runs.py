@@ -6,15 +6,14 @@ import asyncio
 from collections.abc import AsyncIterator
 from contextlib import suppress
 from dataclasses import dataclass, replace
-from typing import Any
 
 from loom.client.event_logs import PAGE, PAUSE_CAP_S, PAUSE_S, POLL_WAIT_MS, read_next_run, read_other_run
 from loom.errors import Contended, ExecutionGone, Gone, NotFound
 from loom.ids import Chain, ExecutionId, ExecutionRef, Incarnation, Namespace, Sequence
 from loom.kernel import calls as c
-from loom.kernel.model.events import Event, EventKind
+from loom.kernel.model import payloads
+from loom.kernel.model.events import Event, EventKind, read_next, read_start
 from loom.kernel.model.heads import ENDED, Head, Status
-from loom.kernel.model.raw_json import split_members
 from loom.kernel.store.digests import ended_link_id
 from loom.stores.event_store import EventStore
 
@@ -79,7 +78,7 @@ class Page:
         """The cursor that the next page follows."""
         for event in self.log.events if self._is_whole and not self.is_newest else ():
             if event.kind == EventKind.EXECUTION_CONTINUED:
-                incarnation = Incarnation.parse(event.payload.parse()["next"]["incarnation"])
+                incarnation = read_next(event).incarnation
                 return Cursor(chain=self.cursor.chain, run=self.cursor.run + 1, incarnation=incarnation)
         report = self.log.reports[-1].number if self.log.reports else self.cursor.report
         return replace(self.cursor, seq=self._last_seq, report=report)
@@ -107,7 +106,7 @@ class Runs:
         self._namespace = namespace
         self._id = execution_id
         self._skips = skips
-        self._origin: tuple[Incarnation, dict[str, Any]] | None = None  # the `rerun` in the first event of a run
+        self._origin: tuple[Incarnation, payloads.Origin | None] | None = None
 
     async def await_start(self) -> None:
         """Wait until an execution has the id."""
@@ -170,10 +169,10 @@ class Runs:
         repeated = frozenset(event.seq for event in log.events if origin and _is_repeated(event, origin))
         return Page(cursor=cursor, log=log, is_newest=run_id == self._id, repeated=repeated, skipped=skipped)
 
-    async def _read_origin(self, run_id: ExecutionId, cursor: Cursor) -> dict[str, Any]:
+    async def _read_origin(self, run_id: ExecutionId, cursor: Cursor) -> payloads.Origin | None:
         if self._origin is None or self._origin[0] != cursor.incarnation:
             first = (await self._read_log(run_id, replace(cursor, seq=0), 1)).events[0]
-            self._origin = cursor.incarnation, split_members(first.payload)["rerun"].parse() or {}
+            self._origin = cursor.incarnation, read_start(first).get("rerun")
         return self._origin[1]
 
     async def _locate_rerun(self, cursor: Cursor) -> Cursor | None:
@@ -224,10 +223,11 @@ class Runs:
         return ExecutionRef(namespace=self._namespace, execution_id=self._id, incarnation=cursor.incarnation)
 
 
-def _is_repeated(event: Event, origin: dict[str, Any]) -> bool:
+def _is_repeated(event: Event, origin: payloads.Origin) -> bool:
     """Return whether a rerun has the event from the old run: in its copy of the log, or as an outcome that it kept."""
     if event.seq <= origin["copied"]:
         return event.seq not in origin.get("news", ())
     if event.kind in _MAY_BE_KEPT and '"kept":' in event.payload:
-        return split_members(event.payload)["kept"] != "null"
+        form: payloads.StepCompleted | payloads.ChildStarted | None = event.payload.parse()
+        return isinstance(form, dict) and form.get("kept") is not None
     return event.kind == EventKind.EXECUTION_KEPT

@@ -15,6 +15,7 @@ from loom.client.executions import Execution
 from loom.errors import ExecutionFailed, LoomError, Stale
 from loom.hooks import HOOKS
 from loom.kernel import calls as c
+from loom.kernel.model import payloads
 from loom.kernel.model.events import EventKind, NewEvent
 from loom.kernel.model.heads import Status
 from loom.kernel.text.events import shorten
@@ -180,7 +181,8 @@ def _describe_event(event: NewEvent) -> str:
         EventKind.STEP_RETRIED,
         EventKind.EXECUTION_STEP_DELAYED,
     ):
-        return f"{event.kind} {event.payload.parse()['command']}"
+        form: payloads.OfCommand = event.payload.parse()
+        return f"{event.kind} {form['command']}"
     return event.kind
 
 

@@ -9,10 +9,10 @@ from dataclasses import replace
 from loom.client.following import identify_step
 from loom.client.runs import Cursor, Page
 from loom.client.values.failures import read_failure
-from loom.kernel.model.events import Event, EventKind, kind_of
+from loom.kernel.model.events import Event, EventKind, kind_of, split_payload
 from loom.kernel.model.heads import ENDED
 from loom.kernel.model.pages import size_of_event, size_of_report
-from loom.kernel.model.raw_json import encode, split_members
+from loom.kernel.model.raw_json import encode
 from loom.kernel.model.records import StepReport
 from loom_event_store.clients.updates import messages as m
 
@@ -56,18 +56,22 @@ def _describe_event(event: Event, run: int) -> m.Message | None:
         case EventKind.EXECUTION_CONTINUED:
             return m.ContinuedMessage(run=run)
         case EventKind.EXECUTION_APPROVAL_REQUESTED:
-            asked = split_members(event.payload)
-            return m.ApprovalMessage(run=run, **{name: asked[name] for name in ("key", "show", "schema", "by")})
+            asked = split_payload(event)
+            return m.ApprovalMessage(
+                run=run, key=asked["key"], show=asked["show"], schema=asked["schema"], by=asked["by"]
+            )
         case EventKind.EXECUTION_APPROVAL_CLOSED:
-            closed, names = split_members(event.payload), ("key", "status", "decision", "decided_by")
-            return m.DecisionMessage(run=run, **{name: closed[name] for name in names})
+            end = split_payload(event)
+            return m.DecisionMessage(
+                run=run, key=end["key"], status=end["status"], decision=end["decision"], decided_by=end["decided_by"]
+            )
     is_emitted = kind_of(event.kind) is None and not event.kernel
     return m.EmitMessage(run=run, seq=event.seq, kind=event.kind, payload=event.payload) if is_emitted else None
 
 
 def _describe_step(event: Event, run: int) -> m.StepMessage | None:
     """Return None for the end of a wait, and for an engine's event that has another form than the SDK's."""
-    members = split_members(event.payload)
+    members = split_payload(event)
     command = members["command"].parse()
     if members["type"] != '"step"' or not isinstance(command, str):
         return None

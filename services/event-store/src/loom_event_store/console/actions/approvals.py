@@ -9,6 +9,7 @@ from loom.client.values.plain import escape_look_alikes
 from loom.errors import AlreadyDecided, Invalid
 from loom.ids import ExecutionId, Incarnation, Instant, lenient_dataclass
 from loom.kernel import calls as c
+from loom.kernel.model import payloads
 from loom.kernel.model.approvals import Approval
 from loom.kernel.model.events import EventKind
 from loom.kernel.model.raw_json import NULL, RawJson, encode
@@ -152,7 +153,10 @@ async def _list_alike(form: Form, first: Approval) -> list[Approval]:
 async def _show_closed(form: Form, execution_id: ExecutionId, key: str) -> Node:
     story = await form.ask(c.ReadStory(namespace=form.namespace, execution_id=execution_id, limit=EVENTS_READ))
     for event in reversed(story.events):
-        if event.kind == EventKind.EXECUTION_APPROVAL_CLOSED and (closed := event.payload.parse())["key"] == key:
+        if event.kind != EventKind.EXECUTION_APPROVAL_CLOSED:
+            continue
+        closed: payloads.ApprovalClosed = event.payload.parse()
+        if closed["key"] == key:
             status = _OUTCOMES.get(encode(closed["decision"]), closed["status"])
             by = f"by {closed['decided_by']} " if closed["decided_by"] else ""
             when = span[by, show_time(event.recorded_at, story.why.now)]

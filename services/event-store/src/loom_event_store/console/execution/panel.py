@@ -15,8 +15,8 @@ from loom.kernel.explain.conversations.entries import Call, join_reports, read_c
 from loom.kernel.explain.conversations.totals import format_usage
 from loom.kernel.explain.timeline.fold import format_outcome
 from loom.kernel.explain.timeline.rows import OPEN, Row, format_lasted, format_remarks, format_task
-from loom.kernel.model.conversations import ANSWER, INPUT
-from loom.kernel.model.events import Event
+from loom.kernel.model.conversations import ANSWER
+from loom.kernel.model.events import Event, split_payload
 from loom.kernel.model.events import EventKind as K
 from loom.kernel.model.heads import Head
 from loom.kernel.model.raw_json import RawJson, split_members
@@ -91,7 +91,7 @@ def list_facts(row: Row, reading: Reading) -> dict[str, Node]:
 def _show_input(row: Row, events: Sequence[Event], reading: Reading) -> Node:
     if row.kind != "step" or not events:
         return None
-    head, recorded = reading.head, split_members(events[0].payload).get(INPUT)
+    head, recorded = reading.head, split_payload(events[0]).get("input")
     if row.part == "model":
         return _part("New messages", _show_messages(recorded, head) if recorded else _advise("transcript=True"))
     if row.part == "tool" and not recorded:
@@ -151,7 +151,7 @@ def _show_attempts(row: Row, ends: Sequence[Event], head: Head) -> Node:
 
 
 def _show_attempt(number: int, event: Event, head: Head) -> Element:
-    members = split_members(event.payload)
+    members = split_payload(event)
     ran_ms, failure = members["ran_ms"], members["failure"]
     return li(id=f"attempt-{event.seq}")[
         a(href=f"{address_of(head)}/log/{event.seq}")[f"Attempt {number}"],

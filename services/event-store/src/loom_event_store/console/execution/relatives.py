@@ -10,6 +10,8 @@ from htpy import Element, Node, a, code
 from loom.errors import NotFound
 from loom.ids import ExecutionId, ExecutionRef, Incarnation
 from loom.kernel import calls as c
+from loom.kernel.model import payloads
+from loom.kernel.model.events import read_next
 from loom.kernel.model.heads import Head, Status
 from loom.kernel.model.raw_json import NULL
 from loom.kernel.store.digests import chain_id, ended_link_id
@@ -23,11 +25,12 @@ SEARCHED_MAX = 20  # forks, or earlier runs whose ids begin with the execution's
 async def read_relatives(visit: Visit, reading: Reading) -> dict[str, Node]:
     """Return the links by their names. Those that the execution doesn't have are None."""
     head, log = reading.head, reading.log
-    origin = log.rerun.payload.parse() if log.rerun else {}
+    origin: payloads.ExecutionRerun | None = log.rerun.payload.parse() if log.rerun else None
+    is_fork, original = (origin["fork"], origin["of"]) if origin else (False, None)
     later = await _locate_later(visit, reading)
     return {
         "Parent": await _link_to_parent(visit, reading),
-        "Fork of" if origin.get("fork") else "Rerun of": await _link_to_origin(visit, head, origin.get("of")),
+        "Fork of" if is_fork else "Rerun of": await _link_to_origin(visit, head, original),
         "Schedule": _link_to_schedule(reading),
         "Runs": await _link_to_runs(visit, head, later),
         "Forks": await _link_to_forks(visit, head, later),
@@ -44,7 +47,7 @@ def link_to_trace(trace: str, trace_url: str | None) -> Element:
 
 
 def _link_to_schedule(reading: Reading) -> Node:
-    schedule = reading.log.start.get("schedule", NULL).parse()
+    schedule: payloads.Scheduled | None = reading.log.start.get("schedule", NULL).parse()
     return schedule and a(href=schedule_of(reading.head.namespace, schedule["name"]))[schedule["name"]]
 
 
@@ -72,7 +75,7 @@ async def _locate_later(visit: Visit, reading: Reading) -> Head | None:
     """Return the run that has followed or replaced this one."""
     head, end, following = reading.head, reading.log.end, reading.head.rerun_as or reading.head.successor
     if head.status is Status.CONTINUED and end is not None:
-        following = ExecutionRef.decode(end.payload.parse()["next"]).incarnation
+        following = read_next(end).incarnation
     return None if following is None else await _locate_run(visit, chain_id(head.ref), following)
 
 

@@ -14,6 +14,7 @@ from loom.kernel.audit.examination import EVENTS_MAX, Examined, Reading, examine
 from loom.kernel.audit.log_reader import format_changed
 from loom.kernel.audit.queries import read_subject
 from loom.kernel.audit.rows import AuditedHead, AuditRow, AuditView, Seal, WriteAudit, WriteRepair, summarize
+from loom.kernel.model import payloads
 from loom.kernel.model.events import EventKind
 from loom.kernel.model.heads import Head, Status
 from loom.kernel.model.parks import Edge
@@ -132,7 +133,8 @@ def _reopen_approvals(changes: ChangeBuilder) -> None:
     """Open those that the wrong end has closed. Otherwise neither a decision nor their timeout could end the wait."""
     for event in changes.view.whole_logs((changes.head.row_id,))[changes.head.row_id]:
         if event.kernel and event.kind == EventKind.EXECUTION_APPROVAL_REQUESTED:
-            approval = changes.approval(event.payload.parse()["key"])
+            asked: payloads.ApprovalRequested = event.payload.parse()
+            approval = changes.approval(asked["key"])
             if approval is not None and (approval.head, approval.status) == (changes.head.row_id, "ended"):
                 changes.write_approval(replace(approval, status="open", closed_at=None))
 

@@ -6,6 +6,7 @@ from collections.abc import Iterator, Sequence
 
 from loom.kernel.calls import Reason
 from loom.kernel.explain.text import format_messages
+from loom.kernel.model import payloads
 from loom.kernel.model.approvals import DECISION
 from loom.kernel.model.events import REPLY_KINDS, Event, EventKind
 from loom.kernel.model.heads import Head, Status
@@ -64,9 +65,10 @@ def list_unanswered(events: Sequence[Event]) -> list[str]:
     names: dict[str, str] = {}
     for event in events:
         if event.kind == EventKind.MESSAGE_CONSUMED and REQUEST_MARK in event.payload:
-            form = event.payload.parse()
+            form: payloads.MessageConsumed = event.payload.parse()
             if (form["wait"] or "").endswith(REQUEST_MARK):
                 names[form["message_id"]] = form["name"]
         elif event.kind in REPLY_KINDS and names:
-            names.pop(event.payload.parse()["message_id"], None)
+            reply: payloads.MessageReplied = event.payload.parse()
+            names.pop(reply["message_id"], None)
     return list(names.values())

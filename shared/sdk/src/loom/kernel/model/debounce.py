@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass, replace
 
 from loom.ids import Instant
-from loom.kernel.model.events import Event, EventKind
+from loom.kernel.model.events import Event, EventKind, read_start
 from loom.kernel.model.raw_json import NULL, encode, split_members
 
 MEMBER = "debounce"
@@ -24,8 +24,8 @@ class Window:
 
 def read_window(start: Event) -> Window | None:
     """Return the window as this start has left it. None if it wasn't debounced."""
-    form = split_members(start.payload)[MEMBER].parse()
-    return form and Window(since=form["since"], at=form["at"], until=form["until"])
+    form = read_start(start).get("debounce")
+    return Window(since=form["since"], at=form["at"], until=form["until"]) if form else None
 
 
 def merge_starts(events: Sequence[Event]) -> list[Event]:

@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-import json
 from dataclasses import field
 from enum import StrEnum
-from typing import Any
+from typing import cast
 
-from loom.ids import Instant, Sequence, Token, lenient_dataclass, strict_dataclass
-from loom.kernel.model.raw_json import NULL, RawJson
+from loom.ids import ExecutionRef, Instant, Sequence, Token, lenient_dataclass, strict_dataclass
+from loom.kernel.model import payloads
+from loom.kernel.model.raw_json import NULL, RawJson, split_members
 
 
 @strict_dataclass
@@ -160,11 +160,28 @@ def is_answering(kind: str, kernel: bool) -> bool:
     return known.answering if known else kernel is True
 
 
-def request_in(event: Event) -> dict[str, Any] | None:
-    """Return the cancel request in this event, `{"by", "reason"}`, or None if it has none."""
+def request_in(event: Event) -> payloads.CancelRequested | None:
+    """Return the cancel request in this event, or None if it has none."""
     if event.kind == EventKind.EXECUTION_CANCEL_REQUESTED:
-        return dict(json.loads(event.payload))
+        request: payloads.CancelRequested = event.payload.parse()
+        return request
     if event.kind == EventKind.EXECUTION_STARTED:
-        payload = json.loads(event.payload, parse_int=str) or {}  # str: an integer in the input may have any length
-        return payload.get("cancel") or None
+        return read_start(event).get("cancel") or None
     return None
+
+
+def read_start(first: Event | None) -> payloads.ExecutionStarted:
+    """Return the payload of a log's first event. Without the event or its payload, all members are missing."""
+    form = first and first.payload.parse()
+    return cast("payloads.ExecutionStarted", form if isinstance(form, dict) else {})
+
+
+def read_next(continued: Event) -> ExecutionRef:
+    """Return the run that an EXECUTION_CONTINUED names."""
+    form: payloads.ExecutionContinued = continued.payload.parse()
+    return ExecutionRef.decode(form["next"])
+
+
+def split_payload(event: Event) -> payloads.Texts:
+    """Return the members of a payload as they were written. Missing members are null."""
+    return cast("payloads.Texts", split_members(event.payload))

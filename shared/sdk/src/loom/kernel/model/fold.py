@@ -8,7 +8,14 @@ from dataclasses import replace
 from typing import Any
 
 from loom.ids import Sequence, Token, lenient_dataclass
-from loom.kernel.model.events import Event, EventKind, is_answering, kind_of, request_in
+from loom.kernel.model import payloads
+from loom.kernel.model.events import (
+    Event,
+    EventKind,
+    is_answering,
+    kind_of,
+    request_in,
+)
 from loom.kernel.model.heads import Head, Status
 from loom.kernel.model.parks import Wait, earliest_wake, waits_from
 
@@ -54,7 +61,8 @@ def _apply(before: Execution, event: Event) -> Execution:
     if not is_answering(event.kind, event.kernel):
         return execution
     if event.kind == EventKind.EXECUTION_SUSPENDED:
-        waits = waits_from(json.loads(event.payload)["waits"])
+        park: payloads.ExecutionSuspended = json.loads(event.payload)
+        waits = waits_from(park["waits"])
         return replace(execution, status=Status.PARKED, park_seq=event.seq, waits=waits, unknown_tail=False)
     kind = kind_of(event.kind)
     if kind is None:

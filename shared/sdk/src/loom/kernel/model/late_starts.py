@@ -2,10 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from typing import Any
-
 from loom.ids import Instant
+from loom.kernel.model import payloads
 from loom.kernel.model.heads import Head
 
 REASON = "it got no worker within the limit of its schedule"
@@ -16,6 +14,6 @@ def has_only_started(head: Head) -> bool:
     return head.link == head.last_seq == 1
 
 
-def is_too_late(head: Head, schedule: Mapping[str, Any] | None, now: Instant) -> bool:
+def is_too_late(head: Head, schedule: payloads.Scheduled | None, now: Instant) -> bool:
     """Return whether the execution must not begin any more. `schedule`: that member of its first event."""
     return has_only_started(head) and schedule is not None and now > schedule.get("expires_at", now)

@@ -15,6 +15,7 @@ from typing import Any, NotRequired, Required, TypedDict
 
 from loom import ids
 from loom.ids import Instant
+from loom.kernel.model.raw_json import RawJson
 
 # Parts of several payloads.
 
@@ -64,6 +65,26 @@ class News(TypedDict, total=False):
     limits: Sequence[Any]  # of maps: id, finished items, and the new limit
     maps: list[list[str | int]]  # the running ones: name, finished items, and all items
     cause: list[str] | None  # in the first undo, as in `ExecutionFailed`, because the run may block before its end
+
+
+class Texts(TypedDict):
+    """The members of any payload as text, for readers that must keep their spelling (I4) or can't trust their form."""
+
+    command: RawJson
+    type: RawJson
+    ran_ms: RawJson
+    input: RawJson
+    result: RawJson
+    outcome: RawJson
+    answer: RawJson
+    failure: RawJson
+    key: RawJson
+    show: RawJson
+    schema: RawJson
+    by: RawJson
+    status: RawJson
+    decision: RawJson
+    decided_by: RawJson
 
 
 # Commands.
@@ -206,6 +227,21 @@ class ExecutionPatched(TypedDict):
     name: str
 
 
+class CancelRequested(TypedDict):
+    """EXECUTION_CANCEL_REQUESTED."""
+
+    by: str
+    reason: str | None
+
+
+class ExecutionCancelled(CancelRequested):
+    detail: Any
+
+
+class ExecutionContinued(TypedDict):
+    next: Any  # an `ExecutionRef`
+
+
 class ExecutionFailed(Failure, total=False):
     cause: list[str]  # the ids of the commands and the keys of the children whose errors have ended the workflow
     bug: bool  # in the child of a routed step
@@ -251,7 +287,7 @@ class ApprovalClosed(TypedDict):
     """EXECUTION_APPROVAL_CLOSED."""
 
     key: str
-    status: str
+    status: Any  # that of an `Approval`: decided, timed-out or withdrawn
     decision: Any
     decided_by: str | None
 

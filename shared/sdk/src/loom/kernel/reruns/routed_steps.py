@@ -7,9 +7,10 @@ from collections.abc import Iterable, Sequence
 from loom.errors import IllegalTransition
 from loom.kernel.model import payloads as p
 from loom.kernel.model.events import EventKind as K
+from loom.kernel.model.events import split_payload
 from loom.kernel.model.heads import Head
 from loom.kernel.model.parks import Edge
-from loom.kernel.model.raw_json import RawJson, split_members
+from loom.kernel.model.raw_json import RawJson
 from loom.kernel.model.routed_steps import read_route
 from loom.kernel.reruns.entries import Entry
 
@@ -34,5 +35,5 @@ def list_results(log: Sequence[Entry], edges: Iterable[Edge]) -> dict[str, Resul
     results: dict[str, Result] = {route.command: (edge.outcome, edge.types) for route, edge in completed if route}
     for entry in log:
         if entry.routed and entry.event.kind == K.CHILD_OUTCOME and entry.read(p.ChildOutcome)["status"] == "completed":
-            results[entry.routed] = split_members(entry.event.payload)["outcome"], entry.event.types
+            results[entry.routed] = split_payload(entry.event)["outcome"], entry.event.types
     return results

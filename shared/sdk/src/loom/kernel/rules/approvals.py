@@ -172,8 +172,8 @@ def read_request(changes: ChangeBuilder, event: NewEvent) -> Approval:
     head, now, limits = changes.head, changes.tx.now, changes.tx.limits
     if size_of(event.payload) > limits.meta_bytes:
         raise TooLarge(f"an approval of {size_of(event.payload)} bytes, at most {limits.meta_bytes}: show less")
-    form = _read_members(event)
-    schema, by, timeout_ms, problem = (form.get(name) for name in ("schema", "by", "timeout_ms", "problem"))
+    form: payloads.ApprovalRequested = _read_members(event)
+    schema, by, timeout_ms, problem = form.get("schema"), form.get("by"), form.get("timeout_ms"), form.get("problem")
     if not isinstance(schema, dict | None) or not isinstance(problem, str | None):
         raise Invalid(f"in {event.kind}, `schema` must be an object and `problem` a text")
     if by is not None and not (isinstance(by, list) and len(by) <= APPROVERS_MAX and all(map(_is_name, by))):
@@ -199,7 +199,7 @@ def read_request(changes: ChangeBuilder, event: NewEvent) -> Approval:
 
 def withdraw(changes: ChangeBuilder, event: NewEvent) -> None:
     """Record an owner's APPROVAL_CLOSED. Raises AlreadyDecided if a person was first, whose decision is delivered."""
-    form = _read_members(event)
+    form: payloads.ApprovalClosed = _read_members(event)
     if form.get("status") not in ("timed-out", "withdrawn"):
         raise Invalid(f"in {event.kind}, `status` must be timed-out or withdrawn: only the call `decide` decides")
     approval = changes.approval(form["key"])
@@ -210,7 +210,7 @@ def withdraw(changes: ChangeBuilder, event: NewEvent) -> None:
     _close(changes, replace(approval, status=form["status"]), event.position)
 
 
-def _read_members(event: NewEvent) -> dict[str, Any]:
+def _read_members(event: NewEvent) -> Any:
     form = _parse(event.payload)
     if not isinstance(form, dict) or not _is_name(form.get("key")) or event.types is not None:
         raise Invalid(f"{event.kind} needs an object with a `key` of 1 to 255 characters, and takes no types")

@@ -12,6 +12,7 @@ from contextlib import suppress
 from typing import NamedTuple
 
 from loom.ids import Instant, Sequence
+from loom.kernel.model import payloads
 from loom.kernel.model.budget_waits import demand_of
 from loom.kernel.model.events import AUDIT_KINDS, Event, EventKind
 from loom.kernel.model.heads import GrantRow, Head, Status
@@ -166,14 +167,16 @@ class _Account:
         """Count the time up to the event, and note whether a hold begins with it."""
         self.count_until(event.recorded_at)
         if event.kind == EventKind.EXECUTION_SUSPENDED:
-            waits = waits_from(event.payload.parse()["waits"])
+            park: payloads.ExecutionSuspended = event.payload.parse()
+            waits = waits_from(park["waits"])
             is_held = any(_is_hold(wait) or is_for_children(wait) for wait in waits)
             self._turn_at, self._stops_at = 0, 0 if is_held else earliest_wake(waits) or math.inf
         elif event.kind == EventKind.EXECUTION_RESUMED:
             self._stops_at = 0
         elif event.kind == EventKind.EXECUTION_STEP_DELAYED:
             with suppress(LookupError, TypeError, ValueError, ArithmeticError, RecursionError):  # an owner's payload
-                self._turn_at = max(self._turn_at, int(event.payload.parse()["until"]))
+                delay: payloads.StepDelayed = event.payload.parse()
+                self._turn_at = max(self._turn_at, int(delay["until"]))
 
     def count_until(self, at: Instant) -> None:
         """Count the time since the last event or claim."""

@@ -2,13 +2,12 @@
 
 from __future__ import annotations
 
-import json
 from contextlib import suppress
 from dataclasses import replace
 from functools import partial
 
 from loom.errors import AlreadyExists, IllegalTransition, Invalid, LimitReached, Refused
-from loom.ids import ExecutionId, ExecutionRef, Incarnation, Namespace, Sequence, WorkflowKey
+from loom.ids import ExecutionRef, Incarnation, Sequence, WorkflowKey
 from loom.kernel import calls as c
 from loom.kernel.model import payloads
 from loom.kernel.model.events import Event, EventKind
@@ -89,12 +88,8 @@ def authorize_parent(view: View, call: Adoption, tx: TxContext) -> Head:
 
 
 def _decode_child(payload: RawJson) -> ExecutionRef:
-    child = json.loads(payload)["child"]
-    return ExecutionRef(
-        namespace=Namespace(child["namespace"]),
-        execution_id=ExecutionId(child["execution_id"]),
-        incarnation=Incarnation.parse(child["incarnation"]),
-    )
+    started: payloads.ChildStarted = payload.parse()
+    return ExecutionRef.decode(started["child"])
 
 
 def _return_same_child(view: View, edge: Edge, call: c.StartChild) -> c.ChildStarted:

@@ -2,19 +2,18 @@
 
 from __future__ import annotations
 
-import json
 from dataclasses import replace
-from typing import Any
 
 from loom.errors import IllegalTransition, Invalid
-from loom.ids import ANY, ExecutionId, ExecutionRef, Incarnation, Instant, Namespace, Sequence
+from loom.ids import ANY, Instant, Sequence
 from loom.kernel import calls as c
-from loom.kernel.model.events import Event, EventKind
+from loom.kernel.model import payloads
+from loom.kernel.model.events import Event, EventKind, read_next, read_start
 from loom.kernel.model.gates import replay_of
 from loom.kernel.model.heads import Head, Status
 from loom.kernel.model.legality import check_legal
 from loom.kernel.model.parks import Edge
-from loom.kernel.model.raw_json import encode, split_members
+from loom.kernel.model.raw_json import encode
 from loom.kernel.model.records import NewMeta
 from loom.kernel.rules.cancel_deadlines import carry_deadline
 from loom.kernel.rules.change_builder import ChangeBuilder, merge_changes
@@ -51,7 +50,7 @@ def continue_as_new(view: View, call: c.ContinueAsNew, tx: TxContext) -> Change:
     check_legal(EventKind.EXECUTION_CONTINUED, writer, head)
     following = _next_link(view, call, tx, head)
     ended = ChangeBuilder(view, tx, head).with_idempotency_key(call.batch_id, digest_of(call))
-    close_log(ended, EventKind.EXECUTION_CONTINUED, encode({"next": following.head.ref}))
+    close_log(ended, EventKind.EXECUTION_CONTINUED, encode(payloads.ExecutionContinued(next=following.head.ref)))
     _carry_over(ended, following, call.ignore_outcomes)
     carry_meta(ended, following, call.set_meta)
     ended.update_head(execution_id=ended_link_id(head.ref), successor=None)
@@ -60,12 +59,7 @@ def continue_as_new(view: View, call: c.ContinueAsNew, tx: TxContext) -> Change:
 
 def _repeat_result(ended: Head, event: Event) -> c.Continued:
     """Build the first result again, from the ended link alone. The next one may have been deleted since."""
-    form = json.loads(event.payload)["next"]
-    ref = ExecutionRef(
-        namespace=Namespace(form["namespace"]),
-        execution_id=ExecutionId(form["execution_id"]),
-        incarnation=Incarnation.parse(form["incarnation"]),
-    )
+    ref = read_next(event)
     return c.Continued(execution=ref, chain=ended.chain, link=ended.link + 1, token=event.fence)
 
 
@@ -108,17 +102,17 @@ def _next_link(view: View, call: c.ContinueAsNew, tx: TxContext, head: Head) -> 
     return changes
 
 
-def _read_schedule(view: View, head: Head) -> dict[str, Any] | None:
+def _read_schedule(view: View, head: Head) -> payloads.Scheduled | None:
     """Return the `schedule` of the link's first event. Only a derived id or a fork can have one."""
     first = view.event(head.row_id, Sequence(1)) if "~" in head.execution_id or head.rerun_of else None
-    return None if first is None else split_members(first.payload)["schedule"].parse()
+    return read_start(first).get("schedule")
 
 
 def _read_tags(view: View, head: Head) -> tuple[str, ...]:
     """Return the `tags` of the link's first event. Without tags in the meta, that event needn't be read."""
     meta = view.meta(head.row_id)
     first = view.event(head.row_id, Sequence(1)) if meta and meta.tags else None
-    return () if first is None else tuple(split_members(first.payload)["tags"].parse() or ())
+    return tuple(read_start(first).get("tags") or ())
 
 
 def _version_of_next_link(view: View, call: c.ContinueAsNew, head: Head, now: Instant) -> str:

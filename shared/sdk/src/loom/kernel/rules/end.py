@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from typing import Any
 
 from loom.errors import (
     ExecutionPinned,
@@ -16,6 +15,7 @@ from loom.errors import (
 )
 from loom.ids import ANY, Instant, Sequence
 from loom.kernel import calls as c
+from loom.kernel.model import payloads
 from loom.kernel.model.events import EventKind, request_in
 from loom.kernel.model.gates import REPLAY_7
 from loom.kernel.model.heads import EDGE_STATUS, LIVE, Head, Status
@@ -130,7 +130,7 @@ def _close(changes: ChangeBuilder, status: Status, payload: RawJson) -> None:
 
 def cancelled_payload(by: str, reason: str | None, detail: RawJson = NULL) -> RawJson:
     """Encode the payload of an EXECUTION_CANCELLED. `by` is request, deadline, terminate or parent."""
-    return encode({"by": by, "reason": reason, "detail": detail})
+    return encode(payloads.ExecutionCancelled(by=by, reason=reason, detail=detail))
 
 
 def cancel(view: View, call: c.Cancel, tx: TxContext) -> Change:
@@ -243,7 +243,7 @@ def _shorten_deadline(view: View, head: Head, call: c.Cancel, tx: TxContext) -> 
     return changes
 
 
-def read_cancel_request(view: View, head: Head) -> dict[str, Any]:
+def read_cancel_request(view: View, head: Head) -> payloads.CancelRequested:
     """Return the cancel request that is open on this head: `{"by", "reason"}`."""
     assert head.cancel_seq is not None, "the head has no cancel request"
     event = view.event(head.row_id, head.cancel_seq)

@@ -7,9 +7,9 @@ from typing import Any
 
 from loom.errors import KeyReused
 from loom.ids import ANY, Credential, SeenIncarnation
-from loom.kernel.model.events import Event
+from loom.kernel.model.events import Event, split_payload
 from loom.kernel.model.heads import Head
-from loom.kernel.model.raw_json import RawJson, split_members
+from loom.kernel.model.raw_json import RawJson
 from loom.kernel.store.digests import digest_of
 from loom.kernel.store.view import View
 
@@ -60,4 +60,4 @@ def first_event(
 
 def read_input(started: Event) -> RawJson:
     """Return the input in the first event of a log, as its caller has spelled it."""
-    return split_members(started.payload)["input"]
+    return split_payload(started)["input"]

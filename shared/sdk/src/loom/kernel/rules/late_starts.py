@@ -3,9 +3,8 @@
 from __future__ import annotations
 
 from loom.ids import Sequence
-from loom.kernel.model.events import EventKind
+from loom.kernel.model.events import EventKind, read_start
 from loom.kernel.model.late_starts import REASON, is_too_late
-from loom.kernel.model.raw_json import split_members
 from loom.kernel.rules.change_builder import ChangeBuilder
 from loom.kernel.rules.end import cancelled_payload, end
 
@@ -13,7 +12,7 @@ from loom.kernel.rules.end import cancelled_payload, end
 def drop_if_late(changes: ChangeBuilder) -> bool:
     """End the execution as cancelled if it must not begin any more, and return whether it has ended."""
     first = changes.view.event(changes.head.row_id, Sequence(1))
-    schedule = None if first is None else split_members(first.payload)["schedule"].parse()
+    schedule = read_start(first).get("schedule")
     if not is_too_late(changes.head, schedule, changes.tx.now):
         return False
     end(changes, EventKind.EXECUTION_CANCELLED, cancelled_payload("deadline", REASON))

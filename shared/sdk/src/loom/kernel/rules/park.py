@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import json
 from dataclasses import replace
 from typing import Unpack
 
@@ -85,7 +84,8 @@ def _repeat_result(view: View, head: Head, event: Event) -> c.Parked:
 
 def is_own_answer(answer: Event) -> bool:
     """Return whether the park was answered in its own transaction."""
-    return bool(json.loads(answer.payload)["by"] == "park")
+    resumed: payloads.ExecutionResumed = answer.payload.parse()
+    return resumed["by"] == "park"
 
 
 def _check_waits(waits: tuple[Wait, ...]) -> None:

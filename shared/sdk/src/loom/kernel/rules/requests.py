@@ -56,7 +56,8 @@ def is_received_by(view: View, head: Head, message: InboxMessage) -> bool:
     event = None if message.consumed_at_seq is None else view.event(head.row_id, message.consumed_at_seq)
     if event is None or event.kind != EventKind.MESSAGE_CONSUMED:
         return False
-    return bool(event.payload.parse()["message_id"] == message.message_id)
+    consumed: payloads.MessageConsumed = event.payload.parse()
+    return consumed["message_id"] == message.message_id
 
 
 def read_reply(view: View, call: c.ReadReply, limits: Limits) -> c.Reply:

@@ -12,6 +12,7 @@ from typing import Any
 from loom.errors import FleetBehind
 from loom.ids import ExecutionId, Instant, Sequence
 from loom.kernel import calls as c
+from loom.kernel.model.events import read_start
 from loom.kernel.model.heads import Head, Status
 from loom.kernel.model.raw_json import RawJson, encode, split_members
 from loom.kernel.rules.change_builder import ChangeBuilder
@@ -86,7 +87,7 @@ def _rename(changes: ChangeBuilder, execution_id: ExecutionId) -> None:
 def _admit(ended: ChangeBuilder, waiting: Head) -> ChangeBuilder:
     """Let workers claim a replacement. Its delay counts from its start, like that of any execution."""
     first, now = ended.view.event(waiting.row_id, Sequence(1)), ended.tx.now
-    follows = None if first is None else split_members(first.payload)["follows"].parse()
+    follows = read_start(first).get("follows")
     delay_ms = (follows or {}).get("delay_ms") or 0
     left_ms = min(delay_ms, waiting.created_at + delay_ms - now)
     changes = ChangeBuilder(ended.view, ended.tx, waiting)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from loom.errors import IllegalTransition, Invalid, LeaseHeld, UnchangedMismatch
 from loom.kernel import calls as c
-from loom.kernel.model import routed_steps
+from loom.kernel.model import payloads, routed_steps
 from loom.kernel.model.events import EventKind, NewEvent
 from loom.kernel.model.gates import REPLAY_7
 from loom.kernel.model.heads import Head, Status
@@ -55,7 +55,7 @@ def _check_movable(head: Head, call: c.Migrate, tx: TxContext) -> None:
 
 def record_patch(changes: ChangeBuilder, event: NewEvent) -> None:
     """Add an EXECUTION_PATCHED. Raises Invalid if it has no name, because every replay reads that."""
-    form = event.payload.parse()
+    form: payloads.ExecutionPatched | None = event.payload.parse()
     if not isinstance(form, dict) or not isinstance(form.get("name"), str):
         raise Invalid(f'{event.kind} needs a payload with a name, such as {{"name": "fraud-check"}}')
     if form["name"] == routed_steps.PATCH and REPLAY_7 in changes.tx.features:

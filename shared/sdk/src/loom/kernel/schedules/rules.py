@@ -17,6 +17,7 @@ from loom.errors import (
 )
 from loom.ids import ANY, ExecutionId, Incarnation, Instant, Sequence
 from loom.kernel import calls as c
+from loom.kernel.model import payloads
 from loom.kernel.model.gates import FLOW_CONTROL, REPLAY_7, SCHEDULES, replay_of
 from loom.kernel.model.heads import LIVE, Head
 from loom.kernel.model.hints import Envelope, ExecutionParked
@@ -610,10 +611,10 @@ def _check_start_within(schedule: c.ScheduleState, tx: TxContext) -> None:
         raise Invalid("start_within must be at least a second, or it would drop every time: raise it, or leave it out")
 
 
-def _describe_time(schedule: c.ScheduleState, time: Instant, head: Head) -> dict[str, Any]:
+def _describe_time(schedule: c.ScheduleState, time: Instant, head: Head) -> payloads.Scheduled:
     """Record the rules of the zone, because an update of tzdata must not change what a replay computes."""
     calendar, zone = read_calendar(schedule.timing), schedule.timing.zone
-    members: dict[str, Any] = {"name": schedule.name, "time": time, "offset_s": calendar.offset_at(time)}
+    members: payloads.Scheduled = {"name": schedule.name, "time": time, "offset_s": calendar.offset_at(time)}
     if zone is not None and calendar.can_move and rules_of(head.replay_rules).records_zones:
         members |= {"zone": zone, "rules": encode_rules(zone)}
     return members

@@ -61,7 +61,7 @@ def list_running_steps(events: Iterable[Event], before: Iterable[str] = ()) -> t
         step = _step_of(event)
         if step is None:
             continue
-        if event.kind == K.STEP_STARTED and event.payload.parse().get("type") == "step":
+        if event.kind == K.STEP_STARTED and _read_command(event).get("type") == "step":
             running[step] = None
         elif event.kind in (K.STEP_COMPLETED, K.STEP_FAILED):
             running.pop(step, None)
@@ -72,15 +72,22 @@ def _step_of(event: Event) -> str | None:
     if event.kind not in (K.STEP_STARTED, K.STEP_RETRIED, K.STEP_COMPLETED, K.STEP_FAILED, _DELAYED):
         return None
     try:
-        return str(event.payload.parse()["command"])
+        return str(_read_command(event)["command"])
     except (KeyError, TypeError, ValueError, RecursionError):
         return None
 
 
+def _read_command(event: Event) -> payloads.OfCommand:
+    form: payloads.OfCommand = event.payload.parse()
+    return form
+
+
 def _route_of(event: Event) -> Route | None:
-    is_of_child = event.kernel and event.kind == K.CHILD_STARTED
+    if not event.kernel or event.kind != K.CHILD_STARTED:
+        return None
     try:
-        return read_route(event.payload.parse()["key"]) if is_of_child else None
+        started: payloads.ChildStarted = event.payload.parse()
+        return read_route(started["key"])
     except (KeyError, TypeError, ValueError, RecursionError):
         return None
 
@@ -168,7 +175,7 @@ def _format_outcome(form: payloads.ChildOutcome) -> str:
     return f"{form['key']} {form['status']}: {format_value(form['outcome'])}"
 
 
-def _format_cancelled(form: Mapping[str, Any]) -> str:
+def _format_cancelled(form: payloads.ExecutionCancelled) -> str:
     detail = form.get("detail")
     return _by(form) + (f", {format_value(detail)}" if detail is not None else "")
 
@@ -206,7 +213,7 @@ def _format_step_delayed(form: payloads.StepDelayed) -> str:
     return f"{form['command']} waits for the rate {form['rate']}, until {show_instant(form['until'])}"
 
 
-def _by(form: Mapping[str, Any]) -> str:
+def _by(form: payloads.CancelRequested) -> str:
     return f"by {form['by']}" + (f": {form['reason']}" if form.get("reason") else "")
 
 

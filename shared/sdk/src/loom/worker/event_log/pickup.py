@@ -7,6 +7,7 @@ import json
 
 from loom import metrics
 from loom.kernel import calls as c
+from loom.kernel.model import payloads
 from loom.kernel.model.events import Event, EventKind
 
 _TRIGGERS = frozenset({EventKind.EXECUTION_STARTED, EventKind.EXECUTION_RESUMED, EventKind.EXECUTION_RERUN})
@@ -38,4 +39,5 @@ class Pickup:
         metrics.CLAIMS.add(rule="runnable")
         if event.kind == EventKind.EXECUTION_RESUMED:
             waited_s = (self._claimed_at - event.recorded_at) / 1000 + asyncio.get_running_loop().time() - self._since
-            metrics.RESUME_LATENCY.record(max(0.0, waited_s), cause=json.loads(event.payload)["by"])
+            resumed: payloads.ExecutionResumed = json.loads(event.payload)
+            metrics.RESUME_LATENCY.record(max(0.0, waited_s), cause=resumed["by"])

@@ -10,6 +10,7 @@ from dataclasses import dataclass
 from typing import NamedTuple
 
 from loom.ids import Instant
+from loom.kernel.model import payloads
 from loom.kernel.model.events import Event, EventKind
 from loom.tracing import EventCount, trace_of
 
@@ -114,7 +115,10 @@ class TraceLog:
 
 def _count_before(event: Event) -> EventCount:
     """Return the count of a trace before `event`, its first in this log. STARTED has that of the starting execution."""
-    trace = event.payload.parse().get("trace") if event.kind == EventKind.EXECUTION_STARTED else None
+    start: payloads.ExecutionStarted | None = (
+        event.payload.parse() if event.kind == EventKind.EXECUTION_STARTED else None
+    )
+    trace = None if start is None else start.get("trace")
     return (
         EventCount(event.recorded_at)
         if trace is None

@@ -11,11 +11,12 @@ from loom.client.values.storage import INLINE_BYTES
 from loom.errors import Contended, Invalid, OwnershipLost, Refused, StepFailed
 from loom.ids import ExecutionId, Instant
 from loom.kernel import calls as c
+from loom.kernel.model import payloads
 from loom.kernel.model import payloads as p
-from loom.kernel.model.events import Event, EventKind, NewEvent
+from loom.kernel.model.events import Event, EventKind, NewEvent, split_payload
 from loom.kernel.model.gates import REPLAY_7
 from loom.kernel.model.heads import Head
-from loom.kernel.model.raw_json import encode, split_members
+from loom.kernel.model.raw_json import encode
 from loom.kernel.model.replay_rules import ReplayFor
 from loom.kernel.model.routed_steps import PATCH, WORKFLOW_PREFIX, Route
 from loom.worker.commands.commands import Command, RunStep
@@ -177,12 +178,12 @@ class Router:
     async def record_end(self, step: RoutedStep) -> bool:
         """Record the end of a step whose child has ended. Return False if the step must begin again instead."""
         assert step.outcome is not None
-        command, members = step.command, split_members(step.outcome.payload)
-        status, now = members["status"].parse(), self._now()
+        ended: payloads.ChildOutcome = step.outcome.payload.parse()
+        command, status, now = step.command, ended["status"], self._now()
         if status == "completed":
             event = event_factory.step_completed(command, now, await self._store_result(step.outcome))
         else:
-            form = members["outcome"].parse()
+            form = ended["outcome"]
             is_bug = status == "failed" and isinstance(form, dict) and bool(form.get("bug"))
             if step.is_wanted and (step.has_seen_block if is_bug else status != "failed" and _has_moved(step)):
                 self._steps.close(command)
@@ -195,7 +196,7 @@ class Router:
     async def _store_result(self, outcome: Event) -> Packed:
         """Return what stands for the child's result in an event. A large one keeps its place, instead of a copy."""
         if len(outcome.payload) + len(outcome.types or "") <= INLINE_BYTES // 2:
-            return await self._log.values.write_packed(Packed(split_members(outcome.payload)["outcome"], outcome.types))
+            return await self._log.values.write_packed(Packed(split_payload(outcome)["outcome"], outcome.types))
         own = self._own
         call = c.ReadEvents(
             namespace=own.namespace,
@@ -205,7 +206,7 @@ class Router:
             limit=1,
         )
         (stored,) = (await self._log.ask(call)).events
-        return Packed(split_members(stored.payload)["outcome"], stored.types)
+        return Packed(split_payload(stored)["outcome"], stored.types)
 
 
 def _has_moved(step: RoutedStep) -> bool:
@@ -224,11 +225,11 @@ def _describe_failure(status: str, form: object) -> p.Failure:
 
 def pass_on_end(end: Event, terminal: NewEvent | BaseException) -> NewEvent | BaseException:
     """Return the last event of a step's child, whose step has this end. Only a cancelled one keeps `terminal`."""
-    members = split_members(end.payload)
     if end.kind == EventKind.STEP_COMPLETED:
-        return NewEvent(kind=EventKind.EXECUTION_COMPLETED, payload=members["result"], types=end.types)
-    failure = members["failure"].parse()
+        return NewEvent(kind=EventKind.EXECUTION_COMPLETED, payload=split_payload(end)["result"], types=end.types)
+    failed: payloads.StepFailed = end.payload.parse()
+    failure = failed["failure"]
     if failure["type"] == "Cancelled" and getattr(terminal, "kind", None) == EventKind.EXECUTION_CANCELLED:
         return terminal
-    bug = {"bug": True} if members["bug"].parse() else {}
-    return NewEvent(kind=EventKind.EXECUTION_FAILED, payload=encode(failure | bug))
+    bug = {"bug": True} if failed.get("bug") else {}
+    return NewEvent(kind=EventKind.EXECUTION_FAILED, payload=encode({**failure, **bug}))
