@@ -43,7 +43,26 @@ class Under(TypedDict):
     key: NotRequired[str]
 
 
-class OfCall(OfCommand, total=False):
+class DebtChange(TypedDict, total=False):
+    """The change of a debt from one `DebtState` to another. Later changes leave out the members that stay the same."""
+
+    step: Required[str]  # the command's id, or its idempotency key until a rerun gets to the command
+    was: Required[str | None]
+    state: Required[str]
+    name: str  # of the step
+    undo: str  # the name of its undo
+    key: str  # its idempotency key; a STEP_STARTED can't have one that its own sequence is a part of
+    error: str  # of a doubt: the type of the last attempt's error
+    reason: str  # why it is stranded, abandoned or dismissed
+
+
+class DebtsChanged(TypedDict, total=False):
+    """EXECUTION_DEBTS_CHANGED, and a part of the other events that change debts."""
+
+    debts: Sequence[DebtChange]
+
+
+class OfCall(OfCommand, DebtsChanged, total=False):
     """A command's first event, by which a replay compares the call."""
 
     digest: str  # of the arguments
@@ -56,7 +75,7 @@ class OfAttempt(TypedDict, total=False):
 
     usage: Any  # a list of `Usage`
     ran_ms: int  # before that, the step has waited for a worker or a place
-    in_doubt: bool  # in a STEP_RETRIED: the step's transaction may have committed, or still may
+    in_doubt: bool  # a step with an undo may have had its effect; in a STEP_RETRIED, its transaction may commit
 
 
 class News(TypedDict, total=False):
@@ -94,6 +113,7 @@ class StepStarted(OfCall, News, total=False):
     label: str
     key: str  # the idempotency key, if it is from before a rerun or of an undo
     undoes: str  # in an undo: the id of its step
+    saga: str  # in an undo that runs while the workflow goes on: the id of the command that ends its block
     kept: str  # the id of the item that a rerun takes from its shelf
     child_key: str  # of a child that has a label
     input_digest: str  # of an agent's tool call or conversation; reruns compare it, but no replay
@@ -139,6 +159,15 @@ class CancelHeard(TypedDict):
     request: ids.Sequence
     at: Instant
     idle: NotRequired[bool]  # no attempt can be under way
+    cut: NotRequired[bool]  # the deadline has passed, so the workflow function stops here, and its undos follow
+
+
+class ExecutionUnwinding(TypedDict, total=False):
+    """The beginning of a wait that precedes the undos of a `saga` block, or without one those of the run."""
+
+    saga: str
+    children: list[str]  # the keys of the children that are cancelled, and must end first
+    until: Instant  # the steps in doubt are repeated until then
 
 
 # The life of an execution.
@@ -162,6 +191,7 @@ class Origin(TypedDict):
     run: int
     copied: int  # how many events
     news: Sequence[int]  # those among them that a reader of the old log still needs
+    undo: NotRequired[bool]  # as in this run's own `ExecutionRerun`
 
 
 class ExecutionStarted(TypedDict, total=False):
@@ -220,6 +250,7 @@ class ExecutionRerun(Answers):
     keys: dict[str, Any]  # by command: the digest of its arguments, and its old idempotency key or None
     wakes: dict[str, Instant]  # the deadlines of open sleeps
     new_keys: NotRequired[bool]
+    undo: NotRequired[bool]  # the workflow function stops here, and only the owed undos run
     outdated: NotRequired[list[str]]  # the keys of approvals that the workflow must ask again under a new key
 
 

@@ -75,6 +75,12 @@ class ReplayRules:
     blocks_begun_maps: bool = _since(7)
     """A map without room in the log also blocks after its first item. Older maps go on, as they did before."""
 
+    keeps_debts: bool = _since(8)
+    """The log has what the run owes (`debts.py`), so that no deadline, deploy or operator drops an undo unnoticed."""
+
+    ends_in_order: bool = _since(8)
+    """A run waits for the work that it hasn't given up, and ends its children before its undos or its replacement."""
+
 
 @cache
 def rules_of(number: int) -> ReplayRules:

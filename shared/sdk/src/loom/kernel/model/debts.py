@@ -1,0 +1,97 @@
+"""Debts: what an execution owes the outside world. A step with an undo ends as final, undone, or listed.
+
+```
+begun ──▶ owed ──▶ undone, final
+  │         └────▶ stranded, unreceived ─┐
+  ├──────────────▶ doubt ────────────────┼──▶ dismissed
+  └─▶ void         abandoned ────────────┘
+```
+
+An event lists the changes of debts in `debts`, the first member of its payload. Each change also has the state before
+it, so the store can count debts without reading the log.
+"""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Iterable, Sequence
+from enum import StrEnum
+
+from loom.kernel.model.events import Event, EventKind, NewEvent
+from loom.kernel.model.payloads import DebtChange
+from loom.kernel.model.raw_json import RawJson, encode
+
+PREFIX = '{"debts":'
+CHANGES_MAX = 200  # in one event
+KINDS = (EventKind.STEP_STARTED, EventKind.STEP_COMPLETED, EventKind.STEP_FAILED, EventKind.EXECUTION_DEBTS_CHANGED)
+
+
+class DebtState(StrEnum):
+    """The state of one step's debt."""
+
+    BEGUN = "begun"  # the step has no end yet; in a run that has ended, this is a doubt
+    OWED = "owed"  # the step has its result, so a failure or a cancel must undo it
+
+    STRANDED = "stranded"  # the undo is due, but the code can't rebuild it
+    DOUBT = "doubt"  # an attempt has begun, no result came, and Loom asks no more
+    UNRECEIVED = "unreceived"  # the workflow has succeeded without the step, which has completed anyway
+    ABANDONED = "abandoned"  # Loom has gone on without the end of a step that has no undo
+
+    VOID = "void"  # the step has had no effect
+    FINAL = "final"
+    UNDONE = "undone"
+    DISMISSED = "dismissed"  # an operator has settled the matter by hand
+    MOVED = "moved"  # a rerun owns the debt, or a step of this run that has the same key
+
+
+RUNNING = frozenset({DebtState.BEGUN, DebtState.OWED})
+"""While the execution is live, only its worker changes these debts."""
+
+LISTED = frozenset({DebtState.STRANDED, DebtState.DOUBT, DebtState.UNRECEIVED, DebtState.ABANDONED})
+"""These debts need an operator. No worker changes them."""
+
+Book = dict[str, DebtChange]
+"""The debts of one log by step, oldest first. Each has the latest value of every member of its changes."""
+
+
+def fold_debts(events: Iterable[Event], book: Book | None = None) -> Book:
+    """Return the debts after these events. The success of a run makes its owed steps final."""
+    book = {} if book is None else book
+    for event in events:
+        enter_changes(book, read_changes(event))
+        if event.kind in (EventKind.EXECUTION_COMPLETED, EventKind.EXECUTION_CONTINUED):
+            owed = [step for step, debt in book.items() if debt["state"] == DebtState.OWED]
+            enter_changes(book, [make_change(book, step, DebtState.FINAL) for step in owed])
+    return book
+
+
+def enter_changes(book: Book, changes: Iterable[DebtChange]) -> None:
+    """Update the book."""
+    for change in changes:
+        book[change["step"]] = book.get(change["step"], change) | change
+
+
+def make_change(book: Book, step: str, state: DebtState) -> DebtChange:
+    """Return the change that gives a debt this state. The book stays as it is."""
+    return DebtChange(step=step, was=book[step]["state"] if step in book else None, state=state.value)
+
+
+def read_changes(event: Event | NewEvent) -> list[DebtChange]:
+    """Return the event's changes, without parsing the rest. Leave out what another engine means by `debts`."""
+    if not event.payload.startswith(PREFIX) or event.kind not in KINDS:
+        return []
+    try:
+        changes, _ = json.JSONDecoder().raw_decode(event.payload, len(PREFIX))
+    except (ValueError, RecursionError):
+        return []
+    return list(filter(_is_change, changes)) if isinstance(changes, list) else []
+
+
+def add_changes(payload: RawJson, changes: Sequence[DebtChange]) -> RawJson:
+    """Return the payload with these changes as its first member. It may be large, so it isn't parsed."""
+    return RawJson(f"{PREFIX}{encode(changes)},{payload[1:]}") if changes else payload
+
+
+def _is_change(form: object) -> bool:
+    has_texts = isinstance(form, dict) and all(isinstance(value, str | None) for value in form.values())
+    return isinstance(form, dict) and has_texts and "was" in form and bool(form.get("step") and form.get("state"))
