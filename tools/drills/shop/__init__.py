@@ -5,7 +5,8 @@ laws read the ledger of the outside services and what Loom shows to users, and n
 
 | file | has |
 |---|---|
-| `stories.py`, `drawing.py` | Stories as data, the rule for a correct program, and the story of a seed |
+| `stories.py` | Stories as data, and the rule for a correct program |
+| `themes.py`, `drawing.py` | The choices that belong together, and the story of a seed |
 | `programs.py` | The shop's workflows and steps |
 | `outside.py`, `ledger.py` | The services that the steps call, and the record of what these have done |
 | `world.py`, `threads.py` | Loom's store and workers, and real threads on virtual time |

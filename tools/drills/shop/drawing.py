@@ -1,4 +1,4 @@
-"""The story of a seed. One step is its *focus*: it is written in some form, has trouble, and is interrupted.
+"""The story of a seed. Seeds take the themes in turn.
 
 A few further traits and mishaps are drawn freely. More of them would let a common fault hide the rare ones.
 """
@@ -10,26 +10,14 @@ from random import Random
 from typing import Any
 
 from tools.drills.shop import stories as s
+from tools.drills.shop.themes import FORMS, INTERRUPTIONS, STEPS, THEMES, TROUBLES, Theme
 
-FOCUSES = {"charge": 5, "ship": 8, "refund": 4, "recall": 1, "mail": 2, "notice": 3, "check": 1}
 CLEANUPS = ("refund", "recall", "notice")
-WAITS = ("task", "shielded", "early", "beside", "grouped", "limited", "raced")
-FORMS = {
-    "charge": (*WAITS, "dropped", "child", "child"),
-    "ship": (*WAITS, *("unawaited", "child", "children", "batch") * 2),
-    "mail": ("task", "shielded", "limited", "unawaited", "optional"),
-    "notice": ("shielded", "unawaited", "optional"),
-    "refund": ("shielded",),
-    "recall": ("shielded",),
-}
-SHARES = {"patient": 0.4, "split": 0.25, "hand": 0.15, "child": 0.15}  # of programs with a trait, by default a tenth
-TROUBLES = {s.Slow: 4, s.Down: 4, s.Lose: 3, s.Reject: 1}
-INTERRUPTIONS = {s.Cancel: 14, s.Order: 4, s.Crash: 3, s.Deploy: 4, s.Away: 2, s.Terminate: 1}
 
 
 def draw_story(seed: int) -> s.Story:
     """Return the first story of this seed whose program is correct."""
-    drawing = _Drawing(Random(seed))
+    drawing = _Drawing(Random(seed), list(THEMES.values())[seed % len(THEMES)])
     while not s.is_correct(story := drawing.draw_story()):
         pass
     return story
@@ -38,16 +26,18 @@ def draw_story(seed: int) -> s.Story:
 class _Drawing:
     """Keeps its focus for all drafts, so that forms with many rules are as common as the others."""
 
-    def __init__(self, rng: Random) -> None:
+    def __init__(self, rng: Random, theme: Theme) -> None:
         self._rng = rng
-        self._focus = self._choose(FOCUSES)
-        self._traits = self._draw_form(self._focus, share=0.65)
-        if self._focus in CLEANUPS and rng.random() < 0.5:
+        self._theme = theme
+        focus = rng.choice(theme.focuses)
+        self._step = focus.split()[0]
+        self._traits = {focus} - {self._step}
+        if theme.is_by_hand or focus in ("refund shielded", "recall shielded"):
             self._traits.add("order hand")
-        elif self._focus == "notice":
+        elif self._step == "notice":
             self._traits.add(rng.choice(("order except", "order finally")))
-        self._items = self._choose({1: 160, 2: 110, 3: 90, 12: 32, 60: 7, 1000: 1})
-        self._how = rng.choice(("", "", "again", "again", "replace", "debounce"))
+        self._items = rng.choice(theme.items)
+        self._how = rng.choice(theme.hows)
 
     def draw_story(self) -> s.Story:
         rng = self._rng
@@ -55,49 +45,48 @@ class _Drawing:
             events=tuple(self._draw_events()),
             traits=tuple(sorted(self._draw_traits())),
             workers=rng.choice((1, 1, 2)),
-            places=rng.choice((10, 10, 2, 1)),
+            places=rng.choice(self._theme.places),
             limit=rng.choice(("", "", "", "", "running", "open")),
-            reruns=rng.random() < 0.5,
-            remedy=rng.choice(("resume", "resume", "resume", "cancel", "fail")),
+            reruns=self._theme.is_lasting or rng.random() < 0.5,
+            remedy=rng.choice(("resume", "resume", "cancel", "fail")),
         )
 
     def _draw_traits(self) -> set[str]:
-        rng, other = self._rng, self._choose(FOCUSES)
-        traits = {f"order {trait}" for trait in s.ORDER_TRAITS if rng.random() < SHARES.get(trait, 0.1)}
-        traits |= {f"{step} thread" for step in (self._focus, other) if rng.random() < 0.3}
-        traits |= {f"{step} {rng.choice(list(s.STEP_TRAITS))}" for step in (self._focus, other) if rng.random() < 0.3}
-        return self._traits | traits | self._draw_form(other, share=0.3)
-
-    def _draw_form(self, step: str, share: float) -> set[str]:
-        return {f"{step} {self._rng.choice(FORMS[step])}"} if step in FORMS and self._rng.random() < share else set()
+        rng = self._rng
+        shares = {f"order {trait}": 0.1 for trait in s.ORDER_TRAITS} | {rng.choice(FORMS): 0.3}
+        for step in (self._step, rng.choice(STEPS)):
+            shares |= {f"{step} thread": 0.2, f"{step} {rng.choice(list(s.STEP_TRAITS))}": 0.3}
+        shares |= {trait.format(self._step): 0.5 for trait in self._theme.traits}
+        return self._traits | {trait for trait, share in shares.items() if rng.random() < share}
 
     def _draw_events(self) -> list[s.Event]:
-        rng, focus = self._rng, self._focus
+        rng, step = self._rng, self._step
         events: list[s.Event] = [s.Order(self._items, rng.choice((0,) * 12 + (60, 600)), self._how)]
-        if focus in CLEANUPS:  # which only runs after a failure or a cancel
-            events.append(self._draw(rng.choice((s.Reject, s.Cancel)), rng.choice(("ship", "mail"))))
-        events.append(self._draw(self._choose(TROUBLES), focus))
-        if focus == "mail" and rng.random() < 0.4:  # the trouble meets a second confirmation
+        if step in CLEANUPS:  # which only runs after a failure or a cancel
+            events.append(self._draw(rng.choice((s.Reject, s.Cancel, s.Cancel)), rng.choice(("ship", "mail"))))
+        events.append(self._draw(rng.choice(self._theme.troubles), step))
+        if step == "mail" and self._theme.is_lasting:  # the trouble meets a second confirmation
             events[-1:] = replace(events[-1], when="rest"), s.Resend(when="rest", after=5)
-        events += [self._draw(self._choose(INTERRUPTIONS), focus) for _ in range(rng.choice((0, 1, 1, 1, 1, 2)))]
-        for _ in range(rng.choice((0, 0, 1, 1, 2))):
-            events.append(self._draw(self._choose(TROUBLES | INTERRUPTIONS), self._choose(FOCUSES)))
-        if self._how and rng.random() < 0.5:
-            events.append(s.Order(how=self._how, after=rng.choice((5, 60, 250))))
+        for kind in filter(None, map(rng.choice, self._theme.interruptions)):
+            events.append(self._draw(kind, "check" if kind is s.Reject else step))
+        for _ in range(rng.choice((0, 0, 0, 1, 1, 2))):
+            events.append(self._draw(rng.choice(TROUBLES + INTERRUPTIONS), rng.choice(STEPS)))
+        if self._how and rng.random() < 0.6:
+            events.append(s.Order(how=self._how, after=rng.choice((5, 60, 250, 250))))
         return events
 
     def _draw(self, kind: type[s.Event], step: str) -> s.Event:
         """Return an event of this kind that affects the step, or happens during it."""
-        rng = self._rng
-        nth = rng.randint(1, self._items) if step in ("ship", "mail") and rng.random() < 0.5 else 1
-        during: dict[str, Any] = {"when": step, "nth": nth, "after": rng.choice((0, 0, 0, 0, 1, 1, 5, 20, 200))}
+        rng, is_lasting = self._rng, self._theme.is_lasting
+        nth = rng.randint(1, self._items) if step == "ship" else 1
+        during: dict[str, Any] = {"when": step, "nth": nth, "after": rng.choice((0,) * 8 + (1, 1, 5, 20, 200))}
         match kind:
             case s.Slow:
-                return s.Slow(step, rng.choice((10, 10, 25, 45, 100, 400)), arrival=rng.random() < 0.6)
+                return s.Slow(step, rng.choice((100, 400) if is_lasting else (10, 25, 45, 100)), rng.random() < 0.7)
             case s.Down:
-                return s.Down(step, rng.choice((1, 20, 200, 1200, 1200)), when=step, nth=nth)
+                return s.Down(step, 1200 if is_lasting else rng.choice((1, 20, 200, 1200, 1200)), when=step, nth=nth)
             case s.Lose:
-                return s.Lose(step, rng.choice((1, 2, 5, 5)))
+                return s.Lose(step, 5 if is_lasting else rng.choice((1, 2, 5, 5)))
             case s.Reject:
                 return s.Reject(step, spared=nth - 1)
             case s.Order:
@@ -110,7 +99,4 @@ class _Drawing:
                 return s.Crash(rng.choice((0, 0, 1, 2, 3)), rng.choice((0, 0, 60, 1200)), **during)
             case s.Away:
                 return s.Away(rng.choice((5, 60, 1200)), rng.random() < 0.5, **during)
-        return s.Deploy(rng.choice(("", "", "undo", "bug")), **rng.choice((during, during, {})))
-
-    def _choose(self, weights: dict[Any, int]) -> Any:
-        return self._rng.choices(list(weights), list(weights.values()))[0]
+        return s.Deploy(rng.choice(("", "undo", "bug")), **rng.choice((during, during, {})))
