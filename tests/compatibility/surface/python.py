@@ -50,7 +50,7 @@ RETURNED = {
     ),
     "loom.kernel": (
         "AuditFinding", "CancelRequested", "Cause", "Ended", "Head", "PastEffect", "Reason", "Repaired", "RerunPreview",
-        "RerunResult", "Resumed", "Sent", "Status", "Why", "Budget",
+        "RerunResult", "Resumed", "Sent", "Status", "Why", "Budget", "DebtCounts",
     ),
     "loom.retention": ("Erasure", "Remnant"),
     "loom.testing": ("Crash", "Ending", "Report"),

@@ -48,6 +48,8 @@ KEPT                        -      -       -         -              -        pr 
 DEBOUNCED                   -      -       -         -              -        p      -
 PATCHED                     r      -       -         pr             -        -      -
 STEP_DELAYED                r      -       -         pr             -        -      -
+DEBTS_CHANGED               r      -       -         pr             -        prke   -
+UNWINDING                   r      -       -         pr             -        -      -
 (any-other)                 r      k       -         prk            -        -      -
 """
 """Statuses: p pending, r running, k parked, e ended. Store: events written by start, park, resume, send, cancel, claim.

@@ -8,6 +8,7 @@ import pytest
 
 import loom
 from loom.kernel.model.gates import FEATURES, REPLAY_2, REPLAY_3, REPLAY_4
+from loom.kernel.model.replay_rules import REPLAY
 from loom.kernel.store.blocked_steps import read_reasons
 from loom.reruns import DryReplay
 from loom.testing import Loom, explore, run_virtually
@@ -135,7 +136,7 @@ def test_children_that_end_give_the_step_no_attempt(features, warm):
         )
         head = await env.until("w", "blocked")
         assert (tries[3], (await env.kinds("w")).count("CHILD_OUTCOME")) == (2, 6)
-        assert head.replay == (7 if features == FEATURES else len(features) + 1)
+        assert head.replay == (REPLAY if features == FEATURES else len(features) + 1)
         return await repair(env, execution)
 
     assert play(scenario, beside_children, features=features, warm=warm) == 9

@@ -15,6 +15,7 @@ import loom
 from loom.errors import NotFound
 from loom.kernel import calls as c
 from loom.kernel.model.gates import FEATURES, REPLAY_6, REPLAY_7
+from loom.kernel.model.replay_rules import REPLAY
 from loom.reruns import DryReplay
 from loom.testing import explore
 from loom.testing.histories import replay_events
@@ -242,7 +243,7 @@ async def test_a_rerun_keeps_delayed_steps_and_repeats_the_failed_one(env, with_
 
     await env.client.rerun("w", code=DryReplay(job) if with_code else None)
 
-    assert (await env.until("w", "completed")).replay == 7
+    assert (await env.until("w", "completed")).replay == REPLAY
     assert calls == [0, 1, 2, 2, 3]
 
 

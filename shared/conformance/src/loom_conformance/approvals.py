@@ -22,6 +22,7 @@ from loom.kernel.model.events import NewEvent
 from loom.kernel.model.gates import REPLAY_7
 from loom.kernel.model.heads import Status
 from loom.kernel.model.raw_json import RawJson
+from loom.kernel.model.replay_rules import REPLAY
 from loom_conformance.case import Suite
 from loom_conformance.checks import check, check_equal, check_refused, run_concurrently
 from loom_conformance.harness import Execution, Harness, event, mint
@@ -304,4 +305,4 @@ async def an_approval_keeps_older_workers_away(harness: Harness) -> None:
     after = await execution.head()
     check_equal((after.replay, after.replay_rules), (5, before.replay_rules))
     following = await (await execution.continue_as_new()).head()
-    check_equal((following.replay, following.rules), (7, None))
+    check_equal((following.replay, following.rules), (REPLAY, None))

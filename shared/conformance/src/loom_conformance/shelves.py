@@ -11,6 +11,7 @@ from loom.kernel import calls as c
 from loom.kernel.model.gates import REPLAY_7
 from loom.kernel.model.parks import Operator, OperatorWait
 from loom.kernel.model.raw_json import RawJson
+from loom.kernel.model.replay_rules import REPLAY
 from loom.kernel.store.shelves import Item, read_items
 from loom_conformance.case import Suite
 from loom_conformance.checks import check_equal, check_refused, run_concurrently
@@ -77,7 +78,7 @@ async def outcomes_behind_the_cut_are_kept_or_asked_about(harness: Harness) -> N
     pay, refund = (await _read_shelf(new)).values()
     key = f"{old.ref.execution_id}@{int(old.ref.incarnation)}/2"
     check_equal((pay.id, pay.result, pay.types, pay.key, pay.asks), ("0/pay/0", "1.50", '"note"', key, False))
-    check_equal((refund.id, refund.asks, (await new.head()).replay), ("0/refund/0", True, 7))
+    check_equal((refund.id, refund.asks, (await new.head()).replay), ("0/refund/0", True, REPLAY))
     check_equal([(len(each.kept), len(each.asks), len(each.twice)) for each in previews], [(2, 0, 0), (1, 0, 1)])
 
 

@@ -24,6 +24,7 @@ from loom.kernel.model.events import NewEvent
 from loom.kernel.model.gates import REPLAY_7
 from loom.kernel.model.heads import Status
 from loom.kernel.model.raw_json import RawJson
+from loom.kernel.model.replay_rules import REPLAY
 from loom_conformance.case import Suite
 from loom_conformance.checks import check, check_equal, check_refused, run_concurrently
 from loom_conformance.expiring import read_logs
@@ -597,7 +598,7 @@ async def a_replacement_takes_the_slot_of_the_old_run(harness: Harness) -> None:
         max=5,
         owner="poller",
         ttl_ms=60_000,
-        replay=7,
+        replay=REPLAY,
     )
     check_equal((await harness.store.ask(poll)).items, ())
 

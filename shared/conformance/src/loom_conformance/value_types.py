@@ -9,6 +9,7 @@ from loom.kernel import calls as c
 from loom.kernel.model.events import NewEvent
 from loom.kernel.model.gates import REPLAY_4
 from loom.kernel.model.raw_json import NULL, RawJson, encode
+from loom.kernel.model.replay_rules import REPLAY
 from loom_conformance.case import Suite
 from loom_conformance.checks import check, check_equal, check_refused
 from loom_conformance.harness import WORKFLOW, Execution, Harness, mint
@@ -207,8 +208,8 @@ async def types_are_kept_while_their_gate_is_off(harness: Harness) -> None:
     await following.claim()
     await following.append(NewEvent(kind="MESSAGE_CONSUMED", message_id="m"))
 
-    check_equal(((await following.head()).replay, await _list_types(following)), (7, [None, OTHER]))
-    check_equal((await (await harness.start()).head()).replay, 7)
+    check_equal(((await following.head()).replay, await _list_types(following)), (REPLAY, [None, OTHER]))
+    check_equal((await (await harness.start()).head()).replay, REPLAY)
 
 
 @SUITE.case

@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from loom.kernel import calls as c
+from loom.kernel.model.debts import read_changes
 from loom.kernel.model.events import BEGINNING_KINDS, EventKind, NewEvent, kind_of
 from loom.kernel.model.heads import Status
 from loom.kernel.model.large_values import has_references
@@ -61,7 +62,7 @@ def _describe_work(events: tuple[NewEvent, ...], limits: Limits) -> dict[str, An
     for number, event in enumerate(events):
         kind, payload, size = event.kind, event.payload, size_of(event.payload, event.types)
         is_plain = size <= limits.result_bytes if number == end else kind not in _NOT_WORK
-        if not is_plain or size > limits.event_bytes or has_references(payload, event.types):
+        if not is_plain or size > limits.event_bytes or has_references(payload, event.types) or read_changes(event):
             return None
         if event.position is not None:
             positions.append(event.position)

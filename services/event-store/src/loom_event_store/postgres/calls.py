@@ -13,6 +13,7 @@ from typing import Any, Generic, TypeVar
 from loom import acting
 from loom.ids import ANY, Chain, Credential, ExecutionId, ExecutionRef, Incarnation, Instant, Sequence, Token
 from loom.kernel import calls as c
+from loom.kernel.model.debts import read_changes
 from loom.kernel.model.events import NewEvent, kind_of
 from loom.kernel.model.heads import Status
 from loom.kernel.model.large_values import has_references
@@ -284,6 +285,8 @@ def _describe_child(child: c.StartChild, ref: ExecutionRef, parent: ExecutionRef
 def _describe_carried(events: tuple[NewEvent, ...], limits: Limits) -> _Parameters | None:
     """Return the parameters for events that travel with a call. None if only the kernel can write or refuse them."""
     size = sum(size_of(event.payload, event.types) for event in events)
+    if any(map(read_changes, events)):  # only the kernel counts debts
+        return None
     are_plain = all(can_carry(event) and _is_inline(event.payload, event.types, limits) for event in events)
     if not are_plain or len(events) > limits.append_events or size > limits.append_bytes:
         return None

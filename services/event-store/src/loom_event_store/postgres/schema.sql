@@ -64,6 +64,8 @@ CREATE TABLE event_store.heads (
     successor           bigint, -- the run of another chain that has the id after this one
     inbox_mark          text, -- null unless runs use the id one after another
     budgets             text, -- JSON; null if none applies
+    debts               text, -- JSON; null if none is open
+    debt_list           text, -- `Head.debt_list`; only the kernel changes what it follows from
     UNIQUE (namespace, execution_id),
     CHECK (status IN ('pending', 'running', 'parked', 'completed', 'failed', 'cancelled', 'continued', 'deleted')),
     CHECK (park_seq <= last_seq)
@@ -130,6 +132,10 @@ CREATE INDEX heads_without_message ON event_store.heads (status_at, head)
     WHERE status = 'parked' AND waits @? '$[*].message';
 CREATE INDEX heads_held ON event_store.heads (namespace, wake_at, head)
     WHERE status = 'parked' AND waits @? '$[*].id ? (@ starts with "~rate ")';
+-- list_needs: executions with debts, and parents that wait for cancelled children
+CREATE INDEX heads_in_debt ON event_store.heads (debt_list, namespace, head) WHERE debt_list IS NOT NULL;
+CREATE INDEX heads_unwinding ON event_store.heads (namespace, head)
+    WHERE status = 'parked' AND waits @? '$[*].id ? (@ like_regex "~cancelled children")';
 -- heartbeat: tombstones that are old enough to be deleted
 CREATE INDEX heads_deleted ON event_store.heads (status_at) WHERE status = 'deleted';
 -- list_ended: the executions that have expired, without tombstones

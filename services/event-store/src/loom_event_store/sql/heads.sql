@@ -52,7 +52,7 @@ SELECT coalesce(max(head), 0) FROM heads;
 UPDATE heads SET
     token = :token, owner = :owner, lease_until = :lease_until, last_seq = :last_seq, last_position = :last_position,
     claims_without_progress = :claims_without_progress, failures = :failures, failure = :failure, archived_seq = :archived_seq,
-    log_bytes = :log_bytes, lease_ms = :lease_ms, delay_ms = :delay_ms
+    log_bytes = :log_bytes, lease_ms = :lease_ms, delay_ms = :delay_ms, debts = :debts
  WHERE head = :head AND namespace IS :namespace AND execution_id IS :execution_id AND incarnation IS :incarnation
    AND chain IS :chain AND link IS :link AND unfenced IS :unfenced AND grant_hash IS :grant_hash
    AND status IS :status AND park_seq IS :park_seq AND waits IS :waits AND wake_at IS :wake_at
@@ -64,7 +64,8 @@ UPDATE heads SET
    AND postponed_until IS :postponed_until AND deletion IS :deletion AND rerun_of IS :rerun_of AND rerun_as IS :rerun_as
    AND traceparent IS :traceparent AND replay IS :replay AND rules IS :rules AND subject IS :subject AND note IS :note
    AND not_before IS :not_before AND quarantined_at IS :quarantined_at AND "group" IS :group AND priority IS :priority
-   AND shares_slot IS :shares_slot AND successor IS :successor AND inbox_mark IS :inbox_mark AND budgets IS :budgets;
+   AND shares_slot IS :shares_slot AND successor IS :successor AND inbox_mark IS :inbox_mark AND budgets IS :budgets
+   AND debt_list IS :debt_list;
 
 -- name: write_head (sqlite)
 INSERT INTO heads (
@@ -74,7 +75,7 @@ INSERT INTO heads (
     cancel_deadline, claims_without_progress, postponed_until, deletion, rerun_of, rerun_as,
     archived_seq, log_bytes, created_at, status_at, ended_at, final_status,
     result_digest, traceparent, replay, note, failures, failure, quarantined_at, lease_ms,
-    delay_ms, rules, subject, "group", priority, shares_slot, successor, inbox_mark, budgets
+    delay_ms, rules, subject, "group", priority, shares_slot, successor, inbox_mark, budgets, debts, debt_list
 ) VALUES (
     :head, :namespace, :execution_id, :incarnation, :chain, :link, :unfenced, :token, :grant_hash, :owner,
     :lease_until, :status, :last_seq, :last_position, :park_seq, :waits, :wake_at, :unknown_tail, :workflow,
@@ -83,7 +84,8 @@ INSERT INTO heads (
     :rerun_of, :rerun_as,
     :archived_seq, :log_bytes, :created_at,
     :status_at, :ended_at, :final_status, :result_digest, :traceparent, :replay, :note, :failures, :failure, :quarantined_at,
-    :lease_ms, :delay_ms, :rules, :subject, :group, :priority, :shares_slot, :successor, :inbox_mark, :budgets
+    :lease_ms, :delay_ms, :rules, :subject, :group, :priority, :shares_slot, :successor, :inbox_mark, :budgets,
+    :debts, :debt_list
 )
 ON CONFLICT (head) DO UPDATE SET
     namespace = excluded.namespace, execution_id = excluded.execution_id, incarnation = excluded.incarnation,
@@ -105,4 +107,5 @@ ON CONFLICT (head) DO UPDATE SET
     failures = excluded.failures, failure = excluded.failure, quarantined_at = excluded.quarantined_at,
     lease_ms = excluded.lease_ms, delay_ms = excluded.delay_ms, rules = excluded.rules, subject = excluded.subject,
     "group" = excluded."group", priority = excluded.priority, shares_slot = excluded.shares_slot,
-    successor = excluded.successor, inbox_mark = excluded.inbox_mark, budgets = excluded.budgets;
+    successor = excluded.successor, inbox_mark = excluded.inbox_mark, budgets = excluded.budgets,
+    debts = excluded.debts, debt_list = excluded.debt_list;

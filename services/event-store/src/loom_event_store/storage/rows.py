@@ -11,6 +11,7 @@ from loom.ids import Chain, ExecutionId, ExecutionRef, Incarnation, Instant, Nam
 from loom.kernel import calls as c
 from loom.kernel.model.approvals import Approval
 from loom.kernel.model.budgets import Budget
+from loom.kernel.model.debts import DebtCounts
 from loom.kernel.model.events import Event
 from loom.kernel.model.heads import GrantRow, Head, InboxMessage, LeaderLease, Node, Pin, RefusalRow, Status
 from loom.kernel.model.hints import ChildDone, Envelope, ExecutionParked, Hint, NotifyResume
@@ -85,6 +86,7 @@ head_from = _make_reader(
     shares_slot=bool,
     waits=waits_in,
     budgets=_budgets_in,
+    debts=lambda text: DebtCounts(**json.loads(text)),
     parent_incarnation=Incarnation,
     rerun_as=Incarnation,
     successor=Incarnation,
@@ -113,6 +115,7 @@ def head_row(head: Head) -> Parameters:
     """Return the columns of a head. `waits` is JSON in the stored form, or null if there are none."""
     row = {column: getattr(head, name) for name, column in _HEAD.items()}
     row["budgets"] = encode(head.budgets) if head.budgets else None
+    row["debts"], row["debt_list"] = (encode(head.debts), head.debt_list) if head.debts else (None, None)
     return {**row, "waits": encode(list(map(stored_form, head.waits))) if head.waits else None}
 
 

@@ -81,6 +81,7 @@ BEGIN
                AND (status = 'running' OR given.token IS NULL AND status = 'pending'
                     OR status = 'parked' AND given.final_status IS NULL AND (given.token IS NULL OR owner IS NULL))
                AND (given.final_status IS NULL OR inbox_mark IS NULL) -- otherwise the end may start a successor
+               AND (given.final_status IS NULL OR debts IS NULL) -- otherwise the end settles or lists them
                AND (given.expected_seq IS NULL OR h.last_seq = given.expected_seq)
                AND (given.first_position IS NULL OR h.last_position IS NULL AND given.first_position >= 0
                     OR given.first_position > h.last_position

@@ -80,7 +80,7 @@ def compare(facts: Facts) -> list[Difference]:
 def list_corrections(head: Head, progress: Progress) -> dict[str, Any]:
     """Return the fields of the head that differ from the log, with the values that the log gives them."""
     status = progress.fold.status
-    fields = derive_fields(progress.fold)
+    fields = derive_fields(head, progress.fold)
     fields["final_status"] = status if status in ENDED else None
     fields["result_digest"] = progress.result_digest
     for name in ("workflow", "ended_at"):  # they decide how long it is kept
@@ -124,8 +124,8 @@ def _compare_head(facts: Facts) -> Iterator[Difference]:
 def _format_corrections(head: Head, corrections: dict[str, Any]) -> str:
     (name, value), *others = corrections.items()
     first = f"{name} is {_show(getattr(head, name))} in the head, but {_show(value)} by the log"
-    if name == "waits":
-        first = "the waits in the head aren't those of the log"
+    if name in ("waits", "debts"):
+        first = f"the {name} in the head aren't those of the log"
     return f"{first} (also wrong: {', '.join(name for name, _ in others)})" if others else first
 
 

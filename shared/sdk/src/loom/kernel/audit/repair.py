@@ -20,7 +20,7 @@ from loom.kernel.model.heads import Head, Status
 from loom.kernel.model.parks import Edge
 from loom.kernel.model.raw_json import encode
 from loom.kernel.rules.change_builder import ChangeBuilder
-from loom.kernel.rules.end import tell_parent
+from loom.kernel.rules.end import read_cancel_request, tell_parent
 from loom.kernel.rules.fence import matches_seen, require_live
 from loom.kernel.rules.park import hint_parked
 from loom.kernel.rules.resume import is_held, reopen
@@ -124,6 +124,8 @@ def _correct_cancel(changes: ChangeBuilder) -> None:
         changes.update_head(cancel_requested_at=None, cancel_deadline=None)
     elif head.ended:
         changes.update_head(cancel_deadline=None)
+    elif read_cancel_request(changes.view, head).get("cut"):
+        changes.update_head(cancel_requested_at=head.cancel_requested_at or now, cancel_deadline=None)
     elif head.cancel_requested_at is None or head.cancel_deadline is None:
         deadline = Instant(now + changes.tx.limits.cancel_deadline_ms)
         changes.update_head(cancel_requested_at=now, cancel_deadline=deadline)

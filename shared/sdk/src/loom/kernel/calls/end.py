@@ -66,7 +66,8 @@ class Ended:
 class Terminate(Call[Ended]):
     """End an execution at once, without any cleanup.
 
-    With a `cancel_seq` the call fails with `not-yet` until the deadline of that cancel request has passed.
+    With a `cancel_seq` the call fails with `not-yet` until the deadline of that cancel request has passed. If the
+    execution then has steps to undo, the call only cuts its cleanup short, and returns the status `running`.
     """
 
     namespace: Namespace

@@ -14,9 +14,12 @@ it, so the store can count debts without reading the log.
 from __future__ import annotations
 
 import json
+from collections import Counter
 from collections.abc import Iterable, Sequence
+from dataclasses import asdict
 from enum import StrEnum
 
+from loom.ids import lenient_dataclass
 from loom.kernel.model.events import Event, EventKind, NewEvent
 from loom.kernel.model.payloads import DebtChange
 from loom.kernel.model.raw_json import RawJson, encode
@@ -24,6 +27,7 @@ from loom.kernel.model.raw_json import RawJson, encode
 PREFIX = '{"debts":'
 CHANGES_MAX = 200  # in one event
 KINDS = (EventKind.STEP_STARTED, EventKind.STEP_COMPLETED, EventKind.STEP_FAILED, EventKind.EXECUTION_DEBTS_CHANGED)
+_SUCCESSES = (EventKind.EXECUTION_COMPLETED, EventKind.EXECUTION_CONTINUED)
 
 
 class DebtState(StrEnum):
@@ -50,8 +54,41 @@ RUNNING = frozenset({DebtState.BEGUN, DebtState.OWED})
 LISTED = frozenset({DebtState.STRANDED, DebtState.DOUBT, DebtState.UNRECEIVED, DebtState.ABANDONED})
 """These debts need an operator. No worker changes them."""
 
+OPEN = RUNNING | LISTED
+
 Book = dict[str, DebtChange]
 """The debts of one log by step, oldest first. Each has the latest value of every member of its changes."""
+
+
+@lenient_dataclass
+class DebtCounts:
+    """The number of an execution's open debts in each state.
+
+    `begun`: steps with an undo that have no end. `owed`: steps that a failure or a cancel must undo. `stranded`: due
+    undos that the code can't rebuild. `doubt`: steps whose outcome is unknown. `unreceived`: steps whose result the
+    workflow never received. `abandoned`: steps without an undo whose end Loom didn't wait for.
+    """
+
+    begun: int = 0
+    owed: int = 0
+    stranded: int = 0
+    doubt: int = 0
+    unreceived: int = 0
+    abandoned: int = 0
+
+
+def count_after(counts: DebtCounts | None, event: Event) -> DebtCounts | None:
+    """Return the counts after one more event. None: no debt is open."""
+    changes, is_success = read_changes(event), event.kind in _SUCCESSES
+    if not changes and not (counts and is_success):
+        return counts
+    states = Counter[str | None](asdict(counts) if counts else ())
+    states.update(change["state"] for change in changes)
+    states.subtract(change["was"] for change in changes)
+    if is_success:
+        del states[DebtState.OWED]
+    left = {state.value: states[state] for state in OPEN if states[state] > 0}
+    return DebtCounts(**left) if left else None
 
 
 def fold_debts(events: Iterable[Event], book: Book | None = None) -> Book:
@@ -59,7 +96,7 @@ def fold_debts(events: Iterable[Event], book: Book | None = None) -> Book:
     book = {} if book is None else book
     for event in events:
         enter_changes(book, read_changes(event))
-        if event.kind in (EventKind.EXECUTION_COMPLETED, EventKind.EXECUTION_CONTINUED):
+        if event.kind in _SUCCESSES:
             owed = [step for step, debt in book.items() if debt["state"] == DebtState.OWED]
             enter_changes(book, [make_change(book, step, DebtState.FINAL) for step in owed])
     return book

@@ -9,6 +9,7 @@ from typing import Any
 
 from loom.ids import Sequence, Token, lenient_dataclass
 from loom.kernel.model import payloads
+from loom.kernel.model.debts import DebtCounts, count_after
 from loom.kernel.model.events import (
     Event,
     EventKind,
@@ -39,6 +40,7 @@ class Execution:
     unknown_tail: bool = False
     cancel_seq: Sequence | None = None
     greatest_fence: Token = Token(0)
+    debts: DebtCounts | None = None
 
 
 def fold(events: Iterable[Event], before: Execution | None = None) -> Execution:
@@ -55,6 +57,7 @@ def _apply(before: Execution, event: Event) -> Execution:
         last_seq=event.seq,
         last_position=before.last_position if event.position is None else event.position,
         greatest_fence=max(before.greatest_fence, event.fence),
+        debts=count_after(before.debts, event),
     )
     if request_in(event) is not None:
         return replace(execution, cancel_seq=event.seq)
@@ -70,7 +73,7 @@ def _apply(before: Execution, event: Event) -> Execution:
     return replace(execution, status=_ENDS.get(kind, Status.RUNNING), park_seq=None, waits=(), unknown_tail=False)
 
 
-def derive_fields(execution: Execution) -> dict[str, Any]:
+def derive_fields(head: Head, execution: Execution) -> dict[str, Any]:
     """Return the fields of a head that follow from the fold, by name."""
     return {
         "status": execution.status,
@@ -81,6 +84,7 @@ def derive_fields(execution: Execution) -> dict[str, Any]:
         "wake_at": earliest_wake(execution.waits),
         "unknown_tail": execution.unknown_tail,
         "cancel_seq": execution.cancel_seq,
+        "debts": execution.debts if head.keeps_debts else None,
     }
 
 
@@ -88,7 +92,7 @@ def why_drifted(head: Head, execution: Execution) -> str | None:
     """Return the first difference between the head and the fold of its log, or None."""
     if head.status is Status.PENDING:
         head = replace(head, status=Status.RUNNING)
-    for name, folded in derive_fields(execution).items():
+    for name, folded in derive_fields(head, execution).items():
         if getattr(head, name) != folded:
             return f"{name} is {getattr(head, name)}, but {folded} by the log"
     return None if head.token >= execution.greatest_fence else "the token is less than a fence in the log"

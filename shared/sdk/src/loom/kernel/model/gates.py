@@ -23,6 +23,9 @@ REPLAY_6 = "replay-6"
 REPLAY_7 = "replay-7"
 """New executions use the seventh set of replay rules, and any log may get its events, which older services misread."""
 
+REPLAY_8 = "replay-8"
+"""New executions use the eighth set of replay rules. Older event stores wouldn't count their debts."""
+
 POLICIES = "workflow-policies"
 """Policies of workflows, and a stored default. An older retention service doesn't know them."""
 
@@ -45,6 +48,7 @@ FEATURES: tuple[str, ...] = tuple(
             REPLAY_5,
             REPLAY_6,
             REPLAY_7,
+            REPLAY_8,
             POLICIES,
             FLOW_CONTROL,
             SCHEDULES,
@@ -57,8 +61,10 @@ FEATURES: tuple[str, ...] = tuple(
 
 def replay_of(features: tuple[str, ...]) -> int:
     """Return the number of the `ReplayRules` for a new log while these features are on."""
+    if {REPLAY_4, REPLAY_5, REPLAY_6, REPLAY_7}.issubset(features):
+        return 8 if REPLAY_8 in features else 7
     if REPLAY_4 in features:
-        return 7 if REPLAY_5 in features and REPLAY_6 in features and REPLAY_7 in features else 4
+        return 4
     if REPLAY_3 in features:
         return 3
     return 2 if REPLAY_2 in features else 1

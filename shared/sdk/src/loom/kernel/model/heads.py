@@ -20,8 +20,10 @@ from loom.ids import (
     lenient_dataclass,
 )
 from loom.kernel.model.budgets import Budget
+from loom.kernel.model.debts import DebtCounts
 from loom.kernel.model.parks import EdgeStatus, OperatorWait, Wait
 from loom.kernel.model.raw_json import RawJson
+from loom.kernel.model.replay_rules import rules_of
 from loom.kernel.model.routed_steps import read_route
 
 
@@ -48,6 +50,9 @@ EDGE_STATUS: dict[Status, EdgeStatus] = {
 
 ENDED = frozenset({Status.COMPLETED, Status.FAILED, Status.CANCELLED, Status.CONTINUED})
 
+DebtList = Literal["owed", "doubts", "cut"]
+"""The lists of executions whose debts need attention. Each is read on its own, so many doubts can't hide an undo."""
+
 
 @lenient_dataclass
 class Head:
@@ -60,7 +65,7 @@ class Head:
     `rerun_of`: the id of the run whose log this one begins with. `rerun_as`: the run that has replaced this one.
     `successor`: the run of another chain that has taken the id after this one, or that waits for its end.
     `group`: the group whose turns and limits it shares. `priority`: its priority, or null for 0.
-    `budgets`: those that apply to its steps.
+    `budgets`: those that apply to its steps. `debts`: its open debts, or null if it has none.
     """
 
     JSON_PROPERTIES = ("display_status",)
@@ -115,6 +120,7 @@ class Head:
     priority: int | None = None  # never 0
     successor: Incarnation | None = None
     budgets: tuple[Budget, ...] = ()
+    debts: DebtCounts | None = None
     # Hidden fields never leave the store.
     row_id: int = field(default=0, metadata={"hidden": True})  # the surrogate key
     lease_ms: int | None = field(default=None, metadata={"hidden": True})  # the length of the last lease
@@ -143,6 +149,40 @@ class Head:
     @property
     def ended(self) -> bool:
         return self.status in ENDED
+
+    @property
+    def keeps_debts(self) -> bool:
+        """Whether its log has its debts. Under older rules, only a worker knows them."""
+        return rules_of(self.replay_rules).keeps_debts
+
+    @property
+    def is_cut(self) -> bool:
+        """Whether its workflow function must stop, and only its undos may run. These have no deadline."""
+        return self.status in LIVE and self.cancel_seq is not None and self.cancel_deadline is None
+
+    @property
+    def undos_ahead(self) -> int:
+        """The number of undos that its worker may have to run after a failure or a cancel."""
+        return self.debts.begun + self.debts.owed if self.debts and not self.ended else 0
+
+    @property
+    def undos_left(self) -> int:
+        """The number of due undos that no worker will run unless an operator asks for it."""
+        return self.debts.stranded + (self.debts.owed if self.ended else 0) if self.debts else 0
+
+    @property
+    def doubts(self) -> int:
+        """The number of other debts that only an operator can settle. They hold up no deletion."""
+        if self.debts is None:
+            return 0
+        return self.debts.doubt + self.debts.unreceived + self.debts.abandoned + (self.debts.begun if self.ended else 0)
+
+    @property
+    def debt_list(self) -> DebtList | None:
+        """The most urgent list that it belongs to. Databases index this, because the counts change with each step."""
+        if self.undos_left:
+            return "owed"
+        return "cut" if self.undos_ahead and self.is_cut else "doubts" if self.doubts else None
 
     @property
     def is_rerunnable(self) -> bool:

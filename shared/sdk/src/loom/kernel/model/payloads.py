@@ -263,6 +263,7 @@ class CancelRequested(TypedDict):
 
     by: str
     reason: str | None
+    cut: NotRequired[bool]  # the workflow function must stop; the undos that follow have no deadline
 
 
 class ExecutionCancelled(CancelRequested):

@@ -32,6 +32,7 @@ def make_tombstone(head: Head, now: Instant, reason: str) -> Head:
         failure=head.failure if head.subject is None else None,
         group=None,
         budgets=(),
+        debts=None,
         postponed_until=None,
     )
 

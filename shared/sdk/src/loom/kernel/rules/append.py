@@ -15,7 +15,7 @@ from loom.errors import (
 from loom.ids import Sequence
 from loom.kernel import calls as c
 from loom.kernel.model.events import AUDIT_KINDS, TERMINAL_KINDS, EventKind, NewEvent, is_progress, kind_of
-from loom.kernel.model.gates import REPLAY_5
+from loom.kernel.model.gates import REPLAY_5, REPLAY_8
 from loom.kernel.model.heads import Head, Status
 from loom.kernel.model.legality import Writer, check_appendable, check_legal
 from loom.kernel.model.replay_rules import ReplayFor
@@ -152,6 +152,8 @@ def _record(changes: ChangeBuilder, event: NewEvent, writer: Writer) -> None:
             _end_as_cancelled(changes, event)
         case EventKind.EXECUTION_STEP_DELAYED:
             rates.record_delay(changes, event)
+        case EventKind.EXECUTION_DEBTS_CHANGED | EventKind.EXECUTION_UNWINDING if not changes.head.keeps_debts:
+            raise IllegalTransition(f"{event.kind} needs a run that has begun with the feature gate {REPLAY_8} on")
         case kind if kind in _OF_REPLAY_5 and kind is not None:
             _require_replay_5(changes, kind)
             _OF_REPLAY_5[kind](changes, event)
@@ -205,7 +207,8 @@ def _end_as_cancelled(changes: ChangeBuilder, event: NewEvent) -> None:
             "no cancel was requested: complete or fail instead", execution_id=changes.head.execution_id
         )
     request = read_cancel_request(changes.view, changes.head)
-    payload = cancelled_payload(request["by"], request["reason"], event.payload)
+    by = "deadline" if request.get("cut") and request["by"] != "undo" else request["by"]
+    payload = cancelled_payload(by, request["reason"], event.payload)
     end(changes, EventKind.EXECUTION_CANCELLED, payload, types=event.types, position=event.position)
 
 

@@ -1,4 +1,4 @@
-"""The deadline of a cancel request, after which the supervisor terminates the execution.
+"""The deadline of a cancel request, after which the supervisor terminates the execution, or cuts one with undos.
 
 No time counts for which Loom itself holds the execution, or its workflow function couldn't undo what it did. Only a
 head whose stored deadline has passed has its log read for these times, so no frequent call keeps an account of them.
@@ -74,7 +74,7 @@ def shorten_deadline(view: View, head: Head, left_ms: int, now: Instant) -> Inst
 def carry_deadline(view: View, head: Head, now: Instant) -> Instant | None:
     """Return the deadline to store for the next run of the chain, which can't read for how long this one was held."""
     if head.cancel_deadline is None:
-        return None
+        return now if head.is_cut else None
     return Instant(head.cancel_deadline + max(0, _count_held_ms(view, head, now) - RUN_MS))
 
 
@@ -128,7 +128,8 @@ def _count_used(view: View, head: Head, since: Instant, now: Instant, depth: int
 
 def _list_marks(view: View, head: Head, since: Instant) -> list[GrantRow | Event]:
     """Return the claims and the events in their order. Only tokens tell it, because times may be equal."""
-    events = (event for event in _read_log(view, head) if event.kind not in AUDIT_KINDS)
+    without_worker = {*AUDIT_KINDS, EventKind.EXECUTION_DEBTS_CHANGED}
+    events = (event for event in _read_log(view, head) if event.kind not in without_worker)
     marks: list[GrantRow | Event] = [*_list_claims(view, head, since), *events]
     return sorted(marks, key=lambda mark: mark.fence if isinstance(mark, Event) else mark.token)
 

@@ -10,7 +10,7 @@ from loom.kernel.rules.sizes import check_sizes
 
 
 def can_carry(event: NewEvent) -> bool:
-    """Return whether the event is ordinary work: it depends on no other row, and changes nothing but the log."""
+    """Return whether the event is ordinary work: it depends on no other row, and changes only the log and its head."""
     return LEGAL[kind_of(event.kind)] == LEGAL[None] and event.position is None
 
 

@@ -4,11 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 from dataclasses import replace
+from functools import reduce
 from typing import Any
 
 from loom.errors import LimitReached
 from loom.ids import Incarnation, Sequence
 from loom.kernel.model.approvals import Approval
+from loom.kernel.model.debts import count_after
 from loom.kernel.model.events import TERMINAL_KINDS, Event, EventKind, kind_of
 from loom.kernel.model.gates import REPLAY_7
 from loom.kernel.model.heads import GrantRow, Head, InboxMessage, Status
@@ -107,6 +109,7 @@ class ChangeBuilder:
             last_seq=seq,
             last_position=self.head.last_position if position is None else position,
             log_bytes=self.head.log_bytes + size_of(payload, types),
+            debts=count_after(self.head.debts, self._events[-1]) if self.head.keeps_debts else None,
         )
         if self.head.replay < ReplayFor.OBJECTS and REPLAY_7 in self.tx.features and self._has_object(payload, types):
             self.raise_replay(ReplayFor.OBJECTS)
@@ -120,12 +123,15 @@ class ChangeBuilder:
         """Begin an empty log with these events, which have their sequences and times already."""
         self._events += events
         size = sum(size_of(event.payload, event.types) for event in events)
-        self.update_head(last_seq=events[-1].seq, log_bytes=size)
+        debts = reduce(count_after, events, None) if self.head.keeps_debts else None
+        self.update_head(last_seq=events[-1].seq, log_bytes=size, debts=debts)
 
     def _check_room(self, kind: str, reserved: bool) -> None:
         limits = self.tx.limits
         room = limits.log_events if reserved else limits.log_events - limits.log_reserved
         if self.head.last_seq < room or kind in ALWAYS_FIT or (kind in COPIED and self.head.status is Status.PARKED):
+            return
+        if reserved and kind == EventKind.EXECUTION_DEBTS_CHANGED:  # the debts of a full log can be settled, too
             return
         raise LimitReached(
             f"the log holds {self.head.last_seq} of {room} events: continue as new, or start another execution",

@@ -70,6 +70,8 @@ def _build_continued(head: Head) -> c.Continued:
 def _next_link(view: View, call: c.ContinueAsNew, tx: TxContext, head: Head) -> ChangeBuilder:
     """Create a pending head with the token, queue, unfenced mode, parent and deadlines of the ended link."""
     request = None if head.cancel_seq is None else read_cancel_request(view, head)
+    if request is not None:
+        request.pop("cut", None)  # the next link gets a deadline that has passed
     following = replace(
         head,
         row_id=tx.new_head(),
@@ -92,6 +94,7 @@ def _next_link(view: View, call: c.ContinueAsNew, tx: TxContext, head: Head) -> 
         status_at=tx.now,
         replay=replay_of(tx.features),
         rules=None,
+        debts=None,
         cancel_seq=None if request is None else Sequence(1),
         cancel_deadline=carry_deadline(view, head, tx.now),
     )

@@ -229,8 +229,13 @@ def request_cancel(changes: ChangeBuilder, by: str, reason: str | None, deadline
         return
     now = changes.tx.now
     deadline_ms = changes.tx.limits.cancel_deadline_ms if deadline_ms is None else deadline_ms
-    seq = changes.add(EventKind.EXECUTION_CANCEL_REQUESTED, encode({"by": by, "reason": reason}))
-    changes.update_head(cancel_requested_at=now, cancel_seq=seq, cancel_deadline=Instant(now + deadline_ms))
+    changes.update_head(cancel_requested_at=now)
+    _add_request(changes, payloads.CancelRequested(by=by, reason=reason), Instant(now + deadline_ms))
+
+
+def _add_request(changes: ChangeBuilder, request: payloads.CancelRequested, deadline: Instant | None) -> None:
+    seq = changes.add(EventKind.EXECUTION_CANCEL_REQUESTED, encode(request))
+    changes.update_head(cancel_seq=seq, cancel_deadline=deadline)
     changes.hint_owner("cancel")
     if changes.head.status is Status.PARKED:
         reopen(changes, by="cancel")
@@ -266,7 +271,7 @@ def _check_not_ended(head: Head) -> None:
 
 
 def terminate(view: View, call: c.Terminate, tx: TxContext) -> Change:
-    """End an execution at once, under a new token.
+    """End an execution at once, under a new token. A cancel deadline only cuts an execution that has undos ahead.
 
     Raises IllegalTransition if it has ended, or has no request `cancel_seq`. Raises NotYet before the deadline of that
     request has passed.
@@ -278,8 +283,18 @@ def terminate(view: View, call: c.Terminate, tx: TxContext) -> Change:
     _check_not_ended(head)
     if call.cancel_seq is not None:
         _check_overdue(view, head, call.cancel_seq, tx)
+        if head.undos_ahead:
+            return _cut(view, call, tx, head)
     by = call.by if call.cancel_seq is None else "deadline"
     return _end_by_operator(view, call, tx, head, EventKind.EXECUTION_CANCELLED, cancelled_payload(by, call.reason))
+
+
+def _cut(view: View, call: c.Terminate, tx: TxContext, head: Head) -> Change:
+    """Repeat the cancel request without a deadline. The worker then stops the workflow function, and runs the undos."""
+    check_known_tail(head)
+    changes = ChangeBuilder(view, tx, head).with_idempotency_key(call.batch_id, digest_of(call))
+    _add_request(changes, read_cancel_request(view, head) | {"cut": True}, None)
+    return changes.change(c.Ended(seq=Sequence(head.last_seq + 1), status=Status.RUNNING, token=head.token))
 
 
 def _check_overdue(view: View, head: Head, cancel_seq: Sequence, tx: TxContext) -> None:
@@ -312,6 +327,8 @@ def _find_repeated_end(view: View, call: c.Terminate | c.Fail) -> Change | None:
     event = first_event(view, head, call)
     if event is None or head is None:
         return None
+    if event.kind == EventKind.EXECUTION_CANCEL_REQUESTED:
+        return Change((), c.Ended(seq=event.seq, status=Status.RUNNING, token=event.fence))
     return Change((), c.Ended(seq=event.seq, status=head.final_status or head.status, token=head.token))
 
 

@@ -143,6 +143,23 @@ def _format_cancel_heard(form: payloads.CancelHeard) -> str:
     return f"the request of event {form['request']}"
 
 
+def _format_cancel_requested(form: payloads.CancelRequested) -> str:
+    return _by(form) + (" (the workflow function stops, and its undos follow)" if form.get("cut") else "")
+
+
+def _format_debts(form: payloads.DebtsChanged) -> str:
+    return "; ".join(
+        f"{each['step']}: {each['state']}" + (f" ({each['reason']})" if each.get("reason") else "")
+        for each in form["debts"]
+    )
+
+
+def _format_unwinding(form: payloads.ExecutionUnwinding) -> str:
+    if "until" in form:
+        return f"repeats the steps in doubt before the undos, until {show_instant(form['until'])}"
+    return f"ends these children before the undos: {', '.join(form['children'])}"
+
+
 def _format_message(form: payloads.MessageConsumed) -> str:
     if form["name"] == DECISION:
         return f"the decision of {form['key']}"
@@ -194,6 +211,8 @@ def _format_step_started(form: payloads.StepStarted) -> str:
 def _format_step_completed(form: payloads.StepCompleted) -> str:
     if form.get("type") == map_progress.TYPE:
         return "; ".join(f"map of {name}: {done} of {total}" for name, done, total in form["maps"]) or "map finished"
+    if form.get("type") == "saga":
+        return f"{form['command']}: the block's undos have ended"
     replaced = " (replaced in a rerun)" if "replaced" in form else " (kept in a rerun)" if "kept" in form else ""
     return str(form["command"]) + (f": {format_value(form['result'])}" if "result" in form else "") + replaced
 
@@ -235,7 +254,9 @@ _FORMATTERS: dict[str, Callable[[Any], str]] = {
     K.EXECUTION_RESUMED: _format_resumed,
     K.EXECUTION_RERUN: _format_rerun,
     K.EXECUTION_KEPT: lambda form: f"steps and children of the old run: {len(form)}",
-    K.EXECUTION_CANCEL_REQUESTED: _by,
+    K.EXECUTION_CANCEL_REQUESTED: _format_cancel_requested,
+    K.EXECUTION_DEBTS_CHANGED: _format_debts,
+    K.EXECUTION_UNWINDING: _format_unwinding,
     K.EXECUTION_CANCELLED: _format_cancelled,
     K.EXECUTION_FAILED: format_failure,
     K.STEP_STARTED: _format_step_started,

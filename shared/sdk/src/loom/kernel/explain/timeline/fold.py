@@ -32,7 +32,7 @@ Key = tuple[str, str]
 
 _BLOCK: Key = ("wait", "")
 _KINDS: dict[str, Kind] = {"send": "send", "child": "child", "attach": "child"}  # by the type of a command
-_UNSEEN = ("emit", "announce", "defaults", "progress", "child", "attach", "cancel", "check", "message")
+_UNSEEN = ("emit", "announce", "defaults", "progress", "child", "attach", "cancel", "check", "message", "saga")
 """The types of commands whose rows come from other events."""
 _STATES: dict[str, State] = {
     "completed": "completed",
