@@ -28,6 +28,7 @@ import loom
 from loom import receipts
 from loom.clock import ManualClock, SystemClock
 from loom.kernel import calls as c
+from loom.outbox import transactions as drivers
 from loom.stores.memory import MemoryEventStore
 from loom.testing import Loom, run_virtually
 from loom.testing.crashes import CrashingStore
@@ -305,6 +306,49 @@ async def test_a_session_is_flushed_and_may_not_commit(bank):
     assert "remove the commit" in await bank.run(ending, "rollback")
     assert await bank.run(ending, "in_transaction") is None
     assert len(await bank.rows()) == 1
+
+
+LOSE_EVERY_OTHER_COMMIT = """
+CREATE FUNCTION hang_up() RETURNS trigger LANGUAGE plpgsql AS
+    'BEGIN PERFORM pg_terminate_backend(pg_backend_pid()), pg_sleep(9); END';
+CREATE CONSTRAINT TRIGGER hang_up AFTER INSERT ON entries INITIALLY DEFERRED
+    FOR EACH ROW WHEN (new.id % 2 = 1) EXECUTE FUNCTION hang_up()
+"""
+
+
+@pytest.mark.exhaustive(every=3)
+@pytest.mark.parametrize("how", ["sync", "async", "in a listener"])
+async def test_a_session_commits_its_other_connections_first(bank, how):
+    """SQLAlchemy's own order is random, so there are several steps."""
+    await bank.pool.execute(LOSE_EVERY_OTHER_COMMIT)
+    make = partial(bank.make_engine, create_async_engine, "asyncpg") if how == "async" else bank.make_engine
+    sessions = (async_sessionmaker if how == "async" else sessionmaker)(make(), binds={Entry: make()})
+
+    def add(session):
+        session.add(Entry())
+
+    async def add_async(session):
+        await session.begin_nested()
+        add(session)
+
+    def add_late(session):
+        sqlalchemy.event.listen(session, "before_commit", add)
+
+    step = loom.step(transaction=sessions, retry=QUICK)({"sync": add, "async": add_async}.get(how, add_late))
+
+    assert [await bank.run(call_once(step), str(id)) for id in range(6)] == [None] * 6
+    assert await bank.rows() == [2, 4, 6, 8, 10, 12]
+
+
+async def test_an_aborted_transaction_of_another_bind_is_no_success(bank, caplog):
+    @loom.step(transaction=sessionmaker(bank.make_engine(), binds={Entry: bank.make_engine()}), retry=None)
+    def catch(session):
+        session.add(Entry())
+        with suppress(sqlalchemy.exc.DataError):
+            session.execute(sqlalchemy.select(Entry.id // 0))
+
+    assert "aborted" in str(await bank.run(call_once(catch)))
+    assert "step catch uses several connections" in caplog.text
 
 
 async def test_a_rollback_that_the_driver_hides_is_no_success(bank):
@@ -756,6 +800,10 @@ def _start_with(change):
 
 _AFTER_END = test_a_frozen_worker_cant_commit_after_a_recorded_end
 MUTANTS = {
+    "commits in any order": (
+        patch_function("_commit_others", lambda *_: None, drivers._Session),
+        partial(test_an_aborted_transaction_of_another_bind_is_no_success, caplog=None),
+    ),
     "no closing before a failure": (
         patch_function("close", _do_nothing, closer.Receipts),
         partial(test_a_commit_whose_response_is_lost_is_the_result, retry=None),

@@ -7,8 +7,14 @@ from __future__ import annotations
 
 import inspect
 import re
-from collections.abc import AsyncIterator, Sequence
-from contextlib import AbstractAsyncContextManager, AbstractContextManager, AsyncExitStack, asynccontextmanager
+from collections.abc import AsyncIterator, Callable, Sequence
+from contextlib import (
+    AbstractAsyncContextManager,
+    AbstractContextManager,
+    AsyncExitStack,
+    ExitStack,
+    asynccontextmanager,
+)
 from importlib import import_module
 from typing import Any
 
@@ -54,6 +60,10 @@ class Driver:
 
     async def flush(self) -> None:
         """Send the writes that the driver has held back."""
+
+    async def order_commits(self) -> bool:
+        """Make a session commit its other connections first, and return whether it has any."""
+        return False
 
     @asynccontextmanager
     async def transaction(self) -> AsyncIterator[None]:
@@ -120,9 +130,53 @@ class _SQLAlchemy(Driver):
         result = await _finished(self.connection.execute(import_module("sqlalchemy").text(statement), parameters))
         return result.first() if result.returns_rows else None
 
+
+class _Session(_SQLAlchemy):
+    """A session of SQLAlchemy. It has a connection for each of its binds, and would commit them in any order."""
+
+    def __init__(self, connection: Any) -> None:
+        super().__init__(connection)
+        self._session = getattr(connection, "sync_session", connection)
+        self._begun: list[Any] = []  # the first connection has Loom's statements
+        self._listeners = ExitStack()
+
+    @asynccontextmanager
+    async def transaction(self) -> AsyncIterator[None]:
+        with self._listeners:
+            self._begun.clear()
+            self._listen("after_begin", self._note_connection)
+            async with super().transaction():
+                yield
+
     async def flush(self) -> None:
-        if hasattr(self.connection, "flush"):
-            await _finished(self.connection.flush())
+        await _finished(self.connection.flush())
+
+    async def order_commits(self) -> bool:
+        if self._session.twophase:
+            return False
+        while savepoint := self.connection.get_nested_transaction():
+            await _finished(savepoint.commit())
+        self._listen("before_commit", self._commit_others)  # after the application's listeners, which may write
+        return len(self._begun) > 1
+
+    def _note_connection(self, session: Any, transaction: Any, connection: Any) -> None:
+        if not transaction.nested:
+            self._begun.append(connection)
+
+    def _commit_others(self, session: Any) -> None:
+        """Commit through the drivers, so that the session's own commits find nothing left to do."""
+        if session.in_nested_transaction():
+            return
+        session.flush()
+        for other in self._begun[1:]:
+            other.scalar(import_module("sqlalchemy").select(1))  # a commit of an aborted transaction raises nothing
+        for other in self._begun[1:]:
+            other.dialect.do_commit(other.connection)
+
+    def _listen(self, name: str, listener: Callable[..., None]) -> None:
+        events = import_module("sqlalchemy.event")
+        events.listen(self._session, name, listener)
+        self._listeners.callback(events.remove, self._session, name, listener)
 
 
 _DRIVERS: dict[str | None, type[Driver]] = {
@@ -149,7 +203,7 @@ async def connect(source: Any, *, is_async: bool) -> AsyncIterator[Driver]:
     async with AsyncExitStack() as stack:
         try:
             connection = await _take(stack, source if _is_lender(source) else source(), is_async)
-            driver = _DRIVERS[locate_package(connection)](connection)
+            driver = _make_driver(connection)
             _check_kind(driver.is_async, is_async)
             if driver.has_begun:
                 raise refuse(f"the connection is inside a transaction, which Loom can't commit: pass {SOURCES}")
@@ -159,6 +213,12 @@ async def connect(source: Any, *, is_async: bool) -> AsyncIterator[Driver]:
             raise
         return
     raise failure  # a context manager of the application has suppressed it
+
+
+def _make_driver(connection: Any) -> Driver:
+    if hasattr(connection, "get_bind"):
+        return _Session(connection() if callable(connection) else connection)  # a scoped one returns the current one
+    return _DRIVERS[locate_package(connection)](connection)
 
 
 async def _take(stack: AsyncExitStack, given: Any, is_async: bool) -> Any:

@@ -132,6 +132,8 @@ class Receipt:
                 await driver.fetch(_ALLOW_COMMIT)
             packed = self.pack(result)
             await self._write(driver, count, packed)
+            if await driver.order_commits():
+                _warn_of_other_connections(getattr(self.function, "__name__", "?"))
         return Committed(packed)
 
     async def _write(self, driver: Driver, count: int, packed: Packed) -> None:
@@ -226,6 +228,15 @@ async def _call_uncommitted(call: Callable[[], Any]) -> Any:
         if _NO_COMMIT in str(error):
             raise refuse(_ENDED) from error
         raise
+
+
+@functools.cache  # once for each step
+def _warn_of_other_connections(name: str) -> None:
+    logger.warning(
+        "the session of step %s uses several connections, and writes through its `binds` can repeat, because they "
+        "commit before the receipt: make them idempotent, or give each database a step of its own",
+        name,
+    )
 
 
 @contextmanager
