@@ -351,6 +351,28 @@ async def test_an_aborted_transaction_of_another_bind_is_no_success(bank, caplog
     assert "step catch uses several connections" in caplog.text
 
 
+TENANT = """
+CREATE SCHEMA tenant AUTHORIZATION pg_monitor CREATE TABLE orders () CREATE TABLE authors (name text);
+CREATE TABLE tenant.loom_receipts (LIKE loom_receipts INCLUDING ALL);
+CREATE FUNCTION sign() RETURNS trigger LANGUAGE plpgsql AS
+    'BEGIN INSERT INTO authors VALUES (current_user); RETURN NULL; END';
+CREATE CONSTRAINT TRIGGER sign AFTER INSERT ON tenant.orders INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION sign()
+"""
+
+
+@pytest.mark.exhaustive(every=4)
+@pytest.mark.parametrize("setting", ["ROLE", "SESSION AUTHORIZATION"])
+@pytest.mark.parametrize("driver", ["asyncpg pool", "psycopg", "psycopg2", "async sessions"])
+async def test_a_step_may_change_its_role_and_search_path(bank, driver, setting):
+    """The receipt goes where the next attempt would look. A deferred trigger still has the step's settings."""
+    await bank.pool.execute(TENANT)
+    settings = "SET LOCAL search_path = tenant", f"SET LOCAL {setting} pg_monitor"
+
+    assert await bank.run(call_once(make_step(bank, driver, *settings, "INSERT INTO orders DEFAULT VALUES"))) is None
+    assert await bank.pool.fetchval("SELECT array_agg(name) FROM tenant.authors") == ["pg_monitor"]
+    assert await bank.pool.fetchval("SELECT count(*) FROM public.loom_receipts") == 1
+
+
 async def test_a_rollback_that_the_driver_hides_is_no_success(bank):
     @loom.step(transaction=SYNC["psycopg"](bank))
     def give_up(connection):
@@ -800,6 +822,10 @@ def _start_with(change):
 
 _AFTER_END = test_a_frozen_worker_cant_commit_after_a_recorded_end
 MUTANTS = {
+    "receipt with the step's role": (
+        patch_function("_name_settings", lambda _: {}, transactions),
+        partial(test_a_step_may_change_its_role_and_search_path, driver="asyncpg pool", setting="ROLE"),
+    ),
     "commits in any order": (
         patch_function("_commit_others", lambda *_: None, drivers._Session),
         partial(test_an_aborted_transaction_of_another_bind_is_no_success, caplog=None),

@@ -14,8 +14,8 @@ import functools
 import inspect
 import logging
 import threading
-from collections.abc import Callable, Iterator
-from contextlib import contextmanager
+from collections.abc import AsyncIterator, Callable, Iterator, Sequence
+from contextlib import asynccontextmanager, contextmanager
 from contextvars import ContextVar
 from dataclasses import dataclass, field
 from typing import Any, NamedTuple
@@ -41,6 +41,10 @@ DECLARE loom_step CURSOR WITH HOLD FOR
 SELECT current_setting('{_NO_COMMIT}' || count(*)) FROM loom_receipts WHERE false
 """
 _ALLOW_COMMIT = "CLOSE loom_step"
+# These settings decide which table a statement finds, and with whose rights. The first one resets the second.
+_IDENTITY = ("session_authorization", "role", "search_path")
+_READ_IDENTITY = "SELECT " + ", ".join(f"current_setting('{name}')" for name in _IDENTITY)
+_SET_IDENTITY = "SELECT " + ", ".join(f"set_config('{name}', :{name}, true)" for name in _IDENTITY)
 # Neither statement reads the table. With SERIALIZABLE, that would make unrelated steps conflict.
 _INSERT = """
 INSERT INTO loom_receipts AS receipt (namespace, execution_id, started_ms, key, attempt, result, types)
@@ -56,7 +60,10 @@ _CLOSE = f"""{_INSERT.format("NULL", "NULL")} attempt = greatest(receipt.attempt
 RETURNING result, types, {_LIMIT_IDLE}
 """
 
-_NO_TABLE = "the table loom_receipts is missing: create it with the statement that `loom receipts sql` prints"
+_NO_TABLE = (
+    "the table loom_receipts is missing: create it with the statement that `loom receipts sql` prints. "
+    "If it exists, the connection has another search_path: change that only with SET LOCAL"
+)
 _ENDED = "the step has ended its transaction, which only Loom may do: remove the commit or rollback"
 _ABORTED = "the step has caught an error that aborts its transaction: raise it, or put the statement in a savepoint"
 _AUTOCOMMIT = "the connection begins no transaction: use one without the isolation level AUTOCOMMIT"
@@ -123,7 +130,7 @@ class Receipt:
         if self.is_in_doubt and (committed := await self.close(driver, count)):
             return committed
         async with driver.transaction():
-            await driver.fetch(f"SELECT {_LIMIT_IDLE}", idle_ms=self.idle_ms)
+            identity = _name_settings(await driver.fetch(f"{_READ_IDENTITY}, {_LIMIT_IDLE}", idle_ms=self.idle_ms))
             with _explain(_AT_BEGIN):
                 await driver.fetch(_FORBID_COMMIT)
             result = await _call_uncommitted(call)
@@ -131,7 +138,8 @@ class Receipt:
             with _explain(_AT_END):
                 await driver.fetch(_ALLOW_COMMIT)
             packed = self.pack(result)
-            await self._write(driver, count, packed)
+            async with _acting_as(driver, identity):
+                await self._write(driver, count, packed)
             if await driver.order_commits():
                 _warn_of_other_connections(getattr(self.function, "__name__", "?"))
         return Committed(packed)
@@ -228,6 +236,21 @@ async def _call_uncommitted(call: Callable[[], Any]) -> Any:
         if _NO_COMMIT in str(error):
             raise refuse(_ENDED) from error
         raise
+
+
+@asynccontextmanager
+async def _acting_as(driver: Driver, identity: dict[str, str]) -> AsyncIterator[None]:
+    """Run the block with these settings. Then restore those of the step, which its deferred triggers need."""
+    of_step = _name_settings(await driver.fetch(_READ_IDENTITY))
+    if of_step != identity:
+        await driver.fetch(_SET_IDENTITY, **identity)
+    yield
+    if of_step != identity:
+        await driver.fetch(_SET_IDENTITY, **of_step)
+
+
+def _name_settings(row: Sequence[str] | None) -> dict[str, str]:
+    return dict(zip(_IDENTITY, row or (), strict=False))
 
 
 @functools.cache  # once for each step
