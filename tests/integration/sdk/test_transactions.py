@@ -36,7 +36,8 @@ from loom.worker.event_log import event_factory
 from loom.worker.replay.receipts import OpenReceipts
 from loom.worker.run import receipts as closer
 from loom.worker.run.steps import Steps
-from loom.worker.step_options import transactions
+from loom.worker.step_options import contention, transactions
+from loom.worker.this_step import as_this_step, enter_call
 from tests.fixtures.documents import list_blocks
 from tests.fixtures.mutants.patches import patch_function
 from tests.fixtures.served_store import run_worker
@@ -158,6 +159,11 @@ class Bank:
             finally:
                 gate.opened.set()
             await until(lambda: not self.open)
+
+    async def set_isolation(self, level):
+        name = self.url.rpartition("/")[2]
+        await self.pool.execute(f"ALTER DATABASE {name} SET default_transaction_isolation = '{level}'")
+        await self.pool.expire_connections()
 
     async def has_lock_wait(self):
         return await self.pool.fetchval(
@@ -455,8 +461,8 @@ async def test_the_result_passes_the_codec_or_nothing_is_committed(bank):
 
 
 @pytest.mark.parametrize("level", ["repeatable read", "serializable"])
-async def test_unrelated_steps_dont_conflict_at_any_level(bank, postgres, level):
-    await postgres.set_isolation(bank.url.rpartition("/")[2], level)
+async def test_unrelated_steps_dont_conflict_at_any_level(bank, level):
+    await bank.set_isolation(level)
     barrier, insert = asyncio.Barrier(4), bank.make_step(retry=None)
     bank.points = {"before the receipt": barrier.wait, "before the commit": barrier.wait}
 
@@ -465,6 +471,78 @@ async def test_unrelated_steps_dont_conflict_at_any_level(bank, postgres, level)
         return sorted(await asyncio.gather(*(insert() for _ in range(4))))
 
     assert await bank.run(four) == await bank.rows() == [1, 2, 3, 4]
+
+
+# Contention.
+
+CONFLICT = "DO 'BEGIN RAISE serialization_failure; END'"
+
+
+async def test_conflicts_use_up_no_attempts(bank):
+    """Four steps have their snapshots before any writes. Each call gets unchanged arguments and the same keys."""
+    await bank.set_isolation("serializable")
+    await bank.pool.execute("INSERT INTO accounts VALUES ('ada', 0)")
+    keys = []
+
+    @loom.step
+    async def note_key():
+        keys.append(loom.this_step().idempotency_key)
+
+    @loom.step(transaction=bank.pool, retry=None)
+    async def credit(connection, amounts: list[int]):
+        await note_key()
+        await until(lambda: len(keys) >= 4)
+        return await connection.fetchval("UPDATE accounts SET cents = cents + $1 RETURNING cents", amounts.pop())
+
+    @loom.workflow
+    async def twenty(ctx: loom.Context):
+        return sorted(await asyncio.gather(*(credit([1]) for _ in range(20))))
+
+    assert await bank.run(twenty) == [*range(1, 21)]
+    assert len(keys) > len(set(keys)) == 20
+
+
+async def test_a_conflict_at_the_commit_uses_up_no_attempt(bank):
+    bank.points["before the commit"] = fail_once(asyncpg.SerializationError)
+
+    assert [await bank.run(call_once(bank.make_step(retry=None)))] == await bank.rows() == [2]
+
+
+@pytest.mark.parametrize("driver", ["psycopg2", "sqlalchemy"])
+async def test_a_full_pool_uses_up_no_attempts(bank, driver):
+    """The only connection comes back before the third try."""
+    if driver == "psycopg2":
+        pool = psycopg2.pool.ThreadedConnectionPool(0, 1, bank.url)
+        give_back, close = partial(pool.putconn, pool.getconn()), pool.closeall
+    else:
+        pool = sqlalchemy.create_engine(bank.make_engine().url, pool_size=1, max_overflow=0, pool_timeout=0)
+        give_back, close = pool.connect().close, pool.dispose
+
+    def lend():
+        bank.calls += 1
+        if bank.calls == 3:
+            give_back()
+        return pool
+
+    @loom.step(transaction=lend, retry=None)
+    def insert(connection):
+        execute(connection, INSERT)
+
+    assert (await bank.run(call_once(insert)), await bank.rows()) == (None, [1])
+    close()
+
+
+async def test_endless_conflicts_end_with_the_patience_a_rate_or_the_timeout(bank, monkeypatch):
+    step = make_step(bank, "psycopg", CONFLICT).options(retry=None)
+    with monkeypatch.context() as patch:
+        patch.setattr(contention, "PATIENCE_S", 0)
+        assert "SerializationFailure" in await bank.run(call_once(step), "patience")
+    assert "SerializationFailure" in await bank.run(call_once(step.options(rate=loom.Rate("bank", 9, per=1))), "rate")
+    assert bank.calls == 2
+
+    with as_this_step(view := enter_call("late")):
+        view.end("timeout")
+        assert not await contention.Patience(is_async=False).pause()
 
 
 # Late and lost commits.
@@ -524,9 +602,9 @@ async def test_a_frozen_worker_cant_commit_after_a_recorded_end(bank, end):
 
 
 @pytest.mark.parametrize("level", ["read committed", "serializable"])
-async def test_a_late_commit_that_comes_first_is_recorded_and_undone(bank, postgres, level):
+async def test_a_late_commit_that_comes_first_is_recorded_and_undone(bank, level):
     """The successor waits for the frozen transaction before it ends the cancelled execution."""
-    await postgres.set_isolation(bank.url.rpartition("/")[2], level)
+    await bank.set_isolation(level)
     undone = []
 
     @loom.step(transaction=bank.pool)
@@ -822,6 +900,7 @@ def _start_with(change):
 
 _AFTER_END = test_a_frozen_worker_cant_commit_after_a_recorded_end
 MUTANTS = {
+    "no patience": (patch_function("PATIENCE_S", 0, contention), test_a_conflict_at_the_commit_uses_up_no_attempt),
     "receipt with the step's role": (
         patch_function("_name_settings", lambda _: {}, transactions),
         partial(test_a_step_may_change_its_role_and_search_path, driver="asyncpg pool", setting="ROLE"),

@@ -25,6 +25,10 @@ from loom.outbox.drivers import has_begun, locate_package
 SOURCES = "a pool, an engine, a sessionmaker, Django's `connection`, or a function that returns one or a new connection"
 
 _PARAMETER = re.compile(r":(\w+)")
+_FULL = re.compile(
+    "PoolTimeout|TooManyRequests|couldn't get a connection after|pool exhausted|QueuePool limit"
+    "|too many (clients|connections)|remaining connection slots|max_client_conn"
+)
 
 
 class UnusableTransaction(Fatal):
@@ -296,3 +300,13 @@ def locate_sqlstate(error: BaseException | None) -> str | None:
             return str(code)
         error = error.__cause__
     return None
+
+
+def is_conflict(error: Exception) -> bool:
+    """Return whether Postgres has rolled a transaction back in favour of another one."""
+    return locate_sqlstate(error) in ("40001", "40P01")
+
+
+def is_full(error: Exception) -> bool:
+    """Return whether a pool or the server has no free connection. libpq only has a text for that."""
+    return locate_sqlstate(error) == "53300" or _FULL.search(f"{type(error).__name__}: {error}") is not None

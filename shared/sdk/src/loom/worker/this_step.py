@@ -156,6 +156,13 @@ def enter_call(name: str) -> ThisStep:
     )
 
 
+def begin_again(view: ThisStep) -> None:
+    """Prepare another call of the function in the same attempt. The steps that it calls get the same keys again."""
+    view._calls.clear()
+    if view._pulse is not None:
+        view._pulse.beat()
+
+
 @contextmanager
 def as_this_step(view: ThisStep) -> Iterator[None]:
     """Make `this_step()` return `view` in this block, and in the tasks and threads that start in it."""

@@ -27,6 +27,7 @@ from loom.kernel.model.raw_json import RawJson
 from loom.kernel.text.times import show_duration
 from loom.outbox.drivers import finish
 from loom.outbox.transactions import Driver, connect, locate_sqlstate, refuse
+from loom.worker.step_options.contention import Patience, is_contention
 from loom.worker.this_step import locate_step
 
 # Postgres ends the session of a frozen worker, whose locks would hold up its successor. A stricter setting stays.
@@ -102,6 +103,8 @@ class Receipt:
     idle_ms: int
     pack: Callable[[Any], Packed]
     values: Values
+    copy_arguments: Callable[[], tuple[Any, Any]]
+    is_metered: bool  # the step has a rate or a reservation
     is_in_doubt: bool
     _count: int = 0  # grows at the beginning and the end of each attempt
     _lock: threading.Lock = field(default_factory=threading.Lock)
@@ -183,15 +186,13 @@ def in_transaction(function: Callable[..., Any], source: object) -> Callable[...
 
     async def run(*args: Any, **kwargs: Any) -> Any:
         turn = _take_turn(wrapper)
+        if turn is not None and not turn.only_closes:
+            return await _attempt(turn, source, _Call(function, args, kwargs), is_async)
         async with connect(source, is_async=is_async) as driver:
-            call = functools.partial(_call, function, driver, args, kwargs)
-            if turn is None:
-                async with driver.transaction():
-                    return await call()
-            if turn.only_closes:
+            if turn is not None:
                 return await turn.receipt.close(driver, turn.number)
-            with _mention_idle_limit(turn.receipt.idle_ms):
-                return await turn.receipt.run(driver, turn.number, call)
+            async with driver.transaction():
+                return await _Call(function, args, kwargs).make(driver)
 
     def run_in_thread(*args: Any, **kwargs: Any) -> Any:
         return finish(run(*args, **kwargs))
@@ -199,6 +200,38 @@ def in_transaction(function: Callable[..., Any], source: object) -> Callable[...
     wrapper: Any = functools.wraps(function)(run if is_async else run_in_thread)
     wrapper.__signature__ = signature
     return wrapper  # type: ignore[no-any-return]
+
+
+@dataclass(slots=True)
+class _Call:
+    """One call of a step's function."""
+
+    function: Callable[..., Any]
+    args: Any
+    kwargs: Any
+    has_begun: bool = False
+
+    async def make(self, driver: Driver) -> Any:
+        self.has_begun = True
+        result = self.function(driver.connection, *self.args, **self.kwargs)
+        if inspect.isawaitable(result) and not driver.is_async:
+            raise refuse("the step is sync, but returns something to await after its transaction: return the value")
+        return await result if driver.is_async else result
+
+
+async def _attempt(turn: Turn, source: object, call: _Call, is_async: bool) -> Committed:
+    """Make one attempt, with as many transactions as contention needs. It holds no connection during a pause."""
+    receipt, patience = turn.receipt, Patience(is_async=is_async)
+    while True:
+        try:
+            async with connect(source, is_async=is_async) as driver:
+                with _mention_idle_limit(receipt.idle_ms):
+                    return await receipt.run(driver, turn.number, functools.partial(call.make, driver))
+        except Exception as error:
+            is_routine = is_contention(error, has_called=call.has_begun, is_metered=receipt.is_metered)
+            if not is_routine or not await patience.pause():
+                raise
+        call = _Call(call.function, *receipt.copy_arguments())
 
 
 def _take_turn(function: object) -> Turn | None:
@@ -220,13 +253,6 @@ def _drop_connection(function: Callable[..., Any]) -> inspect.Signature:
             "it must be a function, not a method, and its first parameter must take the connection"
         )
     return signature.replace(parameters=parameters[1:])
-
-
-async def _call(function: Callable[..., Any], driver: Driver, args: Any, kwargs: Any) -> Any:
-    result = function(driver.connection, *args, **kwargs)
-    if inspect.isawaitable(result) and not driver.is_async:
-        raise refuse("the step is sync, but returns something to await after its transaction: return the value")
-    return await result if driver.is_async else result
 
 
 async def _call_uncommitted(call: Callable[[], Any]) -> Any:
