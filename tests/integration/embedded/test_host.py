@@ -162,3 +162,13 @@ async def test_services_warn_about_a_copy_that_has_lost_the_settings(postgres, c
     assert quiet == ""
     assert "jit=on" in caplog.text
     assert "loom migrate" in caplog.text
+
+
+async def test_functions_that_forbid_a_kind_of_plan_are_never_compiled(url):
+    """A plan that needs it anyway seems so dear that Postgres would compile it for each call, behind a pooler."""
+    steered = "SELECT proname, 'jit=off' = ANY (proconfig) FROM pg_proc WHERE proconfig::text LIKE '%enable_%'"
+
+    functions = await query(url, steered)
+
+    assert len(functions) > 30
+    assert [name for name, is_off in functions if not is_off] == []

@@ -14,7 +14,7 @@ CREATE OR REPLACE FUNCTION event_store.acquire_if_parked_v2(p_calls event_store.
 RETURNS TABLE (item integer, claimed event_store.heads)
 LANGUAGE plpgsql VOLATILE SECURITY DEFINER
 SET search_path = event_store, pg_temp SET plan_cache_mode = force_generic_plan
-SET enable_seqscan = off SET enable_hashjoin = off SET enable_mergejoin = off AS $$
+SET enable_seqscan = off SET enable_hashjoin = off SET enable_mergejoin = off SET jit = off AS $$
 DECLARE
     free_heads bigint[];
     generation bigint := epoch();

@@ -24,7 +24,7 @@ $$;
 
 -- Close the approvals that are open when their run ends.
 CREATE OR REPLACE FUNCTION event_store.close_approvals(p_head bigint, at bigint) RETURNS void
-LANGUAGE plpgsql VOLATILE SET search_path = event_store, pg_temp SET enable_seqscan = off AS $$
+LANGUAGE plpgsql VOLATILE SET search_path = event_store, pg_temp SET enable_seqscan = off SET jit = off AS $$
 BEGIN
     UPDATE approvals SET status = 'ended', closed_at = at WHERE head = p_head AND status = 'open';
 END

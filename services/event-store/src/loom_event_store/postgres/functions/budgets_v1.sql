@@ -2,7 +2,7 @@
 
 -- item: a WriteBudget.
 CREATE OR REPLACE FUNCTION event_store.write_budget(item jsonb) RETURNS void
-LANGUAGE plpgsql VOLATILE SET search_path = event_store, pg_temp SET enable_seqscan = off AS $$
+LANGUAGE plpgsql VOLATILE SET search_path = event_store, pg_temp SET enable_seqscan = off SET jit = off AS $$
 DECLARE
     given event_store.reservations;
 BEGIN

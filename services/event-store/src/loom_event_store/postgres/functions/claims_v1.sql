@@ -11,7 +11,8 @@ CREATE OR REPLACE FUNCTION event_store.claims_v1(
     p_replay integer DEFAULT NULL, p_quarantined boolean DEFAULT false
 ) RETURNS SETOF event_store.heads
 LANGUAGE plpgsql VOLATILE SECURITY DEFINER
-SET search_path = event_store, pg_temp SET plan_cache_mode = force_generic_plan SET enable_seqscan = off AS $$
+SET search_path = event_store, pg_temp SET plan_cache_mode = force_generic_plan SET enable_seqscan = off
+SET jit = off AS $$
 DECLARE
     generation bigint := epoch();
     seen record;
@@ -132,7 +133,7 @@ $$;
 CREATE OR REPLACE FUNCTION event_store.pending_v1(
     p_head bigint, p_incarnation bigint, OUT messages boolean, OUT outcomes boolean
 )
-LANGUAGE plpgsql VOLATILE SET plan_cache_mode = force_generic_plan SET enable_seqscan = off AS $$
+LANGUAGE plpgsql VOLATILE SET plan_cache_mode = force_generic_plan SET enable_seqscan = off SET jit = off AS $$
 BEGIN
     SELECT pending.* INTO messages, outcomes FROM event_store.pending_work(p_head, p_incarnation) AS pending;
 END

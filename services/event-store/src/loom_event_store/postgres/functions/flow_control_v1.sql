@@ -70,7 +70,7 @@ $$;
 -- write is visible. Without the pin, a claim might remove the change, miss the head, and never look again.
 CREATE OR REPLACE FUNCTION event_store.note_head() RETURNS trigger
 LANGUAGE plpgsql SECURITY DEFINER SET search_path = event_store, pg_temp SET plan_cache_mode = force_generic_plan
-SET enable_seqscan = off SET enable_bitmapscan = off AS $$
+SET enable_seqscan = off SET enable_bitmapscan = off SET jit = off AS $$
 DECLARE
     own_place text := NEW.namespace || '/' || NEW.queue;
     own_group text := coalesce(NEW."group", '');

@@ -21,7 +21,8 @@ END $$;
 
 CREATE OR REPLACE FUNCTION event_store.hand_over_v1(p_offer event_store.offer_v1) RETURNS json
 LANGUAGE plpgsql VOLATILE STRICT SECURITY DEFINER
-SET search_path = event_store, pg_temp SET plan_cache_mode = force_generic_plan SET enable_seqscan = off AS $$
+SET search_path = event_store, pg_temp SET plan_cache_mode = force_generic_plan SET enable_seqscan = off
+SET jit = off AS $$
 DECLARE
     wanted text;
     chosen record;

@@ -27,7 +27,7 @@ CREATE OR REPLACE FUNCTION event_store.park_v3(p_calls event_store.park_call_v3[
 RETURNS TABLE (item integer, park_seq bigint, token bigint, answered_seq bigint)
 LANGUAGE plpgsql VOLATILE SECURITY DEFINER
 SET search_path = event_store, pg_temp SET plan_cache_mode = force_generic_plan
-SET enable_seqscan = off SET enable_hashjoin = off SET enable_mergejoin = off AS $$
+SET enable_seqscan = off SET enable_hashjoin = off SET enable_mergejoin = off SET jit = off AS $$
 #variable_conflict use_column
 DECLARE
     free_heads bigint[];

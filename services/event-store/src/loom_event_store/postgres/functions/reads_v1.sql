@@ -6,7 +6,8 @@
 CREATE OR REPLACE FUNCTION event_store.heads_named_v1(p_namespaces text[], p_ids text[])
 RETURNS SETOF event_store.heads
 LANGUAGE plpgsql STABLE
-SET search_path = event_store, pg_temp SET plan_cache_mode = force_generic_plan SET enable_seqscan = off AS $$
+SET search_path = event_store, pg_temp SET plan_cache_mode = force_generic_plan SET enable_seqscan = off
+SET jit = off AS $$
 BEGIN
     FOR item IN 1 .. cardinality(p_ids) LOOP
         RETURN QUERY SELECT * FROM heads WHERE namespace = p_namespaces[item] AND execution_id = p_ids[item];
@@ -18,7 +19,8 @@ $$;
 -- Waits of an unknown form name none.
 CREATE OR REPLACE FUNCTION event_store.awaited_edges_v1(h event_store.heads) RETURNS json
 LANGUAGE plpgsql STABLE
-SET search_path = event_store, pg_temp SET plan_cache_mode = force_generic_plan SET enable_seqscan = off AS $$
+SET search_path = event_store, pg_temp SET plan_cache_mode = force_generic_plan SET enable_seqscan = off
+SET jit = off AS $$
 BEGIN
     RETURN (
         SELECT json_agg(named)
@@ -38,7 +40,8 @@ $$;
 -- Return the terminal event of a head as a JSON object. Null if it has none.
 CREATE OR REPLACE FUNCTION event_store.terminal_event_v1(h event_store.heads) RETURNS json
 LANGUAGE plpgsql STABLE
-SET search_path = event_store, pg_temp SET plan_cache_mode = force_generic_plan SET enable_seqscan = off AS $$
+SET search_path = event_store, pg_temp SET plan_cache_mode = force_generic_plan SET enable_seqscan = off
+SET jit = off AS $$
 BEGIN
     RETURN (
         SELECT to_json(events) FROM events
@@ -52,7 +55,8 @@ $$;
 -- Return the last event of a head as a JSON object. Null if it is large, and would delay the reads beside it.
 CREATE OR REPLACE FUNCTION event_store.last_event_v1(h event_store.heads) RETURNS json
 LANGUAGE plpgsql STABLE
-SET search_path = event_store, pg_temp SET plan_cache_mode = force_generic_plan SET enable_seqscan = off AS $$
+SET search_path = event_store, pg_temp SET plan_cache_mode = force_generic_plan SET enable_seqscan = off
+SET jit = off AS $$
 BEGIN
     RETURN (
         SELECT to_json(events) FROM events WHERE head = h.head AND seq = h.last_seq AND size_of(payload, types) <= 16384
@@ -63,7 +67,8 @@ $$;
 -- Return all waiting messages of a head as a JSON array, oldest first. Null if they are many or large.
 CREATE OR REPLACE FUNCTION event_store.short_inbox_v1(h event_store.heads) RETURNS json
 LANGUAGE plpgsql STABLE
-SET search_path = event_store, pg_temp SET plan_cache_mode = force_generic_plan SET enable_seqscan = off AS $$
+SET search_path = event_store, pg_temp SET plan_cache_mode = force_generic_plan SET enable_seqscan = off
+SET jit = off AS $$
 BEGIN
     RETURN (
         SELECT coalesce(json_agg(waiting ORDER BY inbox_seq) FILTER (WHERE size_of(payload, types) <= 16384), '[]')
@@ -76,7 +81,8 @@ $$;
 -- Return the whole logs of heads that still have these tokens. With another token, the row may belong to a new execution.
 CREATE OR REPLACE FUNCTION event_store.logs_v1(p_heads bigint[], p_tokens bigint[]) RETURNS SETOF event_store.events
 LANGUAGE plpgsql STABLE
-SET search_path = event_store, pg_temp SET plan_cache_mode = force_generic_plan SET enable_seqscan = off AS $$
+SET search_path = event_store, pg_temp SET plan_cache_mode = force_generic_plan SET enable_seqscan = off
+SET jit = off AS $$
 BEGIN
     FOR item IN 1 .. cardinality(p_heads) LOOP
         RETURN QUERY SELECT * FROM events
@@ -89,7 +95,8 @@ $$;
 CREATE OR REPLACE FUNCTION event_store.tails_v1(p_heads bigint[], p_tokens bigint[], p_events integer, p_bytes bigint)
 RETURNS SETOF event_store.events
 LANGUAGE plpgsql STABLE
-SET search_path = event_store, pg_temp SET plan_cache_mode = force_generic_plan SET enable_seqscan = off AS $$
+SET search_path = event_store, pg_temp SET plan_cache_mode = force_generic_plan SET enable_seqscan = off
+SET jit = off AS $$
 DECLARE
     park bigint;
     last bigint;

@@ -14,7 +14,7 @@ CREATE OR REPLACE FUNCTION event_store.release_v2(p_calls event_store.release_ca
 RETURNS TABLE (item integer, token bigint)
 LANGUAGE plpgsql VOLATILE SECURITY DEFINER
 SET search_path = event_store, pg_temp SET plan_cache_mode = force_generic_plan
-SET enable_seqscan = off SET enable_hashjoin = off SET enable_mergejoin = off AS $$
+SET enable_seqscan = off SET enable_hashjoin = off SET enable_mergejoin = off SET jit = off AS $$
 #variable_conflict use_column
 DECLARE
     free_heads bigint[];

@@ -31,7 +31,7 @@ $$;
 
 -- Delete up to p_limit expired rows, without waiting. Others may wait for these rows, so lock no rate afterwards.
 CREATE OR REPLACE FUNCTION event_store.forget_rates(p_before bigint, p_limit integer) RETURNS void
-LANGUAGE plpgsql VOLATILE SET enable_seqscan = off AS $$
+LANGUAGE plpgsql VOLATILE SET enable_seqscan = off SET jit = off AS $$
 BEGIN
     DELETE FROM event_store.rates WHERE ctid = ANY (ARRAY(
         SELECT ctid FROM event_store.rates WHERE expires_at < p_before AND event_store.owns(namespace)
@@ -44,7 +44,7 @@ CREATE OR REPLACE FUNCTION event_store.request_permits_v2(p_calls event_store.pe
 RETURNS TABLE (item integer, granted boolean, at bigint, wait_ms bigint)
 LANGUAGE plpgsql VOLATILE SECURITY DEFINER
 SET search_path = event_store, pg_temp SET plan_cache_mode = force_generic_plan
-SET enable_seqscan = off SET enable_hashjoin = off SET enable_mergejoin = off AS $$
+SET enable_seqscan = off SET enable_hashjoin = off SET enable_mergejoin = off SET jit = off AS $$
 DECLARE
     free_heads bigint[];
     generation bigint := epoch();

@@ -11,7 +11,7 @@ $$;
 
 -- Write the keys of the messages that stay with a run, except old ones and the decisions of approvals.
 CREATE OR REPLACE FUNCTION event_store.remember_messages(given jsonb) RETURNS void
-LANGUAGE plpgsql VOLATILE SET enable_seqscan = off AS $$
+LANGUAGE plpgsql VOLATILE SET enable_seqscan = off SET jit = off AS $$
 BEGIN
     INSERT INTO event_store.seen_keys (namespace, execution_id, key, incarnation, response, seen_at)
     SELECT given->>'namespace', given->>'execution_id', 'message ' || message_id, (given->>'incarnation')::bigint,
@@ -26,7 +26,7 @@ $$;
 
 -- Delete up to p_limit old keys, without waiting.
 CREATE OR REPLACE FUNCTION event_store.forget_seen_keys(p_before bigint, p_limit integer) RETURNS void
-LANGUAGE plpgsql VOLATILE SET enable_seqscan = off AS $$
+LANGUAGE plpgsql VOLATILE SET enable_seqscan = off SET jit = off AS $$
 BEGIN
     DELETE FROM event_store.seen_keys WHERE ctid = ANY (ARRAY(
         SELECT ctid FROM event_store.seen_keys WHERE seen_at < p_before AND event_store.owns(namespace)

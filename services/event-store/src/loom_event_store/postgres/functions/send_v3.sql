@@ -19,7 +19,8 @@ END $$;
 CREATE OR REPLACE FUNCTION event_store.send_v3(p_calls event_store.send_call_v3[])
 RETURNS TABLE (item integer, inbox_seq bigint, resumed boolean)
 LANGUAGE plpgsql VOLATILE SECURITY DEFINER
-SET search_path = event_store, pg_temp SET plan_cache_mode = force_generic_plan SET enable_seqscan = off AS $$
+SET search_path = event_store, pg_temp SET plan_cache_mode = force_generic_plan SET enable_seqscan = off
+SET jit = off AS $$
 DECLARE
     first send_call_v3 := p_calls[1];
     locked bigint[];

@@ -28,7 +28,7 @@ CREATE OR REPLACE FUNCTION event_store.start_children_v5(p_calls event_store.sta
 RETURNS TABLE (item integer, first_seq bigint, messages boolean, outcomes boolean, cancel_seq bigint)
 LANGUAGE plpgsql VOLATILE SECURITY DEFINER
 SET search_path = event_store, pg_temp SET plan_cache_mode = force_generic_plan
-SET enable_seqscan = off SET enable_hashjoin = off SET enable_mergejoin = off AS $$
+SET enable_seqscan = off SET enable_hashjoin = off SET enable_mergejoin = off SET jit = off AS $$
 DECLARE
     free_heads bigint[];
     generation bigint := epoch();

@@ -13,7 +13,8 @@ END $$;
 
 CREATE OR REPLACE FUNCTION event_store.start_v5(p_calls event_store.start_call_v5[]) RETURNS TABLE (item integer)
 LANGUAGE plpgsql VOLATILE SECURITY DEFINER
-SET search_path = event_store, pg_temp SET plan_cache_mode = force_generic_plan SET enable_seqscan = off AS $$
+SET search_path = event_store, pg_temp SET plan_cache_mode = force_generic_plan SET enable_seqscan = off
+SET jit = off AS $$
 DECLARE
     now bigint;
     rules integer;

@@ -16,7 +16,8 @@ END $$;
 CREATE OR REPLACE FUNCTION event_store.start_tagged_v1(p_calls event_store.tagged_start_v1[])
 RETURNS TABLE (item integer)
 LANGUAGE plpgsql VOLATILE SECURITY DEFINER
-SET search_path = event_store, pg_temp SET plan_cache_mode = force_generic_plan SET enable_seqscan = off AS $$
+SET search_path = event_store, pg_temp SET plan_cache_mode = force_generic_plan SET enable_seqscan = off
+SET jit = off AS $$
 BEGIN
     PERFORM check_isolation();
     IF replay_rules() < 7 THEN
@@ -32,7 +33,8 @@ $$;
 CREATE OR REPLACE FUNCTION event_store.start_tagged_children_v1(p_calls event_store.tagged_children_v1[])
 RETURNS TABLE (item integer, first_seq bigint, messages boolean, outcomes boolean, cancel_seq bigint)
 LANGUAGE plpgsql VOLATILE SECURITY DEFINER
-SET search_path = event_store, pg_temp SET plan_cache_mode = force_generic_plan SET enable_seqscan = off AS $$
+SET search_path = event_store, pg_temp SET plan_cache_mode = force_generic_plan SET enable_seqscan = off
+SET jit = off AS $$
 BEGIN
     PERFORM check_isolation();
     IF replay_rules() < 7 THEN
