@@ -49,6 +49,26 @@ from fastapi import FastAPI
 from tests.fixtures.embedded import party as order
 """
 
+RELOADS = """
+import os, pathlib, django.conf, loom
+from {reloader} import run_with_reloader
+
+@loom.workflow
+async def order(ctx):
+    return await ctx.step("read", lambda: "first")
+
+def serve():
+    print(result := loom.wait(loom.wait(engine.client.start(order)).result()), flush=True)
+    file = pathlib.Path(__file__)
+    file.write_text(file.read_text().replace(result, "edited"))
+    os._exit(0 if result == "edited" else 3)  # with this code, a child asks for its successor
+
+django.conf.settings.configure()
+engine = loom.embedded("data", [order])
+engine.start()
+run_with_reloader(serve)
+"""
+
 KILLS = """
 import os, sys, time, loom
 
@@ -133,6 +153,14 @@ async def test_open_pages_dont_keep_uvicorn_from_stopping(tmp_path):
     assert (page.status_code, updates.status_code, result.status_code) == (200, 200, 202)
     assert b"Application shutdown complete" in log
     assert b"ERROR" not in log
+
+
+@pytest.mark.parametrize("reloader", ["werkzeug._reloader", "django.utils.autoreload"])
+def test_only_the_child_of_a_reloader_runs_steps(tmp_path, reloader):
+    """On SQLite, the child couldn't open Loom beside its parent. The first child edits the step."""
+    result = run_python(tmp_path, RELOADS.format(reloader=reloader))
+
+    assert result.stdout.split() == ["first", "edited"], result.stderr
 
 
 def test_forked_process_opens_its_own_and_leaves_the_parent_working(url, tmp_path):

@@ -18,6 +18,7 @@ from loom.buckets.opening import open_large_values
 from loom.client.event_store import HttpEventStore
 from loom.client.executions import UNCHOSEN, Client
 from loom.client.loop_thread import LoopThread
+from loom.client.reloaders import call_before_reloader
 from loom.client.values import Codec
 from loom.extras import explain_missing
 from loom.stores.event_store import EventStore
@@ -130,6 +131,7 @@ class Embedded:
             raise
         # With `atexit`, Python would already refuse the threads that steps and connections need.
         threading._register_atexit(self.stop)  # type: ignore[attr-defined]
+        call_before_reloader(self.stop)
 
     def stop(self) -> None:
         """Finish the running steps and close what `start` has opened: `engine.stop()`."""
