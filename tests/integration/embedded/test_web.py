@@ -1,6 +1,7 @@
 """The console, REST and the commands of an embedded Loom."""
 
 import asyncio
+import hmac
 import json
 import logging
 from urllib.parse import urljoin
@@ -76,6 +77,19 @@ async def test_mount_without_keys_refuses_everyone(tmp_path, monkeypatch):
 
     assert [response.status_code for response in responses] == [403, 403]
     assert "LOOM_ACCESS_KEYS" in responses[0].text
+
+
+async def test_mount_without_keys_accepts_signed_webhooks_and_nothing_else(tmp_path, monkeypatch):
+    """The host is the application's own."""
+    monkeypatch.setenv("LOOM_WEBHOOKS", 'push = {provider = "github", workflow = "hello", secret = "s"}')
+    signed = {"X-Hub-Signature-256": "sha256=" + hmac.digest(b"s", b'"Ada"', "sha256").hex()}
+    engine = loom.embedded(tmp_path, WORKFLOWS)
+    async with engine, httpx.AsyncClient(transport=mount(engine), base_url="http://shop.test/ops/loom/v1") as http:
+        responses = [await http.post("/webhooks/push", json=name, headers=signed) for name in ("Ada", "Eve")]
+        responses += [await http.get(path) for path in ("/namespaces", "/webhooks/%2E%2E/namespaces")]
+
+        assert [response.status_code for response in responses] == [202, 401, 403, 404]
+        assert await engine.client.result(responses[0].json()["id"], timeout=PATIENCE_S) == "Hello, Ada!"
 
 
 @pytest.mark.parametrize(

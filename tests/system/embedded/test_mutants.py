@@ -23,7 +23,7 @@ async def admit(*_):
 
 async def respond_without_keys(self, scope, receive, send):
     """Let everyone in."""
-    await self._app(web.remove_prefix(scope), receive, send)
+    await self._mounted(web.remove_prefix(scope), receive, send)
 
 
 async def migrate_with_role(*arguments, migrate=migrations.migrate, **options):

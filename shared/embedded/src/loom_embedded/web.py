@@ -46,22 +46,31 @@ class Web:
         self._gate = open_gate(self._access)
 
     @cached_property
-    def _app(self) -> FastAPI:
-        app = create_app(self._services, gate=self._gate, life=self._life, shard=self._shard)
-        if self._gate is None:
-            app.add_middleware(LoopbackHosts)
-        return app
+    def _mounted(self) -> FastAPI:
+        return self._make_app()
+
+    def _make_app(self) -> FastAPI:
+        return create_app(self._services, gate=self._gate, life=self._life, shard=self._shard)
 
     async def respond(self, scope: Scope, receive: Receive, send: Send) -> None:
-        """Respond to a request that the application has passed on. Anyone may have sent it, so it needs a key."""
-        app = problem_response(Forbidden(NO_KEYS), scope["path"]) if self._gate is None else self._app
-        await app(remove_prefix(scope), receive, send)
+        """Respond to a request that the application has passed on. It needs a key or a signature."""
+        own = remove_prefix(scope)
+        is_checked = self._gate is not None or self._needs_signature(own)
+        app = self._mounted if is_checked else problem_response(Forbidden(NO_KEYS), scope["path"])
+        await app(own, receive, send)
+
+    def _needs_signature(self, scope: Scope) -> bool:
+        prefixes = tuple(prefix for service in self._services for prefix in service.signed_prefixes)
+        return all(path.startswith(prefixes) for path in (scope["path"], scope["raw_path"].decode("latin-1")))
 
     def make_port(self, host: str, port: int) -> Port:
         """Return the server for this address. Raises SettingsError if it needs keys, as a service would."""
         if reason := why_closed(self._access, host, dev=self._is_dev):
             raise SettingsError(reason)
-        return Port(self._app, host, port)
+        app = self._make_app()
+        if self._gate is None:
+            app.add_middleware(LoopbackHosts)
+        return Port(app, host, port)
 
 
 def remove_prefix(scope: Scope) -> Scope:
