@@ -1,8 +1,14 @@
-"""The console in a real browser, behind an nginx that serves it under a path prefix."""
+"""The console in a real browser, under the path prefix of an nginx or an application."""
+
+import asyncio
+import socket
 
 import pytest
+import uvicorn
+from fastapi import FastAPI
 from playwright.async_api import expect
 
+import loom
 from tests.fixtures.kernel.drivers import message
 from tests.fixtures.nginx import PREFIXED, read_documented, running_nginx
 from tests.fixtures.served_store import serve_store, write_key
@@ -45,3 +51,26 @@ async def test_console_stays_within_a_path_prefix(harness, page, tmp_path, setti
     assert [response.url for response in responses if not response.url.startswith(f"{front}/loom/")] == []
     assert [response.status for response in responses if response.status >= 400] == [401]
     assert [cookie["path"] for cookie in await page.context.cookies()] == ["/loom/console"]
+
+
+async def test_commands_of_a_mounted_console_have_its_path_once(page, tmp_path, monkeypatch):
+    """Both the server and the browser know this path."""
+    key = write_key(tmp_path / "keys", "read")
+    monkeypatch.setenv("LOOM_ACCESS_KEYS", str(tmp_path / "keys"))
+    engine, app, listening = loom.embedded(tmp_path / "data"), FastAPI(), socket.create_server(("127.0.0.1", 0))
+    app.mount("/loom", engine.app)
+    server = uvicorn.Server(uvicorn.Config(app, log_config=None, timeout_graceful_shutdown=1))
+    url = f"http://127.0.0.1:{listening.getsockname()[1]}/loom"
+
+    async with engine as client, asyncio.TaskGroup() as tasks:
+        tasks.create_task(server.serve([listening]))
+        execution = await client.start("order")
+        await page.set_extra_http_headers({"Authorization": f"Bearer {key}"})
+        await page.goto(f"{url}/console/executions/default/{execution.id}")
+        await expect(page.locator("#pulse")).to_have_text("live")
+        commands = await page.locator("#lines-why code").all_text_contents()
+        await page.goto("about:blank")
+        server.should_exit = True
+
+    assert f"curl {url}/v1/namespaces/default/executions/{execution.id}/why" in commands
+    assert url in commands[0].split()

@@ -62,7 +62,7 @@ def show_page(page: Page, request: Request, status: int = 200, frame: Frame = PL
     document = html(lang="en")[
         head[
             meta(charset="utf-8"),
-            base(href=root_of(request.scope["raw_path"])),
+            base(href=root_of(request.scope["raw_path"]), data_mount=request.scope.get("app_root_path")),
             meta(name="viewport", content="width=device-width, initial-scale=1"),
             meta(name="color-scheme", content="light dark"),
             title[f"{page.title} · Loom"],

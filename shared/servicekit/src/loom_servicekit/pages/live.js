@@ -6,6 +6,8 @@
 {
   // The service's address in a command. Behind a proxy, only the browser has the real one.
   const SERVER = /(?<=^curl '?|--url[= ]'?)https?:\/\/[^\s\/']+/;
+  // In an application, the address also has the path under which Loom is mounted.
+  const mount = document.querySelector("base").dataset.mount ?? "";
   const pulse = document.getElementById("pulse");
   let stream = null;
   let waiting = null;
@@ -13,7 +15,10 @@
 
   const correctCommands = (root) => {
     for (const line of root.querySelectorAll(".command code")) {
-      line.textContent = line.textContent.replace(SERVER, () => document.baseURI.slice(0, -1));
+      const origin = line.textContent.match(SERVER);
+      if (!origin) continue;
+      const rest = line.textContent.slice(origin.index + origin[0].length + mount.length);
+      line.textContent = line.textContent.slice(0, origin.index) + document.baseURI.slice(0, -1) + rest;
     }
   };
 
