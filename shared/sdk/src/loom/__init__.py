@@ -1,6 +1,6 @@
 """Durable execution for Python: decorate async functions with `@loom.workflow` and `@loom.step`."""
 
-from loom import old_spellings
+from loom import extras, old_spellings
 from loom.client.background import wait
 from loom.client.executions import Client
 from loom.client.timings import Cron, Every
@@ -54,4 +54,5 @@ __all__ = [
     "workflow_ref",
 ]
 
+globals()["__getattr__"] = extras.import_on_use  # unseen by type checkers, which would accept any name
 old_spellings.install(globals())

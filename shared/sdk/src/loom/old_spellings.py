@@ -129,7 +129,11 @@ def _warn(old: str, new: str | None = None) -> None:
 
 
 def _add_to_module(module: dict[str, Any], values: Mapping[str, Any]) -> None:
+    read_other = module.get("__getattr__")
+
     def read(name: str) -> Any:
+        if name not in values and read_other:
+            return read_other(name)
         if name not in values:
             raise AttributeError(f"module {module['__name__']!r} has no attribute {name!r}")
         _warn(f"{module['__name__']}.{name}")
