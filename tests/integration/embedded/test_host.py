@@ -5,16 +5,19 @@ import logging
 from contextlib import AsyncExitStack
 
 import asyncpg
+import psycopg
 import pytest
 
 import loom
 from loom.errors import StoreUnavailable
+from loom.outbox.table import CREATE
 from loom_servicekit.database import migrations
 from loom_servicekit.database import postgres as pools
 from loom_servicekit.database.migrations import APPLICATION
 from tests.compatibility.dumps.keeping import restored_database
+from tests.fixtures.bus.waiting import until
 from tests.fixtures.cli.processes import loom as run_loom
-from tests.fixtures.embedded import WORKFLOWS, empty_database, query, throw_party
+from tests.fixtures.embedded import PATIENCE_S, WORKFLOWS, empty_database, hello, query, throw_party
 from tests.fixtures.event_stores import migrated_database
 from tests.fixtures.paths import ROOT
 from tests.fixtures.pgbouncer import running_pgbouncer
@@ -172,3 +175,20 @@ async def test_functions_that_forbid_a_kind_of_plan_are_never_compiled(url):
 
     assert len(functions) > 30
     assert [name for name, is_off in functions if not is_off] == []
+
+
+async def test_one_argument_relays_the_outbox(data, url):
+    """Beside a folder, the argument names the application's database."""
+
+    async def is_relayed():
+        return not await query(url, "SELECT FROM loom_outbox")
+
+    with pytest.raises(ValueError, match="outbox='postgresql:"):
+        loom.embedded("folder", outbox=True)
+    async with loom.embedded(data, WORKFLOWS, outbox=data == url or url, connections=2) as client:
+        with psycopg.connect(url) as connection:
+            connection.execute(CREATE)
+            id = loom.Outbox(client).start(connection, hello, "Ada")
+        await until(is_relayed)
+
+        assert await client.result(id, timeout=PATIENCE_S) == "Hello, Ada!"

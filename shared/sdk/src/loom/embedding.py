@@ -10,7 +10,7 @@ import os
 import re
 import threading
 from collections.abc import AsyncIterator, Awaitable, Callable, Iterable, MutableMapping
-from contextlib import AbstractAsyncContextManager, asynccontextmanager, suppress
+from contextlib import AbstractAsyncContextManager, asynccontextmanager, nullcontext, suppress
 from pathlib import Path
 from typing import Any, Protocol
 
@@ -44,6 +44,7 @@ def embedded(
     migrate: bool = False,
     connections: int = CONNECTIONS,
     serve: str | None = None,
+    outbox: bool | str = False,
     **options: Any,
 ) -> Embedded:
     """Run Loom inside your application, with nothing but a database.
@@ -60,6 +61,8 @@ def embedded(
     - `migrate`: upgrade a Postgres database of an earlier version. Missing tables are always created
     - `connections`: the size of the pool for Postgres. One more connection listens for notifications
     - `serve`: an address for the console and the REST API, such as `127.0.0.1:7300`
+    - `outbox`: relay the rows of `loom.Outbox`, on one more connection. Pass True if their table is in `data`, and
+      otherwise the URL of its database
     - `options`: those of `loom.Worker`, such as `concurrency`
 
     Nothing runs until you open the result. Raises ValueError for invalid arguments, and ImportError without the extra
@@ -76,9 +79,20 @@ def embedded(
     else:
         chosen = {"leads": bool(workflows), "migrates": migrate, "connections": connections}
         address = None if serve is None else _read_address(serve)
-        services = _load_store().on(read_data(data), **chosen, address=address, large_values=_locate(large_values))
+        services = _load("store").EmbeddedStore.on(
+            read_data(data), **chosen, address=address, large_values=_locate(large_values)
+        )
     client = Client(services, namespace=namespace, codec=codec, large_values=large_values)
-    return Embedded(services, client, workflows, options)
+    return Embedded(services, client, workflows, options, _locate_outbox(outbox, data))
+
+
+def _locate_outbox(outbox: bool | str, data: object) -> str | None:
+    if outbox is False:
+        return None
+    url = data if outbox is True else outbox
+    if not isinstance(url, str) or not is_database(url):
+        raise ValueError("the outbox needs a Postgres database: pass outbox='postgresql://USER@HOST/DATABASE'")
+    return str(read_data(url))
 
 
 def _locate(large_values: str | os.PathLike[str] | None) -> str | None:
@@ -104,12 +118,18 @@ class Embedded:
     """
 
     def __init__(
-        self, services: _Services, client: Client, workflows: tuple[Work, ...], options: dict[str, Any]
+        self,
+        services: _Services,
+        client: Client,
+        workflows: tuple[Work, ...],
+        options: dict[str, Any],
+        outbox: str | None = None,
     ) -> None:
         self.client = client
         self._services = services
         self._workflows = workflows
         self._options = options
+        self._outbox = outbox
         self._make_workers()  # raises for invalid options, before anything is opened
         self._thread = LoopThread("loom-worker", self._open)
         self._opened: list[AbstractAsyncContextManager[Client]] = []
@@ -156,7 +176,8 @@ class Embedded:
     @asynccontextmanager
     async def _open(self) -> AsyncIterator[Client]:
         workers = self._make_workers()
-        async with self._services, _run_workers(workers, self._services):
+        relay = _load("outbox").run_relay(self._outbox, self.client) if self._outbox else nullcontext()
+        async with self._services, relay, _run_workers(workers, self._services):
             yield self.client
 
     def _make_workers(self) -> list[Worker]:
@@ -255,9 +276,9 @@ def _read_address(address: object) -> tuple[str, int]:
     return found[1], int(found[2])
 
 
-def _load_store() -> Any:
-    """Import the services by name, because a worker's installation may lack their requirements."""
+def _load(module: str) -> Any:
+    """Import a part of the services by name, because a worker's installation may lack their requirements."""
     try:
-        return importlib.import_module("loom_embedded.store").EmbeddedStore
+        return importlib.import_module(f"loom_embedded.{module}")
     except ModuleNotFoundError as error:
         raise ImportError(explain_missing(error, "loom.embedded")) from None
