@@ -10,12 +10,14 @@ from loom.kernel.model.gates import FEATURES, NODE_LIVE_MS
 from loom.kernel.model.hints import Envelope, ExecutionParked, NotifyResume
 from loom.kernel.model.store_limits import Limits
 from loom.retention.sweeps import SweepNow
+from loom.stores.memory import MemoryEventStore
 from loom_embedded.bus import CHANNEL, PostgresBus, read_payload, write_payloads
 from loom_embedded.stand_by import MARK, StandByStore
 from loom_event_store.polls.long_polls import LongPolls
+from loom_event_store.polls.relay import ALERT_S, RESTING_MS, Relay
 from loom_servicekit.bus.port import PublishResult
 from loom_servicekit.database.guest import list_settings
-from loom_servicekit.database.notifications import PAYLOAD_BYTES, Listener
+from loom_servicekit.database.notifications import PAYLOAD_BYTES
 from loom_servicekit.database.postgres import open_pool
 from loom_servicekit.replicas.leadership import Leadership
 from tests.fixtures.embedded import PATIENCE_S, WORKFLOWS, hello, query, read_leaders, throw_party
@@ -43,7 +45,7 @@ async def open_bus(url):
     """Yield a bus, and queues with what a subscriber without a group and one in a group get. A gap is a None."""
     pool, tail, group = await open_pool(url, settings=list_settings(url)), asyncio.Queue(), asyncio.Queue()
     bus = PostgresBus(pool)
-    listener = Listener(url, {"application_name": "listener"}, CHANNEL, bus.receive, bus.note_gap)
+    listener = bus.make_listener(url, {"application_name": "listener"})
     await listener.start()
     parts = (
         listener,
@@ -101,6 +103,25 @@ async def test_failed_notification_is_no_reason_to_publish_again(url, monkeypatc
     monkeypatch.setattr("loom_embedded.bus.notify", fail)
     async with open_bus(url) as (bus, _, _):
         assert await publish(bus, runnable()) == (PublishResult.ACKNOWLEDGED,)
+
+
+async def test_leading_relay_rests_until_another_process_rings(url):
+    """A step returns None for a quick poll. A hint that follows the ring shows that the ring has arrived."""
+    store, now = MemoryEventStore(), 0.0
+    async with open_bus(url) as (one, tail, _), open_bus(url) as (other, _, _):
+        leader = Relay(store, store, one, "one", bell=one, monotonic=lambda: now)
+        writer = Relay(store, store, other, "other", bell=other)
+        pauses = [await leader.step()]
+        writer.wake()
+        await writer.stop()
+        await publish(other, runnable())
+        await take(tail)
+        pauses.append(await leader.step())
+        now += ALERT_S
+        pauses.append(await leader.step())
+    without_listener = await leader.step()
+
+    assert (pauses, without_listener) == ([RESTING_MS, None, RESTING_MS], None)
 
 
 def test_payloads_fit_the_limit_of_postgres():

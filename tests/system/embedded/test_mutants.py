@@ -55,6 +55,7 @@ MUTANTS = {
         (bus.PostgresBus, "receive", receive_own),
         leading.test_polls_of_every_process_get_each_hint_once_and_groups_only_their_own,
     ),
+    "nobody rings": ((bus.PostgresBus, "ring", admit), leading.test_leading_relay_rests_until_another_process_rings),
     "an ended poll isn't repeated": (
         (store.EmbeddedStore, "_claim", claim_once),
         opening.test_stop_ends_the_poll_and_loses_no_claim,

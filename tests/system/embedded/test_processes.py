@@ -13,6 +13,8 @@ import pytest
 
 import loom
 from loom_embedded.stand_by import MARK
+from loom_event_store.polls.relay import ALERT_S
+from loom_servicekit.database.postgres import Database
 from tests.fixtures.bus.waiting import until
 from tests.fixtures.cli.processes import LOOM, PATIENCE_S, environ
 from tests.fixtures.cli.processes import loom as run_loom
@@ -161,6 +163,18 @@ def test_only_the_child_of_a_reloader_runs_steps(tmp_path, reloader):
     result = run_python(tmp_path, RELOADS.format(reloader=reloader))
 
     assert result.stdout.split() == ["first", "edited"], result.stderr
+
+
+async def test_idle_process_makes_at_most_ten_transactions_a_second(url, monkeypatch):
+    """The time covers two rounds of each sweep. A slow machine only makes fewer."""
+    calls, run = [], Database.run
+    monkeypatch.setattr(Database, "run", lambda *args, **options: calls.append(None) or run(*args, **options))
+    async with loom.embedded(url, WORKFLOWS):
+        await asyncio.sleep(2 * ALERT_S)
+        calls.clear()
+        await asyncio.sleep(10)
+
+        assert 0 < len(calls) <= 100
 
 
 def test_forked_process_opens_its_own_and_leaves_the_parent_working(url, tmp_path):

@@ -26,7 +26,7 @@ from loom_event_store.routing.shard_map import ShardMap
 from loom_event_store.settings import EventStoreSettings
 from loom_event_store.webhooks import route as webhooks
 from loom_servicekit.api.schemas import schemas_of
-from loom_servicekit.bus.port import MessageBus
+from loom_servicekit.bus.port import Bell, MessageBus
 from loom_servicekit.replicas.heartbeats import Heartbeats
 from loom_servicekit.replicas.leadership import new_owner
 from loom_servicekit.service import Service
@@ -56,7 +56,7 @@ def build_service(
     serves retention's routes itself.
     """
     owner = owner or new_owner()
-    relay = Relay(store, store, bus, owner, is_alone=is_alone)
+    relay = Relay(store, store, bus, owner, is_alone=is_alone, bell=bus if isinstance(bus, Bell) else None)
     shards = ShardMap(store, settings.shard)
     router = Router(shards, forwards=notifying is None)
     own = store if shards.is_fixed else OwnNamespaces(store, shards)

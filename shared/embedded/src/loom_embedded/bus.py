@@ -5,7 +5,7 @@ from __future__ import annotations
 import asyncio
 import logging
 import secrets
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 
 from loom.errors import LoomError
@@ -15,7 +15,7 @@ from loom.kernel.model.raw_json import encode
 from loom.wire.codec import decode_answer
 from loom_servicekit.bus.in_process import InProcessBus
 from loom_servicekit.bus.port import Handler, OnGap, PublishResult, Subscription, ignore_gap
-from loom_servicekit.database.notifications import PAYLOAD_BYTES, notify
+from loom_servicekit.database.notifications import PAYLOAD_BYTES, Listener, notify
 from loom_servicekit.database.postgres import Database
 
 log = logging.getLogger(__name__)
@@ -30,7 +30,7 @@ class PostgresBus:
     """A bus whose groups only get the hints of this process. Subscribers without a group get those of all processes.
 
     So the process that leads the relay also does the work of supervisor and timers, and only wakes the polls of the
-    others. Pass what a `Listener` gets on CHANNEL to `receive`, and its gaps to `note_gap`.
+    others. It is also a `Bell`.
     """
 
     def __init__(self, database: Database) -> None:
@@ -39,17 +39,35 @@ class PostgresBus:
         self._groups, self._tails = InProcessBus(), InProcessBus()
         self._on_gaps: list[OnGap] = []
         self._deliveries: set[asyncio.Task[object]] = set()
+        self._listener: Listener | None = None
+        self.on_ring: Callable[[], None] = lambda: None
+
+    def make_listener(self, url: str, settings: Mapping[str, str]) -> Listener:
+        """Return the background without which this process hears no other."""
+        self._listener = Listener(url, settings, CHANNEL, self.receive, self.note_gap)
+        return self._listener
+
+    @property
+    def is_listening(self) -> bool:
+        return self._listener is not None and self._listener.is_listening
 
     async def publish(self, envelopes: Sequence[Envelope], *, within_s: float) -> tuple[PublishResult, ...]:
         """Only the groups decide the result. If a notification fails, polls find the work when they look again."""
         await self._tails.publish(envelopes, within_s=within_s)
         results = await self._groups.publish(envelopes, within_s=within_s)
         if payloads := list(write_payloads(self._sender, (envelope.hint for envelope in envelopes))):
-            try:
-                await notify(self._database, CHANNEL, payloads)
-            except Exception as error:
-                log.debug("could not notify the other processes: %r", error)
+            await self._notify(payloads)
         return results
+
+    async def ring(self) -> None:
+        """Send a payload without hints."""
+        await self._notify([self._sender])
+
+    async def _notify(self, payloads: Sequence[str]) -> None:
+        try:
+            await notify(self._database, CHANNEL, payloads)
+        except Exception as error:
+            log.debug("could not notify the other processes: %r", error)
 
     def subscribe(
         self,
@@ -67,7 +85,11 @@ class PostgresBus:
 
     def receive(self, payload: str) -> None:
         """Pass the hints of another process on to the subscribers without a group."""
-        if not payload.startswith(self._sender):
+        if payload.startswith(self._sender):
+            return
+        if "\n" not in payload:
+            self.on_ring()
+        else:
             envelopes = [Envelope(hint=hint, created_at=Instant(0)) for hint in read_payload(payload)]
             delivery = asyncio.create_task(self._tails.publish(envelopes, within_s=1))  # which never waits
             self._deliveries.add(delivery)
@@ -75,6 +97,7 @@ class PostgresBus:
 
     def note_gap(self) -> None:
         """Tell the subscribers without a group that they may have missed hints."""
+        self.on_ring()
         for on_gap in self._on_gaps:
             on_gap()
 

@@ -7,7 +7,7 @@ from collections.abc import AsyncIterator, Mapping
 from contextlib import asynccontextmanager
 from dataclasses import replace
 
-from loom_embedded.bus import CHANNEL, PostgresBus
+from loom_embedded.bus import PostgresBus
 from loom_embedded.cluster import Storage, build_services, read_cluster_settings
 from loom_embedded.options import Options
 from loom_embedded.schemas import SCHEMAS
@@ -15,7 +15,6 @@ from loom_embedded.stand_by import MARK, StandByStore
 from loom_event_store.postgres.warm_up import warm_up
 from loom_retention.schema import SCHEMA as RETENTION
 from loom_servicekit.database import guest
-from loom_servicekit.database.notifications import Listener
 from loom_servicekit.database.postgres import open_pool
 from loom_servicekit.database.storage import tables_in
 from loom_servicekit.replicas.leadership import new_owner
@@ -42,7 +41,7 @@ async def open_shared_cluster(
         if options.leads:
             await warm_up(pool)
         bus = PostgresBus(pool)
-        listeners = [Listener(url, own, CHANNEL, bus.receive, bus.note_gap)] if own else []
+        listeners = [bus.make_listener(url, own)] if own else []
         storage = Storage(store=store, timers=tables_in(pool, TIMERS), retention=tables_in(pool, RETENTION))
         services = build_services(settings, storage, bus, f"{MARK}{os.getpid()}-{new_owner()}", is_alone=False)
         own_parts = Service(name="database", background=(store, *listeners))

@@ -15,7 +15,7 @@ from loom.errors import StoreUnavailable
 from loom.kernel.model.hints import Envelope
 from loom.stores.event_store import EventStore, Outbox
 from loom_servicekit.background.loops import Loop
-from loom_servicekit.bus.port import MessageBus, PublishResult
+from loom_servicekit.bus.port import Bell, MessageBus, PublishResult
 from loom_servicekit.replicas.leadership import Leadership
 
 log = logging.getLogger(__name__)
@@ -23,6 +23,9 @@ log = logging.getLogger(__name__)
 BATCH = 500
 EVERY_MS = 50
 SOON_S = EVERY_MS / 1000  # as long as the rows of other replicas wait for the next poll
+RING_S = 1.0  # a process rings at most this often
+ALERT_S = 2 * RING_S  # of quick polls after a ring; must cover the writes for which nobody rings
+RESTING_MS = 1_000  # the longest delay if a ring is lost
 LATE_S = 0.25  # with less, hints of slow commits wait for a full scan; with more, reads pass more deleted rows
 FULL_SCAN_S = 5.0
 PUBLISH_S = 30.0  # less than the producer's request timeout: a batch that expires in the producer is never retried
@@ -39,6 +42,9 @@ class Relay:
 
     Call `wake` after a commit. The relay finds the rows of other processes by polling. If there are no other writers,
     pass `is_alone`, and the relay rests until it is woken or the next full scan is due.
+
+    With a `bell`, the leader also rests, and other processes ring after their writes. The leader then polls for a
+    while, so that a busy process rarely has to ring.
 
     Rows don't commit in the order of their ids, so reading on from the greatest id would miss some. The relay stays
     LATE_S behind it, and reads all rows again every FULL_SCAN_S.
@@ -59,6 +65,7 @@ class Relay:
         owner: str,
         *,
         is_alone: bool = False,
+        bell: Bell | None = None,
         publish_s: float = PUBLISH_S,
         monotonic: Callable[[], float] = time.monotonic,
         clock: Clock | None = None,
@@ -76,13 +83,20 @@ class Relay:
         self._recent: deque[tuple[float, int]] = deque()  # when each recent batch was read, and its greatest id
         self._scanning_from: int | None = None
         self._full_scan_at = 0.0
-        self._acquired_at = self._try_at = float("-inf")
+        self._acquired_at = self._try_at = self._rung_at = self._alerted_at = float("-inf")
+        self._bell = bell
+        self._ringing: asyncio.Task[None] | None = None
+        if bell is not None:
+            bell.on_ring = self._alert
 
     async def start(self) -> None:
         await self._loop.start()
 
     async def stop(self) -> None:
         await self._loop.stop()
+        if self._ringing is not None:  # a command ends right after its write
+            await asyncio.wait([self._ringing], timeout=RING_S)
+            self._ringing.cancel()
         await self._leadership.resign()
 
     def wake(self) -> None:
@@ -90,12 +104,24 @@ class Relay:
         if self._alarm is not None:
             self._alarm.cancel()
             self._alarm = None
+        self._ring()
         self._loop.wake()
 
     def wake_soon(self) -> None:
         """Publish within SOON_S, together with the rows that are committed meanwhile."""
         if self._alarm is None:
+            self._ring()
             self._alarm = asyncio.get_running_loop().call_later(SOON_S, self.wake)
+
+    def _ring(self) -> None:
+        """Wake the leader, unless that is this replica, or still polls after the last ring."""
+        if self._bell is None or self._leadership.is_leader or (now := self._monotonic()) < self._rung_at + RING_S:
+            return
+        self._rung_at, self._ringing = now, asyncio.create_task(self._bell.ring())
+
+    def _alert(self) -> None:
+        self._alerted_at = self._monotonic()
+        self._loop.wake()
 
     def why_unready(self) -> str | None:
         """Return None: the outbox exists so that the API works without a bus."""
@@ -113,6 +139,8 @@ class Relay:
             await self._renew_leadership()
         if len(rows) == BATCH:
             return 0
+        if self._bell is not None and self._bell.is_listening and self._monotonic() >= self._alerted_at + ALERT_S:
+            return RESTING_MS
         return max(0, ceil((self._full_scan_at - self._monotonic()) * 1000)) if self._is_alone else None
 
     async def _publish(self, rows: Rows) -> int:

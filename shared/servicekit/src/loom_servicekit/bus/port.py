@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Awaitable, Callable, Sequence
 from enum import StrEnum
-from typing import Protocol
+from typing import Protocol, runtime_checkable
 
 from loom.kernel.model.hints import Envelope, Hint
 
@@ -61,3 +61,18 @@ class MessageBus(Protocol):
         called when it may have missed some. With `coalesce`, only the last of the hints queued for an execution is
         handled, whatever their topics are.
         """
+
+
+@runtime_checkable
+class Bell(Protocol):
+    """A bus through which a process can wake the relay of another one. A ring may get lost."""
+
+    on_ring: Callable[[], None]
+    """Called when another process has rung, or may have."""
+
+    @property
+    def is_listening(self) -> bool:
+        """Whether this process would hear a ring."""
+
+    async def ring(self) -> None:
+        """Ring in the other processes. Raises nothing."""

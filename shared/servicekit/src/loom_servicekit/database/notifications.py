@@ -58,6 +58,10 @@ class Listener:
         """Return None: polls and sweeps make up for notifications."""
         return None
 
+    @property
+    def is_listening(self) -> bool:
+        return self._connection is not None and not self._connection.is_closed()
+
     async def _step(self) -> None:
         try:
             async with asyncio.timeout(CALL_S):
