@@ -93,8 +93,8 @@ database:
   port: 5432
 
 kafka:
-  # Brokers as `HOST:PORT`. Without brokers, the services don't notify each other. They find all work by regular sweeps,
-  # some seconds later.
+  # Brokers as `HOST:PORT`. Without brokers, the services notify each other through Postgres. Behind a pooler they
+  # can't, and find all work by regular sweeps, some seconds later.
   # @schema {items: {type: string, pattern: ":[0-9]+$"}}
   bootstrap: []
   # Protocol of the brokers' listener.

@@ -22,6 +22,12 @@ worker-{{ $name }}: {{ mergeOverwrite (deepCopy $.Values.defaults) (deepCopy $sh
 {{- end }}
 {{- end }}
 
+{{/* Not empty if a service connects to the database. The supervisor only listens there, in place of Kafka. */}}
+{{- define "loom.usesDatabase" -}}
+{{- $listens := and (not .root.Values.kafka.bootstrap) (eq .root.Values.database.pooler "session") }}
+{{- if or (has .role (list "event-store" "timers" "retention")) (and (eq .role "supervisor") $listens) }}yes{{ end }}
+{{- end }}
+
 {{/* Environment of a role: a component, a `worker`, `migrate`, `topics` or `test`. Secrets are passed as paths of files. */}}
 {{- define "loom.environment" -}}
 {{- $name := include "loom.name" .root }}
@@ -110,14 +116,14 @@ LOOM_S3_SECRET_ACCESS_KEY_FILE: /etc/loom/secrets/s3-secret-access-key
 LOOM_URL: http://{{ $name }}-event-store:7300
 LOOM_TIMERS_URL: http://{{ $name }}-timers:7302
 {{- end }}
-{{- if has $.role (list "event-store" "timers" "retention") }}
+{{- if include "loom.usesDatabase" $ }}
 LOOM_DB_URL_FILE: /etc/loom/secrets/db-url
 LOOM_DB_POOLER: {{ .database.pooler }}
 {{- end }}
 {{- if eq $.role "migrate" }}
 LOOM_DB_OWNER_URL_FILE: /etc/loom/secrets/db-owner-url
 {{- end }}
-{{- if and .database.ca.existingSecret (has $.role (list "event-store" "timers" "retention" "migrate")) }}
+{{- if and .database.ca.existingSecret (or (include "loom.usesDatabase" $) (eq $.role "migrate")) }}
 PGSSLMODE: verify-full
 PGSSLROOTCERT: /etc/loom/secrets/db-ca.crt
 {{- end }}
@@ -163,7 +169,7 @@ LOOM_KAFKA_KEY_FILE: /etc/loom/secrets/kafka-client.key
 {{- if eq $.role "test" }}
 - secret: {name: {{ include "loom.keys" $.root }}, items: [{key: key, path: api-key}]}
 {{- end }}
-{{- if has $.role (list "event-store" "timers" "retention") }}
+{{- if include "loom.usesDatabase" $ }}
 {{- include "loom.secret" (list "db-url" "database.url" .database.url) }}
 {{- end }}
 {{- if eq $.role "event-store" }}
@@ -183,7 +189,7 @@ LOOM_KAFKA_KEY_FILE: /etc/loom/secrets/kafka-client.key
 {{- if eq $.role "migrate" }}
 {{- include "loom.secret" (list "db-owner-url" "database.ownerUrl" .database.ownerUrl) }}
 {{- end }}
-{{- if and .database.ca.existingSecret (has $.role (list "event-store" "timers" "retention" "migrate")) }}
+{{- if and .database.ca.existingSecret (or (include "loom.usesDatabase" $) (eq $.role "migrate")) }}
 {{- include "loom.secret" (list "db-ca.crt" "database.ca" .database.ca) }}
 {{- end }}
 {{- if and .kafka.bootstrap (has $.role (list "event-store" "supervisor" "timers" "topics")) }}

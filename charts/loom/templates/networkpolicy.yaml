@@ -102,7 +102,7 @@ spec:
 {{/* Ports at which a role reaches what isn't part of the release: database, brokers, collector, identity provider, bucket. */}}
 {{- define "loom.outsidePorts" -}}
 {{- with .root.Values }}
-{{- if ne $.role "supervisor" }}
+{{- if or (ne $.role "supervisor") (include "loom.usesDatabase" $) }}
 - {{ .database.port }}
 {{- end }}
 {{- if ne $.role "retention" }}

@@ -11,16 +11,17 @@ from loom.kernel.model.hints import Envelope, ExecutionParked, NotifyResume
 from loom.kernel.model.store_limits import Limits
 from loom.retention.sweeps import SweepNow
 from loom.stores.memory import MemoryEventStore
-from loom_embedded.bus import CHANNEL, PostgresBus, read_payload, write_payloads
 from loom_embedded.stand_by import MARK, StandByStore
 from loom_event_store.polls.long_polls import LongPolls
 from loom_event_store.polls.relay import ALERT_S, RESTING_MS, Relay
 from loom_servicekit.bus.port import PublishResult
+from loom_servicekit.bus.postgres import CHANNEL, PostgresBus, read_payload, write_payloads
 from loom_servicekit.database.guest import list_settings
 from loom_servicekit.database.notifications import PAYLOAD_BYTES
 from loom_servicekit.database.postgres import open_pool
 from loom_servicekit.replicas.leadership import Leadership
 from tests.fixtures.embedded import PATIENCE_S, WORKFLOWS, hello, query, read_leaders, throw_party
+from tests.fixtures.pgbouncer import running_pgbouncer
 
 PARKED = ExecutionParked(
     namespace="default", execution="a", incarnation=Incarnation(1), park_seq=2, wait_kinds=("timer",)
@@ -100,7 +101,7 @@ async def test_failed_notification_is_no_reason_to_publish_again(url, monkeypatc
     async def fail(*_):
         raise OSError
 
-    monkeypatch.setattr("loom_embedded.bus.notify", fail)
+    monkeypatch.setattr("loom_servicekit.bus.postgres.notify", fail)
     async with open_bus(url) as (bus, _, _):
         assert await publish(bus, runnable()) == (PublishResult.ACKNOWLEDGED,)
 
@@ -122,6 +123,18 @@ async def test_leading_relay_rests_until_another_process_rings(url):
     without_listener = await leader.step()
 
     assert (pauses, without_listener) == ([RESTING_MS, None, RESTING_MS], None)
+
+
+async def test_service_never_listens_behind_a_pooler_that_it_isnt_told_of(url, postgres):
+    """The pooler has one session, which the query gets, too."""
+    with running_pgbouncer(postgres, "postgres", size=1) as pooler:
+        pooled = f"{pooler}/{url.rpartition('/')[2]}"
+        listener = PostgresBus(None).make_listener(pooled, {})
+        await listener.start()
+        found = listener.is_listening, await query(pooled, "SELECT pg_listening_channels()")
+        await listener.stop()
+
+    assert found == (False, [])
 
 
 def test_payloads_fit_the_limit_of_postgres():

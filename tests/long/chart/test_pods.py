@@ -86,6 +86,17 @@ def test_every_violation_of_the_pod_security_profile_is_reported() -> None:
         assert list_violations(pod), breach
 
 
+@pytest.mark.parametrize(
+    ("values", "listens"),
+    [("database.pooler=session", True), ("database.pooler=transaction", False), ("kafka.bootstrap={k:9092}", False)],
+)
+def test_the_supervisor_only_gets_the_database_if_it_listens_there(values, listens):
+    """It needs the Secret for nothing else."""
+    pod = pods_of(render(LOOM, scenario("minimal"), "--set", values))["Deployment/loom-supervisor"]
+
+    assert ("db-url" in [path for _, path in list_mounted_secrets(pod)]) == listens
+
+
 def test_every_image_can_be_set_in_the_chart_values() -> None:
     """A cluster without access to public registries needs images of its own."""
     development = render(

@@ -5,7 +5,8 @@ from dataclasses import replace
 
 import pytest
 
-from loom_embedded import bus, stand_by, store, web
+from loom_embedded import stand_by, store, web
+from loom_servicekit.bus import postgres as bus
 from loom_servicekit.database import migrations, postgres
 from loom_servicekit.database.migrations import SQL
 from tests.integration.embedded import test_host as host

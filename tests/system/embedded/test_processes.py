@@ -2,6 +2,7 @@
 
 import asyncio
 import os
+import re
 import subprocess
 import sys
 from contextlib import suppress
@@ -20,10 +21,11 @@ from tests.fixtures.cli.processes import LOOM, PATIENCE_S, environ
 from tests.fixtures.cli.processes import loom as run_loom
 from tests.fixtures.console_forms import write_keys
 from tests.fixtures.documents import list_blocks
-from tests.fixtures.embedded import WORKFLOWS, empty_database, party, read_leaders
+from tests.fixtures.embedded import WORKFLOWS, empty_database, party, query, read_leaders
 from tests.fixtures.paths import ROOT
 from tests.fixtures.postgres import free_port
 from tests.fixtures.stack import migrate, running_stack
+from tests.system.stack.test_without_kafka import NEVER_MS, wait_for_first_sweeps
 from tools.drills.release.rolling_restart import FRAMEWORKS, restart_under_load
 
 FORKS = """
@@ -250,3 +252,44 @@ async def test_application_grows_up_and_back_with_executions_under_way(caplog):
 
     assert results == ["Hello, a!", "Hello, b!", "Hello, c!"]
     assert "standalone services use this database" in caplog.text
+
+
+@loom.workflow
+async def nap(ctx: loom.Context) -> None:
+    """Park for a timer, while the parent parks for this child."""
+    await ctx.sleep(2)
+
+
+@loom.workflow
+async def wait_for_nap(ctx: loom.Context) -> str:
+    """Return only if timers and the supervisor have got their hints."""
+    await ctx.run_child(nap)
+    return "awake"
+
+
+async def test_manual_grows_an_existing_database_into_services_that_need_neither_kafka_nor_sweeps():
+    """The application has a table of its own, and its role may neither create nor configure another."""
+    (recipe,) = re.findall(r"```sql\n(.*?)```", (ROOT / "docs/embedded.md").read_text(), re.DOTALL)
+    stacks = running_stack(start=False, with_kafka=False, environ={"LOOM_SWEEP_MS": NEVER_MS})
+    stack = await asyncio.to_thread(stacks.__enter__)
+    name, url = stack.database, stack.postgres.database_url(stack.database, "shop")
+    try:
+        await stack.postgres.execute(f"DROP DATABASE {name}")
+        await stack.postgres.execute("DROP ROLE loom_app; CREATE ROLE shop LOGIN")
+        await stack.postgres.execute(f"CREATE DATABASE {name} OWNER shop")
+        await query(url, "CREATE TABLE orders ()")
+        async with loom.embedded(url) as client:
+            await client.start(wait_for_nap.options(id="a"))
+
+        await stack.postgres.execute(recipe.replace("shop", name))
+        await asyncio.to_thread(migrate, url, {})
+        for replica in stack.replicas.values():
+            replica.start()
+        await asyncio.to_thread(stack.await_ready)
+        await wait_for_first_sweeps(stack)
+
+        async with loom.embedded(stack.url, [nap, wait_for_nap], poll_wait_ms=500) as client:
+            assert await client.result("a", timeout=PATIENCE_S) == "awake"
+            assert "EXECUTION_RESUMED" in [event.kind async for event in client.events("a")]
+    finally:
+        await asyncio.to_thread(stacks.__exit__, None, None, None)

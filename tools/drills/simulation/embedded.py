@@ -16,7 +16,6 @@ import loom
 from loom.kernel import calls as c
 from loom.kernel.model.store_limits import Limits
 from loom.testing.virtual_time import LoopClock
-from loom_embedded.bus import PostgresBus
 from loom_embedded.calls import Calls
 from loom_event_store.api.routes import routes
 from loom_event_store.polls.end_hints import EndHints
@@ -24,6 +23,7 @@ from loom_event_store.polls.long_polls import LongPolls
 from loom_event_store.polls.relay import Relay
 from loom_event_store.polls.wakeups import NotifyingStore, Wakeups
 from loom_servicekit.bus.in_process import InProcessBus
+from loom_servicekit.bus.postgres import PostgresBus
 from loom_servicekit.service import Lifecycle, Service
 from tools.drills.simulation.ledger import Ledger, read_time
 from tools.drills.simulation.store import Link, draw
@@ -124,8 +124,8 @@ class Channel:
 def isolate_processes() -> Iterator[None]:
     """Replace the database under the bus, and the clocks and random numbers that aren't arguments."""
     with (
-        patch("loom_embedded.bus.notify", Channel.notify),
-        patch("loom_embedded.bus.InProcessBus", lambda: InProcessBus(rng=Random(0), clock=LoopClock())),
+        patch("loom_servicekit.bus.postgres.notify", Channel.notify),
+        patch("loom_servicekit.bus.postgres.InProcessBus", lambda: InProcessBus(rng=Random(0), clock=LoopClock())),
         patch("loom_embedded.calls.pause_after", asyncio.sleep),
         patch("loom_event_store.polls.relay.EVERY_MS", RELAY_MS),
     ):

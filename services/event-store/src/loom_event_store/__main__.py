@@ -24,9 +24,10 @@ def main() -> None:
 async def serve(settings: EventStoreSettings) -> None:
     """Open the store and the bus, and serve until SIGINT or SIGTERM."""
     settings = replace(settings, retention_url=settings.retention_url or RETENTION_BY_PORT.get(settings.port))
+    opening_bus = open_bus(settings.kafka, service="event-store", db_url=settings.db_url, pooler=settings.db_pooler)
     async with (
         open_store(settings) as (store, checks),
-        open_bus(settings.kafka, service="event-store") as (bus, bus_checks),
+        opening_bus as (bus, bus_checks),
     ):
         owner = new_owner()
         service = build_service(settings, store=store, bus=bus, owner=owner)

@@ -19,10 +19,11 @@ def main() -> None:
 
 async def serve(settings: SupervisorSettings) -> None:
     """Open the clients and the bus, and serve until SIGINT or SIGTERM."""
+    opening_bus = open_bus(settings.kafka, service="supervisor", db_url=settings.db_url, pooler=settings.db_pooler)
     async with (
         HttpEventStore(settings.event_store_url, own_shard=settings.shard) as store,
         HttpTimerStore(settings.timers_url) as timers,
-        open_bus(settings.kafka, service="supervisor") as (bus, checks),
+        opening_bus as (bus, checks),
     ):
         service = build_service(settings, store=LocalStore(store), timers=timers, bus=bus, owner=new_owner())
         await serve_until_stopped([*checks, service], settings, title="Loom supervisor")

@@ -9,9 +9,10 @@ from pydantic import Field
 
 from loom.variables import ServiceUrl
 from loom_servicekit.bus.settings import KafkaSettings
+from loom_servicekit.database.urls import DatabaseUrl
 from loom_servicekit.process.settings import ServiceSettings
 from loom_servicekit.replicas.sweeps import EVERY_MS
-from loom_servicekit.settings import Milliseconds, Port
+from loom_servicekit.settings import Milliseconds, Pooler, Port
 
 AUDIT_EVENTS_PER_S = 300
 
@@ -29,4 +30,6 @@ class SupervisorSettings(ServiceSettings):
     """How often to scan for work whose hint was lost."""
     audit_events_per_s: Annotated[int, Field(ge=0)] = AUDIT_EVENTS_PER_S
     """Budget of the continuous audit, in events per second. 0 turns it off."""
+    db_url: DatabaseUrl | None = field(default=None, repr=False)
+    db_pooler: Pooler = "session"
     kafka: KafkaSettings = field(default_factory=KafkaSettings)

@@ -26,11 +26,12 @@ def main() -> None:
 
 async def serve(settings: TimersSettings) -> None:
     """Open the store, the event store's client and the bus, and serve until SIGINT or SIGTERM."""
+    opening_bus = open_bus(settings.kafka, service="timers", db_url=settings.db_url, pooler=settings.db_pooler)
     async with (
         open_tables(settings, SCHEMA) as (tables, checks),
         HttpEventStore(settings.event_store_url, own_shard=settings.shard) as store,
         _open_redrivers(settings.redrivers) as redrivers,
-        open_bus(settings.kafka, service="timers") as (bus, bus_checks),
+        opening_bus as (bus, bus_checks),
     ):
         timers = SqlTimerStore(tables)
         owner = new_owner()

@@ -1,7 +1,7 @@
 """All four services in one process, for `loom dev` and for `loom.embedded`.
 
 `cluster.py` connects the services directly, for one process that has the data to itself. `shared_cluster.py` does so
-for any number of processes on an application's Postgres. These wake each other through `bus.py`, and `stand_by.py`
+for any number of processes on an application's Postgres. These wake each other through Postgres, and `stand_by.py`
 leaves the leader leases to standalone services.
 
 `store.py` is all that the SDK sees. It runs the services on a thread of their own, and takes calls from any event loop.

@@ -7,13 +7,13 @@ from collections.abc import AsyncIterator, Mapping
 from contextlib import asynccontextmanager
 from dataclasses import replace
 
-from loom_embedded.bus import PostgresBus
 from loom_embedded.cluster import Storage, build_services, read_cluster_settings
 from loom_embedded.options import Options
 from loom_embedded.schemas import SCHEMAS
 from loom_embedded.stand_by import MARK, StandByStore
 from loom_event_store.postgres.warm_up import warm_up
 from loom_retention.schema import SCHEMA as RETENTION
+from loom_servicekit.bus.postgres import PostgresBus
 from loom_servicekit.database import guest
 from loom_servicekit.database.postgres import open_pool
 from loom_servicekit.database.storage import tables_in

@@ -58,8 +58,8 @@ class StandByStore(PostgresEventStore):
         before, self._standalone = self._standalone, list_standalone(await self.ask(c.ReadStore()))
         if self._standalone - before and self._leads:
             log.warning(
-                "standalone services use this database (%s), so this process leaves their jobs to them and polls for "
-                "work, which takes up to 2 s: pass the event store's URL to loom.embedded",
+                "standalone services use this database (%s), so this process leaves their jobs to them, and work "
+                "may wait for up to 2 s: pass the event store's URL to loom.embedded",
                 ", ".join(sorted(self._standalone)),
             )
         if before and not self._standalone and self._leads:

@@ -1,4 +1,4 @@
-"""Settings of the bus, from variables that begin with `LOOM_KAFKA_`. Without brokers it is the one in memory."""
+"""Settings of the bus, from variables that begin with `LOOM_KAFKA_`."""
 
 from __future__ import annotations
 
@@ -34,7 +34,7 @@ class KafkaSettings:
     """The way to the brokers, and the times of consumers and producers."""
 
     bootstrap: tuple[Broker, ...] = ()
-    """Brokers as HOST:PORT, separated by commas. If unset, the services don't notify each other."""
+    """Brokers as HOST:PORT, separated by commas. If unset, the services notify each other through Postgres."""
     security: Security = "plaintext"
     """Protocol: `plaintext`, `ssl`, `sasl_plaintext` or `sasl_ssl`."""
     mechanism: Mechanism = "SCRAM-SHA-512"

@@ -10,6 +10,7 @@ import asyncpg
 from loom.errors import StoreUnavailable
 from loom_servicekit.background.loops import Loop
 from loom_servicekit.database.connecting import FAULTS, connect
+from loom_servicekit.database.guest import is_direct
 from loom_servicekit.database.postgres import CALL_S, Database
 from loom_servicekit.database.tables import read_statements
 
@@ -25,9 +26,10 @@ async def notify(database: Database, channel: str, payloads: Sequence[str]) -> N
 
 
 class Listener:
-    """A background that listens on a connection of its own, which must bypass any pooler, and replaces a lost one.
+    """A background that listens on a connection of its own, and replaces a lost one. It skips poolers.
 
-    `on_gap` is called whenever it begins to listen, because it has missed what was sent before.
+    `on_gap` is called whenever it begins to listen, because it has missed what was sent before. Without
+    `waits`, the start doesn't wait for the database, which may be down.
     """
 
     def __init__(
@@ -37,7 +39,11 @@ class Listener:
         channel: str,
         on_payload: Callable[[str], None],
         on_gap: Callable[[], None],
+        *,
+        waits: bool = True,
     ) -> None:
+        self._waits = waits
+        self._is_pooled = False
         self._url = url
         self._settings = dict(settings)
         self._channel = channel
@@ -48,7 +54,8 @@ class Listener:
 
     async def start(self) -> None:
         await self._loop.start()
-        await self._loop.wait_for_rounds(1)
+        if self._waits:
+            await self._loop.wait_for_rounds(1)
 
     async def stop(self) -> None:
         await self._loop.stop()
@@ -74,6 +81,9 @@ class Listener:
             raise StoreUnavailable(f"can't listen to the database ({type(error).__name__})") from None
 
     async def _listen(self) -> None:
+        self._is_pooled = self._is_pooled or not await is_direct(self._url)
+        if self._is_pooled:  # LISTEN would stay in a session that others get
+            return
         self._connection = await connect(self._url, server_settings=self._settings)
         self._connection.add_termination_listener(lambda _: self._loop.wake())
         await self._connection.add_listener(self._channel, lambda _, __, ___, payload: self._on_payload(str(payload)))

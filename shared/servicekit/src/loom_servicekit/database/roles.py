@@ -36,14 +36,15 @@ async def prepare_role(connection: Connection, schemas: Sequence[str]) -> None:
     has no tables outside of Loom's `schemas`, because they would also apply to other applications.
     """
     role = await connection.fetchval(_SQL["quote_role"].text)
+    changes = await connection.fetchrow(_SQL["plan_settings"].text, list(ROLE_SETTINGS), list(ROLE_SETTINGS.values()))
+    assert changes is not None
     if not await _is_allowed(connection, _SQL["create_role"].text):
         raise RoleRefused(
             f"the role {role} doesn't exist, and the database's owner may not create roles: have an administrator run "
-            f"`CREATE ROLE {role} LOGIN PASSWORD '...'`, or pass --application with a role that exists"
+            f"`CREATE ROLE {role} LOGIN PASSWORD '...'` and `{changes['for_role']}`, "
+            "or pass --application with a role that exists"
         )
     await connection.execute(_SQL["admit_role"].text)
-    changes = await connection.fetchrow(_SQL["plan_settings"].text, list(ROLE_SETTINGS), list(ROLE_SETTINGS.values()))
-    assert changes is not None
     if changes["for_role"] is None or await _is_allowed(connection, changes["for_role"]):
         return
     if changes["is_overridden"] or not await _set_defaults(connection, changes["for_database"], schemas):

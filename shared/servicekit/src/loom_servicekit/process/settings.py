@@ -44,7 +44,9 @@ class DatabaseServiceSettings(ServiceSettings):
     """The settings of a service that has a database."""
 
     db_url: DatabaseUrl | None = field(default=None, repr=False)
-    """URL of the Postgres database, for the services' role. If unset, the service uses SQLite files in `LOOM_DATA`."""
+    """URL of the Postgres database, for the services' role. If unset, the service uses SQLite files in `LOOM_DATA`.
+    The supervisor stores nothing, and only listens there for hints if it has no Kafka.
+    """
     db_pooler: Pooler = "session"
     """Mode of the pooler that the URL points to, `session` or `transaction`. Without a pooler, leave the default."""
     data: Path = DEFAULT_DATA

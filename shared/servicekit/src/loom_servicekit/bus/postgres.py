@@ -7,6 +7,7 @@ import logging
 import secrets
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
+from typing import get_args
 
 from loom.errors import LoomError
 from loom.ids import Instant
@@ -22,18 +23,20 @@ log = logging.getLogger(__name__)
 
 CHANNEL = "loom_hints_v1"
 
-_FORWARDED: dict[str, type[Hint]] = {kind.TOPIC: kind for kind in (ChildDone, NotifyResume)}
-"""The hints that wake polls, by topic."""
+_KINDS: dict[str, type[Hint]] = {kind.TOPIC: kind for kind in get_args(Hint)}
+_OF_POLLS = (ChildDone, NotifyResume)
+DELIVER_S = 1.0  # after this time, a group without room misses the hints of a notification
 
 
 class PostgresBus:
-    """A bus whose groups only get the hints of this process. Subscribers without a group get those of all processes.
+    """A bus and a `Bell`. Subscribers without a group get the hints of all processes.
 
-    So the process that leads the relay also does the work of supervisor and timers, and only wakes the polls of the
-    others. It is also a `Bell`.
+    Groups only get those of their own process. So the embedded process that leads the relay also does the work of
+    supervisor and timers. With `is_standalone`, groups are in other processes, and each member gets every hint.
     """
 
-    def __init__(self, database: Database) -> None:
+    def __init__(self, database: Database, *, is_standalone: bool = False) -> None:
+        self._is_standalone = is_standalone
         self._database = database
         self._sender = secrets.token_hex(8)
         self._groups, self._tails = InProcessBus(), InProcessBus()
@@ -44,7 +47,7 @@ class PostgresBus:
 
     def make_listener(self, url: str, settings: Mapping[str, str]) -> Listener:
         """Return the background without which this process hears no other."""
-        self._listener = Listener(url, settings, CHANNEL, self.receive, self.note_gap)
+        self._listener = Listener(url, settings, CHANNEL, self.receive, self.note_gap, waits=not self._is_standalone)
         return self._listener
 
     @property
@@ -55,7 +58,8 @@ class PostgresBus:
         """Only the groups decide the result. If a notification fails, polls find the work when they look again."""
         await self._tails.publish(envelopes, within_s=within_s)
         results = await self._groups.publish(envelopes, within_s=within_s)
-        if payloads := list(write_payloads(self._sender, (envelope.hint for envelope in envelopes))):
+        needed = (each.hint for each in envelopes if self._is_standalone or isinstance(each.hint, _OF_POLLS))
+        if payloads := list(write_payloads(self._sender, needed)):
             await self._notify(payloads)
         return results
 
@@ -84,16 +88,17 @@ class PostgresBus:
         return self._tails.subscribe(topics, handler, group=None, coalesce=coalesce, on_gap=on_gap)
 
     def receive(self, payload: str) -> None:
-        """Pass the hints of another process on to the subscribers without a group."""
+        """Pass the hints of another process on to the subscribers."""
         if payload.startswith(self._sender):
             return
         if "\n" not in payload:
             self.on_ring()
         else:
             envelopes = [Envelope(hint=hint, created_at=Instant(0)) for hint in read_payload(payload)]
-            delivery = asyncio.create_task(self._tails.publish(envelopes, within_s=1))  # which never waits
-            self._deliveries.add(delivery)
-            delivery.add_done_callback(self._deliveries.discard)
+            for local in (self._tails, self._groups) if self._is_standalone else (self._tails,):
+                delivery = asyncio.create_task(local.publish(envelopes, within_s=DELIVER_S))
+                self._deliveries.add(delivery)
+                delivery.add_done_callback(self._deliveries.discard)
 
     def note_gap(self) -> None:
         """Tell the subscribers without a group that they may have missed hints."""
@@ -103,9 +108,9 @@ class PostgresBus:
 
 
 def write_payloads(sender: str, hints: Iterable[Hint]) -> Iterator[str]:
-    """Yield few payloads with the hints that others need. The sender has the first line, and each hint another."""
+    """Yield few payloads with these hints. The sender has the first line, and each hint another."""
     lines, size = [sender], len(sender)
-    for line in (f"{hint.TOPIC} {encode(hint)}" for hint in hints if hint.TOPIC in _FORWARDED):
+    for line in (f"{hint.TOPIC} {encode(hint)}" for hint in hints):
         added = len(line.encode()) + 1
         if size + added > PAYLOAD_BYTES and lines[1:]:
             yield "\n".join(lines)
@@ -122,4 +127,4 @@ def read_payload(payload: str) -> Iterator[Hint]:
     for line in payload.split("\n")[1:]:
         topic, _, text = line.partition(" ")
         with suppress(KeyError, LoomError):
-            yield decode_answer(_FORWARDED[topic], text.encode())
+            yield decode_answer(_KINDS[topic], text.encode())
