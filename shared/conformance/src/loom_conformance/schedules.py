@@ -19,6 +19,7 @@ from loom.kernel.text.times import show_second
 from loom_conformance.case import Suite
 from loom_conformance.checks import attempt, check, check_equal, check_refused, run_concurrently
 from loom_conformance.harness import WORKFLOW, Execution, Harness, mint, mint_grant_secret
+from loom_conformance.reruns import make_rerun
 
 SUITE = Suite("schedules")
 MINUTE_MS = 60_000
@@ -277,6 +278,53 @@ async def a_run_by_hand_respects_the_overlap_unless_it_is_forced(harness: Harnes
 
         await it.fire()
         check_equal(await it.outcomes(), ["started", "started", "skipped"])
+
+
+@SUITE.case
+async def times_overlap_neither_a_forced_run_nor_those_beside_it(harness: Harness) -> None:
+    """Whichever of the three ends last."""
+    for order in ((2, 1, 0), (0, 1, 2), (0, 2, 1)):
+        async with _minutely(harness) as it:
+            runs = []
+            for _ in order:
+                await harness.store.ask(c.RunSchedule(**it.at, force=True))
+                runs.append(await it.last())
+
+            for index in order:
+                check_equal(await it.fire(), "skipped")
+                await runs[index].terminate()
+
+            check_equal(await it.fire(), "started")
+
+
+@SUITE.case
+async def a_time_cancels_a_forced_run_and_the_one_beside_it(harness: Harness) -> None:
+    """It starts when both have ended."""
+    async with _minutely(harness, overlap="cancel") as it:
+        await it.fire()
+        own = await it.last()
+        await harness.store.ask(c.RunSchedule(**it.at, force=True))
+
+        check_equal([await it.fire(), await it.fire(0)], ["held", "started"])
+
+        check_equal((await own.head()).status, "cancelled")
+
+
+@SUITE.case
+async def every_run_of_a_fork_has_the_scheduled_time(harness: Harness) -> None:
+    """Neither its id nor its head shows that a later run stems from a schedule."""
+    async with _minutely(harness) as it:
+        await it.fire()
+        original = await it.last()
+        await original.terminate()
+        run = await make_rerun(original, new_id=harness.mint_id())
+
+        for _ in range(3):
+            await run.claim()
+            run = await run.continue_as_new()
+
+        starts = [(await each.log())[0].payload.parse() for each in (run, original)]
+        check_equal(starts[0].get("schedule"), starts[1]["schedule"])
 
 
 @SUITE.case

@@ -126,6 +126,38 @@ async def again_returns_the_open_run_of_its_workflow(harness: Harness) -> None:
 
 
 @SUITE.case
+async def again_follows_a_run_that_has_a_cancel_request(harness: Harness) -> None:
+    """I71: that run only cleans up, so it would lose the start. Further starts share the new run."""
+    old = await harness.start_owned()
+    await old.cancel()
+
+    first, second = [await harness.store.ask(_start_call(old, input=RawJson(text))) for text in "23"]
+    await old.append(event(CANCELLED))
+
+    check_equal((first.created, second.created, second.execution), (True, False, first.execution))
+    new = await _newest(old)
+    check_equal((new.ref, await _read_input(new)), (first.execution, 2))
+    await _check_sound(old.ended_link, new)
+
+
+@SUITE.case
+async def a_start_is_recognised_after_the_deletion_of_its_first_run(harness: Harness) -> None:
+    """I3: later links and reruns know the key. Any other key finds the id taken."""
+    call = harness.start_call()
+    first = harness.wrap_started(await harness.store.ask(call))
+    await first.claim()
+    second = await first.continue_as_new()
+    await second.terminate()
+    third = await make_rerun(second)
+    for run in (first, second):
+        await run.ended_link.delete()
+
+    for repeat in (call, replace(call, if_exists="replace")):
+        check_equal((await harness.store.ask(repeat)).execution, third.ref)
+    await check_refused(AlreadyExists, harness.store.ask(replace(call, batch_id=mint())))
+
+
+@SUITE.case
 async def rival_starts_make_one_run(harness: Harness) -> None:
     """I71: after an end, and under a new id."""
     for old in (await harness.start_ended(), harness.unknown_execution()):

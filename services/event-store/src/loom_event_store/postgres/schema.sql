@@ -357,6 +357,7 @@ CREATE TABLE event_store.schedules (
     start_within_ms   bigint,
     next_offset_s     bigint,
     yielded_id        text,
+    overlapped_ids    text,
     PRIMARY KEY (namespace, name)
 );
 

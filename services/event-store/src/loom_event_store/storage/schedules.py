@@ -70,6 +70,7 @@ def schedule_row(write: WriteSchedule) -> Parameters:
         **{name: getattr(schedule, name) for name in _STATE},
         **rows.plain_row(schedule.timing),
         "start": encode({name: value for name, value in options.items() if name not in ("input", "types")}),
+        "overlapped_ids": " ".join(schedule.overlapped_ids) or None,
         "input": start.input,
         "types": start.types,
         "trouble_at": trouble_at(schedule),
@@ -85,6 +86,7 @@ def list_firing_rows(write: WriteSchedule) -> list[Parameters]:
 
 def _schedule_from(row: Row) -> c.ScheduleState:
     state = {name: row[name] for name in _STATE} | {name: bool(row[name]) for name in _FLAGS}
+    state["overlapped_ids"] = tuple((row["overlapped_ids"] or "").split())
     return c.ScheduleState(
         **{**state, "incarnation": Incarnation(row["incarnation"])},
         timing=c.Timing(**{name: row[name] for name in _TIMING}),

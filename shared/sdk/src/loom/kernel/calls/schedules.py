@@ -60,6 +60,7 @@ class ScheduleState(OfSchedules):
 
     `last_id`: the execution with which the next one must not overlap. `last_is_backfill`: a backfill has started that
     one. `held_since`: since when a time waits for it. `skips`: how many times in a row were skipped.
+    `overlapped_ids`: the executions beside which a run was forced. The next one must not overlap these either.
     `catching_up_until`: the times up to this one were missed, and start one after the other.
 
     `backfill_at`: the next time of the backfill, if one is under way. `backfill_since`: its first time.
@@ -99,6 +100,7 @@ class ScheduleState(OfSchedules):
     start_within_ms: int | None = None
     next_offset_s: int | None = None
     yielded_id: ExecutionId | None = None
+    overlapped_ids: tuple[ExecutionId, ...] = ()
 
 
 @lenient_dataclass

@@ -21,6 +21,7 @@ from loom.kernel.model.heads import Head
 from loom.kernel.model.raw_json import RawJson, encode, split_members
 from loom.kernel.model.replay_rules import ReplayFor
 from loom.kernel.reruns.entries import KEYED, SLEEP, Entry, name_in
+from loom.kernel.rules.idempotency import pass_on_start_key
 from loom.kernel.store.digests import chain_id
 
 LOG_BYTES_MAX = 64 << 20
@@ -104,7 +105,7 @@ def _complete(entry: Entry, types: RawJson | None = None, **members: Any) -> Ent
 
 
 def rewrite(old: Head, new: Head, copied: Sequence[Entry], news: Sequence[int] = ()) -> list[Event]:
-    """Return the events with their new sequences, under the new head's token, and without keys for retries."""
+    """Return the events with their new sequences, under the new head's token, and with no key but the start's."""
     numbers: dict[int, ids.Sequence] = {}
     events = []
     for seq, entry in enumerate(copied, 1):
@@ -130,6 +131,7 @@ def rewrite(old: Head, new: Head, copied: Sequence[Entry], news: Sequence[int] =
                 recorded_at=event.recorded_at,
                 actor=event.actor,
                 answers_park=event.answers_park and numbers[event.answers_park],
+                batch_id=pass_on_start_key(old, event) if seq == 1 and new.chain == old.chain else None,
             )
         )
     return events

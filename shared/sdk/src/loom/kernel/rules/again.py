@@ -18,7 +18,7 @@ from loom.kernel.rules.change_builder import ChangeBuilder
 from loom.kernel.rules.debounce import can_move, check_debounce, locate_window, move, plan_window, set_beginning
 from loom.kernel.rules.earlier_runs import locate_replacement, recall_start, remember_start
 from loom.kernel.rules.end import cancelled_payload, check_known_tail, end, is_unbegun, request_cancel
-from loom.kernel.rules.idempotency import first_event
+from loom.kernel.rules.idempotency import first_event, has_start_key
 from loom.kernel.rules.sizes import check_payload_size
 from loom.kernel.rules.start import build_started, record_start, refuse_taken, respell
 from loom.kernel.rules.successors import BY_REQUEST, hand_over, lock_replacement, open_run
@@ -50,7 +50,7 @@ def start(view: View, call: c.Start, tx: TxContext) -> Change:
     elif call.debounce_ms is not None:
         change = _debounce(ChangeBuilder(view, tx, named), call)
     elif call.if_exists == "again":
-        change = Change((), _describe(locate_replacement(view, named) or named, call, created=False))
+        change = _join_or_follow(ChangeBuilder(view, tx, named), call)
     else:
         change = _replace(ChangeBuilder(view, tx, named), call)
     return Change((*change.writes, remember_start(call, change.answer, tx)), change.answer)
@@ -72,6 +72,8 @@ def _find_repeat(view: View, named: Head | None, call: c.Start) -> c.Started | N
     first = first_event(view, first_link, call, respell=partial(respell, view, call))
     if started is None and first is not None and named is not None:
         return first_runs.repeat_first_result(named, first)
+    if started is None and named is not None and has_start_key(view, named, call.batch_id):
+        return build_started(named, created=False)
     return started
 
 
@@ -83,6 +85,14 @@ def _start_now(view: View, call: c.Start, tx: TxContext, ended: ChangeBuilder | 
         set_beginning(changes, window)
     record_start(changes, call, window=window)
     return (ended or changes).change(_describe(changes.head, call, created=True))
+
+
+def _join_or_follow(old: ChangeBuilder, call: c.Start) -> Change:
+    """Return the run that will do the work. A run with a cancel request only cleans up, so a new run follows it."""
+    run = locate_replacement(old.view, old.head) or old.head
+    if run.cancel_seq is None:
+        return Change((), _describe(run, call, created=False))
+    return old.change(_describe(add_replacement(old, call), call, created=True))
 
 
 def _debounce(old: ChangeBuilder, call: c.Start) -> Change:

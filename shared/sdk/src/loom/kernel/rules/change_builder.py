@@ -61,10 +61,10 @@ class ChangeBuilder:
         self._edges: PendingEdges = {} if edges is None else edges
         self._messages: dict[str, InboxMessage] = {}
         self._approvals: dict[str, Approval] = {}
-        self._first: dict[str, str] = {}
+        self._first: dict[str, str | None] = {}
         self.followers: list[ChangeBuilder] = []  # changes of other runs of the id, which are written after these
 
-    def with_idempotency_key(self, batch_id: str | None, digest: str) -> ChangeBuilder:
+    def with_idempotency_key(self, batch_id: str | None, digest: str | None) -> ChangeBuilder:
         """Store the call's Idempotency-Key and digest with the next event, so that a retry is recognised."""
         if batch_id is not None:
             self._first = {"batch_id": batch_id, "batch_digest": digest}

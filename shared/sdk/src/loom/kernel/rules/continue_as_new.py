@@ -19,7 +19,7 @@ from loom.kernel.rules.cancel_deadlines import carry_deadline
 from loom.kernel.rules.change_builder import ChangeBuilder, merge_changes
 from loom.kernel.rules.end import close_log, read_cancel_request
 from loom.kernel.rules.fence import authorize_writer, check_own
-from loom.kernel.rules.idempotency import first_event, named_head
+from loom.kernel.rules.idempotency import first_event, named_head, pass_on_start_key
 from loom.kernel.rules.records import replace_meta
 from loom.kernel.rules.sizes import check_payload_size
 from loom.kernel.rules.start import choose_version, record_start
@@ -98,24 +98,19 @@ def _next_link(view: View, call: c.ContinueAsNew, tx: TxContext, head: Head) -> 
         cancel_seq=None if request is None else Sequence(1),
         cancel_deadline=carry_deadline(view, head, tx.now),
     )
-    changes = ChangeBuilder(view, tx, following)
+    first = view.event(head.row_id, Sequence(1))
+    changes = ChangeBuilder(view, tx, following).with_idempotency_key(pass_on_start_key(head, first), None)
     changes.reset_claim_counts()
-    schedule, tags = _read_schedule(view, head), _read_tags(view, head)
+    start = read_start(first)
+    schedule, tags = start.get("schedule"), _read_tags(view, head, start)
     record_start(changes, call, cancel=request, reason="continued", schedule=schedule, tags=tags)
     return changes
 
 
-def _read_schedule(view: View, head: Head) -> payloads.Scheduled | None:
-    """Return the `schedule` of the link's first event. Only a derived id or a fork can have one."""
-    first = view.event(head.row_id, Sequence(1)) if "~" in head.execution_id or head.rerun_of else None
-    return read_start(first).get("schedule")
-
-
-def _read_tags(view: View, head: Head) -> tuple[str, ...]:
-    """Return the `tags` of the link's first event. Without tags in the meta, that event needn't be read."""
+def _read_tags(view: View, head: Head, start: payloads.ExecutionStarted) -> tuple[str, ...]:
+    """Return the tags of the link's start, unless its meta has no tags any more."""
     meta = view.meta(head.row_id)
-    first = view.event(head.row_id, Sequence(1)) if meta and meta.tags else None
-    return tuple(read_start(first).get("tags") or ())
+    return tuple(start.get("tags") or ()) if meta and meta.tags else ()
 
 
 def _version_of_next_link(view: View, call: c.ContinueAsNew, head: Head, now: Instant) -> str:

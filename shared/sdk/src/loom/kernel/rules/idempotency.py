@@ -13,6 +13,8 @@ from loom.kernel.model.raw_json import RawJson
 from loom.kernel.store.digests import digest_of
 from loom.kernel.store.view import View
 
+_OF_START = "start of the chain "  # followed by its Idempotency-Key
+
 
 def named_head(view: View, call: Any) -> Head | None:
     """Return the head that the call is for, or None.
@@ -56,6 +58,17 @@ def first_event(
             execution_id=head.execution_id,
         )
     return event
+
+
+def pass_on_start_key(head: Head, first: Event | None) -> str | None:
+    """Return the key for event 1 of the chain's next run. Retention may delete the first run of a live chain."""
+    key = None if first is None else first.batch_id
+    return _OF_START + key if key is not None and head.link == 1 else key
+
+
+def has_start_key(view: View, head: Head, key: str) -> bool:
+    """Return whether this is a later run of a chain that was started with this Idempotency-Key."""
+    return head.link > 1 and view.event_of_batch(head.row_id, _OF_START + key) is not None
 
 
 def read_input(started: Event) -> RawJson:

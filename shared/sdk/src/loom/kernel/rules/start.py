@@ -18,7 +18,7 @@ from loom.kernel.model.raw_json import encode
 from loom.kernel.model.replay_rules import ReplayFor
 from loom.kernel.model.tombstones import ERASED
 from loom.kernel.rules.change_builder import ChangeBuilder
-from loom.kernel.rules.idempotency import first_event, read_input
+from loom.kernel.rules.idempotency import first_event, has_start_key, read_input
 from loom.kernel.rules.sizes import check_payload_size
 from loom.kernel.rules.tags import encode_tags, write_tags
 from loom.kernel.store.change import Change, TxContext
@@ -85,7 +85,8 @@ def _return_existing(view: View, existing: Head, call: c.Start) -> c.Started:
     first = first_event(view, first_link, call, respell=partial(respell, view, call))
     if first is not None:
         return repeat_first_result(existing, first)
-    if call.if_exists == "raise" or existing.workflow != call.workflow:
+    is_refused = call.if_exists == "raise" or existing.workflow != call.workflow
+    if is_refused and not has_start_key(view, existing, call.batch_id):
         raise refuse_taken(existing)
     return build_started(existing, created=False)
 

@@ -52,6 +52,7 @@ from loom.kernel.store.flow_control import PRIORITY_MAX
 from loom.kernel.store.sameness import is_same_value
 
 HELD_LOOK_MS = (1_000, 30_000)  # a time that waits looks again after a tenth of its wait, within these bounds
+OVERLAPPED_MAX = 100  # open executions beside a forced run; a schedule forgets further ones
 EARLY_LOOK_MS = 3_600_000  # before a time in a zone, in case new rules have moved it forward
 
 
@@ -327,8 +328,14 @@ def run_schedule(view: ScheduleView, call: c.RunSchedule, tx: TxContext) -> Chan
             "overlap: wait for its end, or force the run",
             execution_id=holder.execution_id,
         )
+    if holder is not None:
+        _note_overlap(draft, holder)
     head = _start(draft, execution_id, Instant(tx.now // 1000 * 1000), "run")
     return Change(draft.finish(), _build_started(head))
+
+
+def _note_overlap(draft: _Draft, holder: Head) -> None:
+    draft.update(overlapped_ids=(*draft.schedule.overlapped_ids, holder.execution_id)[:OVERLAPPED_MAX])
 
 
 def _check_sound(schedule: c.ScheduleState) -> None:
@@ -450,6 +457,8 @@ def _fire_own(draft: _Draft, call: c.FireSchedule) -> None:
         if policy == "wait" or (policy == "cancel" and not _cancel(draft, holder)):
             return _hold(draft)
         holder = holder if policy == "skip" else None
+    if existing is None and holder is None and draft.schedule.overlapped_ids:  # these come next
+        return _hold(draft)
     _advance(draft, call)
     if existing is not None:
         draft.record(time, "schedule", "exists", execution_id=execution_id, found=existing.display_status)
@@ -552,13 +561,14 @@ def _read_heads(draft: _Draft, execution_id: ExecutionId) -> tuple[Head | None, 
     """Return the head with this id, and the last execution if a new one must not overlap it.
 
     Neither needs a lock: only a firing creates such an id, under the schedule's lock. The last execution is read by its
-    id, which its next link and its rerun take over.
+    id, which its next link and its rerun take over. After a forced run has ended, the execution beside it is the last.
     """
     schedule = draft.schedule
-    last_id = None if schedule.timing.overlap == "allow" else schedule.last_id
-    heads = draft.view.heads_with_ids(schedule.namespace, [id for id in (execution_id, last_id) if id is not None])
-    last = None if last_id is None else heads.get(last_id)
-    return heads.get(execution_id), last if last is not None and last.status in LIVE else None
+    ids = [] if schedule.timing.overlap == "allow" else [*schedule.overlapped_ids, *filter(None, [schedule.last_id])]
+    heads = draft.view.heads_with_ids(schedule.namespace, [execution_id, *ids])
+    live = [id for id in ids if id in heads and heads[id].status in LIVE]
+    draft.update(last_id=live[-1] if live else schedule.last_id, overlapped_ids=tuple(live[:-1]))
+    return heads.get(execution_id), heads[live[-1]] if live else None
 
 
 def _cancel(draft: _Draft, holder: Head) -> bool:
