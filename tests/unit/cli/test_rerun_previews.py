@@ -256,7 +256,7 @@ MUTANTS = {
     "undos of children aren't read": (
         aftermath,
         "list_undone_steps",
-        lambda _: (),
+        lambda *_: (),
         test_preview_of_a_parent_begins_with_the_undone_steps_of_its_child,
     ),
     "why reads no log": (

@@ -565,7 +565,7 @@ MUTANTS = {
     "undone steps are asked about": (
         rules,
         "list_undone",
-        lambda _: set(),
+        lambda *_: set(),
         lambda: test_a_rerun_repeats_undone_steps_with_new_keys({}),
     ),
     "an undo may fail": (

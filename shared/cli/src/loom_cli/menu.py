@@ -31,6 +31,7 @@ MENU = {
         "workflows": "list the workflows of workers, with their arguments",
         "resume": "resume a blocked or parked execution",
         "rerun": "run a failed execution again, from the step that failed",
+        "undo": "run the undos that an execution owes",
         "terminate": "end an execution immediately, without cleanup",
         "fail": "end an execution as failed",
         "evict": "take a running execution away from its worker",

@@ -16,11 +16,13 @@ from loom.errors import Invalid, NonDeterminism, NotReplaySafe, UnsupportedValue
 from loom.kernel.model import payloads
 from loom.kernel.model import payloads as p
 from loom.kernel.model.approvals import DECISION
+from loom.kernel.model.debts import fold_debts
 from loom.kernel.model.events import Event
 from loom.kernel.model.events import EventKind as K
 from loom.kernel.model.heads import Head
 from loom.kernel.reruns import copies
 from loom.kernel.reruns.cuts import find_replaced
+from loom.kernel.reruns.debts import list_settled
 from loom.kernel.reruns.entries import SLEEP, Entry, read_entries
 from loom.kernel.reruns.undos import list_undone
 from loom.worker.commands.commands import AwaitChild, AwaitGroup, AwaitMessage, ChildRequest, Command, Sleep
@@ -78,7 +80,8 @@ class _Search:
         self._instance, self._log, self._planned, self._values = instance, log, planned, values
         self._results = find_replaced(log, planned.call.results)
         undone = {*list_undone(log), *(each.id for each in planned.preview.undone if each.child is None)}
-        self._withheld = {planned.result.start_at, *self._results, *undone}  # get no end
+        settled = list_settled(fold_debts(entry.event for entry in log))
+        self._withheld = {planned.result.start_at, *self._results, *undone, *settled}  # get no end
         self._later: dict[tuple[str, str], deque[Entry]] = defaultdict(deque)  # by command, or by kind and child
         self._ready: list[tuple[int, deque[Entry], Command | None]] = []  # a heap, by the first of the entries
         self._asked: set[str] = set()  # keys of the approvals that are kept
@@ -117,7 +120,7 @@ class _Search:
         lost = {each.id for each in children if each.status in ("failed", "cancelled") and not call.keep_children}
         lost |= {each.id for each in preview.again if each.type == "child"}
         for entry in entries:
-            if entry.kind == K.EXECUTION_RERUN:
+            if entry.kind == K.EXECUTION_RERUN and not entry.is_undo_run:
                 self._push(deque([entry]), None)
             elif entry.kind == K.CHILD_STARTED and entry.child is not None and entry.child not in lost:
                 self._later[entry.kind, entry.child].append(entry)

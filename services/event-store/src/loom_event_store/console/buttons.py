@@ -14,6 +14,7 @@ from loom.kernel import calls as c
 from loom.kernel.model.heads import Head
 from loom.kernel.model.questions import locate_question
 from loom.kernel.reruns.rules import why_not_rerunnable
+from loom.kernel.reruns.undo_runs import why_not_undoable
 from loom.wire.paths import BY_CALL
 from loom.wire.scopes import Scope
 from loom_servicekit.access.gate import allows
@@ -45,6 +46,7 @@ START = Verb("start", "Start", c.Start, "primary")
 SEND = Verb("send", "Send a message", c.Send)
 DECIDE = Verb("decide", "Decide", c.Decide)
 RERUN = Verb("rerun", "Rerun", c.Rerun, "primary")
+UNDO = Verb("undo", "Run the undos", c.Rerun)
 RESUME = Verb("resume", "Resume", c.Resume, "primary")
 CHOOSE = replace(RERUN, label="Choose a rerun", look="")
 ANSWER = replace(RESUME, label="Keep or repeat")
@@ -113,6 +115,7 @@ class Buttons:
         fitting = {
             ANSWER if locate_question(head.waits) else RESUME: head.display_status == "blocked",
             CHOOSE if any(reason.after for reason in reasons) else RERUN: why_not_rerunnable(head) is None,
+            UNDO: why_not_undoable(head) is None,
             **dict.fromkeys(_FOR_OPEN, not head.ended),
         }
         is_calm = head.status == "completed" or ANSWER in fitting  # a rerun isn't the next thing to do

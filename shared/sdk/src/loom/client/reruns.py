@@ -96,7 +96,7 @@ class Planner:
         children = [child for preview in previews for child in preview.children]
         while children and wanted - known:
             with suppress(Invalid, Refused):  # it can't be rerun, so it gets no answers
-                preview = (await self._preview(self._make_call(await self._read_head(children.pop())))).preview
+                preview = (await _preview(self.store, self._make_call(await self._read_head(children.pop())))).preview
                 known |= _name_effects(preview)
                 children += preview.children
         if previews and (unknown := wanted - known):
@@ -118,7 +118,8 @@ class Planner:
         values = self.values.for_subject(head.subject)
         version = None if self.code is None else self.code.locate_version(head)
         results = {step: await values.write_packed(result) for step, result in wish.results.items()}
-        planned = await self._preview(
+        planned = await _preview(
+            self.store,
             replace(
                 self._make_call(head),
                 start_at=wish.start_at,
@@ -129,13 +130,13 @@ class Planner:
                 ),
                 new_id=None if wish.new_id is None else ExecutionId(wish.new_id),
                 code_version=version,
-            )
+            ),
         )
         if self.code is None or version is None:
             return planned
         events = [event async for event in read_between(self.store, head.ref, 1, head.last_seq)]
         keep = await self.code.list_kept(head, events, planned, values, anew)
-        return await self._preview(replace(planned.call, keep=keep)) if keep else planned
+        return await _preview(self.store, replace(planned.call, keep=keep)) if keep else planned
 
     def _make_call(self, head: Head) -> c.Rerun:
         return c.Rerun(
@@ -149,14 +150,14 @@ class Planner:
             keep_children=self.with_children or self.with_parent,
         )
 
-    async def _preview(self, call: c.Rerun) -> Planned:
-        result = await self.store.ask(replace(call, dry_run=True, batch_id=None))
-        return Planned(call=replace(call, cut=result.cut, batch_id=secrets.token_hex(16)), result=result)
-
     async def _plan_parent(self, parent: Head, edge: Edge) -> list[Planned]:
         """Start the parent at its failure, or where it took the child's outcome if that is earlier."""
         taken, has_failed = edge.consumed_at_seq, parent.status is not Status.COMPLETED
-        if taken is not None and has_failed and (await self._preview(self._make_call(parent))).result.cut <= taken:
+        if (
+            taken is not None
+            and has_failed
+            and (await _preview(self.store, self._make_call(parent))).result.cut <= taken
+        ):
             taken = None
         return await self._plan_below(
             parent, Wish() if taken is None else Wish(start_at=str(taken), guarded=True), edge
@@ -181,6 +182,18 @@ class Planner:
 
     async def _read_head(self, execution_id: str) -> Head:
         return await self.store.ask(c.ReadHead(namespace=self.namespace, execution_id=ExecutionId(execution_id)))
+
+
+async def plan_undos(store: EventStore, namespace: Namespace, execution_id: str, *, force: bool) -> Planned:
+    """Return the rerun that only runs the undos which this execution owes. Raises the errors of `Rerun`."""
+    head = await store.ask(c.ReadHead(namespace=namespace, execution_id=ExecutionId(execution_id)))
+    call = c.Rerun(namespace=namespace, execution_id=head.execution_id, incarnation=head.incarnation)
+    return await _preview(store, replace(call, last_seq=head.last_seq, undo=True, force=force))
+
+
+async def _preview(store: EventStore, call: c.Rerun) -> Planned:
+    result = await store.ask(replace(call, dry_run=True, batch_id=None))
+    return Planned(call=replace(call, cut=result.cut, batch_id=secrets.token_hex(16)), result=result)
 
 
 def _name_effects(preview: c.RerunPreview) -> set[str]:

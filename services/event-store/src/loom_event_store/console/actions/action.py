@@ -31,6 +31,7 @@ class Seen:
     """A run as a page has shown it. `seq`: its park for a resume, and its last event for a rerun.
 
     `undone`: the step that the reader has chosen for a rerun. `asks`: the names that they may keep or repeat.
+    `force`: the page has warned of a successor.
     """
 
     execution_id: ExecutionId
@@ -40,6 +41,7 @@ class Seen:
     cut: Sequence | None = None
     undone: tuple[str, ...] = ()
     asks: tuple[str, ...] = ()
+    force: bool = False
 
 
 @dataclass(frozen=True, slots=True)

@@ -16,7 +16,7 @@ from loom_event_store.console.actions.action import Action, Cancel, Seen, Send, 
 from loom_event_store.console.actions.form import SEEN, Form
 from loom_event_store.console.actions.questions import Choice, Dialog, Question, pin
 from loom_event_store.console.actions.reports import Report, show_report
-from loom_event_store.console.actions.reruns import Rerun, Resume
+from loom_event_store.console.actions.reruns import Rerun, Resume, Undo
 from loom_event_store.console.forms.typed import read_value
 from loom_event_store.console.links import address_of, link_to
 from loom_servicekit.pages.parts import show_status
@@ -70,5 +70,5 @@ async def _act(action: Action, form: Form) -> Response:
     return form.go_to(back)
 
 
-ACTIONS = (Send(), Cancel(), Terminate(), Resume(), Rerun())
+ACTIONS = (Send(), Cancel(), Terminate(), Resume(), Rerun(), Undo())
 DIALOGS = tuple(Dialog(each.verb, partial(_ask, each), partial(_act, each)) for each in ACTIONS)

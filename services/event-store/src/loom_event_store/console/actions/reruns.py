@@ -1,4 +1,4 @@
-"""Rerun and resume, which may need the reader's word first: where to start, and whether to keep or repeat a step."""
+"""Rerun, undo and resume. They may need the reader's word first: where to start, and whether to keep or repeat."""
 
 from __future__ import annotations
 
@@ -17,6 +17,7 @@ from loom.kernel.model.questions import describe_question, locate_question
 from loom.kernel.model.raw_json import RawJson
 from loom.kernel.reruns import text as words
 from loom.kernel.reruns.aftermath import UNCHECKED
+from loom.kernel.reruns.undo_runs import why_risky
 from loom.kernel.text.events import why_blocked
 from loom_event_store.console import buttons
 from loom_event_store.console.actions.action import Action, Preview, Seen, address_run
@@ -32,7 +33,7 @@ AFTER, UNDONE = "after", "undone"
 STARTS_MAX = 10  # the last names before the failure are offered
 KEEP, REPEAT = RawJson.of("keep"), RawJson.of("repeat")
 
-_ANSWERS = "With keep, the new run takes the old result. With repeat, it does the work a second time."
+_ANSWERS = "With keep, the new run takes the old result or key. With repeat, it does the work a second time."
 _TONES = {"twice": "bad", "asks": "wanted", "again": "again", "behind": "stopped", "kept": "good"}
 
 
@@ -108,6 +109,26 @@ class Rerun(Action):
         return form.commands.format("rerun", execution_id, **{"from": "STEP"})
 
 
+class Undo(Action):
+    verb, title, done, look = buttons.UNDO, "Run the undos of {}", "Began the undos of {}", "primary danger"
+    text = "A new run replays the event log, and runs only the undos that are owed. You can't reverse this."
+    columns = ("undoes",)
+
+    async def preview(self, form: Form, head: Head) -> Preview:
+        risk = why_risky(head)
+        seen = Seen(execution_id=head.execution_id, incarnation=head.incarnation, force=risk is not None)
+        result, preview = await _try_rerun(form, seen, undo=True)
+        details = _show_summary(preview), _show_effects(preview)
+        cells, warnings = (words.format_names(preview.undos),), _list_warnings(preview)
+        return Preview(replace(seen, seq=result.last_seq), cells, details, risk, warnings=warnings)
+
+    async def apply(self, form: Form, seen: Seen) -> None:
+        await form.ask(replace(_make_rerun(form, seen), undo=True, force=seen.force))
+
+    def format_command(self, form: Form, seen: Seen) -> str:
+        return form.commands.format("undo", seen.execution_id, force=seen.force, yes=True)
+
+
 def _has_chosen(form: Form, after: str) -> bool:
     """A choice for a refund must not charge those again who only got an apology."""
     return form.query.get(AFTER) == after
@@ -117,8 +138,8 @@ def _make_rerun(form: Form, seen: Seen) -> c.Rerun:
     return c.Rerun(**address_run(form, seen), last_seq=seen.seq, cut=seen.cut, undone=seen.undone)
 
 
-async def _try_rerun(form: Form, seen: Seen) -> tuple[c.RerunResult, c.RerunPreview]:
-    result = await form.ask(replace(_make_rerun(form, seen), dry_run=True, batch_id=None))
+async def _try_rerun(form: Form, seen: Seen, *, undo: bool = False) -> tuple[c.RerunResult, c.RerunPreview]:
+    result = await form.ask(replace(_make_rerun(form, seen), undo=undo, dry_run=True, batch_id=None))
     assert result.preview is not None, "a dry run has a preview"
     return result, result.preview
 

@@ -28,7 +28,7 @@ class PastEffect:
     child that goes on from its own log. `name`: the name for `keep_names` and `repeat_names`. `label`: its label.
     `is_undone`: its undo has run or the call names it as `undone`, so it runs again with a new key.
     `child`: the id of the child that has had the effect, if it isn't the old run's own. `is_replaced`: it
-    gets a result from `results`.
+    gets a result from `results`. `undo`: the name of the undo that is to run.
     """
 
     id: str
@@ -41,6 +41,7 @@ class PastEffect:
     label: str | None = None
     child: ExecutionId | None = None
     is_replaced: bool = False
+    undo: str | None = None
 
 
 @lenient_dataclass
@@ -58,6 +59,7 @@ class RerunPreview:
     `notes`: further consequences, in words. `unread`: the messages that wait in the new run's inbox.
     `forks`: the old run's forks that have completed or are in progress, and so may do the same work.
     `handled`: why a rerun of many leaves it out. Its parent or a fork has dealt with its failure.
+    `undos`: with `undo`, the steps that the new run undoes. It first repeats the unfinished ones, to get their results.
     """
 
     summary: tuple[str, ...] = ()
@@ -74,6 +76,7 @@ class RerunPreview:
     unread: tuple[PastEffect, ...] = ()
     forks: tuple[ExecutionId, ...] = ()
     handled: str | None = None
+    undos: tuple[PastEffect, ...] = ()
 
 
 @lenient_dataclass
@@ -115,10 +118,14 @@ class Rerun(Call[RerunResult]):
     `guarded`: keep and ask in the same way behind a `start_at`. Otherwise all but `keep_names` runs again there.
     `dry_run`: change nothing, and return a preview. To apply just that, send its `incarnation`, `last_seq` and `cut`.
     `new_id`: fork the execution under this id, and leave it as it is. `results`: replace the results of these steps.
-    `new_keys`: give new idempotency keys to the steps that are open at the cut. A fork always does.
+    `new_keys`: give new idempotency keys to the steps that are open at the cut. So does a fork, except for the first
+    fork of a failed or cancelled run whose id a successor has taken. That fork also takes over the run's debts.
     `keep`: later events to copy too, in their new order. `loom rerun --code` finds them.
     `keep_children`: keep failed and cancelled children, because you rerun them first. Only needed with `start_at`.
     `code_version`: the version of the workflow for the new run, by default that of the old one.
+
+    `undo`: only run the undos that the execution owes, with their old keys, and end as cancelled. If the old run has
+    succeeded or has a successor, the new one gets an id of its own. `force`: with `undo`, accept such a successor.
     """
 
     namespace: Namespace
@@ -139,3 +146,5 @@ class Rerun(Call[RerunResult]):
     code_version: str | None = None
     dry_run: bool = False
     batch_id: str | None = None
+    undo: bool = False
+    force: bool = False

@@ -8,6 +8,7 @@ from itertools import pairwise
 from loom.ids import Instant
 from loom.kernel.calls import SUSPECT, Cause, Origin, Reason
 from loom.kernel.model.heads import Head, Status
+from loom.kernel.model.questions import is_about_key
 from loom.kernel.model.routed_steps import WORKFLOW_PREFIX, read_route
 from loom.kernel.model.times import LAST
 from loom.kernel.store.digests import chain_id
@@ -185,6 +186,11 @@ def format_next(head: Head, reason: Reason, now: Instant, parents: Sequence[Head
     times = [(at, each.execution_id) for each in parents for at in (each.wake_at, each.deadline_at) if at and at > now]
     match reason.code:
         case "blocked" if reason.key:
+            if is_about_key(head.waits):
+                return (
+                    f"Keep the old idempotency key of {reason.key} if its effect may still stand. "
+                    "With a new key, the effect happens again."
+                )
             return f"Keep the old result of {reason.key} if it is still right. Otherwise repeat the work."
         case "blocked" if head.cancel_seq is not None:
             return "It was cancelled, but can't clean up while it is blocked. Resume, fail or terminate it."

@@ -191,6 +191,7 @@ class Origin(TypedDict):
     run: int
     copied: int  # how many events
     news: Sequence[int]  # those among them that a reader of the old log still needs
+    heir: NotRequired[bool]  # the chain is a fork that has got the keys and the debts of its original
     undo: NotRequired[bool]  # as in this run's own `ExecutionRerun`
 
 
@@ -251,6 +252,9 @@ class ExecutionRerun(Answers):
     wakes: dict[str, Instant]  # the deadlines of open sleeps
     new_keys: NotRequired[bool]
     undo: NotRequired[bool]  # the workflow function stops here, and only the owed undos run
+    succeeded: NotRequired[bool]  # with `undo`: the old run has completed or continued
+    unsure: NotRequired[list[str]]  # the keys of steps that may have had their effect; the run asks before they change
+    settled: NotRequired[list[str]]  # those of steps whose doubt was dismissed; the run asks before it uses them
     outdated: NotRequired[list[str]]  # the keys of approvals that the workflow must ask again under a new key
 
 

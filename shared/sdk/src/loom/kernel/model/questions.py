@@ -10,6 +10,9 @@ from loom.kernel.model.parks import OperatorWait, Wait
 WAIT_ID = "question"
 """The id of the operator's wait. Its `at` is the id of the command that the run has reached."""
 
+KEEP_KEY = "use the old idempotency key"
+"""The meaning of `--keep` for a step that has no outcome."""
+
 
 def locate_question(waits: Iterable[Wait]) -> str | None:
     """Return the name of the step or child about which a blocked rerun asks, or None."""
@@ -23,6 +26,11 @@ def describe_question(waits: Iterable[Wait]) -> str | None:
         if isinstance(wait, OperatorWait) and (name := locate_question([wait])):
             return wait.operator.reason.partition(": resume with --keep")[0].replace(wait.operator.at or name, name, 1)
     return None
+
+
+def is_about_key(waits: Iterable[Wait]) -> bool:
+    """Return whether a blocked rerun asks about the key of a step, and not about an outcome."""
+    return any(isinstance(wait, OperatorWait) and KEEP_KEY in wait.operator.reason for wait in waits)
 
 
 def check_answers(keep: Collection[str], repeat: Collection[str]) -> None:

@@ -10,4 +10,7 @@ A dry replay in the client (`loom/reruns.py`) finds later events to keep.
 **An outcome lies behind the cut.** `causes.py` finds the failure, and `effects.py` what can't depend on it.
 `shelving.py` puts the outcomes on the new run's *shelf*. The worker takes them from there, or asks the operator first
 (`worker/replay/shelves.py`). `takes.py` then gives it the old children, and reruns those that have failed (ADR 21).
+
+**The old run owes something.** `debts.py` moves its debts to the new run, and `undos.py` finds what it has undone.
+`loom undo` is a rerun that only pays the debts (`undo_runs.py`). If the id isn't free, a fork takes over (`heirs.py`).
 """

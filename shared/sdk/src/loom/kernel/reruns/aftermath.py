@@ -84,4 +84,4 @@ def _examine(head: Head, events: list[Event], edges: Sequence[Edge]) -> tuple[Se
     log = read_entries(events)
     failure = locate_failure(head, log, Effects(log)) or len(log)
     children = [chain_id(edge.child) for edge in edges if (edge.consumed_at_seq or failure) >= failure]
-    return (*list_after_failure(head, log), *list_undone_steps(log)), children
+    return (*list_after_failure(head, log), *list_undone_steps(log, failure)), children

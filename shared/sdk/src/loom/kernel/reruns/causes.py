@@ -11,7 +11,7 @@ from loom.kernel.model.events import EventKind as K
 from loom.kernel.model.heads import Head, Status
 from loom.kernel.model.parks import OperatorWait
 from loom.kernel.reruns.effects import Effects
-from loom.kernel.reruns.entries import Entry, branch_in
+from loom.kernel.reruns.entries import SAGA, Entry, branch_in
 from loom.kernel.reruns.undos import locate_first_undo
 from loom.kernel.store.blocked_steps import REPEATED
 
@@ -23,13 +23,14 @@ def locate_cause(head: Head, log: Sequence[Entry], effects: Effects, end: int) -
     failures = [entry for entry in log if entry.is_failure]
     if head.status is Status.COMPLETED:
         return next(iter(failures), None)
-    ends = [entry for entry in log if entry.is_failure or (entry.is_timeout and entry.is_end)]
+    named = [entry for entry in log if entry.is_failure or (entry.is_end and (entry.is_timeout or entry.type == SAGA))]
+    ends = [entry for entry in named if entry.type != SAGA]
     if head.status is Status.FAILED:
         error = _read_error(log[end - 1])
         recorded = error.get("cause")
-        causes = _list_named(ends, recorded) if isinstance(recorded, list) else _guess_cause(ends, error)
+        causes = _list_named(named, recorded) if isinstance(recorded, list) else _guess_cause(ends, error)
     elif undo := locate_first_undo(log):
-        causes = _list_named(ends, undo.read(p.StepStarted).get("cause") or ())
+        causes = _list_named(named, undo.read(p.StepStarted).get("cause") or ())
     else:
         causes = _list_causes_of_block(head, ends)
     if causes:

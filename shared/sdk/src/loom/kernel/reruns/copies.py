@@ -75,7 +75,7 @@ def _find_kept(log: Sequence[Entry], cut: int, keep: Sequence[int]) -> Iterator[
         raise Invalid("the events in `keep` must be distinct")
     for seq in keep:
         entry = log[seq - 1] if cut <= seq <= len(log) else None
-        if entry is None or not (entry.command or entry.child or entry.kind == K.EXECUTION_RERUN):
+        if entry is None or not (entry.command or entry.child or entry.kind == K.EXECUTION_RERUN) or entry.is_undo_run:
             raise Invalid(f"event {seq} can't be kept: name events of steps, messages or children from {cut} on")
         yield entry
 
@@ -104,18 +104,28 @@ def _complete(entry: Entry, types: RawJson | None = None, **members: Any) -> Ent
     return Entry(event, form, entry.command, entry.type)
 
 
-def rewrite(old: Head, new: Head, copied: Sequence[Entry], news: Sequence[int] = ()) -> list[Event]:
+def rewrite(
+    old: Head,
+    new: Head,
+    copied: Sequence[Entry],
+    news: Sequence[int] = (),
+    *,
+    is_heir: bool = False,
+    is_undo: bool = False,
+) -> list[Event]:
     """Return the events with their new sequences, under the new head's token, and with no key but the start's."""
     numbers: dict[int, ids.Sequence] = {}
-    events = []
+    events, is_fork = [], new.chain != old.chain
     for seq, entry in enumerate(copied, 1):
         event = entry.event
         numbers.setdefault(event.seq, ids.Sequence(seq))
         if event.kind == K.EXECUTION_STARTED:
-            payload = rewrite_start(event, old, new.code_version, len(copied), news, is_fork=new.chain != old.chain)
+            payload = rewrite_start(
+                event, old, new.code_version, len(copied), news, is_fork=is_fork, is_heir=is_heir, is_undo=is_undo
+            )
         elif event.kind == K.STEP_STARTED and entry.type in KEYED:
             form = {name: text for name, text in split_members(event.payload).items() if name != "key"}
-            payload = encode(form | ({"key": read_key(old, entry)} if new.chain == old.chain else {}))
+            payload = encode(form | ({"key": read_key(old, entry)} if is_heir or not is_fork else {}))
         elif event.kind == K.MESSAGE_SET_ASIDE:
             payload = encode({**entry.form, "event": numbers.get(entry.read(p.MessageSetAside)["event"])})
         else:
@@ -131,14 +141,22 @@ def rewrite(old: Head, new: Head, copied: Sequence[Entry], news: Sequence[int] =
                 recorded_at=event.recorded_at,
                 actor=event.actor,
                 answers_park=event.answers_park and numbers[event.answers_park],
-                batch_id=pass_on_start_key(old, event) if seq == 1 and new.chain == old.chain else None,
+                batch_id=pass_on_start_key(old, event) if seq == 1 and not is_fork else None,
             )
         )
     return events
 
 
 def rewrite_start(
-    event: Event, old: Head, code_version: str, copied: int, news: Sequence[int] = (), *, is_fork: bool = False
+    event: Event,
+    old: Head,
+    code_version: str,
+    copied: int,
+    news: Sequence[int] = (),
+    *,
+    is_fork: bool = False,
+    is_heir: bool = False,
+    is_undo: bool = False,
 ) -> RawJson:
     """Return the first event's payload. Its `rerun` names the run that began the log, and counts the copied events.
 
@@ -149,13 +167,15 @@ def rewrite_start(
         "execution": replace(old.ref, execution_id=chain_id(old.ref)),
         "run": old.link,
     }
+    flags = {"heir": is_heir if is_fork else origin.get("heir"), "undo": is_undo}
+    origin = {name: value for name, value in (origin | flags).items() if value or name not in flags}
     members |= {"code_version": code_version, "cancel": False, "rerun": origin | {"copied": copied, "news": news}}
     return encode(dict(members | ({"parent": None} if is_fork else {})))
 
 
 def read_key(head: Head, start: Entry) -> str:
     """Return the idempotency key of a step in the log of this run. A key from an earlier run is in the event."""
-    return str(start.read(p.StepStarted).get("key") or f"{head.execution_id}@{int(head.incarnation)}/{start.seq}")
+    return str(start.read(p.StepStarted).get("key") or f"{chain_id(head.ref)}@{int(head.incarnation)}/{start.seq}")
 
 
 def list_keys(old: Head, starts: Iterable[Entry]) -> dict[str, Any]:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from itertools import pairwise
 
 from loom.errors import Invalid
@@ -16,7 +16,7 @@ from loom.kernel.model.replay_rules import rules_of
 from loom.kernel.reruns.causes import locate_cause
 from loom.kernel.reruns.effects import Effect, Effects
 from loom.kernel.reruns.entries import NAMES_SHOWN, Entry
-from loom.kernel.reruns.undos import locate_first_undo, locate_first_undone
+from loom.kernel.reruns.undos import locate_first_undo, locate_first_undone, locate_unwinding
 
 
 @dataclass(frozen=True, slots=True)
@@ -45,11 +45,12 @@ def choose_cut(
     replaced: Collection[str],
     lost: Collection[str],
     named: Collection[str],
+    settled: Collection[str] = (),
 ) -> Cut:
     """Return the cut. `replaced`: the steps that get another result. `lost`: the children that can't be kept.
 
-    `named`: the commands that the operator says are undone. Raises Invalid if the log has no `start_at`, or if a
-    completed execution needs one.
+    `named`: the commands that the operator says are undone. `settled`: the steps that may be. Raises Invalid if the log
+    has no `start_at`, or if a completed execution needs one.
     """
     end = _locate_end(head, log)
     if start_at is not None:
@@ -61,9 +62,20 @@ def choose_cut(
             raise Invalid(f"{head.execution_id} has completed, and no step has failed: name the step to start at")
     changed = (entry.seq for entry in log if entry.is_end and entry.command in replaced)
     turn = min(wanted.seq, end, _locate_cancel(head, log) or end, *changed)
-    if (undone := locate_first_undone(log, named, replaced)) and undone.seq < turn:
-        return Cut(_move_back(log, undone.seq, lost), undone.command, undone.seq, is_for_undo=True)
-    return Cut(_move_back(log, turn, lost), wanted.start_at, turn)
+    return _avoid_undos(log, Cut(turn, wanted.start_at, turn), replaced, lost, {*named, *settled})
+
+
+def _avoid_undos(
+    log: Sequence[Entry], cut: Cut, replaced: Collection[str], lost: Collection[str], named: Collection[str]
+) -> Cut:
+    """Move the cut back until it is possible, and the copy has no undone step without the end of its block."""
+    while True:
+        seq = cut.seq
+        if undone := locate_first_undone(log, seq, named, replaced):
+            cut = Cut(undone.seq, undone.command, undone.seq, is_for_undo=True)
+        cut = replace(cut, seq=_move_back(log, locate_unwinding(log, cut.seq), lost))
+        if cut.seq == seq:
+            return cut
 
 
 def locate_failure(head: Head, log: Sequence[Entry], effects: Effects) -> int | None:
@@ -123,7 +135,7 @@ def _list_names(log: Iterable[Entry]) -> str:
 def _locate_cancel(head: Head, log: Sequence[Entry]) -> int | None:
     """Return the first event at which the workflow function knew of a cancel request."""
     if rules_of(head.replay_rules).hears_cancels:
-        return next((entry.seq for entry in log if entry.kind == K.CANCEL_HEARD), None)
+        return next((entry.seq for entry in log if entry.kind == K.CANCEL_HEARD or entry.is_undo_run), None)
     return next((max(2, entry.seq) for entry in log if request_in(entry.event) is not None), None)
 
 

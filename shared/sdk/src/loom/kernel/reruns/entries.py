@@ -15,6 +15,7 @@ from loom.kernel.model.events import EventKind as K
 from loom.kernel.model.routed_steps import read_route
 
 SLEEP = "sleep"
+SAGA = "saga"  # the type of the event that ends a block which an exception has left
 NAMES_SHOWN = 10  # of steps, in an error
 KEYED = ("step", "send")
 """The types of commands that have an idempotency key."""
@@ -34,6 +35,7 @@ _MEMBERS: dict[str, dict[str, Any]] = {
     K.EXECUTION_SUSPENDED: {},
     K.EXECUTION_RESUMED: {},
     K.EXECUTION_RERUN: {},
+    K.EXECUTION_UNWINDING: {},
     K.EXECUTION_MESSAGE_REPLIED: {},
     K.EXECUTION_MESSAGE_REJECTED: {},
     K.EXECUTION_APPROVAL_REQUESTED: {},
@@ -87,7 +89,7 @@ class Entry:
 
     @property
     def is_timeout(self) -> bool:
-        return self.type == SLEEP and self.name != SLEEP
+        return self.type == SLEEP and self.name not in (SLEEP, "~doubts")
 
     @property
     def is_cancelled(self) -> bool:
@@ -99,6 +101,11 @@ class Entry:
         """Whether a step has failed by itself, or a child hasn't completed."""
         is_of_step = self.kind == K.STEP_FAILED and not self.is_cancelled
         return is_of_step or (self.kind == K.CHILD_OUTCOME and self.read(p.ChildOutcome)["status"] != "completed")
+
+    @property
+    def is_undo_run(self) -> bool:
+        """Whether an undo run begins here."""
+        return self.kind == K.EXECUTION_RERUN and bool(self.read(p.ExecutionRerun).get("undo"))
 
     @property
     def has_companion(self) -> bool:
@@ -141,7 +148,7 @@ def branch_in(command: str) -> str:
 
 def _is_timer(resumed: p.ExecutionResumed) -> bool:
     name = "" if read_route(resumed["wait"]) else name_in(resumed["wait"] or "")
-    return resumed["by"] == "resume" and (name in (SLEEP, "timeout") or name.endswith("~timeout"))
+    return resumed["by"] == "resume" and (name in (SLEEP, "timeout", "~doubts") or name.endswith("~timeout"))
 
 
 def _parse(event: Event) -> dict[str, Any]:

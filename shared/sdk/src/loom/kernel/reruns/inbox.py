@@ -74,8 +74,12 @@ def list_outdated(log: Sequence[Entry], selection: Selection, *, is_fork: bool) 
     decided = {form["key"] for form in closings if form["status"] == "decided"}
     reruns = (entry.read(p.ExecutionRerun) for entry in log if entry.kind == K.EXECUTION_RERUN)
     earlier = {key for rerun in reruns for key in rerun.get("outdated", ())}
-    keys = (entry.read(p.ApprovalRequested)["key"] for entry in _list_open(selection))
-    return [key for key in keys if key in earlier or ("@" in key if is_fork else key in decided)]
+    return [key for key in list_open_keys(selection) if key in earlier or ("@" in key if is_fork else key in decided)]
+
+
+def list_open_keys(selection: Selection) -> list[str]:
+    """Return the keys of the approvals that are open at the cut."""
+    return [entry.read(p.ApprovalRequested)["key"] for entry in _list_open(selection)]
 
 
 def carry_approvals(following: ChangeBuilder, selection: Selection, outdated: Sequence[str]) -> None:

@@ -57,6 +57,8 @@ def sort_effects(
     children: Mapping[str, Any],
     anew: Collection[str],
     call: Rerun,
+    *,
+    keeps_keys: bool,
 ) -> dict[str, tuple[PastEffect, ...]]:
     """Return the effects by the members of a preview: `kept`, `again` and `behind`, and also `asks` and `twice`.
 
@@ -65,7 +67,6 @@ def sort_effects(
     copied, reopened = set(selection.copied), set(selection.reopened)
     replaced = {entry.command for entry in selection.copied if "replaced" in entry.form}
     closed = selection.number(K.EXECUTION_APPROVAL_CLOSED, "key")
-    keeps_keys = not call.new_keys and call.new_id is None
     groups: dict[str, list[PastEffect]] = {name: [] for name in ("kept", "again", "behind", "asks", "twice")}
     for entry, effect in _list_effects(log, children):
         if entry in shelving.items:
@@ -79,6 +80,12 @@ def sort_effects(
             continue
         effect = replace(effect, keeps_key=keeps_keys and (entry.command in shelving.keys or "undoes" in entry.form))
         is_meant = entry in reopened or entry in shelving.independent or (effect.type == "child" and effect.id in anew)
+        asks = shelving.keys.get(effect.id, (None, None))[1] in shelving.settled
+        if asks and effect.name in call.repeat_names:
+            effect = replace(effect, keeps_key=False)
+        elif asks and effect.name not in call.keep_names:
+            groups["asks"].append(effect)
+            is_meant = False
         groups["again" if is_meant else "behind"].append(effect)
         if effect.type == "child" or (effect.type in (*KEYED, "emit") and effect.status == "completed"):
             groups["twice"].append(effect)
@@ -121,9 +128,10 @@ def list_after_failure(
     return tuple(effect for entry, effect in _list_effects(log, children) if entry in later and not effect.is_undone)
 
 
-def list_undone_steps(log: Sequence[Entry]) -> tuple[PastEffect, ...]:
-    """Return the steps whose undo has ended."""
-    return tuple(effect for _, effect in _list_effects(log, {}) if effect.is_undone)
+def list_undone_steps(log: Sequence[Entry], failure: int) -> tuple[PastEffect, ...]:
+    """Return the steps whose undo has ended, apart from those of blocks that had ended before the failure."""
+    undone = list_undone(log, failure)
+    return tuple(effect for _, effect in _list_effects(log, {}) if effect.is_undone and effect.id in undone)
 
 
 def _list_effects(log: Sequence[Entry], children: Mapping[str, Any]) -> Iterator[tuple[Entry, PastEffect]]:

@@ -21,10 +21,11 @@ from loom.kernel.model.questions import check_answers
 from loom.kernel.model.raw_json import encode
 from loom.kernel.model.replay_rules import ReplayFor
 from loom.kernel.model.routed_steps import read_route
-from loom.kernel.reruns import copies, inbox, routed_steps, slots, text
+from loom.kernel.reruns import copies, heirs, inbox, routed_steps, slots, text, undo_runs
 from loom.kernel.reruns.aftermath import UNCHECKED, Aftermath
 from loom.kernel.reruns.copies import LOG_BYTES_MAX
 from loom.kernel.reruns.cuts import Cut, choose_cut, find_replaced, list_later
+from loom.kernel.reruns.debts import Handover, list_relied_on, list_settled, read_book, restate
 from loom.kernel.reruns.effects import Effects
 from loom.kernel.reruns.entries import Entry, read_entries
 from loom.kernel.reruns.failed_children import list_lost
@@ -40,6 +41,7 @@ from loom.kernel.reruns.relatives import Child, Relatives, list_forks, read_rela
 from loom.kernel.reruns.shelving import Shelver, Shelving
 from loom.kernel.reruns.undos import check_undos_ended, find_undone, list_undone, pair_undos
 from loom.kernel.rules.change_builder import ChangeBuilder
+from loom.kernel.rules.debts import record_debts
 from loom.kernel.rules.earlier_runs import locate_replacement
 from loom.kernel.rules.end import cancelled_payload, close_log
 from loom.kernel.rules.fence import require_live
@@ -67,27 +69,37 @@ class _Plan:
     children: dict[str, Child]
     lost: set[str]
     shelving: Shelving
+    debts: Handover
     messages: tuple[InboxMessage, ...] = ()
 
     @property
     def keeps_keys(self) -> bool:
-        return not self.call.new_keys and self.call.new_id is None
+        return not self.call.new_keys and self.debts.is_owner
+
+    @property
+    def is_heir(self) -> bool:
+        return self.call.new_id is not None and self.debts.is_owner
 
 
-def rerun(view: View, call: c.Rerun, tx: TxContext) -> Change:
+def rerun(view: View, call: c.Rerun, tx: TxContext, *, is_for_heir: bool = False) -> Change:
     """Start a run with a copy of the log. Unless it is a fork, it takes the id and the parents of the old one.
+
+    `is_for_heir`: the heir of the old run's parent forks it.
 
     Raises IllegalTransition unless the execution has ended or is blocked, UnchangedMismatch if it differs from the
     preview, Invalid for a place that its log doesn't have, AlreadyExists if the id of a fork is taken.
     """
+    if call.undo:
+        call = undo_runs.choose_id(call, named_head(view, call))
     if repeat := _find_repeat(view, call):
         return Change((), repeat)
     old = require_live(view.head_named(call.namespace, call.execution_id), call.incarnation, of=call.execution_id)
     _check_rerunnable(old, call, tx)
-    if call.new_id is None and (waiting := locate_replacement(view, old)):
+    if call.new_id is None and not call.undo and (waiting := locate_replacement(view, old)):
         raise IllegalTransition(
-            f"{waiting.execution_id} waits to replace {old.execution_id}, so that can't be rerun: resume or terminate "
-            f"{old.execution_id}, fork it with `--as NEW_ID`, or cancel the waiting run to drop its start",
+            f"{waiting.execution_id} waits to replace {old.execution_id}, so that can't be rerun: resume "
+            f"{old.execution_id}, or terminate it and then fork it with `--as NEW_ID`, or cancel the waiting run "
+            "to drop its start",
             execution_id=old.execution_id,
             state=old.display_status,
         )
@@ -96,16 +108,25 @@ def rerun(view: View, call: c.Rerun, tx: TxContext) -> Change:
 
     # Postgres begins again after each read, so all come before the work.
     relatives, messages, meta = read_relatives(view, old), view.messages(old.row_id), view.meta(old.row_id)
-    failed = (child.newest for child in relatives.children.values() if call.dry_run)
+    failed = (child.newest for child in relatives.children.values() if call.dry_run and not call.undo)
     aftermath = Aftermath(CHILDREN_READ, LOG_BYTES_MAX).read(view, failed)
     forks = list_forks(view, old) if call.dry_run else ()
     new = None if call.dry_run else _make_head(old, call, tx)
-    plan = _make_plan(call, old, read_entries(view.whole_logs((old.row_id,))[old.row_id]), relatives)
+    log = read_entries(view.whole_logs((old.row_id,))[old.row_id])
+    _check_agreement(old, log)
+    routed_steps.check_ended(old, relatives.routed)
+    heir = heirs.locate_heir(log)
+    is_owner = call.new_id is None or (heir is None and (is_for_heir or heirs.needs_heir(old)))
+    plan = _plan_undos(call, old, log, relatives) if call.undo else _make_plan(call, old, log, relatives, is_owner)
+    if call.undo and call.new_id is not None:  # the unread ones stay with the id
+        messages = tuple(message for message in messages if message.consumed_at_seq is not None)
     plan = replace(plan, messages=messages)
     _check_gate(plan, tx)
     result = c.RerunResult(of=old.ref, last_seq=old.last_seq, cut=Sequence(plan.cut.seq), start_at=plan.cut.start_at)
     if new is None:
-        return Change((), replace(result, preview=_make_preview(plan, aftermath, forks)))
+        forks = tuple(dict.fromkeys(filter(None, (heir, *forks))))
+        preview = _preview_undos(plan, forks) if call.undo else _make_preview(plan, aftermath, forks)
+        return Change((), replace(result, preview=text.add_summary(preview)))
 
     result = replace(result, of=replace(old.ref, execution_id=ExecutionId(new.rerun_of or "")))
     following = ChangeBuilder(view, tx, slots.place_run(view, new, old, relatives))
@@ -115,7 +136,7 @@ def rerun(view: View, call: c.Rerun, tx: TxContext) -> Change:
         following.write_message(message)
     following.write(*([WriteMeta(new.row_id, meta)] if meta else ()))
     following.hint_runnable("continued")
-    writes = () if call.new_id is not None else _hand_over(ChangeBuilder(view, tx, old), following, plan)
+    writes = _hand_over(ChangeBuilder(view, tx, old), following, plan) if plan.debts.is_owner else ()
     return Change((*writes, *following.writes), replace(result, execution=new.ref, chain=new.chain))
 
 
@@ -141,8 +162,12 @@ def _find_repeat(view: View, call: c.Rerun) -> c.RerunResult | None:
 def _check_rerunnable(old: Head, call: c.Rerun, tx: TxContext) -> None:
     if REPLAY_5 not in tx.features:
         raise FleetBehind(f"a rerun needs the feature gate {REPLAY_5}: finish the upgrade, then turn the gate on")
-    if reason := why_not_rerunnable(old, is_fork=call.new_id is not None):
+    if reason := undo_runs.why_not_undoable(old) if call.undo else why_not_rerunnable(old, is_fork=bool(call.new_id)):
         raise IllegalTransition(f"{old.execution_id} {reason}", execution_id=old.execution_id, state=old.display_status)
+    if call.undo:
+        undo_runs.check_forced(old, call)
+    elif call.force:
+        raise Invalid("`force` only has a meaning with `undo`: leave it out")
     if call.last_seq not in (None, old.last_seq):
         raise UnchangedMismatch(
             f"{old.execution_id} has {old.last_seq} events now, not {call.last_seq}: preview the rerun again",
@@ -173,16 +198,24 @@ def why_not_rerunnable(head: Head, *, is_fork: bool = False) -> str | None:
     return "has no queue, so no worker would run it again" if head.queue is None or head.unfenced else None
 
 
-def _make_plan(call: c.Rerun, old: Head, log: list[Entry], relatives: Relatives) -> _Plan:
-    _check_agreement(old, log)
-    routed_steps.check_ended(old, relatives.routed)
+def _plan_undos(call: c.Rerun, old: Head, log: list[Entry], relatives: Relatives) -> _Plan:
+    selection = undo_runs.select(log)
+    debts = Handover(book=read_book(old, log), selection=selection, is_undo=True)
+    cut, shelving = Cut(selection.copied[-1].seq + 1), Shelving({}, [], {}, set(), set())
+    return _Plan(call, old, log, cut, selection, relatives, relatives.children, set(), shelving, debts)
+
+
+def _make_plan(call: c.Rerun, old: Head, log: list[Entry], relatives: Relatives, is_owner: bool) -> _Plan:
+    undo_runs.check_has_work(old, log)
     if call.new_id is None:
         check_undos_ended(old, log)
     started = {entry.read(p.OfChild)["key"] for entry in log if entry.kind == K.CHILD_STARTED}
     lost = list_lost(call, old, log, relatives.children) & started
     results, effects = find_replaced(log, call.results), Effects(log)
     named = find_undone(effects, list_later(old, log, effects), call.undone) - results.keys() if call.undone else set()
-    cut = choose_cut(old, log, effects, call.start_at, results, lost, named)
+    book = read_book(old, log)
+    settled = list_settled(book)
+    cut = choose_cut(old, log, effects, call.start_at, results, lost, named, list_relied_on(settled))
     if call.cut not in (None, cut.seq):
         raise UnchangedMismatch(
             f"the cut of {old.execution_id} is at event {cut.seq} now, not {call.cut}: preview the rerun again",
@@ -191,7 +224,8 @@ def _make_plan(call: c.Rerun, old: Head, log: list[Entry], relatives: Relatives)
     selection = copies.select(log, cut.seq, call.keep, results)
     begun = {entry.child for entry in selection.list_kind(K.CHILD_STARTED)}
     children = {key: child for key, child in relatives.children.items() if key in begun or key not in started}
-    shelver = Shelver(
+    undos = pair_undos(log, cut.seq)
+    shelving = Shelver(
         call=replace(call, guarded=True) if cut.is_for_undo else call,  # the operator hasn't named what lies between
         old=old,
         log=log,
@@ -199,11 +233,15 @@ def _make_plan(call: c.Rerun, old: Head, log: list[Entry], relatives: Relatives)
         cut=cut,
         selection=selection,
         children=relatives.children,
-        undone=list_undone(log) | pair_undos(log).keys() | named,  # the key of an undo derives from that of its step
-        undoing=set(pair_undos(log).values()),
+        undone=list_undone(log, cut.seq) | undos.keys() | named,  # the key of an undo derives from that of its step
+        undoing=set(undos.values()),
+        settled={debt.get("key") for debt in settled.values()},
+        is_owner=is_owner,
         routed=routed_steps.list_results(log, relatives.routed),
-    )
-    plan = _Plan(call, old, log, cut, selection, relatives, children, lost, shelver.sort())
+    ).sort()
+    offered = {key for _, key in shelving.keys.values()} | {item.key for item in shelving.all if item.is_settled}
+    debts = Handover(book=book, selection=selection, offered=offered, undone=named, is_owner=is_owner)
+    plan = _Plan(call, old, log, cut, selection, relatives, children, lost, shelving, debts)
     _check_selection(plan, set(results))
     return plan
 
@@ -243,14 +281,17 @@ def _check_selection(plan: _Plan, replaced: set[str]) -> None:
 def _make_preview(plan: _Plan, aftermath: Aftermath, forks: tuple[ExecutionId, ...]) -> c.RerunPreview:
     statuses = {key: child.status for key, child in plan.relatives.children.items()}
     anew = plan.lost | {plan.cut.start_at or ""}
-    groups = sort_effects(plan.log, plan.selection, plan.shelving, statuses, anew, plan.call)
+    groups = sort_effects(
+        plan.log, plan.selection, plan.shelving, statuses, anew, plan.call, keeps_keys=plan.keeps_keys
+    )
     consumed = plan.selection.number(K.CHILD_OUTCOME, "key")
     waited = [child for key, child in plan.children.items() if key not in consumed]
     waited += (plan.relatives.children[each.id] for each in groups["again"] if each.id in statuses and each.is_rerun)
     stopped = (each for each in waited if not each.is_sound and each.now.status != "removed")
     children = tuple(dict.fromkeys(chain_id(each.now.child) for each in stopped))
     theirs = tuple(aftermath.list_effects(children))
-    preview = c.RerunPreview(
+    replaced = (each for each in groups["kept"] if each.is_replaced)
+    return c.RerunPreview(
         start=text.format_start(plan.old, plan.cut.start_at, groups["kept"], groups["again"] + groups["behind"]),
         kept=groups["kept"],
         again=groups["again"],
@@ -261,14 +302,18 @@ def _make_preview(plan: _Plan, aftermath: Aftermath, forks: tuple[ExecutionId, .
             *list_after_failure(plan.old, plan.log, statuses),
             *(each for each in theirs if not each.is_undone),
         ),
-        undone=tuple(each for each in (*groups["kept"], *groups["again"], *theirs) if each.is_undone),
+        undone=tuple(each for each in (*replaced, *groups["again"], *theirs) if each.is_undone),
         children=children,
         notes=(*_list_notes(plan), *[UNCHECKED] * aftermath.is_partial),
         unread=inbox.list_unread(inbox.list_messages(plan.log, plan.selection, plan.messages)),
         forks=forks,
         handled=f"its fork {forks[0]} has taken over" if forks else why_handled(plan.old, plan.relatives),
     )
-    return text.add_summary(preview)
+
+
+def _preview_undos(plan: _Plan, forks: tuple[ExecutionId, ...]) -> c.RerunPreview:
+    notes, undos = tuple(undo_runs.list_notes(plan.old, plan.call)), undo_runs.list_undos(plan.debts.book)
+    return c.RerunPreview(kept=(), again=(), behind=(), children=(), notes=notes, forks=forks, undos=undos)
 
 
 def _list_notes(plan: _Plan) -> Iterator[str]:
@@ -281,6 +326,12 @@ def _list_notes(plan: _Plan) -> Iterator[str]:
     ):
         yield f"the failure of {failed.name} is kept: start at {failed.command or failed.child} to try it again"
     yield from inbox.explain_late_withdrawals(plan.selection, plan.messages)
+    if plan.shelving.unsure and plan.shelving.undone:
+        yield "if a step without a result gets other arguments, the new run asks you before that step gets a new key"
+    if plan.is_heir:
+        yield "the fork takes over the old run's idempotency keys, and what that run owes"
+    elif plan.old.debts and not plan.debts.is_owner:
+        yield "the original keeps what it owes, so its undos may reverse steps that the fork keeps"
     if plan.call.new_id is not None:
         return
     if not plan.old.ended:
@@ -333,6 +384,7 @@ def _make_head(old: Head, call: c.Rerun, tx: TxContext) -> Head:
         budgets=old.budgets,
         rerun_of=ended_link_id(old.ref),
         inbox_mark=BY_REQUEST if old.is_serial else None,
+        successor=old.successor if call.undo else None,  # a replacement waits for the undos
         **inherited,
     )
 
@@ -342,8 +394,11 @@ def _copy_log(following: ChangeBuilder, plan: _Plan, result: c.RerunResult) -> N
     is_fork = plan.call.new_id is not None
     renews_approvals = new.replay >= ReplayFor.RENEWED_APPROVALS
     outdated = inbox.list_outdated(plan.log, plan.selection, is_fork=is_fork) if renews_approvals else []
-    news = inbox.list_news(plan.log, plan.selection, outdated)
-    following.copy(copies.rewrite(plan.old, new, plan.selection.copied, news))
+    withdrawn = inbox.list_open_keys(plan.selection) if plan.call.undo else outdated
+    news = inbox.list_news(plan.log, plan.selection, withdrawn)
+    copied = copies.rewrite(plan.old, new, plan.selection.copied, news, is_heir=plan.is_heir, is_undo=plan.call.undo)
+    following.copy(list(restate(copied)))
+    record_debts(following, plan.debts.list_for_new())
     for page in write_items(plan.shelving.all):
         following.add(K.EXECUTION_KEPT, page)
     keys = plan.shelving.keys
@@ -360,10 +415,16 @@ def _copy_log(following: ChangeBuilder, plan: _Plan, result: c.RerunResult) -> N
     )
     if new.replay >= ReplayFor.KEPT_OUTCOMES:
         payload |= {"keep": plan.call.keep_names, "repeat": plan.call.repeat_names, "new_keys": plan.call.new_keys}
-    if renews_approvals:
+    if plan.call.undo:
+        payload |= {"undo": True, "succeeded": plan.old.status in undo_runs.SUCCEEDED, "wakes": {}}
+    elif renews_approvals:
         payload["outdated"] = outdated
+    if plan.shelving.unsure or plan.shelving.settled:
+        payload |= {"unsure": sorted(plan.shelving.unsure), "settled": sorted(plan.shelving.settled)}
     following.with_idempotency_key(plan.call.batch_id, digest_of(plan.call)).add(K.EXECUTION_RERUN, encode(payload))
-    inbox.carry_approvals(following, plan.selection, outdated)
+    inbox.carry_approvals(following, plan.selection, withdrawn)
+    if plan.call.undo:
+        undo_runs.cut_short(following)
 
 
 def _copy_edges(following: ChangeBuilder, plan: _Plan) -> None:
@@ -385,8 +446,15 @@ def _copy_edges(following: ChangeBuilder, plan: _Plan) -> None:
 
 
 def _hand_over(ended: ChangeBuilder, following: ChangeBuilder, plan: _Plan) -> tuple[Any, ...]:
-    """Return the writes that rename the old run, end it if it is blocked, and give its relatives to the new one."""
+    """Return the writes that rename the old run, end it if it is blocked, and give its relatives to the new one.
+
+    An heir only gets the debts.
+    """
     new = following.head
+    record_debts(ended, plan.debts.list_for_old(new.execution_id))
+    if plan.is_heir:
+        heirs.record_heir(ended, new)
+        return ended.writes
     if not ended.head.ended:
         ended.bump()
         close_log(ended, K.EXECUTION_CANCELLED, cancelled_payload("terminate", "it was rerun"))

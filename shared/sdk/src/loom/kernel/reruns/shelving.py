@@ -32,7 +32,8 @@ class Shelving:
     """`items`: those of this log, by the entries that begin them. `carried`: those that an earlier rerun has left.
 
     `keys`: the digest and the key of each step that runs again. `independent`: the first entries of the effects that
-    the failure can't have changed. `undone`: those of the effects that were reversed.
+    the failure can't have changed. `undone`: those of the effects that were reversed. `unsure` and `settled`: the keys
+    about which the run asks, as in EXECUTION_RERUN.
     """
 
     items: dict[Entry, Item]
@@ -40,6 +41,8 @@ class Shelving:
     keys: dict[str, Any]
     independent: set[Entry]
     undone: set[Entry]
+    unsure: Collection[str] = ()
+    settled: Collection[str] = ()
 
     @property
     def all(self) -> list[Item]:
@@ -59,6 +62,8 @@ class Shelver:
     children: Mapping[str, Child]
     undone: Collection[str] = ()
     undoing: Collection[str] = ()  # the steps whose undo has begun
+    settled: Collection[str | None] = ()  # the keys of the steps whose debts others have dealt with
+    is_owner: bool = True  # false for a fork that isn't an heir
     routed: Mapping[str, Result] = field(default_factory=dict)  # by step: the result that its child has
 
     def sort(self) -> Shelving:
@@ -75,15 +80,29 @@ class Shelver:
         starts = [each for each in (*self.selection.reopened, *failed) if each not in items]
         keys = copies.list_keys(self.old, (each for each in starts if each.command not in self.undone))
         carried: list[Item] = []
-        if rerun := next((entry for entry in reversed(self.log) if entry.kind == K.EXECUTION_RERUN), None):
+        unsure = {copies.read_key(self.old, each.start) for each in left if _is_unsure(each)}
+        reruns = (entry for entry in reversed(self.log) if entry.kind == K.EXECUTION_RERUN and not entry.is_undo_run)
+        if rerun := next(reruns, None):
             unused = copies.list_unused_keys(self.log, rerun) if is_guarded or rerun in copied else {}
+            unsure |= {key for _, key in unused.values()} & {*rerun.read(p.ExecutionRerun).get("unsure", ())}
             ids_of_keys, ids_of_items = set(keys), {item.id for item in items.values()}
             keys |= {_claim_id(id, ids_of_keys): pair for id, pair in unused.items() if keys.get(id) != pair}
             carried = [replace(item, id=_claim_id(item.id, ids_of_items)) for item in self._list_carried(rerun)]
         undone = {
             _first(each) for each in self.effects.all if each.command in self.undone and "undoes" not in each.start.form
         }
-        return Shelving(items, carried, keys, set(map(_first, independent)), undone)
+        asked = {
+            key for _, key in keys.values() if key and self.old.keeps_debts and self.is_owner and not self.call.new_keys
+        }
+        return Shelving(
+            items,
+            carried,
+            keys,
+            set(map(_first, independent)),
+            undone,
+            asked & unsure,
+            asked.intersection(self.settled),
+        )
 
     def _is_wanted(self, item: Item) -> bool:
         if not guards(self.call):
@@ -114,8 +133,12 @@ class Shelver:
             result, types = self.routed[effect.command]
         else:
             return None
-        key = copies.read_key(self.old, start) if self.call.new_id is None else None
-        return replace(item, key=key, result=result, types=types)
+        return self._pass_on(replace(item, key=copies.read_key(self.old, start), result=result, types=types))
+
+    def _pass_on(self, item: Item) -> Item:
+        if item.key is not None and item.key in self.settled:
+            item = replace(item, asks=True, is_settled=True)
+        return item if self.is_owner else replace(item, key=None)
 
     def _add_child(self, item: Item, child: Child, *, is_started: bool = False) -> Item:
         """A child that has failed asks only if its log is of no use, because it would then start anew."""
@@ -180,7 +203,7 @@ class Shelver:
                     continue
                 asks = item.asks or (self.cut.turn <= rerun.seq and item.status == "completed")
                 if not (asks and item.name in self.call.repeat_names):
-                    yield replace(item, asks=asks, key=item.key if self.call.new_id is None else None)
+                    yield self._pass_on(replace(item, asks=asks))
 
 
 def _first(effect: Effect) -> Entry:
@@ -190,6 +213,12 @@ def _first(effect: Effect) -> Entry:
 
 def _has_completed(effect: Effect) -> bool:
     return effect.end is not None and effect.end.kind == K.STEP_COMPLETED
+
+
+def _is_unsure(effect: Effect) -> bool:
+    """Return whether a step has no result, but may have had its effect."""
+    end = effect.end
+    return effect.start.type == "step" and (end is None or end.is_cancelled or "in_doubt" in end.form)
 
 
 def _claim_id(id: str, used: set[str]) -> str:

@@ -5,10 +5,12 @@ from __future__ import annotations
 from dataclasses import replace
 
 from loom.errors import AlreadyExists, IllegalTransition, Invalid
+from loom.ids import Sequence
 from loom.kernel import calls as c
 from loom.kernel.model import payloads as p
 from loom.kernel.model.budgets import fork_budgets, merge_budgets
 from loom.kernel.model.events import EventKind as K
+from loom.kernel.model.events import read_start
 from loom.kernel.model.heads import EDGE_STATUS, Head, Status
 from loom.kernel.model.parks import Edge
 from loom.kernel.model.raw_json import encode, split_members
@@ -120,7 +122,8 @@ def _rerun_child(
         keep_names=call.keep_names,
         repeat_names=call.repeat_names,
     )
-    change = rerun(view, wish, tx)
+    origin = read_start(view.event(parent.row_id, Sequence(1))).get("rerun") if is_fork else None
+    change = rerun(view, wish, tx, is_for_heir=origin is not None and origin.get("heir", False))
     new = change.answer.execution
 
     def adopt(head: Head) -> WriteHead:

@@ -48,7 +48,10 @@ def summarize(preview: c.RerunPreview) -> Iterator[tuple[str, str]]:
         yield "careful", f"Children ran {names} after their failure: {children}. {_CHILDREN_KEEP}"
     if preview.forks:
         yield "careful", f"The old run was forked as {_join(preview.forks)}, which may have done this work already."
-    yield from _describe_repeats(preview.undone, preview.twice, preview.asks)
+    if preview.undos:
+        yield from _describe_undos(preview.undos)
+    else:
+        yield from _describe_repeats(preview.undone, preview.twice, preview.asks)
     if unsure := [effect for effect in (*preview.again, *preview.behind) if _may_happen_twice(effect)]:
         yield "perhaps", f"This has no result, but may have had its effect, and gets a new key: {format_names(unsure)}."
     if preview.children:
@@ -58,6 +61,13 @@ def summarize(preview: c.RerunPreview) -> Iterator[tuple[str, str]]:
     if preview.unread:
         yield "unread", f"The new run gets these messages: {format_names(preview.unread)}."
     yield from (("note", f"{note[:1].upper()}{note[1:]}.") for note in preview.notes)
+
+
+def _describe_undos(steps: _Effects) -> Iterator[tuple[str, str]]:
+    if unsure := [each for each in steps if each.status != "completed"]:
+        text = "This has no result, so it first runs again with its old idempotency key, which may cause its effect"
+        yield "careful", f"{text}: {format_names(unsure)}."
+    yield "undoes", f"The new run only undoes {format_names(steps)}, and ends as cancelled."
 
 
 def _may_happen_twice(effect: c.PastEffect) -> bool:
@@ -156,8 +166,9 @@ def list_effects(preview: c.RerunPreview) -> Iterator[Row]:
     fates: dict[str, list[c.PastEffect]] = {"twice": [*preview.twice], "asks": [*preview.asks]}
     for fate, effects in (("again", preview.again), ("behind", preview.behind)):
         fates[fate] = [each for each in effects if _identify(each) not in twice and _identify(each) not in asks]
+    fates["again"] += preview.undos
     fates["kept"] = [*preview.kept]
-    counts = Counter(map(name_effect, (*preview.kept, *preview.again, *preview.behind)))
+    counts = Counter(map(name_effect, (*preview.kept, *preview.again, *preview.behind, *preview.undos)))
     for fate, listed in fates.items():
         rows = list(_list_rows(fate, listed, counts, preview))
         yield from rows[:ROWS_MAX]
@@ -222,6 +233,8 @@ def _format_past(effect: c.PastEffect) -> str:
 
 
 def _format_kept(effect: c.PastEffect, *, is_rerun: bool) -> str:
+    if effect.is_undone and not effect.is_replaced:
+        return "stays undone"
     match effect.type, effect.status:
         case "approval", "unfinished":
             return "keeps its key"
@@ -235,6 +248,8 @@ def _format_kept(effect: c.PastEffect, *, is_rerun: bool) -> str:
 def _format_future(fate: str, effect: c.PastEffect, is_unread: bool) -> str:
     if fate == "asks":
         return "asks you first"
+    if effect.undo:
+        return "runs again, and " * (effect.status != "completed") + f"is undone by {effect.undo}"
     match effect.type:
         case "message":
             return "is unread again" if is_unread else "was withdrawn"

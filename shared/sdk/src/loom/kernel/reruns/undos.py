@@ -1,20 +1,24 @@
-"""The steps that the old run has undone. A rerun begins before them, and repeats them with new keys."""
+"""The steps that the old run has undone. A rerun begins before them, and repeats them with new keys.
+
+A `saga` block that has ended before the cut is *past*: the new run copies its steps and undos like any others.
+"""
 
 from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Sequence
+from math import inf
 
 from loom.errors import IllegalTransition, Invalid
 from loom.kernel.model import payloads as p
 from loom.kernel.model.events import EventKind as K
 from loom.kernel.model.heads import Head
 from loom.kernel.reruns.effects import Effect, Effects
-from loom.kernel.reruns.entries import NAMES_SHOWN, Entry, branch_in
+from loom.kernel.reruns.entries import NAMES_SHOWN, SAGA, Entry, branch_in
 
 
-def list_undone(log: Sequence[Entry]) -> set[str]:
-    """Return the ids of the undos that have ended, and those of their steps."""
-    steps = pair_undos(log)
+def list_undone(log: Sequence[Entry], cut: int = 0) -> set[str]:
+    """Return the ids of the undos that have ended, and those of their steps. Leave out those of past blocks."""
+    steps = pair_undos(log, cut)
     ended = [entry.read(p.OfCommand)["command"] for entry in log if entry.is_end and entry.command in steps]
     return {*ended, *(steps[undo] for undo in ended)}
 
@@ -51,23 +55,55 @@ def check_undos_ended(old: Head, log: Sequence[Entry]) -> None:
     if not old.ended and (undo := locate_first_undo(log)):
         raise IllegalTransition(
             f"{old.execution_id} is blocked in its undos, which begin with {undo.name.removeprefix('undo ')}: "
-            "resume it, and rerun it when they have ended. To drop them instead, terminate it first",
+            "resume it, and rerun it when they have ended. If they can't, terminate it first",
             execution_id=old.execution_id,
         )
 
 
-def locate_first_undone(log: Sequence[Entry], named: Collection[str], replaced: Collection[str]) -> Entry | None:
-    """Return the start of the first step that is `named`, or whose undo has begun and so may have had its effect."""
-    steps = {*pair_undos(log).values(), *named}.difference(replaced)
-    return next((entry for entry in log if entry.kind == K.STEP_STARTED and entry.command in steps), None)
+def locate_first_undone(
+    log: Sequence[Entry], cut: int, named: Collection[str], replaced: Collection[str]
+) -> Entry | None:
+    """Return the event before `cut` to which the cut must move back, or None.
+
+    That is the start of the first step that is `named`, or whose undo has begun and so may have had its effect. Each
+    move may reopen a block that was past.
+    """
+    ends, found = _list_block_ends(log), None
+    undos = (entry.read(p.StepStarted) for entry in log if _is_undo(entry))
+    past_from = {undo["undoes"]: ends.get(undo.get("saga"), inf) for undo in undos} | dict.fromkeys(named, inf)
+    for entry in reversed(log[: cut - 1]):
+        is_step = entry.kind == K.STEP_STARTED and entry.command not in replaced
+        if is_step and past_from.get(entry.command or "", 0) >= cut:
+            found, cut = entry, entry.seq
+    return found
+
+
+def locate_unwinding(log: Sequence[Entry], cut: int) -> int:
+    """Return the first event of the run's own undos, or of those of a block that isn't past. At most `cut`."""
+    ends = _list_block_ends(log)
+    for entry in reversed(log[: cut - 1]):
+        is_first = entry.kind == K.EXECUTION_UNWINDING or entry.is_undo_run or _is_undo(entry)
+        if is_first and ends.get(entry.read(p.ExecutionUnwinding).get("saga"), inf) >= cut:
+            cut = entry.seq
+    return cut
 
 
 def locate_first_undo(log: Sequence[Entry]) -> Entry | None:
-    """Return the start of the first undo."""
-    return next((entry for entry in log if entry.kind == K.STEP_STARTED and "undoes" in entry.form), None)
+    """Return the start of the first undo, apart from those of blocks that have ended."""
+    undos = pair_undos(log, len(log) + 1)
+    return next((entry for entry in log if entry.command in undos), None)
 
 
-def pair_undos(log: Sequence[Entry]) -> dict[str, str]:
-    """Return the ids of the steps by those of their undos."""
-    starts = (entry.read(p.StepStarted) for entry in log if entry.kind == K.STEP_STARTED)
-    return {start["command"]: str(start["undoes"]) for start in starts if "undoes" in start}
+def pair_undos(log: Sequence[Entry], cut: int = 0) -> dict[str, str]:
+    """Return the ids of the steps by those of their undos. Leave out those of past blocks."""
+    ends = _list_block_ends(log)
+    undos = (entry.read(p.StepStarted) for entry in log if _is_undo(entry))
+    return {undo["command"]: str(undo["undoes"]) for undo in undos if ends.get(undo.get("saga"), inf) >= cut}
+
+
+def _is_undo(entry: Entry) -> bool:
+    return entry.kind == K.STEP_STARTED and "undoes" in entry.form
+
+
+def _list_block_ends(log: Sequence[Entry]) -> dict[str | None, float]:
+    return {entry.command: entry.seq for entry in log if entry.type == SAGA and entry.is_end}

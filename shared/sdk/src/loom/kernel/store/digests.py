@@ -82,6 +82,16 @@ def chain_id(link: ExecutionRef) -> ExecutionId:
     return ExecutionId(link.execution_id.removesuffix(f"~{int(link.incarnation)}"))
 
 
+def undo_id(run: ExecutionRef) -> ExecutionId:
+    """Return the id for the undos of a run whose own id isn't free, `<id>~undo<incarnation>`."""
+    return ExecutionId(f"{chain_id(run)[:PARENT_CHARS]}~undo{int(run.incarnation)}")
+
+
+def has_undo_id(run: ExecutionRef) -> bool:
+    """Return whether the run's chain has such an id."""
+    return "~" in chain_id(run) and chain_id(run).rpartition("~")[2].startswith("undo")
+
+
 def child_id(parent: ExecutionRef, child_key: str) -> ExecutionId:
     """Return the id of a child, `<parent, cut to 190 characters>~c<26 characters>`.
 

@@ -37,7 +37,7 @@ class Item:
     """A completed step or send, or a child in any status. `id`: the id of its command, or the child's key.
 
     `digest`: that of its arguments. `asks`: it may depend on the failure, so only an operator can have it kept.
-    `is_undoing`: its undo has begun, and hasn't ended.
+    `is_undoing`: its undo has begun, and hasn't ended. `is_settled`: an operator or another run has had its debt.
     `result` and `types` are as the old run has stored them, so they may be coded or stand for large values.
     """
 
@@ -49,6 +49,7 @@ class Item:
     status: Any = "completed"
     asks: bool = False
     is_undoing: bool = False
+    is_settled: bool = False
     label: str | None = None
     key: str | None = None
     result: RawJson | None = None

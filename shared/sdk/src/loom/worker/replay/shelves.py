@@ -10,6 +10,7 @@ from typing import Any
 from loom.ids import Sequence
 from loom.kernel.model import payloads as p
 from loom.kernel.model.events import Event
+from loom.kernel.model.questions import KEEP_KEY
 from loom.kernel.reruns.entries import name_in
 from loom.kernel.store.digests import digest_of_text
 from loom.kernel.store.shelves import Item, read_items
@@ -20,6 +21,8 @@ _Likeness = tuple[str, str | None, str | None]  # a name, a digest of arguments,
 AFTER_FAILURE = "has completed in the old run, but may depend on what the rerun changes"
 UNDO_BEGUN = "may have been reversed, because its undo has begun but not ended"
 OTHER_ARGUMENTS = "has other arguments than in the old run"
+SETTLED = "may have been reversed, because its debt was dismissed or went to another run"
+NEW_KEY = f"{OTHER_ARGUMENTS}, where it got no result but may have had its effect"
 HIDDEN_ARGUMENTS = "has completed in the old run, but the workflow has changed and a closure hides its arguments"
 OTHER_PLACE = "has completed in the old run with the same arguments, but in another place"
 
@@ -27,11 +30,11 @@ OTHER_PLACE = "has completed in the old run with the same arguments, but in anot
 class Question(Exception):
     """The run has reached a command about which an operator must decide. The workflow function never sees this."""
 
-    def __init__(self, command: Command, problem: str) -> None:
+    def __init__(self, command: Command, problem: str, *, is_about_key: bool = False) -> None:
         flag = shlex.quote(name_in(command.id))
+        keep, repeat = (KEEP_KEY, "get a new one") if is_about_key else ("use the old outcome", "run it again")
         super().__init__(
-            f"{command.label} {problem}: resume with --keep {flag} to use the old outcome, or with --repeat {flag} to "
-            "run it again"
+            f"{command.label} {problem}: resume with --keep {flag} to {keep}, or with --repeat {flag} to {repeat}"
         )
         self.command = command.id
 
@@ -58,6 +61,8 @@ class Shelf:
         self._keys: dict[str, tuple[str, str | None]] = {}  # by command: the digest and the key
         self._keys_alike: dict[tuple[str, str], dict[str, None]] = defaultdict(dict)  # their ids, by name and digest
         self._owners: dict[str, str] = {}  # by key: its id in `_keys`
+        self._unsure: set[str | None] = set()  # keys, as in EXECUTION_RERUN
+        self._settled: set[str | None] = set()
         self._keeps: dict[str, bool] = {}  # the answers, by name
         self._warned: set[str] = set()  # names whose last question was about other arguments
 
@@ -81,7 +86,11 @@ class Shelf:
         for id, (digest, key) in payload["keys"].items():
             self._keys[id], self._owners[key] = (digest, key), id
             self._keys_alike[name_in(id), digest][id] = None
+        self._unsure, self._settled = {*payload.get("unsure", ())}, {*payload.get("settled", ())}
         self._is_used = bool(self.places or self._keys)
+        if payload.get("undo"):  # it only has the shelf to pass it on to a later rerun
+            self._is_used = False
+            self.stopped.clear()
         self.apply_answers(payload)
         if "keep" in payload:
             names = {"keep_names": tuple(payload["keep"]), "repeat_names": tuple(payload["repeat"])}
@@ -153,14 +162,29 @@ class Shelf:
             self._ask_about_arguments(command, own)
         elif name in self._asking:
             self._ask(command, None, AFTER_FAILURE)
-        if command.kept is None and key_id is not None:
+        if command.kept is None and (key_id := self._choose_key(command, key_id)):
             command.key = self._keys[key_id][1]
             self._drop_key(key_id)
+
+    def _choose_key(self, command: Command, alike: str | None) -> str | None:
+        """Return the id of the key that the command gets, or None for a new key. `alike` has the same arguments.
+
+        With other arguments, the key in the command's place may be another call's. So only a warned operator keeps it.
+        """
+        id, name = alike or command.id, name_in(command.id)
+        key = self._keys.get(id, (None, None))[1]
+        if command.key is not None or (key not in self._settled and (alike or key not in self._unsure)):
+            return alike
+        keeps = self._keeps.get(name)
+        if keeps is None or (keeps and not alike and name not in self._warned):
+            raise Question(command, SETTLED if alike else NEW_KEY, is_about_key=True)
+        return id if keeps else None
 
     def _ask(self, command: Command, item: Item | None, problem: str | None) -> None:
         """Take the item if there is no problem, or the answer is to keep it. Without an item the command runs."""
         keeps = problem is None or self._keeps.get(name_in(command.id))
         if keeps is None:
+            problem = SETTLED if item and item.is_settled else problem
             raise Question(command, UNDO_BEGUN if item and item.is_undoing else problem or "")
         if keeps and item is not None:
             self._use(command, item)

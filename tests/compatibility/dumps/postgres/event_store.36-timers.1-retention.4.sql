@@ -3631,6 +3631,7 @@ CREATE TABLE event_store.schedules (
     start_within_ms bigint,
     next_offset_s bigint,
     yielded_id text,
+    overlapped_ids text,
     CONSTRAINT schedules_catch_up_check CHECK ((catch_up = ANY (ARRAY['latest'::text, 'all'::text, 'none'::text]))),
     CONSTRAINT schedules_overlap_check CHECK ((overlap = ANY (ARRAY['skip'::text, 'wait'::text, 'cancel'::text, 'allow'::text])))
 );
@@ -3813,298 +3814,297 @@ CREATE TABLE timers.timers (
     made_at bigint DEFAULT 0 NOT NULL
 );
 INSERT INTO event_store.approvals OVERRIDING SYSTEM VALUE VALUES
-	(1, 21, 'conformance', 'dump-e95fdf07b12e', 8314435473739472306, 8314435473739472306, 'conformance', 'refund', 'null', '{}', '[]', NULL, 'open', 1798513452826, NULL, NULL, NULL, NULL, NULL);
+	(1, 21, 'conformance', 'dump-f7f5366996d9', 336756285274840907, 336756285274840907, 'conformance', 'refund', 'null', '{}', '[]', NULL, 'open', 1798514043187, NULL, NULL, NULL, NULL, NULL);
 INSERT INTO event_store.audit_cursors VALUES
 	('all', 2);
 INSERT INTO event_store.audits VALUES
-	(1, 1, 7062879395086352592, true, 1, 'dc4318a3908c65b1ef1805497e57e38be9ed02c5cfd096d9b3719f077e2e130a', '{"port_version":14,"fold":{"last_seq":1},"digest":"dc4318a3908c65b1ef1805497e57e38be9ed02c5cfd096d9b3719f077e2e130a","size":116,"workflow":"conformance"}', NULL, NULL, NULL),
-	(2, 1, 1961273455882327706, true, 1, 'e76e013e22e8698d87f6ce1c16f73ff5068274d36f1e218be8f33abf0aee846e', '{"port_version":14,"fold":{"last_seq":1},"digest":"e76e013e22e8698d87f6ce1c16f73ff5068274d36f1e218be8f33abf0aee846e","size":100,"workflow":"conformance"}', NULL, NULL, NULL),
-	(22, 1, 8175692733932703313, true, 2, '06d9debb763d18f42540e3032dc43dfd0cdf1f53e08712b0796c9af10cfb2802', '{"port_version":14,"fold":{"status":"parked","last_seq":2,"park_seq":2,"greatest_fence":"4294967297"},"digest":"06d9debb763d18f42540e3032dc43dfd0cdf1f53e08712b0796c9af10cfb2802","size":215,"has_begun":true,"workflow":"conformance"}', '[{"id":"timer","timer":{"wake_at":1798513452823,"delay_ms":null}}]', NULL, NULL);
+	(1, 1, 3604528198536433978, true, 1, '883ff619d819f9a995e85d5ab4b55d8edb7d5038b8659206af12b2eba3d26716', '{"port_version":14,"fold":{"last_seq":1},"digest":"883ff619d819f9a995e85d5ab4b55d8edb7d5038b8659206af12b2eba3d26716","size":116,"workflow":"conformance"}', NULL, NULL, NULL),
+	(2, 1, 1828920175005963500, true, 1, 'cd5c56816ad6d733f6e92830e865e9b016141827a606112e202dfcef8d1f1bab', '{"port_version":14,"fold":{"last_seq":1},"digest":"cd5c56816ad6d733f6e92830e865e9b016141827a606112e202dfcef8d1f1bab","size":100,"workflow":"conformance"}', NULL, NULL, NULL),
+	(22, 1, 913275826196330228, true, 2, '3be3aed863d32fe8aaab86a1dd269e639178e38d84d7dd8b2f902c1367ece060', '{"port_version":14,"fold":{"status":"parked","last_seq":2,"park_seq":2,"greatest_fence":"4294967297"},"digest":"3be3aed863d32fe8aaab86a1dd269e639178e38d84d7dd8b2f902c1367ece060","size":215,"has_begun":true,"workflow":"conformance"}', '[{"id":"timer","timer":{"wake_at":1798514043185,"delay_ms":null}}]', NULL, NULL);
 INSERT INTO event_store.blobs VALUES
 	(5, 'turns/1', 4294967297, '40aff2e9d2d8922e47afd4648e6967497158785fbd1da870e7110266bf944880', '\x000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff');
 INSERT INTO event_store.budget_waits VALUES
-	('conformance', 'b2132a3e87209b35415ea23244551b18', 8725697871333544419, false, 2, 5, 1798513453786);
+	('conformance', 'be9a95a1ed5b64a7fa573ddd30e5a38d', 5541186383425489821, false, 2, 5, 1798514045312);
 INSERT INTO event_store.budgets VALUES
-	('conformance', 'b2132a3e87209b35415ea23244551b18', 'budget-b80a1c607424', 'acme', 'usd', NULL, '10', NULL, '7.5', 2.5, false, NULL, NULL);
+	('conformance', 'be9a95a1ed5b64a7fa573ddd30e5a38d', 'budget-a61383cbf4e9', 'acme', 'usd', NULL, '10', NULL, '7.5', 2.5, false, NULL, NULL);
 INSERT INTO event_store.descriptions VALUES
 	('dumped', 'q', 'conformance', '0', 'Does nothing.', NULL, NULL);
 INSERT INTO event_store.edges OVERRIDING SYSTEM VALUE VALUES
-	(2, 5, 3212760360878921157, 'open', 'conformance', 'dump-9e433a85c5c2~cjros6qgblh2te4vicowowfd2rj', 4876518574820072675, 'open', NULL, 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, false),
-	(1, 5, 3212760360878921157, 'done', 'conformance', 'dump-9e433a85c5c2~c5qtu55q3j3sqnjcvvcb5olvr4b', 487076918582104079, 'completed', '{"paid":3}', 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, false),
-	(3, 19, 6547836493271332654, 'kept', 'conformance', 'dump-8c4ce0cfaa81~ctykrraenpacrptddo5ewn53vks', 818011426048827055, 'open', NULL, 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, NULL);
+	(2, 5, 5645817728110573371, 'open', 'conformance', 'dump-ab5ca71ef0c5~cjucbwtbk5kx5obfn24rh7fqmgz', 3696433753958979139, 'open', NULL, 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, false),
+	(1, 5, 5645817728110573371, 'done', 'conformance', 'dump-ab5ca71ef0c5~cutekw7luazy2njwusxvkngy67u', 5607323579166732861, 'completed', '{"paid":3}', 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, false),
+	(3, 19, 4664912459685922332, 'kept', 'conformance', 'dump-88e9c0ab670a~cq3miilbnupnzkuhfg3h2tmhk6g', 4174466646371085060, 'open', NULL, 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, NULL);
 INSERT INTO event_store.events VALUES
-	(1, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-3ef348edf0d9","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-4523d0211b06', '618c20319a483f7a5973bb196e3e64840d1eda1dff6caf754da36b986e740ffd', NULL, 1798513437477, NULL),
-	(2, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":null,"input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-08fa9dfa1dbf', 'b6a01363b2a87e6f91cbc65e849f02740e3345227bb9304561cabc2c5b3c5814', NULL, 1798513438203, NULL),
-	(3, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-f2db85365277","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-35646fdac88c', 'd1ea0480d51de405250a781ccf0d058a857955d34056c7af8bb4b6d7beec6036', NULL, 1798513438980, NULL),
-	(4, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-f2db85365277","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-92985982ec4e', '85232d94d3503a8dafb88d028c898ac5b7d38f219dc614e9045b4c9c80299310', NULL, 1798513439799, NULL),
-	(5, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-3ef348edf0d9","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-4ac01cd7c105', 'b0e8da95b504f48323ae551407d877e0ca196f05712b5ba82c527be7774b4cf2', NULL, 1798513440584, NULL),
-	(5, 2, 'loaded', '{"loom.value":"8dd8c429f56aeaccae1c540f78a366e07f80c0a73bb128291b6bca3ba349abc9","bytes":7}', NULL, 4294967297, false, NULL, NULL, 'key-4bd4be323c05', '6a89ca01444740abb9729eaeb0f789655f37e988e989cc3e4ae920505ae837a2', NULL, 1798513441445, NULL),
-	(6, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-3ef348edf0d9","input":null,"parent":{"namespace":"conformance","execution_id":"dump-9e433a85c5c2","incarnation":"3212760360878921157","key":"done"},"cancel":false}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798513441468, NULL),
-	(5, 3, 'CHILD_STARTED', '{"key":"done","child":{"namespace":"conformance","execution_id":"dump-9e433a85c5c2~c5qtu55q3j3sqnjcvvcb5olvr4b","incarnation":"487076918582104079"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-b14416f5262a', '1f48563e414e888b767951e44790ead10e8105479c83934bbad08dbbff208c8c', NULL, 1798513441468, NULL),
-	(7, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-3ef348edf0d9","input":null,"parent":{"namespace":"conformance","execution_id":"dump-9e433a85c5c2","incarnation":"3212760360878921157","key":"open"},"cancel":false}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798513441479, NULL),
-	(5, 4, 'CHILD_STARTED', '{"key":"open","child":{"namespace":"conformance","execution_id":"dump-9e433a85c5c2~cjros6qgblh2te4vicowowfd2rj","incarnation":"4876518574820072675"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-37f49c637acf', 'f781d18f9d822df25928790b6e02805b79fe6d2467a7a2d63ec7bdabda73a523', NULL, 1798513441479, NULL),
-	(6, 2, 'EXECUTION_COMPLETED', '{"paid":3}', NULL, 4294967297, true, NULL, NULL, 'key-5ecafdb15b6e', '83d0b5c83e3c841de4761a3dce2a7ff410569cefdbf60f5349e5c59c49cae782', NULL, 1798513441554, NULL),
-	(5, 5, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"open","child":{"key":"open"}},{"id":"mail","message":{"name":"mail","key":"k"}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-92a6681e3f55', '24a825e9f507f1a179fbb0f6f5b5be793ee4d1860e32d477c96b0b72f8f2c238', NULL, 1798513441599, NULL),
-	(8, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-3ef348edf0d9","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-ec689067d656', '0a498e2cc3a34d116d02c39dd42181f7cbaf490a71541a141efded92a78340b0', NULL, 1798513441679, NULL),
-	(8, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"mail","message":{"name":"mail","key":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-4cc35d514e34', '2a4c6d4d1266c9258b35e809bbfd6c3ca628c44254e43201e8fd2fdc33212379', NULL, 1798513442536, NULL),
-	(8, 3, 'MESSAGE_CONSUMED', '{"message_id":"message-9d5ee967eb2d","name":"mail","key":null,"payload":{"text":"é\\u0000"},"wait":"mail"}', NULL, 4294967298, true, NULL, NULL, NULL, NULL, NULL, 1798513442564, NULL),
-	(8, 4, 'EXECUTION_RESUMED', '{"wait":"mail","keys":null,"by":"send"}', NULL, 4294967298, true, NULL, 2, NULL, NULL, NULL, 1798513442564, NULL),
-	(9, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-3ef348edf0d9","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-c8c6e71f1ae2', '57d9ab9cc0f03aa4680297f2c0731bb8d4adae1df010cc41673aa0df05021deb', NULL, 1798513442593, NULL),
-	(9, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"timer","timer":{"wake_at":1798517043396,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-fe9ff4c40803', '2995ca1f90fa3e8306634f9a9b53ac64f9e043540161e5689b7aa63d86ff05b2', NULL, 1798513443396, NULL),
-	(9, 3, 'EXECUTION_CANCEL_REQUESTED', '{"by":"request","reason":null}', NULL, 4294967297, true, NULL, NULL, NULL, NULL, NULL, 1798513443399, NULL),
-	(9, 4, 'EXECUTION_RESUMED', '{"wait":null,"keys":null,"by":"cancel"}', NULL, 4294967298, true, NULL, 2, NULL, NULL, NULL, 1798513443399, NULL),
-	(10, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-3ef348edf0d9","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-549923a31f73', '5c9709e405da5e1387d085e1b411e296f8dd1cb39254c34a247680fae8b76c74', NULL, 1798513443427, NULL),
-	(10, 2, 'EXECUTION_COMPLETED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-35a3642714f1', '27f4e966a34c13ca1ebac05ba0a833106b2f1400aeef55b0617e8ea1eb863990', NULL, 1798513444211, NULL),
-	(11, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-3ef348edf0d9","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-bb304e98d929', '69e5a2247c4c03903d81f0e8737ae5b8141f4ad1d2c3830579128b803e0623b7', NULL, 1798513444241, NULL),
-	(11, 2, 'EXECUTION_FAILED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-babe88970f85', '7c6a96dedb7dac96983fac1c7ea509b6574f00d7567d40c72e2ff444e0dd62a1', NULL, 1798513445160, NULL),
-	(12, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-3ef348edf0d9","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-6d2182463b52', '109d0dfd066106ac9ff20fb3091fe6327812bee66c3778ffd7dd0253d87c09c1', NULL, 1798513445199, NULL),
-	(12, 2, 'EXECUTION_CANCEL_REQUESTED', '{"by":"request","reason":null}', NULL, 4294967297, true, NULL, NULL, NULL, NULL, NULL, 1798513446157, NULL),
-	(12, 3, 'EXECUTION_CANCELLED', '{"by":"request","reason":null,"detail":null}', NULL, 4294967297, true, NULL, NULL, 'key-8d437cd35ed5', '8be0d8b4bc7a6dc845d92aad20efc44a4dbd6120cca6f394642611240d1d0beb', NULL, 1798513446162, NULL),
-	(13, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-3ef348edf0d9","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-22890ba4a8a5', 'a8a91b21587f4a6e6cf5c25f7f31617dd5ad36402e89803b95ed4f33c4614989', NULL, 1798513446218, NULL),
-	(13, 2, 'EXECUTION_COMPLETED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-60ebf0abe7fe', '9d25db5bf526f1f8ff26883d8ac08a594ed26d5dbb8858a75a059b2cb817e38e', NULL, 1798513447355, NULL),
-	(15, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"serial","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'first', 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', NULL, 1798513448278, NULL),
-	(15, 2, 'EXECUTION_CANCELLED', '{"by":"request","reason":"a later start has replaced it","detail":null}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798513448285, NULL),
-	(16, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"serial","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'replacement', 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', NULL, 1798513448285, NULL),
-	(17, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-3ef348edf0d9","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-c3b985d99f4d', '4e54eabdb92eb7fa90bd746b04fd0962d25834ac88651cf726a0b90bf0d0441c', NULL, 1798513448321, NULL),
-	(18, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-3ef348edf0d9","input":null,"parent":{"namespace":"conformance","execution_id":"dump-8c4ce0cfaa81","incarnation":"4735807043633466098","key":"kept"},"cancel":false}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798513449137, NULL),
-	(17, 2, 'CHILD_STARTED', '{"key":"kept","child":{"namespace":"conformance","execution_id":"dump-8c4ce0cfaa81~ctykrraenpacrptddo5ewn53vks","incarnation":"818011426048827055"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-6a161c277ad7', 'c1fea495668e94eaac0767c47bbafa128f75d655b12466b6104732097a8d67c5', NULL, 1798513449137, NULL),
-	(17, 3, 'EXECUTION_CONTINUED', '{"next":{"namespace":"conformance","execution_id":"dump-8c4ce0cfaa81","incarnation":"6547836493271332654"}}', NULL, 4294967297, true, NULL, NULL, 'key-8d03b87e9433', '88981027e59fb619ffd12c39db7b3d0a5999893ac37a8677438d12272d989c31', NULL, 1798513449179, NULL),
-	(19, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-3ef348edf0d9","input":null,"parent":null,"cancel":false}', NULL, 4294967297, true, NULL, NULL, NULL, NULL, NULL, 1798513449179, NULL),
-	(20, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-3ef348edf0d9","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-cefd0cf48726', '5fa2fd18b69369d37a9aff80963e97ef4a30056ff93a41d7dc5617d697511dac', NULL, 1798513449216, NULL),
-	(21, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-3ef348edf0d9","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-f97b926fdecd', '2925c8b7fc43818dcc75b116e4f3a85a2f9c9ecc7cdc6fd59822bf2a1d482021', NULL, 1798513450339, NULL),
-	(22, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-3ef348edf0d9","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-bac734c4a658', 'c08cd03f965c0e39dab13b3e56c24b73e7c2d9128157eaec314f1a49abf19d44', NULL, 1798513451619, NULL),
-	(22, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"timer","timer":{"wake_at":1798513452823,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-fa847449cb78', 'd6bf779f23f2800a33b2b359786ef2f6a0a97defa909db4957f3f2e8942d74d9', NULL, 1798513452823, NULL),
-	(21, 2, 'EXECUTION_APPROVAL_REQUESTED', '{"key":"refund"}', NULL, 4294967297, true, NULL, NULL, 'key-fc2175ad1b8d', '1dafa41bb78d46c564392068e241fd8ffcbb1894a7964901906addcfd67325f2', NULL, 1798513452826, NULL),
-	(23, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-3ef348edf0d9","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-2b45191d14d2', 'aa1977c21d53d91fa6aa70cf4d4a4be040a800cc716f9918cb489fd4b2ec9d7d', NULL, 1798513452931, NULL),
-	(23, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"~budget b2132a3e87209b35415ea23244551b18 5 wait","timer":{"wake_at":null,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-f53d175c99b0', 'df47a884b9ece2143159071da5ce73add9570431a8b8956b24c954efb2011f43', NULL, 1798513453786, NULL),
-	(25, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"q","input":null,"parent":null,"cancel":false,"schedule":{"name":"nightly","time":1798513453000,"offset_s":3600,"zone":"Europe/Berlin","rules":"VFppZjIAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAQAAAAEAAAAAAAAAVFppZjIAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA8AAAABAAAABL/////b6Jh+P////+bDBdg/////5vV2vD/////nNmukP////+dpLWQ/////565kJD/////n4SXkP/////ICXGQ/////8znSxD/////zakXkP/////OokMQ/////8+SNBD/////0IIlEP/////RchYQ/////9G2lgD/////0li+gP/////SoU8Q/////9NjG5D/////1EsjkP/////VOdEg/////9Vn55D/////1ahzAP/////WKbQQ/////9csGhD/////2AmWEP/////ZAsGQ/////9npeBAAAAAAE01EEAAAAAAUM/qQAAAAABUj65AAAAAAFhPckAAAAAAXA82QAAAAABfzvpAAAAAAGOOvkAAAAAAZ06CQAAAAABrDkZAAAAAAG7y9EAAAAAAcrK4QAAAAAB2cnxAAAAAAHoyQEAAAAAAffIEQAAAAACBschAAAAAAIVxjEAAAAAAiTFQQAAAAACM8RRAAAAAAJCw2EAAAAAAlHCcQAAAAACYMGBAAAAAAJwVDkAAAAAAn9TSQAAAAACjlJZAAAAAAKdUWkAAAAAAqxQeQAAAAACu0+JAAAAAALKTpkAAAAAAtlNqQAAAAAC6Ey5AAAAAAL3S8kAAAAAAwZK2QAAAAADFd2RACAQIBAgECAQIBAgECAQMBAgECAQMBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgEAAAyIAAAAABwgAQQAAA4QAAkAACowAQ1MTVQAQ0VTVABDRVQAQ0VNVAAKQ0VULTFDRVNULE0zLjUuMCxNMTAuNS4wLzMK"}}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798513453810, NULL);
+	(1, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-3312bffc52ae","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-0d3906ee957c', '46c3d873b0388ffc34c267de1c708420ce2ef88e802b293c58bfd35945c24c8a', NULL, 1798513995907, NULL),
+	(2, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":null,"input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-3c92ca09b098', 'fe21741142a1b7dce1f36b9c84f9622b5864d1b6a89118aeb4a87ce03b25c963', NULL, 1798513999739, NULL),
+	(3, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-8ac7c826ac1a","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-40f53715ecd9', '0d42ed621b4f1a16b8e5574ff5db605a508dcb490a343f362a39562a00e20315', NULL, 1798514003748, NULL),
+	(4, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-8ac7c826ac1a","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-5794aa97908f', '5d6475669d99d2dcda76f2cd7288fcd31dfc8435bc2b991509a31b88286fbfa0', NULL, 1798514006988, NULL),
+	(5, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-3312bffc52ae","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-e46867aed63e', '5e5b67b621dafc8f933b243bc553f538bd26bdf2014bf57610af212dd1681321', NULL, 1798514009419, NULL),
+	(5, 2, 'loaded', '{"loom.value":"8dd8c429f56aeaccae1c540f78a366e07f80c0a73bb128291b6bca3ba349abc9","bytes":7}', NULL, 4294967297, false, NULL, NULL, 'key-ae03d818713b', '9db972595e2dbfd956dee4fbab36394c70cb63b1a98dd3bae0379bbad03a6727', NULL, 1798514012189, NULL),
+	(6, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-3312bffc52ae","input":null,"parent":{"namespace":"conformance","execution_id":"dump-ab5ca71ef0c5","incarnation":"5645817728110573371","key":"done"},"cancel":false}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798514012236, NULL),
+	(5, 3, 'CHILD_STARTED', '{"key":"done","child":{"namespace":"conformance","execution_id":"dump-ab5ca71ef0c5~cutekw7luazy2njwusxvkngy67u","incarnation":"5607323579166732861"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-ffeeb7d5d2ea', 'b80e81e1503255152b5e3fd14fce02a967f5beaf442f907f05026799a8a89379', NULL, 1798514012236, NULL),
+	(7, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-3312bffc52ae","input":null,"parent":{"namespace":"conformance","execution_id":"dump-ab5ca71ef0c5","incarnation":"5645817728110573371","key":"open"},"cancel":false}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798514012258, NULL),
+	(5, 4, 'CHILD_STARTED', '{"key":"open","child":{"namespace":"conformance","execution_id":"dump-ab5ca71ef0c5~cjucbwtbk5kx5obfn24rh7fqmgz","incarnation":"3696433753958979139"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-f6ef87ba1ddb', '2c25ffd46bd0b8800045d3d8ad4264fe63e27606d8256dc706f4f2da7123614d', NULL, 1798514012258, NULL),
+	(6, 2, 'EXECUTION_COMPLETED', '{"paid":3}', NULL, 4294967297, true, NULL, NULL, 'key-040e9ad5a7b7', 'f4ce0f20fe07c12cc56a51c2d712c5cb33c29dd142a3c55026fb2584164068c5', NULL, 1798514012423, NULL),
+	(5, 5, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"open","child":{"key":"open"}},{"id":"mail","message":{"name":"mail","key":"k"}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-ce7caa2957c8', '8d9aba9c820541af5b3cb68c251b4248019bc31676ff7c832fe911cf85f1fff5', NULL, 1798514012535, NULL),
+	(8, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-3312bffc52ae","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-67ff74dd9cde', '3cc5c21f37f761f5c3cc55e95a26d80539a7d995fc0d995bad7e79032268d16d', NULL, 1798514012748, NULL),
+	(8, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"mail","message":{"name":"mail","key":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-2d17735a44bc', '9e05a63a233a23267e69f47e9a2163db8a4caf8c55d41c810e1d0e32c596ba4d', NULL, 1798514015111, NULL),
+	(8, 3, 'MESSAGE_CONSUMED', '{"message_id":"message-9c0cfc51b1ee","name":"mail","key":null,"payload":{"text":"é\\u0000"},"wait":"mail"}', NULL, 4294967298, true, NULL, NULL, NULL, NULL, NULL, 1798514015203, NULL),
+	(8, 4, 'EXECUTION_RESUMED', '{"wait":"mail","keys":null,"by":"send"}', NULL, 4294967298, true, NULL, 2, NULL, NULL, NULL, 1798514015203, NULL),
+	(9, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-3312bffc52ae","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-160689ad903c', 'e09f89158bf70dfdfb1ff3cc94e2392b27503ec470d343c9fdc709d3b878aeaa', NULL, 1798514015291, NULL),
+	(9, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"timer","timer":{"wake_at":1798517618246,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-ae2efd9def6f', 'b076e732f0444bb02e4597edbf095e9d95ce37a98ce988d3b668b2f46079724a', NULL, 1798514018246, NULL),
+	(9, 3, 'EXECUTION_CANCEL_REQUESTED', '{"by":"request","reason":null}', NULL, 4294967297, true, NULL, NULL, NULL, NULL, NULL, 1798514018263, NULL),
+	(9, 4, 'EXECUTION_RESUMED', '{"wait":null,"keys":null,"by":"cancel"}', NULL, 4294967298, true, NULL, 2, NULL, NULL, NULL, 1798514018263, NULL),
+	(10, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-3312bffc52ae","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-0e9b9f548258', '9f11fe52422aad7185a8e2da1b7f0e41be493baf128591b8b46274888fcfb851', NULL, 1798514018388, NULL),
+	(10, 2, 'EXECUTION_COMPLETED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-dbff8f39ee94', '4050fd2a44d03dc0d4a5c3cc58bcbac3f582c5b46b67e60e4eaa22069aec1eae', NULL, 1798514021210, NULL),
+	(11, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-3312bffc52ae","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-1d80bd58007d', 'a20137be1e00a831f02f20ffd896930b16d29bbee6e132830216739aead0affd', NULL, 1798514021310, NULL),
+	(11, 2, 'EXECUTION_FAILED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-5d0a8db98664', '3f991fa42fa144195ff2727c360ec8211f4048d3659ed00d7cef8ace6fd1cd15', NULL, 1798514023957, NULL),
+	(12, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-3312bffc52ae","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-66c8cb9a2118', '69249200e8e8834155e78e5fa1c08fda9163389e0d0665c718415120645a0c49', NULL, 1798514024047, NULL),
+	(12, 2, 'EXECUTION_CANCEL_REQUESTED', '{"by":"request","reason":null}', NULL, 4294967297, true, NULL, NULL, NULL, NULL, NULL, 1798514027061, NULL),
+	(12, 3, 'EXECUTION_CANCELLED', '{"by":"request","reason":null,"detail":null}', NULL, 4294967297, true, NULL, NULL, 'key-9dc77c6c02ab', 'aa520dc0cfe2d1508842bd14094125c849a9a5c5dbc8f0b28b6132647e625bf4', NULL, 1798514027078, NULL),
+	(13, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-3312bffc52ae","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-d4cf60715634', '60d5ec828633f4006e43bf8d40d4758942d5beb42c84c75112d621543e12aa48', NULL, 1798514027243, NULL),
+	(13, 2, 'EXECUTION_COMPLETED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-ed59f37c0a97', '81e3ad54c0b7bfce4879d7b684392be83df9de3ffb1b8e96d27c91f32d8176c3', NULL, 1798514030335, NULL),
+	(15, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"serial","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'first', 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', NULL, 1798514033255, NULL),
+	(15, 2, 'EXECUTION_CANCELLED', '{"by":"request","reason":"a later start has replaced it","detail":null}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798514033273, NULL),
+	(16, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"serial","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'replacement', 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', NULL, 1798514033273, NULL),
+	(17, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-3312bffc52ae","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-c13d4d55efba', 'e5a24e5f0c94a3360f5b8074c68decef89e90e6a0c54cf24d2e3f3d6b83bfdb9', NULL, 1798514033362, NULL),
+	(18, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-3312bffc52ae","input":null,"parent":{"namespace":"conformance","execution_id":"dump-88e9c0ab670a","incarnation":"8967081496721410649","key":"kept"},"cancel":false}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798514035790, NULL),
+	(17, 2, 'CHILD_STARTED', '{"key":"kept","child":{"namespace":"conformance","execution_id":"dump-88e9c0ab670a~cq3miilbnupnzkuhfg3h2tmhk6g","incarnation":"4174466646371085060"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-5c2ff641fc70', 'fca585b76c084077ec70d6d4c167d7cb58fe4818d133cd2bb75553a9d53959b7', NULL, 1798514035790, NULL),
+	(17, 3, 'EXECUTION_CONTINUED', '{"next":{"namespace":"conformance","execution_id":"dump-88e9c0ab670a","incarnation":"4664912459685922332"}}', NULL, 4294967297, true, NULL, NULL, 'key-916ada9c538a', '2a39d2014e1c6891ed0bef5d623f97b36db9c4ae453f9e3214d44f5277cc68c7', NULL, 1798514035889, NULL),
+	(19, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-3312bffc52ae","input":null,"parent":null,"cancel":false}', NULL, 4294967297, true, NULL, NULL, 'start of the chain key-c13d4d55efba', NULL, NULL, 1798514035889, NULL),
+	(20, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-3312bffc52ae","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-2d0b4f18562c', '13a93a09c0ac2c9cfe90a8d4f90e54b710a4424bec610ab164c3f40ab89b48d2', NULL, 1798514035968, NULL),
+	(21, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-3312bffc52ae","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-6fede16c9aa6', 'bc7ff0c17c0ddf8effdcd0fff36b99cf50c4fb253508f79e6f030a219e8967e3', NULL, 1798514038771, NULL),
+	(22, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-3312bffc52ae","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-a5b9e8907511', 'a592766410813cefa3b43307966bcd5912102b014acb3c8e0ea7ead8835f85d6', NULL, 1798514040953, NULL),
+	(22, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"timer","timer":{"wake_at":1798514043185,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-bd33b4c468a6', '981b33d6f27e5f9ef9667552b989100c16c7b660104c7efdba7f3cda7f31035d', NULL, 1798514043185, NULL),
+	(21, 2, 'EXECUTION_APPROVAL_REQUESTED', '{"key":"refund"}', NULL, 4294967297, true, NULL, NULL, 'key-b698c60c992b', '18de1729bdc7de7ff5f8aeadc1e89f091ff825b47f478690da343f01ed7358b3', NULL, 1798514043187, NULL),
+	(23, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-3312bffc52ae","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-25f0a6cfd2d1', '653ad6cabdae907e2ca1fdfc4c21bfed9ec91157417ce59beccaea262f56c109', NULL, 1798514043332, NULL),
+	(23, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"~budget be9a95a1ed5b64a7fa573ddd30e5a38d 5 wait","timer":{"wake_at":null,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-feecb84d527b', 'e025f3655ebd7eb10eca7a426c6111cd969a57d04ff5df2af946c261b4f781b5', NULL, 1798514045312, NULL),
+	(25, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"q","input":null,"parent":null,"cancel":false,"schedule":{"name":"nightly","time":1798514045000,"offset_s":3600,"zone":"Europe/Berlin","rules":"VFppZjIAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAQAAAAEAAAAAAAAAVFppZjIAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA8AAAABAAAABL/////b6Jh+P////+bDBdg/////5vV2vD/////nNmukP////+dpLWQ/////565kJD/////n4SXkP/////ICXGQ/////8znSxD/////zakXkP/////OokMQ/////8+SNBD/////0IIlEP/////RchYQ/////9G2lgD/////0li+gP/////SoU8Q/////9NjG5D/////1EsjkP/////VOdEg/////9Vn55D/////1ahzAP/////WKbQQ/////9csGhD/////2AmWEP/////ZAsGQ/////9npeBAAAAAAE01EEAAAAAAUM/qQAAAAABUj65AAAAAAFhPckAAAAAAXA82QAAAAABfzvpAAAAAAGOOvkAAAAAAZ06CQAAAAABrDkZAAAAAAG7y9EAAAAAAcrK4QAAAAAB2cnxAAAAAAHoyQEAAAAAAffIEQAAAAACBschAAAAAAIVxjEAAAAAAiTFQQAAAAACM8RRAAAAAAJCw2EAAAAAAlHCcQAAAAACYMGBAAAAAAJwVDkAAAAAAn9TSQAAAAACjlJZAAAAAAKdUWkAAAAAAqxQeQAAAAACu0+JAAAAAALKTpkAAAAAAtlNqQAAAAAC6Ey5AAAAAAL3S8kAAAAAAwZK2QAAAAADFd2RACAQIBAgECAQIBAgECAQMBAgECAQMBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgEAAAyIAAAAABwgAQQAAA4QAAkAACowAQ1MTVQAQ0VTVABDRVQAQ0VNVAAKQ0VULTFDRVNULE0zLjUuMCxNMTAuNS4wLzMK"}}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798514045346, NULL);
 INSERT INTO event_store.firings VALUES
-	(2853804321095405262, 1, 1798513453000, NULL, 1798513453810, 'run', 'started', 'nightly~run-ef7a19d8266f', NULL);
+	(3455082135379625726, 1, 1798514045000, NULL, 1798514045346, 'run', 'started', 'nightly~run-6c1584c546ec', NULL);
 INSERT INTO event_store.grants VALUES
-	(5, 4294967297, 'claim', 'owner-27cc76bc6457', 1798513441428),
-	(6, 4294967297, 'claim', 'owner-eb2747caa5e1', 1798513441515),
-	(8, 4294967297, 'claim', 'owner-f65d7574311c', 1798513442501),
-	(9, 4294967297, 'claim', 'owner-e9cec71235f8', 1798513443369),
-	(10, 4294967297, 'claim', 'owner-63d3f68f016d', 1798513444181),
-	(11, 4294967297, 'claim', 'owner-cba07507f3d5', 1798513445130),
-	(12, 4294967297, 'claim', 'owner-b47ef8831053', 1798513446153),
-	(13, 4294967297, 'claim', 'owner-8d98872fcfb2', 1798513447322),
-	(17, 4294967297, 'claim', 'owner-b4b9197f2c3c', 1798513449132),
-	(20, 4294967297, 'claim', 'owner-72391236a6ed', 1798513450113),
-	(20, 4294967298, 'claim', 'owner-031105cb5687', 1798513450201),
-	(21, 4294967297, 'claim', 'owner-f3152483684d', 1798513451574),
-	(22, 4294967297, 'claim', 'owner-9a3a8b916f0e', 1798513452791),
-	(23, 4294967297, 'claim', 'owner-62cbb4d17883', 1798513453765);
+	(5, 4294967297, 'claim', 'owner-4ca65b0a2647', 1798514012157),
+	(6, 4294967297, 'claim', 'owner-4396b023431a', 1798514012337),
+	(8, 4294967297, 'claim', 'owner-c34651ec2735', 1798514015026),
+	(9, 4294967297, 'claim', 'owner-1531dd08b19a', 1798514018128),
+	(10, 4294967297, 'claim', 'owner-51158122c5df', 1798514021105),
+	(11, 4294967297, 'claim', 'owner-dbb2b28442e0', 1798514023867),
+	(12, 4294967297, 'claim', 'owner-4063adff6aac', 1798514027048),
+	(13, 4294967297, 'claim', 'owner-1e8d5a75b298', 1798514030245),
+	(17, 4294967297, 'claim', 'owner-1bd4ca64161e', 1798514035770),
+	(20, 4294967297, 'claim', 'owner-90b20359d216', 1798514038288),
+	(20, 4294967298, 'claim', 'owner-2f10297d5d67', 1798514038476),
+	(21, 4294967297, 'claim', 'owner-650c14fb2c63', 1798514040865),
+	(22, 4294967297, 'claim', 'owner-7c817ff832ce', 1798514043129),
+	(23, 4294967297, 'claim', 'owner-17df123bd017', 1798514045266);
 INSERT INTO event_store.heads VALUES
-	(1, 'conformance', 'dump-eb80a469b841', 7062879395086352592, 7062879395086352592, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-3ef348edf0d9', NULL, NULL, NULL, NULL, NULL, 7062879395086352592, NULL, NULL, NULL, 0, NULL, 116, 1798513437477, 1798513437477, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(2, 'conformance', 'dump-225328386ac6', 1961273455882327706, 1961273455882327706, 1, true, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', NULL, NULL, 1798517038203, NULL, NULL, NULL, 1961273455882327706, NULL, NULL, NULL, 0, NULL, 100, 1798513438203, 1798513438203, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(3, 'conformance', 'lanes-b7ee7245c1aa', 1110789925052328123, 1110789925052328123, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-f2db85365277', NULL, NULL, NULL, NULL, NULL, 1110789925052328123, NULL, NULL, NULL, 0, NULL, 116, 1798513438980, 1798513438980, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 'acme', 1, NULL, NULL, NULL, NULL, NULL, NULL),
-	(4, 'conformance', 'lanes-19a0a49f0e8f', 6649689239372202723, 6649689239372202723, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-f2db85365277', NULL, NULL, NULL, NULL, NULL, 6649689239372202723, NULL, NULL, NULL, 0, NULL, 116, 1798513439799, 1798513439799, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 'globex', NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(7, 'conformance', 'dump-9e433a85c5c2~cjros6qgblh2te4vicowowfd2rj', 4876518574820072675, 4876518574820072675, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-3ef348edf0d9', NULL, NULL, 5, 3212760360878921157, 'open', 3212760360878921157, NULL, NULL, NULL, 0, NULL, 223, 1798513441479, 1798513441479, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(6, 'conformance', 'dump-9e433a85c5c2~c5qtu55q3j3sqnjcvvcb5olvr4b', 487076918582104079, 487076918582104079, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-3ef348edf0d9', NULL, NULL, 5, 3212760360878921157, 'done', 3212760360878921157, NULL, NULL, NULL, 0, NULL, 233, 1798513441468, 1798513441554, 1798513441554, 'completed', 'fa6e5718bd5d9417beaa3c279f83459c1c26d04df67ecbcdd5a0083389af72ab', NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(5, 'conformance', 'dump-9e433a85c5c2', 3212760360878921157, 3212760360878921157, 1, false, 4294967297, 'a5f71e11cef7b1fe2bb3e1ed5756ef5fb876fd38e2589abe825419265aa934a9', NULL, 1798513501428, 'parked', 5, NULL, 5, '[{"id": "open", "child": {"key": "open"}}, {"id": "mail", "message": {"key": "k", "name": "mail"}}]', NULL, false, 'conformance', '0', 'queue-3ef348edf0d9', NULL, NULL, NULL, NULL, NULL, 3212760360878921157, NULL, NULL, NULL, 0, NULL, 709, 1798513440584, 1798513441599, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(8, 'conformance', 'dump-61722b71749b', 928898107675491336, 928898107675491336, 1, false, 4294967298, NULL, NULL, NULL, 'running', 4, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-3ef348edf0d9', NULL, NULL, NULL, NULL, NULL, 928898107675491336, NULL, NULL, NULL, 0, NULL, 347, 1798513441679, 1798513442564, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(9, 'conformance', 'dump-bfec50cf2868', 3959339513076085568, 3959339513076085568, 1, false, 4294967298, NULL, NULL, NULL, 'running', 4, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-3ef348edf0d9', NULL, NULL, NULL, NULL, NULL, 3959339513076085568, 1798513443399, 3, 1798514043399, 0, NULL, 284, 1798513442593, 1798513443399, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(10, 'conformance', 'dump-ceb57fa590d2', 8034861897694834049, 8034861897694834049, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-3ef348edf0d9', NULL, NULL, NULL, NULL, NULL, 8034861897694834049, NULL, NULL, NULL, 0, NULL, 120, 1798513443427, 1798513444211, 1798513444211, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(11, 'conformance', 'dump-e9452046bf26', 4542237655672524205, 4542237655672524205, 1, false, 4294967297, NULL, NULL, NULL, 'failed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-3ef348edf0d9', NULL, NULL, NULL, NULL, NULL, 4542237655672524205, NULL, NULL, NULL, 0, NULL, 120, 1798513444241, 1798513445160, 1798513445160, 'failed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(12, 'conformance', 'dump-664371021eb4', 3979271895952166199, 3979271895952166199, 1, false, 4294967297, NULL, NULL, NULL, 'cancelled', 3, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-3ef348edf0d9', NULL, NULL, NULL, NULL, NULL, 3979271895952166199, 1798513446157, 2, NULL, 0, NULL, 190, 1798513445199, 1798513446162, 1798513446162, 'cancelled', 'a723364d1fcd892c771c8d912aed4007e60b5995ed3239220993916027c3b112', NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(13, 'conformance', 'dump-b9fae5f34d22', 7257550867657830057, 7257550867657830057, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-3ef348edf0d9', NULL, NULL, NULL, NULL, NULL, 7257550867657830057, NULL, NULL, NULL, 0, NULL, 120, 1798513446218, 1798513447355, 1798513447355, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(14, 'conformance', 'dump-f4396d9d60a5', 8730648362019343068, 8730648362019343068, 1, false, 4294967297, NULL, NULL, NULL, 'deleted', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-3ef348edf0d9', NULL, NULL, NULL, NULL, NULL, 8730648362019343068, NULL, NULL, NULL, 0, NULL, 0, 1798513447388, 1798513448269, 1798513448266, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, 'a request of a client', NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(15, 'conformance', 'serial~4799286404789034735', 4799286404789034735, 4799286404789034735, 1, false, 0, NULL, NULL, NULL, 'cancelled', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'serial', NULL, NULL, NULL, NULL, NULL, 4799286404789034735, NULL, NULL, NULL, 0, NULL, 175, 1798513448278, 1798513448285, 1798513448285, 'cancelled', '4cfd92ec61b574b658c6e2b96f6b26bb57a57ff7a9a94a1d853e54d15e06f8d9', NULL, 8, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 8267676963182135089, '', NULL, NULL, NULL),
-	(16, 'conformance', 'serial', 8267676963182135089, 8267676963182135089, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'serial', NULL, NULL, NULL, NULL, NULL, 8267676963182135089, NULL, NULL, NULL, 0, NULL, 104, 1798513448285, 1798513448285, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, '', NULL, NULL, NULL),
-	(18, 'conformance', 'dump-8c4ce0cfaa81~ctykrraenpacrptddo5ewn53vks', 818011426048827055, 818011426048827055, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-3ef348edf0d9', NULL, NULL, 17, 4735807043633466098, 'kept', 4735807043633466098, NULL, NULL, NULL, 0, NULL, 223, 1798513449137, 1798513449137, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(21, 'conformance', 'dump-e95fdf07b12e', 8314435473739472306, 8314435473739472306, 1, false, 4294967297, '2cc07982a78e3d28843f4c08ebfb6676cc4f3f9db7926c5a52767ff1dabaa45f', 'owner-f3152483684d', 1798513511574, 'running', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-3ef348edf0d9', NULL, NULL, NULL, NULL, NULL, 8314435473739472306, NULL, NULL, NULL, 0, NULL, 132, 1798513450339, 1798513451574, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(17, 'conformance', 'dump-8c4ce0cfaa81~4735807043633466098', 4735807043633466098, 4735807043633466098, 1, false, 4294967297, NULL, NULL, NULL, 'continued', 3, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-3ef348edf0d9', NULL, NULL, NULL, NULL, NULL, 4735807043633466098, NULL, NULL, NULL, 0, NULL, 413, 1798513448321, 1798513449179, 1798513449179, 'continued', 'a8265804775abfc5db6361eb9a78a07e0a4c15c5f04671099b3a8dcb955fa060', NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(19, 'conformance', 'dump-8c4ce0cfaa81', 6547836493271332654, 4735807043633466098, 2, false, 4294967297, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-3ef348edf0d9', NULL, NULL, NULL, NULL, NULL, 4735807043633466098, NULL, NULL, NULL, 0, NULL, 116, 1798513449179, 1798513449179, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(20, 'conformance', 'dump-311e1a853ba5', 1480016766922009599, 1480016766922009599, 1, false, 4294967298, 'cf6978e50d5539f8800186e4ad01da9581876fcbc6362946bfc64d446791d17a', 'owner-031105cb5687', 1798513510201, 'running', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-3ef348edf0d9', NULL, NULL, NULL, NULL, NULL, 1480016766922009599, NULL, NULL, NULL, 1, NULL, 116, 1798513449216, 1798513450113, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(23, 'conformance', 'dump-733441d12aee', 8725697871333544419, 8725697871333544419, 1, false, 4294967297, 'bd625c3b4f7eed075f26cb7221269e659b65d3ba482ae554e1d1b8fa3c95fd3d', NULL, 1798513513765, 'parked', 2, NULL, 2, '[{"id": "~budget b2132a3e87209b35415ea23244551b18 5 wait", "timer": {"wake_at": null, "delay_ms": null}}]', NULL, false, 'conformance', '0', 'queue-3ef348edf0d9', NULL, NULL, NULL, NULL, NULL, 8725697871333544419, NULL, NULL, NULL, 0, NULL, 248, 1798513452931, 1798513453786, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, '[{"id":"b2132a3e87209b35415ea23244551b18","unit":"usd","amount":"10","name":"budget-b80a1c607424","key":"acme","chain":null,"then":"wait"}]', NULL, NULL),
-	(25, 'dumped', 'nightly~run-ef7a19d8266f', 6445440764391604803, 6445440764391604803, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'q', NULL, NULL, NULL, NULL, NULL, 6445440764391604803, NULL, NULL, NULL, 0, NULL, 1140, 1798513453810, 1798513453810, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(22, 'conformance', 'dump-7616c9ffca15', 8175692733932703313, 8175692733932703313, 1, false, 4294967297, NULL, NULL, NULL, 'parked', 2, NULL, 2, '[{"id": "timer", "timer": {"wake_at": 1798513452823, "delay_ms": null}}]', 1798513452823, false, 'conformance', '0', 'queue-3ef348edf0d9', NULL, NULL, NULL, NULL, NULL, 8175692733932703313, NULL, NULL, NULL, 0, NULL, 215, 1798513451619, 1798513452823, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL);
+	(1, 'conformance', 'dump-2603a9967e5d', 3604528198536433978, 3604528198536433978, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-3312bffc52ae', NULL, NULL, NULL, NULL, NULL, 3604528198536433978, NULL, NULL, NULL, 0, NULL, 116, 1798513995907, 1798513995907, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(2, 'conformance', 'dump-5f51f15b60b9', 1828920175005963500, 1828920175005963500, 1, true, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', NULL, NULL, 1798517599739, NULL, NULL, NULL, 1828920175005963500, NULL, NULL, NULL, 0, NULL, 100, 1798513999739, 1798513999739, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(3, 'conformance', 'lanes-c78913d48a0a', 7559238913534346372, 7559238913534346372, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-8ac7c826ac1a', NULL, NULL, NULL, NULL, NULL, 7559238913534346372, NULL, NULL, NULL, 0, NULL, 116, 1798514003748, 1798514003748, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 'acme', 1, NULL, NULL, NULL, NULL, NULL, NULL),
+	(4, 'conformance', 'lanes-b27698423548', 6170427703522281584, 6170427703522281584, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-8ac7c826ac1a', NULL, NULL, NULL, NULL, NULL, 6170427703522281584, NULL, NULL, NULL, 0, NULL, 116, 1798514006988, 1798514006988, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 'globex', NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(7, 'conformance', 'dump-ab5ca71ef0c5~cjucbwtbk5kx5obfn24rh7fqmgz', 3696433753958979139, 3696433753958979139, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-3312bffc52ae', NULL, NULL, 5, 5645817728110573371, 'open', 5645817728110573371, NULL, NULL, NULL, 0, NULL, 223, 1798514012258, 1798514012258, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(6, 'conformance', 'dump-ab5ca71ef0c5~cutekw7luazy2njwusxvkngy67u', 5607323579166732861, 5607323579166732861, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-3312bffc52ae', NULL, NULL, 5, 5645817728110573371, 'done', 5645817728110573371, NULL, NULL, NULL, 0, NULL, 233, 1798514012236, 1798514012423, 1798514012423, 'completed', 'fa6e5718bd5d9417beaa3c279f83459c1c26d04df67ecbcdd5a0083389af72ab', NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(5, 'conformance', 'dump-ab5ca71ef0c5', 5645817728110573371, 5645817728110573371, 1, false, 4294967297, '55273d08177fa1d926aa8b58d2060431b72448c738967abb83265ab292b245c3', NULL, 1798514072157, 'parked', 5, NULL, 5, '[{"id": "open", "child": {"key": "open"}}, {"id": "mail", "message": {"key": "k", "name": "mail"}}]', NULL, false, 'conformance', '0', 'queue-3312bffc52ae', NULL, NULL, NULL, NULL, NULL, 5645817728110573371, NULL, NULL, NULL, 0, NULL, 710, 1798514009419, 1798514012535, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(8, 'conformance', 'dump-55c177cec900', 8751225245788013004, 8751225245788013004, 1, false, 4294967298, NULL, NULL, NULL, 'running', 4, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-3312bffc52ae', NULL, NULL, NULL, NULL, NULL, 8751225245788013004, NULL, NULL, NULL, 0, NULL, 347, 1798514012748, 1798514015203, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(9, 'conformance', 'dump-ee3594aeca4d', 992180666024799919, 992180666024799919, 1, false, 4294967298, NULL, NULL, NULL, 'running', 4, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-3312bffc52ae', NULL, NULL, NULL, NULL, NULL, 992180666024799919, 1798514018263, 3, 1798514618263, 0, NULL, 284, 1798514015291, 1798514018263, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(10, 'conformance', 'dump-8170af26db14', 2554716918883952851, 2554716918883952851, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-3312bffc52ae', NULL, NULL, NULL, NULL, NULL, 2554716918883952851, NULL, NULL, NULL, 0, NULL, 120, 1798514018388, 1798514021210, 1798514021210, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(11, 'conformance', 'dump-1b72e5627292', 3763934134494891001, 3763934134494891001, 1, false, 4294967297, NULL, NULL, NULL, 'failed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-3312bffc52ae', NULL, NULL, NULL, NULL, NULL, 3763934134494891001, NULL, NULL, NULL, 0, NULL, 120, 1798514021310, 1798514023957, 1798514023957, 'failed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(12, 'conformance', 'dump-5af650b645e9', 4356261773762682034, 4356261773762682034, 1, false, 4294967297, NULL, NULL, NULL, 'cancelled', 3, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-3312bffc52ae', NULL, NULL, NULL, NULL, NULL, 4356261773762682034, 1798514027061, 2, NULL, 0, NULL, 190, 1798514024047, 1798514027078, 1798514027078, 'cancelled', 'a723364d1fcd892c771c8d912aed4007e60b5995ed3239220993916027c3b112', NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(13, 'conformance', 'dump-adb9639c0e4e', 5181389821467912991, 5181389821467912991, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-3312bffc52ae', NULL, NULL, NULL, NULL, NULL, 5181389821467912991, NULL, NULL, NULL, 0, NULL, 120, 1798514027243, 1798514030335, 1798514030335, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(14, 'conformance', 'dump-5b1c517caef7', 5767171421614219406, 5767171421614219406, 1, false, 4294967297, NULL, NULL, NULL, 'deleted', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-3312bffc52ae', NULL, NULL, NULL, NULL, NULL, 5767171421614219406, NULL, NULL, NULL, 0, NULL, 0, 1798514030466, 1798514033228, 1798514033211, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, 'a request of a client', NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(15, 'conformance', 'serial~439052568565116176', 439052568565116176, 439052568565116176, 1, false, 0, NULL, NULL, NULL, 'cancelled', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'serial', NULL, NULL, NULL, NULL, NULL, 439052568565116176, NULL, NULL, NULL, 0, NULL, 175, 1798514033255, 1798514033273, 1798514033273, 'cancelled', '4cfd92ec61b574b658c6e2b96f6b26bb57a57ff7a9a94a1d853e54d15e06f8d9', NULL, 8, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 119689508638857085, '', NULL, NULL, NULL),
+	(16, 'conformance', 'serial', 119689508638857085, 119689508638857085, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'serial', NULL, NULL, NULL, NULL, NULL, 119689508638857085, NULL, NULL, NULL, 0, NULL, 104, 1798514033273, 1798514033273, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, '', NULL, NULL, NULL),
+	(18, 'conformance', 'dump-88e9c0ab670a~cq3miilbnupnzkuhfg3h2tmhk6g', 4174466646371085060, 4174466646371085060, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-3312bffc52ae', NULL, NULL, 17, 8967081496721410649, 'kept', 8967081496721410649, NULL, NULL, NULL, 0, NULL, 223, 1798514035790, 1798514035790, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(21, 'conformance', 'dump-f7f5366996d9', 336756285274840907, 336756285274840907, 1, false, 4294967297, '493c80e0601792ea7318cf25e30f3d1f8b2d9aa90139bb2273d9fa050b8ca9c4', 'owner-650c14fb2c63', 1798514100865, 'running', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-3312bffc52ae', NULL, NULL, NULL, NULL, NULL, 336756285274840907, NULL, NULL, NULL, 0, NULL, 132, 1798514038771, 1798514040865, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(17, 'conformance', 'dump-88e9c0ab670a~8967081496721410649', 8967081496721410649, 8967081496721410649, 1, false, 4294967297, NULL, NULL, NULL, 'continued', 3, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-3312bffc52ae', NULL, NULL, NULL, NULL, NULL, 8967081496721410649, NULL, NULL, NULL, 0, NULL, 414, 1798514033362, 1798514035889, 1798514035889, 'continued', 'ea363feb7f46e25a4e827b9d5e3a320f2903f72876a969cff44597535b40a9c7', NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(19, 'conformance', 'dump-88e9c0ab670a', 4664912459685922332, 8967081496721410649, 2, false, 4294967297, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-3312bffc52ae', NULL, NULL, NULL, NULL, NULL, 8967081496721410649, NULL, NULL, NULL, 0, NULL, 116, 1798514035889, 1798514035889, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(20, 'conformance', 'dump-528f0e036621', 204587646488284748, 204587646488284748, 1, false, 4294967298, '86c0bd0edf61d71070802aaa3e4d9ae6450132b1f601d8ce01a218e9c71f56ef', 'owner-2f10297d5d67', 1798514098476, 'running', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-3312bffc52ae', NULL, NULL, NULL, NULL, NULL, 204587646488284748, NULL, NULL, NULL, 1, NULL, 116, 1798514035968, 1798514038288, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(23, 'conformance', 'dump-c8ae320c76fb', 5541186383425489821, 5541186383425489821, 1, false, 4294967297, 'eb41847830289710cb4bf81de45408edfc9bbc6b9caa94d6b0ce23e3a9b9a54d', NULL, 1798514105266, 'parked', 2, NULL, 2, '[{"id": "~budget be9a95a1ed5b64a7fa573ddd30e5a38d 5 wait", "timer": {"wake_at": null, "delay_ms": null}}]', NULL, false, 'conformance', '0', 'queue-3312bffc52ae', NULL, NULL, NULL, NULL, NULL, 5541186383425489821, NULL, NULL, NULL, 0, NULL, 248, 1798514043332, 1798514045312, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, '[{"id":"be9a95a1ed5b64a7fa573ddd30e5a38d","unit":"usd","amount":"10","name":"budget-a61383cbf4e9","key":"acme","chain":null,"then":"wait"}]', NULL, NULL),
+	(25, 'dumped', 'nightly~run-6c1584c546ec', 4471239076122117136, 4471239076122117136, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'q', NULL, NULL, NULL, NULL, NULL, 4471239076122117136, NULL, NULL, NULL, 0, NULL, 1140, 1798514045346, 1798514045346, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(22, 'conformance', 'dump-6a210f7861d0', 913275826196330228, 913275826196330228, 1, false, 4294967297, NULL, NULL, NULL, 'parked', 2, NULL, 2, '[{"id": "timer", "timer": {"wake_at": 1798514043185, "delay_ms": null}}]', 1798514043185, false, 'conformance', '0', 'queue-3312bffc52ae', NULL, NULL, NULL, NULL, NULL, 913275826196330228, NULL, NULL, NULL, 0, NULL, 215, 1798514040953, 1798514043185, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL);
 INSERT INTO event_store.inbox VALUES
-	(5, 'message-2b6518ecffc4', 1, 'mail', 'other', '{"x":1}', NULL, 1798513441649, false, NULL, NULL, '{"x":"Decimal"}', NULL, NULL, NULL, NULL),
-	(8, 'message-9d5ee967eb2d', 1, 'mail', NULL, '{"text":"é\\u0000"}', NULL, 1798513442564, true, 3, 1798513442564, NULL, NULL, NULL, NULL, NULL),
-	(19, 'message-3ae43a47998f', 1, 'mail', NULL, 'null', NULL, 1798513449170, false, NULL, NULL, NULL, NULL, NULL, NULL, NULL);
+	(5, 'message-cde3859cd6f4', 1, 'mail', 'other', '{"x":1}', NULL, 1798514012668, false, NULL, NULL, '{"x":"Decimal"}', NULL, NULL, NULL, NULL),
+	(8, 'message-9c0cfc51b1ee', 1, 'mail', NULL, '{"text":"é\\u0000"}', NULL, 1798514015203, true, 3, 1798514015203, NULL, NULL, NULL, NULL, NULL),
+	(19, 'message-126ae67ac696', 1, 'mail', NULL, 'null', NULL, 1798514035866, false, NULL, NULL, NULL, NULL, NULL, NULL, NULL);
 INSERT INTO event_store.lane_changes OVERRIDING SYSTEM VALUE VALUES
-	(2, 'conformance/queue-f2db85365277', 'globex', 0, NULL);
+	(2, 'conformance/queue-8ac7c826ac1a', 'globex', 0, NULL);
 INSERT INTO event_store.lanes VALUES
-	('conformance/queue-f2db85365277', 'acme', 891384888929381241, 'conformance@0', 8, false, 1, true, NULL, 1, 0);
+	('conformance/queue-8ac7c826ac1a', 'acme', 891384888929381241, 'conformance@0', 8, false, 1, true, NULL, 1, 0);
 INSERT INTO event_store.large_values VALUES
 	('conformance', '8dd8c429f56aeaccae1c540f78a366e07f80c0a73bb128291b6bca3ba349abc9', '\x226c6172676522', NULL, NULL, NULL);
 INSERT INTO event_store.leader_leases VALUES
-	('dumped', 'somebody', 1, 1798513454919, NULL, 1000);
+	('dumped', 'somebody', 1, 1798514046515, NULL, 1000);
 INSERT INTO event_store.limits OVERRIDING SYSTEM VALUE VALUES
-	(1, 'conformance', 'queue-f2db85365277', '*', NULL, 0, NULL, NULL, NULL, 1798513438948);
+	(1, 'conformance', 'queue-8ac7c826ac1a', '*', NULL, 0, NULL, NULL, NULL, 1798514003609);
 INSERT INTO event_store.metas VALUES
 	(5, 1, 4294967297, '{"step":2}', 'nightly', '{a,b}', 'loading');
 INSERT INTO event_store.namespaces VALUES
 	('dumped', NULL, false);
 INSERT INTO event_store.nodes VALUES
-	('timers.old', 'timers', '0.1.0', '{redrives}', 1798513453922);
+	('timers.old', 'timers', '0.1.0', '{redrives}', 1798514045518);
 INSERT INTO event_store.outbox OVERRIDING SYSTEM VALUE VALUES
-	(1, 1, 'loom.notify-resume.v1', 'conformance/dump-eb80a469b841', '{"namespace" : "conformance", "execution" : "dump-eb80a469b841", "incarnation" : "7062879395086352592", "queue" : "queue-3ef348edf0d9", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798513437477, 0, NULL),
-	(2, 3, 'loom.notify-resume.v1', 'conformance/lanes-b7ee7245c1aa', '{"namespace" : "conformance", "execution" : "lanes-b7ee7245c1aa", "incarnation" : "1110789925052328123", "queue" : "queue-f2db85365277", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798513438980, 0, NULL),
-	(3, 4, 'loom.notify-resume.v1', 'conformance/lanes-19a0a49f0e8f', '{"namespace" : "conformance", "execution" : "lanes-19a0a49f0e8f", "incarnation" : "6649689239372202723", "queue" : "queue-f2db85365277", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798513439799, 0, NULL),
-	(4, 5, 'loom.notify-resume.v1', 'conformance/dump-9e433a85c5c2', '{"namespace" : "conformance", "execution" : "dump-9e433a85c5c2", "incarnation" : "3212760360878921157", "queue" : "queue-3ef348edf0d9", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798513440584, 0, NULL),
-	(5, 6, 'loom.notify-resume.v1', 'conformance/dump-9e433a85c5c2~c5qtu55q3j3sqnjcvvcb5olvr4b', '{"namespace":"conformance","execution":"dump-9e433a85c5c2~c5qtu55q3j3sqnjcvvcb5olvr4b","incarnation":"487076918582104079","queue":"queue-3ef348edf0d9","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798513441468, 0, NULL),
-	(6, 7, 'loom.notify-resume.v1', 'conformance/dump-9e433a85c5c2~cjros6qgblh2te4vicowowfd2rj', '{"namespace":"conformance","execution":"dump-9e433a85c5c2~cjros6qgblh2te4vicowowfd2rj","incarnation":"4876518574820072675","queue":"queue-3ef348edf0d9","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798513441479, 0, NULL),
-	(7, 6, 'loom.child-done.v1', 'conformance/dump-9e433a85c5c2', '{"namespace" : "conformance", "parent" : "dump-9e433a85c5c2", "parent_incarnation" : "3212760360878921157", "child_key" : "done", "child" : "dump-9e433a85c5c2~c5qtu55q3j3sqnjcvvcb5olvr4b", "child_incarnation" : "487076918582104079", "status" : "completed", "sequence" : 2}', NULL, 1798513441554, 0, NULL),
-	(8, 5, 'loom.execution-parked.v1', 'conformance/dump-9e433a85c5c2', '{"namespace" : "conformance", "execution" : "dump-9e433a85c5c2", "incarnation" : "3212760360878921157", "park_seq" : 5, "wait_kinds" : ["child","message"]}', NULL, 1798513441599, 0, NULL),
-	(9, 8, 'loom.notify-resume.v1', 'conformance/dump-61722b71749b', '{"namespace" : "conformance", "execution" : "dump-61722b71749b", "incarnation" : "928898107675491336", "queue" : "queue-3ef348edf0d9", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798513441679, 0, NULL),
-	(10, 8, 'loom.execution-parked.v1', 'conformance/dump-61722b71749b', '{"namespace" : "conformance", "execution" : "dump-61722b71749b", "incarnation" : "928898107675491336", "park_seq" : 2, "wait_kinds" : ["message"]}', NULL, 1798513442536, 0, NULL),
-	(11, 8, 'loom.notify-resume.v1', 'conformance/dump-61722b71749b', '{"namespace" : "conformance", "execution" : "dump-61722b71749b", "incarnation" : "928898107675491336", "queue" : "queue-3ef348edf0d9", "workflow" : "conformance", "reason" : "send", "sequence" : 4}', NULL, 1798513442564, 0, NULL),
-	(12, 9, 'loom.notify-resume.v1', 'conformance/dump-bfec50cf2868', '{"namespace" : "conformance", "execution" : "dump-bfec50cf2868", "incarnation" : "3959339513076085568", "queue" : "queue-3ef348edf0d9", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798513442593, 0, NULL),
-	(13, 9, 'loom.execution-parked.v1', 'conformance/dump-bfec50cf2868', '{"namespace" : "conformance", "execution" : "dump-bfec50cf2868", "incarnation" : "3959339513076085568", "park_seq" : 2, "wait_kinds" : ["timer"]}', NULL, 1798513443396, 0, NULL),
-	(14, 9, 'loom.execution-parked.v1', 'conformance/dump-bfec50cf2868', '{"namespace":"conformance","execution":"dump-bfec50cf2868","incarnation":"3959339513076085568","park_seq":2,"wait_kinds":[]}', NULL, 1798513443399, 0, NULL),
-	(15, 9, 'loom.notify-resume.v1', 'conformance/dump-bfec50cf2868', '{"namespace":"conformance","execution":"dump-bfec50cf2868","incarnation":"3959339513076085568","queue":"queue-3ef348edf0d9","workflow":"conformance","reason":"cancel","sequence":4}', NULL, 1798513443399, 0, NULL),
-	(16, 10, 'loom.notify-resume.v1', 'conformance/dump-ceb57fa590d2', '{"namespace" : "conformance", "execution" : "dump-ceb57fa590d2", "incarnation" : "8034861897694834049", "queue" : "queue-3ef348edf0d9", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798513443427, 0, NULL),
-	(17, 11, 'loom.notify-resume.v1', 'conformance/dump-e9452046bf26', '{"namespace" : "conformance", "execution" : "dump-e9452046bf26", "incarnation" : "4542237655672524205", "queue" : "queue-3ef348edf0d9", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798513444241, 0, NULL),
-	(18, 12, 'loom.notify-resume.v1', 'conformance/dump-664371021eb4', '{"namespace" : "conformance", "execution" : "dump-664371021eb4", "incarnation" : "3979271895952166199", "queue" : "queue-3ef348edf0d9", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798513445199, 0, NULL),
-	(19, 12, 'loom.notify-resume.v1', 'conformance/dump-664371021eb4', '{"namespace":"conformance","execution":"dump-664371021eb4","incarnation":"3979271895952166199","queue":null,"workflow":"conformance","reason":"cancel","sequence":2}', NULL, 1798513446157, 0, NULL),
-	(20, 13, 'loom.notify-resume.v1', 'conformance/dump-b9fae5f34d22', '{"namespace" : "conformance", "execution" : "dump-b9fae5f34d22", "incarnation" : "7257550867657830057", "queue" : "queue-3ef348edf0d9", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798513446218, 0, NULL),
-	(21, 14, 'loom.notify-resume.v1', 'conformance/dump-f4396d9d60a5', '{"namespace" : "conformance", "execution" : "dump-f4396d9d60a5", "incarnation" : "8730648362019343068", "queue" : "queue-3ef348edf0d9", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798513447388, 0, NULL),
-	(22, 15, 'loom.notify-resume.v1', 'conformance/serial', '{"namespace":"conformance","execution":"serial","incarnation":"4799286404789034735","queue":"serial","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798513448278, 0, NULL),
-	(23, 16, 'loom.notify-resume.v1', 'conformance/serial', '{"namespace":"conformance","execution":"serial","incarnation":"8267676963182135089","queue":"serial","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798513448285, 0, NULL),
-	(24, 17, 'loom.notify-resume.v1', 'conformance/dump-8c4ce0cfaa81', '{"namespace" : "conformance", "execution" : "dump-8c4ce0cfaa81", "incarnation" : "4735807043633466098", "queue" : "queue-3ef348edf0d9", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798513448321, 0, NULL),
-	(25, 18, 'loom.notify-resume.v1', 'conformance/dump-8c4ce0cfaa81~ctykrraenpacrptddo5ewn53vks', '{"namespace":"conformance","execution":"dump-8c4ce0cfaa81~ctykrraenpacrptddo5ewn53vks","incarnation":"818011426048827055","queue":"queue-3ef348edf0d9","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798513449137, 0, NULL),
-	(26, 17, 'loom.notify-resume.v1', 'conformance/dump-8c4ce0cfaa81', '{"namespace" : "conformance", "execution" : "dump-8c4ce0cfaa81", "incarnation" : "4735807043633466098", "queue" : null, "workflow" : "conformance", "reason" : "send", "sequence" : 2}', NULL, 1798513449170, 0, NULL),
-	(27, 19, 'loom.notify-resume.v1', 'conformance/dump-8c4ce0cfaa81', '{"namespace":"conformance","execution":"dump-8c4ce0cfaa81","incarnation":"6547836493271332654","queue":"queue-3ef348edf0d9","workflow":"conformance","reason":"continued","sequence":1}', NULL, 1798513449179, 0, NULL),
-	(28, 20, 'loom.notify-resume.v1', 'conformance/dump-311e1a853ba5', '{"namespace" : "conformance", "execution" : "dump-311e1a853ba5", "incarnation" : "1480016766922009599", "queue" : "queue-3ef348edf0d9", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798513449216, 0, NULL),
-	(29, 20, 'loom.notify-resume.v1', 'conformance/dump-311e1a853ba5', '{"namespace" : "conformance", "execution" : "dump-311e1a853ba5", "incarnation" : "1480016766922009599", "queue" : "queue-3ef348edf0d9", "workflow" : "conformance", "reason" : "released", "sequence" : 1}', NULL, 1798513450157, 0, NULL),
-	(30, 21, 'loom.notify-resume.v1', 'conformance/dump-e95fdf07b12e', '{"namespace" : "conformance", "execution" : "dump-e95fdf07b12e", "incarnation" : "8314435473739472306", "queue" : "queue-3ef348edf0d9", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798513450339, 0, NULL),
-	(31, 22, 'loom.notify-resume.v1', 'conformance/dump-7616c9ffca15', '{"namespace" : "conformance", "execution" : "dump-7616c9ffca15", "incarnation" : "8175692733932703313", "queue" : "queue-3ef348edf0d9", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798513451619, 0, NULL),
-	(32, 22, 'loom.execution-parked.v1', 'conformance/dump-7616c9ffca15', '{"namespace" : "conformance", "execution" : "dump-7616c9ffca15", "incarnation" : "8175692733932703313", "park_seq" : 2, "wait_kinds" : ["timer"]}', NULL, 1798513452823, 0, NULL),
-	(33, 23, 'loom.notify-resume.v1', 'conformance/dump-733441d12aee', '{"namespace" : "conformance", "execution" : "dump-733441d12aee", "incarnation" : "8725697871333544419", "queue" : "queue-3ef348edf0d9", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798513452931, 0, NULL),
-	(34, 23, 'loom.execution-parked.v1', 'conformance/dump-733441d12aee', '{"namespace":"conformance","execution":"dump-733441d12aee","incarnation":"8725697871333544419","park_seq":2,"wait_kinds":["timer"]}', NULL, 1798513453786, 0, NULL),
-	(35, 0, 'loom.execution-parked.v1', 'dumped/nightly~schedule', '{"namespace":"dumped","execution":"nightly~schedule","incarnation":"0","park_seq":0,"wait_kinds":["schedule"]}', NULL, 1798513453797, 0, NULL),
-	(36, 25, 'loom.notify-resume.v1', 'dumped/nightly~run-ef7a19d8266f', '{"namespace":"dumped","execution":"nightly~run-ef7a19d8266f","incarnation":"6445440764391604803","queue":"q","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798513453810, 0, NULL),
-	(37, 22, 'loom.execution-parked.v1', 'conformance/dump-7616c9ffca15', '{"namespace":"conformance","execution":"dump-7616c9ffca15","incarnation":"8175692733932703313","park_seq":2,"wait_kinds":["timer"]}', NULL, 1798513453884, 0, NULL);
+	(1, 1, 'loom.notify-resume.v1', 'conformance/dump-2603a9967e5d', '{"namespace" : "conformance", "execution" : "dump-2603a9967e5d", "incarnation" : "3604528198536433978", "queue" : "queue-3312bffc52ae", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798513995907, 0, NULL),
+	(2, 3, 'loom.notify-resume.v1', 'conformance/lanes-c78913d48a0a', '{"namespace" : "conformance", "execution" : "lanes-c78913d48a0a", "incarnation" : "7559238913534346372", "queue" : "queue-8ac7c826ac1a", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798514003748, 0, NULL),
+	(3, 4, 'loom.notify-resume.v1', 'conformance/lanes-b27698423548', '{"namespace" : "conformance", "execution" : "lanes-b27698423548", "incarnation" : "6170427703522281584", "queue" : "queue-8ac7c826ac1a", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798514006988, 0, NULL),
+	(4, 5, 'loom.notify-resume.v1', 'conformance/dump-ab5ca71ef0c5', '{"namespace" : "conformance", "execution" : "dump-ab5ca71ef0c5", "incarnation" : "5645817728110573371", "queue" : "queue-3312bffc52ae", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798514009419, 0, NULL),
+	(5, 6, 'loom.notify-resume.v1', 'conformance/dump-ab5ca71ef0c5~cutekw7luazy2njwusxvkngy67u', '{"namespace":"conformance","execution":"dump-ab5ca71ef0c5~cutekw7luazy2njwusxvkngy67u","incarnation":"5607323579166732861","queue":"queue-3312bffc52ae","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798514012236, 0, NULL),
+	(6, 7, 'loom.notify-resume.v1', 'conformance/dump-ab5ca71ef0c5~cjucbwtbk5kx5obfn24rh7fqmgz', '{"namespace":"conformance","execution":"dump-ab5ca71ef0c5~cjucbwtbk5kx5obfn24rh7fqmgz","incarnation":"3696433753958979139","queue":"queue-3312bffc52ae","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798514012258, 0, NULL),
+	(7, 6, 'loom.child-done.v1', 'conformance/dump-ab5ca71ef0c5', '{"namespace" : "conformance", "parent" : "dump-ab5ca71ef0c5", "parent_incarnation" : "5645817728110573371", "child_key" : "done", "child" : "dump-ab5ca71ef0c5~cutekw7luazy2njwusxvkngy67u", "child_incarnation" : "5607323579166732861", "status" : "completed", "sequence" : 2}', NULL, 1798514012423, 0, NULL),
+	(8, 5, 'loom.execution-parked.v1', 'conformance/dump-ab5ca71ef0c5', '{"namespace" : "conformance", "execution" : "dump-ab5ca71ef0c5", "incarnation" : "5645817728110573371", "park_seq" : 5, "wait_kinds" : ["child","message"]}', NULL, 1798514012535, 0, NULL),
+	(9, 8, 'loom.notify-resume.v1', 'conformance/dump-55c177cec900', '{"namespace" : "conformance", "execution" : "dump-55c177cec900", "incarnation" : "8751225245788013004", "queue" : "queue-3312bffc52ae", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798514012748, 0, NULL),
+	(10, 8, 'loom.execution-parked.v1', 'conformance/dump-55c177cec900', '{"namespace" : "conformance", "execution" : "dump-55c177cec900", "incarnation" : "8751225245788013004", "park_seq" : 2, "wait_kinds" : ["message"]}', NULL, 1798514015111, 0, NULL),
+	(11, 8, 'loom.notify-resume.v1', 'conformance/dump-55c177cec900', '{"namespace" : "conformance", "execution" : "dump-55c177cec900", "incarnation" : "8751225245788013004", "queue" : "queue-3312bffc52ae", "workflow" : "conformance", "reason" : "send", "sequence" : 4}', NULL, 1798514015203, 0, NULL),
+	(12, 9, 'loom.notify-resume.v1', 'conformance/dump-ee3594aeca4d', '{"namespace" : "conformance", "execution" : "dump-ee3594aeca4d", "incarnation" : "992180666024799919", "queue" : "queue-3312bffc52ae", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798514015291, 0, NULL),
+	(13, 9, 'loom.execution-parked.v1', 'conformance/dump-ee3594aeca4d', '{"namespace" : "conformance", "execution" : "dump-ee3594aeca4d", "incarnation" : "992180666024799919", "park_seq" : 2, "wait_kinds" : ["timer"]}', NULL, 1798514018246, 0, NULL),
+	(14, 9, 'loom.execution-parked.v1', 'conformance/dump-ee3594aeca4d', '{"namespace":"conformance","execution":"dump-ee3594aeca4d","incarnation":"992180666024799919","park_seq":2,"wait_kinds":[]}', NULL, 1798514018263, 0, NULL),
+	(15, 9, 'loom.notify-resume.v1', 'conformance/dump-ee3594aeca4d', '{"namespace":"conformance","execution":"dump-ee3594aeca4d","incarnation":"992180666024799919","queue":"queue-3312bffc52ae","workflow":"conformance","reason":"cancel","sequence":4}', NULL, 1798514018263, 0, NULL),
+	(16, 10, 'loom.notify-resume.v1', 'conformance/dump-8170af26db14', '{"namespace" : "conformance", "execution" : "dump-8170af26db14", "incarnation" : "2554716918883952851", "queue" : "queue-3312bffc52ae", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798514018388, 0, NULL),
+	(17, 11, 'loom.notify-resume.v1', 'conformance/dump-1b72e5627292', '{"namespace" : "conformance", "execution" : "dump-1b72e5627292", "incarnation" : "3763934134494891001", "queue" : "queue-3312bffc52ae", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798514021310, 0, NULL),
+	(18, 12, 'loom.notify-resume.v1', 'conformance/dump-5af650b645e9', '{"namespace" : "conformance", "execution" : "dump-5af650b645e9", "incarnation" : "4356261773762682034", "queue" : "queue-3312bffc52ae", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798514024047, 0, NULL),
+	(19, 12, 'loom.notify-resume.v1', 'conformance/dump-5af650b645e9', '{"namespace":"conformance","execution":"dump-5af650b645e9","incarnation":"4356261773762682034","queue":null,"workflow":"conformance","reason":"cancel","sequence":2}', NULL, 1798514027061, 0, NULL),
+	(20, 13, 'loom.notify-resume.v1', 'conformance/dump-adb9639c0e4e', '{"namespace" : "conformance", "execution" : "dump-adb9639c0e4e", "incarnation" : "5181389821467912991", "queue" : "queue-3312bffc52ae", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798514027243, 0, NULL),
+	(21, 14, 'loom.notify-resume.v1', 'conformance/dump-5b1c517caef7', '{"namespace" : "conformance", "execution" : "dump-5b1c517caef7", "incarnation" : "5767171421614219406", "queue" : "queue-3312bffc52ae", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798514030466, 0, NULL),
+	(22, 15, 'loom.notify-resume.v1', 'conformance/serial', '{"namespace":"conformance","execution":"serial","incarnation":"439052568565116176","queue":"serial","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798514033255, 0, NULL),
+	(23, 16, 'loom.notify-resume.v1', 'conformance/serial', '{"namespace":"conformance","execution":"serial","incarnation":"119689508638857085","queue":"serial","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798514033273, 0, NULL),
+	(24, 17, 'loom.notify-resume.v1', 'conformance/dump-88e9c0ab670a', '{"namespace" : "conformance", "execution" : "dump-88e9c0ab670a", "incarnation" : "8967081496721410649", "queue" : "queue-3312bffc52ae", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798514033362, 0, NULL),
+	(25, 18, 'loom.notify-resume.v1', 'conformance/dump-88e9c0ab670a~cq3miilbnupnzkuhfg3h2tmhk6g', '{"namespace":"conformance","execution":"dump-88e9c0ab670a~cq3miilbnupnzkuhfg3h2tmhk6g","incarnation":"4174466646371085060","queue":"queue-3312bffc52ae","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798514035790, 0, NULL),
+	(26, 17, 'loom.notify-resume.v1', 'conformance/dump-88e9c0ab670a', '{"namespace" : "conformance", "execution" : "dump-88e9c0ab670a", "incarnation" : "8967081496721410649", "queue" : null, "workflow" : "conformance", "reason" : "send", "sequence" : 2}', NULL, 1798514035866, 0, NULL),
+	(27, 19, 'loom.notify-resume.v1', 'conformance/dump-88e9c0ab670a', '{"namespace":"conformance","execution":"dump-88e9c0ab670a","incarnation":"4664912459685922332","queue":"queue-3312bffc52ae","workflow":"conformance","reason":"continued","sequence":1}', NULL, 1798514035889, 0, NULL),
+	(28, 20, 'loom.notify-resume.v1', 'conformance/dump-528f0e036621', '{"namespace" : "conformance", "execution" : "dump-528f0e036621", "incarnation" : "204587646488284748", "queue" : "queue-3312bffc52ae", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798514035968, 0, NULL),
+	(29, 20, 'loom.notify-resume.v1', 'conformance/dump-528f0e036621', '{"namespace" : "conformance", "execution" : "dump-528f0e036621", "incarnation" : "204587646488284748", "queue" : "queue-3312bffc52ae", "workflow" : "conformance", "reason" : "released", "sequence" : 1}', NULL, 1798514038387, 0, NULL),
+	(30, 21, 'loom.notify-resume.v1', 'conformance/dump-f7f5366996d9', '{"namespace" : "conformance", "execution" : "dump-f7f5366996d9", "incarnation" : "336756285274840907", "queue" : "queue-3312bffc52ae", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798514038771, 0, NULL),
+	(31, 22, 'loom.notify-resume.v1', 'conformance/dump-6a210f7861d0', '{"namespace" : "conformance", "execution" : "dump-6a210f7861d0", "incarnation" : "913275826196330228", "queue" : "queue-3312bffc52ae", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798514040953, 0, NULL),
+	(32, 22, 'loom.execution-parked.v1', 'conformance/dump-6a210f7861d0', '{"namespace" : "conformance", "execution" : "dump-6a210f7861d0", "incarnation" : "913275826196330228", "park_seq" : 2, "wait_kinds" : ["timer"]}', NULL, 1798514043185, 0, NULL),
+	(33, 23, 'loom.notify-resume.v1', 'conformance/dump-c8ae320c76fb', '{"namespace" : "conformance", "execution" : "dump-c8ae320c76fb", "incarnation" : "5541186383425489821", "queue" : "queue-3312bffc52ae", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798514043332, 0, NULL),
+	(34, 23, 'loom.execution-parked.v1', 'conformance/dump-c8ae320c76fb', '{"namespace":"conformance","execution":"dump-c8ae320c76fb","incarnation":"5541186383425489821","park_seq":2,"wait_kinds":["timer"]}', NULL, 1798514045312, 0, NULL),
+	(35, 0, 'loom.execution-parked.v1', 'dumped/nightly~schedule', '{"namespace":"dumped","execution":"nightly~schedule","incarnation":"0","park_seq":0,"wait_kinds":["schedule"]}', NULL, 1798514045329, 0, NULL),
+	(36, 25, 'loom.notify-resume.v1', 'dumped/nightly~run-6c1584c546ec', '{"namespace":"dumped","execution":"nightly~run-6c1584c546ec","incarnation":"4471239076122117136","queue":"q","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798514045346, 0, NULL),
+	(37, 22, 'loom.execution-parked.v1', 'conformance/dump-6a210f7861d0', '{"namespace":"conformance","execution":"dump-6a210f7861d0","incarnation":"913275826196330228","park_seq":2,"wait_kinds":["timer"]}', NULL, 1798514045470, 0, NULL);
 INSERT INTO event_store.pins VALUES
 	(13, 'operator', 'to be looked at', NULL);
 INSERT INTO event_store.placements VALUES
 	('*', 'main');
 INSERT INTO event_store.polls VALUES
-	('conformance', 'queue-f2db85365277', 'conformance@0', 'owner-347ccab990a4', 1798513439769, NULL, NULL),
-	('dumped', 'q', 'conformance@0', 'worker', 1798513450295, NULL, NULL);
+	('conformance', 'queue-8ac7c826ac1a', 'conformance@0', 'owner-84c55b2b5232', 1798514006908, NULL, NULL),
+	('dumped', 'q', 'conformance@0', 'worker', 1798514038681, NULL, NULL);
 INSERT INTO event_store.queues VALUES
-	('conformance', 'queue-f2db85365277', true, 1798513440554, NULL, 0);
+	('conformance', 'queue-8ac7c826ac1a', true, 1798514009331, NULL, 0);
 INSERT INTO event_store.rates VALUES
-	('conformance', 'rate-24d053fb02d0', '', 1798513452892000, 1000000000000000, 0, 1798513452892, 2798513460000, '{}', 0);
+	('conformance', 'rate-a7a6962884c2', '', 1798514043282000, 1000000000000000, 0, 1798514043282, 2798514060000, '{}', 0);
 INSERT INTO event_store.refusals VALUES
-	(1, 20, 4294967297, 'events', 'stale', 4294967298, 1, 1798513450246, 1798513450246);
+	(1, 20, 4294967297, 'events', 'stale', 4294967298, 1, 1798514038573, 1798514038573);
 INSERT INTO event_store.repairs OVERRIDING SYSTEM VALUE VALUES
-	(1, 22, 1798513453884, NULL, '["head-behind: wake_at is 1 in the head, but 1798513452823 by the log"]', '{"head":{"wake_at":1},"edges":[]}', NULL);
+	(1, 22, 1798514045470, NULL, '["head-behind: wake_at is 1 in the head, but 1798514043185 by the log"]', '{"head":{"wake_at":1},"edges":[]}', NULL);
 INSERT INTO event_store.reports OVERRIDING SYSTEM VALUE VALUES
-	(1, 5, 'answer', 0, '["The","cat"]', 4294967297, 1798513441455);
+	(1, 5, 'answer', 0, '["The","cat"]', 4294967297, 1798514012211);
 INSERT INTO event_store.reservations VALUES
-	('conformance', 'b2132a3e87209b35415ea23244551b18', 8725697871333544419, 4294967297, 0, '7.5');
+	('conformance', 'be9a95a1ed5b64a7fa573ddd30e5a38d', 5541186383425489821, 4294967297, 0, '7.5');
 INSERT INTO event_store.restores VALUES
-	(2, 'dumped', 'postgres', 1798513453987);
+	(2, 'dumped', 'postgres', 1798514045725);
 INSERT INTO event_store.schedules VALUES
-	('dumped', 'nightly', 2853804321095405262, 3, '0 3 * * *', 'Europe/Berlin', NULL, 0, 'skip', 'latest', '{"workflow":"conformance","queue":"q","recreate":false}', 1798513453797, NULL, true, 'so that it stays as it is', NULL, NULL, NULL, 1798513453823, NULL, 1, 'nightly~run-ef7a19d8266f', false, NULL, 0, NULL, NULL, NULL, NULL, false, NULL, NULL, 'null', NULL, NULL, NULL, NULL);
+	('dumped', 'nightly', 3455082135379625726, 3, '0 3 * * *', 'Europe/Berlin', NULL, 0, 'skip', 'latest', '{"workflow":"conformance","queue":"q","recreate":false}', 1798514045329, NULL, true, 'so that it stays as it is', NULL, NULL, NULL, 1798514045367, NULL, 1, 'nightly~run-6c1584c546ec', false, NULL, 0, NULL, NULL, NULL, NULL, false, NULL, NULL, 'null', NULL, NULL, NULL, NULL, NULL);
 INSERT INTO event_store.seen_keys VALUES
-	('conformance', 'serial', 'call first', 4799286404789034735, 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', '{"execution":{"namespace":"conformance","execution_id":"serial","incarnation":"4799286404789034735"},"chain":"4799286404789034735","token":"0","status":"pending","created":true}', 1798513448278),
-	('conformance', 'serial', 'chain 4799286404789034735', 4799286404789034735, NULL, NULL, 1798513448285),
-	('conformance', 'serial', 'call replacement', 8267676963182135089, 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', '{"execution":{"namespace":"conformance","execution_id":"serial","incarnation":"8267676963182135089"},"chain":"8267676963182135089","token":"0","status":"pending","created":true}', 1798513448285);
+	('conformance', 'serial', 'call first', 439052568565116176, 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', '{"execution":{"namespace":"conformance","execution_id":"serial","incarnation":"439052568565116176"},"chain":"439052568565116176","token":"0","status":"pending","created":true}', 1798514033255),
+	('conformance', 'serial', 'chain 439052568565116176', 439052568565116176, NULL, NULL, 1798514033273),
+	('conformance', 'serial', 'call replacement', 119689508638857085, 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', '{"execution":{"namespace":"conformance","execution_id":"serial","incarnation":"119689508638857085"},"chain":"119689508638857085","token":"0","status":"pending","created":true}', 1798514033273);
 INSERT INTO event_store.shards VALUES
 	('main', 'http://127.0.0.1:7300', true);
 INSERT INTO event_store.splits VALUES
 	('b', '1', 'main', '{dumped}', 'planned', NULL, NULL, NULL);
 INSERT INTO event_store.store VALUES
-	(true, 2, '{flow-control,redrives,replay-2,replay-3,replay-4,replay-5,replay-6,replay-7,replay-8,schedules,shards,workflow-policies}', 7724556390162782704, 1, '2026-12-29 03:03:56.941034+00');
+	(true, 2, '{flow-control,redrives,replay-2,replay-3,replay-4,replay-5,replay-6,replay-7,replay-8,schedules,shards,workflow-policies}', 7724558770401918639, 1, '2026-12-29 03:13:12.571367+00');
 INSERT INTO event_store.tallies VALUES
-	(60000, 'conformance', 'conformance', 1798513380000, 'started', 0, 4, 0),
-	(60000, 'conformance', '', 1798513380000, 'started', 0, 4, 0),
-	(60000, '', '', 1798513380000, 'started', 0, 4, 0),
-	(1800000, 'conformance', 'conformance', 1798513200000, 'started', 0, 22, 0),
-	(1800000, 'conformance', '', 1798513200000, 'started', 0, 22, 0),
-	(1800000, '', '', 1798513200000, 'started', 0, 23, 0),
-	(60000, 'conformance', 'conformance', 1798513440000, 'cancelled', 0, 2, 0),
-	(60000, 'conformance', '', 1798513440000, 'cancelled', 0, 2, 0),
-	(60000, '', '', 1798513440000, 'cancelled', 0, 2, 0),
+	(60000, 'conformance', 'conformance', 1798513980000, 'cancelled', 0, 2, 0),
+	(60000, 'conformance', '', 1798513980000, 'cancelled', 0, 2, 0),
+	(60000, '', '', 1798513980000, 'cancelled', 0, 2, 0),
 	(1800000, 'conformance', 'conformance', 1798513200000, 'cancelled', 0, 2, 0),
 	(1800000, 'conformance', '', 1798513200000, 'cancelled', 0, 2, 0),
 	(1800000, '', '', 1798513200000, 'cancelled', 0, 2, 0),
-	(60000, 'conformance', 'conformance', 1798513440000, 'completed', 1000, 1, 1137),
-	(60000, 'conformance', '', 1798513440000, 'completed', 0, 4, 2885),
-	(60000, '', '', 1798513440000, 'completed', 0, 4, 2885),
-	(1800000, 'conformance', 'conformance', 1798513200000, 'completed', 1000, 1, 1137),
-	(1800000, 'conformance', '', 1798513200000, 'completed', 0, 4, 2885),
-	(1800000, '', '', 1798513200000, 'completed', 0, 4, 2885),
-	(60000, 'conformance', 'conformance', 1798513440000, 'completed', 700, 1, 784),
-	(1800000, 'conformance', 'conformance', 1798513200000, 'completed', 700, 1, 784),
-	(60000, 'conformance', 'conformance', 1798513440000, 'completed', 80, 1, 86),
-	(1800000, 'conformance', 'conformance', 1798513200000, 'completed', 80, 1, 86),
-	(60000, 'conformance', 'conformance', 1798513440000, 'completed', 800, 1, 878),
-	(1800000, 'conformance', 'conformance', 1798513200000, 'completed', 800, 1, 878),
-	(60000, 'conformance', 'conformance', 1798513440000, 'failed', 0, 1, 0),
-	(60000, 'conformance', '', 1798513440000, 'failed', 0, 1, 0),
-	(60000, '', '', 1798513440000, 'failed', 0, 1, 0),
+	(60000, 'conformance', 'conformance', 1798513980000, 'completed', 100, 1, 187),
+	(60000, 'conformance', '', 1798513980000, 'completed', 0, 4, 8846),
+	(60000, '', '', 1798513980000, 'completed', 0, 4, 8846),
+	(1800000, 'conformance', 'conformance', 1798513200000, 'completed', 100, 1, 187),
+	(1800000, 'conformance', '', 1798513200000, 'completed', 0, 4, 8846),
+	(1800000, '', '', 1798513200000, 'completed', 0, 4, 8846),
+	(60000, 'conformance', 'conformance', 1798513980000, 'completed', 2000, 2, 5567),
+	(1800000, 'conformance', 'conformance', 1798513200000, 'completed', 2000, 2, 5567),
+	(60000, 'conformance', 'conformance', 1798513980000, 'completed', 3000, 1, 3092),
+	(1800000, 'conformance', 'conformance', 1798513200000, 'completed', 3000, 1, 3092),
+	(60000, 'conformance', 'conformance', 1798513980000, 'failed', 0, 1, 0),
+	(60000, 'conformance', '', 1798513980000, 'failed', 0, 1, 0),
+	(60000, '', '', 1798513980000, 'failed', 0, 1, 0),
 	(1800000, 'conformance', 'conformance', 1798513200000, 'failed', 0, 1, 0),
 	(1800000, 'conformance', '', 1798513200000, 'failed', 0, 1, 0),
 	(1800000, '', '', 1798513200000, 'failed', 0, 1, 0),
-	(60000, 'conformance', 'conformance', 1798513440000, 'started', 0, 18, 0),
-	(60000, 'conformance', '', 1798513440000, 'started', 0, 18, 0),
-	(60000, '', '', 1798513440000, 'started', 0, 19, 0),
-	(60000, 'dumped', 'conformance', 1798513440000, 'started', 0, 1, 0),
-	(60000, 'dumped', '', 1798513440000, 'started', 0, 1, 0),
+	(60000, 'conformance', 'conformance', 1798513980000, 'started', 0, 20, 0),
+	(60000, 'conformance', '', 1798513980000, 'started', 0, 20, 0),
+	(60000, '', '', 1798513980000, 'started', 0, 20, 0),
+	(1800000, 'conformance', 'conformance', 1798513200000, 'started', 0, 22, 0),
+	(1800000, 'conformance', '', 1798513200000, 'started', 0, 22, 0),
+	(1800000, '', '', 1798513200000, 'started', 0, 23, 0),
+	(60000, 'conformance', 'conformance', 1798514040000, 'started', 0, 2, 0),
+	(60000, 'conformance', '', 1798514040000, 'started', 0, 2, 0),
+	(60000, '', '', 1798514040000, 'started', 0, 3, 0),
+	(60000, 'dumped', 'conformance', 1798514040000, 'started', 0, 1, 0),
+	(60000, 'dumped', '', 1798514040000, 'started', 0, 1, 0),
 	(1800000, 'dumped', 'conformance', 1798513200000, 'started', 0, 1, 0),
 	(1800000, 'dumped', '', 1798513200000, 'started', 0, 1, 0),
-	(60000, 'conformance', '', 1798513440000, 'waiting', 0, 9, 0),
-	(60000, 'dumped', '', 1798513440000, 'waiting', 0, 1, 0),
-	(60000, '', '', 1798513440000, 'waiting', 0, 10, 0),
+	(60000, 'conformance', '', 1798514040000, 'waiting', 0, 9, 0),
+	(60000, 'dumped', '', 1798514040000, 'waiting', 0, 1, 0),
+	(60000, '', '', 1798514040000, 'waiting', 0, 10, 0),
 	(1800000, 'conformance', '', 1798513200000, 'waiting', 0, 9, 0),
 	(1800000, 'dumped', '', 1798513200000, 'waiting', 0, 1, 0),
 	(1800000, '', '', 1798513200000, 'waiting', 0, 10, 0);
 INSERT INTO event_store.tally_cursor VALUES
-	(true, 1798513453907, '{"conformance": 9, "dumped": 1, "": 10}', 'c736fb5b70ae3588');
+	(true, 1798514045500, '{"conformance": 9, "dumped": 1, "": 10}', '73aac5dedb3f9825');
 INSERT INTO event_store.troubles VALUES
-	(11, 4542237655672524205, 0, 'conformance', 'f05de1efbe7cca16', 'conformance', 'failed', 1798513445160, false, '{"error": "failed", "message": "", "place": "", "source": "", "through": []}');
+	(11, 3763934134494891001, 0, 'conformance', 'f05de1efbe7cca16', 'conformance', 'failed', 1798514023957, false, '{"error": "failed", "message": "", "place": "", "source": "", "through": []}');
 INSERT INTO event_store.value_uses VALUES
 	(5, 'conformance', '8dd8c429f56aeaccae1c540f78a366e07f80c0a73bb128291b6bca3ba349abc9');
 INSERT INTO event_store.versions VALUES
-	('conformance', 'queue-f2db85365277', 'conformance', '0', 1798513439770),
-	('dumped', 'q', 'conformance', '0', 1798513450296);
+	('conformance', 'queue-8ac7c826ac1a', 'conformance', '0', 1798514006913),
+	('dumped', 'q', 'conformance', '0', 1798514038682);
 INSERT INTO loom.migrations VALUES
-	('event_store', 1, '0001_event_store', '7064fd02befef122a8009acc7fc7a1ae58ae5a9ffa5a1e7b1a63f3a5f7350f7c', '2026-12-29 03:03:57.084945+00'),
-	('event_store', 2, '0002_records', '237e576b7c0c14b1b61aef5097d2278bcf911ab8936fbdfca64917f17e8f1fbb', '2026-12-29 03:03:57.09379+00'),
-	('event_store', 3, '0003_lists', '2aa29979f7077ce36e80ad5f3dce8ae77d0cb3046637f8207afe3311c86c68fa', '2026-12-29 03:03:57.097218+00'),
-	('event_store', 4, '0004_reports', '71998c14109dbafa5798d9fe0e21bd6eb0f3888bd621d8da56d59f03f59f9df3', '2026-12-29 03:03:57.100182+00'),
-	('event_store', 5, '0005_versions', 'ec498d9cdc6c395fa541cfabed0956a653a5de7d8ddcc5c7e3234cf770293bcf', '2026-12-29 03:03:57.104077+00'),
-	('event_store', 6, '0006_append_v1', 'b37be9aa257f5a0933d9208d67e5305a5324262189f6704f609fe23d6a018162', '2026-12-29 03:03:57.106917+00'),
-	('event_store', 7, '0007_reads', '2f1b979a3b122c0364d83bdebb9c9a54c4e8b9b6a4d6c74092390c304482535c', '2026-12-29 03:03:57.108451+00'),
-	('event_store', 8, '0008_sets', '28cba0ff600ccfc3b94bd4370b77ba47408126e46add1a5b6e48a657b4b7927b', '2026-12-29 03:03:57.109928+00'),
-	('event_store', 9, '0009_prefixes', 'b6c5f5238bfe985cf4980d910cfc4ae8b175053763addbb4d5a7f2464f4ca19b', '2026-12-29 03:03:57.112138+00'),
-	('event_store', 10, '0010_server', '6be4e12d2a61928d40193c49858ee8bc89e93617b27733e4491cfb014776d49a', '2026-12-29 03:03:57.116809+00'),
-	('event_store', 11, '0011_types', 'f0b02f36a1c328b0022fde9609759bf0d15675e353f7d26774b34da5be632637', '2026-12-29 03:03:57.12031+00'),
-	('event_store', 12, '0012_heads', '1fa5167e49378cfd9d9ba1b686942a04b8376c30fe9dca3ed06580759cce27b2', '2026-12-29 03:03:57.123869+00'),
-	('event_store', 13, '0013_expiring', '5537f1d354c26d862929b7a1c6841bd8eb306036e95341767e0b5264bf6a5dfa', '2026-12-29 03:03:57.128173+00'),
-	('event_store', 14, '0014_descriptions', 'a402ccf9889552f0110f61086904b571144fd9df8de1c2a9db465035a25f3894', '2026-12-29 03:03:57.130856+00'),
-	('event_store', 15, '0015_audits', 'c3cff30e66ea0c07bdc0edab8b349f9f8b98c0d52899fea860f03cf5d06166cf', '2026-12-29 03:03:57.136318+00'),
-	('event_store', 16, '0016_approvals', '1a8b46c7cae8b72d66519c4aa80b702024f391d3e5af553194ab0bb894bf6e46', '2026-12-29 03:03:57.142535+00'),
-	('event_store', 17, '0017_awaited', '1c83ad74ed4797de3fbb578b6653636744dfd10b8ae998e116297ad6b061c132', '2026-12-29 03:03:57.14761+00'),
-	('event_store', 18, '0018_awaited_indexes', '36424bcc4d43da10c92aded6172590ed6d02c35b16be60d5d888ffd49cf7e6e4', '2026-12-29 03:03:57.15046+00'),
-	('event_store', 19, '0019_groups', 'b1d4968616d49095404b49e7aa740b7b43ae7e0955d7497a3863ecfca3ade2b7', '2026-12-29 03:03:57.162644+00'),
-	('event_store', 20, '0020_troubles', 'cc6c64015ecb6b48ecbeddac28dffe86ff8c594d3958dc1c2b82c10eb1e37d8c', '2026-12-29 03:03:57.167372+00'),
-	('event_store', 21, '0021_earlier_troubles', 'cbe8a0e33629f47d350de5528477726a4bf810fc1916509126c33059bca2a726', '2026-12-29 03:03:57.171553+00'),
-	('event_store', 22, '0022_lists', '4c773abcb9ab84a9fe1e6102d73d495f32cabdd41baad3714a6bd3d7826f2638', '2026-12-29 03:03:57.181447+00'),
-	('event_store', 23, '0023_rates', '09105196783fc41927116d0214e78d1560d487cb7c49f721bbaf411ae1d8099c', '2026-12-29 03:03:57.185899+00'),
-	('event_store', 24, '0024_schedules', '69aad8786f602d88edd311577b368db9a20da25a945e09c8f0f81e6d18bad9e2', '2026-12-29 03:03:57.190475+00'),
-	('event_store', 25, '0025_lane_indexes', '34f0784ead2af546f7bf6e2492691f5a588f3400fa1fa460e8ad8dfbe8ed9541', '2026-12-29 03:03:57.198888+00'),
-	('event_store', 26, '0026_rate_lines', '7c83835e2c95b22e2c3d2c466f75322f7c9892f5365df70eabda8d5a72466eb1', '2026-12-29 03:03:57.202008+00'),
-	('event_store', 27, '0027_schedule_limits', '3f03910eb7f673a7890a6ec53c3d45b025a2e887227d4814303668d384c6feef', '2026-12-29 03:03:57.205024+00'),
-	('event_store', 28, '0028_successors', '401685ecf562aab552cdb851fedaeadcf19b051a56354058bce838acfa50283c', '2026-12-29 03:03:57.209629+00'),
-	('event_store', 29, '0029_costs_and_heartbeats', '84856435d89226a5b008c6fa057b4c5d385210340b8cc3f8ef10b3d2685b83f0', '2026-12-29 03:03:57.214831+00'),
-	('event_store', 30, '0030_objects', '17e218649df93495205bcb4116818b669ef30735a3c5e624bf354e83e423fd3e', '2026-12-29 03:03:57.219458+00'),
-	('event_store', 31, '0031_budgets', '7d1e599dcfc962b59bd2e5c2dabdc9792c76288669a129bb41bae2bec03d63e7', '2026-12-29 03:03:57.227565+00'),
-	('event_store', 32, '0032_shards', '1d50330c255e71a4852fa8e8853f0d340dc6effc9d4db3ada531764b81924b01', '2026-12-29 03:03:57.231514+00'),
-	('event_store', 33, '0033_erasure', '1a607d25405c2657debbe8f00703a8c094aa499128c0d60fd831636d79d3dd64', '2026-12-29 03:03:57.239221+00'),
-	('event_store', 34, '0034_debts', '1646fc38fc7da9f3e2322ef06479ad97717698211d38d9389a04897ddb3a279b', '2026-12-29 03:03:57.242141+00'),
-	('retention', 1, '0001_policies_sweeps_archives', 'a2e3d6aa3592591d8f3fed74c3c615c1963b3b7aa5dd4ec12f85df1057fbbb6f', '2026-12-29 03:03:57.250869+00'),
-	('retention', 2, '0002_batches', 'a5d84baca4b74d7a2f83acdc188ce220b19aff49ca59c3b7e124ae9db23135c9', '2026-12-29 03:03:57.256398+00'),
-	('retention', 3, '0003_sweep_keys', 'f220c60288f48ca6e12a9ef89199ee6e37eee2a5eb61997032212b07a6d10c70', '2026-12-29 03:03:57.263437+00'),
-	('event_store', 35, '0035_debt_indexes', '65f7bfeae0651d498ad34f777f4538cf3f0244738b838cb758c1124fc0ef0424', '2026-12-29 03:03:57.265319+00'),
-	('timers', 1, '0001_timers', '1d0aca609213c92ef782d663ad08d3f1ec10bc4ab157edb0db09ef80a55a1988', '2026-12-29 03:03:57.268996+00'),
-	('retention', 4, '0004_erasures', '509d95cf8b0e7a6fb802910ee451c93c310f6f34680c60d53b2b1722ba4bedc6', '2026-12-29 03:03:57.276475+00');
+	('event_store', 1, '0001_event_store', '7064fd02befef122a8009acc7fc7a1ae58ae5a9ffa5a1e7b1a63f3a5f7350f7c', '2026-12-29 03:13:13.241519+00'),
+	('event_store', 2, '0002_records', '237e576b7c0c14b1b61aef5097d2278bcf911ab8936fbdfca64917f17e8f1fbb', '2026-12-29 03:13:13.287257+00'),
+	('event_store', 3, '0003_lists', '2aa29979f7077ce36e80ad5f3dce8ae77d0cb3046637f8207afe3311c86c68fa', '2026-12-29 03:13:13.312985+00'),
+	('event_store', 4, '0004_reports', '71998c14109dbafa5798d9fe0e21bd6eb0f3888bd621d8da56d59f03f59f9df3', '2026-12-29 03:13:13.349027+00'),
+	('event_store', 5, '0005_versions', 'ec498d9cdc6c395fa541cfabed0956a653a5de7d8ddcc5c7e3234cf770293bcf', '2026-12-29 03:13:13.368984+00'),
+	('event_store', 6, '0006_append_v1', 'b37be9aa257f5a0933d9208d67e5305a5324262189f6704f609fe23d6a018162', '2026-12-29 03:13:13.397233+00'),
+	('event_store', 7, '0007_reads', '2f1b979a3b122c0364d83bdebb9c9a54c4e8b9b6a4d6c74092390c304482535c', '2026-12-29 03:13:13.41418+00'),
+	('event_store', 8, '0008_sets', '28cba0ff600ccfc3b94bd4370b77ba47408126e46add1a5b6e48a657b4b7927b', '2026-12-29 03:13:13.440951+00'),
+	('event_store', 9, '0009_prefixes', 'b6c5f5238bfe985cf4980d910cfc4ae8b175053763addbb4d5a7f2464f4ca19b', '2026-12-29 03:13:13.461313+00'),
+	('event_store', 10, '0010_server', '6be4e12d2a61928d40193c49858ee8bc89e93617b27733e4491cfb014776d49a', '2026-12-29 03:13:13.509319+00'),
+	('event_store', 11, '0011_types', 'f0b02f36a1c328b0022fde9609759bf0d15675e353f7d26774b34da5be632637', '2026-12-29 03:13:13.552922+00'),
+	('event_store', 12, '0012_heads', '1fa5167e49378cfd9d9ba1b686942a04b8376c30fe9dca3ed06580759cce27b2', '2026-12-29 03:13:13.589311+00'),
+	('event_store', 13, '0013_expiring', '5537f1d354c26d862929b7a1c6841bd8eb306036e95341767e0b5264bf6a5dfa', '2026-12-29 03:13:13.63105+00'),
+	('event_store', 14, '0014_descriptions', 'a402ccf9889552f0110f61086904b571144fd9df8de1c2a9db465035a25f3894', '2026-12-29 03:13:13.64134+00'),
+	('event_store', 15, '0015_audits', 'c3cff30e66ea0c07bdc0edab8b349f9f8b98c0d52899fea860f03cf5d06166cf', '2026-12-29 03:13:13.668862+00'),
+	('event_store', 16, '0016_approvals', '1a8b46c7cae8b72d66519c4aa80b702024f391d3e5af553194ab0bb894bf6e46', '2026-12-29 03:13:13.699495+00'),
+	('event_store', 17, '0017_awaited', '1c83ad74ed4797de3fbb578b6653636744dfd10b8ae998e116297ad6b061c132', '2026-12-29 03:13:13.710346+00'),
+	('event_store', 18, '0018_awaited_indexes', '36424bcc4d43da10c92aded6172590ed6d02c35b16be60d5d888ffd49cf7e6e4', '2026-12-29 03:13:13.71835+00'),
+	('event_store', 19, '0019_groups', 'b1d4968616d49095404b49e7aa740b7b43ae7e0955d7497a3863ecfca3ade2b7', '2026-12-29 03:13:13.755441+00'),
+	('event_store', 20, '0020_troubles', 'cc6c64015ecb6b48ecbeddac28dffe86ff8c594d3958dc1c2b82c10eb1e37d8c', '2026-12-29 03:13:13.765731+00'),
+	('event_store', 21, '0021_earlier_troubles', 'cbe8a0e33629f47d350de5528477726a4bf810fc1916509126c33059bca2a726', '2026-12-29 03:13:13.776178+00'),
+	('event_store', 22, '0022_lists', '4c773abcb9ab84a9fe1e6102d73d495f32cabdd41baad3714a6bd3d7826f2638', '2026-12-29 03:13:13.807564+00'),
+	('event_store', 23, '0023_rates', '09105196783fc41927116d0214e78d1560d487cb7c49f721bbaf411ae1d8099c', '2026-12-29 03:13:13.822521+00'),
+	('event_store', 24, '0024_schedules', '69aad8786f602d88edd311577b368db9a20da25a945e09c8f0f81e6d18bad9e2', '2026-12-29 03:13:13.837408+00'),
+	('event_store', 25, '0025_lane_indexes', '34f0784ead2af546f7bf6e2492691f5a588f3400fa1fa460e8ad8dfbe8ed9541', '2026-12-29 03:13:13.861197+00'),
+	('event_store', 26, '0026_rate_lines', '7c83835e2c95b22e2c3d2c466f75322f7c9892f5365df70eabda8d5a72466eb1', '2026-12-29 03:13:13.87371+00'),
+	('event_store', 27, '0027_schedule_limits', '3f03910eb7f673a7890a6ec53c3d45b025a2e887227d4814303668d384c6feef', '2026-12-29 03:13:13.881256+00'),
+	('event_store', 28, '0028_successors', '401685ecf562aab552cdb851fedaeadcf19b051a56354058bce838acfa50283c', '2026-12-29 03:13:13.898119+00'),
+	('event_store', 29, '0029_costs_and_heartbeats', '84856435d89226a5b008c6fa057b4c5d385210340b8cc3f8ef10b3d2685b83f0', '2026-12-29 03:13:13.909613+00'),
+	('event_store', 30, '0030_objects', '17e218649df93495205bcb4116818b669ef30735a3c5e624bf354e83e423fd3e', '2026-12-29 03:13:13.929445+00'),
+	('event_store', 31, '0031_budgets', '7d1e599dcfc962b59bd2e5c2dabdc9792c76288669a129bb41bae2bec03d63e7', '2026-12-29 03:13:13.973347+00'),
+	('event_store', 32, '0032_shards', '1d50330c255e71a4852fa8e8853f0d340dc6effc9d4db3ada531764b81924b01', '2026-12-29 03:13:13.998593+00'),
+	('event_store', 33, '0033_erasure', '1a607d25405c2657debbe8f00703a8c094aa499128c0d60fd831636d79d3dd64', '2026-12-29 03:13:14.045257+00'),
+	('event_store', 34, '0034_debts', '1646fc38fc7da9f3e2322ef06479ad97717698211d38d9389a04897ddb3a279b', '2026-12-29 03:13:14.057669+00'),
+	('event_store', 35, '0035_debt_indexes', '65f7bfeae0651d498ad34f777f4538cf3f0244738b838cb758c1124fc0ef0424', '2026-12-29 03:13:14.073193+00'),
+	('retention', 1, '0001_policies_sweeps_archives', 'a2e3d6aa3592591d8f3fed74c3c615c1963b3b7aa5dd4ec12f85df1057fbbb6f', '2026-12-29 03:13:14.101414+00'),
+	('retention', 2, '0002_batches', 'a5d84baca4b74d7a2f83acdc188ce220b19aff49ca59c3b7e124ae9db23135c9', '2026-12-29 03:13:14.14522+00'),
+	('retention', 3, '0003_sweep_keys', 'f220c60288f48ca6e12a9ef89199ee6e37eee2a5eb61997032212b07a6d10c70', '2026-12-29 03:13:14.17238+00'),
+	('event_store', 36, '0036_forced_runs', '40c151ec1ec900cce9a22bce175de51d8034257d0fb519d06afc60ccc57faac0', '2026-12-29 03:13:14.221207+00'),
+	('timers', 1, '0001_timers', '1d0aca609213c92ef782d663ad08d3f1ec10bc4ab157edb0db09ef80a55a1988', '2026-12-29 03:13:14.275222+00'),
+	('retention', 4, '0004_erasures', '509d95cf8b0e7a6fb802910ee451c93c310f6f34680c60d53b2b1722ba4bedc6', '2026-12-29 03:13:14.347719+00');
 INSERT INTO retention.archive_copies VALUES
 	('n/batch', 7, 'n', 'e', 7, NULL, 1, '[]', '', '', false);
 INSERT INTO retention.archives VALUES
@@ -4114,7 +4114,7 @@ INSERT INTO retention.erasure_notes VALUES
 INSERT INTO retention.erasures VALUES
 	('e', 'n', 'nobody', 3, '{"id":"e","namespace":"n","subject":"nobody","execution_id":null,"root":null,"reason":null,"force":false,"requested_by":null,"requested_at":3,"is_repeat":false,"state":"running","done_at":null,"executions":0,"archived":0,"large_values":0,"schedules":0,"remaining":{},"remnants":[],"beyond_reach":[]}', NULL, 0, 0);
 INSERT INTO retention.installation VALUES
-	('2960959153251841');
+	('6836053594292382');
 INSERT INTO retention.new_batches VALUES
 	('n/batch', 1, 2, false);
 INSERT INTO retention.policies VALUES
@@ -4124,8 +4124,8 @@ INSERT INTO retention.searched_batches VALUES
 INSERT INTO retention.sweeps VALUES
 	(1, false, '{"started_at":1,"dry_run":false,"finished":true,"counts":{},"items":[]}', 0);
 INSERT INTO timers.timers VALUES
-	('n', 'e', 7, 4, 'timer', 'redrive', 1798513453951, 0, NULL, 0, NULL, 1798513453951),
-	('n', 'e', 7, 2, 'timer', 'wake', 1798513453950, 0, 'claim', 1798513454953, NULL, 1798513453950);
+	('n', 'e', 7, 4, 'timer', 'redrive', 1798514045581, 0, NULL, 0, NULL, 1798514045581),
+	('n', 'e', 7, 2, 'timer', 'wake', 1798514045572, 0, 'claim', 1798514046584, NULL, 1798514045572);
 SELECT pg_catalog.setval('event_store.approvals_number_seq', 1, true);
 SELECT pg_catalog.setval('event_store.edges_edge_seq', 3, true);
 SELECT pg_catalog.setval('event_store.heads_head_seq', 25, true);

@@ -1,0 +1,139 @@
+"""Undo runs: reruns that get the whole log, and only run the undos that the old run owes.
+
+Such a run begins like one whose cancel deadline has passed, so its workflow function stops where the old log ends.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import fields, replace
+
+from loom.errors import IllegalTransition, Invalid
+from loom.kernel import calls as c
+from loom.kernel.model import payloads as p
+from loom.kernel.model.debts import Book
+from loom.kernel.model.debts import DebtState as S
+from loom.kernel.model.events import TERMINAL_KINDS
+from loom.kernel.model.events import EventKind as K
+from loom.kernel.model.heads import Head, Status
+from loom.kernel.model.raw_json import encode
+from loom.kernel.reruns.copies import Selection
+from loom.kernel.reruns.entries import Entry, name_in
+from loom.kernel.rules.change_builder import ChangeBuilder
+from loom.kernel.store.digests import chain_id, undo_id
+
+SUCCEEDED = (Status.COMPLETED, Status.CONTINUED)
+
+_DUE = (S.BEGUN, S.OWED, S.STRANDED, S.UNRECEIVED)
+_OF_RERUNS = (
+    "start_at",
+    "new_id",
+    "results",
+    "new_keys",
+    "keep",
+    "keep_children",
+    "keep_names",
+    "repeat_names",
+    "undone",
+    "guarded",
+)
+_NOT_COPIED = (K.EXECUTION_CANCEL_REQUESTED, K.EXECUTION_DEBOUNCED, "")  # the last is of a routed step's child
+
+
+def choose_id(call: c.Rerun, old: Head | None) -> c.Rerun:
+    """Return the call with an id of its own, if a successor or a result keeps the old one. Raises Invalid."""
+    for field in fields(call):
+        if field.name in _OF_RERUNS and getattr(call, field.name) != field.default:
+            raise Invalid(f"`undo` only runs the owed undos, so it can't have `{field.name}`: leave one of them out")
+    if old is None or old.rerun_as is not None or not (old.is_renamed or old.status in SUCCEEDED):
+        return call
+    return replace(call, new_id=undo_id(old.ref))
+
+
+def why_not_undoable(head: Head) -> str | None:
+    """Return why this run has no use for an undo run, without the subject of the sentence, or None."""
+    if not head.keeps_debts:
+        return "began before Loom recorded debts: cancel it to run its undos, after a rerun if it has ended"
+    if head.debts is None:
+        return "owes nothing" + f", because a rerun has taken over: see {chain_id(head.ref)}" * bool(head.rerun_as)
+    if not head.ended and head.display_status != "blocked":
+        return f"is {head.display_status}: cancel it, which runs its undos, or wait until it has ended"
+    if not any(getattr(head.debts, state) for state in _DUE):
+        return "has no result that an undo could reverse: settle its doubts by hand, and dismiss them"
+    if head.unknown_tail:
+        return "has an event from a newer server: upgrade this one"
+    return "has no queue, so no worker would run its undos" if head.queue is None or head.unfenced else None
+
+
+def why_risky(old: Head) -> str | None:
+    """Return why the undos need `force`, or None."""
+    if old.ended and old.successor is not None:
+        return f"a later run has the id {chain_id(old.ref)}, and an undo may reverse what that run has done"
+    return None
+
+
+def check_forced(old: Head, call: c.Rerun) -> None:
+    """Raise IllegalTransition for a risk that the operator hasn't accepted."""
+    if (risk := why_risky(old)) and not call.force and not call.dry_run:
+        raise IllegalTransition(f"{risk}: check that, and add --force", execution_id=old.execution_id)
+
+
+def check_has_work(old: Head, log: Sequence[Entry]) -> None:
+    """Raise IllegalTransition for the undo run of a run that has succeeded. Its rerun would do all that again."""
+    if any(entry.kind == K.EXECUTION_RERUN and entry.read(p.ExecutionRerun).get("succeeded") for entry in log):
+        raise IllegalTransition(
+            f"{old.execution_id} has only run the undos of an execution that succeeded, so it has nothing to rerun",
+            execution_id=old.execution_id,
+        )
+
+
+def select(log: Sequence[Entry]) -> Selection:
+    """Return the events before the end, without the open park. Steps without an end get all their attempts again."""
+    ended = {entry.command for entry in log if entry.is_end}
+    answered = {entry.event.answers_park for entry in log if entry.kind == K.EXECUTION_RESUMED}
+    copied = []
+    for entry in log:
+        if entry.kind in TERMINAL_KINDS:
+            break
+        is_open = entry.kind == K.EXECUTION_SUSPENDED and entry.seq not in answered
+        is_retry = entry.kind == K.STEP_RETRIED and entry.command not in ended
+        if not is_open and not is_retry and entry.kind not in _NOT_COPIED:
+            copied.append(entry)
+    return Selection(copied, [])
+
+
+def list_undos(book: Book) -> tuple[c.PastEffect, ...]:
+    """Return the steps that the new run undoes, the newest first."""
+    return tuple(
+        c.PastEffect(
+            id=step,
+            type="step",
+            status="unfinished" if debt["state"] == S.BEGUN else "completed",
+            keeps_key=True,
+            name=debt.get("name") or name_in(step),
+            undo=debt.get("undo"),
+        )
+        for step, debt in reversed(book.items())
+        if debt["state"] in _DUE
+    )
+
+
+def list_notes(old: Head, call: c.Rerun) -> Iterator[str]:
+    """Yield the further consequences, for a preview."""
+    if risk := why_risky(old):
+        yield f"{risk}, so this needs --force"
+    if not old.ended:
+        yield "the blocked run is terminated, and its own cleanups don't run"
+    if call.new_id is not None:
+        yield f"the undos run as {call.new_id}, and {old.execution_id} stays {old.status}"
+    if old.debts and old.debts.stranded:
+        yield "an undo stays owed if the code can't rebuild it, so deploy the step with its undo first"
+    if old.debts and (old.debts.doubt or old.debts.abandoned):
+        yield "the steps that Loom has given up on stay listed, until you dismiss them"
+
+
+def cut_short(following: ChangeBuilder) -> None:
+    """Give the new run a cancel request without a deadline."""
+    request = p.CancelRequested(by="undo", reason="an operator has asked for its undos", cut=True)
+    seq = following.add(K.EXECUTION_CANCEL_REQUESTED, encode(request))
+    following.update_head(cancel_requested_at=following.tx.now, cancel_seq=seq)
