@@ -11,8 +11,7 @@ from pathlib import Path
 @cache
 def find_class(package: str, name: str) -> type | None:
     """Return the class of this name that a module in `package` defines, or None. Raises LookupError for several."""
-    definition = re.compile(rf"^class {name}\b(?!\(TypedDict)", re.M)  # payloads have the names of their events
-    modules = [module for module, source in _read_sources(package) if definition.search(source)]
+    modules = [module for module, source in _read_sources(package) if re.search(rf"^class {name}\b", source, re.M)]
     if len(modules) > 1:
         raise LookupError(f"{' and '.join(modules)} each define {name}: rename one, or search a smaller package")
     return getattr(import_module(modules[0]), name) if modules else None

@@ -162,10 +162,10 @@ def is_answering(kind: str, kernel: bool) -> bool:
     return known.answering if known else kernel is True
 
 
-def request_in(event: Event) -> payloads.CancelRequested | None:
+def request_in(event: Event) -> payloads.ExecutionCancelRequested | None:
     """Return the cancel request in this event, or None if it has none."""
     if event.kind == EventKind.EXECUTION_CANCEL_REQUESTED:
-        request: payloads.CancelRequested = event.payload.parse()
+        request: payloads.ExecutionCancelRequested = event.payload.parse()
         return request
     if event.kind == EventKind.EXECUTION_STARTED:
         return read_start(event).get("cancel") or None

@@ -262,15 +262,13 @@ class ExecutionPatched(TypedDict):
     name: str
 
 
-class CancelRequested(TypedDict):
-    """EXECUTION_CANCEL_REQUESTED."""
-
+class ExecutionCancelRequested(TypedDict):
     by: str
     reason: str | None
     cut: NotRequired[bool]  # the workflow function must stop; the undos that follow have no deadline
 
 
-class ExecutionCancelled(CancelRequested):
+class ExecutionCancelled(ExecutionCancelRequested):
     detail: Any
 
 

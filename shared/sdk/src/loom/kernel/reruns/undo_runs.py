@@ -134,6 +134,6 @@ def list_notes(old: Head, call: c.Rerun) -> Iterator[str]:
 
 def cut_short(following: ChangeBuilder) -> None:
     """Give the new run a cancel request without a deadline."""
-    request = p.CancelRequested(by="undo", reason="an operator has asked for its undos", cut=True)
+    request = p.ExecutionCancelRequested(by="undo", reason="an operator has asked for its undos", cut=True)
     seq = following.add(K.EXECUTION_CANCEL_REQUESTED, encode(request))
     following.update_head(cancel_requested_at=following.tx.now, cancel_seq=seq)

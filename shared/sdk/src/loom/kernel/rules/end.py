@@ -230,10 +230,10 @@ def request_cancel(changes: ChangeBuilder, by: str, reason: str | None, deadline
     now = changes.tx.now
     deadline_ms = changes.tx.limits.cancel_deadline_ms if deadline_ms is None else deadline_ms
     changes.update_head(cancel_requested_at=now)
-    _add_request(changes, payloads.CancelRequested(by=by, reason=reason), Instant(now + deadline_ms))
+    _add_request(changes, payloads.ExecutionCancelRequested(by=by, reason=reason), Instant(now + deadline_ms))
 
 
-def _add_request(changes: ChangeBuilder, request: payloads.CancelRequested, deadline: Instant | None) -> None:
+def _add_request(changes: ChangeBuilder, request: payloads.ExecutionCancelRequested, deadline: Instant | None) -> None:
     seq = changes.add(EventKind.EXECUTION_CANCEL_REQUESTED, encode(request))
     changes.update_head(cancel_seq=seq, cancel_deadline=deadline)
     changes.hint_owner("cancel")
@@ -248,7 +248,7 @@ def _shorten_deadline(view: View, head: Head, call: c.Cancel, tx: TxContext) -> 
     return changes
 
 
-def read_cancel_request(view: View, head: Head) -> payloads.CancelRequested:
+def read_cancel_request(view: View, head: Head) -> payloads.ExecutionCancelRequested:
     """Return the cancel request that is open on this head: `{"by", "reason"}`."""
     assert head.cancel_seq is not None, "the head has no cancel request"
     event = view.event(head.row_id, head.cancel_seq)

@@ -203,7 +203,7 @@ def record_start(
     call: Opening | c.ContinueAsNew,
     *,
     parent: dict[str, object] | None = None,
-    cancel: payloads.CancelRequested | None = None,
+    cancel: payloads.ExecutionCancelRequested | None = None,
     reason: str = "started",
     schedule: payloads.Scheduled | None = None,
     follows: dict[str, Any] | None = None,

@@ -143,7 +143,7 @@ def _format_cancel_heard(form: payloads.CancelHeard) -> str:
     return f"the request of event {form['request']}"
 
 
-def _format_cancel_requested(form: payloads.CancelRequested) -> str:
+def _format_cancel_requested(form: payloads.ExecutionCancelRequested) -> str:
     return _by(form) + (" (the workflow function stops, and its undos follow)" if form.get("cut") else "")
 
 
@@ -232,7 +232,7 @@ def _format_step_delayed(form: payloads.StepDelayed) -> str:
     return f"{form['command']} waits for the rate {form['rate']}, until {show_instant(form['until'])}"
 
 
-def _by(form: payloads.CancelRequested) -> str:
+def _by(form: payloads.ExecutionCancelRequested) -> str:
     return f"by {form['by']}" + (f": {form['reason']}" if form.get("reason") else "")
 
 
