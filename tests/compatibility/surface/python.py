@@ -50,7 +50,7 @@ RETURNED = {
     ),
     "loom.kernel": (
         "AuditFinding", "CancelRequested", "Cause", "Ended", "Head", "PastEffect", "Reason", "Repaired", "RerunPreview",
-        "RerunResult", "Resumed", "Sent", "Status", "Why", "Budget", "DebtCounts",
+        "RerunResult", "Resumed", "Sent", "Status", "Why", "Budget", "Debt", "DebtCounts",
     ),
     "loom.retention": ("Erasure", "Remnant"),
     "loom.testing": ("Crash", "Ending", "Report"),

@@ -15,6 +15,9 @@ from loom.instruments import Gauge
 from loom.kernel import calls as c
 from loom.kernel.model.events import NewEvent
 from loom.kernel.model.parks import Child, ChildWait, Operator, OperatorWait, Wait
+from loom_conformance import Subject
+from loom_conformance.debts import doubt, pay, start_owing
+from loom_conformance.harness import Harness
 from loom_event_store.monitoring import queue_gauge
 from loom_event_store.monitoring.gauges import (
     GAUGES,
@@ -288,3 +291,13 @@ async def test_only_some_queues_get_a_series(store: MeasuredStore, monkeypatch: 
     assert await read_waiting() == {"gpu": 0, "other": 2}
     now_s += queue_gauge.IDLE_S
     assert await read_waiting() == {"a": 1, "other": 1}
+
+
+async def test_executions_in_debt_are_counted_by_their_most_urgent_debt(store):
+    """I76: an alert on owed undos needn't fire for doubts."""
+    for events in (pay(), (*pay(), *doubt()), doubt()):
+        await start_owing(Harness(Subject("store", store), "debts"), *events)
+
+    await Gauges(store).read()
+
+    assert metrics.EXECUTIONS_IN_DEBT.series() == {("owed",): 2, ("cut",): 0, ("doubts",): 1}

@@ -40,13 +40,15 @@ from loom.kernel.model.store_limits import Limits
 from loom.kernel.store.digests import digest_of_text
 from loom.stores.memory import MemoryEventStore
 from loom_conformance.approvals import requested
+from loom_conformance.debts import doubt
 from loom_event_store.sqlite.store import SqliteEventStore
 from tests.fixtures.plain_calls import list_plain_calls, plain_call
 from tests.fixtures.traces import in_span
 
 SCRIPTS = 25
 WITH_SUCCESSORS = 5  # further scripts, whose starts and messages use their ids again
-STEPS = 150
+STEPS = 154
+INDEBTED_FROM = 150
 BUDGETED_FROM = 120
 OPERATED_FROM = 100  # the step from which operators and retention work on what the script has made
 NAMESPACES = tuple(map(Namespace, ("default", "shop")))
@@ -75,12 +77,20 @@ class Script:
     def next_call(self) -> Any:
         """Return the next call of the port."""
         self._steps += 1
+        if self._steps > INDEBTED_FROM:
+            return self._owe()
         if self._steps > BUDGETED_FROM and self.random.random() < 0.8 and (call := self._spend()):
             return call
         call = (
             self.random.choice(self._calls)() if not OPERATED_FROM < self._steps <= BUDGETED_FROM else self._operate()
         )
         return self._use_id_again(call) if self._has_successors else call
+
+    def _owe(self) -> Any:
+        """Return a call that records a doubt, or dismisses one."""
+        if head := next((each for each in self._heads.values() if each.debts), None):
+            return c.DismissDebts(namespace=head.namespace, execution_id=head.execution_id, incarnation="*", reason="a")
+        return c.Append(**self._credential_or_place(), batch_id=self._key(), events=doubt())
 
     def _spend(self) -> Any:
         """Return a call about one budget of 5, or None."""

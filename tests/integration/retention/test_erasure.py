@@ -14,6 +14,7 @@ from loom.buckets.port import BucketUnavailable
 from loom.errors import FleetBehind, Invalid, KeyReused, NotFound, StoreUnavailable
 from loom.kernel import calls as c
 from loom.retention.erasures import ListErasures
+from loom_conformance.debts import doubt, start_owing
 from loom_conformance.harness import WORKFLOW, event
 from loom_conformance.large_values import store_value
 from loom_retention.archive import Archive, batches, writing
@@ -102,6 +103,20 @@ async def test_a_failed_cleanup_stays_until_somebody_decides(site):
 
     assert list_remnants(await site.advance(receipt)) == {order.ref.execution_id: "failed"}
     assert (await site.erase()).state == "done"
+
+
+async def test_an_owed_undo_needs_force_and_the_receipt_names_the_debts_that_went(site):
+    """I76: a doubt holds up nothing."""
+    owing = (await start_owing(site.harness, subject="ada")).ref.execution_id
+    unsure = (await start_owing(site.harness, *doubt(), subject="ada")).ref.execution_id
+
+    preview, first = await site.request(dry_run=True), await site.erase()
+    forced = await site.advance(await site.request(force=True))
+
+    assert (first.state, list_remnants(first)) == ("waiting", {owing: "needed"})
+    assert "--force" in first.remnants[0].why
+    assert preview.debts == first.debts == (f"{unsure}: book, to check (TimeoutError), key book-0",)
+    assert (forced.state, forced.debt_count, forced.debts) == ("done", 1, (f"{owing}: pay, an owed undo, key key-0",))
 
 
 async def test_a_pinned_execution_goes_when_its_pin_does(site):

@@ -78,6 +78,7 @@ CALLS = (
     c.Settle(**AT, credential=HELD, settlements=(c.Settlement(reservation=1, used=()),)),
     c.SetBudget(namespace=SHOP, budget_id="0" * 32, amount="2"),
     c.PutValue(namespace=SHOP, digest="0" * 64, data=b"data"),
+    c.DismissDebts(**SEEN, reason="why", step="pay", error="OSError", count=1, batch_id="b"),
     c.SetPin(**SEEN, owner="ada", reason="why", ttl_ms=1),
     c.MarkArchived(**SEEN, seq=Sequence(1)),
     c.AcquireLeadership(name="relay", owner="me", term=1, ttl_ms=1_000),

@@ -18,6 +18,7 @@ from loom.retention.policies import OwnPolicy
 from loom.stores.timer_store import WAKE, ReadTimers, Redrive, Retire, Schedule, TimerKey
 from loom.wire.paths import BY_CALL, Path
 from loom_conformance.approvals import decide_call, start_asking
+from loom_conformance.debts import start_owing
 from loom_conformance.expiring import read_logs, select_completed
 from loom_conformance.harness import LEASE_MS, WORKFLOW, Execution, Harness, event, mint, mint_budget, mint_grant_secret
 from loom_conformance.requests import ID, start_asked, start_replied
@@ -284,6 +285,16 @@ async def _erase_values(harness: Harness) -> c.EraseValues:
 @makes(c.Purge)
 async def _purge(harness: Harness) -> c.Purge:
     return c.Purge()
+
+
+@makes(c.ListDebts)
+async def _list_debts(harness: Harness) -> c.ListDebts:
+    return c.ListDebts(**(await start_owing(harness)).at)
+
+
+@makes(c.DismissDebts)
+async def _dismiss_debts(harness: Harness) -> c.DismissDebts:
+    return c.DismissDebts(**(await start_owing(harness)).seen, reason="refunded by hand")
 
 
 @makes(c.SetPin)

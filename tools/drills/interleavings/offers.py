@@ -421,6 +421,17 @@ def purge(scenario: Scenario) -> Iterator[Any]:
 
 
 @_offer
+def list_debts(scenario: Scenario) -> Iterator[Any]:
+    yield c.ListDebts(namespace=scenario.namespace)
+
+
+@_offer
+def dismiss_debts(scenario: Scenario) -> Iterator[Any]:
+    for driver in _everybody(scenario):
+        yield c.DismissDebts(**driver.seen, reason="by hand", batch_id=scenario.name())
+
+
+@_offer
 def set_pin(scenario: Scenario) -> Iterator[Any]:
     for driver in _everybody(scenario):
         yield c.SetPin(**driver.seen, owner="books", reason="more")

@@ -19,6 +19,7 @@ from loom.kernel.model.raw_json import RawJson
 from loom.kernel.model.store_limits import Limits
 from loom.stores.memory import MemoryEventStore
 from loom_conformance.approvals import FOR_DECISION, requested
+from loom_conformance.debts import doubt, pay
 from loom_conformance.waits import awaited, batch, operator
 from tests.fixtures.kernel.drivers import LEASE_MS, ExecutionDriver, StoreHarness, child, event, group, message, timer
 from tools.drills.interleavings.tables import Numbers
@@ -295,6 +296,19 @@ def overdue_cancel(scenario: Scenario) -> None:
     scenario.put(it=it)
 
 
+def overdue_cancel_with_debts(scenario: Scenario) -> None:
+    """Give such an execution an undo and a doubt, so that its deadline only cuts it."""
+    overdue_cancel(scenario)
+    scenario.it.append(*pay(), *doubt())
+
+
+def owed_undo(scenario: Scenario) -> None:
+    """Fail an execution that has paid."""
+    it = _start_owned(scenario)
+    it.append(*pay(), "EXECUTION_FAILED")
+    scenario.put(it=it)
+
+
 def unknown_token(scenario: Scenario) -> None:
     """Give the owner a token that is newer than the store's, as after a restore."""
     it = _start_owned(scenario)
@@ -368,6 +382,8 @@ SCENARIOS: tuple[Callable[[Scenario], None], ...] = (
     pinned_execution,
     tombstone,
     overdue_cancel,
+    overdue_cancel_with_debts,
+    owed_undo,
     parked_with_expired_lease,
     parked_on_batch,
     overdue_deadline,

@@ -34,6 +34,7 @@ MENU = {
         "undo": "run the undos that an execution owes",
         "terminate": "end an execution immediately, without cleanup",
         "fail": "end an execution as failed",
+        "debts": "list owed undos, and steps whose outcome is unknown",
         "evict": "take a running execution away from its worker",
         "ownership": "show who owned an execution, and which late writes were refused",
         "trace": "list the OpenTelemetry traces of an execution",

@@ -5,16 +5,21 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import Any
 
-from loom.errors import IllegalTransition, NotYet
+from loom.errors import ExecutionPinned, IllegalTransition, Invalid, NotYet, UnchangedMismatch
+from loom.ids import Namespace
 from loom.kernel import calls as c
-from loom.kernel.model.debts import DebtCounts
+from loom.kernel.model.debts import CHANGES_MAX, DebtCounts
 from loom.kernel.model.events import NewEvent
 from loom.kernel.model.gates import REPLAY_8
+from loom.kernel.model.heads import Status
+from loom.kernel.model.parks import CANCELLED_CHILDREN
 from loom.kernel.model.raw_json import encode
+from loom_conformance.auditing import check_findings, check_repaired, damage
 from loom_conformance.case import Suite
-from loom_conformance.checks import check_equal, check_refused
+from loom_conformance.checks import check, check_equal, check_refused
+from loom_conformance.expiring import NEVER, read_logs, select_completed
 from loom_conformance.harness import Execution, Harness, mint
-from loom_conformance.waits import message
+from loom_conformance.waits import group, message, operator
 
 SUITE = Suite("debts")
 
@@ -23,7 +28,8 @@ CHANGED = "EXECUTION_DEBTS_CHANGED"
 
 def _change(kind: str, step: str, was: str | None, state: str, **members: str) -> NewEvent:
     debt = {"step": step, "was": was, "state": state, **members}
-    return NewEvent(kind=kind, payload=encode({"debts": [debt], "command": step, "type": "step"}))
+    failure = {"failure": {"type": members["error"], "message": "no response"}} if "error" in members else {}
+    return NewEvent(kind=kind, payload=encode({"debts": [debt], "command": step, "type": "step", **failure}))
 
 
 def begin(name: str = "pay", index: int = 0) -> NewEvent:
@@ -46,6 +52,27 @@ async def _start_with(harness: Harness, *events: NewEvent, **members: Any) -> Ex
     execution = await harness.start_owned(**members)
     await execution.append(*events)
     return execution
+
+
+async def start_owing(harness: Harness, *events: NewEvent, **members: Any) -> Execution:
+    """Start an execution with these events, by default those of one payment, and terminate it."""
+    execution = await _start_with(harness, *(events or pay()), **members)
+    await execution.terminate()
+    return execution
+
+
+async def _list(execution: Execution) -> list[tuple[str, str | None, str | None]]:
+    listed = await execution.store.ask(c.ListDebts(**execution.at))
+    return [(each.name, each.error, each.key) for each in listed.items]
+
+
+async def _list_needs(harness: Harness) -> list[tuple[str, int]]:
+    needs = await harness.store.ask(c.ListNamespaceNeeds(namespace=harness.namespace))
+    return [(need.code, need.count) for need in needs.items if need.code != "no-worker"]
+
+
+async def _dismiss(execution: Execution, **members: Any) -> c.DebtsDismissed:
+    return await execution.store.ask(c.DismissDebts(**execution.seen | {"reason": "by hand"} | members))
 
 
 async def _check_debts(execution: Execution, **counts: int) -> None:
@@ -157,3 +184,173 @@ async def the_run_after_a_cut_has_a_deadline(harness: Harness) -> None:
     await harness.pass_time(5)
 
     check_equal(len(await following.due("cancels")), 1, "entries in the list of overdue cancels")
+
+
+@SUITE.case
+async def an_end_lists_the_debts_that_the_worker_had(harness: Harness) -> None:
+    """I76: a step without an end is a doubt, with the key of its start."""
+    execution = await _start_with(harness, begin("ship"), *pay(), *doubt())
+    key, booking = (
+        f"{execution.ref.execution_id}@{int(execution.ref.incarnation)}/2",
+        ("book", "TimeoutError", "book-0"),
+    )
+    check_equal(await _list(execution), [booking])
+
+    check_equal((await execution.fail()).debts, DebtCounts(begun=1, owed=1, doubt=1))
+
+    check_equal(await _list(execution), [("ship", "interrupted", key), ("pay", None, "key-0"), booking])
+
+
+@SUITE.case
+async def an_earlier_run_lists_its_doubts_with_their_keys(harness: Harness) -> None:
+    """I76: the key has the id that the run had then. Its payment is final."""
+    execution = await _start_with(harness, begin("ship"), *pay())
+
+    await execution.continue_as_new()
+
+    key = f"{execution.ref.execution_id}@{int(execution.ref.incarnation)}/2"
+    check_equal(await _list(execution.ended_link), [("ship", "interrupted", key)])
+
+
+@SUITE.case
+async def debts_are_needs_until_they_are_dismissed(harness: Harness) -> None:
+    """I76: also those of a child. Doubts are grouped by step and error, and a healthy payment is no need."""
+    harness.namespace = Namespace(mint("debts"))
+    child = await (await _start_with(harness, *pay())).start_child("a")
+    await child.claim()
+    await child.append(*pay(), *doubt())
+    await child.terminate()
+    other = await _start_with(
+        harness, *doubt(), *doubt(error="OSError", index=1), _change(CHANGED, "m", None, "abandoned")
+    )
+    await _cut(await _start_with(harness, *pay()))
+
+    needs = await _list_needs(harness)
+    for each in (child, other):
+        await _dismiss(each)
+
+    check_equal(needs, [("undo-owed", 1), ("undo-late", 1), ("doubt", 2), ("doubt", 1), ("abandoned", 1)])
+    check_equal(await _list_needs(harness), [("undo-late", 1)])
+
+
+async def _start_unwinding(harness: Harness) -> Execution:
+    """Return a cancelled child, for whose end its parent's undo waits."""
+    harness.namespace = Namespace(mint("debts"))
+    parent = await _start_with(harness, *pay())
+    child = await parent.start_child("a")
+    await child.claim()
+    await parent.cancel_children("a")
+    await parent.park(replace(group("a"), id=f"0/{CANCELLED_CHILDREN}/0"))
+    check_equal(await _list_needs(harness), [])
+    return child
+
+
+@SUITE.case
+async def undos_behind_a_blocked_child_are_a_need(harness: Harness) -> None:
+    """I76: the parent's deadline stands still meanwhile."""
+    child = await _start_unwinding(harness)
+
+    await child.park(operator(), seen_cancel_seq=(await child.head()).cancel_seq)
+
+    check_equal(await _list_needs(harness), [("undo-held", 1), ("blocked", 1)])
+
+
+@SUITE.case
+async def undos_behind_a_slow_child_are_a_need(harness: Harness) -> None:
+    """I76: whatever holds the child up."""
+    await _start_unwinding(harness)
+
+    await harness.pass_days(1)
+
+    check_equal(await _list_needs(harness), [("undo-held", 1)])
+
+
+@SUITE.case
+async def a_dismissal_only_closes_the_debts_that_it_names(harness: Harness) -> None:
+    """I76: a group of doubts includes no owed undo of the same step. A retry changes nothing (I3)."""
+    execution = await start_owing(harness, *pay(), *doubt("pay", index=1), *doubt("pay", "OSError", 2), *doubt())
+    chosen = {"step": "pay", "error": "TimeoutError", "batch_id": mint()}
+
+    first = await _dismiss(execution, **chosen)
+
+    check_equal([key for _, _, key in await _list(execution)], ["key-0", "pay-2", "book-0"])
+    async with harness.check_unchanged(execution):
+        check_equal(await _dismiss(execution, **chosen), first)
+        await check_refused(UnchangedMismatch, _dismiss(execution, count=2))
+        await check_refused(IllegalTransition, _dismiss(execution, step="unknown"))
+        await check_refused(Invalid, _dismiss(execution, reason="x" * 256))
+
+
+@SUITE.case
+async def a_dismissal_leaves_a_live_run_its_undos_and_its_owner(harness: Harness) -> None:
+    """I76: its worker may be about to run them."""
+    execution = await _start_with(harness, *pay(), begin("ship"), *doubt())
+
+    await _dismiss(execution)
+
+    await execution.append(*pay(1))
+    await _check_debts(execution, begun=1, owed=2)
+    await check_refused(IllegalTransition, _dismiss(execution))
+
+
+@SUITE.case
+async def many_debts_are_dismissed_behind_the_end(harness: Harness) -> None:
+    """I6: the execution keeps its end, and audits clean."""
+    debts = [{"step": f"0/pay/{index}", "was": None, "state": "owed"} for index in range(CHANGES_MAX + 1)]
+    execution = await start_owing(harness, NewEvent(kind=CHANGED, payload=encode({"debts": debts})))
+
+    await _dismiss(execution)
+
+    await _check_debts(execution)
+    check_equal((await execution.kinds())[-3:], ["EXECUTION_CANCELLED", CHANGED, CHANGED])
+    await check_findings(execution)
+
+
+@SUITE.case
+async def only_a_forced_erasure_deletes_a_due_undo(harness: Harness) -> None:
+    """I76: also one that the code can't rebuild."""
+    for events in (pay(), (*pay(), _change(CHANGED, "0/pay/0", "owed", "stranded"))):
+        execution = await start_owing(harness, *events)
+        named: dict[str, Any] = {"namespace": harness.namespace, "items": await read_logs(execution)}
+
+        async with harness.check_unchanged(execution):
+            await check_refused(ExecutionPinned, execution.delete())
+            await harness.store.ask(c.DeleteEnded(**named, reason="a rule"))
+            await harness.store.ask(c.EraseExecutions(**named, requested_at=NEVER))
+        await harness.store.ask(c.EraseExecutions(**named, requested_at=NEVER, force=True))
+
+        check_equal((await execution.head()).status, "deleted")
+
+
+@SUITE.case
+async def doubts_go_with_their_execution(harness: Harness) -> None:
+    """I76: and retention looks at an execution again as soon as its undos are dismissed."""
+    harness.namespace = Namespace(mint("debts"))
+    execution = await start_owing(harness, *pay(), begin("ship"), *doubt())
+    await harness.pass_days(1)
+    await harness.store.ask(c.Postpone(namespace=harness.namespace, items=await read_logs(execution)))
+
+    await _dismiss(execution, step="pay")
+
+    ended = c.ListEnded(**select_completed(harness) | {"status": Status.CANCELLED})
+    check_equal([each.pinned for each in (await harness.store.ask(ended)).items], [None])
+    await harness.store.ask(
+        c.DeleteEnded(namespace=harness.namespace, items=await read_logs(execution), reason="a rule")
+    )
+    await _check_debts(execution)
+    check_equal(await _list_needs(harness), [])
+
+
+@SUITE.case
+async def a_repair_restores_the_debts_and_the_cut(harness: Harness) -> None:
+    """I8: a head that has lost its debts would be terminated at the deadline, and deleted."""
+    execution = await _start_with(harness, *pay())
+    await _cut(execution)
+    await execution.release()
+
+    for lost in ({"debts": None}, {"cancel_seq": None}):
+        await damage(execution, **lost)
+        await check_repaired(execution, "head-behind")
+
+    await _check_debts(execution, owed=1)
+    check((await execution.head()).is_cut, "the undos get no new deadline")

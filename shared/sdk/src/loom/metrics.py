@@ -64,6 +64,13 @@ EXECUTIONS = Gauge(
     fed_by=_STORE,
     labels={"status": frozenset({"pending", "limited", "runnable", "running", "parked", "blocked"})},
 )
+EXECUTIONS_IN_DEBT = Gauge(
+    "loom_executions_in_debt",
+    "Executions by their most urgent debt; owed: undos that no worker runs unasked, cut: undos that run after a cancel "
+    "deadline or for `loom undo`, doubts: steps to check",
+    fed_by=_STORE,
+    labels={"kind": frozenset({"owed", "cut", "doubts"})},
+)
 QUEUE_EXECUTIONS = Gauge(
     "loom_queue_executions",
     "Executions of a queue that need a worker; running: with one, waiting: claimable now, up to about 10,000. "

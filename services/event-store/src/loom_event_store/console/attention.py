@@ -11,7 +11,8 @@ from loom.ids import ExecutionRef, Instant
 from loom.kernel import calls as c
 from loom.kernel.failures.queries import make_need
 from loom.kernel.failures.text import format_count
-from loom_event_store.console.buttons import ANSWER, RERUN, RESUME, SET_BUDGET, Buttons
+from loom.kernel.text.debts import advise_on
+from loom_event_store.console.buttons import ANSWER, DISMISS, RERUN, RESUME, SET_BUDGET, UNDO, Buttons
 from loom_event_store.console.links import (
     APPROVALS,
     SCHEDULES,
@@ -30,7 +31,7 @@ from loom_servicekit.pages.parts import show_time
 
 NAMED_MAX = 3  # executions in a row
 
-_TONES = {"failed": "bad", "finding": "bad", "approval": "waiting"}
+_TONES = {"failed": "bad", "finding": "bad", "undo-owed": "bad", "approval": "waiting"}
 
 
 def show_needs(visit: Visit, needs: Iterable[c.Need], now: Instant) -> Element:
@@ -56,6 +57,7 @@ def _show_need(visit: Visit, need: c.Need, now: Instant) -> Element:
             else ["first " if len(need.oldest) > 1 else "", show_time(need.since, now)]
         ],
         _show_executions(need.oldest, 1 if need.schedule else need.count),
+        span["first key ", code[need.debt.key]] if need.debt and need.debt.key else None,
     )
     count = (
         a(".need-count", href=_locate(need))[strong[format_count(need.count, need.more)], need.code] if group else None
@@ -67,6 +69,7 @@ def _show_need(visit: Visit, need: c.Need, now: Instant) -> Element:
             _show_cause(need, group)
             if group
             else p[a(".need-title", href=_locate(need))[need.text[:1].upper() + need.text[1:]]],
+            need.debt is not None and p(".quiet")[advise_on(need.debt)],
             div(".need-facts.quiet")[facts, lines and show_lines(name, *lines)],
         ],
         count,
@@ -77,7 +80,7 @@ def _show_need(visit: Visit, need: c.Need, now: Instant) -> Element:
 def _name(need: c.Need) -> str:
     """Return a name that is unique on the page, and that live updates seldom change."""
     subject = need.oldest[0].incarnation if need.oldest else f"{need.namespace}/{need.queue}"
-    return quote(f"{need.code}-{subject}")
+    return quote(f"{need.code}-{subject}" + (f"-{need.debt.step}" if need.debt else ""))
 
 
 def _show_cause(need: c.Need, group: c.FailureGroup) -> Node:
@@ -120,6 +123,10 @@ def _show_buttons(visit: Visit, need: c.Need) -> Node:
             return buttons.link(verb, need.namespace, id=need.oldest[0].execution_id)
         group = urlencode({"cause": need.failure.cause, "status": need.failure.status})
         return buttons.link(verb, need.namespace, f"{verb.label} all", group=group)
+    if need.code == "undo-owed" and need.count == 1:
+        return buttons.link(UNDO, need.namespace, id=need.oldest[0].execution_id)
+    if need.debt is not None:
+        return buttons.link(DISMISS, need.namespace, "Review", step=need.debt.name, error=need.debt.error)
     if need.code == "budget":
         return buttons.link(SET_BUDGET, need.namespace, id=need.oldest[0].execution_id, key=need.key)
     if need.code == "approval" and need.count == 1:

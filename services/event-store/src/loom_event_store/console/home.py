@@ -28,6 +28,9 @@ from loom_servicekit.pages.parts import show_card, show_empty, show_header
 
 _SECTIONS = {
     "finding": "Findings of the audit",
+    "undo": "Undos",
+    "doubt": "Doubts",
+    "abandoned": "Abandoned steps",
     "blocked": "Blocked",
     "failed": "Failed",
     "approval": "Approvals",
@@ -36,7 +39,7 @@ _SECTIONS = {
 }
 """The headings in their order, by the first word of a need's code."""
 
-_ADVICE = "Failures, open approvals and queues without a worker appear here."
+_ADVICE = "Failures, owed undos, open approvals and queues without a worker appear here."
 
 
 async def make_home(visit: Visit) -> Page:

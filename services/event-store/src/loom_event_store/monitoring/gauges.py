@@ -30,6 +30,7 @@ PAGES_MAX = 10  # of satisfied parks, 500 each; enough to see that the longest w
 SHOWN = ("pending", "limited", "runnable", "running", "parked", "blocked")
 GAUGES = (
     metrics.EXECUTIONS,
+    metrics.EXECUTIONS_IN_DEBT,
     metrics.QUEUE_EXECUTIONS,
     metrics.UNREAD_MESSAGES,
     metrics.RUNNABLE_OLDEST,
@@ -103,6 +104,8 @@ class Gauges:
         metrics.OUTBOX_OLDEST.set(_age_s(values.now, values.outbox_since))
         metrics.RUNNABLE_OLDEST.set(_age_s(values.now, values.runnable_since))
         metrics.AUDIT_FINDINGS.set(values.findings)
+        for kind, count in values.debtors.items():
+            metrics.EXECUTIONS_IN_DEBT.set(count, kind=kind)
         schedules = await self._store.ask(ListDueSchedules(limit=1))
         metrics.SCHEDULE_OLDEST_DUE.set(_age_s(schedules.now, schedules.items[0].look_at if schedules.items else None))
         holds = await self._store.does_fence_hold()

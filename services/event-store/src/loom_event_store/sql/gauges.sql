@@ -1,10 +1,14 @@
 -- Numbers over whole tables, for metrics.
 
 -- name: levels
--- one row: the size and age of the outbox, the executions with findings, and when the longest wait for a worker began
+-- one row: the size and age of the outbox, the executions with findings or debts, and when the longest wait for a worker
+-- began
 SELECT (SELECT count(*) FROM own.outbox WHERE dead_at IS NULL) AS outbox_pending,
        (SELECT min(created_at) FROM own.outbox WHERE dead_at IS NULL) AS outbox_since,
        (SELECT count(*) FROM own.audits WHERE findings IS NOT NULL) AS findings,
+       (SELECT count(*) FROM own.heads WHERE debt_list = 'owed') AS owed,
+       (SELECT count(*) FROM own.heads WHERE debt_list = 'cut') AS cut,
+       (SELECT count(*) FROM own.heads WHERE debt_list = 'doubts') AS doubts,
        (SELECT min(CASE WHEN not_before > coalesce(lease_until, status_at) THEN not_before
                         ELSE coalesce(lease_until, status_at) END)
           FROM own.backlog

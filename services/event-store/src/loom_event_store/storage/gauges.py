@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
+from typing import get_args
 
 from loom.ids import Instant
+from loom.kernel.model.heads import DebtList
 from loom_event_store.storage.rows import Row
 
 
@@ -17,6 +19,7 @@ class GaugeValues:
     outbox_since: Instant | None
     runnable_since: Instant | None
     findings: int  # executions with an open one
+    debtors: dict[str, int]  # by `DebtList`
 
 
 def gauge_values_from(row: Row, now: Instant) -> GaugeValues:
@@ -27,6 +30,7 @@ def gauge_values_from(row: Row, now: Instant) -> GaugeValues:
         outbox_since=row["outbox_since"],
         runnable_since=row["runnable_since"],
         findings=row["findings"],
+        debtors={name: row[name] for name in get_args(DebtList)},
     )
 
 

@@ -11,7 +11,7 @@ from loom.ids import Chain, ExecutionId, ExecutionRef, Incarnation, Instant, Nam
 from loom.kernel import calls as c
 from loom.kernel.model.approvals import Approval
 from loom.kernel.model.events import Event
-from loom.kernel.model.heads import GrantRow, Head, InboxMessage, LeaderLease, Node, Pin, RefusalRow, Status
+from loom.kernel.model.heads import DebtList, GrantRow, Head, InboxMessage, LeaderLease, Node, Pin, RefusalRow, Status
 from loom.kernel.model.objects import ObjectName
 from loom.kernel.model.pages import fit, size_of_edge, size_of_event, size_of_message, size_of_report
 from loom.kernel.model.parks import Edge, children_of
@@ -311,6 +311,18 @@ class SqlView(SqlBudgetView, SqlFlowControlView, SqlFailureView, SqlErasureView)
 
     def whole_logs(self, heads: tuple[int, ...]) -> dict[int, list[Event]]:
         return self._group("whole_logs", "head", rows.event_from, heads)
+
+    def debt_events(self, heads: tuple[int, ...]) -> dict[int, list[Event]]:
+        return self._group("debt_events", "head", rows.event_from, heads)
+
+    def heads_in_debt(
+        self, debt_list: DebtList, namespace: Namespace | None, after: int, limit: int
+    ) -> tuple[Head, ...]:
+        wanted = {"debt_list": debt_list, **range_of(namespace), "after": after, "limit": limit}
+        return self._all("heads_in_debt", rows.head_from, **wanted)
+
+    def unwinding_heads(self, namespace: Namespace | None, limit: int) -> tuple[Head, ...]:
+        return self._all("unwinding_heads", rows.head_from, **range_of(namespace), limit=limit)
 
     def whole_edges(self, heads: tuple[int, ...]) -> dict[int, list[Edge]]:
         return self._group("whole_edges", "parent_head", rows.edge_from, heads)

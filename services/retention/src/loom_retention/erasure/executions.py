@@ -15,6 +15,7 @@ from loom.kernel.model.raw_json import encode
 from loom.retention.erasures import Erasure, Remnant
 from loom_retention.effects import read_clock
 from loom_retention.erasure.receipts import (
+    describe_debt,
     describe_declared,
     describe_failure,
     describe_holder,
@@ -62,6 +63,8 @@ async def erase_executions(round: Round, report: Callable[[Erasure], Awaitable[N
     round.erasure = replace(round.erasure, executions=await round.notes.count("execution") - left)  # also after a crash
     async for noted in round.notes.read("remnant"):
         round.remnants.add(*(Remnant(**json.loads(text)) for text in noted))
+    async for noted in round.notes.read("debt"):
+        round.remnants.add_debts(*noted)
 
 
 async def _take_notes(round: Round, page: Sequence[c.Erasable]) -> list[c.Erasable]:
@@ -91,13 +94,15 @@ async def _handle_page(round: Round, items: Sequence[c.Erasable]) -> int:
     if tombstones := tuple(each.head.incarnation for each in items if each.head.status is Status.DELETED):
         await round.store.ask(c.EraseExecutions(**round.address, tombstones=tombstones))
     ended = [
-        (each.head, describe_kept(each) or describe_failure(each.head, round.erasure))
+        (each, describe_kept(each, round.erasure) or describe_failure(each.head, round.erasure))
         for each in items
         if each.head.ended
     ]
     round.remnants.add(*(kept for _, kept in ended if kept))
-    free = [head for head, kept in ended if kept is None]
-    return await _erase(round, free) if free else 0
+    free = [each for each, kept in ended if kept is None]
+    if debts := [describe_debt(debt) for each in free for debt in each.debts]:
+        await round.notes.write({"debt": debts})
+    return await _erase(round, [each.head for each in free]) if free else 0
 
 
 def choose_stop(item: c.Erasable, erasure: Erasure) -> c.Cancel | c.Terminate | None:
@@ -129,8 +134,9 @@ async def _stop(round: Round, item: c.Erasable) -> Remnant:
 
 async def _erase(round: Round, heads: Sequence[Head]) -> int:
     """Erase executions in one call, and return how many. If that fails, halve them, so that only a bad one stays."""
+    force = (round.erasure.force and any(head.debts for head in heads)) or None  # older stores reject the member
     try:
-        kept = (await round.store.ask(c.EraseExecutions(**round.address, items=list_logs(heads)))).kept
+        kept = (await round.store.ask(c.EraseExecutions(**round.address, items=list_logs(heads), force=force))).kept
     except Refused:
         raise
     except Exception as error:

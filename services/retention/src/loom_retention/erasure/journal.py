@@ -27,7 +27,7 @@ class Journal:
     async def append(self, erasure: Erasure) -> None:
         """Write a request behind all others."""
         installation, number = await self.recover()
-        request = replace(erasure, state="running", remaining={}, remnants=())
+        request = replace(erasure, state="running", remaining={}, remnants=(), debt_count=0, debts=())
         await put_verified(self._bucket, _name_entry(installation, number), encode(request).encode())
         await self._catalogue.add(erasure, number)
 

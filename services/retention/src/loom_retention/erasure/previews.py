@@ -9,10 +9,11 @@ from loom.buckets.port import Bucket, BucketUnavailable
 from loom.ids import Incarnation
 from loom.kernel import calls as c
 from loom.kernel.model.heads import LIVE, Status
+from loom.kernel.text.debts import format_left
 from loom.retention.erasures import Erasure, Remnant
 from loom.stores.event_store import EventStore
 from loom_retention.erasure.index import CopyIndex
-from loom_retention.erasure.receipts import Remnants, describe_declared, describe_holder, describe_kept
+from loom_retention.erasure.receipts import Remnants, describe_debt, describe_declared, describe_holder, describe_kept
 from loom_retention.erasure.rounds import read_pages
 from loom_retention.erasure.search import search_archive
 
@@ -29,7 +30,9 @@ async def preview(store: EventStore, archive: Bucket | None, index: CopyIndex, e
         digests.update(*(each.digests for each in going), *(each.digests for each in page.schedules))
         holders |= {holder.execution_id: holder for each in page.items for holder in each.holders}
         remnants.add(*(_describe_open(each, erasure) for each in page.items if each.head.status in LIVE))
-        remnants.add(*filter(None, map(describe_kept, page.items)))
+        remnants.add(*filter(None, (describe_kept(each, erasure) for each in page.items)))
+        free = (each for each in going if describe_kept(each, erasure) is None)
+        remnants.add_debts(*(describe_debt(debt) for each in free for debt in each.debts))
         remnants.add(*(describe_declared(each) for each in page.schedules if each.is_declared))
     remnants.add(*map(describe_holder, holders.values()))
     await _search_briefly(archive, index, erasure, remnants)
@@ -45,6 +48,8 @@ async def preview(store: EventStore, archive: Bucket | None, index: CopyIndex, e
 
 def _describe_open(item: c.Erasable, erasure: Erasure) -> Remnant:
     fate = "be terminated, without its cleanup" if erasure.force else "be cancelled, and clean up first"
+    if erasure.force and item.head.debts:
+        fate += f", and lose {format_left(item.head.debts)}"
     return Remnant(kind="open", name=item.head.execution_id, why=f"it is {item.head.display_status}, and would {fate}")
 
 

@@ -7,9 +7,12 @@ from dataclasses import replace
 
 from loom.kernel import calls as c
 from loom.kernel.model.heads import Head, Status
+from loom.kernel.text.debts import why_owing
+from loom.kernel.text.events import shorten
 from loom.retention.erasures import Erasure, Remnant
 
-NAMED_MAX = 100  # remnants of each kind
+NAMED_MAX = 100  # remnants of each kind, and debts
+DEBT_CHARS = 600  # an index of Postgres has each line
 
 BEYOND_REACH = (
     "ids in tombstones, logs and traces, names in limits and rates, and this receipt",
@@ -35,6 +38,12 @@ class Remnants:
     def __init__(self) -> None:
         self.counts: Counter[str] = Counter()
         self._named: list[Remnant] = []
+        self._debts: list[str] = []
+        self._debt_count = 0
+
+    def add_debts(self, *lines: str) -> None:
+        self._debts += lines[: NAMED_MAX - len(self._debts)]
+        self._debt_count += len(lines)
 
     def add(self, *remnants: Remnant) -> None:
         for remnant in remnants:
@@ -43,15 +52,24 @@ class Remnants:
                 self._named.append(remnant)
 
     def enter(self, receipt: Erasure) -> Erasure:
-        """Return the receipt with these remnants."""
+        """Return the receipt with these remnants and debts."""
+        receipt = replace(receipt, debts=tuple(self._debts), debt_count=self._debt_count)
         return replace(receipt, remaining=dict(self.counts), remnants=tuple(self._named))
 
 
-def describe_kept(item: c.Erasable) -> Remnant | None:
+def describe_kept(item: c.Erasable, erasure: Erasure) -> Remnant | None:
     """Return why an ended execution can't be erased yet, or None."""
     if item.pin is not None:
         return Remnant(kind="pinned", name=item.head.execution_id, why=f"it is pinned by {item.pin}")
+    if item.head.ended and not erasure.force and (why := why_owing(item.head)):
+        return Remnant(kind="needed", name=item.head.execution_id, why=f"{why}; or erase again with --force")
     return None if item.needed is None else Remnant(kind="needed", name=item.head.execution_id, why=item.needed)
+
+
+def describe_debt(debt: c.Debt) -> str:
+    """Return the line for a debt that goes with its execution. It lacks the debt's reason, which may quote data."""
+    what = "an owed undo" if debt.error is None else f"to check ({debt.error})"
+    return shorten(f"{debt.execution.execution_id}: {debt.name}, {what}, key {debt.key or 'unknown'}", DEBT_CHARS)
 
 
 def describe_failure(head: Head, erasure: Erasure) -> Remnant | None:

@@ -66,7 +66,8 @@ class ErasureRequests:
         return receipt
 
     async def read_all(self, call: ListErasures) -> Erasures:
-        return Erasures(items=tuple(replace(each, remnants=()) for each in await self.catalogue.read_receipts(call)))
+        receipts = await self.catalogue.read_receipts(call)
+        return Erasures(items=tuple(replace(each, remnants=(), debts=()) for each in receipts))
 
     async def _describe(self, call: Erase) -> Erasure:
         id, root = (None, None) if call.execution_id is None else await self._find(call.namespace, call.execution_id)

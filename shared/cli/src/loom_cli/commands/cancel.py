@@ -29,7 +29,7 @@ def _declare(parser: ArgumentParser) -> None:
     add = parser.add_argument
     add("execution", metavar="ID", nargs="?", help="execution ID")
     declare_reason(parser)
-    add("--deadline", type=duration, metavar="DURATION", help="terminate it after this time (default: 10m)")
+    add("--deadline", type=duration, metavar="DURATION", help="end its cleanup after this time (default: 10m)")
     declare_chain(parser)
     declare_filters(parser, OPEN)
     add("-y", "--yes", action="store_true", help="cancel the matches of the filters; without this, only preview them")

@@ -21,7 +21,7 @@ def _declare(parser: ArgumentParser) -> None:
     add("execution", metavar="ID", nargs="?", help="execution to erase, with its runs and descendants")
     add("--subject", type=filled_text, help="erase the executions and schedules of this subject")
     add("--reason", type=filled_text, metavar="TEXT", help="reason for the receipt, such as the number of a ticket")
-    add("--force", action="store_true", help="terminate open executions, without their cleanup")
+    add("--force", action="store_true", help="terminate open executions, without their cleanup, and drop owed undos")
     add("-y", "--yes", action="store_true", help="erase for good; without this, only preview the receipt")
     add("--wait", type=duration, default="1m", metavar="DURATION", help="longest wait for the end (default: 1m)")
     declare_server(parser)

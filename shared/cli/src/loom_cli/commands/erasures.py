@@ -37,8 +37,9 @@ async def _show(store: EventStore, args: Namespace, output: Output) -> Exit:
 def print_receipt(receipt: Erasure, output: Output) -> Exit:
     """Print a receipt or a preview, and what to do next."""
     remnants = [TableBlock(("remains", "kind", "why"), tuple(_list_remnants(receipt)))] if receipt.remnants else []
+    debts = [TableBlock(("debts that go with them",), tuple(zip(receipt.debts)))] if receipt.debts else []
     beyond = TableBlock(("beyond reach",), tuple((text,) for text in receipt.beyond_reach))
-    output.result(receipt, FieldsBlock(_list_fields(receipt)), *remnants, beyond)
+    output.result(receipt, FieldsBlock(_list_fields(receipt)), *debts, *remnants, beyond)
     if "unreadable" in receipt.remaining:
         output.warn("a part of the archive couldn't be searched, and may still have copies")
     if receipt.state == "preview":
@@ -75,6 +76,7 @@ def format_erased(receipt: Erasure) -> str:
         "archived execution": receipt.archived,
         "large value": receipt.large_values,
         "schedule": receipt.schedules,
+        "debt": receipt.debt_count,
     }
     return ", ".join(f"{n:,} {noun}{'s' * (n != 1)}" for noun, n in counts.items() if n) or "nothing"
 

@@ -35,8 +35,8 @@ async def _fail(args: Namespace, session: Session) -> Exit:
         batch_id=secrets.token_hex(16),
     )
     async with session.connect(args.url) as server:
-        return report_ended(session, await server.store.ask(call))
+        return report_ended(session, args.execution, await server.store.ask(call))
 
 
-DETAILS = "Use this if it can't continue, even with fixed code."
+DETAILS = "Use this if it can't continue, even with fixed code. This runs no undos, but `loom undo` does."
 COMMAND = Command("fail", _declare, _fail, details=DETAILS)

@@ -108,7 +108,8 @@ def _print_end(output: Output, result: WaitResult, outcome: RawJson) -> None:
         output.hint(output.commands.format("show", head.execution_id))
     else:
         output.note(f"loom: {head.execution_id} is blocked: {why_blocked(head.waits)}")
-        output.hint(output.commands.format("resume", head.execution_id), "or loom fail, cancel, terminate")
+        others = "or loom undo" if head.undos_ahead else "or loom fail, cancel, terminate"
+        output.hint(output.commands.format("resume", head.execution_id), others)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

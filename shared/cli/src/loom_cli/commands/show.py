@@ -193,7 +193,10 @@ def _format_cancel(head: Head) -> str:
     requested = show_instant(head.cancel_requested_at)
     if head.ended:
         return requested
-    return f"{requested}, to be terminated at {show_instant(head.cancel_deadline)} or later if still running"
+    if head.is_cut:
+        return f"{requested}; only its undos still run"
+    end = "to begin its undos" if head.undos_ahead else "to be terminated"
+    return f"{requested}, {end} at {show_instant(head.cancel_deadline)} or later if still running"
 
 
 def children_table(edges: Iterable[Edge]) -> TableBlock:

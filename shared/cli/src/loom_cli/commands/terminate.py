@@ -6,6 +6,7 @@ import secrets
 from argparse import ArgumentParser, Namespace
 
 from loom.kernel import calls as c
+from loom.kernel.text.debts import format_left
 from loom_cli.exits import Exit
 from loom_cli.frame.arguments import (
     declare_execution,
@@ -30,18 +31,23 @@ async def _terminate(args: Namespace, session: Session) -> Exit:
         batch_id=secrets.token_hex(16),
     )
     async with session.connect(args.url) as server:
-        return report_ended(session, await server.store.ask(call))
+        return report_ended(session, args.execution, await server.store.ask(call))
 
 
-def report_ended(session: Session, ended: c.Ended) -> Exit:
-    """Print the status of an execution that a command has ended."""
+def report_ended(session: Session, execution_id: str, ended: c.Ended) -> Exit:
+    """Print the status of an execution that a command has ended, and what stays owed."""
     session.output.value(ended, ended.status)
     session.output.note(
         f"ended at event {ended.seq}; "
         f"late writes from its previous worker will be rejected (token {ended.token.display})"
     )
+    if ended.debts:
+        session.output.warn(f"{execution_id} leaves {format_left(ended.debts)}")
+        session.output.hint(
+            session.output.commands.format("needs"), "lists them until `loom undo` runs or dismisses them"
+        )
     return Exit.COMPLETED
 
 
-DETAILS = "Loom rejects anything that its worker still writes."
+DETAILS = "Loom rejects anything that its worker still writes. Its undos stay owed, until `loom undo` runs them."
 COMMAND = Command("terminate", _declare, _terminate, details=DETAILS)

@@ -1,28 +1,42 @@
-"""`loom undo` previews and runs the undos that an execution owes."""
+"""`loom undo` previews and runs the undos that an execution owes, or dismisses debts."""
 
 from __future__ import annotations
 
 from argparse import ArgumentParser, Namespace
 
 from loom.client.reruns import apply_plan, plan_undos
+from loom.errors import Invalid
 from loom.kernel.reruns.text import EFFECT_COLUMNS, list_effects, summarize
+from loom_cli.commands.debts import declare_debts, dismiss
 from loom_cli.exits import Exit
-from loom_cli.frame.arguments import declare_server
+from loom_cli.frame.arguments import filled_text
 from loom_cli.frame.command import Command, Session
 from loom_cli.frame.output import FieldsBlock, TableBlock
 
 
 def _declare(parser: ArgumentParser) -> None:
     add = parser.add_argument
-    add("execution", metavar="ID", help="execution ID")
     add("-y", "--yes", action="store_true", help="run the undos; without this, only preview them")
     add("--force", action="store_true", help="run them although a later run has taken the ID")
-    declare_server(parser)
+    add("--dismiss", type=filled_text, metavar="REASON", help="run nothing, and record that you have settled the debts")
+    declare_debts(parser)
+
+
+def _check_options(args: Namespace) -> None:
+    if args.dismiss and args.force:
+        raise Invalid("--dismiss runs no undo, so it needs no --force: leave one of them out")
+    if not args.dismiss and (args.step or args.error):
+        raise Invalid("--step and --error only choose what to dismiss: add --dismiss REASON, or leave them out")
+    if not args.dismiss and args.execution is None:
+        raise Invalid("no execution is named: pass one of the IDs that `loom debts` lists")
 
 
 async def _undo(args: Namespace, session: Session) -> Exit:
+    _check_options(args)
     output = session.output
     async with session.connect(args.url) as server:
+        if args.dismiss:
+            return await dismiss(server.store, args, output)
         planned = await plan_undos(server.store, args.namespace, args.execution, force=args.force)
         result = await apply_plan(server.store, [planned]) if args.yes else planned.result
 
@@ -40,5 +54,8 @@ async def _undo(args: Namespace, session: Session) -> Exit:
 
 DETAILS = """The execution must have ended or be blocked. Without --yes you get a preview.
 
-A new run replays the event log, and runs only the owed undos, with their old idempotency keys. It needs a worker."""
+A new run replays the event log, and runs only the owed undos, with their old idempotency keys. It needs a worker.
+
+With an ID, --dismiss acts at once. Without one, it needs --step, --error and --yes, and covers these doubts in all
+executions."""
 COMMAND = Command("undo", _declare, _undo, details=DETAILS)

@@ -10,6 +10,7 @@ from loom.errors import ExecutionGone, IllegalTransition, NotFound, StoreUnavail
 from loom.ids import ExecutionId, Incarnation
 from loom.ids import Namespace as NamespaceName
 from loom.kernel import calls as c
+from loom.kernel.debts.reasons import list_debt_commands
 from loom.kernel.explain.why import locate_culprit
 from loom.kernel.model.heads import Head, Status
 from loom.kernel.text.commands import Commands
@@ -70,7 +71,9 @@ def _format_why(why: c.Why, kept: RetentionState, commands: Commands) -> Iterato
         tuple((name, text) for name, text in (("why", why.sentence), *kept.fields, ("next", why.next)) if text)
     )
     way, reason = locate_culprit(why.explained)
-    if lines := commands.list_remedies(way[-1].head, reason, way[-1].head.queue):
+    culprit = way[-1].head
+    for_debts = (*list_debt_commands(commands, culprit), *list_debt_commands(commands, why.head))
+    if lines := dict.fromkeys((*commands.list_remedies(culprit, reason, culprit.queue), *for_debts)):
         yield TextBlock("\n".join(f"      {line}" for line in lines))
 
 

@@ -15,6 +15,7 @@ from loom.client.approvals import DecidedApproval, OpenApproval, list_approvals,
 from loom.client.audit import audit_one, audit_pages, repair_one
 from loom.client.budgets import BudgetMethods
 from loom.client.cancels import CancelPreview, plan_cancels
+from loom.client.debts import DebtMethods
 from loom.client.erasure import ErasureMethods
 from loom.client.event_logs import await_end, read_between
 from loom.client.event_store import HttpEventStore
@@ -94,7 +95,7 @@ class LogEvent:
     run: int = field(default=1, compare=False)
 
 
-class Client(ScheduleMethods, QueueMethods, BudgetMethods, ErasureMethods):
+class Client(ScheduleMethods, QueueMethods, BudgetMethods, DebtMethods, ErasureMethods):
     """Starts and controls the executions of one namespace.
 
     ```python
@@ -315,7 +316,7 @@ class Client(ScheduleMethods, QueueMethods, BudgetMethods, ErasureMethods):
     async def terminate(
         self, execution_id: str, *, reason: str | None = None, incarnation: SeenIncarnation = ANY
     ) -> c.Ended:
-        """End the execution immediately. The workflow function can't clean up."""
+        """End the execution immediately. The workflow function can't clean up, and its undos stay owed."""
         call = c.Terminate(
             namespace=self.namespace,
             execution_id=ExecutionId(execution_id),

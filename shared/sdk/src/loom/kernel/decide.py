@@ -15,6 +15,8 @@ from loom.kernel import calls as c
 from loom.kernel.audit import queries as audit_queries
 from loom.kernel.audit import repair
 from loom.kernel.audit.rows import AuditView, WriteAudit, WriteRepair
+from loom.kernel.debts import queries as debt_queries
+from loom.kernel.debts import rules as debt_rules
 from loom.kernel.erasure import queries as erasure_queries
 from loom.kernel.erasure import rules as erasure_rules
 from loom.kernel.erasure.rows import ErasureView, RemoveValues
@@ -100,6 +102,7 @@ DECISIONS: dict[type, Callable[[StoreView, Any, TxContext], Change]] = {
     c.Purge: retention_rules.purge,
     c.EraseExecutions: erasure_rules.erase_executions,
     c.EraseValues: erasure_rules.erase_values,
+    c.DismissDebts: debt_rules.dismiss_debts,
     c.SetPin: pins.set_pin,
     c.RemovePin: pins.remove_pin,
     c.SetNote: pins.set_note,
@@ -149,6 +152,7 @@ ANSWERS: dict[type, Callable[[StoreView, Any, Limits], Any]] = {
     c.ListApprovals: approvals.list_approvals,
     c.ReadChildren: reads.read_children,
     c.ReadOutcomes: reads.read_outcomes,
+    c.ListDebts: debt_queries.list_debts,
     c.ReadPins: reads.read_pins,
     c.ReadOwnership: reads.read_ownership,
     c.ReadMeta: records.read_meta,

@@ -43,6 +43,8 @@ class Erasure:
 
     `remaining`: the number of remnants of each kind. `remnants`: up to 100 of each kind. `beyond_reach`: what no
     erasure deletes or lists.
+
+    `debt_count`: the number of doubts and owed undos that went with their executions. `debts`: up to 100 of them.
     """
 
     id: str
@@ -64,6 +66,8 @@ class Erasure:
     remaining: dict[str, int] = field(default_factory=dict)
     remnants: tuple[Remnant, ...] = ()
     beyond_reach: tuple[str, ...] = ()
+    debt_count: int = 0
+    debts: tuple[str, ...] = ()
 
 
 @strict_dataclass
@@ -71,8 +75,8 @@ class Erase(Call[Erasure]):
     """Erase a subject, or an execution with its runs and descendants. Read the receipt to see when that is done.
 
     `subject`: whose executions and schedules to erase. `execution_id`: instead of a subject, the execution. `reason`:
-    a text for the receipt, such as the number of a ticket. `force`: terminate open executions, without their cleanup.
-    `dry_run`: only return a preview. This is the default.
+    a text for the receipt, such as the number of a ticket. `force`: terminate open executions, without their cleanup,
+    and erase those that owe undos. `dry_run`: only return a preview. This is the default.
     """
 
     namespace: Namespace

@@ -11,9 +11,10 @@ from loom.ids import ExecutionRef, Incarnation, Instant, Namespace
 from loom.kernel.explain.origins import EVENTS_SEARCHED, FAILURES_READ
 from loom.kernel.failures.rows import FailureView, InProgress, Trouble, TroubleGroup, is_troubled, sort_troubles
 from loom.kernel.model.approvals import list_wanted
+from loom.kernel.model.debts import PREFIX
 from loom.kernel.model.events import Event, EventKind
-from loom.kernel.model.heads import Head, Status
-from loom.kernel.model.parks import ChildWait, GroupWait, MessageWait
+from loom.kernel.model.heads import DebtList, Head, Status
+from loom.kernel.model.parks import ChildWait, GroupWait, MessageWait, is_for_cancelled
 from loom.stores.memory_audit import AuditRows
 from loom.stores.memory_flow_control import LaneRows
 
@@ -27,6 +28,22 @@ class FailureRows(LaneRows, AuditRows):
     def last_failures(self, heads: tuple[int, ...]) -> dict[int, list[Event]]:
         searched = {head: reversed(self.log[head][-EVENTS_SEARCHED:]) for head in heads}
         return {head: list(islice(filter(_may_be_failure, log), FAILURES_READ)) for head, log in searched.items()}
+
+    def debt_events(self, heads: tuple[int, ...]) -> dict[int, list[Event]]:
+        return {head: [event for event in self.log[head] if event.payload.startswith(PREFIX)] for head in heads}
+
+    def heads_in_debt(
+        self, debt_list: DebtList, namespace: Namespace | None, after: int, limit: int
+    ) -> tuple[Head, ...]:
+        listed = (head for head in self._list_debtors(namespace) if head.debt_list == debt_list)
+        return tuple(islice((head for head in listed if head.row_id > after), limit))
+
+    def unwinding_heads(self, namespace: Namespace | None, limit: int) -> tuple[Head, ...]:
+        return tuple(head for head in self._list_debtors(namespace) if any(map(is_for_cancelled, head.waits)))[:limit]
+
+    def _list_debtors(self, namespace: Namespace | None) -> list[Head]:
+        debtors = (head for head in self.heads.values() if head.debts and namespace in (None, head.namespace))
+        return sorted(debtors, key=lambda head: (head.namespace, head.row_id))
 
     def unsorted(self, namespace: Namespace | None, limit: int) -> tuple[Head, ...]:
         return ()

@@ -126,6 +126,8 @@ PATHS: tuple[Path, ...] = (
     Path(c.Terminate, OPERATE | SERVE, "POST", _E + "/terminate", "End an execution immediately"),
     Path(c.Fail, OPERATE, "POST", _E + "/fail", "End an execution as failed"),
     Path(c.Rerun, OPERATE, "POST", _E + "/rerun", "Run an execution again from a step, or preview that"),
+    Path(c.ListDebts, READ, "GET", _N + "/debts", "List owed undos and doubts"),
+    Path(c.DismissDebts, OPERATE, "POST", _E + "/debts:dismiss", "Record that debts were settled by hand"),
     Path(c.SetPin, OPERATE, "PUT", _E + "/pins/{owner}", "Pin an execution, so that it isn't deleted"),
     Path(c.RemovePin, OPERATE, "DELETE", _E + "/pins/{owner}", "Remove a pin"),
     Path(c.ReadPins, READ, "GET", _E + "/pins", "List pins"),

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from abc import ABC, abstractmethod
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any, ClassVar
 
 from htpy import Node
@@ -14,6 +14,7 @@ from loom.ids import ExecutionId, Incarnation, Sequence, lenient_dataclass
 from loom.kernel import calls as c
 from loom.kernel.model.heads import Head
 from loom.kernel.model.raw_json import NULL
+from loom.kernel.text.debts import format_left
 from loom_event_store.console import buttons
 from loom_event_store.console.actions.form import Form
 from loom_event_store.console.actions.questions import READABLE
@@ -118,7 +119,7 @@ class Send(Action):
 
 class Cancel(Action):
     verb, title, done, look = buttons.CANCEL, "Cancel {}", "Requested the cancellation of {}", "primary danger"
-    text = "The workflow can clean up, and then ends. If that takes too long, Loom terminates it. You can't undo this."
+    text = "The workflow can clean up, and then ends. If that takes too long, Loom cuts it short. You can't undo this."
     fields = (REASON,)
 
     async def apply(self, form: Form, seen: Seen) -> None:
@@ -134,6 +135,10 @@ class Terminate(Action):
     verb, title, done, look = buttons.TERMINATE, "Terminate {}", "Terminated {}", "primary danger"
     text = "The execution ends at once, without its cleanups and undos, such as refunds. You can't reverse this."
     fields = (REASON,)
+
+    async def preview(self, form: Form, head: Head) -> Preview:
+        left = f"{self.text} It leaves {format_left(head.debts)}, which Loom then lists." if head.debts else None
+        return replace(await super().preview(form, head), text=left)
 
     async def apply(self, form: Form, seen: Seen) -> None:
         await form.ask(c.Terminate(**address_run(form, seen), reason=_read_text(form, REASON)))

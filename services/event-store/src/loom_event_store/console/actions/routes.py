@@ -13,7 +13,7 @@ from starlette.responses import HTMLResponse, Response
 from loom.errors import LoomError
 from loom.wire.scopes import Scope
 from loom_event_store.clients.backend import Backend
-from loom_event_store.console.actions import approvals, budgets, executions, flow_control, schedules, start
+from loom_event_store.console.actions import approvals, budgets, debts, executions, flow_control, schedules, start
 from loom_event_store.console.actions.form import Form
 from loom_event_store.console.actions.questions import Dialog, show_question
 from loom_event_store.console.buttons import ACTIONS
@@ -23,7 +23,15 @@ from loom_servicekit.pages.errors import show_error
 from loom_servicekit.pages.frame import HEADERS
 from loom_servicekit.pages.parts import show_command
 
-ALL = (start.DIALOG, approvals.DIALOG, budgets.DIALOG, *executions.DIALOGS, *flow_control.DIALOGS, *schedules.DIALOGS)
+ALL = (
+    start.DIALOG,
+    approvals.DIALOG,
+    budgets.DIALOG,
+    debts.DIALOG,
+    *executions.DIALOGS,
+    *flow_control.DIALOGS,
+    *schedules.DIALOGS,
+)
 
 
 def router(backend: Backend) -> APIRouter:

@@ -9,6 +9,7 @@ from htpy import Element, Node, a, code, details, div, h2, header, li, ol, p, se
 from loom.client.status import read_status
 from loom.ids import Instant
 from loom.kernel import calls as c
+from loom.kernel.debts.reasons import list_debt_commands
 from loom.kernel.explain.timeline.layout import arrange, format_counts
 from loom.kernel.model.events import EventKind as K
 from loom.kernel.model.heads import Head, RefusalRow
@@ -21,6 +22,7 @@ from loom_event_store.console.execution.bars import show_timeline
 from loom_event_store.console.execution.budgets import read_budgets
 from loom_event_store.console.execution.choices import Choices, read_choices
 from loom_event_store.console.execution.conversations import read_conversation
+from loom_event_store.console.execution.debts import read_debts
 from loom_event_store.console.execution.frame import CONVERSATION, OVERVIEW, show_title, show_views
 from loom_event_store.console.execution.log import show_events
 from loom_event_store.console.execution.panel import add_panel
@@ -65,6 +67,7 @@ async def make_overview(visit: Visit) -> Page:
     main = (
         show_title(head, buttons.for_execution(head, why.reasons)),
         _headline(why, reading.story.own_meta, facts, buttons, visit.server),
+        await read_debts(visit, head),
         await read_budgets(visit, head),
         bool(reading.log.latest)
         and [work, _values(reading), _chain(why), _owners(reading, visit.server), _latest(reading)],
@@ -97,7 +100,8 @@ def _culprit(culprit: c.Cause, buttons: Buttons) -> Element:
 def _list_commands(culprit: c.Cause, server: str) -> Iterator[str]:
     """Yield the commands that end the wait of the execution that blocks the others."""
     head, commands = culprit.head, commands_for(server, culprit.head)
-    return (line for reason in culprit.reasons for line in commands.list_remedies(head, reason, head.queue))
+    yield from (line for reason in culprit.reasons for line in commands.list_remedies(head, reason, head.queue))
+    yield from list_debt_commands(commands, head)
 
 
 def _list_facts(head: Head, meta: Meta, now: Instant) -> dict[str, Node]:
@@ -107,7 +111,7 @@ def _list_facts(head: Head, meta: Meta, now: Instant) -> dict[str, Node]:
         "Lease ends": head.lease_until if head.owner else None,
         "Deadline": head.deadline_at,
         "Cancel requested": head.cancel_requested_at,
-        "Terminated at the earliest": head.cancel_deadline,
+        "Cleanup cut at the earliest" if head.undos_ahead else "Terminated at the earliest": head.cancel_deadline,
     }
     tags: list[Node] = [[a(".tag", href=listing_of(head.namespace, tag=tag))[tag], " "] for tag in meta.tags]
     return {

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from loom.ids import ExecutionRef, Instant, Namespace, lenient_dataclass, strict_dataclass
 from loom.kernel.calls.call import Query
+from loom.kernel.calls.debts import Debt
 from loom.kernel.calls.failures import FailureGroup
 
 
@@ -19,6 +20,8 @@ class Need:
 
     `schedule`: the name of the first of `count` schedules that need action. `oldest` then has at most the execution
     that holds it up.
+
+    `debt`: the first of the doubts that have the same step and error.
     """
 
     code: str
@@ -34,6 +37,7 @@ class Need:
     since: Instant
     oldest: tuple[ExecutionRef, ...]
     failure: FailureGroup | None = None
+    debt: Debt | None = None
 
 
 @lenient_dataclass
@@ -58,7 +62,7 @@ class ListNeeds(Query[Needs]):
     """List executions that need action, in all namespaces.
 
     They have a finding of the audit, are blocked, have failed, have a hung step or no worker, are overdue or wait for
-    an approval. Paused queues and schedules in trouble are listed, too, perhaps without executions.
+    an approval, or have debts. Paused queues and schedules in trouble are listed, too, perhaps without executions.
     The call reads a limited number of rows, however many executions there are.
     """
 

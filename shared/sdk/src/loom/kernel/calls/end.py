@@ -17,6 +17,7 @@ from loom.ids import (
     strict_dataclass,
 )
 from loom.kernel.calls.call import Call
+from loom.kernel.model.debts import DebtCounts
 from loom.kernel.model.heads import Status
 from loom.kernel.model.raw_json import NULL, RawJson
 
@@ -57,9 +58,12 @@ class Cancel(Call[CancelRequested]):
 
 @lenient_dataclass
 class Ended:
+    """The end of an execution by an operator. `debts`: those that stay open, or null if there are none."""
+
     seq: Sequence
     status: Status
     token: Token
+    debts: DebtCounts | None = None
 
 
 @strict_dataclass

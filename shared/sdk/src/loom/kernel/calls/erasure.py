@@ -6,6 +6,7 @@ from typing import Literal
 
 from loom.ids import ExecutionId, Incarnation, Instant, Namespace, lenient_dataclass, strict_dataclass
 from loom.kernel.calls.call import Call, Query
+from loom.kernel.calls.debts import Debt
 from loom.kernel.calls.retention import KeptLog, SeenLog
 from loom.kernel.model.heads import Head
 
@@ -25,7 +26,8 @@ class Erasable:
     `head`: its head. `began_at`: when its root was started, or null if even the root's tombstone is gone. `pin`: the
     owner and reason of a pin in force. `needed`: why else it can't be deleted, although it has ended. `is_spared`: it
     must not be cancelled, because its parent decides about that, or a cleanup has started it. `digests`: those of its
-    large values. `holders`: the executions outside the list that have some of its data.
+    large values. `holders`: the executions outside the list that have some of its data. `debts`: its listed
+    debts. Due undos keep it unless the erasure is forced.
     """
 
     head: Head
@@ -35,6 +37,7 @@ class Erasable:
     is_spared: bool = False
     digests: tuple[str, ...] = ()
     holders: tuple[CopyHolder, ...] = ()
+    debts: tuple[Debt, ...] = ()
 
 
 @lenient_dataclass
@@ -94,6 +97,7 @@ class EraseExecutions(Call[ExecutionsErased]):
     `items`: up to 1,000 executions. `tombstones`: up to 1,000 incarnations that were deleted before. `schedules`: the
     names of up to 1,000 schedules to delete. `subject`: the subject that these schedules must have. `requested_at`:
     when the erasure was requested. Later schedules stay, and so do later messages that wait for a next run.
+    `force`: also delete executions that owe undos.
     """
 
     namespace: Namespace
@@ -102,6 +106,7 @@ class EraseExecutions(Call[ExecutionsErased]):
     tombstones: tuple[Incarnation, ...] = ()
     schedules: tuple[str, ...] = ()
     subject: str | None = None
+    force: bool | None = None
 
 
 @lenient_dataclass

@@ -8,8 +8,9 @@ from typing import Literal
 
 from loom.ids import Incarnation
 from loom.kernel import calls as c
+from loom.kernel.debts.queries import read_debts
 from loom.kernel.erasure.rows import ErasureView, is_selected
-from loom.kernel.erasure.rules import find_kept
+from loom.kernel.erasure.rules import drop_debts, find_kept
 from loom.kernel.model.heads import LIVE, Head, Status
 from loom.kernel.model.pins import Ties, why_pinned
 from loom.kernel.model.store_limits import TOGETHER_MAX, Limits
@@ -32,8 +33,9 @@ def list_erasable(view: ErasureView, call: c.ListErasable, limits: Limits) -> c.
         digests[user].append(digest)
     ties = view.ties(page)
     relatives = _read_relatives(view, page, ties)
-    kept = find_kept(view, [head for head in page if head.ended], ties, now, call.requested_at)
+    kept = find_kept(view, drop_debts(head for head in page if head.ended), ties, now, call.requested_at)
     holders = _find_holders(view, call, page, ties, relatives)
+    debts = read_debts(view, page)
     items = (
         c.Erasable(
             head=head,
@@ -43,6 +45,7 @@ def list_erasable(view: ErasureView, call: c.ListErasable, limits: Limits) -> c.
             is_spared=head.status in LIVE and is_spared(head, ties[head.row_id], relatives, call),
             digests=tuple(digests[head.row_id]),
             holders=tuple(sorted(holders[head.row_id].values(), key=lambda holder: holder.execution_id)),
+            debts=debts[head.row_id],
         )
         for head in page
     )

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 
 from loom.errors import FleetBehind, TooLarge
@@ -30,7 +30,7 @@ def erase_executions(view: ErasureView, call: c.EraseExecutions, tx: TxContext) 
     earlier, seen = _lock_tombstones(view, call), locate_logs(view, call)
     heads = [head for head, _ in seen]
     ties = view.ties(heads)
-    reasons = find_kept(view, heads, ties, tx.now, call.requested_at)
+    reasons = find_kept(view, drop_debts(heads) if call.force else heads, ties, tx.now, call.requested_at)
     reasons |= {head.row_id: why for head, log in seen if (why := why_changed(head, log))}
     going = [head for head in heads if head.row_id not in reasons]
     writes = (
@@ -90,6 +90,11 @@ def find_kept(
             if all(is_own_message(message, head, requested_at) for message in waiting):
                 del kept[head.row_id]
     return kept
+
+
+def drop_debts(heads: Iterable[Head]) -> list[Head]:
+    """Return the heads as a forced erasure sees them."""
+    return [replace(head, debts=None) for head in heads]
 
 
 def is_own_message(message: InboxMessage, head: Head, requested_at: Instant) -> bool:

@@ -7,13 +7,14 @@ from dataclasses import replace
 
 from loom.ids import Instant
 from loom.kernel import calls as c
+from loom.kernel.debts.reasons import explain_debts
 from loom.kernel.explain.budgets import list_shortages
 from loom.kernel.explain.failed_children import list_failed_children
 from loom.kernel.explain.missed_messages import list_left, list_missed
 from loom.kernel.explain.origins import OriginView, trace_origins
 from loom.kernel.explain.ownership import list_token_records
 from loom.kernel.explain.steps import list_last_reports, locate_retry
-from loom.kernel.explain.text import format_next, format_origin, format_why
+from loom.kernel.explain.text import advise_on_debts, format_next, format_origin, format_why
 from loom.kernel.explain.why import CHILDREN_SHOWN, Diagnostics, locate_culprit, why
 from loom.kernel.model import open_waits
 from loom.kernel.model.events import Event
@@ -50,9 +51,11 @@ def read_why(view: OriginView, call: c.ReadWhy, limits: Limits) -> c.Why:
     head = require_found(view.head_named(call.namespace, call.execution_id), call.execution_id)
     events = view.last_events(head.row_id, map_progress.EVENTS_READ) if head.status in LIVE else ()
     first = _cause(view, 0, head, now, limits, events, view.once(_read_after_failure, head))
+    first = replace(first, reasons=(*first.reasons, *view.once(explain_debts, head)))
     causes = tuple(_follow(view, first, limits, now))
     way, reason = locate_culprit(causes)
     *parents, last = (cause.head for cause in way)
+    advice = format_next(replace(last, cancel_deadline=cancel_ends_at(view, last, now)), reason, now, parents)
     return c.Why(
         now=now,
         head=first.head,
@@ -60,7 +63,7 @@ def read_why(view: OriginView, call: c.ReadWhy, limits: Limits) -> c.Why:
         causes=causes[1:],
         culprit=way[-1].head.ref,
         sentence=format_why(way, reason),
-        next=format_next(replace(last, cancel_deadline=cancel_ends_at(view, last, now)), reason, now, parents),
+        next=" ".join((advice, *advise_on_debts(first))).strip(),
     )
 
 

@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from itertools import pairwise
 
 from loom.ids import Instant
 from loom.kernel.calls import SUSPECT, Cause, Origin, Reason
+from loom.kernel.debts.reasons import CODES as OF_DEBTS
 from loom.kernel.model.heads import Head, Status
 from loom.kernel.model.questions import is_about_key
 from loom.kernel.model.routed_steps import WORKFLOW_PREFIX, read_route
@@ -192,6 +193,8 @@ def format_next(head: Head, reason: Reason, now: Instant, parents: Sequence[Head
                     "With a new key, the effect happens again."
                 )
             return f"Keep the old result of {reason.key} if it is still right. Otherwise repeat the work."
+        case "blocked" if head.undos_ahead:
+            return "Remove the cause and resume it. To give it up instead, run its undos, after a preview."
         case "blocked" if head.cancel_seq is not None:
             return "It was cancelled, but can't clean up while it is blocked. Resume, fail or terminate it."
         case "blocked":
@@ -203,7 +206,8 @@ def format_next(head: Head, reason: Reason, now: Instant, parents: Sequence[Head
             return "The supervisor should terminate it, because it was cancelled. Check that the service is running."
         case "message" if head.cancel_deadline is not None:
             left = show_duration(head.cancel_deadline - now)
-            return f"It was cancelled: it is terminated in {left}, unless the message is sent and it ends before."
+            end = "its undos begin" if head.undos_ahead else "it is terminated"
+            return f"It was cancelled: {end} in {left}, unless the message is sent and it ends before."
         case "message" if head.deadline_at is not None and head.cancel_seq is None:
             return f"It continues when the message is sent. If not, it is cancelled at {show_second(head.deadline_at)}."
         case "message" if times:
@@ -289,6 +293,14 @@ def format_next(head: Head, reason: Reason, now: Instant, parents: Sequence[Head
     return ""
 
 
+def advise_on_debts(cause: Cause) -> Iterator[str]:
+    """Yield what to do about the execution's listed debts."""
+    if cause.head.undos_left:
+        when = "" if cause.head.ended else " when it has ended"
+        yield f"Run the owed undos{when}, or settle them by hand and dismiss them."
+    yield from (reason.detail or "" for reason in cause.reasons if reason.code == "doubt")
+
+
 def format_why(way: Sequence[Cause], reason: Reason) -> str:
     """Explain why the first execution of `way` does not progress.
 
@@ -297,7 +309,7 @@ def format_why(way: Sequence[Cause], reason: Reason) -> str:
     keys = [_key_of(parent, child) for parent, child in pairwise(way)]
     names = " › ".join(route.command if (route := read_route(key)) else key for key in keys)
     through = f"waits for its {'step' if read_route(keys[0]) else 'child'} {names}, which " if keys else ""
-    own = ("cancelled-children", "failed-children", "map", "unread", "set-aside", "replaced", *LEFT_AT_END)
+    own = ("cancelled-children", "failed-children", "map", "unread", "set-aside", "replaced", *LEFT_AT_END, *OF_DEBTS)
     beside = [(way[0], each) for each in way[0].reasons if each.code in own]
     beside += [
         (cause, each) for cause in way for each in cause.reasons if each.code in ("will-block", "refused-decision")

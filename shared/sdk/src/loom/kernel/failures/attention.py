@@ -10,6 +10,7 @@ from loom.ids import ExecutionRef, Instant, Namespace
 from loom.kernel import calls as c
 from loom.kernel.audit.examination import read_row
 from loom.kernel.audit.rows import AuditView
+from loom.kernel.debts.needs import list_debt_needs
 from loom.kernel.explain.budgets import list_shortages
 from loom.kernel.explain.queries import POLL_SEEN_MS, count_outdated
 from loom.kernel.explain.why import explain_approval
@@ -74,14 +75,16 @@ Finder = Callable[[AttentionView, Namespace | None, Instant], Iterator[NeedyExec
 def list_needs(
     view: AttentionView, call: c.ListNeeds | c.ListNamespaceNeeds, limits: Limits
 ) -> c.Needs | Sorted[c.Needs]:
-    """Group the executions by the action that they need. Findings of the audit come first, then blocks and failures."""
+    """Group the executions by the action that they need. Findings of the audit come first, then debts and failures."""
     now, namespace = view.now(), call.namespace if isinstance(call, c.ListNamespaceNeeds) else None
     failures = view.once(read_failures, namespace, None, GROUPS_MAX)
     (findings, *waits), seen = view.once(_group_all, namespace, now)
+    debts, debtors = view.once(list_debt_needs, namespace, Instant(now - limits.cancel_deadline_ms))
+    seen = seen | debtors
     troubles = [make_need(group) for group in failures.items if _is_need(group, now)]
     troubles += list_schedule_needs(view, namespace, now)
     troubles += _list_paused(view, namespace, now)
-    items = (*findings[:GROUPS_MAX], *troubles, *(need for kind in waits for need in kind[:GROUPS_MAX]))
+    items = (*findings[:GROUPS_MAX], *debts, *troubles, *(need for kind in waits for need in kind[:GROUPS_MAX]))
     notes = *_describe_holds(view, namespace, now, seen), *_describe_unlisted(view, namespace, failures)
     needs = c.Needs(
         now=now,

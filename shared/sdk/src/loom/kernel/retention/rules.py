@@ -18,6 +18,7 @@ from loom.kernel.rules.fleet import DAY_MS, list_purges
 from loom.kernel.rules.outcomes import STOPPED, release_edges
 from loom.kernel.store.change import Change, RemovePointer, TxContext, UseValues, Write, WriteHead, WriteTombstones
 from loom.kernel.store.view import View
+from loom.kernel.text.debts import why_owing
 
 PAGE_EVENTS, PAGE_LOG_BYTES = 20_000, 64 << 20
 """A page ends when its logs have this much together, so that deleting it takes a fraction of a call's timeout."""
@@ -140,6 +141,7 @@ def find_pinned(view: View, heads: Sequence[Head], ties: dict[int, Ties], now: I
     wanted = {edge.parent.incarnation for each in ties.values() for edge in each.as_child}
     parents = view.heads_of(sorted(wanted)) if wanted else {}
     pinned = dict.fromkeys(_list_with_waiting_messages(view, heads), WAITING)
+    pinned |= {head.row_id: reason for head in heads if (reason := why_owing(head))}
     for row_id, each in ties.items():
         as_child = [(edge, parents.get(edge.parent.incarnation)) for edge in each.as_child]
         if reason := why_pinned(as_child, each.as_parent, each.pins, now):

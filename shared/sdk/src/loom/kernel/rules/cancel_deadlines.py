@@ -121,7 +121,7 @@ def _count_used(view: View, head: Head, since: Instant, now: Instant, depth: int
     parked_at = max(since, head.status_at)
     if depth == DEPTH_MAX:
         return _Used(account.used_ms + now - parked_at, True)
-    child = _locate_oldest_child(view, head)
+    child = locate_oldest_child(view, head)
     below = _Used(0, False) if child is None else view.once(_count_used, child, parked_at, now, depth + 1)
     return _Used(account.used_ms + below.ms, below.is_running)
 
@@ -142,7 +142,7 @@ def _read_log(view: View, head: Head) -> Iterator[Event]:
         seq = page[-1].seq + 1
 
 
-def _locate_oldest_child(view: View, head: Head) -> Head | None:
+def locate_oldest_child(view: View, head: Head) -> Head | None:
     """Return the first awaited child that hasn't ended. None: the supervisor is about to resume the parent."""
     if locate_unnamed(head.waits):
         edges: Iterable[Edge] = view.marked_edges(head.ref, OPEN, 1)

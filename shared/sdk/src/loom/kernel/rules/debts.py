@@ -1,4 +1,4 @@
-"""The debts of a stored execution: how the store reads and changes them."""
+"""Changes of debts that the store itself makes, for an operator or a rerun."""
 
 from __future__ import annotations
 
@@ -16,3 +16,4 @@ def record_debts(changes: ChangeBuilder, debts: Sequence[payloads.DebtChange]) -
     for first in range(0, len(debts), CHANGES_MAX):
         payload = payloads.DebtsChanged(debts=debts[first : first + CHANGES_MAX])
         changes.add(EventKind.EXECUTION_DEBTS_CHANGED, encode(payload))
+        changes.update_head(postponed_until=None)  # retention may have waited for this

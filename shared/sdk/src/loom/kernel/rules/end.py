@@ -47,6 +47,7 @@ from loom.kernel.rules.successors import follow_end, lock_replacement
 from loom.kernel.store.change import Change, RemoveRows, TxContext
 from loom.kernel.store.digests import digest_of, digest_of_text
 from loom.kernel.store.view import View
+from loom.kernel.text.debts import why_owing
 
 STATUS_OF: dict[EventKind, Status] = {
     EventKind.EXECUTION_COMPLETED: Status.COMPLETED,
@@ -329,7 +330,7 @@ def _find_repeated_end(view: View, call: c.Terminate | c.Fail) -> Change | None:
         return None
     if event.kind == EventKind.EXECUTION_CANCEL_REQUESTED:
         return Change((), c.Ended(seq=event.seq, status=Status.RUNNING, token=event.fence))
-    return Change((), c.Ended(seq=event.seq, status=head.final_status or head.status, token=head.token))
+    return Change((), _build_ended(head, event.seq))
 
 
 def _end_by_operator(
@@ -340,7 +341,11 @@ def _end_by_operator(
     changes.hint_owner("end")
     changes.bump()
     seq = end(changes, kind, payload)
-    return changes.change(c.Ended(seq=seq, status=changes.head.status, token=changes.head.token))
+    return changes.change(_build_ended(changes.head, seq))
+
+
+def _build_ended(head: Head, seq: Sequence) -> c.Ended:
+    return c.Ended(seq=seq, status=head.final_status or head.status, token=head.token, debts=head.debts)
 
 
 def delete(view: View, call: c.Delete, tx: TxContext) -> Change:
@@ -390,7 +395,7 @@ def _check_deletable(view: View, head: Head, call: c.Delete, tx: TxContext) -> N
             execution_id=head.execution_id,
         )
     edges = [(edge, view.head_of(edge.parent.incarnation)) for edge in view.edges_of_child(head.ref)]
-    reason = why_pinned(edges, view.edges_of_parent(head.ref), view.pins(head.row_id), tx.now)
+    reason = why_pinned(edges, view.edges_of_parent(head.ref), view.pins(head.row_id), tx.now) or why_owing(head)
     if reason:
         raise ExecutionPinned(f"{head.execution_id} is pinned: {reason}", execution_id=head.execution_id)
 

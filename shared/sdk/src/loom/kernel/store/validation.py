@@ -154,6 +154,8 @@ def _text_form(cls: Any, member: str) -> TextForm:
         return _CLEARABLE
     if cls in (Message, c.ReadInbox) and member == "name":  # the decision of an approval has an empty one
         return _CLEARABLE
+    if (cls, member) == (c.DismissDebts, "reason"):  # each debt gets a copy
+        return _NAME
     return (
         _PROSE
         if cls is Operator or member in ("reason", "description", "failure", "fault")

@@ -10,7 +10,7 @@ from loom.ids import Chain, ExecutionId, ExecutionRef, Incarnation, Instant, Nam
 from loom.kernel import calls as c
 from loom.kernel.model.approvals import Approval
 from loom.kernel.model.events import Event
-from loom.kernel.model.heads import GrantRow, Head, InboxMessage, LeaderLease, Node, Pin, RefusalRow, Status
+from loom.kernel.model.heads import DebtList, GrantRow, Head, InboxMessage, LeaderLease, Node, Pin, RefusalRow, Status
 from loom.kernel.model.objects import ObjectName
 from loom.kernel.model.parks import Edge, EdgeStatus
 from loom.kernel.model.pins import Ties
@@ -186,6 +186,17 @@ class View(BudgetView, FlowControlView, Protocol):
 
     def whole_logs(self, heads: tuple[int, ...]) -> dict[int, list[Event]]:
         """Return all events of these heads, in a single read."""
+
+    def debt_events(self, heads: tuple[int, ...]) -> dict[int, list[Event]]:
+        """Return the events of these heads whose payloads begin with `debts`, in a single read."""
+
+    def heads_in_debt(
+        self, debt_list: DebtList, namespace: Namespace | None, after: int, limit: int
+    ) -> tuple[Head, ...]:
+        """Return the heads in this list with a `row_id` above `after`, ordered by namespace and `row_id`."""
+
+    def unwinding_heads(self, namespace: Namespace | None, limit: int) -> tuple[Head, ...]:
+        """Return the heads with debts that are parked for cancelled children, ordered by namespace and `row_id`."""
 
     def whole_edges(self, heads: tuple[int, ...]) -> dict[int, list[Edge]]:
         """Return the edges to all children of these heads, oldest first, in a single read."""

@@ -59,6 +59,8 @@ class Commands:
                 return commands.format("queues", "resume", queue)
             case "running-limit" | "open-limit" if queue and reason.key:
                 return commands.format("limit", "set", queue, reason.key, **{reason.code.removesuffix("-limit"): "N"})
+            case "undo-owed" if isinstance(reason, Need):
+                return commands.format("undo", execution.execution_id)
             case "budget":
                 return commands.format("budget set", budget_id=reason.key, amount="N")
             case "blocked":
@@ -92,6 +94,9 @@ class Commands:
             return (commands.format_for_schedule(need.code, need.schedule, holder),)
         if need.code == "paused":
             return (commands.format("queues", "resume", need.queue or ""),)
+        if need.debt is not None:
+            group = {"step": need.debt.name, "error": need.debt.error}
+            return commands.format("debts", **group), commands.format("undo", **group, dismiss="REASON")
         first = need.oldest[0]
         check = replace(self, namespace=None).format("doctor") if need.code == "timer-overdue" else None
         lines = commands.format("why", first.execution_id), *self.list_remedies(first, need, need.queue), check

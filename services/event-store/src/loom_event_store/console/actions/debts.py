@@ -1,0 +1,79 @@
+"""The button that dismisses the debts of one execution, or a group of doubts."""
+
+from __future__ import annotations
+
+from collections import Counter
+from contextlib import suppress
+from dataclasses import replace
+
+from starlette.responses import Response
+
+from loom.client.debts import OVERTAKEN, check_dismissable, make_dismissal, read_pages
+from loom.ids import ExecutionId, ExecutionRef, lenient_dataclass
+from loom.kernel import calls as c
+from loom.kernel.model.raw_json import encode
+from loom.kernel.text.debts import format_number
+from loom.wire.codec import decode_answer
+from loom_event_store.console.actions import action
+from loom_event_store.console.actions.form import SEEN, Form
+from loom_event_store.console.actions.questions import Choice, Dialog, Question, pin
+from loom_event_store.console.buttons import DISMISS
+from loom_event_store.console.execution.debts import show_debts
+from loom_event_store.console.forms.typed import read_value
+from loom_event_store.console.links import HOME, section_of
+
+REASON = replace(action.REASON, is_required=True)
+SHOWN_MAX = 500
+
+
+@lenient_dataclass
+class _Seen:
+    """A run, and the number of its debts when the page was made."""
+
+    run: ExecutionRef
+    count: int
+
+
+async def _ask(form: Form) -> Question:
+    chosen = _choose(form)
+    id, page = chosen.execution_id, await anext(read_pages(form, chosen), None)
+    title = f"Dismiss the debts of {id}" if id else f"Dismiss the doubts about {chosen.step} ({chosen.error})"
+    if page is None:
+        return Question(title=title, text="There are no such debts now.", back=_locate_back(form))
+    counts = Counter(debt.execution for debt in page.items)
+    pins = [pin(encode(_Seen(run=run, count=count))) for run, count in counts.items()]
+    options = {"step": chosen.step, "error": chosen.error, "dismiss": form.data.get(REASON.name) or "REASON"}
+    return Question(
+        title=title,
+        text="Settle these by hand first. Loom then neither lists nor undoes them. You can't reverse this.",
+        back=_locate_back(form),
+        shown=(show_debts(page.items, SHOWN_MAX, is_group=not id), pins),
+        fields=(REASON,),
+        note=page.cursor and "There may be more, which stay listed. The command covers all of them.",
+        choices=(Choice(f"Dismiss {format_number(len(page.items), 'debt')}", "primary danger"),),
+        commands=(form.commands.format("undo", *filter(None, [id]), **options),),
+    )
+
+
+async def _act(form: Form) -> Response:
+    chosen = _choose(form)
+    read_value(REASON, form.data)
+    for seen in [decode_answer(_Seen, text.encode()) for text in form.data.getlist(SEEN)]:
+        with suppress(*(() if chosen.execution_id else OVERTAKEN)):
+            await form.ask(make_dismissal(chosen, seen.run, seen.count, form.data[REASON.name], form.idempotency_key))
+    return form.go_to(_locate_back(form))
+
+
+def _choose(form: Form) -> c.ListDebts:
+    id, step, error = (form.query.get(name) or None for name in ("id", "step", "error"))
+    chosen = c.ListDebts(namespace=form.namespace, execution_id=ExecutionId(id) if id else None, step=step, error=error)
+    check_dismissable(chosen)
+    return chosen
+
+
+def _locate_back(form: Form) -> str:
+    id = form.query.get("id")
+    return form.address_of(id) if id else section_of(HOME, form.namespace)
+
+
+DIALOG = Dialog(DISMISS, _ask, _act)

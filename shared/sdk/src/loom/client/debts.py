@@ -1,0 +1,97 @@
+"""The methods of `Client` that list and dismiss debts."""
+
+from __future__ import annotations
+
+import secrets
+from collections import Counter
+from collections.abc import AsyncIterator
+from contextlib import suppress
+from dataclasses import replace
+
+from loom.errors import ExecutionGone, IllegalTransition, Invalid, LoomError, NotFound, UnchangedMismatch
+from loom.ids import ExecutionId, ExecutionRef, Namespace
+from loom.kernel import calls as c
+from loom.kernel.text.debts import format_unlisted
+from loom.stores.event_store import EventStore
+
+OVERTAKEN: tuple[type[LoomError], ...] = (ExecutionGone, IllegalTransition, NotFound, UnchangedMismatch)
+"""The errors for a run whose debts have changed since they were listed."""
+
+
+class DebtMethods:
+    """The part of `Client` that does what `loom debts` and `loom undo --dismiss` do."""
+
+    store: EventStore
+    namespace: Namespace
+
+    async def debts(
+        self, execution_id: str | None = None, *, step: str | None = None, error: str | None = None
+    ) -> list[c.Debt]:
+        """Return the owed undos and doubts of one run, or of the namespace: `await client.debts("order-17")`.
+
+        `step`: only those of the step with this name or id. `error`: only the doubts with this type of error.
+        """
+        return await read_debts(self.store, self._choose_debts(execution_id, step, error))
+
+    async def dismiss(
+        self, execution_id: str | None = None, *, reason: str, step: str | None = None, error: str | None = None
+    ) -> list[c.Debt]:
+        """Record that you have settled debts, and return them: `await client.dismiss("order-17", reason="refunded")`.
+
+        Without an id, pass `step` and `error` to dismiss these doubts in all executions. It needs the scope `operate`.
+        Raises IllegalTransition if the named run has no such debt.
+        """
+        return await dismiss_debts(self.store, self._choose_debts(execution_id, step, error), reason)
+
+    def _choose_debts(self, id: str | None, step: str | None, error: str | None) -> c.ListDebts:
+        execution_id = None if id is None else ExecutionId(id)
+        return c.ListDebts(namespace=self.namespace, execution_id=execution_id, step=step, error=error)
+
+
+async def read_debts(store: EventStore, chosen: c.ListDebts) -> list[c.Debt]:
+    """Return the debts of all pages."""
+    return [debt async for page in read_pages(store, chosen) for debt in page.items]
+
+
+async def read_pages(store: EventStore, chosen: c.ListDebts) -> AsyncIterator[c.Debts]:
+    """Yield the pages that aren't empty."""
+    while True:
+        if (page := await store.ask(chosen)).items:
+            yield page
+        if page.cursor is None:
+            return
+        chosen = replace(chosen, cursor=page.cursor)
+
+
+async def dismiss_debts(store: EventStore, chosen: c.ListDebts, reason: str) -> list[c.Debt]:
+    """Dismiss the chosen debts, and return them. In a group, skip each run that changes meanwhile."""
+    check_dismissable(chosen)
+    debts, done = await read_debts(store, chosen), set()
+    if not debts and (id := chosen.execution_id):
+        head = await store.ask(c.ReadHead(namespace=chosen.namespace, execution_id=id))
+        raise IllegalTransition(format_unlisted(head), execution_id=id)
+    for run, count in Counter(debt.execution for debt in debts).items():
+        with suppress(*(() if chosen.execution_id else OVERTAKEN)):
+            await store.ask(make_dismissal(chosen, run, count, reason, secrets.token_hex(16)))
+            done.add(run)
+    return [debt for debt in debts if debt.execution in done]
+
+
+def check_dismissable(chosen: c.ListDebts) -> None:
+    """Raise Invalid unless one run or one group of doubts is chosen. Owed undos are only dismissed run by run."""
+    if chosen.execution_id is None and (chosen.step is None or chosen.error is None):
+        raise Invalid("nothing to dismiss is named: pass an execution's id, or both the step and the error of doubts")
+
+
+def make_dismissal(chosen: c.ListDebts, run: ExecutionRef, count: int, reason: str, key: str) -> c.DismissDebts:
+    """Return the call for one run, of whose debts the operator saw `count`."""
+    return c.DismissDebts(
+        namespace=chosen.namespace,
+        execution_id=run.execution_id,
+        incarnation=run.incarnation,
+        reason=reason,
+        step=chosen.step,
+        error=chosen.error,
+        count=count,
+        batch_id=key,
+    )

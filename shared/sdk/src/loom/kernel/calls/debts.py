@@ -1,0 +1,83 @@
+"""Calls that list and dismiss the debts that need an operator."""
+
+from __future__ import annotations
+
+from loom.ids import (
+    ExecutionId,
+    ExecutionRef,
+    Namespace,
+    SeenIncarnation,
+    Sequence,
+    lenient_dataclass,
+    strict_dataclass,
+)
+from loom.kernel.calls.call import Call, Query
+
+
+@lenient_dataclass
+class Debt:
+    """An undo that no worker runs unasked, or a step whose effect somebody has to check.
+
+    `execution`: the run that has the debt. `step`: the id of the step's call. `name`: the step's name. `undo`: the name
+    of its undo. `key`: its idempotency key. `state`: the name of its count in the head's `debts`. `text`: the debt in
+    words. `error`: null for a due undo. Otherwise the type of the last attempt's error, `interrupted`, `unreceived` or
+    `abandoned`.
+    """
+
+    execution: ExecutionRef
+    step: str
+    name: str
+    state: str
+    text: str
+    undo: str | None = None
+    key: str | None = None
+    error: str | None = None
+
+
+@lenient_dataclass
+class Debts:
+    """A page of debts, which may be empty although more follow. `items`: all that fit, of some executions."""
+
+    items: tuple[Debt, ...]
+    cursor: str | None = None
+
+
+@strict_dataclass
+class ListDebts(Query[Debts]):
+    """List the debts that need an operator, oldest first.
+
+    `execution_id`: list only those of this run. `step`: only those with this `name` or `step`. `error`: only those
+    with this `error`.
+    """
+
+    namespace: Namespace
+    execution_id: ExecutionId | None = None
+    step: str | None = None
+    error: str | None = None
+    cursor: str | None = None
+
+
+@lenient_dataclass
+class DebtsDismissed:
+    """The result of a dismissal. `seq`: the first event that records it."""
+
+    seq: Sequence
+
+
+@strict_dataclass
+class DismissDebts(Call[DebtsDismissed]):
+    """Record that you have settled listed debts by hand. Loom then neither lists nor undoes them.
+
+    `reason`: how you have settled them.
+    `step`: dismiss only those with this `name` or `step`. `error`: only those with this `error`. `count`: how many of
+    them you saw. The call fails with `unchanged-mismatch` if their number is different now.
+    """
+
+    namespace: Namespace
+    execution_id: ExecutionId
+    incarnation: SeenIncarnation
+    reason: str
+    step: str | None = None
+    error: str | None = None
+    count: int | None = None
+    batch_id: str | None = None

@@ -1,0 +1,85 @@
+"""The reasons that `loom why` gives about undos: those that are owed, those that ran, and the steps to check."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from contextlib import suppress
+from typing import Any
+
+from loom.kernel.calls import Reason
+from loom.kernel.debts.queries import read_debts
+from loom.kernel.model.debts import Book, DebtState, fold_debts
+from loom.kernel.model.events import Event
+from loom.kernel.model.events import EventKind as K
+from loom.kernel.model.heads import Head, Status
+from loom.kernel.model.parks import is_for_cancelled
+from loom.kernel.reruns.entries import name_in
+from loom.kernel.reruns.undo_runs import why_not_undoable
+from loom.kernel.store.view import View
+from loom.kernel.text.commands import Commands
+from loom.kernel.text.debts import advise_on, format_number, format_tally
+
+CODES = ("undo-owed", "undo-held", "undo-late", "doubt", "undone", "interrupted")
+WHOLE_LOG_BYTES = 1 << 20
+EVENTS_READ = 200  # at the end of a longer log
+
+
+def explain_debts(view: View, head: Head) -> tuple[Reason, ...]:
+    """Return the reasons with their texts. The `detail` of a doubt is advice."""
+    has_stopped = head.keeps_debts and head.status in (Status.FAILED, Status.CANCELLED)
+    return *_explain_open(view, head), *(_explain_undone(view, head) if has_stopped else ())
+
+
+def list_debt_commands(commands: Commands, head: Head) -> Iterator[str]:
+    """Yield the commands that settle the execution's debts."""
+    if why_not_undoable(head) is None:
+        yield commands.format("undo", head.execution_id)
+    if head.undos_left or head.doubts:
+        yield commands.format("undo", head.execution_id, dismiss="REASON")
+
+
+def _explain_open(view: View, head: Head) -> Iterator[Reason]:
+    debts, ahead = read_debts(view, [head])[head.row_id], format_number(head.undos_ahead, "undo")
+    if owed := [debt.text for debt in debts if debt.error is None]:
+        text = f"owes {format_number(len(owed), 'undo')}: {format_tally(owed)}"
+        yield Reason(code="undo-owed", count=len(owed), text=text)
+    if head.undos_ahead and any(map(is_for_cancelled, head.waits)):
+        yield Reason(code="undo-held", count=head.undos_ahead, text=f"has {ahead} that these children hold up")
+    elif head.undos_ahead and head.is_cut:
+        yield Reason(code="undo-late", count=head.undos_ahead, text=f"has {ahead} still to run, without a deadline")
+    if doubts := [debt for debt in debts if debt.error is not None]:
+        named = format_tally(each.text + (f" (key {each.key})" if each.key else "") for each in doubts)
+        text = f"has {format_number(len(doubts), 'step')} to check: {named}"
+        yield Reason(code="doubt", count=len(doubts), text=text, key=doubts[0].key, detail=advise_on(doubts[0]))
+
+
+def _explain_undone(view: View, head: Head) -> Iterator[Reason]:
+    row_id, is_short = head.row_id, head.log_bytes <= WHOLE_LOG_BYTES
+    events = view.whole_logs((row_id,)).get(row_id, ()) if is_short else view.last_events(row_id, EVENTS_READ)
+    book = fold_debts(events)
+    undone = [debt for debt in book.values() if debt["state"] == DebtState.UNDONE]
+    if not undone:
+        return
+    names = format_tally(debt.get("undo") or f"that of {name_in(debt['step'])}" for debt in undone)
+    text = f"has run {format_number(len(undone), 'undo', more=len(events) < head.last_seq)}: {names}"
+    yield Reason(code="undone", count=len(undone), text=text)
+    if steps := _list_interrupted(events, book):
+        text = f"has interrupted steps without an undo, which may have had their effect: {format_tally(steps)}"
+        yield Reason(code="interrupted", count=len(steps), text=text)
+
+
+def _list_interrupted(events: Sequence[Event], book: Book) -> list[str]:
+    """Return the names of the steps without a debt that have neither a result nor a sure failure."""
+    names: dict[str, str] = {}
+    for event in (each for each in events if each.kind in (K.STEP_STARTED, K.STEP_COMPLETED, K.STEP_FAILED)):
+        with suppress(AttributeError, LookupError, TypeError, ValueError, RecursionError):  # an owner's payload
+            form = event.payload.parse()
+            if event.kind == K.STEP_STARTED and form["type"] == "step" and "undoes" not in form:
+                names[form["command"]] = name_in(form["command"])
+            elif event.kind == K.STEP_COMPLETED or (event.kind == K.STEP_FAILED and _is_sure(form)):
+                del names[form["command"]]
+    return [name for step, name in names.items() if step not in book]
+
+
+def _is_sure(failed: Any) -> bool:
+    return not failed.get("in_doubt") and failed["failure"]["type"] != "Cancelled"

@@ -1,0 +1,45 @@
+"""The decision to dismiss debts, which an operator has settled by hand."""
+
+from __future__ import annotations
+
+from loom.errors import IllegalTransition, UnchangedMismatch
+from loom.ids import Sequence
+from loom.kernel import calls as c
+from loom.kernel.debts.queries import read_debts, select_debts
+from loom.kernel.model.debts import DebtState
+from loom.kernel.model.heads import Head
+from loom.kernel.model.payloads import DebtChange
+from loom.kernel.rules.change_builder import ChangeBuilder
+from loom.kernel.rules.debts import record_debts
+from loom.kernel.rules.fence import require_live
+from loom.kernel.rules.idempotency import first_event, named_head
+from loom.kernel.store.change import Change, TxContext
+from loom.kernel.store.digests import digest_of
+from loom.kernel.store.view import View
+from loom.kernel.text.debts import format_unlisted
+
+
+def dismiss_debts(view: View, call: c.DismissDebts, tx: TxContext) -> Change:
+    """Close the listed debts that fit the call. Token and grant stay the same, so a live run goes on.
+
+    Raises IllegalTransition if none fits, and UnchangedMismatch if the caller saw another number.
+    """
+    if repeat := first_event(view, named_head(view, call), call):
+        return Change((), c.DebtsDismissed(seq=repeat.seq))
+    head = require_live(view.head_named(call.namespace, call.execution_id), call.incarnation, of=call.execution_id)
+    debts = select_debts(read_debts(view, [head])[head.row_id], call)
+    _check_count(head, len(debts), call.count)
+    changes, state = ChangeBuilder(view, tx, head), DebtState.DISMISSED.value
+    changes.with_idempotency_key(call.batch_id, digest_of(call))
+    record_debts(
+        changes, [DebtChange(step=each.step, was=each.state, state=state, reason=call.reason) for each in debts]
+    )
+    return changes.change(c.DebtsDismissed(seq=Sequence(head.last_seq + 1)))
+
+
+def _check_count(head: Head, count: int, seen: int | None) -> None:
+    id = head.execution_id
+    if not count:
+        raise IllegalTransition(format_unlisted(head), execution_id=id)
+    if seen not in (None, count):
+        raise UnchangedMismatch(f"the debts of {id} have changed since you saw them: look again", execution_id=id)

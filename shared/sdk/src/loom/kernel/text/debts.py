@@ -1,0 +1,78 @@
+"""Sentences about debts."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterable
+
+from loom.kernel.calls import Debt
+from loom.kernel.model.debts import DebtCounts, DebtState
+from loom.kernel.model.heads import Head
+from loom.kernel.model.payloads import DebtChange
+
+INTERRUPTED = "interrupted"
+"""The `error` of a doubt that has none."""
+TEXTS_SHOWN = 3
+
+
+def format_debt(name: str, debt: DebtChange) -> str:
+    """Describe a listed debt of the step with this name."""
+    undo, reason = debt.get("undo") or "the undo", f" ({debt['reason']})" if debt.get("reason") else ""
+    match debt["state"]:
+        case DebtState.OWED:
+            return f"{undo} of {name} hasn't finished"
+        case DebtState.STRANDED:
+            return f"{undo} of {name} can't run{reason}"
+        case DebtState.UNRECEIVED:
+            return f"{name} has completed, but the workflow never received its result"
+        case DebtState.ABANDONED:
+            return f"{name} was abandoned{reason}"
+    end = f"ended with {debt['error']}" if debt.get("error") else "was interrupted"
+    return f"{name} {end}, and may have had its effect"
+
+
+def advise_on(doubt: Debt) -> str:
+    """Return what to do about a debt that isn't a due undo."""
+    if doubt.state == DebtState.ABANDONED:
+        return "Check what became of the step, and dismiss it."
+    advice = "Look up the step's key in its service, settle the matter, and dismiss the doubt."
+    if doubt.state != DebtState.DOUBT:
+        return f"{advice} Or let `loom undo` reverse the step."
+    if doubt.error in (INTERRUPTED, "Cancelled"):
+        return advice
+    final = "raise loom.Fatal instead, or list it in Retry(non_retryable=...)"
+    return f"{advice} If {doubt.error} proves that nothing has happened, {final}."
+
+
+def format_left(debts: DebtCounts) -> str:
+    """Describe what an execution leaves if an operator ends it: `2 owed undos and 1 step to check`."""
+    undos, doubts = debts.owed + debts.stranded, debts.begun + debts.doubt + debts.unreceived + debts.abandoned
+    parts = (undos, format_number(undos, "owed undo")), (doubts, f"{format_number(doubts, 'step')} to check")
+    return " and ".join(text for count, text in parts if count)
+
+
+def why_owing(head: Head) -> str | None:
+    """Return why the execution's debts keep it from being deleted, or None."""
+    if not head.undos_left:
+        return None
+    return f"it owes {format_number(head.undos_left, 'undo')}, which `loom undo` runs or dismisses"
+
+
+def format_unlisted(head: Head) -> str:
+    """Explain why there is nothing to dismiss."""
+    if head.undos_left or head.doubts:
+        return f"no debt of {head.execution_id} has this step and error: `loom debts` lists them"
+    if head.undos_ahead:
+        return f"{head.execution_id} is {head.display_status}, so its worker still has its undos: terminate it first"
+    return f"{head.execution_id} has no debts to dismiss"
+
+
+def format_tally(texts: Iterable[str]) -> str:
+    """Name the first few texts, each once: `refund (12 times); recall`."""
+    parts = [text if count == 1 else f"{text} ({count:,} times)" for text, count in Counter(texts).items()]
+    return "; ".join(parts[:TEXTS_SHOWN]) + "; and more" * (len(parts) > TEXTS_SHOWN)
+
+
+def format_number(count: int, noun: str, *, more: bool = False) -> str:
+    """Return the number with its noun, and with a plus if there may be more."""
+    return f"{count:,}{'+' * more} {noun}{'s' * (count != 1 or more)}"

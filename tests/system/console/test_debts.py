@@ -1,0 +1,49 @@
+"""Debts in the console: on the first page, on their execution's page, and behind the button that dismisses them."""
+
+from axe_playwright_python.async_playwright import Axe
+from playwright.async_api import expect
+
+from loom.kernel import calls as c
+from loom_conformance.debts import doubt, pay
+from tests.fixtures.console_checks import list_faults
+from tests.fixtures.console_forms import browse, open_sheet
+
+
+def list_keys(harness):
+    """Return the keys of the listed debts."""
+    return [each.key for each in harness.do(c.ListDebts(namespace="shop")).items]
+
+
+async def test_an_operator_dismisses_a_group_of_doubts_and_then_an_owed_undo(harness, console_server, page):
+    """I76: the group leaves the undo."""
+    order = harness.start_owned(id="order-17")
+    order.append(*pay(), *doubt())
+    order.terminate()
+    harness.start_owned(id="order-18").append(*doubt(index=1), "EXECUTION_COMPLETED")
+    await page.add_init_script(Axe().axe_script)
+
+    for address, button, left in (("", "Review", ["key-0"]), ("/executions/shop/order-17", "Dismiss", [])):
+        await page.goto(f"{console_server.url}/console{address}")
+        assert await list_faults(page) == []
+        await page.get_by_role("link", name=button, exact=True).click()
+        await page.get_by_label("Reason").fill("settled by hand")
+        assert await list_faults(page) == []
+        await page.get_by_role("button", name="Dismiss").click()
+        await expect(page.get_by_role("button", name="Dismiss")).to_have_count(0)
+        assert list_keys(harness) == left
+
+
+async def test_a_dismissal_needs_a_reason_and_only_covers_what_the_page_has_shown(harness, app):
+    """The end of the execution has added an owed undo since."""
+    order = harness.start_owned(id="order-17")
+    order.append(*pay(), *doubt())
+
+    async with browse(app) as http:
+        sheet = await open_sheet(http, "/console/actions/shop/dismiss", id="order-17")
+        empty = await sheet.press()
+        ending = await open_sheet(http, "/console/actions/shop/terminate", id="order-17")
+        await ending.press()
+        outdated = await sheet.press(typed={"reason": "checked"})
+
+    assert "It leaves 1 owed undo and 1 step to check" in ending.text
+    assert (empty.status, outdated.status, list_keys(harness)) == (400, 409, ["key-0", "book-0"])
