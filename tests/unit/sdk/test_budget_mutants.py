@@ -8,7 +8,6 @@ from loom.worker.commands.budgets import Declarations
 from loom.worker.commands.commands import Command
 from loom.worker.event_log.owned_log import OwnedLog
 from loom.worker.event_loop import call_sites
-from loom.worker.run.steps import Steps
 from loom.worker.step_calls.spending import Spending
 from tests.fixtures.mutants.mutant import always_false, no_op
 from tests.unit.sdk import test_worker_budgets as checks
@@ -21,7 +20,7 @@ MISTAKE = checks.test_a_mistake_blocks_the_execution_before_anything_is_spent
 MUTANTS = {
     "undo raises": (Command, "must_wait", always_false, CLEANUP, "undo"),
     "finally raises": (call_sites, "_is_final", always_false, CLEANUP, "finally"),
-    "cleanup is dropped at the end": (Steps, "are_awaited", always_false, CLEANUP, "not awaited"),
+    "cleanup is dropped at the end": (Command, "is_spared", False, CLEANUP, "not awaited"),
     "nested reservation": (
         steps,
         "check_not_nested",

@@ -676,7 +676,7 @@ async def do_nothing(*_, **__):
 
 MUTANTS = {
     "no wait at the end": (
-        (Steps, "are_routed", False),
+        (Steps, "_is_dropped", lambda *_: True),
         test_an_unawaited_step_ends_before_its_execution_and_in_each_run,
     ),
     "no cancel": (

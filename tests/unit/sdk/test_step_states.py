@@ -1,6 +1,7 @@
 """Every cell of the table of fates. A real worker ends a run beside a step that nobody awaits, on virtual time."""
 
 import asyncio
+from contextlib import suppress
 from dataclasses import dataclass, field
 from itertools import product
 from unittest.mock import patch
@@ -9,9 +10,10 @@ import pytest
 
 import loom
 from loom.kernel import calls as c
+from loom.kernel.model.gates import FEATURES, REPLAY_8
 from loom.testing import Loom, run_virtually
 from loom.worker.run.run import Run
-from loom.worker.run.step_states import FATES, Cause, Fate, StepState
+from loom.worker.run.step_states import FATES, OLD_FATES, Cause, Fate, StepState
 
 DRAIN_S = 30
 SOON_S, LATE_S = 15, 300  # until the step could finish: within the drain limit, and long after it
@@ -48,6 +50,7 @@ class Scene:
     cause: Cause
     delay_s: int
     is_cleanup: bool = False
+    is_old: bool = False  # the log lacks the rule `ends_in_order`
     moment: str = "before"  # the function's end; then "in time", or "next owner" once the worker has stopped
     finished: list[str] = field(default_factory=list)  # the moments at which the subject has finished
     seen: list[StepState] = field(default_factory=list)  # its state whenever a run began to end
@@ -79,16 +82,19 @@ class Scene:
             await step(is_forerunner=True)  # uses up the rate or the budget
         ctx.step("busy", asyncio.sleep, self.delay_s if self.state is StepState.PLACE else BUSY_S)
         future = None if self.state is StepState.READY else self.call(step)
-        try:
+        with suppress(asyncio.CancelledError):  # in a handler, each step would be a cleanup
             await ctx.sleep(END_S)
-        finally:
-            future = future or self.call(step)
-            self.moment = "in time" if self.moment == "before" else self.moment
+        future = future or self.call(step)
+        self.moment = "in time" if self.moment == "before" else self.moment
         match self.cause:
+            case Cause.CANCEL:
+                raise asyncio.CancelledError
             case Cause.CONTINUE:
                 ctx.continue_as_new(True)
             case Cause.FAILURE:
                 raise loom.Fatal("sold out")
+            case Cause.RACE:
+                await ctx.wait([future, asyncio.sleep(0)], return_when=asyncio.FIRST_COMPLETED)
             case Cause.STOP:
                 worker.stop()
                 await future
@@ -103,6 +109,7 @@ class Scene:
                 await self.work(ctx, step, worker)
 
         async with Loom() as env:
+            env.memory.rows.features_on = tuple(each for each in FEATURES if each != REPLAY_8 or not self.is_old)
             if self.state is StepState.QUEUE:
                 env.work(step, queue="far")
             worker = env.work(job, drain_ms=DRAIN_S * 1000, concurrency=1 if self.state is StepState.PLACE else 9)
@@ -155,16 +162,20 @@ def observe(state, cause, **options):
     return tuple(Scene(state, cause, delay_s, **options).observe() for delay_s in (SOON_S, LATE_S))
 
 
-@pytest.mark.parametrize(("state", "cause"), list(product(StepState, Cause)))
-def test_a_step_gets_the_fate_in_its_cell(state, cause):
-    """The table says what a worker does. After a stop, the next owner finishes what the drain has left."""
-    fate = FATES[state, cause]
+CELLS = [(*cell, False) for cell in product(StepState, Cause)]
+OLD_CELLS = [(*cell, True) for cell in product(StepState, Cause) if cell[1] is not Cause.RACE]
 
-    outcomes = observe(state, cause)
+
+@pytest.mark.parametrize(("state", "cause", "is_old"), CELLS + OLD_CELLS)
+def test_a_step_gets_the_fate_in_its_cell(state, cause, is_old):
+    """The table says what a worker does. After a stop, the next owner finishes what the drain has left."""
+    fate = (OLD_FATES if is_old else FATES)[state, cause]
+
+    outcomes = observe(state, cause, is_old=is_old)
 
     if fate is Fate.AWAIT_CLEANUP:
         assert outcomes == OUTCOMES[Fate.DROP]
-        assert observe(state, cause, is_cleanup=True) == OUTCOMES[Fate.AWAIT]
+        assert observe(state, cause, is_cleanup=True, is_old=is_old) == OUTCOMES[Fate.AWAIT]
     elif cause is Cause.STOP and (fate is Fate.DRAIN or state is StepState.QUEUE):  # a child goes on meanwhile
         assert outcomes == ("in time", "next owner")
     else:
@@ -175,7 +186,7 @@ def test_a_step_gets_the_fate_in_its_cell(state, cause):
     ("state", "cause", "fate"),
     [
         (StepState.PLACE, Cause.RETURN, Fate.DROP),
-        (StepState.RETRY, Cause.RETURN, Fate.DRAIN),
+        (StepState.RETRY, Cause.FAILURE, Fate.AWAIT),
         (StepState.RATE, Cause.FAILURE, Fate.DROP),
         (StepState.BUDGET, Cause.RETURN, Fate.DROP),
         (StepState.QUEUE, Cause.CANCEL, Fate.AWAIT),

@@ -760,7 +760,8 @@ def test_a_cancel_request_during_the_undos_leaves_the_ended_function_alone():
         await ctx.wait([ctx.run_child(pay)], timeout=1)
         raise ValueError
 
-    assert (play(parent, cancel={}, warm=None).status, tries, ledger) == ("failed", ["seat"] * 3, ["seat"])
+    assert play(parent, cancel={}, warm=None).status == "failed"
+    assert (tries, ledger) == (["seat"] * 3, ["seat", "a ended"])
 
 
 # --- the deadline

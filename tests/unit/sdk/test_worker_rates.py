@@ -276,7 +276,7 @@ async def test_the_owners_that_a_step_kills_are_counted_across_its_turns(env):
 
 
 @virtually
-async def test_a_step_that_nothing_awaits_gets_its_turn_within_the_drain_limit(env, caplog):
+async def test_a_step_of_a_failed_run_only_gets_its_turn_within_the_drain_limit(env, caplog):
     times = []
 
     @loom.step(rate=loom.Rate("api", 1, per=15))
@@ -286,10 +286,11 @@ async def test_a_step_that_nothing_awaits_gets_its_turn_within_the_drain_limit(e
     @loom.workflow
     async def job(ctx: loom.Context) -> None:
         notify(), notify(), notify()
+        raise loom.Fatal("sold out")
 
     env.work(job)
 
-    await (await env.client.start(job)).result()
+    await env.until((await env.client.start(job)).id, "failed")
 
     assert gaps(times) == [15]
     assert "ends without the steps that a rate still holds: 0/notify/2" in caplog.text

@@ -89,7 +89,7 @@ def test_a_failed_step_is_tried_five_times_unless_its_policy_says_otherwise():
     assert len({round(pause / 2**number, 3) for number, pause in enumerate(pauses)}) == 4
 
 
-def test_a_step_that_fails_after_the_workflow_has_returned_is_recorded_as_failed():
+def test_a_loser_that_fails_after_the_workflow_has_returned_is_recorded_as_failed():
     """There is no next attempt, so the log must not promise one."""
 
     async def fail() -> None:
@@ -98,11 +98,12 @@ def test_a_step_that_fails_after_the_workflow_has_returned_is_recorded_as_failed
 
     @loom.workflow
     async def forget(ctx: loom.Context) -> None:
-        ctx.step("fail", fail)
+        await ctx.wait([ctx.step("fail", fail)], timeout=0.5)
 
     kinds = [kind for kind, _ in play(forget, look=read_log)]
 
-    assert kinds[1:] == ["STEP_STARTED", "STEP_FAILED", "EXECUTION_COMPLETED"]
+    assert kinds[-2:] == ["STEP_FAILED", "EXECUTION_COMPLETED"]
+    assert "STEP_RETRIED" not in kinds
 
 
 def test_execution_parks_during_a_long_pause_between_attempts():

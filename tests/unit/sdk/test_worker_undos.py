@@ -10,13 +10,13 @@ import pytest
 
 import loom
 from loom.errors import IllegalTransition
-from loom.kernel.model.gates import FEATURES, REPLAY_7
+from loom.kernel.model.gates import FEATURES, REPLAY_7, REPLAY_8
 from loom.kernel.model.store_limits import Limits
 from loom.kernel.reruns import cuts, rules
 from loom.reruns import DryReplay
 from loom.testing import Loom, explore, run_virtually
 from loom.worker.attempts.attempts import Attempts, RunningAttempt
-from loom.worker.replay.undos import Undos
+from loom.worker.replay.old_undos import OldUndos
 from loom.worker.run.steps import Steps
 from loom.worker.step_options.undos import bind_undo
 from loom.worker.warm import Warm
@@ -25,12 +25,15 @@ HOUR = 3600
 
 ledger: dict[str, str] = {}  # by idempotency key, as a payment service keeps it
 down: set[str] = set()
+gates_off: set[str] = set()
 
 
-@pytest.fixture(autouse=True)
-def _empty_ledger():
+@pytest.fixture(autouse=True, params=[7, 8])
+def replay(request):
+    """Run each test with and without debts in the log."""
     ledger.clear()
     down.clear()
+    (gates_off.add if request.param == 7 else gates_off.discard)(REPLAY_8)
 
 
 def book(entry):
@@ -85,7 +88,7 @@ UNDONE = ["charge a", "charge b", "refund b", "refund a"]
 def play(scenario, workflow, *args, features=FEATURES, limits=None, **options):
     async def run():
         async with Loom(limits) as env:
-            env.memory.rows.features_on = features
+            env.memory.rows.features_on = tuple(each for each in features if each not in gates_off)
             env.worker = env.work(workflow, **options)
             return await scenario(env, await env.client.start(workflow.options(id="w"), *args))
 
@@ -212,6 +215,7 @@ def test_a_step_whose_worker_died_is_finished_and_undone():
     "options", [{"retry": loom.Retry(initial=HOUR, cap=HOUR, jitter=False)}, {"rate": loom.Rate("cards", 1, per=HOUR)}]
 )
 def test_a_cancel_gives_a_waiting_step_no_attempt(options):
+    """With debts, a failed attempt leaves a doubt, but the next one would come too late for the undos."""
     down.update(["charge b"] if "retry" in options else [])
 
     @loom.workflow
@@ -330,7 +334,7 @@ def test_code_that_succeeds_after_undos_have_begun_is_blocked():
         await env.client.resume("w")
         return await to_its_end(env)
 
-    assert play(scenario, order) == ("blocked", UNDONE)
+    assert play(scenario, order) == ("blocked", UNDONE if gates_off else UNDONE[:-1])  # with debts, before any undo
 
 
 def test_a_log_keeps_room_for_its_undos():
@@ -530,9 +534,9 @@ MUTANTS = {
         lambda _: None,
         test_a_step_that_hangs_leaves_the_others_half_of_the_cancel_deadline,
     ),
-    "no attempt is lost": (Undos, "_give_up", lambda *_: None, test_a_step_whose_worker_died_is_finished_and_undone),
+    "no attempt is lost": (OldUndos, "_give_up", lambda *_: None, test_a_step_whose_worker_died_is_finished_and_undone),
     "each attempt is lost": (
-        Undos,
+        OldUndos,
         "_give_up",
         lambda self, step: step in self._unended and self._unended.update({step: True}),
         lambda: test_a_cancel_gives_a_waiting_step_no_attempt({"rate": loom.Rate("cards", 1, per=HOUR)}),
@@ -549,9 +553,9 @@ MUTANTS = {
         lambda _: True,
         test_a_step_whose_worker_died_after_its_turn_is_finished_and_undone,
     ),
-    "the log fills up": (Undos, "locate_lack", lambda *_: None, test_a_log_keeps_room_for_its_undos),
+    "the log fills up": (OldUndos, "events_needed", 0, test_a_log_keeps_room_for_its_undos),
     "a fork undoes its original": (
-        Undos,
+        OldUndos,
         "note_rerun",
         lambda *_, **__: None,
         test_a_fork_does_not_undo_a_step_that_it_keeps,
@@ -577,6 +581,7 @@ MUTANTS = {
 }
 
 
+@pytest.mark.parametrize("replay", [7], indirect=True)
 @pytest.mark.parametrize("name", MUTANTS)
 def test_a_mutant_is_noticed(name, monkeypatch):
     *change, test = MUTANTS[name]

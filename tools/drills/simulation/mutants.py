@@ -22,9 +22,9 @@ from loom.kernel.store.change import Change
 from loom.stores.memory import Rows
 from loom.worker.approvals import Approvals
 from loom.worker.commands.cancels import Cancels
+from loom.worker.commands.debts import Debts
 from loom.worker.event_log import owned_log
 from loom.worker.event_log.key_samples import KeySamples
-from loom.worker.replay.undos import Undos
 from loom.worker.run.receipts import Receipts
 from loom_timers.sweep import OverdueParks
 from tests.fixtures.mutants.mutant import always_false, always_true, no_op
@@ -61,11 +61,6 @@ def _write_nothing(right: Any) -> Any:
 
 def _grant_every_permit(row: Any, call: Any, rank: int, now_us: int) -> tuple[Any, bool, int]:
     return row, True, now_us
-
-
-def _take_oldest_undo(undos: Undos, right: Any = Undos.take_next) -> bool:
-    undos._due = dict(sorted(undos._due.items(), reverse=True))
-    return right(undos)
 
 
 def _empty_all_edges(view: Any, as_child: Any, *_: Any) -> Any:
@@ -117,7 +112,7 @@ MUTANTS = {
         "cleanups_run", 1645, patch_function("rate_of", no_op, cancel_deadlines)
     ),
     "cancel that waits for no child": Mutant("cleanups_come_last", 78, patch_function("_plan", no_op, Cancels)),
-    "oldest undo first": Mutant("undos_run_in_reverse", 5, patch_function("take_next", _take_oldest_undo, Undos)),
+    "oldest undo first": Mutant("undos_run_in_reverse", 5, _change_result(Debts, "list_due", lambda due: due[::-1])),
     "rerun that keeps undone steps": Mutant(
         "completed_runs_stand", 271, patch_function("list_undone", lambda *_: set(), reruns)
     ),

@@ -116,6 +116,20 @@ class Context:
         result_type = kwargs.pop("type") if "type" in kwargs and not _takes_type(function, kwargs) else UNKNOWN
         return self._commands.call_step(Step(function, name), args, kwargs, result_type)
 
+    def saga(self) -> AbstractAsyncContextManager[None]:
+        """Give undos a scope, so that a later failure doesn't refund what is already done.
+
+            for month in months:
+                async with ctx.saga():
+                    await charge.options(undo=refund)(month)
+                    await deliver(month)
+
+        If a failure or a cancel leaves the block, Loom ends the block's steps, tasks and children, and runs the block's
+        undos. Then the exception goes on. After a normal end the steps are final, unless another block encloses this
+        one. In a map, put the block inside the member.
+        """
+        return self._state.sagas.enter(blocks_on_bug=self._state.blocks_on_bug)
+
     def budget(
         self,
         amount: Amount,

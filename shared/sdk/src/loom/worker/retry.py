@@ -132,6 +132,11 @@ def read_retry(option: object) -> Retry:
     return option if isinstance(option, Retry) else NO_RETRY
 
 
+def is_declared_final(retry: Retry, error: BaseException) -> bool:
+    """Return whether the user has said that this error fails a step at once. The step has then had no effect."""
+    return retry._is_final(error)
+
+
 def give_up(error: E) -> E:
     """Return the error, marked to make its attempt the last one. Unlike after Fatal, `then="block"` still applies."""
     vars(error)[_GIVEN_UP] = True

@@ -16,8 +16,10 @@ from loom.worker.approvals import Approvals
 from loom.worker.commands.budgets import Declarations
 from loom.worker.commands.cancels import Cancels, Start
 from loom.worker.commands.commands import Commands
+from loom.worker.commands.debts import Debts
 from loom.worker.commands.maps import Maps
 from loom.worker.commands.patches import Patches
+from loom.worker.commands.sagas import Sagas
 from loom.worker.commands.status import StatusBoard
 from loom.worker.event_loop import groups
 
@@ -29,6 +31,7 @@ class WorkflowState:
         self.commands = commands
         self.rules = commands.rules
         self.execution = execution
+        self.blocks_on_bug = True
         self.now = Instant(0)
         self.scheduled_at: datetime | None = None
         self.starts: dict[str, Start] = {}  # by child key
@@ -36,6 +39,8 @@ class WorkflowState:
         self.child_keys: dict[asyncio.Future[Any], str] = {}  # by the futures of the children's handles
         self.own_keys: set[str] = set()  # generated keys of children, which no later run can use
         self.cancels = Cancels(commands, self.starts, self.outcomes)
+        self.debts = Debts()
+        self.sagas = Sagas(commands, self.debts.review)
         self.approvals = Approvals(commands, run)
         self.board = StatusBoard()
         self.budgets = Declarations(commands)
@@ -109,3 +114,5 @@ class WorkflowState:
         self.starts.clear()
         self.child_keys.clear()
         self.cancels.close()
+        self.commands.on_new = None
+        self.debts.by_step, self.debts.given_up = {}, {}

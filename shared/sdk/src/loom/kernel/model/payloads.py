@@ -167,7 +167,8 @@ class ExecutionUnwinding(TypedDict, total=False):
 
     saga: str
     children: list[str]  # the keys of the children that are cancelled, and must end first
-    until: Instant  # the steps in doubt are repeated until then
+    repeats: list[str]  # or the ids of the steps in doubt, which get further attempts
+    until: Instant  # the end of these
 
 
 # The life of an execution.
@@ -251,6 +252,7 @@ class ExecutionRerun(Answers):
     keys: dict[str, Any]  # by command: the digest of its arguments, and its old idempotency key or None
     wakes: dict[str, Instant]  # the deadlines of open sleeps
     new_keys: NotRequired[bool]
+    succeeded: NotRequired[bool]  # the old run has completed, so its steps are final
     undo: NotRequired[bool]  # the workflow function stops here, and only the owed undos run
     succeeded: NotRequired[bool]  # with `undo`: the old run has completed or continued
     unsure: NotRequired[list[str]]  # the keys of steps that may have had their effect; the run asks before they change
@@ -279,6 +281,7 @@ class ExecutionContinued(TypedDict):
 class ExecutionFailed(Failure, total=False):
     cause: list[str]  # the ids of the commands and the keys of the children whose errors have ended the workflow
     bug: bool  # in the child of a routed step
+    in_doubt: bool  # the same, if the step has an undo
 
 
 # Messages and approvals.

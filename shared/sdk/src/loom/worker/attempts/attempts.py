@@ -5,14 +5,14 @@ from __future__ import annotations
 import asyncio
 import logging
 from collections import deque
-from collections.abc import AsyncIterator, Callable
+from collections.abc import AsyncIterator, Callable, Iterable
 from concurrent.futures import Executor, Future
 from contextlib import asynccontextmanager, suppress
 from contextvars import Context
 from dataclasses import dataclass, field, replace
 from datetime import UTC, datetime, timedelta
 from random import Random
-from typing import Any, Protocol
+from typing import Any, Protocol, cast
 
 from loom import metrics, tracing
 from loom.hooks import HOOKS
@@ -26,7 +26,9 @@ from loom.worker.attempts.retry_after import read_pause_ms
 from loom.worker.checkpoint import Checkpoint, CheckpointStore
 from loom.worker.commands.bugs import outline_error
 from loom.worker.commands.commands import Command, RunStep
-from loom.worker.retry import Retry
+from loom.worker.event_loop.loop import WorkflowLoop
+from loom.worker.retry import Retry, is_declared_final
+from loom.worker.step_calls.awaited_threads import list_awaited_threads
 from loom.worker.step_calls.functions import Submit, call_function, describe_exit
 from loom.worker.step_calls.places import Seat
 from loom.worker.step_calls.pulse import Pulse
@@ -67,6 +69,8 @@ class RunningAttempt:
     timers: list[asyncio.TimerHandle] = field(default_factory=list)  # cancelled when the attempt ends
     has_left: bool = False  # the function has returned, also in its thread
     call: Future[Any] | None = None  # the call in its thread, if the function is sync
+    threads: list[Future[Any]] = field(default_factory=list)  # the calls that it awaited when it was cancelled
+    has_timed_out: bool = False  # a `ctx.timeout` has given it up
     pulse: Pulse | None = None  # if the step has a heartbeat
     is_silent: bool = False  # it was interrupted because it has missed its heartbeat
     asked_pause_ms: int | None = None  # with RetryAfter
@@ -89,14 +93,17 @@ class RunningAttempt:
         """Return whether an operator must decide after this attempt, which failed with `error`."""
         if self.command.is_undo:
             return self.is_last(error, now)
-        return self.retry.blocks_after(self.view.attempt, error, self._failing_ms(now))
+        return not self.command.is_repeat and self.retry.blocks_after(self.view.attempt, error, self._failing_ms(now))
+
+    @property
+    def leaves_doubt(self) -> bool:
+        """True unless this attempt, which has begun and brought no result, shows that its step has had no effect."""
+        error = None if self.task.cancelled() else self.task.exception()
+        return self.request.step.timeout_ms != 0 and not (error is not None and is_declared_final(self.retry, error))
 
     def plan_next(self, error: BaseException, now: Instant, rng: Random) -> Instant:
         """Return the time of the next attempt. Log this failure, which a patient policy would hide for hours."""
-        if self.asked_pause_ms is None:
-            pause_ms = self.retry.pause_ms(self.view.attempt, rng, self._failing_ms(now))
-        else:
-            pause_ms = self.retry.fit_pause_ms(self.asked_pause_ms, self._failing_ms(now))
+        pause_ms = self.choose_pause_ms(now, rng)
         with as_this_step(self.view):  # for the attributes of the record
             logger.warning(
                 "%s: attempt %d at step %s raised %s; the next one follows in %.1f s",
@@ -107,6 +114,12 @@ class RunningAttempt:
                 pause_ms / 1000,
             )
         return Instant(now + pause_ms)
+
+    def choose_pause_ms(self, now: Instant, rng: Random) -> int:
+        """Return the pause after this attempt."""
+        if self.asked_pause_ms is None:
+            return self.retry.pause_ms(self.view.attempt, rng, self._failing_ms(now))
+        return self.retry.fit_pause_ms(self.asked_pause_ms, self._failing_ms(now))
 
     def _failing_ms(self, now: Instant) -> int:
         return 0 if self.command.first_failed_at is None else now - self.command.first_failed_at
@@ -122,7 +135,7 @@ class Attempts:
 
     `outlived` has the attempts that have ended while their function still ran.
 
-    While `is_unwinding`, a cancel spares the attempts at steps with an undo, because the undo needs their result.
+    A cancel spares an attempt at a step with an undo if `needs_result` says so, because the undo needs the result.
     """
 
     def __init__(
@@ -135,7 +148,7 @@ class Attempts:
         retry: Retry,
         permits: Permits,
         reservations: Reservations,
-        is_unwinding: Callable[[], bool],
+        needs_result: Callable[[RunningAttempt], bool],
     ) -> None:
         self.ended: deque[RunningAttempt] = deque()
         self.outlived: list[RunningAttempt] = []
@@ -150,7 +163,7 @@ class Attempts:
         self._retry = retry
         self._permits = permits
         self._reservations = reservations
-        self._is_unwinding = is_unwinding
+        self._needs_result = needs_result
 
     @property
     def steps(self) -> list[str]:
@@ -198,6 +211,15 @@ class Attempts:
         """Count the running steps as cancelled. A cancel request misses shielded ones and those of other tasks."""
         self._leaving.update(each for each in self._running.values() if each.has_begun and not each.has_left)
 
+    def note_outlived(self, attempts: Iterable[RunningAttempt]) -> None:
+        """Count these attempts as cancelled, which have ended while their function still runs."""
+        self._leaving.update(attempts)
+
+    def interrupt(self, running: RunningAttempt) -> None:
+        """Cancel an attempt, even if a cancel has spared it."""
+        if not running.cancels:
+            self._interrupt(running, "cancel")
+
     def end_all(self, reason: Ending) -> None:
         """Cancel every running step. `this_step().ending` is `reason` in them."""
         for running in list(self._running.values()):
@@ -218,8 +240,8 @@ class Attempts:
     def end_spared(self) -> None:
         """Cancel the steps that a cancel has spared, because the time for the cleanup runs out."""
         for running in self._leaving:
-            if running.view.ending is not None and not running.cancels:
-                self._interrupt(running, "cancel")
+            if running.view.ending is not None:
+                self.interrupt(running)
 
     def withdraw(self, running: RunningAttempt) -> None:
         """Cancel an attempt so that its end isn't recorded. Nothing happens if it has ended."""
@@ -280,7 +302,7 @@ class Attempts:
     def _supersede(self, command: Command) -> None:
         """Keep earlier attempts that still run from replacing the checkpoint. They have this worker's credential."""
         for earlier in self.outlived:
-            if earlier.command is command:
+            if earlier.command.id == command.id:
                 earlier.view.checkpoint.close()
 
     @asynccontextmanager
@@ -320,16 +342,19 @@ class Attempts:
     def _spares(self, running: RunningAttempt) -> bool:
         """A thread runs on anyway, so it is always spared."""
         is_under_way = running.command.has_undo and running.has_begun and not running.has_left
-        return is_under_way and (running.call is not None or self._is_unwinding())
+        return is_under_way and (running.call is not None or self._needs_result(running))
 
     def _interrupt(self, running: RunningAttempt, reason: Ending) -> None:
-        if running.task.cancel():
+        if not running.task.done():
             self._expect_end(running, reason)
+            running.task.cancel()
 
     def _expect_end(self, running: RunningAttempt, reason: Ending) -> None:
         """Give the step the reason why it is being cancelled, and limit the time that it has to end."""
         running.view.end(reason)
         running.cancels += 1
+        if running.call is None:
+            running.threads += list_awaited_threads(running.task)
         _set_timer(running, STRAGGLING_S, self._unseat)
 
     def _unseat(self, running: RunningAttempt) -> None:
@@ -365,14 +390,11 @@ class Attempts:
     def _free_place(self, running: RunningAttempt) -> None:
         """Return the step's place, but only after its function has left the thread."""
         name = running.request.step.name
+        if running.threads:
+            self._put_back(running)  # they aren't this worker's threads
+            return self._follow_threads(running)
         if running.call is None or running.call.done():
             return self._leave(running)
-        loop = asyncio.get_running_loop()
-
-        def return_late(_: object) -> None:
-            with suppress(RuntimeError):  # the loop is closed
-                loop.call_soon_threadsafe(self._leave, running)
-
         logger.warning(
             "%s: step %s was cancelled (%s), but its thread still runs and takes a place until the function returns",
             self.credential,
@@ -381,7 +403,21 @@ class Attempts:
         )
         if running.is_silent:
             self._seat.places.add_hung(running)
-        running.call.add_done_callback(return_late)
+        running.threads.append(running.call)
+        self._follow_threads(running)
+
+    def _follow_threads(self, running: RunningAttempt) -> None:
+        """Note that the step has left its function once all its threads have returned."""
+        loop = asyncio.get_running_loop()
+
+        def look_again(_: object) -> None:
+            with suppress(RuntimeError):  # the loop is closed
+                loop.call_soon_threadsafe(self._follow_threads, running)
+
+        if call := next((each for each in running.threads if not each.done()), None):
+            call.add_done_callback(look_again)
+        else:
+            self._leave(running)
 
     def _leave(self, running: RunningAttempt) -> None:
         was_awaited = self.has_cancelled  # new commands wait for cancelled steps; `_on_done` reports all others
@@ -400,6 +436,7 @@ class Attempts:
 
     def _on_future_done(self, running: RunningAttempt) -> None:
         if running.command.future.cancelled() and not running.has_left:
+            running.has_timed_out = cast(WorkflowLoop, running.command.future.get_loop()).is_timing_out
             self._unwanted.append(running)
 
     def _on_done(self, running: RunningAttempt) -> None:

@@ -11,7 +11,7 @@ from __future__ import annotations
 
 import asyncio
 from collections import deque
-from collections.abc import AsyncIterator, Callable, Container, Iterable, Sequence
+from collections.abc import AsyncIterator, Callable, Collection, Container, Iterable, Sequence
 from contextlib import asynccontextmanager
 from dataclasses import dataclass, field
 from typing import Any
@@ -94,9 +94,10 @@ class Cancels:
         self._outcomes = outcomes
         self._awaits: dict[Awaiting, None] = {}  # the open ones, oldest first
         self._stops: dict[_Stop, None] = {}
-        self._is_requested = False
+        self.is_requested = False
         self.held: list[Command] = []  # by `let_pass`
         self._calls: deque[Command] = deque()
+        self._last_wait: WorkflowTask | None = None
 
     def awaiting(self, keys: Sequence[str], *, is_own: bool = False) -> Awaiting:
         """Return the context in which the running task awaits these children."""
@@ -104,9 +105,34 @@ class Cancels:
 
     def request(self, main: WorkflowTask, *, has_earlier_runs: bool) -> None:
         """Stop the awaited children. Call this right before the main task is cancelled."""
-        self._is_requested = True
-        if stop := self._plan(Block("", 0, list_awaited(main)), list(self._awaits)):
+        self.is_requested = True
+        spared = self._list_of_cleanups() if self._awaits else {}
+        awaits = [each for each in self._awaits if not all(key in spared for key in each.keys)]
+        if stop := self._plan(Block("", 0, list_awaited(main)), awaits):
             self._loop.create_task(self._stop_for_request(stop, has_earlier_runs))
+
+    def wait_for_cleanups(self) -> bool:
+        """Return whether the children of cleanups have ended, which the end of their cancelled parent would cancel."""
+        if self._last_wait is None and (starts := self._list_of_cleanups()):
+            self._last_wait = self._loop.create_task(self._wait_for_children(starts.values()))
+            self._loop.run_until_idle()
+        return self._last_wait is None or self._last_wait.done()
+
+    def _list_of_cleanups(self) -> dict[str, Command]:
+        """Return by key the starts of the children that cleanups have made, and that the parent's end would close."""
+        commands = self._commands.by_id.values() if self._commands.rules.ends_in_order else ()
+        return {
+            each.request.key: each
+            for each in commands
+            if each.is_cleanup and isinstance(each.request, ChildRequest) and each.request.on_parent_close != "abandon"
+        }
+
+    async def _wait_for_children(self, starts: Collection[Command]) -> None:
+        await waiting.wait([start.future for start in starts], None, asyncio.ALL_COMPLETED)
+        requests = (start.request for start in starts if start.ended and start.failure is None)
+        keys = tuple(each.key for each in requests if isinstance(each, ChildRequest) and each.key not in self._outcomes)
+        if keys:
+            await self._commands.ask("~cleanups", AwaitGroup(keys, "all", "collect"))
 
     @asynccontextmanager
     async def timeout(self, sleep: asyncio.Future[None]) -> AsyncIterator[None]:
@@ -114,12 +140,13 @@ class Cancels:
         task = asyncio.current_task()
         assert isinstance(task, WorkflowTask)
         first, due = self._loop.count_created(task.branch), self._loop.create_future()
-        was_requested, asked_before = self._is_requested, task.cancelling()
+        was_requested, asked_before = self.is_requested, task.cancelling()
 
         def expire() -> None:
-            is_cleaning_up = self._is_requested and not was_requested and task.cancelling() > asked_before
+            is_cleaning_up = self.is_requested and not was_requested and task.cancelling() > asked_before
             if not due.done() and not is_cleaning_up:  # a stop may have delayed that cleanup
                 self.timeouts += 1
+                self._loop.is_timing_out = True
                 due.set_result(None)
 
         def begin(_: object) -> None:
@@ -203,8 +230,8 @@ class Cancels:
 
     @property
     def delays_end(self) -> bool:
-        """True while the children of a stop haven't ended."""
-        return bool(self._stops)
+        """True while the children of a stop or of a cleanup haven't ended."""
+        return bool(self._stops) or (self._last_wait is not None and not self._last_wait.done())
 
     def take_call(self) -> Command | None:
         """Return the next command of a stop that needs a call to the store, or None. Nothing may delay these."""
@@ -221,15 +248,15 @@ class Cancels:
         self.held = []
         for command in waiting_ones:
             if command.open:
-                (self.held if self._is_held(command) else passed).append(command)
+                (self.held if self.is_held(command) else passed).append(command)
         return passed
 
     def list_released(self) -> list[Command]:
         """Return the commands that `let_pass` has kept, and would now return."""
-        return [command for command in self.held if command.open and not self._is_held(command)]
+        return [command for command in self.held if command.open and not self.is_held(command)]
 
-    def _is_held(self, command: Command) -> bool:
-        """The withdrawal of an approval passes, or people could still decide it in vain."""
+    def is_held(self, command: Command) -> bool:
+        """Return whether a stop holds the command. A withdrawal passes, or people could decide an approval in vain."""
         request = command.request
         is_withdrawal = isinstance(request, Announce) and request.event.kind == EventKind.EXECUTION_APPROVAL_CLOSED
         is_free = is_withdrawal or isinstance(request, AwaitChild | AwaitGroup)

@@ -50,8 +50,10 @@ from loom.worker.commands.fingerprints import Fingerprint
 from loom.worker.commands.maps import Maps
 from loom.worker.commands.snapshots import Snapshot
 from loom.worker.event_loop.call_sites import CallSite
+from loom.worker.event_loop.interest import WatchedFuture, is_loser
 from loom.worker.event_loop.loop import WorkflowLoop
 from loom.worker.event_loop.tasks import WorkflowFuture, WorkflowTask
+from loom.worker.step_options.undos import bind_undo
 from loom.worker.steps import Step
 
 
@@ -68,6 +70,7 @@ class RunStep:
     variables: contextvars.Context = field(default_factory=contextvars.copy_context)  # as they were at the call
     undoes: str | None = None  # the id of the step whose undo this is
     caller: str | None = None  # in the child of a routed step: the id of the execution that has called it
+    saga: str | None = None  # in the undo of a `saga` block: the id of the block's `EndSaga`
 
     @property
     def digested(self) -> Any:
@@ -92,6 +95,14 @@ class RunStep:
     def copy_arguments(self) -> tuple[tuple[Any, ...], dict[str, Any]]:
         """Return the arguments for one attempt, as they were at the call."""
         return self.arguments.copy()
+
+    def make_undo(self, id: str, result: Any, converter: Converter) -> RunStep:
+        """Return the call that undoes this step, which has this id and result."""
+        undo = self.step.undo
+        assert undo is not None
+        args, kwargs = bind_undo(undo.plain, self.step.plain, self.copy_arguments(), result)
+        arguments = Snapshot(args, kwargs, shared=self.context)
+        return RunStep(undo, arguments, self.context, converter.read_result_type(undo.plain), self.variables, id)
 
 
 @dataclass(frozen=True, slots=True)
@@ -368,6 +379,13 @@ class CheckChildren:
     ids: tuple[str, ...]
 
 
+@dataclass(frozen=True, slots=True)
+class EndSaga:
+    """End the work of a `saga` block that an exception leaves, and run its undos."""
+
+    TYPE: ClassVar[str] = "saga"
+
+
 ChildRequest = BeginChild | AttachChild
 StopRequest = CancelChildren | CheckChildren
 Request = (
@@ -381,9 +399,13 @@ Request = (
     | AwaitChild
     | AwaitGroup
     | StopRequest
+    | EndSaga
 )
 LoggedRequest = RunStep | SendMessage | ChildRequest
 """Requests whose start is logged as STEP_STARTED, with the digest of their arguments."""
+
+WAITS = (Sleep, AwaitMessage, AwaitChild, AwaitGroup)
+"""The requests that only wait, so that a park can take them over."""
 
 NAME_CHARS_MAX = 200
 FIRST_BRANCH = "0"
@@ -419,6 +441,11 @@ class Command:
     failure: BaseException | None = None  # with which it ended in the log
     handled_bug: BaseException | None = None  # it was made in an `except` or `finally` clause because of this bug
     under: tuple[str, ...] = ()  # the ids of the tool calls in which an agent has made it
+    is_of_handler: bool = False  # it was made in an `except` or `finally` clause, because of any exception
+    is_final: bool = False  # its outermost `saga` block has ended normally
+    is_of_failed_saga: bool = False  # so its undo is due, however the run ends
+    is_awaited: bool = False  # by the run, whose function may have ended
+    is_repeat: bool = False  # of a step in doubt, whose undo needs the result
 
     @property
     def open(self) -> bool:
@@ -433,6 +460,12 @@ class Command:
     @property
     def is_undo(self) -> bool:
         return isinstance(self.request, RunStep) and self.request.undoes is not None
+
+    @property
+    def is_spared(self) -> bool:
+        """True for a step that a failure or a cancel lets finish: a cleanup, a shielded or a final one."""
+        is_cleanup = self.is_cleanup or self.is_of_handler or self.must_wait()
+        return (is_cleanup or self.future.is_shielded or self.is_final) and not is_loser(self.future)
 
     @property
     def is_logged(self) -> bool:
@@ -527,7 +560,8 @@ class Commands:
         self.new: list[Command] = []  # in the order of the calls; emptied by `take_new_commands`
         self.context: object = None  # the workflow function's first argument
         self.maps: Maps | None = None
-        self.cleanups = 0  # how many its cancelled tasks have begun
+        self.cleanups = 0  # how many its tasks have begun
+        self.on_new: Callable[[Command], None] | None = None  # gets each command that the function makes
         self._counts: defaultdict[tuple[str, str], int] = defaultdict(int)
         loop.call_step = self.call_step
 
@@ -543,7 +577,9 @@ class Commands:
         if result_type is UNKNOWN:
             result_type = self.converter.read_result_type(step.plain)
         request = RunStep(step, Snapshot(args, kwargs, shared=self.context), self.context, result_type)
-        return self.ask(check_name(step.name), request, compared=request.compared)
+        name = check_name(step.name)
+        future = None if step.undo is None else WatchedFuture(self.loop.create_result().number, loop=self.loop)
+        return self.ask(name, request, future, compared=request.compared)
 
     def ask(
         self,
@@ -566,14 +602,18 @@ class Commands:
             command = Command(check_id(f"{branch}/{name}/{nth}"), branch, request, "", future)
             if compared is not None:
                 self._add_digest(command, compared)
-            command.handled_bug = locate_bug(sys.exception())
+            if (handled := sys.exception()) is not None:
+                command.handled_bug, command.is_of_handler = locate_bug(handled), True
             command.under = OPEN_CALLS.get()
             task = cast(WorkflowTask, asyncio.current_task())
-            self.cleanups += task.note_command(sys.exception())
+            if task.note_command(handled) and (self.rules.ends_in_order or isinstance(handled, asyncio.CancelledError)):
+                self.cleanups += 1
             command.is_cleanup = self.rules.marks_cleanups and task.is_of_cleanup
             if self.loop.has_budgets:
                 command.site = CallSite.capture(task.site)
             self.add(command)
+            if self.on_new is not None:
+                self.on_new(command)
             if self.maps and self.maps.is_used:
                 is_routed = isinstance(request, RunStep) and request.step.queue is not None
                 self.maps.count(branch, "routed" if is_routed else request.TYPE, command)

@@ -14,7 +14,12 @@ TOLERANT = "loom.tolerant"
 _COPIED = (EventKind.MESSAGE_CONSUMED, EventKind.CHILD_OUTCOME)
 _ENDS = (EventKind.STEP_COMPLETED, EventKind.STEP_FAILED)
 _UNBOUND_ENDS = ("step", "defaults")  # types of ends that only follow from earlier events
-_ALWAYS_BINDING = TERMINAL_KINDS | {EventKind.STEP_STARTED, EventKind.CHILD_STARTED, EventKind.CANCEL_HEARD}
+_ALWAYS_BINDING = TERMINAL_KINDS | {
+    EventKind.STEP_STARTED,
+    EventKind.CHILD_STARTED,
+    EventKind.CANCEL_HEARD,
+    EventKind.EXECUTION_UNWINDING,
+}
 
 
 class Patches:

@@ -9,6 +9,7 @@ from loom.client.values.failures import describe, describe_exception
 from loom.errors import BudgetUsedUp, StepFailed
 from loom.ids import Instant, Sequence
 from loom.kernel.model import payloads as p
+from loom.kernel.model.debts import add_changes
 from loom.kernel.model.events import EventKind as K
 from loom.kernel.model.events import NewEvent
 from loom.kernel.model.raw_json import RawJson, encode
@@ -32,6 +33,8 @@ def step_started(command: Command, news: p.News, *, has_codec: bool) -> NewEvent
         payload["key"] = command.key
     if step and step.undoes:
         payload["undoes"] = step.undoes
+    if step and step.saga:
+        payload["saga"] = step.saga
     if command.kept and command.kept.child is None:
         payload["kept"] = command.kept.id
     if isinstance(request, BeginChild) and request.label:
@@ -128,6 +131,15 @@ def step_retried(command: Command, attempt: int, error: BaseException, at: Insta
     return NewEvent(kind=K.STEP_RETRIED, payload=encode(payload))
 
 
+def step_interrupted(command: Command, at: Instant) -> NewEvent:
+    """Build the event for a cancelled attempt at a step in doubt. Another one follows if its undo becomes due."""
+    failure, attempt = describe("Cancelled", "the workflow has given up the step"), command.attempts + 1
+    payload = p.StepRetried(
+        command=command.id, type=command.request.TYPE, attempt=attempt, failure=failure, at=at, retry_at=at
+    )
+    return NewEvent(kind=K.STEP_RETRIED, payload=encode(payload))
+
+
 def step_delayed(command: Command, rate: str, at: Instant, until: Instant) -> NewEvent:
     """Build the event for a step that got no permit of its rate, but a turn at `until`."""
     return _delayed({"command": command.id, "type": command.request.TYPE, "rate": rate, "at": at, "until": until})
@@ -159,16 +171,33 @@ def add_to_end(event: NewEvent, members: p.OfAttempt) -> NewEvent:
 
 
 def add_doubt(event: NewEvent) -> NewEvent:
-    """Add to a failed attempt that the step's transaction may have committed, or still may."""
+    """Add to a failed attempt that the step may have had its effect, or that its transaction may still commit."""
     return add_to_end(event, {"in_doubt": True})
 
 
-def cancel_heard(request: Sequence, at: Instant, *, is_idle: bool = False) -> NewEvent:
+def cancel_heard(request: Sequence, at: Instant, *, is_idle: bool = False, is_cut: bool = False) -> NewEvent:
     """Build the event that fixes the place in the log where the workflow gets this cancel request."""
     payload = p.CancelHeard(request=request, at=at)
     if is_idle:
         payload["idle"] = True
+    if is_cut:
+        payload["cut"] = True
     return NewEvent(kind=K.CANCEL_HEARD, payload=encode(payload))
+
+
+def add_debts(event: NewEvent, changes: list[p.DebtChange]) -> NewEvent:
+    """Add changes of debts to the start or the end of a command."""
+    return replace(event, payload=add_changes(event.payload, changes))
+
+
+def debts_changed(changes: list[p.DebtChange]) -> NewEvent:
+    """Build the event for changes of debts that no other event has taken along."""
+    return NewEvent(kind=K.EXECUTION_DEBTS_CHANGED, payload=encode(p.DebtsChanged(debts=changes)))
+
+
+def unwinding_began(stage: p.ExecutionUnwinding) -> NewEvent:
+    """Build the event that begins a wait before the undos."""
+    return NewEvent(kind=K.EXECUTION_UNWINDING, payload=encode(stage))
 
 
 def patch_applied(name: str) -> NewEvent:

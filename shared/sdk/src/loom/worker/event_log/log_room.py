@@ -3,15 +3,21 @@
 from __future__ import annotations
 
 from loom.kernel.model.store_limits import Limits
+from loom.worker.commands.debts import EVENTS_PER_STEP
 from loom.worker.commands.map_room import MapTooLarge
 from loom.worker.event_log.owned_log import OwnedLog
 from loom.worker.replay.instance import WorkflowInstance
-from loom.worker.replay.undos import LogFull
+
+
+class LogFull(Exception):
+    """The event log would have no room for the undos. Users see this name in the reason of the block."""
 
 
 def locate_overfull_map(instance: WorkflowInstance, log: OwnedLog, limits: Limits) -> MapTooLarge | None:
     """Return an error if the log has no room for a map's items."""
-    if log.has_unseen_cancel():  # it ends the map, or else the execution would block again
+    if (
+        log.has_unseen_cancel() or instance.loop.is_halted
+    ):  # either ends the map, or else the execution would block again
         return None
     left = _count_left(instance, log, limits)
     return instance.state.maps.room.locate_overfull(left, is_new_only=not instance.rules.blocks_begun_maps)
@@ -19,10 +25,13 @@ def locate_overfull_map(instance: WorkflowInstance, log: OwnedLog, limits: Limit
 
 def locate_crowded_undos(instance: WorkflowInstance, log: OwnedLog, limits: Limits) -> LogFull | None:
     """Return an error if the new commands would leave the undos no room in the log. A cancel then runs them."""
-    if not instance.undos or instance.is_unwinding or log.has_unseen_cancel():
+    needed = (instance.debts if instance.rules.keeps_debts else instance.old_undos).events_needed
+    if not needed or instance.unwindings.active or instance.is_unwinding or log.has_unseen_cancel():
         return None
     spare = limits.log_reserved  # for the block, the cancel and retries
-    return instance.undos.locate_lack(_count_left(instance, log, limits) - spare)
+    if needed + EVENTS_PER_STEP * len(instance.commands.new) <= _count_left(instance, log, limits) - spare:
+        return None
+    return LogFull("the event log would have no room for the undos: cancel the execution to run them")
 
 
 def _count_left(instance: WorkflowInstance, log: OwnedLog, limits: Limits) -> int:

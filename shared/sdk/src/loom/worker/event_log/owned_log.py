@@ -37,6 +37,7 @@ from loom.kernel import calls as c
 from loom.kernel.model.backoff import full_jitter_ms
 from loom.kernel.model.debounce import merge_starts
 from loom.kernel.model.events import Event, EventKind, NewEvent, kind_of
+from loom.kernel.model.heads import Head
 from loom.kernel.model.objects import read_pointer
 from loom.kernel.model.parks import Wait
 from loom.kernel.model.raw_json import RawJson
@@ -64,6 +65,7 @@ _COPIED = frozenset({EventKind.MESSAGE_CONSUMED, EventKind.CHILD_OUTCOME})
 _FROM_A_RESUME = _COPIED | {EventKind.EXECUTION_RESUMED}
 
 PAGE = 1_000
+CARRIED_DEBTS = 20  # changes that the end of a step takes along; further ones get an event of their own
 CARRIED_BYTES = 64 << 10  # of the events that travel with another call, and of the inputs of its children
 
 _Answer = TypeVar("_Answer")
@@ -156,7 +158,8 @@ class OwnedLog:
         """Store a report about messages, outcomes and cancel requests, and wake the run."""
         self.pending = pending
         self.has_unchecked_work = True
-        self.cancel_seq = pending.cancel_seq or self.cancel_seq
+        if pending.cancel_seq is not None and pending.cancel_seq > (self.cancel_seq or 0):  # reports may overtake
+            self.cancel_seq = pending.cancel_seq
         self.wake.set()
 
     def on_lease_lost(self, error: Exception) -> None:
@@ -285,6 +288,16 @@ class OwnedLog:
             self._unwritten.add(event)
         given = await self.values.read_event(self._as_written(event, self.last_seq + len(self._unwritten.events)))
         await in_callback(lambda: self._instance.apply(given))
+        if self._instance.debts.changed and event.kind in (EventKind.STEP_COMPLETED, EventKind.STEP_FAILED):
+            await self._add_debts(event)
+
+    async def _add_debts(self, end: NewEvent) -> None:
+        """Let the last recorded event take along what it has changed, so that no crash or terminate comes between."""
+        end = event_factory.add_debts(end, self._instance.debts.take_changes(CARRIED_DEBTS))
+        self._unwritten.remove_last()
+        if not self._unwritten.add(end):
+            await self.flush()
+            self._unwritten.add(end)
 
     def withdraw(self) -> bool:
         """Drop the event of the last `record`, and return True. Return False if it is written already.
@@ -300,8 +313,19 @@ class OwnedLog:
         """Pass the newest cancel request to the workflow function. `is_idle`: no attempt can be under way."""
         if not self._rules.hears_cancels:
             return await self.catch_up()
+        head = await self.read_head() if self._instance.debts.book else None  # only a run with debts can be cut
+        self.cancel_seq = self.cancel_seq if head is None else head.cancel_seq
         assert self.cancel_seq is not None
-        await self.record(event_factory.cancel_heard(self.cancel_seq, now, is_idle=is_idle))
+        is_cut = head is not None and head.is_cut
+        await self.record(event_factory.cancel_heard(self.cancel_seq, now, is_idle=is_idle, is_cut=is_cut))
+
+    async def read_head(self) -> Head:
+        """Return the execution's current head. Raises OwnershipLost if another run has taken the id."""
+        own = self.credential
+        head = await self.ask(c.ReadHead(namespace=own.namespace, execution_id=own.execution_id))
+        if head.incarnation != own.incarnation:
+            raise OwnershipLost("another run has taken the id")
+        return head
 
     @property
     def has_unwritten(self) -> bool:

@@ -36,12 +36,17 @@ class Block:
 
 def list_awaited(future: asyncio.Future[Any]) -> set[str]:
     """Return the branches of the tasks that a cancel of this future would reach, also its own."""
+    return {each.branch for each in list_reached(future) if isinstance(each, WorkflowTask)}
+
+
+def list_reached(future: asyncio.Future[Any]) -> set[asyncio.Future[Any]]:
+    """Return this future, and all that its cancel would reach."""
     found, waiting = {future}, [future]
     while waiting:
         more = set(_list_members(waiting.pop())) - found
         found |= more
         waiting += more
-    return {each.branch for each in found if isinstance(each, WorkflowTask)}
+    return found
 
 
 def _list_members(future: asyncio.Future[Any]) -> list[asyncio.Future[Any]]:

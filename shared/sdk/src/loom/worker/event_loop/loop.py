@@ -21,6 +21,7 @@ from typing import Any, cast
 from loom.errors import Detached, NotReplaySafe
 from loom.worker.event_loop.blocks import list_awaited
 from loom.worker.event_loop.finalizers import is_collecting
+from loom.worker.event_loop.interest import note_race, note_shield
 from loom.worker.event_loop.tasks import WorkflowFuture, WorkflowTask
 from loom.worker.event_loop.threaded import describe_function, locate_call_of_anyio
 
@@ -67,6 +68,15 @@ class WorkflowLoop(_Abstract):  # type: ignore[misc]
 
     has_budgets = False
     """If so, tasks and commands keep their `CallSite`."""
+
+    keeps_handled = False
+    """If so, `sys.exception()` is also right after an await that has raised."""
+
+    is_timing_out = False
+    """True while the function reacts to the event with which a `ctx.timeout` has expired."""
+
+    is_halted = False
+    """True after `halt`."""
 
     is_tolerant: Callable[[], bool] | None = None
     """Under older replay rules, returns whether `loom.misuse.tolerate` may let the workflow function go on."""
@@ -135,6 +145,12 @@ class WorkflowLoop(_Abstract):  # type: ignore[misc]
         """Cancel all tasks that are still running."""
         for task in self.list_tasks():
             task.cancel()
+
+    def halt(self) -> None:
+        """Run no task again. Other callbacks go on, because the worker's own commands need them."""
+        self.is_halted = True
+        self._idlers.clear()
+        self._ready = deque(each for each in self._ready if not _is_of_task(cast(Any, each)._callback))
 
     def detach(self) -> None:
         """Stop for good and close all open coroutines, newest first.
@@ -225,6 +241,7 @@ class WorkflowLoop(_Abstract):  # type: ignore[misc]
             number=next(self._numbers),
             branch=self._name_branch(),
             keeps_site=self.has_budgets,
+            keeps_handled=self.keeps_handled,
             loop=self,
             name=name,
             context=context,
@@ -250,17 +267,21 @@ class WorkflowLoop(_Abstract):  # type: ignore[misc]
         Raises NotReplaySafe if `asyncio.wait` calls this for several futures, one of them a gather. It returns sets of
         them, whose order then depends on memory addresses.
         """
-        if (caller := sys._getframe(1)).f_code is _SHIELD:
-            self.shielded |= list_awaited(caller.f_locals["inner"])
         members = _list_waited_for()
         if len(members) > 1 and not all(isinstance(member, WorkflowFuture | WorkflowTask) for member in members):
             self.refuse_unsafe("asyncio.wait over a gather or an asyncio.Future", "tasks, or ctx.wait")
-        return WorkflowFuture(next(self._numbers), loop=self)
+        future = WorkflowFuture(next(self._numbers), loop=self)
+        if (caller := sys._getframe(1)).f_code is _SHIELD:
+            self.shielded |= list_awaited(caller.f_locals["inner"])
+            note_shield(caller.f_locals["inner"], future, lambda: self.is_timing_out)
+        elif members:
+            future.add_done_callback(lambda _: note_race(members))
+        return future
 
     def call_soon(self, callback: Callable[..., Any], *args: Any, context: Context | None = None) -> asyncio.Handle:
         """Add a callback to the end of the ready queue. Do nothing after `detach`."""
         handle = asyncio.Handle(callback, args, self, context)
-        if not self.is_detached:
+        if not self.is_detached and not (self.is_halted and _is_of_task(callback)):
             self._ready.append(handle)
         return handle
 
@@ -317,6 +338,10 @@ def _make_refusal(name: str) -> Callable[..., WorkflowFuture]:
 
 async def _await(future: WorkflowFuture) -> Any:
     return await future
+
+
+def _is_of_task(callback: object) -> bool:
+    return isinstance(getattr(callback, "__self__", None), asyncio.Task)
 
 
 def _is_called_by_as_completed() -> bool:

@@ -11,7 +11,14 @@ from loom.worker.event_loop.call_sites import CallSite
 from loom.worker.event_loop.closing import close_all
 
 
-class WorkflowFuture(asyncio.Future[Any]):
+class Interest:
+    """The marks of `interest.py`, which decide whether the end of a run waits for a future or task."""
+
+    has_lost = False  # a race or a timeout
+    is_shielded = False
+
+
+class WorkflowFuture(asyncio.Future[Any], Interest):
     """A future that hashes by its number of creation, so that sets of futures keep their order (loop rule 7)."""
 
     def __init__(self, number: int, *, loop: asyncio.AbstractEventLoop) -> None:
@@ -26,7 +33,7 @@ class WorkflowFuture(asyncio.Future[Any]):
         self.cancel()
 
 
-class WorkflowTask(asyncio.Task[Any]):
+class WorkflowTask(asyncio.Task[Any], Interest):
     """A task that hashes like a WorkflowFuture. `branch` is its path: `0.2` is the third task of the main one."""
 
     def __init__(
@@ -40,6 +47,7 @@ class WorkflowTask(asyncio.Task[Any]):
         context: Context | None,
         is_eager: bool = False,
         keeps_site: bool = False,
+        keeps_handled: bool = False,
     ) -> None:
         self.branch = branch
         self.gathered: Sequence[asyncio.Future[Any]] = ()  # the members of the `ctx.gather` that it awaits
@@ -49,8 +57,9 @@ class WorkflowTask(asyncio.Task[Any]):
             CallSite.capture(creator.site) if keeps_site and isinstance(creator, WorkflowTask) else None
         )
         self._ignored = 0  # the cancels after which it has gone on; -1 once it has begun a cleanup
+        self._handled: BaseException | None = None  # at its last command
         self._variables = copy_context() if context is None else context
-        self._held = _Held(coroutine)
+        self._held = _Resumed(coroutine) if keeps_handled else _Held(coroutine)
         # asyncio adds each new task to one weak set for the whole process. Tasks of many workflows with the same number
         # would collide there and make it slow, so until super().__init__ returns, the hash is the address.
         # An eager task runs before that, and its own code may put it into a set.
@@ -74,11 +83,12 @@ class WorkflowTask(asyncio.Task[Any]):
         return self._has_cleaning_creator or self.is_cleaning_up
 
     def note_command(self, handled: BaseException | None) -> bool:
-        """Note a command that the task makes while it handles this exception. Return whether it begins a cleanup."""
+        """Note a command that the task makes while it handles this exception. Return whether it is the first."""
         begins = isinstance(handled, asyncio.CancelledError) and self._ignored >= 0
         if begins or handled is None:
             self._ignored = -1 if begins else self.cancelling()
-        return begins
+        before, self._handled = self._handled, handled
+        return handled is not None and handled is not before
 
     def get_coro(self) -> Any:
         """Return the task's coroutine, or None after `close_coroutine`."""
@@ -104,6 +114,34 @@ class _Held:
 
     def __getattr__(self, name: str) -> Any:
         return getattr(self.coroutine, name)
+
+
+class _Resumed(_Held):
+    """A proxy that lets a future raise its own exception.
+
+    After a `throw`, Python hides the exceptions that outer coroutines handle. A helper of a cleanup that catches an
+    error would then look like a task that has ignored its cancel.
+    """
+
+    awaited: Any = None
+
+    def send(self, value: object) -> object:
+        self.awaited = None
+        self.awaited = self.coroutine.send(value)
+        return self.awaited
+
+    def throw(self, error: BaseException) -> object:
+        if self._is_of_awaited(error):
+            return self.send(None)
+        self.awaited = self.coroutine.throw(error)
+        return self.awaited
+
+    def _is_of_awaited(self, error: BaseException) -> bool:
+        if not isinstance(future := self.awaited, asyncio.Future) or not future.done():
+            return False
+        if isinstance(error, asyncio.CancelledError) and future.cancelled():
+            return not error.args  # a future doesn't keep the message of every cancel
+        return not future.cancelled() and future.exception() is error
 
 
 Coroutine.register(_Held)  # asyncio.Task accepts only coroutines

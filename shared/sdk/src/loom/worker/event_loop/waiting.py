@@ -9,6 +9,7 @@ from functools import partial
 from typing import Any
 
 from loom.worker.event_loop import groups
+from loom.worker.event_loop.interest import note_race
 from loom.worker.event_loop.tasks import WorkflowTask
 
 Members = list[asyncio.Future[Any]]
@@ -66,6 +67,7 @@ async def wait(members: Members, sleep: asyncio.Future[None] | None, return_when
         if members:
             await _until(is_enough, [*members, *([sleep] if sleep else [])])
     finally:
+        note_race(members)
         if sleep:
             sleep.cancel()
     return [member for member in members if member.done()], [member for member in members if not member.done()]

@@ -10,10 +10,19 @@ from typing import Any, NamedTuple
 
 from loom.client.values.converter import Packed, choose_converter, split_input
 from loom.client.values.failures import RAISED_BY_USERS, read_failure
-from loom.errors import BudgetUsedUp, ChildFailed, MessageTimeout, NonDeterminism, StepFailed, UnsupportedValue
+from loom.errors import (
+    BudgetUsedUp,
+    ChildFailed,
+    MessageTimeout,
+    NonDeterminism,
+    NotReplaySafe,
+    StepFailed,
+    UnsupportedValue,
+)
 from loom.ids import ExecutionRef, Instant, Sequence, Token
 from loom.kernel.model import budget_waits, questions
 from loom.kernel.model import payloads as p
+from loom.kernel.model.debts import DebtState, read_changes
 from loom.kernel.model.events import Event, EventKind
 from loom.kernel.model.heads import Head
 from loom.kernel.model.late_starts import is_too_late
@@ -36,6 +45,7 @@ from loom.worker.commands.commands import (
     ChildRequest,
     Command,
     Commands,
+    EndSaga,
     RunStep,
     Sleep,
     StopRequest,
@@ -53,10 +63,11 @@ from loom.worker.replay.blocked_steps import BlockedSteps
 from loom.worker.replay.causes import list_causes
 from loom.worker.replay.child_waits import WAIT_IDS, ChildWaits
 from loom.worker.replay.leftovers import Leftovers
+from loom.worker.replay.old_undos import OldUndos
 from loom.worker.replay.receipts import OpenReceipts
 from loom.worker.replay.routed_steps import RoutedSteps
 from loom.worker.replay.shelves import Shelf
-from loom.worker.replay.undos import Undos
+from loom.worker.replay.unwindings import Unwinding, Unwindings
 from loom.worker.step_calls.variables import isolate_decimals
 from loom.worker.workflow_state import WorkflowState
 
@@ -75,10 +86,12 @@ class WorkflowInstance:
         self.rules = rules = rules_of(head.replay_rules)
         self.loop = WorkflowLoop()
         self.loop.has_budgets = bool(head.budgets)
+        self.loop.keeps_handled = rules.ends_in_order
         self.converter = choose_converter(rules, has_codec=has_codec)
         self.defaults = defaults.Defaults(self.converter)
         self.commands = Commands(self.loop, self.converter, rules)
         self.state = WorkflowState(self.commands, head.ref, head.link)
+        self.state.blocks_on_bug = workflow.on_bug == "block"
         self.context = Context(self.state, workflow)
         self.cancels = self.state.cancels
         self.is_too_late = False  # for its schedule, so the function doesn't run
@@ -90,10 +103,14 @@ class WorkflowInstance:
         self.step_end: Event | None = None  # in the child of a routed step
         self._payload_bytes = 0
         self.blocked_steps = BlockedSteps()
-        self.undos = Undos(self.commands, self.context.now)
+        self.old_undos = OldUndos(self.commands, self.context.now)
+        self.debts = self.state.debts
+        self.debts.is_logged = not workflow.serves_step
+        self.unwindings = Unwindings(self.state, self.routed)
+        self.is_cut = False  # the function was stopped before its end, so that its undos can run
         self.shelf = Shelf()
         self.receipts = OpenReceipts()
-        self._leftovers = Leftovers(self.commands)
+        self._leftovers = Leftovers(self.state)
         self._result: Packed | None = None
         self.done = False  # the function has ended, and so have the children that it cancels and its tasks' cleanups
         self._asked_at: Instant | None = None  # when the open park began, if it is a question
@@ -123,7 +140,7 @@ class WorkflowInstance:
     def outcome(self) -> Any | BaseException:
         """The return value of the workflow function, or the exception that it raised."""
         assert self._task is not None
-        if self._task.cancelled():
+        if self.is_cut or self._task.cancelled():
             return asyncio.CancelledError()
         error = self._task.exception()
         return self._task.result() if error is None else error
@@ -150,12 +167,26 @@ class WorkflowInstance:
 
         Raises NonDeterminism if the event doesn't fit the function's commands, and NotReplaySafe if the function has
         used something that a replay can't repeat. Raises UnsupportedValue if this worker can't restore a value.
+        An undo run goes on after these in its copy of the old log, to rebuild as many undos as it can.
         """
         self._index_new_commands()
         self._payload_bytes += len(event.payload)
         self.state.patches.seq = event.seq
         payload = self._parse(event)
         self.state.maps.observe(payload if event.kind in _WITH_PROGRESS else None)
+        try:
+            self._dispatch(event, payload)
+            if not self.done or self.loop.is_halted:  # after the return, other tasks could change the returned object
+                self.run()
+        except (NonDeterminism, NotReplaySafe, UnsupportedValue) as error:
+            if not self.debts.is_undo_run or event.seq > self._copied:
+                raise
+            self.unwindings.difference = self.unwindings.difference or _describe_difference(error)
+        if type(payload) is dict and "debts" in payload:
+            self.debts.apply_changes(read_changes(event))
+        self.old_undos.is_idle = self.loop.is_timing_out = False
+
+    def _dispatch(self, event: Event, payload: Any) -> None:
         match event.kind:
             case EventKind.EXECUTION_STARTED:
                 self._begin(event, payload)
@@ -180,7 +211,7 @@ class WorkflowInstance:
             case EventKind.EXECUTION_SUSPENDED:
                 self._compare_park(event, payload)
             case EventKind.EXECUTION_RESUMED:
-                self.undos.is_idle = True
+                self.old_undos.is_idle = True
                 self._deliver_resume(event, payload)
             case EventKind.EXECUTION_PATCHED:
                 self.shelf.apply_patch()
@@ -196,27 +227,31 @@ class WorkflowInstance:
                 self._hear_cancel(payload)
             case EventKind.EXECUTION_CANCEL_REQUESTED if not self.rules.hears_cancels:
                 self._request_cancel(event.seq, event.recorded_at)
-        if not self.done:  # after the return, other tasks could still change the returned object
-            self.run()
-        self.undos.is_idle = False
+            case EventKind.EXECUTION_UNWINDING:
+                self.unwindings.apply_stage(self._locate_unwinding(payload.get("saga"), "undos", event), payload)
 
     def run(self) -> None:
         """Run the function until it waits. Raises NotReplaySafe if it has used something that can't be repeated."""
         self.loop.run_until_idle()
+        if self.state.sagas.failed or self.unwindings.cleaning:
+            self.unwindings.advance_blocks()
         if self._has_ended and not self.done and not self.cancels.delays_end:
             self.done = self._wind_down()
-        if self.loop.poison is not None:
+            if self.state.sagas.failed:  # in the tasks that were just cancelled
+                self.unwindings.advance_blocks()
+        if self.loop.poison is not None and not self.debts.is_undo_run:
             raise self.loop.poison
 
     def _wind_down(self) -> bool:
         """Return whether the ended function's other tasks are done. A bug blocks the execution, so it stops none."""
         is_blocked = self._workflow.on_bug == "block" and locate_bug(self.outcome) is not None
-        if not self.rules.finishes_cleanups or is_blocked or not self.loop.has_tasks:
+        if not self.rules.finishes_cleanups or is_blocked or not (self.loop.has_tasks or self.cancels.is_requested):
             return True
         if not isinstance(self.outcome, BaseException):
             with suppress(*RAISED_BY_USERS):  # `decide_terminal` meets the error again
                 self.pack_result(self.outcome)
-        return self._leftovers.wind_down()
+        closes_children = self.cancels.is_requested and continuation_in(self.outcome) is None
+        return self._leftovers.wind_down() and (not closes_children or self.cancels.wait_for_cleanups())
 
     def pack_result(self, result: Any) -> Packed:
         """Return the function's result as it was at its return. Its other tasks may change the object later."""
@@ -314,7 +349,7 @@ class WorkflowInstance:
         self._taken.clear()
         self.taken_messages.clear()
         self.blocked_steps.release()
-        self.undos.close()
+        self.old_undos.close()
         self.routed.open.clear()
         if self.receipts.steps:
             self.receipts.clear()
@@ -341,7 +376,7 @@ class WorkflowInstance:
             self.is_too_late = True
             return
         if origin := payload.get("rerun"):
-            self._copied = origin["copied"]
+            self._copied, self.debts.is_undo_run = origin["copied"], "undo" in origin
             self.state.take_origin(ExecutionRef.decode(origin["execution"]), origin["run"])
         self._task = self.loop.start(self._main(payload["input"], event.types))
         if payload["cancel"] and not self.rules.hears_cancels:
@@ -358,7 +393,12 @@ class WorkflowInstance:
     def _begin_rerun(self, event: Event, payload: p.ExecutionRerun) -> None:
         """Go on as the new run. Only commands that are open here take over their old deadlines."""
         self.state.take_over(ExecutionRef.decode(payload["execution"]), payload["run"], is_fork=payload["fork"])
-        self.undos.note_rerun(is_fork=payload["fork"])
+        self.old_undos.note_rerun(is_fork=payload["fork"])
+        self.debts.apply_rerun(payload)
+        if "undo" in payload:
+            self.done = self.is_cut = True
+            self.blocked_steps.release()
+            self.unwindings.begin_anew()
         if "outdated" in payload:
             self.state.approvals.ask_anew(set(payload["outdated"]))
         if event.seq <= self._copied:  # of an earlier rerun
@@ -370,28 +410,49 @@ class WorkflowInstance:
 
     def _mark_started(self, event: Event, payload: p.StepStarted) -> None:
         if "undoes" in payload and payload["command"] not in self.commands.by_id:
-            self._add_undo(payload["undoes"], payload["command"], event)
+            (self._add_undo if self.rules.keeps_debts else self._add_old_undo)(payload, event)
         command = self._locate(payload["command"], payload["type"], event)
         _compare_arguments(command, payload, event)
         if self.routed.leaving:  # new commands have ceased to wait for them
             self.routed.leaving.clear()
-        if command.has_undo:
-            self.undos.note_start(command)
         command.started_seq = event.seq
         self.shelf.apply_start(command, payload)
         command.key = payload.get("key")
         command.tried_by = event.fence
+        if self.rules.keeps_debts and (command.has_undo or "debts" in payload):
+            self.debts.apply_start(command, event, payload, self._make_key(command))
+        elif not self.rules.keeps_debts and command.has_undo:
+            self.old_undos.note_start(command)
         if isinstance(command.request, Sleep):
             command.wake_at = payload["wake_at"]
         elif isinstance(command.request, RunStep) and command.request.step.has_transaction:
             self.receipts.apply_start(command, event, payload)
 
-    def _add_undo(self, step: str, id: str, event: Event) -> None:
+    def _make_key(self, step: Command) -> str:
+        return step.make_key(self.state.execution.execution_id, self.state.execution.incarnation)
+
+    def _add_undo(self, payload: p.StepStarted, event: Event) -> None:
         """Add an undo that an earlier owner has begun."""
+        self.unwindings.count_undo()
+        expected, debt = f"the undo of step {payload['undoes']}", self.debts.by_step.get(payload["undoes"])
+        unwinding = self._locate_unwinding(payload.get("saga"), expected, event)
+        if debt is None or debt.undo is None:
+            raise NonDeterminism(expected, "a step without an undo", _at(event))
+        self.unwindings.add_undo(unwinding, debt, payload["command"])
+
+    def _locate_unwinding(self, saga: str | None, expected: str, event: Event) -> Unwinding:
+        if saga is None and self.done:
+            return self.unwindings.begin_run()
+        if saga not in self.unwindings.active:
+            raise NonDeterminism(expected, f"a {'saga block' if saga else 'workflow'} that goes on", _at(event))
+        return self.unwindings.active[saga]
+
+    def _add_old_undo(self, payload: p.StepStarted, event: Event) -> None:
+        step, id = payload["undoes"], payload["command"]
         if not self.done:
             raise NonDeterminism(f"the undo of step {step}", "a workflow that goes on", _at(event))
-        self.undos.begin()
-        if not self.undos.add(step, id):
+        self.old_undos.begin()
+        if not self.old_undos.add(step, id):
             raise NonDeterminism(f"the undo of step {step}", "a step without an undo", _at(event))
 
     def _mark_retried(self, event: Event, payload: p.StepRetried) -> None:
@@ -404,10 +465,14 @@ class WorkflowInstance:
         self.blocked_steps.apply_retry(command, payload)
         self.routed.close(command)
         self.receipts.apply_retry(command, event, payload)
+        if debt := self.debts.by_step.get(command.id):
+            self.debts.apply_retry(debt, payload)
 
     def _mark_delayed(self, event: Event, payload: p.StepDelayed) -> None:
         """Note the step's turn. Its rate isn't compared, so the code may have another one by now, or none."""
         command = self._locate(payload["command"], RunStep.TYPE, event)
+        if debt := self.debts.by_step.get(command.id):
+            self.debts.apply_delay(debt, event, payload)
         command.lost_owners = self._count_lost_during(command, event.fence)
         command.tried_by = event.fence
         command.held_by, command.retry_at = payload.get("rate"), payload["until"]
@@ -438,8 +503,12 @@ class WorkflowInstance:
 
     def _fail_command(self, event: Event, payload: p.StepFailed) -> None:
         command = self._end_command(event, payload)
-        if command.has_undo and not self.loop.is_detached:
-            self.undos.note_failure(command)
+        if debt := self.debts.by_step.get(command.id):
+            self.debts.apply_failure(debt, payload, self._make_key(command))
+        elif self.debts.is_used and isinstance(command.request, RunStep) and (step := command.request.undoes):
+            self.debts.report(step, DebtState.STRANDED, f"its undo has ended with {payload['failure']['type']}")
+        elif command.has_undo and not self.loop.is_detached:
+            self.old_undos.note_failure(command)
         failure, is_bug = read_failure(payload["failure"]), payload.get("bug", False)
         of_step = BudgetUsedUp if failure[0] == BudgetUsedUp.__name__ else StepFailed
         cls = ChildFailed if isinstance(command.request, ChildRequest) else of_step
@@ -448,8 +517,10 @@ class WorkflowInstance:
 
     def _complete_command(self, event: Event, payload: p.StepCompleted) -> None:
         command = self._end_command(event, payload)
-        if command.has_undo and not self.loop.is_detached:
-            self._register_undo(command, event, payload)
+        if self.debts.is_used and isinstance(command.request, RunStep):
+            self._settle_debt(command, command.request, event, payload)
+        elif not self.rules.keeps_debts and command.has_undo and not self.loop.is_detached:
+            self._register_old_undo(command, event, payload)
         if isinstance(command.request, Sleep):
             self._wake(command)
         elif isinstance(command.request, AwaitBatch):
@@ -470,19 +541,33 @@ class WorkflowInstance:
                 raise NonDeterminism(f"a replaced result for {command.label}", actual, _at(event))
             self._fulfil(command, result)
         else:
+            if isinstance(command.request, EndSaga):
+                self.unwindings.end(command.id)
             self._fulfil(command, None)
 
-    def _register_undo(self, step: Command, event: Event, payload: p.StepCompleted) -> None:
-        """Give the undo its own copy of the result. One that doesn't fit its type must be undone all the same."""
+    def _settle_debt(self, step: Command, call: RunStep, event: Event, payload: p.StepCompleted) -> None:
+        """Note the result of an undo, or of a step that has one."""
+        if call.undoes is not None:
+            self.debts.apply_undone(call.undoes)
+        elif debt := self.debts.by_step.get(step.id):
+            self.debts.apply_result(debt, self._make_key(step))
+            if step.has_undo and self.debts.is_logged and not self.loop.is_detached:
+                debt.undo = call.make_undo(step.id, self._copy_result(step, event, payload), self.converter)
+
+    def _register_old_undo(self, step: Command, event: Event, payload: p.StepCompleted) -> None:
         if self._workflow.serves_step:
-            return self.undos.note_failure(step)
+            return self.old_undos.note_failure(step)
+        result = self._copy_result(step, event, payload)
+        self.old_undos.note_result(step, result, self._make_key(step), is_kept="kept" in payload)
+
+    def _copy_result(self, step: Command, event: Event, payload: p.StepCompleted) -> Any:
+        """Return the undo's own copy of the result. One that doesn't fit its type must be undone all the same."""
         assert isinstance(step.request, RunStep)
-        name, form, own = _name_in(step.id), payload.get("result"), self.state.execution
+        name, form = _name_in(step.id), payload.get("result")
         receiver = _Receiver(step.id, f"the result of step {name}", step.request.result_type, StepFailed, name)
         if isinstance(result := self._decode(form, event, receiver), StepFailed):
             result = self._decode(form, event, receiver._replace(annotation=Any))
-        key = step.make_key(own.execution_id, own.incarnation)
-        self.undos.note_result(step, result, key, is_kept="kept" in payload)
+        return result
 
     def _decode(self, form: Any, event: Event, receiver: _Receiver) -> Any:
         """Return the value in an event, or the error for the workflow function if the value doesn't fit."""
@@ -612,6 +697,8 @@ class WorkflowInstance:
         self.blocked_steps.apply_park(payload)
         if self.receipts.steps:
             self.receipts.apply_park(event, payload)
+        if self.debts.is_used:
+            self.debts.apply_park(event, payload)
         self.left_over.clear()
         if event.seq <= self._copied:  # its timers and marks were those of another run
             return
@@ -647,6 +734,8 @@ class WorkflowInstance:
         self.blocked_steps.apply_resume(payload)
         if self.receipts.steps:
             self.receipts.apply_resume(event)
+        if self.debts.is_used:
+            self.debts.apply_resume(event)
         if self._asked_at is not None:
             self._end_question(payload, event.recorded_at - self._asked_at)
         if payload.get("by") == "operator":
@@ -673,7 +762,11 @@ class WorkflowInstance:
         self._counted_from = event.fence.next(event.fence.epoch)
 
     def _hear_cancel(self, payload: p.CancelHeard) -> None:
-        self.undos.is_idle = "idle" in payload
+        self.old_undos.is_idle = "idle" in payload
+        self.unwindings.awaited.clear()  # the run chooses them anew
+        if "cut" in payload:
+            self.done, self.is_cut = True, self.is_cut or not self._has_ended
+            self.unwindings.cut()
         self._request_cancel(payload["request"], payload["at"])
 
     def _request_cancel(self, request: Sequence, at: Instant) -> None:
@@ -681,7 +774,7 @@ class WorkflowInstance:
         self.state.advance_time(at)
         self.seen_cancel_seq = request
         self.routed.apply_cancel()
-        if self.rules.stops_children and not self._has_ended:  # otherwise only cleanups are left
+        if self.rules.stops_children and not self._has_ended and not self.done:  # otherwise only cleanups are left
             self.cancels.request(self._task, has_earlier_runs=self._has_earlier_runs)
         self._task.cancel()
 
@@ -756,6 +849,8 @@ _PARSED = frozenset(
         EventKind.EXECUTION_SUSPENDED,
         EventKind.EXECUTION_RESUMED,
         EventKind.EXECUTION_RERUN,
+        EventKind.EXECUTION_DEBTS_CHANGED,
+        EventKind.EXECUTION_UNWINDING,
     }
 )
 """Kinds whose payload is parsed. The worker or the store wrote it. Payloads of the application's events never are."""
@@ -782,6 +877,11 @@ def _compare_arguments(command: Command, payload: p.OfCall, event: Event) -> Non
         names = " and ".join(f"`{command.name_argument(key)}`" for key in differing)
         actual = f"a different argument {names}" if names else "different arguments"
         raise NonDeterminism(command.label, f"{command.label} with {actual}", _at(event))
+
+
+def _describe_difference(error: Exception) -> str:
+    """Leave out the message of other errors, which may have data that a codec protects."""
+    return f"the code doesn't replay the log: {error if isinstance(error, NonDeterminism) else type(error).__name__}"
 
 
 def _failure_of(started: ChildRequest, payload: p.ChildOutcome) -> ChildFailed:

@@ -2,16 +2,18 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Collection
 
 from loom.ids import Instant
-from loom.kernel import calls as c
-from loom.kernel.model.heads import Head
-from loom.worker.attempts.attempts import Attempts
+from loom.kernel.model.routed_steps import read_route
+from loom.worker.attempts.attempts import Attempts, RunningAttempt
+from loom.worker.commands.commands import Command
 from loom.worker.event_log.owned_log import OwnedLog
 from loom.worker.replay.instance import WorkflowInstance
 
 WAIT_MAX_MS = 60_000  # for cancelled steps to end, before new commands start anyway; a cancel request has its own time
+UNDOS_WAIT_MS = 300_000  # for threads, before the undos after a failure begin; as long as after a default cancel
+STILL_RAN = "its function still ran when the execution went on, so its effect may have come late"
 
 
 class CancelledSteps:
@@ -37,7 +39,7 @@ class CancelledSteps:
     async def count_wait_ms(self) -> int:
         """Return how much longer to wait for them. When a cancel's time is over, also end the steps that it spared."""
         if (count := self._instance.cancels.timeouts + self._instance.commands.cleanups) != self._interruptions:
-            self._interruptions, self._go_on_at = count, Instant(self._now() + WAIT_MAX_MS)
+            self._interruptions, self._go_on_at = count, max(self._go_on_at, Instant(self._now() + WAIT_MAX_MS))
         # a commit outlives a cancelled attempt, so a step with a transaction counts until its receipt is closed
         if not (self._attempts.has_cancelled or self._instance.routed.leaving or self._instance.receipts.unwanted):
             return 0
@@ -46,23 +48,37 @@ class CancelledSteps:
         left_ms = max(0, await self._choose_cleanup_time() - self._now())
         if not left_ms:
             self._attempts.end_spared()
+            self.abandon_threads()
         return left_ms
 
-    async def choose_end_time(self) -> Instant:
-        """Return until when the end of the run waits for them. It only does if runs use its id one after another."""
-        if not (await self._read_head()).is_serial:
+    def await_threads(self, steps: Collection[Command] | None = None) -> None:
+        """Let new commands also wait for the threads that have outlived a timeout, of these steps or of all."""
+        if threads := self._list_threads(steps):
+            self._attempts.note_outlived(threads)
+            self._go_on_at = Instant(self._now() + UNDOS_WAIT_MS)
+
+    def abandon_threads(self, steps: Collection[Command] | None = None) -> None:
+        """List the threads that still run, of these steps or of all, because what follows may overtake them."""
+        for attempt in self._list_threads(steps):
+            self._instance.debts.abandon(attempt.command, STILL_RAN)
+
+    def _list_threads(self, steps: Collection[Command] | None) -> list[RunningAttempt]:
+        outlived = self._attempts.outlived if self._instance.rules.ends_in_order else ()
+        return [each for each in outlived if not each.has_left and (steps is None or each.command in steps)]
+
+    async def choose_end_time(self, *, has_failed: bool) -> Instant:
+        """Return until when the end of the run waits for them, or 0 if no next run or cleanup of a parent follows."""
+        head = await self._log.read_head()
+        is_child = head.parent_key is not None and read_route(head.parent_key) is None
+        if not (head.is_serial or (is_child and has_failed and self._instance.rules.ends_in_order)):
             return Instant(0)
         if self._instance.seen_cancel_seq is None:
             return Instant(self._now() + WAIT_MAX_MS)
         return await self._choose_cleanup_time()
 
-    async def _read_head(self) -> Head:
-        own = self._log.credential
-        return await self._log.ask(c.ReadHead(namespace=own.namespace, execution_id=own.execution_id))
-
     async def _choose_cleanup_time(self) -> Instant:
         """Leave half of the time until the cancel deadline for the cleanup, even if a step doesn't end."""
-        head = await self._read_head()
+        head = await self._log.read_head()
         if head.cancel_deadline != self._cancel_deadline:
             self._cancel_deadline = head.cancel_deadline
             self._clean_up_at = Instant((self._now() + (head.cancel_deadline or self._now())) // 2)

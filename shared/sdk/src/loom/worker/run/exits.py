@@ -113,7 +113,7 @@ class Exits:
             return await self._ask_operator(Operator(reason=_sanitize(reason)), outline, instance.seen_cancel_seq)
         if not self._waits.are_open and not self._steps.are_pausing:
             return await self._block_because("deadlock: it waits, but not for a step, timer, message or child")
-        keeps = not instance.done and cache.is_worth_keeping(instance, self._log.last_seq)
+        keeps = (instance.loop.is_halted or not instance.done) and cache.is_worth_keeping(instance, self._log.last_seq)
         with cache.expect(self._own.incarnation) if keeps else nullcontext():
             parked = await self._waits.park(self._steps.list_for_park())
             if keeps:
@@ -188,7 +188,7 @@ class Exits:
     def decide_end(self) -> End | Stop:
         """Return how the execution ends, now that its function has returned or raised. A bug blocks it instead."""
         instance, bytes_max = self._instance, self._owned.runtime.value_bytes_max
-        outcome, cancel_seen = instance.outcome, instance.seen_cancel_seq is not None
+        outcome, cancel_seen = instance.outcome, instance.is_cut or instance.seen_cancel_seq is not None
         terminal = decide_terminal(outcome, instance.pack_result, cancel_seen=cancel_seen, bytes_max=bytes_max)
         if (bug := self._ends.locate_bug(terminal)) is not None:
             return Stop(bug)
@@ -240,8 +240,10 @@ class Exits:
 
     async def fail(self, error: BaseException) -> RunResult | Stop:
         """Fail the execution, or block it if the error is a bug or would drop undos. A full log has no park."""
-        undos = self._instance.undos
-        drops_undos = (undos or undos.is_waiting) and not isinstance(error, LimitReached)
+        undos = self._instance.old_undos
+        drops_undos = (self._instance.debts.events_needed or undos or undos.is_waiting) and not isinstance(
+            error, LimitReached
+        )
         bug = error if drops_undos else self._ends.locate_bug(error)
         return await self._write_end(error) if bug is None else Stop(bug)
 

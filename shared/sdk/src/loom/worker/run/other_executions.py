@@ -14,7 +14,8 @@ from loom.ids import ExecutionId, Instant
 from loom.kernel import calls as c
 from loom.kernel.explain.why import is_stuck
 from loom.kernel.model import payloads as p
-from loom.kernel.model.events import EventKind, NewEvent
+from loom.kernel.model.events import EventKind, NewEvent, read_start
+from loom.kernel.model.heads import Head
 from loom.kernel.model.raw_json import encode
 from loom.kernel.model.store_limits import Limits
 from loom.worker.commands.commands import BeginChild, CancelChildren, CheckChildren, ChildRequest, Command, SendMessage
@@ -22,6 +23,8 @@ from loom.worker.event_log import event_factory
 from loom.worker.event_log.batches import split_children
 from loom.worker.event_log.owned_log import OwnedLog
 from loom.worker.run.step_ends import StepEnds
+
+ANCESTORS_MAX = 20  # that a run looks at before its end
 
 logger = logging.getLogger("loom.worker.run")
 
@@ -116,13 +119,14 @@ class OtherExecutions:
     async def stop_children(self, command: Command) -> None:
         """Cancel or check children. Both may be repeated, so only the end is recorded."""
         if isinstance(command.request, CancelChildren):
-            found: object = await self._cancel_children(command.request)
+            found: object = await self.cancel_children(command.request)
         else:
             assert isinstance(command.request, CheckChildren)
             found = await self._are_stuck(command.request.ids)
         await self._log.record(event_factory.children_found(command, found, self._now()))
 
-    async def _cancel_children(self, request: CancelChildren) -> list[str]:
+    async def cancel_children(self, request: CancelChildren) -> list[str]:
+        """Request the cancels. Return the keys that have no child, or one that the store has spared."""
         spared: list[str] = []
         for first in range(0, len(request.keys), most := self._limits.append_events):
             call = c.CancelChildren(
@@ -134,6 +138,29 @@ class OtherExecutions:
             )
             spared += (await self._log.ask(call)).spared
         return spared
+
+    async def is_end_awaited(self) -> bool:
+        """Return whether a replacement of this run or of an ancestor, or an ancestor's undo, may follow its end."""
+        head: Head | None = await self._log.read_head()
+        for depth in range(ANCESTORS_MAX):
+            if head is None or head.ended:
+                return False
+            if head.successor is not None or (depth and head.undos_ahead):
+                return True
+            head = await self._locate_parent(head)
+        return True
+
+    async def _locate_parent(self, child: Head) -> Head | None:
+        if child.parent_incarnation is None:
+            return None
+        namespace = child.namespace
+        try:
+            log = await self._log.ask(c.ReadEvents(namespace=namespace, execution_id=child.execution_id, limit=1))
+            parent = read_start(log.events[0])["parent"] if log.events else None
+            id = parent and parent["execution_id"]
+            return await self._log.ask(c.ReadHead(namespace=namespace, execution_id=id)) if id else None
+        except Refused:  # retention has deleted it
+            return None
 
     async def _are_stuck(self, ids: tuple[str, ...]) -> bool:
         for id in ids:

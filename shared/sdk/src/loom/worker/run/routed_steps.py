@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import secrets
 from collections.abc import Callable
+from typing import Any
 
 from loom.client.values.converter import Converter, Packed
 from loom.client.values.failures import RAISED_BY_USERS, describe, read_failure
@@ -189,6 +190,9 @@ class Router:
                 self._steps.close(command)
                 return False
             event = event_factory.step_failed_elsewhere(command, _describe_failure(status, form), now, is_bug=is_bug)
+            if command.id in self._instance.debts.by_step and _leaves_doubt(command, status, form):
+                is_given_up = status == "cancelled" and not command.open
+                event = event_factory.step_interrupted(command, now) if is_given_up else event_factory.add_doubt(event)
         if await self._ends.record_end(command, event):
             self._log.forget_step(command.id, f"checkpoints/{command.started_seq}")
         return True
@@ -207,6 +211,16 @@ class Router:
         )
         (stored,) = (await self._log.ask(call)).events
         return Packed(split_payload(stored)["outcome"], stored.types)
+
+
+def _leaves_doubt(step: Command, status: str, form: Any) -> bool:
+    """Return whether a step with an undo may have had its effect, although its child hasn't completed."""
+    if not isinstance(form, dict):
+        return True
+    if status == "failed":
+        return bool(form.get("in_doubt", True))
+    is_orderly = form.get("by") in ("parent", "request")  # and not terminated
+    return not is_orderly or bool(form.get("detail") or step.attempts or step.key)
 
 
 def _has_moved(step: RoutedStep) -> bool:
@@ -228,8 +242,8 @@ def pass_on_end(end: Event, terminal: NewEvent | BaseException) -> NewEvent | Ba
     if end.kind == EventKind.STEP_COMPLETED:
         return NewEvent(kind=EventKind.EXECUTION_COMPLETED, payload=split_payload(end)["result"], types=end.types)
     failed: payloads.StepFailed = end.payload.parse()
-    failure = failed["failure"]
+    failure, doubt = failed["failure"], {"in_doubt": failed["in_doubt"]} if "in_doubt" in failed else {}
     if failure["type"] == "Cancelled" and getattr(terminal, "kind", None) == EventKind.EXECUTION_CANCELLED:
-        return terminal
+        return NewEvent(kind=EventKind.EXECUTION_CANCELLED, payload=encode(doubt)) if any(doubt.values()) else terminal
     bug = {"bug": True} if failed.get("bug") else {}
-    return NewEvent(kind=EventKind.EXECUTION_FAILED, payload=encode({**failure, **bug}))
+    return NewEvent(kind=EventKind.EXECUTION_FAILED, payload=encode({**failure, **bug, **doubt}))

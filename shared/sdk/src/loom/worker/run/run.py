@@ -39,6 +39,7 @@ from loom.worker.run.runtime import WorkerRuntime
 from loom.worker.run.starter import Starter
 from loom.worker.run.step_ends import StepEnds
 from loom.worker.run.steps import Steps
+from loom.worker.run.unwinder import Unwinder
 from loom.worker.run.waits import Waits
 from loom.worker.step_calls.places import Seat
 
@@ -52,7 +53,7 @@ logger = logging.getLogger("loom.worker.run")
 class Run:
     """The order of the actions on one claimed execution, from the claim until it parks, ends or is released.
 
-    `Starter`, `Steps`, `Waits` and `Exits` carry them out. The workflow function gets events in the order of the log.
+    `Starter`, `Steps`, `Waits`, `Unwinder` and `Exits` carry them out. The function gets events in the log's order.
     """
 
     def __init__(
@@ -69,6 +70,7 @@ class Run:
         self._waits = Waits(owned, announcer)
         self._steps = Steps(owned, seat, ends, self._waits)
         self._starter = Starter(owned, self._stopping, self._steps, self._waits, self._others, self._keeper, announcer)
+        self._unwinder = Unwinder(owned, self._steps, self._others)
         self._exits = Exits(owned, self._steps, self._waits, ends)
 
     def stop(self) -> None:
@@ -158,22 +160,25 @@ class Run:
         Each step takes three turns, so unused features aren't asked.
         """
         instance, log, steps, waits = self._instance, self._log, self._steps, self._waits
-        maps = instance.state.maps
+        maps, debts = instance.state.maps, instance.debts
         waits.forget_closed()
         await steps.tend()
         now = self._owned.now()
         self._owned.trace.rotate_if_full(now)
         if self._stopping.is_set():
             return Stop()
+        if (debts.changed or debts.given_up) and await self._unwinder.keep_books():
+            return WORKING
         await self._starter.declare(now)
         if self._keeper.children and await self._keeper.take_due(is_cancelled=log.cancel_seq is not None):
             return WORKING
         if instance.receipts.unwanted and await steps.close_receipts():
             return WORKING
-        if instance.done and not steps.are_undoing:
+        if instance.done and not steps.hold_end:
             end = self._exits.decide_end()
             return end if isinstance(end, Stop) else await self._wind_down(end)
-        if (maps.is_used or instance.undos) and (overfull := await self._starter.make_room()):
+        has_undos = debts.is_used if instance.rules.keeps_debts else instance.old_undos
+        if (maps.is_used or has_undos) and (overfull := await self._starter.make_room()):
             return Stop(overfull)
 
         if log.has_unseen_cancel():
@@ -186,6 +191,8 @@ class Run:
             await self._wait(min(wait_ms / 1000, self._count_due_s(with_batches=False)))
         elif (commands := instance.take_new_commands()) or not waits.have_begun:
             await self._starter.start(commands)
+        elif debts.changed or (instance.unwindings.active and await self._unwinder.advance()):
+            pass
         elif maps.is_used and (news := maps.describe_news()):
             await log.record(event_factory.progress_made(maps.events, news))
         elif log.has_unwritten and (steps.are_busy() or not log.can_carry):
@@ -221,15 +228,22 @@ class Run:
 
         Commands that the function made just before it returned still start. Those that its cancelled tasks make do not.
         """
-        if self._instance.undos.has_begun:
-            return await self._undo_or_end(end)
+        instance, steps = self._instance, self._steps
         await self._owned.runtime.cache.check_before_end(self._log.credential.incarnation)
-        commands = self._instance.take_new_commands()
-        await in_callback(self._instance.cancel_branches)
+        if instance.unwindings.of_run or instance.old_undos.has_begun:
+            return await self._undo_or_end(end)
+        commands = instance.take_new_commands()
+        await in_callback(instance.cancel_branches)
+        if not commands and not steps.are_open:
+            return await self._undo_or_end(end)
+        if instance.rules.ends_in_order:
+            await steps.sort_out(end.cause)
         await self._starter.start([command for command in commands if command.open])
-        self._steps.apply_fates(end.cause)
-        await self._steps.admit()
-        return self._steps.plan_drain(end) or await self._after_drain(end)
+        if steps.hold_end:
+            return WORKING
+        steps.apply_fates(end.cause)
+        await steps.admit()
+        return steps.plan_drain(end) or await self._after_drain(end)
 
     async def _stop_function(self, stop: Stop) -> Next:
         """Close the workflow function without its cleanup (loop rule 11)."""
@@ -286,19 +300,23 @@ class Run:
 
     async def _undo_or_end(self, end: End) -> Next:
         """Go back to work while an undo is left. Then end the execution."""
-        if self._instance.receipts.steps:
-            await self._steps.close_receipts(of_all=True)
-        if self._steps.begin_undo(end.cause):
+        instance, cancelled = self._instance, self._steps.cancelled
+        if instance.rules.keeps_debts and await self._unwinder.begin_run(end.cause):
             return WORKING
-        if self._steps.cancelled.have_threads:
-            return AwaitingThreads(end, await self._steps.cancelled.choose_end_time())
+        if instance.receipts.steps:
+            await self._steps.close_receipts(of_all=True)
+        if not instance.rules.keeps_debts and self._steps.begin_old_undo(end.cause):
+            return WORKING
+        if cancelled.have_threads and (ends_at := await cancelled.choose_end_time(has_failed=end.cause.is_failure)):
+            return AwaitingThreads(end, ends_at)
         return await self._exits.end(end)
 
     async def _await_threads(self, phase: AwaitingThreads) -> Next:
         """Wait for the threads that outlive their attempts. A worker that stops only waits for the drain limit."""
         now = self._owned.now()
         if not self._steps.cancelled.have_threads or now >= phase.ends_at:
-            return await self._exits.end(phase.after)
+            self._steps.cancelled.abandon_threads()
+            return phase if await self._unwinder.keep_books() else await self._exits.end(phase.after)
         if self._stopping.is_set():
             phase.ends_at = min(phase.ends_at, Instant(now + self._owned.runtime.drain_ms))
         await self._wait((phase.ends_at - now) / 1000)

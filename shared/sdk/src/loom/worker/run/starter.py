@@ -10,6 +10,7 @@ from loom.ids import Instant
 from loom.kernel.model import payloads as p
 from loom.kernel.model.events import NewEvent
 from loom.worker.commands.commands import (
+    WAITS,
     Announce,
     AttachChild,
     AwaitBatch,
@@ -30,7 +31,7 @@ from loom.worker.run.keeping import Keeper
 from loom.worker.run.other_executions import OtherExecutions
 from loom.worker.run.owned_execution import OwnedExecution
 from loom.worker.run.steps import Steps
-from loom.worker.run.waits import WAITS, Waits
+from loom.worker.run.waits import Waits
 
 
 class Starter:
@@ -102,14 +103,18 @@ class Starter:
         """Yield the events for the commands. Those in one tuple must be written together."""
         instance, maps, has_codec = self._instance, self._instance.state.maps, self._runtime.codec is not None
         now, news = self._now(), maps.describe_news() if maps.is_used else p.News()
+        first_undo = instance.unwindings.first_undo or instance.old_undos.first
         for command in commands:
             if isinstance(command.request, Emit):
                 yield event_factory.emitted_events(command, now)
             elif isinstance(command.request, LoggedRequest) and command.started_seq is None:
-                if command is instance.undos.first and isinstance(error := instance.outcome, BaseException):
+                if command is first_undo and isinstance(error := instance.outcome, BaseException):
                     news = {"cause": instance.list_causes(error)}
                 started = event_factory.step_started(command, news, has_codec=has_codec)
-                yield (describe_start(started, command.request, self._log.values, self._runtime.limits),)
+                started = describe_start(started, command.request, self._log.values, self._runtime.limits)
+                if instance.rules.keeps_debts and (command.key or command.has_undo):
+                    started = event_factory.add_debts(started, instance.debts.describe_start(command))
+                yield (started,)
                 news = {}
         if self._waits.undated and (self._steps.are_busy() or any(map(_is_step, commands))):
             yield from ((event,) for event in self._waits.date_sleeps())

@@ -62,7 +62,12 @@ class StepEnds:
         await running.view.finish_reports()
         ran_ms = running.count_ms()
         has_transaction = running.request.step.has_transaction
-        event = await (self._event_for_transaction(running) if has_transaction else self._event_for(running))
+        if has_transaction:
+            event = await self._event_for_transaction(running)
+        elif running.command.id in self._instance.debts.by_step:
+            event = await self._event_for_debt(running)
+        else:
+            event = await self._event_for(running)
         if event is not None and running.has_begun:
             if running.view._usages or running.view._answers:
                 event = describe_end(event, running.view, self._log.values, self._runtime.limits)
@@ -75,7 +80,13 @@ class StepEnds:
 
     async def record_failure(self, command: Command, error: BaseException) -> None:
         """Record that a command which has no attempts has failed."""
-        await self.record_end(command, event_factory.step_failed(command, bugs.blame_arguments(error), self._now()))
+        event = event_factory.step_failed(command, bugs.blame_arguments(error), self._now())
+        await self.record_end(command, event_factory.add_doubt(event) if self._was_tried(command) else event)
+
+    def _was_tried(self, command: Command) -> bool:
+        """Return whether this is a step with an undo, at which an earlier attempt may have begun."""
+        debt = self._instance.debts.by_step.get(command.id)
+        return debt is not None and not self._instance.debts.is_untried(debt, self._own.token, self._now())
 
     async def record_given_up(self, step: Command) -> None:
         """Record the end of a step with a transaction that gets no further attempt. Raises InDoubt."""
@@ -141,6 +152,23 @@ class StepEnds:
         retry_at = running.plan_next(error, now, self._runtime.rng)
         return event_factory.step_retried(command, number, error, now, retry_at)
 
+    async def _event_for_debt(self, running: RunningAttempt) -> NewEvent | None:
+        """Return the same for a step with an undo. If it is given up, it keeps the rest of its policy for that undo."""
+        step, now, event = running.command, self._now(), await self._event_for(running)
+        if event is None or event.kind != EventKind.STEP_FAILED:
+            return event
+        is_in_doubt = running.leaves_doubt if running.has_begun else self._was_tried(step)
+        error = asyncio.CancelledError() if running.task.cancelled() else running.task.exception()
+        if is_in_doubt and error is not None and not self._is_needed(step):
+            if not running.has_begun:
+                return None
+            if running.task.cancelled() and not running.is_last(error, now):
+                return event_factory.step_interrupted(step, now)
+            if not running.is_last(error, now):
+                retry_at = Instant(now + running.choose_pause_ms(now, self._runtime.rng))
+                return event_factory.step_retried(step, running.view.attempt, error, now, retry_at)
+        return event_factory.add_to_end(event, {"in_doubt": is_in_doubt})
+
     async def _event_for_transaction(self, running: RunningAttempt) -> NewEvent | None:
         """Return the same for a step with a transaction, whose receipt has the last word. Raises InDoubt."""
         if (step := running.command).ended:  # the run has given it up
@@ -182,7 +210,7 @@ class StepEnds:
 
     def _is_needed(self, command: Command) -> bool:
         """Return whether the workflow function still needs the result."""
-        return command.is_undo or (not command.future.done() and not self._instance.done)
+        return command.is_undo or (not command.future.done() and (command.is_awaited or not self._instance.done))
 
     async def _result_of(self, running: RunningAttempt, now: Instant) -> NewEvent | None:
         """Return the event with the step's result. Raises UnsupportedValue, which the workflow function must not catch.

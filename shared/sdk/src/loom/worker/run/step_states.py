@@ -15,6 +15,9 @@ from __future__ import annotations
 
 from enum import StrEnum
 
+from loom.worker.commands.commands import Command
+from loom.worker.event_loop.interest import is_loser
+
 
 class StepState(StrEnum):
     """The one state of a step. All between READY and RUNNING are waits, named by their reason."""
@@ -37,7 +40,13 @@ class Cause(StrEnum):
     CONTINUE = "continue_as_new"
     FAILURE = "failure"
     CANCEL = "cancel"  # there is a cancel request, however the function has ended
+    RACE = "race"  # only for a single step: the function has ended after a race or a timeout that the step has lost
     STOP = "stop"  # the worker stops, or the execution blocks; the function hasn't ended for good
+
+    @property
+    def is_failure(self) -> bool:
+        """True if the undos are due."""
+        return self in (Cause.FAILURE, Cause.CANCEL)
 
 
 class Fate(StrEnum):
@@ -45,7 +54,7 @@ class Fate(StrEnum):
 
     START = "start"  # it begins, and then has the fate of its new state
     DRAIN = "drain"  # it may go on until the drain limit, and is cancelled then
-    AWAIT = "await"  # the execution parks until it has ended
+    AWAIT = "await"  # it runs by its policy, and the execution only ends after it
     AWAIT_CLEANUP = "await cleanup"  # AWAIT if it is part of a cleanup, and otherwise DROP
     DROP = "drop"  # it gets no further attempt
     LEAVE = "leave"  # it stays open in the log, for the next owner
@@ -55,21 +64,41 @@ class Fate(StrEnum):
 _S, _F = StepState, Fate
 
 _ROWS = {
-    #             RETURN    CONTINUE  FAILURE           CANCEL            STOP
-    _S.READY:    (_F.START, _F.START, _F.START,         _F.START,         _F.LEAVE),
-    _S.PLACE:    (_F.DRAIN, _F.DRAIN, _F.DRAIN,         _F.DRAIN,         _F.LEAVE),
-    _S.RETRY:    (_F.DROP,  _F.DROP,  _F.DROP,          _F.DROP,          _F.LEAVE),
-    _S.RATE:     (_F.DRAIN, _F.DRAIN, _F.DRAIN,         _F.DRAIN,         _F.LEAVE),
-    _S.BUDGET:   (_F.AWAIT, _F.AWAIT, _F.AWAIT_CLEANUP, _F.AWAIT_CLEANUP, _F.LEAVE),
-    _S.QUEUE:    (_F.AWAIT, _F.AWAIT, _F.DRAIN,         _F.DRAIN,         _F.LEAVE),
-    _S.OPERATOR: (_F.DROP,  _F.DROP,  _F.DROP,          _F.DROP,          _F.LEAVE),
-    _S.RUNNING:  (_F.DRAIN, _F.DRAIN, _F.DRAIN,         _F.DRAIN,         _F.DRAIN),
-    _S.ENDED:    (_F.NONE,  _F.NONE,  _F.NONE,          _F.NONE,          _F.NONE),
+    #             RETURN    CONTINUE  FAILURE   CANCEL    RACE      STOP
+    _S.READY:    (_F.AWAIT, _F.AWAIT, _F.START, _F.START, _F.DROP,  _F.LEAVE),
+    _S.PLACE:    (_F.AWAIT, _F.AWAIT, _F.DRAIN, _F.DRAIN, _F.DROP,  _F.LEAVE),
+    _S.RETRY:    (_F.AWAIT, _F.AWAIT, _F.DROP,  _F.DROP,  _F.DROP,  _F.LEAVE),
+    _S.RATE:     (_F.AWAIT, _F.AWAIT, _F.DRAIN, _F.DRAIN, _F.DROP,  _F.LEAVE),
+    _S.BUDGET:   (_F.AWAIT, _F.AWAIT, _F.DROP,  _F.DROP,  _F.DROP,  _F.LEAVE),
+    _S.QUEUE:    (_F.AWAIT, _F.AWAIT, _F.DRAIN, _F.DRAIN, _F.DRAIN, _F.LEAVE),
+    _S.OPERATOR: (_F.AWAIT, _F.AWAIT, _F.DROP,  _F.DROP,  _F.DROP,  _F.LEAVE),
+    _S.RUNNING:  (_F.AWAIT, _F.AWAIT, _F.DRAIN, _F.DRAIN, _F.DRAIN, _F.DRAIN),
+    _S.ENDED:    (_F.NONE,  _F.NONE,  _F.NONE,  _F.NONE,  _F.NONE,  _F.NONE),
 }  # fmt: skip
 
 FATES = {(state, cause): fate for state, row in _ROWS.items() for cause, fate in zip(Cause, row, strict=True)}
-"""The fate of a step that the workflow hasn't cancelled.
+"""The fate of a step that the workflow hasn't cancelled, in the column that `choose_column` returns.
 
 A running step that is cancelled at a STOP stays open, so the next owner repeats it. If undos are due, they also wait
 for a step with an undo beyond the drain limit.
 """
+
+OLD_FATES = (
+    FATES
+    | {
+        (state, cause): FATES[state, Cause.FAILURE]
+        for state in set(StepState) - {_S.BUDGET, _S.QUEUE}
+        for cause in (Cause.RETURN, Cause.CONTINUE)
+    }
+    | {(_S.BUDGET, cause): _F.AWAIT_CLEANUP for cause in (Cause.FAILURE, Cause.CANCEL)}
+)
+"""The fates in logs without the rule `ends_in_order`, where all steps of a run have the same column."""
+
+
+def choose_column(step: Command, cause: Cause) -> Cause:
+    """Return the column for this step when its run ends. No step begins only to be undone."""
+    if cause is Cause.STOP:
+        return cause
+    if step.is_spared:
+        return Cause.RETURN
+    return Cause.RACE if is_loser(step.future) or (step.has_undo and cause.is_failure) else cause

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 import asyncio
 import logging
+from collections.abc import Iterable
+from functools import partial
 from itertools import chain
 
 from loom.errors import NonDeterminism
@@ -12,7 +14,9 @@ from loom.kernel import calls as c
 from loom.worker.attempts.attempts import Attempts, RunningAttempt
 from loom.worker.attempts.pauses import Pauses
 from loom.worker.attempts.rates import Permits
-from loom.worker.commands.commands import Command, RunStep
+from loom.worker.commands.commands import WAITS, Command, RunStep
+from loom.worker.event_log.owned_log import in_callback
+from loom.worker.event_loop.interest import is_loser
 from loom.worker.retry import choose_retry
 from loom.worker.run.blocked_note import BlockedNote
 from loom.worker.run.budgets import Budgets
@@ -22,9 +26,10 @@ from loom.worker.run.owned_execution import OwnedExecution
 from loom.worker.run.phases import AwaitingQueues, Draining, End, Stop
 from loom.worker.run.routed_steps import Router
 from loom.worker.run.step_ends import StepEnds
-from loom.worker.run.step_states import FATES, Cause, Fate, StepState
+from loom.worker.run.step_states import FATES, OLD_FATES, Cause, Fate, StepState, choose_column
 from loom.worker.run.waits import Waits
 from loom.worker.step_calls.places import Seat
+from loom.worker.steps import retry_of
 
 PAUSE_MAX_MS = 5_000  # if the next attempt is further away and nothing else runs, the execution parks until then
 _GIVEN_UP = (Fate.DROP, Fate.LEAVE)
@@ -45,6 +50,9 @@ class Steps:
         self._instance = instance
         self._now = now
         self._drain_ms = runtime.drain_ms
+        self._retry = retry
+        self._fates = FATES if instance.rules.ends_in_order else OLD_FATES
+        self._cause: Cause | None = None  # once `sort_out` has it
         self._seat = seat
         self._ends = ends
         self._waits = waits
@@ -61,7 +69,7 @@ class Steps:
             retry,
             Permits(log.credential, log.ask_aside, seat, now),
             self._budgets.reservations,
-            lambda: instance.is_unwinding,
+            lambda attempt: (instance.rules.keeps_debts and not attempt.has_timed_out) or instance.is_unwinding,
         )
         self._routed_report: c.PendingWork | None = None  # the last one for which `_consume_routed` has looked
         self._blocked_note = BlockedNote(log, instance.blocked_steps)
@@ -89,10 +97,29 @@ class Steps:
     def fate_of(self, step: Command, cause: Cause) -> Fate:
         """Return the step's entry in the table. A cancel request counts even if it comes after the function's end."""
         is_cancelled = cause is not Cause.STOP and self._log.cancel_seq is not None
-        fate = FATES[self.state_of(step), Cause.CANCEL if is_cancelled else cause]
+        cause = Cause.CANCEL if is_cancelled else cause
+        column = choose_column(step, cause) if self._instance.rules.ends_in_order else cause
+        fate = self._fates[self.state_of(step), column]
         if fate is Fate.AWAIT_CLEANUP:
             return Fate.AWAIT if step.must_wait() else Fate.DROP
         return fate
+
+    def is_idle(self, step: Command) -> bool:
+        """Return whether nothing is under way for a step: no attempt, no child on a queue, and no open receipt."""
+        return self.state_of(step) is StepState.ENDED and step not in self._instance.receipts.steps
+
+    def is_under_way(self, command: Command) -> bool:
+        """Return whether undos must wait for a command. A given-up step on another queue only counts with an undo."""
+        is_far = command.id in self._instance.routed.open and not command.has_undo
+        return command.open or not (is_far or self.is_idle(command))
+
+    def can_repeat(self, step: Command, until: Instant) -> bool:
+        """Return whether the rest of a given-up step's retry policy has an attempt that can begin by then."""
+        assert isinstance(step.request, RunStep)
+        if (step.is_repeat and step.demand) or step in self._instance.blocked_steps or (step.retry_at or 0) >= until:
+            return False
+        retry, since = retry_of(step.request.step, self._retry), step.first_failed_at
+        return since is None or not retry.is_over(step.attempts, TimeoutError(), self._now() - since)
 
     def are_awaited(self, steps: list[Command], cause: Cause) -> bool:
         """Return whether the ended execution must park for one of these steps."""
@@ -166,6 +193,10 @@ class Steps:
         finally:
             if settlement:
                 self._log.settle(settlement)
+        if self._instance.debts.is_used:
+            self._instance.debts.review(step)
+        if self._cause and not (step.is_awaited or step.is_undo) and self._is_dropped(step, self._cause):
+            await in_callback(partial(self._instance.unwindings.halt, [step]))
         if is_recorded and step.open and step not in self._instance.blocked_steps:
             self._hold(step)
             self._waits.note.mark_changed()
@@ -222,17 +253,25 @@ class Steps:
     async def hear_cancel(self) -> None:
         """Pass the newest cancel request to the workflow function. Its cleanup waits for the steps that run now."""
         self._attempts.note_running()
+        self.cancelled.await_threads()
         await self._log.record_cancel(self._now(), is_idle=self._is_idle_with_undos())
 
     def _is_idle_with_undos(self) -> bool:
         """Return whether there are undos, and no attempt runs here or may have been lost with an earlier owner."""
         instance, token = self._instance, self._log.credential.token
-        return bool(instance.undos) and not self._attempted and not instance.count_lost_owners(token)
+        return bool(instance.old_undos) and not self._attempted and not instance.count_lost_owners(token)
 
     async def catch_up(self) -> None:
         """Write the recorded events, then cancel the steps that the workflow no longer needs."""
         await self._log.flush()
         self._attempts.end_unwanted()
+
+    async def interrupt(self, steps: Iterable[Command]) -> None:
+        """Cancel the attempts at these given-up steps, whose results no undo will wait for."""
+        if attempts := [self._attempted[step] for step in steps if step in self._attempted]:
+            await self._log.flush()
+        for attempt in attempts:
+            self._attempts.interrupt(attempt)
 
     async def close_receipts(self, *, of_all: bool = False) -> bool:
         """Record the end of the cancelled steps with a transaction, or `of_all`. Return whether there were any.
@@ -250,22 +289,49 @@ class Steps:
 
     # The end of a run.
 
+    @property
+    def are_open(self) -> bool:
+        """True if a step that this run has begun may still need it."""
+        instance = self._instance
+        return bool(self._attempted or instance.routed.open or self.are_pausing or instance.blocked_steps)
+
+    async def sort_out(self, cause: Cause) -> None:
+        """Choose the steps that the ended function's run waits for. Give up its waits, and the steps to be dropped."""
+        instance, self._cause = self._instance, cause
+        late = set(instance.commands.new)  # of tasks that have ignored their cancel
+        commands = [each for each in instance.commands.by_id.values() if each.open and each not in late]
+        steps = [each for each in commands if isinstance(each.request, RunStep)]
+        for step in steps:
+            step.future.has_lost = is_loser(step.future)
+            step.is_awaited = self.fate_of(step, cause) is Fate.AWAIT
+            if not (step.is_awaited or cause.is_failure or step.future.has_lost):
+                instance.unwindings.dropped.append(step)
+        instance.unwindings.awaited = [step for step in steps if step.is_awaited]
+        waits = [each for each in commands if isinstance(each.request, WAITS)]
+        unwanted = [*instance.commands.new, *waits, *(step for step in steps if self._is_dropped(step, cause))]
+        await in_callback(partial(instance.unwindings.halt, unwanted))
+        if self._attempts.has_cancelled:
+            await self.catch_up()
+
+    def _is_dropped(self, step: Command, cause: Cause) -> bool:
+        return self.fate_of(step, cause) is Fate.DROP
+
     def apply_fates(self, cause: Cause) -> None:
         """Take the steps of this worker out of their queues, unless the table lets them go on.
 
         A step whose pause ends in this very turn still counts as waiting.
         """
         if self._pauses:
-            self._pauses.keep(lambda step: FATES[_state_of_pause(step), cause] not in _GIVEN_UP)
+            self._pauses.keep(lambda step: self._fates[_state_of_pause(step), cause] not in _GIVEN_UP)
         for step, attempt in self._attempted.items():
-            if self.fate_of(step, cause) in _GIVEN_UP:
+            if self.fate_of(step, cause) in _GIVEN_UP and not attempt.cancels:
                 self._attempts.withdraw(attempt)
 
     def plan_drain(self, after: End | Stop) -> Draining | None:
         """Return the phase in which the steps of this worker finish, or None if there are none."""
         if not (self._attempted or self._pauses):
             return None
-        has_turns = FATES[StepState.RATE, after.cause] is Fate.DRAIN
+        has_turns = self._fates[StepState.RATE, after.cause] not in _GIVEN_UP
         turns_until = Instant(self._now() + self._drain_ms) if has_turns else None
         return Draining(after, asyncio.get_running_loop().time() + self._drain_ms / 1000, turns_until)
 
@@ -330,6 +396,8 @@ class Steps:
         for step in routed.open.values():
             if step.is_wanted:
                 routed.give_up(step)
+                if self._instance.loop.is_halted:
+                    step.command.future.cancel()
 
     def keep_only_routed(self) -> None:
         """Drop the pauses and waits of the ended function, so that a park only names its steps on other queues."""
@@ -339,14 +407,18 @@ class Steps:
     # Undos.
 
     @property
-    def are_undoing(self) -> bool:
-        """True while an undo is open, or the undos wait for running steps."""
-        undos = self._instance.undos
+    def hold_end(self) -> bool:
+        """True while the ended function's run waits for a step, or for its undos."""
+        undos, unwindings = self._instance.old_undos, self._instance.unwindings
+        while unwindings.awaited and not unwindings.awaited[-1].open:
+            unwindings.awaited.pop()
+        if unwindings.awaited or None in unwindings.active:
+            return True
         return undos.has_begun and (undos.is_waiting or self.are_attempted or self._instance.routed.has_undos)
 
-    def begin_undo(self, cause: Cause) -> bool:
+    def begin_old_undo(self, cause: Cause) -> bool:
         """Begin the undos if they are due, or the next one. Return False if none is left."""
-        undos, is_due = self._instance.undos, cause in (Cause.FAILURE, Cause.CANCEL)
+        undos, is_due = self._instance.old_undos, cause.is_failure
         if undos.has_begun and not is_due:
             raise NonDeterminism("undos", "a workflow that succeeds", f"event {self._log.last_seq}")
         if not is_due or not undos:

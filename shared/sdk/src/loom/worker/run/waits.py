@@ -13,7 +13,7 @@ from loom.kernel import calls as c
 from loom.kernel.model.events import NewEvent
 from loom.kernel.model.parks import Wait
 from loom.worker.attempts.deadlines import Deadlines
-from loom.worker.commands.commands import AwaitBatch, AwaitChild, AwaitGroup, AwaitMessage, Command, Sleep
+from loom.worker.commands.commands import AwaitBatch, AwaitChild, AwaitGroup, Command, Sleep
 from loom.worker.event_log import event_factory
 from loom.worker.event_log.batches import split_into_batches
 from loom.worker.event_log.owned_log import EventRejected
@@ -24,9 +24,6 @@ from loom.worker.run.inbox import Inbox
 from loom.worker.run.message_batches import MessageBatch
 from loom.worker.run.open_waits import OpenWaits
 from loom.worker.run.owned_execution import OwnedExecution
-
-WAITS = (Sleep, AwaitMessage, AwaitChild, AwaitGroup)
-"""The requests that only wait, so that a park can take them over."""
 
 logger = logging.getLogger("loom.worker.run")
 

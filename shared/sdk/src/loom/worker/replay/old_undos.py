@@ -1,4 +1,4 @@
-"""The undos of a workflow function's steps, according to its event log.
+"""The undos of a workflow function's steps, in logs without the rule `keeps_debts`.
 
 They run one at a time after the function has failed or was cancelled. No task awaits them, so a second cancel can't
 interrupt them. Their arguments aren't compared in a replay, so a deploy can mend an undo that has blocked. An undo's
@@ -12,18 +12,10 @@ from datetime import datetime
 from typing import Any
 
 from loom.worker.commands.commands import FIRST_BRANCH, Command, Commands, RunStep
-from loom.worker.commands.snapshots import Snapshot
-from loom.worker.step_options.undos import bind_undo
-
-EVENTS_PER_STEP = 2  # its start and its end
-EVENTS_OF_CHILD = 4  # of a routed step: its child's start and outcome, a park and its answer
+from loom.worker.commands.debts import EVENTS_OF_CHILD, EVENTS_PER_STEP
 
 
-class LogFull(Exception):
-    """The event log would have no room for the undos. Users see this name in the reason of the block."""
-
-
-class Undos:
+class OldUndos:
     """The steps with an undo that have started. `now`: the time that the workflow function sees."""
 
     def __init__(self, commands: Commands, now: Callable[[], datetime]) -> None:
@@ -63,22 +55,13 @@ class Undos:
         self._unended.pop(step, None)
         if is_kept and self._is_fork:
             return
-        request = step.request
-        assert isinstance(request, RunStep)
-        assert request.step.undo is not None
-        undo = request.step.undo
-        args, kwargs = bind_undo(undo.plain, request.step.plain, request.copy_arguments(), result)
-        arguments = Snapshot(args, kwargs, shared=request.context)
-        result_type = self._commands.converter.read_result_type(undo.plain)
-        call = RunStep(undo, arguments, request.context, result_type, request.variables, step.id)
-        self._due[step.id] = call, f"{key}/undo"
+        assert isinstance(step.request, RunStep)
+        self._due[step.id] = step.request.make_undo(step.id, result, self._commands.converter), f"{key}/undo"
 
-    def locate_lack(self, events_left: int) -> LogFull | None:
-        """Return an error unless the new commands and all undos fit into this many events."""
-        count = len(self._due) + len(self._unended)
-        if EVENTS_PER_STEP * (count + len(self._commands.new)) + self._routed_events <= events_left:
-            return None
-        return LogFull(f"the event log would have no room for {count:,} undos: cancel the execution to run them")
+    @property
+    def events_needed(self) -> int:
+        """The room that all undos need in the event log."""
+        return EVENTS_PER_STEP * (len(self._due) + len(self._unended)) + self._routed_events
 
     def note_rerun(self, *, is_fork: bool) -> None:
         """Note an EXECUTION_RERUN. A fork must not undo the steps of its original, whether it copies or keeps them."""

@@ -1,0 +1,58 @@
+"""Marks on futures that show whether the workflow function still wants them. A race or a shield cancels nothing."""
+
+from __future__ import annotations
+
+import asyncio
+import sys
+from collections.abc import Callable, Generator, Iterable
+from typing import Any
+
+from loom.worker.event_loop.blocks import list_reached
+from loom.worker.event_loop.tasks import Interest, WorkflowFuture
+
+_OF_AS_COMPLETED = ("as_completed.", "_AsCompletedIterator.")  # the owners of its callbacks, before and since 3.13
+
+
+class WatchedFuture(WorkflowFuture):
+    """The future of a step with an undo. It notes whether the workflow function has received its result."""
+
+    is_read = False
+
+    def result(self) -> Any:
+        self.is_read = True
+        return super().result()
+
+    def __await__(self) -> Generator[Any, None, Any]:
+        self.is_read |= self.done()
+        self.has_lost = False
+        return super().__await__()
+
+
+def note_race(members: Iterable[object]) -> None:
+    """Mark the members that a wait has gone on without. A later wait may still get them."""
+    for member in members:
+        if isinstance(member, Interest) and isinstance(member, asyncio.Future):
+            member.has_lost = not member.done()
+
+
+def note_shield(inner: asyncio.Future[Any], outer: asyncio.Future[Any], is_timing_out: Callable[[], bool]) -> None:
+    """Mark what `asyncio.shield` protects. The work still loses against a timeout, unless it is a cleanup."""
+    members = [each for each in list_reached(inner) if isinstance(each, Interest)]
+    for member in members:
+        member.is_shielded, member.has_lost = True, False
+    if sys.exception() is None:
+        outer.add_done_callback(lambda _: note_race(members if is_timing_out() else ()))
+
+
+def is_loser(future: WorkflowFuture) -> bool:
+    """Return whether the function has gone on without this open future, after a race or a timeout."""
+    callbacks = getattr(future, "_callbacks", None) or ()
+    return future.has_lost or any(
+        getattr(callback, "__qualname__", "").startswith(_OF_AS_COMPLETED) for callback, _ in callbacks
+    )
+
+
+def is_unreceived(future: WorkflowFuture) -> bool:
+    """Return whether the function has given up this future, and has never got its result."""
+    is_unread = isinstance(future, WatchedFuture) and not future.is_read
+    return future.cancelled() or (is_unread and (future.has_lost or future.is_shielded))

@@ -1,0 +1,191 @@
+"""The order in which a failed `saga` block or an ending run settles its debts.
+
+1. The steps and threads under way end.
+2. The children that still run are cancelled, and end.
+3. The steps in doubt are repeated for their results.
+4. The undos run one at a time, the newest first.
+
+Whatever can't be settled is listed for the operator.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from functools import partial
+
+from loom.errors import NonDeterminism
+from loom.ids import Instant
+from loom.kernel.model import payloads as p
+from loom.kernel.model.debts import CHANGES_MAX, DebtState
+from loom.worker.commands.commands import CancelChildren, ChildRequest, Command
+from loom.worker.commands.debts import Debt
+from loom.worker.event_log import event_factory
+from loom.worker.event_log.owned_log import in_callback
+from loom.worker.replay.unwindings import Unwinding
+from loom.worker.run.other_executions import OtherExecutions
+from loom.worker.run.owned_execution import OwnedExecution
+from loom.worker.run.step_states import Cause
+from loom.worker.run.steps import Steps
+
+TOGETHER_MAX = 1_000  # children or repeats in one stage, whose event names them all
+PARENT_ENDS = "its parent is ending"
+NO_UNDO = "the code no longer gives the step an undo"
+NOT_REACHED = "the workflow function hasn't called the step in this run"
+DROPPED = "a cancel has ended the execution before the step"
+
+
+class Unwinder:
+    """Takes the next action for each unwinding of one run. No method waits: the run does."""
+
+    def __init__(self, owned: OwnedExecution, steps: Steps, others: OtherExecutions) -> None:
+        self._owned = owned
+        self._log = owned.log
+        self._instance = owned.instance
+        self._debts = owned.instance.debts
+        self._unwindings = owned.instance.unwindings
+        self._steps = steps
+        self._others = others
+
+    async def keep_books(self) -> bool:
+        """Record changed debts, or end a step that will get no further attempt. Return whether there was any."""
+        debts = self._debts
+        if changes := debts.take_changes(CHANGES_MAX):
+            await self._log.record(event_factory.debts_changed(changes))
+            return True
+        while debts.given_up:
+            debt, _ = debts.given_up.popitem()
+            if self._steps.is_idle(debt.step) and (debts.is_final(debt) or self._is_untried(debt)):
+                await self._close(debt)
+                return True
+        return False
+
+    async def begin_run(self, cause: Cause) -> bool:
+        """Begin the unwinding of the ended function's run. Return False if it needs none, or that is over."""
+        unwindings, has_failed = self._unwindings, cause.is_failure
+        if unwindings.of_run is not None and unwindings.of_run.is_over:
+            return False
+        if unwindings.has_failed and not has_failed:
+            raise NonDeterminism("undos", "a workflow that succeeds", f"event {self._log.last_seq}")
+        may_end_children = has_failed or (cause is Cause.RETURN and self._log.cancel_seq is not None)
+        has_children = may_end_children and self._list_children(self._instance.commands.by_id.values())
+        if not (self._debts.is_used or has_children or unwindings.dropped or unwindings.of_run):
+            return False
+        unwinding = unwindings.active[None] = await in_callback(unwindings.begin_run)
+        if not has_failed or not self._debts.is_logged:
+            self._debts.note_success()
+            await self._steps.interrupt(each.step for each in self._debts.given_up if self._debts.is_final(each))
+        if not has_children or not (self._has_due(unwinding) or await self._others.is_end_awaited()):
+            unwinding.children.update(self._instance.state.starts)
+        return True
+
+    async def advance(self) -> bool:
+        """Take the next action for an unwinding, and return whether there was one."""
+        for unwinding in self._unwindings.active.values():
+            if await self._advance(unwinding):
+                return True
+        return False
+
+    async def _advance(self, unwinding: Unwinding) -> bool:
+        work, timer = unwinding.work, unwinding.timer
+        while work and not self._steps.is_under_way(work[-1]):
+            work.pop()
+        if timer is not None and (timer.ended or not work):
+            await in_callback(partial(self._unwindings.end_repeats, unwinding))
+            await self._steps.interrupt(work)
+        elif work or (unwinding.end is not None and self._instance.cancels.is_held(unwinding.end)):
+            return False
+        elif unwinding.due:
+            self._undo(unwinding, unwinding.due.pop())
+        else:
+            await self._begin_stage(unwinding)
+        return True
+
+    async def _begin_stage(self, unwinding: Unwinding) -> None:
+        commands = unwinding.commands
+        if not unwinding.has_awaited_threads and self._has_due(unwinding):
+            unwinding.has_awaited_threads = True
+            self._steps.cancelled.await_threads(commands)
+        elif keys := self._choose_children(unwinding):
+            await self._cancel_children(unwinding, keys[:TOGETHER_MAX])
+        elif doubts := self._list_doubts(commands):
+            await self._repeat(unwinding, doubts[:TOGETHER_MAX])
+        elif due := self._debts.list_due(commands, DebtState.OWED):
+            self._steps.cancelled.abandon_threads(commands)
+            unwinding.due = due
+        elif unwinding.end is not None:
+            await self._log.record(event_factory.step_completed(unwinding.end, self._owned.now()))
+        else:
+            self._report_rest()
+            self._unwindings.end(None)
+
+    def _has_due(self, unwinding: Unwinding) -> bool:
+        return any(self._debts.list_due(unwinding.commands, state) for state in (DebtState.BEGUN, DebtState.OWED))
+
+    # Children.
+
+    def _choose_children(self, unwinding: Unwinding) -> list[str]:
+        """A block leaves the children of its cleanups to the end of the run, which waits for them first."""
+        commands = (each for each in unwinding.commands if unwinding.end is None or not each.is_cleanup)
+        return [key for key in self._list_children(commands) if key not in unwinding.children]
+
+    def _list_children(self, commands: Iterable[Command]) -> list[str]:
+        """Return the keys of the children that these commands have started, and that the parent's end would close."""
+        requests = (each.request for each in commands if each.ended and each.failure is None)
+        keys = (each.key for each in requests if isinstance(each, ChildRequest) and each.on_parent_close != "abandon")
+        ended, stopped = self._instance.state.outcomes, self._instance.shelf.stopped
+        return [key for key in keys if key not in ended and key not in stopped]
+
+    async def _cancel_children(self, unwinding: Unwinding, keys: list[str]) -> None:
+        unwinding.children.update(await self._others.cancel_children(CancelChildren(tuple(keys), PARENT_ENDS)))
+        if left := [key for key in keys if key not in unwinding.children]:
+            await self._record_stage(unwinding, {"children": left})
+
+    # Doubts.
+
+    def _list_doubts(self, commands: Iterable[Command]) -> list[Debt]:
+        return [debt for debt in self._debts.list_due(commands, DebtState.BEGUN) if self._steps.is_idle(debt.step)]
+
+    async def _repeat(self, unwinding: Unwinding, doubts: list[Debt]) -> None:
+        """Ask for the results with the old keys, for the length of the default cancel deadline.
+
+        As with that deadline, a period doesn't count in which a rate or a missing worker has allowed no attempt.
+        """
+        since = max([self._owned.now(), *(debt.step.retry_at or 0 for debt in doubts if debt.step.held_by)])
+        until, repeats = Instant(since + self._owned.runtime.limits.cancel_deadline_ms), []
+        for debt in doubts:
+            is_worth_asking = debt.step.has_undo and not debt.was_asked and not self._is_untried(debt)
+            if is_worth_asking and self._steps.can_repeat(debt.step, until):
+                repeats.append(debt.step.id)
+            else:
+                await self._close(debt)
+        if repeats:
+            await self._record_stage(unwinding, {"repeats": repeats, "until": until})
+
+    def _is_untried(self, debt: Debt) -> bool:
+        return self._debts.is_untried(debt, self._log.credential.token, self._owned.now())
+
+    async def _close(self, debt: Debt) -> None:
+        end = event_factory.step_cancelled(debt.step, "cancel", self._owned.now())
+        await self._log.record(event_factory.add_to_end(end, {"in_doubt": not self._is_untried(debt)}))
+
+    async def _record_stage(self, unwinding: Unwinding, stage: p.ExecutionUnwinding) -> None:
+        if unwinding.end is not None:
+            stage["saga"] = unwinding.end.id
+        await self._log.record(event_factory.unwinding_began(stage))
+
+    # Undos, and what is left.
+
+    def _undo(self, unwinding: Unwinding, debt: Debt) -> None:
+        if debt.undo is None:
+            self._debts.report(debt.step.id, DebtState.STRANDED, NO_UNDO)
+        else:
+            self._unwindings.add_undo(unwinding, debt)
+
+    def _report_rest(self) -> None:
+        debts, reason = self._debts, self._unwindings.difference or NOT_REACHED
+        unpaid = DebtState.UNRECEIVED if debts.has_succeeded else DebtState.STRANDED
+        for debt in debts.list_unclaimed():
+            debts.report(debt["step"], unpaid if debt["state"] == DebtState.OWED else DebtState.DOUBT, reason)
+        for step in self._unwindings.dropped:
+            if not step.ended or step.failure is not None:
+                debts.abandon(step, DROPPED)
