@@ -240,8 +240,9 @@ def test_a_running_payment_finishes_beside_a_cleanup_and_is_refunded(clause):
     async def order(ctx):
         try:
             await ctx.gather(pay.options(retry=None)("a", 20), sold_out())
-        except loom.StepFailed if clause == "except" else ():
-            await do("mail")
+        except loom.StepFailed:
+            if clause == "except":
+                await do("mail")
             raise
         finally:
             if clause == "finally":

@@ -252,7 +252,6 @@ class ExecutionRerun(Answers):
     keys: dict[str, Any]  # by command: the digest of its arguments, and its old idempotency key or None
     wakes: dict[str, Instant]  # the deadlines of open sleeps
     new_keys: NotRequired[bool]
-    succeeded: NotRequired[bool]  # the old run has completed, so its steps are final
     undo: NotRequired[bool]  # the workflow function stops here, and only the owed undos run
     succeeded: NotRequired[bool]  # with `undo`: the old run has completed or continued
     unsure: NotRequired[list[str]]  # the keys of steps that may have had their effect; the run asks before they change
