@@ -37,7 +37,7 @@ OTHER_GRANT_SECRET = GrantSecret("fedcba9876543210fedcba9876543210")
 DAY_MS = 24 * 3600 * 1000
 
 DESIGN = {
-    "heads": " ".join("head" if field.name == "row_id" else field.name for field in fields(Head)),
+    "heads": " ".join("head" if field.name == "row_id" else field.name for field in fields(Head)) + " debt_list",
     "events": "head seq kind payload position fence kernel actor answers_park batch_id batch_digest traceparent "
     "recorded_at",
     "edges": "edge parent_head parent_incarnation child_key child_namespace child_id child_incarnation status outcome "

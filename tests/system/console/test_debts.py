@@ -26,6 +26,7 @@ async def test_an_operator_dismisses_a_group_of_doubts_and_then_an_owed_undo(har
         await page.goto(f"{console_server.url}/console{address}")
         assert await list_faults(page) == []
         await page.get_by_role("link", name=button, exact=True).click()
+        await expect(page.locator("tbody tr")).to_have_count(len(list_keys(harness)) - len(left))
         await page.get_by_label("Reason").fill("settled by hand")
         assert await list_faults(page) == []
         await page.get_by_role("button", name="Dismiss").click()

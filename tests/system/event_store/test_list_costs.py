@@ -85,6 +85,20 @@ async def test_cost_of_lists_and_counts_does_not_grow_with_the_store(connection:
     assert {name for name in many if many[name] > ROOM * few[name]} == set()
 
 
+async def test_many_doubts_make_no_list_of_debts_dearer(connection: asyncpg.Connection) -> None:
+    """I76: an outage may leave a doubt in every execution."""
+    costs, page = [], {"first": "n", "last": "n", "after": 0, "limit": 10}
+    for first, last in ((101, 600), (601, 10_000)):
+        await connection.execute(HEADS, "completed", "w", first, last)
+        await connection.execute("UPDATE event_store.heads SET debts = '{}', debt_list = 'doubts' WHERE debts IS NULL")
+        await connection.execute("VACUUM ANALYZE event_store.heads")
+        reads = [(STATEMENTS["heads_in_debt"], page | {"debt_list": name}) for name in ("owed", "doubts")]
+        reads.append((STATEMENTS["unwinding_heads"], page))
+        costs.append(sum([await count_pages(connection, read.text, *read.bind(given)) for read, given in reads]))
+
+    assert costs[1] <= ROOM * costs[0]
+
+
 async def test_cost_grows_without_the_indexes(connection: asyncpg.Connection) -> None:
     """Negative control: the number of pages shows the difference."""
     await connection.execute("DROP INDEX event_store.heads_by_status, event_store.heads_by_workflow")

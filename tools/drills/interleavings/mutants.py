@@ -362,6 +362,11 @@ MUTANTS = (
         functions=partial(_replace_in, what="OR inbox_mark IS NULL", by="OR true", of="append_v4"),
     ),
     Mutant(
+        "an end that overlooks the debts",
+        (_make_meeting(scenarios.overdue_cancel_with_debts, ("append", 1), ("terminate", 0)),),
+        functions=partial(_replace_in, what="OR debts IS NULL", by="OR true", of="append_v4"),
+    ),
+    Mutant(
         "a message that overlooks the replacement",
         (_make_meeting(scenarios.waiting_replacement, ("append", 1), ("send", 2)),),
         functions=partial(_replace_in, what="AND inbox_mark IS NULL", by="", of="deliver"),

@@ -322,13 +322,22 @@ FOR_THE_ID = (
 )
 """Races in which an id changes its chain. They are always run, too."""
 
+FOR_DEBTS = (
+    *(
+        (scenarios.overdue_cancel_with_debts, ("terminate", 0), rival)
+        for rival in (("append", 1), ("park", 0), ("continue_as_new", 0), ("terminate", 0), ("fail", 0))
+    ),
+    *((scenarios.owed_undo, ("dismiss_debts", 0), (rival, 0)) for rival in ("rerun", "delete", "delete_ended")),
+)
+"""Races of a cut or a dismissal, which are always run as well."""
+
 
 def _known_to_break(first: str, second: str) -> list[Meeting]:
     return [
         Meeting(setting, (Move(first, moves[first]), Move(second, moves[second])))
         if first != second
         else Meeting(setting, (Move(*one), Move(*other)))
-        for setting, one, other in (*BROKE, *FOR_THE_ID)
+        for setting, one, other in (*BROKE, *FOR_THE_ID, *FOR_DEBTS)
         if {one[0], other[0]} == {first, second}
         for moves in ({one[0]: one[1], other[0]: other[1]},)
     ]

@@ -35,7 +35,10 @@ class SweepActions:
             return False  # no re-drive is scheduled; the next sweep finds the parent again
 
     async def terminate(self, due: Due) -> bool:
-        """Terminate an execution that ignored its cancel request until the deadline, even if a worker owns it (I57)."""
+        """Terminate an execution that ignored its cancel request until the deadline, even if a worker owns it (I57).
+
+        If the execution has undos ahead, the store only cuts its cleanup short (I76).
+        """
         return await self._terminate(due, "the deadline of the cancel request passed", cancel_seq=due.cancel_seq)
 
     async def cancel(self, due: Due) -> bool:
