@@ -40,7 +40,8 @@ as the first run:
     coroutine, that can be the loop of another execution or none, so the call is refused.
 13. If a step fails with a bug that at once ends the function, its failure isn't written, and neither are failures of
     steps that were running then. A replay would repeat them even with fixed code. The next owner runs the steps again.
-14. If the function fails or is cancelled, the undos of its steps run after it has ended, outside its tasks.
+14. If the function fails or is cancelled, the undos of its steps run after it has ended, outside its tasks. Those of
+    a `saga` block run before the exception leaves the block (`run/unwinder.py`).
 15. After a cancel request or a timeout, the commands of the interrupted code only start when the children that it
     awaited have ended (`commands/cancels.py`), and its running steps too. Otherwise a refund could overtake a payment.
 """

@@ -8,7 +8,8 @@ Working ──▶ Draining ──▶ AwaitingQueues ─┴─▶ AwaitingThreads
    └──────▶ a park
 ```
 
-A run skips the phases in which it has nothing to wait for.
+A run stays in Working while it awaits steps of its ended function. It skips the phases in which it has nothing to
+wait for.
 """
 
 from __future__ import annotations
@@ -41,7 +42,7 @@ class Stop:
 
 
 class Working:
-    """The workflow function runs, or its undos do."""
+    """The workflow function runs, or the run waits for the ended function's steps or undos."""
 
 
 WORKING = Working()
