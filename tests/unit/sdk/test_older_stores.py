@@ -10,7 +10,7 @@ from tests.fixtures.doubles.store_stub import StoreStub
 from tests.fixtures.sdk.virtually import virtually
 from tools.bench.warm.workflows import asyncio_gather, nap
 
-NEWER = {"tails_from", "begun", "ceased", "take_outcomes", "events"}
+NEWER = {"tails_from", "begun", "ceased", "take_outcomes", "events", "cancelled"}
 
 
 @virtually

@@ -44,6 +44,7 @@ class WatchedStore(MemoryEventStore):
         self._changed = asyncio.Event()
         self._previewed: tuple[c.Rerun | None, c.RerunPreview | None] = None, None
         self._polls = 0
+        self._passes_cancels = False  # during a poll whose claims need no slot, because they begin no step
         self._messages: set[str] = set()
 
     async def ask(self, call: c.Call[Any]) -> Any:
@@ -51,8 +52,17 @@ class WatchedStore(MemoryEventStore):
             return await self._rerun(call)
         return await (self._poll(call) if isinstance(call, c.ClaimRunnable) else super().ask(call))
 
+    async def _pass_cancels(self, call: c.ClaimRunnable) -> c.Claims:
+        self._passes_cancels = True
+        try:
+            return await super().ask(call)
+        finally:
+            self._passes_cancels = False
+
     async def _poll(self, call: c.ClaimRunnable) -> c.Claims:
         """Also hand out quarantined executions, for which a real worker starts a process."""
+        if call.cancelled:
+            return await self._pass_cancels(call)
         if any(run.head.quarantined_at and run.head.display_status == "runnable" for run in self._ledger.runs.values()):
             call = replace(call, quarantined=self._polls % 2 == 0, wait_ms=0, tails_from=None)
             self._polls += 1
@@ -124,7 +134,8 @@ class WatchedStore(MemoryEventStore):
         running = tuple(
             each for each in begun if each.head.status is Status.RUNNING and each.head.holds_lease(self.rows.now())
         )
-        self._ledger.add(Claimed(run=run, is_first=not run.has_begun, running=running, open=open))
+        if not self._passes_cancels:
+            self._ledger.add(Claimed(run=run, is_first=not run.has_begun, running=running, open=open))
         run.has_begun = True
 
     def _has_lost_slot(self, run: Run) -> bool:

@@ -12,7 +12,7 @@ from loom.kernel.model.hints import NotifyResume
 from loom_conformance.case import Suite
 from loom_conformance.checks import check, check_equal, check_refused, run_concurrently
 from loom_conformance.flow import TENANT, check_polled, place, poll
-from loom_conformance.harness import FAILURE, SHORT_LEASE_MS, WORKFLOW, Execution, Harness, mint
+from loom_conformance.harness import FAILURE, SHORT_LEASE_MS, WORKFLOW, Execution, Harness, mint, mint_grant_secret
 from loom_conformance.waits import message
 
 SUITE = Suite("group-limits")
@@ -382,3 +382,34 @@ async def why_names_the_limit_and_its_holders(harness: Harness) -> None:
     wanted = ("running-limit", TENANT, 1, first.ref.execution_id)
     check_equal((reason.code, reason.key, reason.total, reason.detail), wanted, "the reason")
     check_equal((await harness.store.ask(c.ReadAudit(**second.at))).verdict, "consistent", "the verdict")
+
+
+@SUITE.case
+async def a_cancelled_parent_is_claimed_once_beyond_its_limit(harness: Harness) -> None:
+    """I57: only by a poll that asks for it, and not in a paused queue. Others have no cancel to pass on."""
+
+    async def poll_cancelled(**members: Any) -> list[str]:
+        return [each.ref.execution_id for each in await poll(harness, cancelled=True, **members)]
+
+    parent, childless, wanted = await _start(harness, 3)
+    for each in (parent, childless, wanted):
+        await each.claim()
+        if each is not childless:
+            await each.start_child("a")
+        await (each.release() if each is wanted else each.park(message("mail")))
+    await _limit(harness, running=0)
+    await parent.cancel()
+    await childless.cancel()
+
+    await harness.store.ask(c.PauseQueue(**place(harness)))
+    check_equal(await poll_cancelled(), [], "the claims in a paused queue")
+    await harness.store.ask(c.ResumeQueue(**place(harness)))
+    await check_polled(harness)
+    check_equal(await poll_cancelled(workflows=("other@0",)), [], "the claims of another workflow")
+    secret = mint_grant_secret()
+    check_equal(await poll_cancelled(grant_secret=secret), [parent.ref.execution_id], "the claims")
+    (retried,) = await poll(harness, cancelled=True, grant_secret=secret)
+    await retried.release()
+    check_equal(await poll_cancelled(), [], "the claims after the release")
+    await _limit(harness, running=1)
+    await check_polled(harness, parent)

@@ -7,19 +7,25 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Sequence
+from dataclasses import replace
 from functools import partial
 from typing import Any
 
+from loom.ids import Instant
 from loom.kernel import calls as c
 from loom.kernel.model.events import Event
 from loom.kernel.model.heads import Head
+from loom.kernel.model.store_limits import Limits
+from loom.kernel.rules.cancelled_parents import SEARCHED_MAX, choose_unheard, claim_unheard
 from loom.kernel.rules.polls import add_logs, add_pending, choose_short_logs, claim_from, free
 from loom.kernel.rules.resume import build_claimed
 from loom.kernel.rules.tails import TAIL_EVENTS, choose_tails
+from loom.kernel.store.change import Change, Refusal
 from loom.kernel.store.digests import grant_hash
 from loom_event_store.postgres.calls import read_pending_work
+from loom_event_store.postgres.kernel_decisions import Locks, change_under
 from loom_event_store.postgres.statements import Statements, return_row
-from loom_event_store.postgres.tx_context import ContextSource
+from loom_event_store.postgres.tx_context import ContextSource, Incarnations
 from loom_event_store.postgres.writes import encode_writes
 from loom_event_store.storage import rows
 from loom_event_store.storage.rows import Row
@@ -46,6 +52,25 @@ async def claim_runnable(connection: Connection, call: c.ClaimRunnable) -> c.Cla
         quarantined=call.quarantined,
     )
     return add_logs(found, await read_logs(statements, call, found))
+
+
+async def claim_cancelled(
+    connection: Connection, call: c.ClaimRunnable, limits: Limits, incarnations: Incarnations
+) -> Change | Refusal:
+    """Claim parents whose cancel nobody has heard. If the same poll was sent before, return what it still owns."""
+    if (held := await claim_runnable(connection, replace(call, max=0))).items:
+        return Change((), held)
+    at = Statements(connection)
+    found = await at.all(
+        "unheard_parents", rows.head_from, namespace=call.namespace, queue=call.queue, limit=SEARCHED_MAX
+    )
+    chosen = choose_unheard(call, found, Instant(await at.number("instant"))) if found else []
+    if not chosen:
+        return Change((), held)
+    locks = Locks(frozenset((head.namespace, head.execution_id) for head in chosen))
+    return await change_under(
+        connection, locks, lambda view, tx: claim_unheard(view, call, chosen, tx), limits, incarnations
+    )
 
 
 def claimed_from(call: c.ClaimRunnable, row: Row) -> c.Claimed:

@@ -117,6 +117,9 @@ CREATE INDEX heads_delayed ON event_store.heads (namespace, queue, (not_before -
     WHERE status IN ('pending', 'running') AND queue IS NOT NULL AND grant_hash IS NULL AND not_before IS NOT NULL;
 -- claim_runnable: the claims of a poll that is sent again
 CREATE INDEX heads_granted ON event_store.heads (grant_hash) WHERE grant_hash IS NOT NULL;
+-- claim_runnable: cancelled executions that wait for a worker
+CREATE INDEX heads_cancelled ON event_store.heads (namespace, queue, cancel_requested_at)
+    WHERE status IN ('pending', 'running') AND grant_hash IS NULL AND cancel_seq IS NOT NULL;
 -- list_due: one index for each kind
 CREATE INDEX heads_overdue ON event_store.heads (wake_at, head) WHERE status = 'parked' AND wake_at IS NOT NULL;
 CREATE INDEX heads_awaiting_children ON event_store.heads (head)

@@ -29,7 +29,7 @@ from loom_event_store.polls.waiting_claims import WaitingClaims
 from loom_event_store.postgres.batches import QUEUED_S
 from loom_event_store.postgres.calls import is_recognised, renew_batch
 from loom_event_store.postgres.canary import does_fence_hold
-from loom_event_store.postgres.claims import claim_runnable, free_expired
+from loom_event_store.postgres.claims import claim_cancelled, claim_runnable, free_expired
 from loom_event_store.postgres.epochs import adopt_server
 from loom_event_store.postgres.frequent import FrequentCalls
 from loom_event_store.postgres.kernel_decisions import Locks, change_under, decide_with_kernel, name_budget_locks
@@ -128,6 +128,8 @@ class PostgresEventStore(SqlEventStore):
 
     async def _decide_on(self, connection: Connection, call: c.Call[Any]) -> Change | Refusal:
         if isinstance(call, c.ClaimRunnable):
+            if call.cancelled:
+                return await claim_cancelled(connection, call, self._limits, self._incarnations)
             if self._sweep_limiter.take((call.namespace, call.queue)):
                 self._sweep_limiter.forget()
                 await free_expired(connection, call, ContextSource(self._limits, self._incarnations))

@@ -17,6 +17,21 @@ SELECT * FROM heads
    AND unfenced = 0 AND unknown_tail = 0 AND (:replay IS NULL OR replay <= :replay)
  ORDER BY ifnull(not_before, created_at), head LIMIT :limit;
 
+-- name: unheard_parents
+-- Parents with an open child, and without a claim since their cancel request. As joins, the subqueries might read whole
+-- tables (H56).
+SELECT * FROM (
+    SELECT * FROM own.heads
+     WHERE namespace = :namespace AND queue = :queue
+       AND status IN ('pending', 'running') AND grant_hash IS NULL AND cancel_seq IS NOT NULL
+     ORDER BY cancel_requested_at DESC LIMIT :limit
+) AS h
+ WHERE (SELECT 1 FROM own.edges
+         WHERE parent_head = h.head AND parent_incarnation = h.incarnation AND status = 'open' LIMIT 1) IS NOT NULL
+   AND (SELECT 1 FROM own.grants
+         WHERE head = h.head AND rule = 'claim'
+           AND token > (SELECT fence FROM own.events WHERE head = h.head AND seq = h.cancel_seq) LIMIT 1) IS NULL;
+
 -- name: claimed_logs (postgres)
 SELECT * FROM own.logs_v1(:heads, :tokens);
 

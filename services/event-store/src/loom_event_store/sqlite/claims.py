@@ -9,6 +9,7 @@ from itertools import product
 
 from loom.kernel import calls as c
 from loom.kernel.model.heads import Head
+from loom.kernel.rules.cancelled_parents import SEARCHED_MAX, choose_unheard, claim_unheard
 from loom.kernel.rules.polls import claim_runnable, free, is_still_held, list_still_held, place_in_queue
 from loom.kernel.store.change import Change
 from loom.kernel.store.digests import grant_hash
@@ -27,6 +28,8 @@ def has_work_for(at: Snapshot, call: c.ClaimRunnable) -> bool:
     """Return True if a poll would claim something or free an expired lease. Takes no lock."""
     if any(is_still_held(call, head, at.tx) for head in _list_granted(at, call)) or _find_lost(at, call, 1):
         return True
+    if call.cancelled:
+        return bool(_find_unheard(at, call))
     place, lanes = QueueRef(call.namespace, call.queue), SqliteLanes(at.statements)
     has_plain = any(True for _ in _runnable(at, replace(call, max=1)))
     has_work = has_plain or (lanes.needs_lanes(place, at.tx.now) and lanes.has_work_for(call, at.tx.now))
@@ -38,6 +41,8 @@ def decide_claims(at: Snapshot, call: c.ClaimRunnable) -> Change:
     held = list_still_held(at.view, call, _list_granted(at, call), at.tx)
     if held.items:
         return Change((), held)
+    if call.cancelled:
+        return claim_unheard(at.view, call, _find_unheard(at, call), at.tx)
     apply(at.statements, free(_find_lost(at, call, FREED_MAX), at.tx).writes)
     place, lanes = QueueRef(call.namespace, call.queue), SqliteLanes(at.statements)
     if at.view.queue_state(place).paused_at is not None:
@@ -50,6 +55,13 @@ def decide_claims(at: Snapshot, call: c.ClaimRunnable) -> Change:
 
 def _list_granted(at: Snapshot, call: c.ClaimRunnable) -> tuple[Head, ...]:
     return at.statements.all("held", rows.head_from, grant_hash=grant_hash(call.grant_secret), now=at.tx.now)
+
+
+def _find_unheard(at: Snapshot, call: c.ClaimRunnable) -> list[Head]:
+    found = at.statements.all(
+        "unheard_parents", rows.head_from, namespace=call.namespace, queue=call.queue, limit=SEARCHED_MAX
+    )
+    return choose_unheard(call, found, at.tx.now)
 
 
 def _find_lost(at: Snapshot, call: c.ClaimRunnable, limit: int) -> tuple[Head, ...]:

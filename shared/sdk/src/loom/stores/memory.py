@@ -31,6 +31,7 @@ from loom.kernel.model.parks import Edge, children_of
 from loom.kernel.model.pins import Ties
 from loom.kernel.model.records import Meta, StepReport, Transcript
 from loom.kernel.model.store_limits import TOGETHER_MAX, Limits
+from loom.kernel.rules.cancelled_parents import choose_unheard, claim_unheard, is_unheard
 from loom.kernel.rules.lists import matches
 from loom.kernel.rules.park import append_stamped
 from loom.kernel.rules.polls import claim_runnable, free, list_still_held, place_in_queue
@@ -747,6 +748,9 @@ class MemoryEventStore:
             return Change((), held)
         queue = QueueRef(call.namespace, call.queue)
         queued = (head for head in self.rows.list_for_polls() if (head.namespace, head.queue) == queue)
+        if call.cancelled:
+            unheard = (head for head in queued if not head.ended and is_unheard(self.rows, head))
+            return claim_unheard(self.rows, call, choose_unheard(call, unheard, tx.now), tx)
         self.commit(free(queued, tx))
         runnable = (head for head in self.rows.list_for_polls() if is_runnable(head, call, tx))
         in_order = sorted(runnable, key=place_in_queue)

@@ -54,6 +54,8 @@ CLAIMS_MAX = 1_000  # the most that a store returns for one poll
 WAITING_MAX = 1_000  # executions held in memory beyond `concurrency`: they wait, but can't park yet
 LEAVE_MS = 3_000  # added to the drain limit and the current poll: time to cancel steps and release executions
 RESERVED_S = 0.5  # how long a poll keeps a place from other namespaces; its own may be on a shard that is down
+CANCELS_MS = 1_000  # between the polls for cancelled parents, while this worker's runs may hold them up
+CANCELS_MAX = 20  # parents that one such poll returns; the worker replays them at once, beyond its `concurrency`
 UNKNOWN_DELAY_MS = 60_000  # before an execution can be claimed again whose workflow this worker doesn't have
 
 logger = logging.getLogger(__name__)
@@ -147,6 +149,8 @@ class Worker:
         self._quarantine: Quarantine | None = None
         self._stopping = asyncio.Event()
         self._has_ended_run = asyncio.Event()
+        self._grouped = 0  # runs that hold the slot of a group
+        self._is_crowded = asyncio.Event()  # set if a cancelled parent may lack a place or a slot
         self._why_unready: str | None = "not started"
         self._ready: set[Namespace] = set()  # those whose last call has succeeded
         self._why_incompatible: str | None = None
@@ -272,6 +276,7 @@ class Worker:
             tasks.create_task(self._wait_unless_stopping(declare_schedules(self._store, namespace, self._schedules)))
         if self._quarantine:
             tasks.create_task(self._quarantine.run(partial(self._make_claim_call, namespace, 1, 0, quarantined=True)))
+        tasks.create_task(self._pass_cancels_on(namespace, runtime))
         while not self._stopping.is_set():
             await self._claim_some(namespace, runtime)
 
@@ -337,8 +342,25 @@ class Worker:
             await self._wait_unless_stopping(self._has_ended_run.wait())
         elif self._places.free:
             await self._claim_for_free_places(namespace, runtime)
-        elif await self._wait_unless_stopping(self._places.take()):
-            await self._claim_for_free_place(namespace, runtime)
+        else:
+            self._is_crowded.set()
+            if await self._wait_unless_stopping(self._places.take()):
+                await self._claim_for_free_place(namespace, runtime)
+
+    async def _pass_cancels_on(self, namespace: Namespace, runtime: WorkerRuntime) -> None:
+        """Claim cancelled parents while this worker is full or holds slots. Their own children may hold them up."""
+        claims = c.Claims(items=())
+        while await self._wait_unless_stopping(self._is_crowded.wait()):
+            await self._pause(CANCELS_MS / 10 if claims.items else CANCELS_MS)
+            if self._stopping.is_set():
+                return
+            if self._places.free and not self._grouped:
+                self._is_crowded.clear()
+            elif self._gates.has_replay_8:
+                requested_at = asyncio.get_running_loop().time()
+                claims = await self._poll(namespace, CANCELS_MAX, wait_ms=0, cancelled=True)
+                for claimed in claims.items:
+                    await self._dispatch(claimed, requested_at, runtime, Seat(self._places, is_admitted=False))
 
     async def _claim_for_free_places(self, namespace: Namespace, runtime: WorkerRuntime) -> None:
         """Poll for the namespace's share of the free places, and wait for work.
@@ -352,6 +374,8 @@ class Worker:
             if self._places.free:
                 await self._places.take()
                 await self._dispatch(claimed, requested_at, runtime, Seat(self._places))
+            elif claimed.head.cancel_seq is not None:
+                await self._dispatch(claimed, requested_at, runtime, Seat(self._places, is_admitted=False))
             else:
                 await self._release(claimed, None)
         polled_ms = (asyncio.get_running_loop().time() - requested_at) * 1000
@@ -373,22 +397,24 @@ class Worker:
             if not self._places.free:
                 await self._pause(self._idle_ms * self._rng.uniform(0.5, 1.5))
 
-    async def _poll(self, namespace: Namespace, most: int, wait_ms: int) -> c.Claims:
+    async def _poll(self, namespace: Namespace, most: int, wait_ms: int, *, cancelled: bool = False) -> c.Claims:
         """Poll once and return the claimed executions. Retry after any error, until the worker is stopped.
 
         Each retry has the same grant secret, so it returns what an attempt claimed whose response was lost.
         """
         call = self._make_claim_call(namespace, most, wait_ms)
+        if cancelled:
+            call = replace(call, cancelled=True, tails_from=None)
         attempt = 0
         while True:
             try:
                 await self._gates.refresh()
                 claims = await self._store.ask(call)
             except Exception as error:
-                if isinstance(error, Invalid) and call.tails_from is not None:  # an older store has come back
-                    self._gates.forget()
+                if isinstance(error, Invalid) and (cancelled or call.tails_from is not None):
+                    self._gates.forget()  # an older store has come back
                     call = replace(call, tails_from=None)
-                if self._stopping.is_set():
+                if self._stopping.is_set() or (cancelled and not self._gates.has_replay_8):
                     return c.Claims(items=())
                 self._ready.discard(namespace)
                 await self._pause_after(error, attempt)
@@ -415,7 +441,7 @@ class Worker:
         )
 
     async def _dispatch(self, claimed: c.Claimed, requested_at: float, runtime: WorkerRuntime, seat: Seat) -> None:
-        """Start to run a claimed execution, for which the caller has taken a place."""
+        """Start to run a claimed execution. For an admitted seat, the caller has taken a place."""
         await self.cache.wait_for_park(claimed.head.incarnation)
         workflow = self._workflows.get(claimed.head.workflow_key)
         if self._stopping.is_set() or workflow is None:
@@ -431,11 +457,15 @@ class Worker:
         task.add_done_callback(self._forget)
 
     async def _run_claimed(self, run: Run, claimed: c.Claimed, seat: Seat) -> None:
+        if has_slot := claimed.head.group is not None:
+            self._grouped += 1
+            self._is_crowded.set()
         try:
             if await run.execute() is RunResult.SUSPECT and self._quarantine:
                 seat.keep(False)
                 await self._quarantine.try_alone(claimed)
         finally:
+            self._grouped -= has_slot
             seat.keep(False)
             if self._name:
                 self._name.forget(claimed.credential)

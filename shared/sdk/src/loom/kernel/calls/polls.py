@@ -35,6 +35,10 @@ class ClaimRunnable(Call[Claims]):
 
     `tails_from`: a log with at least this many events comes from its last answered park on, for a worker that keeps
     parked workflows in memory. Older stores reject it, so wait for the gate `replay-5`.
+
+    `cancelled`: claim only parents with open children that nobody has claimed since their cancel request, also beyond
+    a `running` limit. Cancel their children and release them, but begin no step. This call never waits, and needs the
+    gate `replay-8`.
     """
 
     namespace: Namespace
@@ -48,3 +52,4 @@ class ClaimRunnable(Call[Claims]):
     replay: int | None = None
     quarantined: bool = False
     tails_from: int | None = None
+    cancelled: bool = False

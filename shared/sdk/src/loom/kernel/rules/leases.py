@@ -49,7 +49,7 @@ def claim(view: View, call: c.Claim, tx: TxContext) -> Change:
         _check_start(named, call.start)
         if started := start_if_absent(view, call, named, tx):
             check_admitted(view, started.head)
-            return _take(started, call)  # a retry is recognised by the grant secret
+            return take_claim(started, call)  # a retry is recognised by the grant secret
     elif call.incarnation is None or call.token is None:
         raise Invalid("send the incarnation and token that you saw, or a `start`")
     head = require_live(named, call.incarnation or ANY, of=call.execution_id)
@@ -64,10 +64,11 @@ def claim(view: View, call: c.Claim, tx: TxContext) -> Change:
         if kept is head:
             raise
         return Change((WriteHead(kept),), refusal)
-    return _take(ChangeBuilder(view, tx, free), call)
+    return take_claim(ChangeBuilder(view, tx, free), call)
 
 
-def _take(changes: ChangeBuilder, call: c.Claim) -> Change:
+def take_claim(changes: ChangeBuilder, call: c.Claim) -> Change:
+    """Grant a claim that has passed its checks."""
     grant(changes, call)
     claims = changes.head.claims_without_progress + 1
     changes.update_head(status=Status.RUNNING, claims_without_progress=claims, not_before=None)

@@ -63,6 +63,7 @@ class Run:
         self._log = log = owned.log
         self._instance = owned.instance
         self._stopping = asyncio.Event()
+        self._is_admitted = seat.is_admitted
         announcer = Announcer(log, runtime.gates, claimed.head.replay)
         ends = StepEnds(log, owned.instance, runtime, owned.now, blocks_on_bug=workflow.on_bug == "block")
         self._others = OtherExecutions(log, ends, runtime.limits, owned.now, claimed.head.queue)
@@ -109,7 +110,8 @@ class Run:
         try:
             try:
                 await self._owned.replay()
-                return await self._advance(await self._exits.turn_away() or await self._take_over())
+                result = await self._exits.turn_away() if self._is_admitted else None  # a trial would run steps
+                return await self._advance(result or await self._take_over())
             except (NonDeterminism, NotReplaySafe) as error:
                 return await self._advance(await self._exits.refuse_replay(error))
             except (StepFailed, UnsupportedValue, InDoubt, Question) as error:
@@ -125,12 +127,24 @@ class Run:
         except Shredded as error:
             return await self._exits.fail_shredded(error)
 
-    async def _take_over(self) -> Working:
+    async def _take_over(self) -> Working | Stop:
         """Pick up what the log has left half done: the reruns of children, and a batch of a lost owner."""
         self._keeper.begin()
         if self._instance.taken_messages:
             await self._waits.end_batches()
-        return WORKING
+        return WORKING if self._is_admitted else await self._pass_cancel_on()
+
+    async def _pass_cancel_on(self) -> Stop:
+        """Cancel the awaited children and routed steps. The cleanup waits for an owner that has a place and a slot."""
+        await self._starter.declare(self._owned.now())
+        if self._log.has_unseen_cancel() and not self._instance.done:
+            await self._steps.hear_cancel()
+            await self._starter.declare(self._owned.now())
+        while stop := self._instance.cancels.take_call():
+            await self._others.stop_children(stop)
+        while self._instance.routed.unwanted and await self._steps.advance_routed():
+            pass
+        return Stop()
 
     async def _advance(self, phase: Next) -> RunResult:
         """Take one action after another until the run ends. Two at once could wake tasks out of order (loop rule 2)."""

@@ -79,10 +79,13 @@ class Seat:
     Otherwise a worker would claim another execution after each step, and hold many while other workers have none. An
     execution that waits for a message, timer or child keeps no place, because the child may need it.
 
-    `is_urgent`: a cancel deadline runs, so the execution's steps get the next free places.
+    `is_urgent`: a cancel deadline runs, so the execution's steps get the next free places. Without `is_admitted`, the
+    execution has no place, and its run only passes its cancel on.
     """
 
-    def __init__(self, places: Places, on_steps: Callable[[tuple[str, ...]], None] | None = None) -> None:
+    def __init__(
+        self, places: Places, on_steps: Callable[[tuple[str, ...]], None] | None = None, *, is_admitted: bool = True
+    ) -> None:
         """`on_steps` is called with the names of all steps that have a place, whenever these change."""
         self.places = places
         self._on_steps = on_steps
@@ -90,7 +93,7 @@ class Seat:
         self._waiting = 0  # steps in the queue for a place
         self.is_urgent = False
         self._is_kept = True
-        self._is_free = True
+        self._is_free = self.is_admitted = is_admitted
 
     def keep(self, wanted: bool) -> None:
         """Set whether the execution keeps its place between steps."""

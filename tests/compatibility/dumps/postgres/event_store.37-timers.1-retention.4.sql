@@ -392,6 +392,7 @@ CREATE FUNCTION event_store.acquire_if_parked_v2(p_calls event_store.acquire_cal
     SET enable_seqscan TO 'off'
     SET enable_hashjoin TO 'off'
     SET enable_mergejoin TO 'off'
+    SET jit TO 'off'
     AS $$
 DECLARE
     free_heads bigint[];
@@ -580,6 +581,7 @@ CREATE FUNCTION event_store.append_v4(p_calls event_store.append_call_v4[]) RETU
     SET enable_seqscan TO 'off'
     SET enable_hashjoin TO 'off'
     SET enable_mergejoin TO 'off'
+    SET jit TO 'off'
     AS $$
 #variable_conflict use_column
 DECLARE
@@ -924,6 +926,7 @@ CREATE FUNCTION event_store.awaited_edges_v1(h event_store.heads) RETURNS json
     SET search_path TO 'event_store', 'pg_temp'
     SET plan_cache_mode TO 'force_generic_plan'
     SET enable_seqscan TO 'off'
+    SET jit TO 'off'
     AS $_$
 BEGIN
     RETURN (
@@ -1151,6 +1154,7 @@ CREATE FUNCTION event_store.claim_v2(p_calls event_store.claim_call_v2[]) RETURN
     SET enable_seqscan TO 'off'
     SET enable_hashjoin TO 'off'
     SET enable_mergejoin TO 'off'
+    SET jit TO 'off'
     AS $$
 DECLARE
     free_heads bigint[];
@@ -1183,6 +1187,7 @@ CREATE FUNCTION event_store.claims_v1(p_namespace text, p_queue text, p_workflow
     SET search_path TO 'event_store', 'pg_temp'
     SET plan_cache_mode TO 'force_generic_plan'
     SET enable_seqscan TO 'off'
+    SET jit TO 'off'
     AS $$
 DECLARE
     generation bigint := epoch();
@@ -1270,6 +1275,7 @@ CREATE FUNCTION event_store.close_approvals(p_head bigint, at bigint) RETURNS vo
     LANGUAGE plpgsql
     SET search_path TO 'event_store', 'pg_temp'
     SET enable_seqscan TO 'off'
+    SET jit TO 'off'
     AS $$
 BEGIN
     UPDATE approvals SET status = 'ended', closed_at = at WHERE head = p_head AND status = 'open';
@@ -1282,6 +1288,7 @@ CREATE FUNCTION event_store.consume_v1(p_calls event_store.consume_call_v1[]) RE
     SET enable_seqscan TO 'off'
     SET enable_hashjoin TO 'off'
     SET enable_mergejoin TO 'off'
+    SET jit TO 'off'
     AS $$
 #variable_conflict use_column
 DECLARE
@@ -1677,6 +1684,7 @@ $$;
 CREATE FUNCTION event_store.forget_rates(p_before bigint, p_limit integer) RETURNS void
     LANGUAGE plpgsql
     SET enable_seqscan TO 'off'
+    SET jit TO 'off'
     AS $$
 BEGIN
     DELETE FROM event_store.rates WHERE ctid = ANY (ARRAY(
@@ -1688,6 +1696,7 @@ $$;
 CREATE FUNCTION event_store.forget_seen_keys(p_before bigint, p_limit integer) RETURNS void
     LANGUAGE plpgsql
     SET enable_seqscan TO 'off'
+    SET jit TO 'off'
     AS $$
 BEGIN
     DELETE FROM event_store.seen_keys WHERE ctid = ANY (ARRAY(
@@ -1752,6 +1761,7 @@ CREATE FUNCTION event_store.hand_over_v1(p_offer event_store.offer_v1) RETURNS j
     SET search_path TO 'event_store', 'pg_temp'
     SET plan_cache_mode TO 'force_generic_plan'
     SET enable_seqscan TO 'off'
+    SET jit TO 'off'
     AS $$
 DECLARE
     wanted text;
@@ -1802,6 +1812,7 @@ CREATE FUNCTION event_store.heads_named_v1(p_namespaces text[], p_ids text[]) RE
     SET search_path TO 'event_store', 'pg_temp'
     SET plan_cache_mode TO 'force_generic_plan'
     SET enable_seqscan TO 'off'
+    SET jit TO 'off'
     AS $$
 BEGIN
     FOR item IN 1 .. cardinality(p_ids) LOOP
@@ -1957,6 +1968,7 @@ CREATE FUNCTION event_store.last_event_v1(h event_store.heads) RETURNS json
     SET search_path TO 'event_store', 'pg_temp'
     SET plan_cache_mode TO 'force_generic_plan'
     SET enable_seqscan TO 'off'
+    SET jit TO 'off'
     AS $$
 BEGIN
     RETURN (
@@ -2081,6 +2093,7 @@ CREATE FUNCTION event_store.logs_v1(p_heads bigint[], p_tokens bigint[]) RETURNS
     SET search_path TO 'event_store', 'pg_temp'
     SET plan_cache_mode TO 'force_generic_plan'
     SET enable_seqscan TO 'off'
+    SET jit TO 'off'
     AS $$
 BEGIN
     FOR item IN 1 .. cardinality(p_heads) LOOP
@@ -2107,6 +2120,7 @@ CREATE FUNCTION event_store.namespace_of(key bigint) RETURNS text
     LANGUAGE plpgsql STABLE
     SET plan_cache_mode TO 'force_generic_plan'
     SET enable_seqscan TO 'off'
+    SET jit TO 'off'
     AS $$
 BEGIN
     RETURN (SELECT namespace FROM event_store.heads WHERE head = key);
@@ -2149,6 +2163,7 @@ CREATE FUNCTION event_store.note_head() RETURNS trigger
     SET plan_cache_mode TO 'force_generic_plan'
     SET enable_seqscan TO 'off'
     SET enable_bitmapscan TO 'off'
+    SET jit TO 'off'
     AS $$
 DECLARE
     own_place text := NEW.namespace || '/' || NEW.queue;
@@ -2232,6 +2247,7 @@ CREATE FUNCTION event_store.park_v3(p_calls event_store.park_call_v3[]) RETURNS 
     SET enable_seqscan TO 'off'
     SET enable_hashjoin TO 'off'
     SET enable_mergejoin TO 'off'
+    SET jit TO 'off'
     AS $$
 #variable_conflict use_column
 DECLARE
@@ -2328,6 +2344,7 @@ CREATE FUNCTION event_store.pending_v1(p_head bigint, p_incarnation bigint, OUT 
     LANGUAGE plpgsql
     SET plan_cache_mode TO 'force_generic_plan'
     SET enable_seqscan TO 'off'
+    SET jit TO 'off'
     AS $$
 BEGIN
     SELECT pending.* INTO messages, outcomes FROM event_store.pending_work(p_head, p_incarnation) AS pending;
@@ -2433,6 +2450,7 @@ CREATE FUNCTION event_store.release_v2(p_calls event_store.release_call_v2[]) RE
     SET enable_seqscan TO 'off'
     SET enable_hashjoin TO 'off'
     SET enable_mergejoin TO 'off'
+    SET jit TO 'off'
     AS $$
 #variable_conflict use_column
 DECLARE
@@ -2462,6 +2480,7 @@ $$;
 CREATE FUNCTION event_store.remember_messages(given jsonb) RETURNS void
     LANGUAGE plpgsql
     SET enable_seqscan TO 'off'
+    SET jit TO 'off'
     AS $$
 BEGIN
     INSERT INTO event_store.seen_keys (namespace, execution_id, key, incarnation, response, seen_at)
@@ -2501,6 +2520,7 @@ CREATE FUNCTION event_store.remove_schedule(old_row jsonb) RETURNS void
     LANGUAGE plpgsql
     SET search_path TO 'event_store', 'pg_temp'
     SET enable_seqscan TO 'off'
+    SET jit TO 'off'
     AS $$
 BEGIN
     DELETE FROM schedules WHERE namespace = old_row->>'namespace' AND name = old_row->>'name';
@@ -2552,6 +2572,7 @@ CREATE FUNCTION event_store.renew_v2(p_calls event_store.renew_call_v2[]) RETURN
     SET enable_seqscan TO 'off'
     SET enable_hashjoin TO 'off'
     SET enable_mergejoin TO 'off'
+    SET jit TO 'off'
     AS $$
 #variable_conflict use_column
 DECLARE
@@ -2603,6 +2624,7 @@ CREATE FUNCTION event_store.request_permits_v2(p_calls event_store.permit_call_v
     SET enable_seqscan TO 'off'
     SET enable_hashjoin TO 'off'
     SET enable_mergejoin TO 'off'
+    SET jit TO 'off'
     AS $$
 DECLARE
     free_heads bigint[];
@@ -2709,6 +2731,7 @@ CREATE FUNCTION event_store.resume_v2(p_calls event_store.resume_call_v2[]) RETU
     SET enable_seqscan TO 'off'
     SET enable_hashjoin TO 'off'
     SET enable_mergejoin TO 'off'
+    SET jit TO 'off'
     AS $$
 #variable_conflict use_column
 DECLARE
@@ -2808,6 +2831,7 @@ CREATE FUNCTION event_store.send_v3(p_calls event_store.send_call_v3[]) RETURNS 
     SET search_path TO 'event_store', 'pg_temp'
     SET plan_cache_mode TO 'force_generic_plan'
     SET enable_seqscan TO 'off'
+    SET jit TO 'off'
     AS $$
 DECLARE
     first send_call_v3 := p_calls[1];
@@ -2831,6 +2855,7 @@ CREATE FUNCTION event_store.short_inbox_v1(h event_store.heads) RETURNS json
     SET search_path TO 'event_store', 'pg_temp'
     SET plan_cache_mode TO 'force_generic_plan'
     SET enable_seqscan TO 'off'
+    SET jit TO 'off'
     AS $$
 BEGIN
     RETURN (
@@ -2867,6 +2892,7 @@ CREATE FUNCTION event_store.start_children_v5(p_calls event_store.start_children
     SET enable_seqscan TO 'off'
     SET enable_hashjoin TO 'off'
     SET enable_mergejoin TO 'off'
+    SET jit TO 'off'
     AS $$
 DECLARE
     free_heads bigint[];
@@ -2885,6 +2911,7 @@ CREATE FUNCTION event_store.start_tagged_children_v1(p_calls event_store.tagged_
     SET search_path TO 'event_store', 'pg_temp'
     SET plan_cache_mode TO 'force_generic_plan'
     SET enable_seqscan TO 'off'
+    SET jit TO 'off'
     AS $$
 BEGIN
     PERFORM check_isolation();
@@ -2904,6 +2931,7 @@ CREATE FUNCTION event_store.start_tagged_v1(p_calls event_store.tagged_start_v1[
     SET search_path TO 'event_store', 'pg_temp'
     SET plan_cache_mode TO 'force_generic_plan'
     SET enable_seqscan TO 'off'
+    SET jit TO 'off'
     AS $$
 BEGIN
     PERFORM check_isolation();
@@ -2931,6 +2959,7 @@ CREATE FUNCTION event_store.start_v5(p_calls event_store.start_call_v5[]) RETURN
     SET search_path TO 'event_store', 'pg_temp'
     SET plan_cache_mode TO 'force_generic_plan'
     SET enable_seqscan TO 'off'
+    SET jit TO 'off'
     AS $$
 DECLARE
     now bigint;
@@ -2985,6 +3014,7 @@ CREATE FUNCTION event_store.tails_v1(p_heads bigint[], p_tokens bigint[], p_even
     SET search_path TO 'event_store', 'pg_temp'
     SET plan_cache_mode TO 'force_generic_plan'
     SET enable_seqscan TO 'off'
+    SET jit TO 'off'
     AS $$
 DECLARE
     park bigint;
@@ -3005,6 +3035,7 @@ CREATE FUNCTION event_store.terminal_event_v1(h event_store.heads) RETURNS json
     SET search_path TO 'event_store', 'pg_temp'
     SET plan_cache_mode TO 'force_generic_plan'
     SET enable_seqscan TO 'off'
+    SET jit TO 'off'
     AS $$
 BEGIN
     RETURN (
@@ -3114,6 +3145,7 @@ CREATE FUNCTION event_store.write_budget(item jsonb) RETURNS void
     LANGUAGE plpgsql
     SET search_path TO 'event_store', 'pg_temp'
     SET enable_seqscan TO 'off'
+    SET jit TO 'off'
     AS $$
 DECLARE
     given event_store.reservations;
@@ -3196,6 +3228,7 @@ CREATE FUNCTION event_store.write_schedule(new_row jsonb, new_firings jsonb) RET
     LANGUAGE plpgsql
     SET search_path TO 'event_store', 'pg_temp'
     SET enable_seqscan TO 'off'
+    SET jit TO 'off'
     AS $$
 BEGIN
     DELETE FROM schedules WHERE namespace = new_row->>'namespace' AND name = new_row->>'name';
@@ -3814,297 +3847,295 @@ CREATE TABLE timers.timers (
     made_at bigint DEFAULT 0 NOT NULL
 );
 INSERT INTO event_store.approvals OVERRIDING SYSTEM VALUE VALUES
-	(1, 21, 'conformance', 'dump-f7f5366996d9', 336756285274840907, 336756285274840907, 'conformance', 'refund', 'null', '{}', '[]', NULL, 'open', 1798514043187, NULL, NULL, NULL, NULL, NULL);
+	(1, 21, 'conformance', 'dump-ac60ae076c6e', 4446715888837337622, 4446715888837337622, 'conformance', 'refund', 'null', '{}', '[]', NULL, 'open', 1798514855790, NULL, NULL, NULL, NULL, NULL);
 INSERT INTO event_store.audit_cursors VALUES
 	('all', 2);
 INSERT INTO event_store.audits VALUES
-	(1, 1, 3604528198536433978, true, 1, '883ff619d819f9a995e85d5ab4b55d8edb7d5038b8659206af12b2eba3d26716', '{"port_version":14,"fold":{"last_seq":1},"digest":"883ff619d819f9a995e85d5ab4b55d8edb7d5038b8659206af12b2eba3d26716","size":116,"workflow":"conformance"}', NULL, NULL, NULL),
-	(2, 1, 1828920175005963500, true, 1, 'cd5c56816ad6d733f6e92830e865e9b016141827a606112e202dfcef8d1f1bab', '{"port_version":14,"fold":{"last_seq":1},"digest":"cd5c56816ad6d733f6e92830e865e9b016141827a606112e202dfcef8d1f1bab","size":100,"workflow":"conformance"}', NULL, NULL, NULL),
-	(22, 1, 913275826196330228, true, 2, '3be3aed863d32fe8aaab86a1dd269e639178e38d84d7dd8b2f902c1367ece060', '{"port_version":14,"fold":{"status":"parked","last_seq":2,"park_seq":2,"greatest_fence":"4294967297"},"digest":"3be3aed863d32fe8aaab86a1dd269e639178e38d84d7dd8b2f902c1367ece060","size":215,"has_begun":true,"workflow":"conformance"}', '[{"id":"timer","timer":{"wake_at":1798514043185,"delay_ms":null}}]', NULL, NULL);
+	(1, 1, 2983089811960626065, true, 1, '5445366d8d67dc7ec385a01ead92f977f7c7fa5491d02d55b10829d18a9e6aba', '{"port_version":15,"fold":{"last_seq":1},"digest":"5445366d8d67dc7ec385a01ead92f977f7c7fa5491d02d55b10829d18a9e6aba","size":116,"workflow":"conformance"}', NULL, NULL, NULL),
+	(2, 1, 2629762829361886907, true, 1, '255bf9077b3b71a45e48038c456a0de946b7ddd30111ba087d2c87b3dee6bf8b', '{"port_version":15,"fold":{"last_seq":1},"digest":"255bf9077b3b71a45e48038c456a0de946b7ddd30111ba087d2c87b3dee6bf8b","size":100,"workflow":"conformance"}', NULL, NULL, NULL),
+	(22, 1, 4593337971326401009, true, 2, '7301e662d48018a80abb1bae1232c49104556626f8fc84805a816b739b8bb423', '{"port_version":15,"fold":{"status":"parked","last_seq":2,"park_seq":2,"greatest_fence":"4294967297"},"digest":"7301e662d48018a80abb1bae1232c49104556626f8fc84805a816b739b8bb423","size":215,"has_begun":true,"workflow":"conformance"}', '[{"id":"timer","timer":{"wake_at":1798514855788,"delay_ms":null}}]', NULL, NULL);
 INSERT INTO event_store.blobs VALUES
 	(5, 'turns/1', 4294967297, '40aff2e9d2d8922e47afd4648e6967497158785fbd1da870e7110266bf944880', '\x000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff');
 INSERT INTO event_store.budget_waits VALUES
-	('conformance', 'be9a95a1ed5b64a7fa573ddd30e5a38d', 5541186383425489821, false, 2, 5, 1798514045312);
+	('conformance', 'c50b74d49b2a92f9c60c62a98f54a1e1', 9163650983508591037, false, 2, 5, 1798514855869);
 INSERT INTO event_store.budgets VALUES
-	('conformance', 'be9a95a1ed5b64a7fa573ddd30e5a38d', 'budget-a61383cbf4e9', 'acme', 'usd', NULL, '10', NULL, '7.5', 2.5, false, NULL, NULL);
+	('conformance', 'c50b74d49b2a92f9c60c62a98f54a1e1', 'budget-794fa08c8f0a', 'acme', 'usd', NULL, '10', NULL, '7.5', 2.5, false, NULL, NULL);
 INSERT INTO event_store.descriptions VALUES
 	('dumped', 'q', 'conformance', '0', 'Does nothing.', NULL, NULL);
 INSERT INTO event_store.edges OVERRIDING SYSTEM VALUE VALUES
-	(2, 5, 5645817728110573371, 'open', 'conformance', 'dump-ab5ca71ef0c5~cjucbwtbk5kx5obfn24rh7fqmgz', 3696433753958979139, 'open', NULL, 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, false),
-	(1, 5, 5645817728110573371, 'done', 'conformance', 'dump-ab5ca71ef0c5~cutekw7luazy2njwusxvkngy67u', 5607323579166732861, 'completed', '{"paid":3}', 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, false),
-	(3, 19, 4664912459685922332, 'kept', 'conformance', 'dump-88e9c0ab670a~cq3miilbnupnzkuhfg3h2tmhk6g', 4174466646371085060, 'open', NULL, 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, NULL);
+	(2, 5, 1145333785450822286, 'open', 'conformance', 'dump-7450d4a28405~cmcsp3b6rri6adj6lntjru2akio', 7390304138214032990, 'open', NULL, 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, false),
+	(1, 5, 1145333785450822286, 'done', 'conformance', 'dump-7450d4a28405~cpkl35no2z24cjjo3akrk7vq2mi', 3255542693327420579, 'completed', '{"paid":3}', 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, false),
+	(3, 19, 8921274238237880716, 'kept', 'conformance', 'dump-4d7e4359799a~cofyhtromkm2xytzq6cbnb4nyyt', 3784199727799699347, 'open', NULL, 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, NULL);
 INSERT INTO event_store.events VALUES
-	(1, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-3312bffc52ae","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-0d3906ee957c', '46c3d873b0388ffc34c267de1c708420ce2ef88e802b293c58bfd35945c24c8a', NULL, 1798513995907, NULL),
-	(2, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":null,"input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-3c92ca09b098', 'fe21741142a1b7dce1f36b9c84f9622b5864d1b6a89118aeb4a87ce03b25c963', NULL, 1798513999739, NULL),
-	(3, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-8ac7c826ac1a","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-40f53715ecd9', '0d42ed621b4f1a16b8e5574ff5db605a508dcb490a343f362a39562a00e20315', NULL, 1798514003748, NULL),
-	(4, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-8ac7c826ac1a","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-5794aa97908f', '5d6475669d99d2dcda76f2cd7288fcd31dfc8435bc2b991509a31b88286fbfa0', NULL, 1798514006988, NULL),
-	(5, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-3312bffc52ae","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-e46867aed63e', '5e5b67b621dafc8f933b243bc553f538bd26bdf2014bf57610af212dd1681321', NULL, 1798514009419, NULL),
-	(5, 2, 'loaded', '{"loom.value":"8dd8c429f56aeaccae1c540f78a366e07f80c0a73bb128291b6bca3ba349abc9","bytes":7}', NULL, 4294967297, false, NULL, NULL, 'key-ae03d818713b', '9db972595e2dbfd956dee4fbab36394c70cb63b1a98dd3bae0379bbad03a6727', NULL, 1798514012189, NULL),
-	(6, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-3312bffc52ae","input":null,"parent":{"namespace":"conformance","execution_id":"dump-ab5ca71ef0c5","incarnation":"5645817728110573371","key":"done"},"cancel":false}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798514012236, NULL),
-	(5, 3, 'CHILD_STARTED', '{"key":"done","child":{"namespace":"conformance","execution_id":"dump-ab5ca71ef0c5~cutekw7luazy2njwusxvkngy67u","incarnation":"5607323579166732861"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-ffeeb7d5d2ea', 'b80e81e1503255152b5e3fd14fce02a967f5beaf442f907f05026799a8a89379', NULL, 1798514012236, NULL),
-	(7, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-3312bffc52ae","input":null,"parent":{"namespace":"conformance","execution_id":"dump-ab5ca71ef0c5","incarnation":"5645817728110573371","key":"open"},"cancel":false}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798514012258, NULL),
-	(5, 4, 'CHILD_STARTED', '{"key":"open","child":{"namespace":"conformance","execution_id":"dump-ab5ca71ef0c5~cjucbwtbk5kx5obfn24rh7fqmgz","incarnation":"3696433753958979139"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-f6ef87ba1ddb', '2c25ffd46bd0b8800045d3d8ad4264fe63e27606d8256dc706f4f2da7123614d', NULL, 1798514012258, NULL),
-	(6, 2, 'EXECUTION_COMPLETED', '{"paid":3}', NULL, 4294967297, true, NULL, NULL, 'key-040e9ad5a7b7', 'f4ce0f20fe07c12cc56a51c2d712c5cb33c29dd142a3c55026fb2584164068c5', NULL, 1798514012423, NULL),
-	(5, 5, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"open","child":{"key":"open"}},{"id":"mail","message":{"name":"mail","key":"k"}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-ce7caa2957c8', '8d9aba9c820541af5b3cb68c251b4248019bc31676ff7c832fe911cf85f1fff5', NULL, 1798514012535, NULL),
-	(8, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-3312bffc52ae","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-67ff74dd9cde', '3cc5c21f37f761f5c3cc55e95a26d80539a7d995fc0d995bad7e79032268d16d', NULL, 1798514012748, NULL),
-	(8, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"mail","message":{"name":"mail","key":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-2d17735a44bc', '9e05a63a233a23267e69f47e9a2163db8a4caf8c55d41c810e1d0e32c596ba4d', NULL, 1798514015111, NULL),
-	(8, 3, 'MESSAGE_CONSUMED', '{"message_id":"message-9c0cfc51b1ee","name":"mail","key":null,"payload":{"text":"é\\u0000"},"wait":"mail"}', NULL, 4294967298, true, NULL, NULL, NULL, NULL, NULL, 1798514015203, NULL),
-	(8, 4, 'EXECUTION_RESUMED', '{"wait":"mail","keys":null,"by":"send"}', NULL, 4294967298, true, NULL, 2, NULL, NULL, NULL, 1798514015203, NULL),
-	(9, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-3312bffc52ae","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-160689ad903c', 'e09f89158bf70dfdfb1ff3cc94e2392b27503ec470d343c9fdc709d3b878aeaa', NULL, 1798514015291, NULL),
-	(9, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"timer","timer":{"wake_at":1798517618246,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-ae2efd9def6f', 'b076e732f0444bb02e4597edbf095e9d95ce37a98ce988d3b668b2f46079724a', NULL, 1798514018246, NULL),
-	(9, 3, 'EXECUTION_CANCEL_REQUESTED', '{"by":"request","reason":null}', NULL, 4294967297, true, NULL, NULL, NULL, NULL, NULL, 1798514018263, NULL),
-	(9, 4, 'EXECUTION_RESUMED', '{"wait":null,"keys":null,"by":"cancel"}', NULL, 4294967298, true, NULL, 2, NULL, NULL, NULL, 1798514018263, NULL),
-	(10, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-3312bffc52ae","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-0e9b9f548258', '9f11fe52422aad7185a8e2da1b7f0e41be493baf128591b8b46274888fcfb851', NULL, 1798514018388, NULL),
-	(10, 2, 'EXECUTION_COMPLETED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-dbff8f39ee94', '4050fd2a44d03dc0d4a5c3cc58bcbac3f582c5b46b67e60e4eaa22069aec1eae', NULL, 1798514021210, NULL),
-	(11, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-3312bffc52ae","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-1d80bd58007d', 'a20137be1e00a831f02f20ffd896930b16d29bbee6e132830216739aead0affd', NULL, 1798514021310, NULL),
-	(11, 2, 'EXECUTION_FAILED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-5d0a8db98664', '3f991fa42fa144195ff2727c360ec8211f4048d3659ed00d7cef8ace6fd1cd15', NULL, 1798514023957, NULL),
-	(12, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-3312bffc52ae","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-66c8cb9a2118', '69249200e8e8834155e78e5fa1c08fda9163389e0d0665c718415120645a0c49', NULL, 1798514024047, NULL),
-	(12, 2, 'EXECUTION_CANCEL_REQUESTED', '{"by":"request","reason":null}', NULL, 4294967297, true, NULL, NULL, NULL, NULL, NULL, 1798514027061, NULL),
-	(12, 3, 'EXECUTION_CANCELLED', '{"by":"request","reason":null,"detail":null}', NULL, 4294967297, true, NULL, NULL, 'key-9dc77c6c02ab', 'aa520dc0cfe2d1508842bd14094125c849a9a5c5dbc8f0b28b6132647e625bf4', NULL, 1798514027078, NULL),
-	(13, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-3312bffc52ae","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-d4cf60715634', '60d5ec828633f4006e43bf8d40d4758942d5beb42c84c75112d621543e12aa48', NULL, 1798514027243, NULL),
-	(13, 2, 'EXECUTION_COMPLETED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-ed59f37c0a97', '81e3ad54c0b7bfce4879d7b684392be83df9de3ffb1b8e96d27c91f32d8176c3', NULL, 1798514030335, NULL),
-	(15, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"serial","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'first', 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', NULL, 1798514033255, NULL),
-	(15, 2, 'EXECUTION_CANCELLED', '{"by":"request","reason":"a later start has replaced it","detail":null}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798514033273, NULL),
-	(16, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"serial","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'replacement', 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', NULL, 1798514033273, NULL),
-	(17, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-3312bffc52ae","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-c13d4d55efba', 'e5a24e5f0c94a3360f5b8074c68decef89e90e6a0c54cf24d2e3f3d6b83bfdb9', NULL, 1798514033362, NULL),
-	(18, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-3312bffc52ae","input":null,"parent":{"namespace":"conformance","execution_id":"dump-88e9c0ab670a","incarnation":"8967081496721410649","key":"kept"},"cancel":false}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798514035790, NULL),
-	(17, 2, 'CHILD_STARTED', '{"key":"kept","child":{"namespace":"conformance","execution_id":"dump-88e9c0ab670a~cq3miilbnupnzkuhfg3h2tmhk6g","incarnation":"4174466646371085060"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-5c2ff641fc70', 'fca585b76c084077ec70d6d4c167d7cb58fe4818d133cd2bb75553a9d53959b7', NULL, 1798514035790, NULL),
-	(17, 3, 'EXECUTION_CONTINUED', '{"next":{"namespace":"conformance","execution_id":"dump-88e9c0ab670a","incarnation":"4664912459685922332"}}', NULL, 4294967297, true, NULL, NULL, 'key-916ada9c538a', '2a39d2014e1c6891ed0bef5d623f97b36db9c4ae453f9e3214d44f5277cc68c7', NULL, 1798514035889, NULL),
-	(19, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-3312bffc52ae","input":null,"parent":null,"cancel":false}', NULL, 4294967297, true, NULL, NULL, 'start of the chain key-c13d4d55efba', NULL, NULL, 1798514035889, NULL),
-	(20, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-3312bffc52ae","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-2d0b4f18562c', '13a93a09c0ac2c9cfe90a8d4f90e54b710a4424bec610ab164c3f40ab89b48d2', NULL, 1798514035968, NULL),
-	(21, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-3312bffc52ae","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-6fede16c9aa6', 'bc7ff0c17c0ddf8effdcd0fff36b99cf50c4fb253508f79e6f030a219e8967e3', NULL, 1798514038771, NULL),
-	(22, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-3312bffc52ae","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-a5b9e8907511', 'a592766410813cefa3b43307966bcd5912102b014acb3c8e0ea7ead8835f85d6', NULL, 1798514040953, NULL),
-	(22, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"timer","timer":{"wake_at":1798514043185,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-bd33b4c468a6', '981b33d6f27e5f9ef9667552b989100c16c7b660104c7efdba7f3cda7f31035d', NULL, 1798514043185, NULL),
-	(21, 2, 'EXECUTION_APPROVAL_REQUESTED', '{"key":"refund"}', NULL, 4294967297, true, NULL, NULL, 'key-b698c60c992b', '18de1729bdc7de7ff5f8aeadc1e89f091ff825b47f478690da343f01ed7358b3', NULL, 1798514043187, NULL),
-	(23, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-3312bffc52ae","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-25f0a6cfd2d1', '653ad6cabdae907e2ca1fdfc4c21bfed9ec91157417ce59beccaea262f56c109', NULL, 1798514043332, NULL),
-	(23, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"~budget be9a95a1ed5b64a7fa573ddd30e5a38d 5 wait","timer":{"wake_at":null,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-feecb84d527b', 'e025f3655ebd7eb10eca7a426c6111cd969a57d04ff5df2af946c261b4f781b5', NULL, 1798514045312, NULL),
-	(25, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"q","input":null,"parent":null,"cancel":false,"schedule":{"name":"nightly","time":1798514045000,"offset_s":3600,"zone":"Europe/Berlin","rules":"VFppZjIAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAQAAAAEAAAAAAAAAVFppZjIAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA8AAAABAAAABL/////b6Jh+P////+bDBdg/////5vV2vD/////nNmukP////+dpLWQ/////565kJD/////n4SXkP/////ICXGQ/////8znSxD/////zakXkP/////OokMQ/////8+SNBD/////0IIlEP/////RchYQ/////9G2lgD/////0li+gP/////SoU8Q/////9NjG5D/////1EsjkP/////VOdEg/////9Vn55D/////1ahzAP/////WKbQQ/////9csGhD/////2AmWEP/////ZAsGQ/////9npeBAAAAAAE01EEAAAAAAUM/qQAAAAABUj65AAAAAAFhPckAAAAAAXA82QAAAAABfzvpAAAAAAGOOvkAAAAAAZ06CQAAAAABrDkZAAAAAAG7y9EAAAAAAcrK4QAAAAAB2cnxAAAAAAHoyQEAAAAAAffIEQAAAAACBschAAAAAAIVxjEAAAAAAiTFQQAAAAACM8RRAAAAAAJCw2EAAAAAAlHCcQAAAAACYMGBAAAAAAJwVDkAAAAAAn9TSQAAAAACjlJZAAAAAAKdUWkAAAAAAqxQeQAAAAACu0+JAAAAAALKTpkAAAAAAtlNqQAAAAAC6Ey5AAAAAAL3S8kAAAAAAwZK2QAAAAADFd2RACAQIBAgECAQIBAgECAQMBAgECAQMBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgEAAAyIAAAAABwgAQQAAA4QAAkAACowAQ1MTVQAQ0VTVABDRVQAQ0VNVAAKQ0VULTFDRVNULE0zLjUuMCxNMTAuNS4wLzMK"}}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798514045346, NULL);
+	(1, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-70cc70639d11","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-035c58cb96fc', '65fa5833b70c2435c5af4d8539c49a227672630ac71b5a63623e6cfa82051dca', NULL, 1798514854951, NULL),
+	(2, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":null,"input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-3af566e3b6a8', '6f688175e661cb49bd5af5cd3e6cd7812b2e5284f6ce29fef715400c7c0d95e6', NULL, 1798514854969, NULL),
+	(3, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-6dcd15f3a2d3","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-bf383a3ab34e', '0dc89eec6aced5eed2b8cb209bcf19fb9a4cd5e61df33fbb97a5b9ae9bbb064c', NULL, 1798514854991, NULL),
+	(4, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-6dcd15f3a2d3","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-767ac4a557ce', 'eafb0d7da540cf8f74029f78b4a2f3ac086b052231c26f8ccac0a48feb3e66bd', NULL, 1798514855044, NULL),
+	(5, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-70cc70639d11","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-14e1b59cdcef', '5b560238d9645610567ea30af4f9e14a7d4a29cd0ce9508024a1eb0e439f2122', NULL, 1798514855058, NULL),
+	(5, 2, 'loaded', '{"loom.value":"8dd8c429f56aeaccae1c540f78a366e07f80c0a73bb128291b6bca3ba349abc9","bytes":7}', NULL, 4294967297, false, NULL, NULL, 'key-5aefb9a30271', '2f5efce6359aec1e0d5e4132b5cff14e42f63c27774fcdc2a6324832b1477eb5', NULL, 1798514855123, NULL),
+	(6, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-70cc70639d11","input":null,"parent":{"namespace":"conformance","execution_id":"dump-7450d4a28405","incarnation":"1145333785450822286","key":"done"},"cancel":false}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798514855177, NULL),
+	(5, 3, 'CHILD_STARTED', '{"key":"done","child":{"namespace":"conformance","execution_id":"dump-7450d4a28405~cpkl35no2z24cjjo3akrk7vq2mi","incarnation":"3255542693327420579"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-ee89df17859b', 'd0badd532707674f7beefc32e606296c8c6d3c967c58f27aee6a1b8cb750634d', NULL, 1798514855177, NULL),
+	(7, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-70cc70639d11","input":null,"parent":{"namespace":"conformance","execution_id":"dump-7450d4a28405","incarnation":"1145333785450822286","key":"open"},"cancel":false}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798514855206, NULL),
+	(5, 4, 'CHILD_STARTED', '{"key":"open","child":{"namespace":"conformance","execution_id":"dump-7450d4a28405~cmcsp3b6rri6adj6lntjru2akio","incarnation":"7390304138214032990"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-ff87927a8513', 'c236d353a25c94a7adf356341715a989e3a5dea1be51d05221fa715471ae61e5', NULL, 1798514855206, NULL),
+	(6, 2, 'EXECUTION_COMPLETED', '{"paid":3}', NULL, 4294967297, true, NULL, NULL, 'key-d33f6eaa84cb', 'd6c89a6e673dbe78a52a5e7ec3d12b2d7a861c6a94dc83569c0522705f0ea911', NULL, 1798514855245, NULL),
+	(5, 5, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"open","child":{"key":"open"}},{"id":"mail","message":{"name":"mail","key":"k"}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-2a15c838d722', 'ca2a2d4eb5ed6d2c35059f0480e6e1c9ae3f4f9f3a6ef76b72766707c3cee39b', NULL, 1798514855296, NULL),
+	(8, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-70cc70639d11","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-bbc35608613b', '081ef97ab34fa024af258a5d0aed76250d16e6997d04bd275a2969febc25371a', NULL, 1798514855347, NULL),
+	(8, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"mail","message":{"name":"mail","key":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-df5cbadde979', 'c67e5cdf5d46efcc3a8faddef785df5ee42f0eda04ea15080827a22e6bdb1ff7', NULL, 1798514855353, NULL),
+	(8, 3, 'MESSAGE_CONSUMED', '{"message_id":"message-e85d7255b709","name":"mail","key":null,"payload":{"text":"é\\u0000"},"wait":"mail"}', NULL, 4294967298, true, NULL, NULL, NULL, NULL, NULL, 1798514855358, NULL),
+	(8, 4, 'EXECUTION_RESUMED', '{"wait":"mail","keys":null,"by":"send"}', NULL, 4294967298, true, NULL, 2, NULL, NULL, NULL, 1798514855358, NULL),
+	(9, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-70cc70639d11","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-8a0a2df15e6f', '894ad70acd8ffd3426f7341b32a4c22bff6007ae2ff21068cfbf7fe6dfcccd98', NULL, 1798514855366, NULL),
+	(9, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"timer","timer":{"wake_at":1798518455511,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-d11cfe0337b0', 'b43126955aa3a1da56631544833e09818628f2e481a97a95d95de2a21d807004', NULL, 1798514855511, NULL),
+	(9, 3, 'EXECUTION_CANCEL_REQUESTED', '{"by":"request","reason":null}', NULL, 4294967297, true, NULL, NULL, NULL, NULL, NULL, 1798514855518, NULL),
+	(9, 4, 'EXECUTION_RESUMED', '{"wait":null,"keys":null,"by":"cancel"}', NULL, 4294967298, true, NULL, 2, NULL, NULL, NULL, 1798514855518, NULL),
+	(10, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-70cc70639d11","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-8627ec24dd46', '63523e6169c1235ae573ec3e189b5bb3313dffbcd8bdebb2e34df89066daa414', NULL, 1798514855527, NULL),
+	(10, 2, 'EXECUTION_COMPLETED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-c4a649c240f0', 'f54d19c38fcdf36e45ea1e36b2b1b529633121617f0125ce25c203137a848f9e', NULL, 1798514855536, NULL),
+	(11, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-70cc70639d11","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-91ee1f4f4d18', '842f947bffbbec9ca77706f6c8eaf150600238887c826625df898b506f7e632a', NULL, 1798514855537, NULL),
+	(11, 2, 'EXECUTION_FAILED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-b49be3ae2bb6', '450fadf5d831e9473bb85439e6af1caff0df46952cdc0e7c9417c7c35681be10', NULL, 1798514855549, NULL),
+	(12, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-70cc70639d11","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-e549f8db3f87', '7103a6e7e22be124b659eec207ccbe5c18c00282b7646e8c3e9ac472db89b1d4', NULL, 1798514855552, NULL),
+	(12, 2, 'EXECUTION_CANCEL_REQUESTED', '{"by":"request","reason":null}', NULL, 4294967297, true, NULL, NULL, NULL, NULL, NULL, 1798514855561, NULL),
+	(12, 3, 'EXECUTION_CANCELLED', '{"by":"request","reason":null,"detail":null}', NULL, 4294967297, true, NULL, NULL, 'key-6f0f4e8148cf', '829271e26b81b9021f610c3e3fd03b49582b03657a3253d26dfd7fba092a978b', NULL, 1798514855569, NULL),
+	(13, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-70cc70639d11","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-fa38c6463c3b', 'b1d78302db0a0cabcd85d7dc367277174f09fe53d5757f07580f9bef35ff80b5', NULL, 1798514855581, NULL),
+	(13, 2, 'EXECUTION_COMPLETED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-c3f5d71e2f16', '3c52d63d9668cd7e6d84cd5bccf4772cf8f6cefc9d9abe333ff8fb1f729d228f', NULL, 1798514855590, NULL),
+	(15, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"serial","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'first', 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', NULL, 1798514855630, NULL),
+	(15, 2, 'EXECUTION_CANCELLED', '{"by":"request","reason":"a later start has replaced it","detail":null}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798514855643, NULL),
+	(16, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"serial","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'replacement', 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', NULL, 1798514855643, NULL),
+	(17, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-70cc70639d11","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-bd7d18b2fac5', 'db793add0b3bd893fcc2b06dcb062fcaf5dc1b3f90244bd7bc14427a4e14b752', NULL, 1798514855662, NULL),
+	(18, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-70cc70639d11","input":null,"parent":{"namespace":"conformance","execution_id":"dump-4d7e4359799a","incarnation":"6097568658010224759","key":"kept"},"cancel":false}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798514855676, NULL),
+	(17, 2, 'CHILD_STARTED', '{"key":"kept","child":{"namespace":"conformance","execution_id":"dump-4d7e4359799a~cofyhtromkm2xytzq6cbnb4nyyt","incarnation":"3784199727799699347"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-68aa00b1821b', '5b5052c04e56e9457dcd6c7f27b37d2ed08a0325dac0f02dec196a1a3f343432', NULL, 1798514855676, NULL),
+	(17, 3, 'EXECUTION_CONTINUED', '{"next":{"namespace":"conformance","execution_id":"dump-4d7e4359799a","incarnation":"8921274238237880716"}}', NULL, 4294967297, true, NULL, NULL, 'key-de392d933e73', 'c75ac939fa9bc6d1e96e862eb08cd60b9e756970d6674aba5313ced0b53cf3e4', NULL, 1798514855706, NULL),
+	(19, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-70cc70639d11","input":null,"parent":null,"cancel":false}', NULL, 4294967297, true, NULL, NULL, 'start of the chain key-bd7d18b2fac5', NULL, NULL, 1798514855706, NULL),
+	(20, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-70cc70639d11","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-e25b79069957', '7c21481f76f1f63922faca4da33c95732df6da7f84747a6893e8c89ac82dfd3d', NULL, 1798514855722, NULL),
+	(21, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-70cc70639d11","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-07f55a67fc9e', '104622e2db07e1ecf7781d34db4674bdf336390e32f90c1a569bdb7bdf11a250', NULL, 1798514855775, NULL),
+	(22, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-70cc70639d11","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-1d41d6f408fe', 'fa848e898f1f78b8fc8639850961c397a8bda8c45c709732828a023562668454', NULL, 1798514855778, NULL),
+	(22, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"timer","timer":{"wake_at":1798514855788,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-6726c7327f37', '93f5064ff6de7128206008a957ea0874a1afbc803e97f7e6487b982edc070247', NULL, 1798514855788, NULL),
+	(21, 2, 'EXECUTION_APPROVAL_REQUESTED', '{"key":"refund"}', NULL, 4294967297, true, NULL, NULL, 'key-681d5f6e0942', '091001fa6424c0627bf49d2628df6a8085255cb60d91334b97a44ce45a03c4b6', NULL, 1798514855790, NULL),
+	(23, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-70cc70639d11","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-7cdbd5bbad1c', '51995ae97d71de1c6dced4e6e8e6e3dc0b074120bdf10c6201daaeb57464343d', NULL, 1798514855826, NULL),
+	(23, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"~budget c50b74d49b2a92f9c60c62a98f54a1e1 5 wait","timer":{"wake_at":null,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-e17167c23321', 'f8849f02ef5f1b097b242e1e2d82c341391967b44ea5272db160b44e33814b99', NULL, 1798514855869, NULL),
+	(25, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"q","input":null,"parent":null,"cancel":false,"schedule":{"name":"nightly","time":1798514855000,"offset_s":3600,"zone":"Europe/Berlin","rules":"VFppZjIAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAQAAAAEAAAAAAAAAVFppZjIAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA8AAAABAAAABL/////b6Jh+P////+bDBdg/////5vV2vD/////nNmukP////+dpLWQ/////565kJD/////n4SXkP/////ICXGQ/////8znSxD/////zakXkP/////OokMQ/////8+SNBD/////0IIlEP/////RchYQ/////9G2lgD/////0li+gP/////SoU8Q/////9NjG5D/////1EsjkP/////VOdEg/////9Vn55D/////1ahzAP/////WKbQQ/////9csGhD/////2AmWEP/////ZAsGQ/////9npeBAAAAAAE01EEAAAAAAUM/qQAAAAABUj65AAAAAAFhPckAAAAAAXA82QAAAAABfzvpAAAAAAGOOvkAAAAAAZ06CQAAAAABrDkZAAAAAAG7y9EAAAAAAcrK4QAAAAAB2cnxAAAAAAHoyQEAAAAAAffIEQAAAAACBschAAAAAAIVxjEAAAAAAiTFQQAAAAACM8RRAAAAAAJCw2EAAAAAAlHCcQAAAAACYMGBAAAAAAJwVDkAAAAAAn9TSQAAAAACjlJZAAAAAAKdUWkAAAAAAqxQeQAAAAACu0+JAAAAAALKTpkAAAAAAtlNqQAAAAAC6Ey5AAAAAAL3S8kAAAAAAwZK2QAAAAADFd2RACAQIBAgECAQIBAgECAQMBAgECAQMBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgEAAAyIAAAAABwgAQQAAA4QAAkAACowAQ1MTVQAQ0VTVABDRVQAQ0VNVAAKQ0VULTFDRVNULE0zLjUuMCxNMTAuNS4wLzMK"}}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798514855913, NULL);
 INSERT INTO event_store.firings VALUES
-	(3455082135379625726, 1, 1798514045000, NULL, 1798514045346, 'run', 'started', 'nightly~run-6c1584c546ec', NULL);
+	(3285448580673798363, 1, 1798514855000, NULL, 1798514855913, 'run', 'started', 'nightly~run-1638f9768a70', NULL);
 INSERT INTO event_store.grants VALUES
-	(5, 4294967297, 'claim', 'owner-4ca65b0a2647', 1798514012157),
-	(6, 4294967297, 'claim', 'owner-4396b023431a', 1798514012337),
-	(8, 4294967297, 'claim', 'owner-c34651ec2735', 1798514015026),
-	(9, 4294967297, 'claim', 'owner-1531dd08b19a', 1798514018128),
-	(10, 4294967297, 'claim', 'owner-51158122c5df', 1798514021105),
-	(11, 4294967297, 'claim', 'owner-dbb2b28442e0', 1798514023867),
-	(12, 4294967297, 'claim', 'owner-4063adff6aac', 1798514027048),
-	(13, 4294967297, 'claim', 'owner-1e8d5a75b298', 1798514030245),
-	(17, 4294967297, 'claim', 'owner-1bd4ca64161e', 1798514035770),
-	(20, 4294967297, 'claim', 'owner-90b20359d216', 1798514038288),
-	(20, 4294967298, 'claim', 'owner-2f10297d5d67', 1798514038476),
-	(21, 4294967297, 'claim', 'owner-650c14fb2c63', 1798514040865),
-	(22, 4294967297, 'claim', 'owner-7c817ff832ce', 1798514043129),
-	(23, 4294967297, 'claim', 'owner-17df123bd017', 1798514045266);
+	(5, 4294967297, 'claim', 'owner-1447eafb8f84', 1798514855082),
+	(6, 4294967297, 'claim', 'owner-98f05643cb89', 1798514855222),
+	(8, 4294967297, 'claim', 'owner-74cf9bc34810', 1798514855350),
+	(9, 4294967297, 'claim', 'owner-ed9d98ef9343', 1798514855373),
+	(10, 4294967297, 'claim', 'owner-e49ddfeda30d', 1798514855534),
+	(11, 4294967297, 'claim', 'owner-14e3ea6e390a', 1798514855542),
+	(12, 4294967297, 'claim', 'owner-417e159ff1e4', 1798514855558),
+	(13, 4294967297, 'claim', 'owner-ce35bca92776', 1798514855586),
+	(17, 4294967297, 'claim', 'owner-85d23f138c88', 1798514855664),
+	(20, 4294967297, 'claim', 'owner-ac29ff9d688f', 1798514855724),
+	(20, 4294967298, 'claim', 'owner-9c1d46ba3dd3', 1798514855747),
+	(21, 4294967297, 'claim', 'owner-990d640e64d9', 1798514855777),
+	(22, 4294967297, 'claim', 'owner-2e76a5bf70d4', 1798514855786),
+	(23, 4294967297, 'claim', 'owner-7461592bd83b', 1798514855833);
 INSERT INTO event_store.heads VALUES
-	(1, 'conformance', 'dump-2603a9967e5d', 3604528198536433978, 3604528198536433978, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-3312bffc52ae', NULL, NULL, NULL, NULL, NULL, 3604528198536433978, NULL, NULL, NULL, 0, NULL, 116, 1798513995907, 1798513995907, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(2, 'conformance', 'dump-5f51f15b60b9', 1828920175005963500, 1828920175005963500, 1, true, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', NULL, NULL, 1798517599739, NULL, NULL, NULL, 1828920175005963500, NULL, NULL, NULL, 0, NULL, 100, 1798513999739, 1798513999739, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(3, 'conformance', 'lanes-c78913d48a0a', 7559238913534346372, 7559238913534346372, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-8ac7c826ac1a', NULL, NULL, NULL, NULL, NULL, 7559238913534346372, NULL, NULL, NULL, 0, NULL, 116, 1798514003748, 1798514003748, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 'acme', 1, NULL, NULL, NULL, NULL, NULL, NULL),
-	(4, 'conformance', 'lanes-b27698423548', 6170427703522281584, 6170427703522281584, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-8ac7c826ac1a', NULL, NULL, NULL, NULL, NULL, 6170427703522281584, NULL, NULL, NULL, 0, NULL, 116, 1798514006988, 1798514006988, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 'globex', NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(7, 'conformance', 'dump-ab5ca71ef0c5~cjucbwtbk5kx5obfn24rh7fqmgz', 3696433753958979139, 3696433753958979139, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-3312bffc52ae', NULL, NULL, 5, 5645817728110573371, 'open', 5645817728110573371, NULL, NULL, NULL, 0, NULL, 223, 1798514012258, 1798514012258, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(6, 'conformance', 'dump-ab5ca71ef0c5~cutekw7luazy2njwusxvkngy67u', 5607323579166732861, 5607323579166732861, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-3312bffc52ae', NULL, NULL, 5, 5645817728110573371, 'done', 5645817728110573371, NULL, NULL, NULL, 0, NULL, 233, 1798514012236, 1798514012423, 1798514012423, 'completed', 'fa6e5718bd5d9417beaa3c279f83459c1c26d04df67ecbcdd5a0083389af72ab', NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(5, 'conformance', 'dump-ab5ca71ef0c5', 5645817728110573371, 5645817728110573371, 1, false, 4294967297, '55273d08177fa1d926aa8b58d2060431b72448c738967abb83265ab292b245c3', NULL, 1798514072157, 'parked', 5, NULL, 5, '[{"id": "open", "child": {"key": "open"}}, {"id": "mail", "message": {"key": "k", "name": "mail"}}]', NULL, false, 'conformance', '0', 'queue-3312bffc52ae', NULL, NULL, NULL, NULL, NULL, 5645817728110573371, NULL, NULL, NULL, 0, NULL, 710, 1798514009419, 1798514012535, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(8, 'conformance', 'dump-55c177cec900', 8751225245788013004, 8751225245788013004, 1, false, 4294967298, NULL, NULL, NULL, 'running', 4, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-3312bffc52ae', NULL, NULL, NULL, NULL, NULL, 8751225245788013004, NULL, NULL, NULL, 0, NULL, 347, 1798514012748, 1798514015203, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(9, 'conformance', 'dump-ee3594aeca4d', 992180666024799919, 992180666024799919, 1, false, 4294967298, NULL, NULL, NULL, 'running', 4, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-3312bffc52ae', NULL, NULL, NULL, NULL, NULL, 992180666024799919, 1798514018263, 3, 1798514618263, 0, NULL, 284, 1798514015291, 1798514018263, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(10, 'conformance', 'dump-8170af26db14', 2554716918883952851, 2554716918883952851, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-3312bffc52ae', NULL, NULL, NULL, NULL, NULL, 2554716918883952851, NULL, NULL, NULL, 0, NULL, 120, 1798514018388, 1798514021210, 1798514021210, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(11, 'conformance', 'dump-1b72e5627292', 3763934134494891001, 3763934134494891001, 1, false, 4294967297, NULL, NULL, NULL, 'failed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-3312bffc52ae', NULL, NULL, NULL, NULL, NULL, 3763934134494891001, NULL, NULL, NULL, 0, NULL, 120, 1798514021310, 1798514023957, 1798514023957, 'failed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(12, 'conformance', 'dump-5af650b645e9', 4356261773762682034, 4356261773762682034, 1, false, 4294967297, NULL, NULL, NULL, 'cancelled', 3, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-3312bffc52ae', NULL, NULL, NULL, NULL, NULL, 4356261773762682034, 1798514027061, 2, NULL, 0, NULL, 190, 1798514024047, 1798514027078, 1798514027078, 'cancelled', 'a723364d1fcd892c771c8d912aed4007e60b5995ed3239220993916027c3b112', NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(13, 'conformance', 'dump-adb9639c0e4e', 5181389821467912991, 5181389821467912991, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-3312bffc52ae', NULL, NULL, NULL, NULL, NULL, 5181389821467912991, NULL, NULL, NULL, 0, NULL, 120, 1798514027243, 1798514030335, 1798514030335, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(14, 'conformance', 'dump-5b1c517caef7', 5767171421614219406, 5767171421614219406, 1, false, 4294967297, NULL, NULL, NULL, 'deleted', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-3312bffc52ae', NULL, NULL, NULL, NULL, NULL, 5767171421614219406, NULL, NULL, NULL, 0, NULL, 0, 1798514030466, 1798514033228, 1798514033211, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, 'a request of a client', NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(15, 'conformance', 'serial~439052568565116176', 439052568565116176, 439052568565116176, 1, false, 0, NULL, NULL, NULL, 'cancelled', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'serial', NULL, NULL, NULL, NULL, NULL, 439052568565116176, NULL, NULL, NULL, 0, NULL, 175, 1798514033255, 1798514033273, 1798514033273, 'cancelled', '4cfd92ec61b574b658c6e2b96f6b26bb57a57ff7a9a94a1d853e54d15e06f8d9', NULL, 8, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 119689508638857085, '', NULL, NULL, NULL),
-	(16, 'conformance', 'serial', 119689508638857085, 119689508638857085, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'serial', NULL, NULL, NULL, NULL, NULL, 119689508638857085, NULL, NULL, NULL, 0, NULL, 104, 1798514033273, 1798514033273, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, '', NULL, NULL, NULL),
-	(18, 'conformance', 'dump-88e9c0ab670a~cq3miilbnupnzkuhfg3h2tmhk6g', 4174466646371085060, 4174466646371085060, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-3312bffc52ae', NULL, NULL, 17, 8967081496721410649, 'kept', 8967081496721410649, NULL, NULL, NULL, 0, NULL, 223, 1798514035790, 1798514035790, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(21, 'conformance', 'dump-f7f5366996d9', 336756285274840907, 336756285274840907, 1, false, 4294967297, '493c80e0601792ea7318cf25e30f3d1f8b2d9aa90139bb2273d9fa050b8ca9c4', 'owner-650c14fb2c63', 1798514100865, 'running', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-3312bffc52ae', NULL, NULL, NULL, NULL, NULL, 336756285274840907, NULL, NULL, NULL, 0, NULL, 132, 1798514038771, 1798514040865, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(17, 'conformance', 'dump-88e9c0ab670a~8967081496721410649', 8967081496721410649, 8967081496721410649, 1, false, 4294967297, NULL, NULL, NULL, 'continued', 3, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-3312bffc52ae', NULL, NULL, NULL, NULL, NULL, 8967081496721410649, NULL, NULL, NULL, 0, NULL, 414, 1798514033362, 1798514035889, 1798514035889, 'continued', 'ea363feb7f46e25a4e827b9d5e3a320f2903f72876a969cff44597535b40a9c7', NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(19, 'conformance', 'dump-88e9c0ab670a', 4664912459685922332, 8967081496721410649, 2, false, 4294967297, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-3312bffc52ae', NULL, NULL, NULL, NULL, NULL, 8967081496721410649, NULL, NULL, NULL, 0, NULL, 116, 1798514035889, 1798514035889, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(20, 'conformance', 'dump-528f0e036621', 204587646488284748, 204587646488284748, 1, false, 4294967298, '86c0bd0edf61d71070802aaa3e4d9ae6450132b1f601d8ce01a218e9c71f56ef', 'owner-2f10297d5d67', 1798514098476, 'running', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-3312bffc52ae', NULL, NULL, NULL, NULL, NULL, 204587646488284748, NULL, NULL, NULL, 1, NULL, 116, 1798514035968, 1798514038288, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(23, 'conformance', 'dump-c8ae320c76fb', 5541186383425489821, 5541186383425489821, 1, false, 4294967297, 'eb41847830289710cb4bf81de45408edfc9bbc6b9caa94d6b0ce23e3a9b9a54d', NULL, 1798514105266, 'parked', 2, NULL, 2, '[{"id": "~budget be9a95a1ed5b64a7fa573ddd30e5a38d 5 wait", "timer": {"wake_at": null, "delay_ms": null}}]', NULL, false, 'conformance', '0', 'queue-3312bffc52ae', NULL, NULL, NULL, NULL, NULL, 5541186383425489821, NULL, NULL, NULL, 0, NULL, 248, 1798514043332, 1798514045312, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, '[{"id":"be9a95a1ed5b64a7fa573ddd30e5a38d","unit":"usd","amount":"10","name":"budget-a61383cbf4e9","key":"acme","chain":null,"then":"wait"}]', NULL, NULL),
-	(25, 'dumped', 'nightly~run-6c1584c546ec', 4471239076122117136, 4471239076122117136, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'q', NULL, NULL, NULL, NULL, NULL, 4471239076122117136, NULL, NULL, NULL, 0, NULL, 1140, 1798514045346, 1798514045346, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(22, 'conformance', 'dump-6a210f7861d0', 913275826196330228, 913275826196330228, 1, false, 4294967297, NULL, NULL, NULL, 'parked', 2, NULL, 2, '[{"id": "timer", "timer": {"wake_at": 1798514043185, "delay_ms": null}}]', 1798514043185, false, 'conformance', '0', 'queue-3312bffc52ae', NULL, NULL, NULL, NULL, NULL, 913275826196330228, NULL, NULL, NULL, 0, NULL, 215, 1798514040953, 1798514043185, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL);
+	(1, 'conformance', 'dump-d2c8b7391e72', 2983089811960626065, 2983089811960626065, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-70cc70639d11', NULL, NULL, NULL, NULL, NULL, 2983089811960626065, NULL, NULL, NULL, 0, NULL, 116, 1798514854951, 1798514854951, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(2, 'conformance', 'dump-c73b3feea1ad', 2629762829361886907, 2629762829361886907, 1, true, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', NULL, NULL, 1798518454969, NULL, NULL, NULL, 2629762829361886907, NULL, NULL, NULL, 0, NULL, 100, 1798514854969, 1798514854969, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(3, 'conformance', 'lanes-4e31af1a1b0d', 5453289600144763496, 5453289600144763496, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-6dcd15f3a2d3', NULL, NULL, NULL, NULL, NULL, 5453289600144763496, NULL, NULL, NULL, 0, NULL, 116, 1798514854991, 1798514854991, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 'acme', 1, NULL, NULL, NULL, NULL, NULL, NULL),
+	(4, 'conformance', 'lanes-0c2eda3e1695', 8077411706064808868, 8077411706064808868, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-6dcd15f3a2d3', NULL, NULL, NULL, NULL, NULL, 8077411706064808868, NULL, NULL, NULL, 0, NULL, 116, 1798514855044, 1798514855044, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 'globex', NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(7, 'conformance', 'dump-7450d4a28405~cmcsp3b6rri6adj6lntjru2akio', 7390304138214032990, 7390304138214032990, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-70cc70639d11', NULL, NULL, 5, 1145333785450822286, 'open', 1145333785450822286, NULL, NULL, NULL, 0, NULL, 223, 1798514855206, 1798514855206, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(6, 'conformance', 'dump-7450d4a28405~cpkl35no2z24cjjo3akrk7vq2mi', 3255542693327420579, 3255542693327420579, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-70cc70639d11', NULL, NULL, 5, 1145333785450822286, 'done', 1145333785450822286, NULL, NULL, NULL, 0, NULL, 233, 1798514855177, 1798514855245, 1798514855245, 'completed', 'fa6e5718bd5d9417beaa3c279f83459c1c26d04df67ecbcdd5a0083389af72ab', NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(5, 'conformance', 'dump-7450d4a28405', 1145333785450822286, 1145333785450822286, 1, false, 4294967297, '350b7be07282e125044c16127817ac11c6b18d6ba83445d4b57133dd9a252abf', NULL, 1798514915082, 'parked', 5, NULL, 5, '[{"id": "open", "child": {"key": "open"}}, {"id": "mail", "message": {"key": "k", "name": "mail"}}]', NULL, false, 'conformance', '0', 'queue-70cc70639d11', NULL, NULL, NULL, NULL, NULL, 1145333785450822286, NULL, NULL, NULL, 0, NULL, 710, 1798514855058, 1798514855296, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(8, 'conformance', 'dump-178e13aca182', 4166639011256687265, 4166639011256687265, 1, false, 4294967298, NULL, NULL, NULL, 'running', 4, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-70cc70639d11', NULL, NULL, NULL, NULL, NULL, 4166639011256687265, NULL, NULL, NULL, 0, NULL, 347, 1798514855347, 1798514855358, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(9, 'conformance', 'dump-1541749da50f', 1557783740839081973, 1557783740839081973, 1, false, 4294967298, NULL, NULL, NULL, 'running', 4, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-70cc70639d11', NULL, NULL, NULL, NULL, NULL, 1557783740839081973, 1798514855518, 3, 1798515455518, 0, NULL, 284, 1798514855366, 1798514855518, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(10, 'conformance', 'dump-7b1d83104893', 6080116318412337576, 6080116318412337576, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-70cc70639d11', NULL, NULL, NULL, NULL, NULL, 6080116318412337576, NULL, NULL, NULL, 0, NULL, 120, 1798514855527, 1798514855536, 1798514855536, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(11, 'conformance', 'dump-77053d624b00', 5780494940725166878, 5780494940725166878, 1, false, 4294967297, NULL, NULL, NULL, 'failed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-70cc70639d11', NULL, NULL, NULL, NULL, NULL, 5780494940725166878, NULL, NULL, NULL, 0, NULL, 120, 1798514855537, 1798514855549, 1798514855549, 'failed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(12, 'conformance', 'dump-e24362901183', 3464281936715992418, 3464281936715992418, 1, false, 4294967297, NULL, NULL, NULL, 'cancelled', 3, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-70cc70639d11', NULL, NULL, NULL, NULL, NULL, 3464281936715992418, 1798514855561, 2, NULL, 0, NULL, 190, 1798514855552, 1798514855569, 1798514855569, 'cancelled', 'a723364d1fcd892c771c8d912aed4007e60b5995ed3239220993916027c3b112', NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(13, 'conformance', 'dump-f8032cae5db8', 8491566947418914326, 8491566947418914326, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-70cc70639d11', NULL, NULL, NULL, NULL, NULL, 8491566947418914326, NULL, NULL, NULL, 0, NULL, 120, 1798514855581, 1798514855590, 1798514855590, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(14, 'conformance', 'dump-ab5af6b011d3', 3565999942980496243, 3565999942980496243, 1, false, 4294967297, NULL, NULL, NULL, 'deleted', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-70cc70639d11', NULL, NULL, NULL, NULL, NULL, 3565999942980496243, NULL, NULL, NULL, 0, NULL, 0, 1798514855601, 1798514855614, 1798514855608, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, 'a request of a client', NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(15, 'conformance', 'serial~730893056774149870', 730893056774149870, 730893056774149870, 1, false, 0, NULL, NULL, NULL, 'cancelled', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'serial', NULL, NULL, NULL, NULL, NULL, 730893056774149870, NULL, NULL, NULL, 0, NULL, 175, 1798514855630, 1798514855643, 1798514855643, 'cancelled', '4cfd92ec61b574b658c6e2b96f6b26bb57a57ff7a9a94a1d853e54d15e06f8d9', NULL, 8, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 818253213232165891, '', NULL, NULL, NULL),
+	(16, 'conformance', 'serial', 818253213232165891, 818253213232165891, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'serial', NULL, NULL, NULL, NULL, NULL, 818253213232165891, NULL, NULL, NULL, 0, NULL, 104, 1798514855643, 1798514855643, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, '', NULL, NULL, NULL),
+	(18, 'conformance', 'dump-4d7e4359799a~cofyhtromkm2xytzq6cbnb4nyyt', 3784199727799699347, 3784199727799699347, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-70cc70639d11', NULL, NULL, 17, 6097568658010224759, 'kept', 6097568658010224759, NULL, NULL, NULL, 0, NULL, 223, 1798514855676, 1798514855676, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(21, 'conformance', 'dump-ac60ae076c6e', 4446715888837337622, 4446715888837337622, 1, false, 4294967297, '7f449c3248c1d6a3b731accd48e700ccdb4221fa6b927efc012cb72d3b23572b', 'owner-990d640e64d9', 1798514915777, 'running', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-70cc70639d11', NULL, NULL, NULL, NULL, NULL, 4446715888837337622, NULL, NULL, NULL, 0, NULL, 132, 1798514855775, 1798514855777, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(17, 'conformance', 'dump-4d7e4359799a~6097568658010224759', 6097568658010224759, 6097568658010224759, 1, false, 4294967297, NULL, NULL, NULL, 'continued', 3, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-70cc70639d11', NULL, NULL, NULL, NULL, NULL, 6097568658010224759, NULL, NULL, NULL, 0, NULL, 414, 1798514855662, 1798514855706, 1798514855706, 'continued', 'e5745ef429b4ccf275306f374069e0d6013dd868fe65aed71c7c6e0e4d4cdd06', NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(19, 'conformance', 'dump-4d7e4359799a', 8921274238237880716, 6097568658010224759, 2, false, 4294967297, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-70cc70639d11', NULL, NULL, NULL, NULL, NULL, 6097568658010224759, NULL, NULL, NULL, 0, NULL, 116, 1798514855706, 1798514855706, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(20, 'conformance', 'dump-67c96986f78e', 1881686365334250928, 1881686365334250928, 1, false, 4294967298, '2faa95904e1875cba3a91544030d57f062be848b412da93f4b587d29791eea61', 'owner-9c1d46ba3dd3', 1798514915747, 'running', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-70cc70639d11', NULL, NULL, NULL, NULL, NULL, 1881686365334250928, NULL, NULL, NULL, 1, NULL, 116, 1798514855722, 1798514855724, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(23, 'conformance', 'dump-e26af9af2152', 9163650983508591037, 9163650983508591037, 1, false, 4294967297, '8a6a31da39b25bf9212c50ed4b69bb559b3018049c863734c00ce860e7a5f9e0', NULL, 1798514915833, 'parked', 2, NULL, 2, '[{"id": "~budget c50b74d49b2a92f9c60c62a98f54a1e1 5 wait", "timer": {"wake_at": null, "delay_ms": null}}]', NULL, false, 'conformance', '0', 'queue-70cc70639d11', NULL, NULL, NULL, NULL, NULL, 9163650983508591037, NULL, NULL, NULL, 0, NULL, 248, 1798514855826, 1798514855869, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, '[{"id":"c50b74d49b2a92f9c60c62a98f54a1e1","unit":"usd","amount":"10","name":"budget-794fa08c8f0a","key":"acme","chain":null,"then":"wait"}]', NULL, NULL),
+	(25, 'dumped', 'nightly~run-1638f9768a70', 3680293832056059026, 3680293832056059026, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'q', NULL, NULL, NULL, NULL, NULL, 3680293832056059026, NULL, NULL, NULL, 0, NULL, 1140, 1798514855913, 1798514855913, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(22, 'conformance', 'dump-1b099650e058', 4593337971326401009, 4593337971326401009, 1, false, 4294967297, NULL, NULL, NULL, 'parked', 2, NULL, 2, '[{"id": "timer", "timer": {"wake_at": 1798514855788, "delay_ms": null}}]', 1798514855788, false, 'conformance', '0', 'queue-70cc70639d11', NULL, NULL, NULL, NULL, NULL, 4593337971326401009, NULL, NULL, NULL, 0, NULL, 215, 1798514855778, 1798514855788, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL);
 INSERT INTO event_store.inbox VALUES
-	(5, 'message-cde3859cd6f4', 1, 'mail', 'other', '{"x":1}', NULL, 1798514012668, false, NULL, NULL, '{"x":"Decimal"}', NULL, NULL, NULL, NULL),
-	(8, 'message-9c0cfc51b1ee', 1, 'mail', NULL, '{"text":"é\\u0000"}', NULL, 1798514015203, true, 3, 1798514015203, NULL, NULL, NULL, NULL, NULL),
-	(19, 'message-126ae67ac696', 1, 'mail', NULL, 'null', NULL, 1798514035866, false, NULL, NULL, NULL, NULL, NULL, NULL, NULL);
+	(5, 'message-209d15e5724f', 1, 'mail', 'other', '{"x":1}', NULL, 1798514855339, false, NULL, NULL, '{"x":"Decimal"}', NULL, NULL, NULL, NULL),
+	(8, 'message-e85d7255b709', 1, 'mail', NULL, '{"text":"é\\u0000"}', NULL, 1798514855358, true, 3, 1798514855358, NULL, NULL, NULL, NULL, NULL),
+	(19, 'message-1edf73f4f865', 1, 'mail', NULL, 'null', NULL, 1798514855687, false, NULL, NULL, NULL, NULL, NULL, NULL, NULL);
 INSERT INTO event_store.lane_changes OVERRIDING SYSTEM VALUE VALUES
-	(2, 'conformance/queue-8ac7c826ac1a', 'globex', 0, NULL);
+	(2, 'conformance/queue-6dcd15f3a2d3', 'globex', 0, NULL);
 INSERT INTO event_store.lanes VALUES
-	('conformance/queue-8ac7c826ac1a', 'acme', 891384888929381241, 'conformance@0', 8, false, 1, true, NULL, 1, 0);
+	('conformance/queue-6dcd15f3a2d3', 'acme', 891384888929381241, 'conformance@0', 8, false, 1, true, NULL, 1, 0);
 INSERT INTO event_store.large_values VALUES
 	('conformance', '8dd8c429f56aeaccae1c540f78a366e07f80c0a73bb128291b6bca3ba349abc9', '\x226c6172676522', NULL, NULL, NULL);
 INSERT INTO event_store.leader_leases VALUES
-	('dumped', 'somebody', 1, 1798514046515, NULL, 1000);
+	('dumped', 'somebody', 1, 1798514857057, NULL, 1000);
 INSERT INTO event_store.limits OVERRIDING SYSTEM VALUE VALUES
-	(1, 'conformance', 'queue-8ac7c826ac1a', '*', NULL, 0, NULL, NULL, NULL, 1798514003609);
+	(1, 'conformance', 'queue-6dcd15f3a2d3', '*', NULL, 0, NULL, NULL, NULL, 1798514854972);
 INSERT INTO event_store.metas VALUES
 	(5, 1, 4294967297, '{"step":2}', 'nightly', '{a,b}', 'loading');
 INSERT INTO event_store.namespaces VALUES
 	('dumped', NULL, false);
 INSERT INTO event_store.nodes VALUES
-	('timers.old', 'timers', '0.1.0', '{redrives}', 1798514045518);
+	('timers.old', 'timers', '0.1.0', '{redrives}', 1798514856063);
 INSERT INTO event_store.outbox OVERRIDING SYSTEM VALUE VALUES
-	(1, 1, 'loom.notify-resume.v1', 'conformance/dump-2603a9967e5d', '{"namespace" : "conformance", "execution" : "dump-2603a9967e5d", "incarnation" : "3604528198536433978", "queue" : "queue-3312bffc52ae", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798513995907, 0, NULL),
-	(2, 3, 'loom.notify-resume.v1', 'conformance/lanes-c78913d48a0a', '{"namespace" : "conformance", "execution" : "lanes-c78913d48a0a", "incarnation" : "7559238913534346372", "queue" : "queue-8ac7c826ac1a", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798514003748, 0, NULL),
-	(3, 4, 'loom.notify-resume.v1', 'conformance/lanes-b27698423548', '{"namespace" : "conformance", "execution" : "lanes-b27698423548", "incarnation" : "6170427703522281584", "queue" : "queue-8ac7c826ac1a", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798514006988, 0, NULL),
-	(4, 5, 'loom.notify-resume.v1', 'conformance/dump-ab5ca71ef0c5', '{"namespace" : "conformance", "execution" : "dump-ab5ca71ef0c5", "incarnation" : "5645817728110573371", "queue" : "queue-3312bffc52ae", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798514009419, 0, NULL),
-	(5, 6, 'loom.notify-resume.v1', 'conformance/dump-ab5ca71ef0c5~cutekw7luazy2njwusxvkngy67u', '{"namespace":"conformance","execution":"dump-ab5ca71ef0c5~cutekw7luazy2njwusxvkngy67u","incarnation":"5607323579166732861","queue":"queue-3312bffc52ae","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798514012236, 0, NULL),
-	(6, 7, 'loom.notify-resume.v1', 'conformance/dump-ab5ca71ef0c5~cjucbwtbk5kx5obfn24rh7fqmgz', '{"namespace":"conformance","execution":"dump-ab5ca71ef0c5~cjucbwtbk5kx5obfn24rh7fqmgz","incarnation":"3696433753958979139","queue":"queue-3312bffc52ae","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798514012258, 0, NULL),
-	(7, 6, 'loom.child-done.v1', 'conformance/dump-ab5ca71ef0c5', '{"namespace" : "conformance", "parent" : "dump-ab5ca71ef0c5", "parent_incarnation" : "5645817728110573371", "child_key" : "done", "child" : "dump-ab5ca71ef0c5~cutekw7luazy2njwusxvkngy67u", "child_incarnation" : "5607323579166732861", "status" : "completed", "sequence" : 2}', NULL, 1798514012423, 0, NULL),
-	(8, 5, 'loom.execution-parked.v1', 'conformance/dump-ab5ca71ef0c5', '{"namespace" : "conformance", "execution" : "dump-ab5ca71ef0c5", "incarnation" : "5645817728110573371", "park_seq" : 5, "wait_kinds" : ["child","message"]}', NULL, 1798514012535, 0, NULL),
-	(9, 8, 'loom.notify-resume.v1', 'conformance/dump-55c177cec900', '{"namespace" : "conformance", "execution" : "dump-55c177cec900", "incarnation" : "8751225245788013004", "queue" : "queue-3312bffc52ae", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798514012748, 0, NULL),
-	(10, 8, 'loom.execution-parked.v1', 'conformance/dump-55c177cec900', '{"namespace" : "conformance", "execution" : "dump-55c177cec900", "incarnation" : "8751225245788013004", "park_seq" : 2, "wait_kinds" : ["message"]}', NULL, 1798514015111, 0, NULL),
-	(11, 8, 'loom.notify-resume.v1', 'conformance/dump-55c177cec900', '{"namespace" : "conformance", "execution" : "dump-55c177cec900", "incarnation" : "8751225245788013004", "queue" : "queue-3312bffc52ae", "workflow" : "conformance", "reason" : "send", "sequence" : 4}', NULL, 1798514015203, 0, NULL),
-	(12, 9, 'loom.notify-resume.v1', 'conformance/dump-ee3594aeca4d', '{"namespace" : "conformance", "execution" : "dump-ee3594aeca4d", "incarnation" : "992180666024799919", "queue" : "queue-3312bffc52ae", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798514015291, 0, NULL),
-	(13, 9, 'loom.execution-parked.v1', 'conformance/dump-ee3594aeca4d', '{"namespace" : "conformance", "execution" : "dump-ee3594aeca4d", "incarnation" : "992180666024799919", "park_seq" : 2, "wait_kinds" : ["timer"]}', NULL, 1798514018246, 0, NULL),
-	(14, 9, 'loom.execution-parked.v1', 'conformance/dump-ee3594aeca4d', '{"namespace":"conformance","execution":"dump-ee3594aeca4d","incarnation":"992180666024799919","park_seq":2,"wait_kinds":[]}', NULL, 1798514018263, 0, NULL),
-	(15, 9, 'loom.notify-resume.v1', 'conformance/dump-ee3594aeca4d', '{"namespace":"conformance","execution":"dump-ee3594aeca4d","incarnation":"992180666024799919","queue":"queue-3312bffc52ae","workflow":"conformance","reason":"cancel","sequence":4}', NULL, 1798514018263, 0, NULL),
-	(16, 10, 'loom.notify-resume.v1', 'conformance/dump-8170af26db14', '{"namespace" : "conformance", "execution" : "dump-8170af26db14", "incarnation" : "2554716918883952851", "queue" : "queue-3312bffc52ae", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798514018388, 0, NULL),
-	(17, 11, 'loom.notify-resume.v1', 'conformance/dump-1b72e5627292', '{"namespace" : "conformance", "execution" : "dump-1b72e5627292", "incarnation" : "3763934134494891001", "queue" : "queue-3312bffc52ae", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798514021310, 0, NULL),
-	(18, 12, 'loom.notify-resume.v1', 'conformance/dump-5af650b645e9', '{"namespace" : "conformance", "execution" : "dump-5af650b645e9", "incarnation" : "4356261773762682034", "queue" : "queue-3312bffc52ae", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798514024047, 0, NULL),
-	(19, 12, 'loom.notify-resume.v1', 'conformance/dump-5af650b645e9', '{"namespace":"conformance","execution":"dump-5af650b645e9","incarnation":"4356261773762682034","queue":null,"workflow":"conformance","reason":"cancel","sequence":2}', NULL, 1798514027061, 0, NULL),
-	(20, 13, 'loom.notify-resume.v1', 'conformance/dump-adb9639c0e4e', '{"namespace" : "conformance", "execution" : "dump-adb9639c0e4e", "incarnation" : "5181389821467912991", "queue" : "queue-3312bffc52ae", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798514027243, 0, NULL),
-	(21, 14, 'loom.notify-resume.v1', 'conformance/dump-5b1c517caef7', '{"namespace" : "conformance", "execution" : "dump-5b1c517caef7", "incarnation" : "5767171421614219406", "queue" : "queue-3312bffc52ae", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798514030466, 0, NULL),
-	(22, 15, 'loom.notify-resume.v1', 'conformance/serial', '{"namespace":"conformance","execution":"serial","incarnation":"439052568565116176","queue":"serial","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798514033255, 0, NULL),
-	(23, 16, 'loom.notify-resume.v1', 'conformance/serial', '{"namespace":"conformance","execution":"serial","incarnation":"119689508638857085","queue":"serial","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798514033273, 0, NULL),
-	(24, 17, 'loom.notify-resume.v1', 'conformance/dump-88e9c0ab670a', '{"namespace" : "conformance", "execution" : "dump-88e9c0ab670a", "incarnation" : "8967081496721410649", "queue" : "queue-3312bffc52ae", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798514033362, 0, NULL),
-	(25, 18, 'loom.notify-resume.v1', 'conformance/dump-88e9c0ab670a~cq3miilbnupnzkuhfg3h2tmhk6g', '{"namespace":"conformance","execution":"dump-88e9c0ab670a~cq3miilbnupnzkuhfg3h2tmhk6g","incarnation":"4174466646371085060","queue":"queue-3312bffc52ae","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798514035790, 0, NULL),
-	(26, 17, 'loom.notify-resume.v1', 'conformance/dump-88e9c0ab670a', '{"namespace" : "conformance", "execution" : "dump-88e9c0ab670a", "incarnation" : "8967081496721410649", "queue" : null, "workflow" : "conformance", "reason" : "send", "sequence" : 2}', NULL, 1798514035866, 0, NULL),
-	(27, 19, 'loom.notify-resume.v1', 'conformance/dump-88e9c0ab670a', '{"namespace":"conformance","execution":"dump-88e9c0ab670a","incarnation":"4664912459685922332","queue":"queue-3312bffc52ae","workflow":"conformance","reason":"continued","sequence":1}', NULL, 1798514035889, 0, NULL),
-	(28, 20, 'loom.notify-resume.v1', 'conformance/dump-528f0e036621', '{"namespace" : "conformance", "execution" : "dump-528f0e036621", "incarnation" : "204587646488284748", "queue" : "queue-3312bffc52ae", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798514035968, 0, NULL),
-	(29, 20, 'loom.notify-resume.v1', 'conformance/dump-528f0e036621', '{"namespace" : "conformance", "execution" : "dump-528f0e036621", "incarnation" : "204587646488284748", "queue" : "queue-3312bffc52ae", "workflow" : "conformance", "reason" : "released", "sequence" : 1}', NULL, 1798514038387, 0, NULL),
-	(30, 21, 'loom.notify-resume.v1', 'conformance/dump-f7f5366996d9', '{"namespace" : "conformance", "execution" : "dump-f7f5366996d9", "incarnation" : "336756285274840907", "queue" : "queue-3312bffc52ae", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798514038771, 0, NULL),
-	(31, 22, 'loom.notify-resume.v1', 'conformance/dump-6a210f7861d0', '{"namespace" : "conformance", "execution" : "dump-6a210f7861d0", "incarnation" : "913275826196330228", "queue" : "queue-3312bffc52ae", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798514040953, 0, NULL),
-	(32, 22, 'loom.execution-parked.v1', 'conformance/dump-6a210f7861d0', '{"namespace" : "conformance", "execution" : "dump-6a210f7861d0", "incarnation" : "913275826196330228", "park_seq" : 2, "wait_kinds" : ["timer"]}', NULL, 1798514043185, 0, NULL),
-	(33, 23, 'loom.notify-resume.v1', 'conformance/dump-c8ae320c76fb', '{"namespace" : "conformance", "execution" : "dump-c8ae320c76fb", "incarnation" : "5541186383425489821", "queue" : "queue-3312bffc52ae", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798514043332, 0, NULL),
-	(34, 23, 'loom.execution-parked.v1', 'conformance/dump-c8ae320c76fb', '{"namespace":"conformance","execution":"dump-c8ae320c76fb","incarnation":"5541186383425489821","park_seq":2,"wait_kinds":["timer"]}', NULL, 1798514045312, 0, NULL),
-	(35, 0, 'loom.execution-parked.v1', 'dumped/nightly~schedule', '{"namespace":"dumped","execution":"nightly~schedule","incarnation":"0","park_seq":0,"wait_kinds":["schedule"]}', NULL, 1798514045329, 0, NULL),
-	(36, 25, 'loom.notify-resume.v1', 'dumped/nightly~run-6c1584c546ec', '{"namespace":"dumped","execution":"nightly~run-6c1584c546ec","incarnation":"4471239076122117136","queue":"q","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798514045346, 0, NULL),
-	(37, 22, 'loom.execution-parked.v1', 'conformance/dump-6a210f7861d0', '{"namespace":"conformance","execution":"dump-6a210f7861d0","incarnation":"913275826196330228","park_seq":2,"wait_kinds":["timer"]}', NULL, 1798514045470, 0, NULL);
+	(1, 1, 'loom.notify-resume.v1', 'conformance/dump-d2c8b7391e72', '{"namespace" : "conformance", "execution" : "dump-d2c8b7391e72", "incarnation" : "2983089811960626065", "queue" : "queue-70cc70639d11", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798514854951, 0, NULL),
+	(2, 3, 'loom.notify-resume.v1', 'conformance/lanes-4e31af1a1b0d', '{"namespace" : "conformance", "execution" : "lanes-4e31af1a1b0d", "incarnation" : "5453289600144763496", "queue" : "queue-6dcd15f3a2d3", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798514854991, 0, NULL),
+	(3, 4, 'loom.notify-resume.v1', 'conformance/lanes-0c2eda3e1695', '{"namespace" : "conformance", "execution" : "lanes-0c2eda3e1695", "incarnation" : "8077411706064808868", "queue" : "queue-6dcd15f3a2d3", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798514855044, 0, NULL),
+	(4, 5, 'loom.notify-resume.v1', 'conformance/dump-7450d4a28405', '{"namespace" : "conformance", "execution" : "dump-7450d4a28405", "incarnation" : "1145333785450822286", "queue" : "queue-70cc70639d11", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798514855058, 0, NULL),
+	(5, 6, 'loom.notify-resume.v1', 'conformance/dump-7450d4a28405~cpkl35no2z24cjjo3akrk7vq2mi', '{"namespace":"conformance","execution":"dump-7450d4a28405~cpkl35no2z24cjjo3akrk7vq2mi","incarnation":"3255542693327420579","queue":"queue-70cc70639d11","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798514855177, 0, NULL),
+	(6, 7, 'loom.notify-resume.v1', 'conformance/dump-7450d4a28405~cmcsp3b6rri6adj6lntjru2akio', '{"namespace":"conformance","execution":"dump-7450d4a28405~cmcsp3b6rri6adj6lntjru2akio","incarnation":"7390304138214032990","queue":"queue-70cc70639d11","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798514855206, 0, NULL),
+	(7, 6, 'loom.child-done.v1', 'conformance/dump-7450d4a28405', '{"namespace" : "conformance", "parent" : "dump-7450d4a28405", "parent_incarnation" : "1145333785450822286", "child_key" : "done", "child" : "dump-7450d4a28405~cpkl35no2z24cjjo3akrk7vq2mi", "child_incarnation" : "3255542693327420579", "status" : "completed", "sequence" : 2}', NULL, 1798514855245, 0, NULL),
+	(8, 5, 'loom.execution-parked.v1', 'conformance/dump-7450d4a28405', '{"namespace" : "conformance", "execution" : "dump-7450d4a28405", "incarnation" : "1145333785450822286", "park_seq" : 5, "wait_kinds" : ["child","message"]}', NULL, 1798514855296, 0, NULL),
+	(9, 8, 'loom.notify-resume.v1', 'conformance/dump-178e13aca182', '{"namespace" : "conformance", "execution" : "dump-178e13aca182", "incarnation" : "4166639011256687265", "queue" : "queue-70cc70639d11", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798514855347, 0, NULL),
+	(10, 8, 'loom.execution-parked.v1', 'conformance/dump-178e13aca182', '{"namespace" : "conformance", "execution" : "dump-178e13aca182", "incarnation" : "4166639011256687265", "park_seq" : 2, "wait_kinds" : ["message"]}', NULL, 1798514855353, 0, NULL),
+	(11, 8, 'loom.notify-resume.v1', 'conformance/dump-178e13aca182', '{"namespace" : "conformance", "execution" : "dump-178e13aca182", "incarnation" : "4166639011256687265", "queue" : "queue-70cc70639d11", "workflow" : "conformance", "reason" : "send", "sequence" : 4}', NULL, 1798514855358, 0, NULL),
+	(12, 9, 'loom.notify-resume.v1', 'conformance/dump-1541749da50f', '{"namespace" : "conformance", "execution" : "dump-1541749da50f", "incarnation" : "1557783740839081973", "queue" : "queue-70cc70639d11", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798514855366, 0, NULL),
+	(13, 9, 'loom.execution-parked.v1', 'conformance/dump-1541749da50f', '{"namespace" : "conformance", "execution" : "dump-1541749da50f", "incarnation" : "1557783740839081973", "park_seq" : 2, "wait_kinds" : ["timer"]}', NULL, 1798514855511, 0, NULL),
+	(14, 9, 'loom.execution-parked.v1', 'conformance/dump-1541749da50f', '{"namespace":"conformance","execution":"dump-1541749da50f","incarnation":"1557783740839081973","park_seq":2,"wait_kinds":[]}', NULL, 1798514855518, 0, NULL),
+	(15, 9, 'loom.notify-resume.v1', 'conformance/dump-1541749da50f', '{"namespace":"conformance","execution":"dump-1541749da50f","incarnation":"1557783740839081973","queue":"queue-70cc70639d11","workflow":"conformance","reason":"cancel","sequence":4}', NULL, 1798514855518, 0, NULL),
+	(16, 10, 'loom.notify-resume.v1', 'conformance/dump-7b1d83104893', '{"namespace" : "conformance", "execution" : "dump-7b1d83104893", "incarnation" : "6080116318412337576", "queue" : "queue-70cc70639d11", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798514855527, 0, NULL),
+	(17, 11, 'loom.notify-resume.v1', 'conformance/dump-77053d624b00', '{"namespace" : "conformance", "execution" : "dump-77053d624b00", "incarnation" : "5780494940725166878", "queue" : "queue-70cc70639d11", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798514855537, 0, NULL),
+	(18, 12, 'loom.notify-resume.v1', 'conformance/dump-e24362901183', '{"namespace" : "conformance", "execution" : "dump-e24362901183", "incarnation" : "3464281936715992418", "queue" : "queue-70cc70639d11", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798514855552, 0, NULL),
+	(19, 12, 'loom.notify-resume.v1', 'conformance/dump-e24362901183', '{"namespace":"conformance","execution":"dump-e24362901183","incarnation":"3464281936715992418","queue":null,"workflow":"conformance","reason":"cancel","sequence":2}', NULL, 1798514855561, 0, NULL),
+	(20, 13, 'loom.notify-resume.v1', 'conformance/dump-f8032cae5db8', '{"namespace" : "conformance", "execution" : "dump-f8032cae5db8", "incarnation" : "8491566947418914326", "queue" : "queue-70cc70639d11", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798514855581, 0, NULL),
+	(21, 14, 'loom.notify-resume.v1', 'conformance/dump-ab5af6b011d3', '{"namespace" : "conformance", "execution" : "dump-ab5af6b011d3", "incarnation" : "3565999942980496243", "queue" : "queue-70cc70639d11", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798514855601, 0, NULL),
+	(22, 15, 'loom.notify-resume.v1', 'conformance/serial', '{"namespace":"conformance","execution":"serial","incarnation":"730893056774149870","queue":"serial","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798514855630, 0, NULL),
+	(23, 16, 'loom.notify-resume.v1', 'conformance/serial', '{"namespace":"conformance","execution":"serial","incarnation":"818253213232165891","queue":"serial","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798514855643, 0, NULL),
+	(24, 17, 'loom.notify-resume.v1', 'conformance/dump-4d7e4359799a', '{"namespace" : "conformance", "execution" : "dump-4d7e4359799a", "incarnation" : "6097568658010224759", "queue" : "queue-70cc70639d11", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798514855662, 0, NULL),
+	(25, 18, 'loom.notify-resume.v1', 'conformance/dump-4d7e4359799a~cofyhtromkm2xytzq6cbnb4nyyt', '{"namespace":"conformance","execution":"dump-4d7e4359799a~cofyhtromkm2xytzq6cbnb4nyyt","incarnation":"3784199727799699347","queue":"queue-70cc70639d11","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798514855676, 0, NULL),
+	(26, 17, 'loom.notify-resume.v1', 'conformance/dump-4d7e4359799a', '{"namespace" : "conformance", "execution" : "dump-4d7e4359799a", "incarnation" : "6097568658010224759", "queue" : null, "workflow" : "conformance", "reason" : "send", "sequence" : 2}', NULL, 1798514855687, 0, NULL),
+	(27, 19, 'loom.notify-resume.v1', 'conformance/dump-4d7e4359799a', '{"namespace":"conformance","execution":"dump-4d7e4359799a","incarnation":"8921274238237880716","queue":"queue-70cc70639d11","workflow":"conformance","reason":"continued","sequence":1}', NULL, 1798514855706, 0, NULL),
+	(28, 20, 'loom.notify-resume.v1', 'conformance/dump-67c96986f78e', '{"namespace" : "conformance", "execution" : "dump-67c96986f78e", "incarnation" : "1881686365334250928", "queue" : "queue-70cc70639d11", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798514855722, 0, NULL),
+	(29, 20, 'loom.notify-resume.v1', 'conformance/dump-67c96986f78e', '{"namespace" : "conformance", "execution" : "dump-67c96986f78e", "incarnation" : "1881686365334250928", "queue" : "queue-70cc70639d11", "workflow" : "conformance", "reason" : "released", "sequence" : 1}', NULL, 1798514855739, 0, NULL),
+	(30, 21, 'loom.notify-resume.v1', 'conformance/dump-ac60ae076c6e', '{"namespace" : "conformance", "execution" : "dump-ac60ae076c6e", "incarnation" : "4446715888837337622", "queue" : "queue-70cc70639d11", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798514855775, 0, NULL),
+	(31, 22, 'loom.notify-resume.v1', 'conformance/dump-1b099650e058', '{"namespace" : "conformance", "execution" : "dump-1b099650e058", "incarnation" : "4593337971326401009", "queue" : "queue-70cc70639d11", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798514855778, 0, NULL),
+	(32, 22, 'loom.execution-parked.v1', 'conformance/dump-1b099650e058', '{"namespace" : "conformance", "execution" : "dump-1b099650e058", "incarnation" : "4593337971326401009", "park_seq" : 2, "wait_kinds" : ["timer"]}', NULL, 1798514855788, 0, NULL),
+	(33, 23, 'loom.notify-resume.v1', 'conformance/dump-e26af9af2152', '{"namespace" : "conformance", "execution" : "dump-e26af9af2152", "incarnation" : "9163650983508591037", "queue" : "queue-70cc70639d11", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798514855826, 0, NULL),
+	(34, 23, 'loom.execution-parked.v1', 'conformance/dump-e26af9af2152', '{"namespace":"conformance","execution":"dump-e26af9af2152","incarnation":"9163650983508591037","park_seq":2,"wait_kinds":["timer"]}', NULL, 1798514855869, 0, NULL),
+	(35, 0, 'loom.execution-parked.v1', 'dumped/nightly~schedule', '{"namespace":"dumped","execution":"nightly~schedule","incarnation":"0","park_seq":0,"wait_kinds":["schedule"]}', NULL, 1798514855889, 0, NULL),
+	(36, 25, 'loom.notify-resume.v1', 'dumped/nightly~run-1638f9768a70', '{"namespace":"dumped","execution":"nightly~run-1638f9768a70","incarnation":"3680293832056059026","queue":"q","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798514855913, 0, NULL),
+	(37, 22, 'loom.execution-parked.v1', 'conformance/dump-1b099650e058', '{"namespace":"conformance","execution":"dump-1b099650e058","incarnation":"4593337971326401009","park_seq":2,"wait_kinds":["timer"]}', NULL, 1798514855987, 0, NULL);
 INSERT INTO event_store.pins VALUES
 	(13, 'operator', 'to be looked at', NULL);
 INSERT INTO event_store.placements VALUES
 	('*', 'main');
 INSERT INTO event_store.polls VALUES
-	('conformance', 'queue-8ac7c826ac1a', 'conformance@0', 'owner-84c55b2b5232', 1798514006908, NULL, NULL),
-	('dumped', 'q', 'conformance@0', 'worker', 1798514038681, NULL, NULL);
+	('conformance', 'queue-6dcd15f3a2d3', 'conformance@0', 'owner-d4961ca1b0f4', 1798514855039, NULL, NULL),
+	('dumped', 'q', 'conformance@0', 'worker', 1798514855772, NULL, NULL);
 INSERT INTO event_store.queues VALUES
-	('conformance', 'queue-8ac7c826ac1a', true, 1798514009331, NULL, 0);
+	('conformance', 'queue-6dcd15f3a2d3', true, 1798514855049, NULL, 0);
 INSERT INTO event_store.rates VALUES
-	('conformance', 'rate-a7a6962884c2', '', 1798514043282000, 1000000000000000, 0, 1798514043282, 2798514060000, '{}', 0);
+	('conformance', 'rate-233e5002d6d6', '', 1798514855817000, 1000000000000000, 0, 1798514855817, 2798514900000, '{}', 0);
 INSERT INTO event_store.refusals VALUES
-	(1, 20, 4294967297, 'events', 'stale', 4294967298, 1, 1798514038573, 1798514038573);
+	(1, 20, 4294967297, 'events', 'stale', 4294967298, 1, 1798514855753, 1798514855753);
 INSERT INTO event_store.repairs OVERRIDING SYSTEM VALUE VALUES
-	(1, 22, 1798514045470, NULL, '["head-behind: wake_at is 1 in the head, but 1798514043185 by the log"]', '{"head":{"wake_at":1},"edges":[]}', NULL);
+	(1, 22, 1798514855987, NULL, '["head-behind: wake_at is 1 in the head, but 1798514855788 by the log"]', '{"head":{"wake_at":1},"edges":[]}', NULL);
 INSERT INTO event_store.reports OVERRIDING SYSTEM VALUE VALUES
-	(1, 5, 'answer', 0, '["The","cat"]', 4294967297, 1798514012211);
+	(1, 5, 'answer', 0, '["The","cat"]', 4294967297, 1798514855149);
 INSERT INTO event_store.reservations VALUES
-	('conformance', 'be9a95a1ed5b64a7fa573ddd30e5a38d', 5541186383425489821, 4294967297, 0, '7.5');
+	('conformance', 'c50b74d49b2a92f9c60c62a98f54a1e1', 9163650983508591037, 4294967297, 0, '7.5');
 INSERT INTO event_store.restores VALUES
-	(2, 'dumped', 'postgres', 1798514045725);
+	(2, 'dumped', 'postgres', 1798514856201);
 INSERT INTO event_store.schedules VALUES
-	('dumped', 'nightly', 3455082135379625726, 3, '0 3 * * *', 'Europe/Berlin', NULL, 0, 'skip', 'latest', '{"workflow":"conformance","queue":"q","recreate":false}', 1798514045329, NULL, true, 'so that it stays as it is', NULL, NULL, NULL, 1798514045367, NULL, 1, 'nightly~run-6c1584c546ec', false, NULL, 0, NULL, NULL, NULL, NULL, false, NULL, NULL, 'null', NULL, NULL, NULL, NULL, NULL);
+	('dumped', 'nightly', 3285448580673798363, 3, '0 3 * * *', 'Europe/Berlin', NULL, 0, 'skip', 'latest', '{"workflow":"conformance","queue":"q","recreate":false}', 1798514855889, NULL, true, 'so that it stays as it is', NULL, NULL, NULL, 1798514855932, NULL, 1, 'nightly~run-1638f9768a70', false, NULL, 0, NULL, NULL, NULL, NULL, false, NULL, NULL, 'null', NULL, NULL, NULL, NULL, NULL);
 INSERT INTO event_store.seen_keys VALUES
-	('conformance', 'serial', 'call first', 439052568565116176, 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', '{"execution":{"namespace":"conformance","execution_id":"serial","incarnation":"439052568565116176"},"chain":"439052568565116176","token":"0","status":"pending","created":true}', 1798514033255),
-	('conformance', 'serial', 'chain 439052568565116176', 439052568565116176, NULL, NULL, 1798514033273),
-	('conformance', 'serial', 'call replacement', 119689508638857085, 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', '{"execution":{"namespace":"conformance","execution_id":"serial","incarnation":"119689508638857085"},"chain":"119689508638857085","token":"0","status":"pending","created":true}', 1798514033273);
+	('conformance', 'serial', 'call first', 730893056774149870, 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', '{"execution":{"namespace":"conformance","execution_id":"serial","incarnation":"730893056774149870"},"chain":"730893056774149870","token":"0","status":"pending","created":true}', 1798514855630),
+	('conformance', 'serial', 'chain 730893056774149870', 730893056774149870, NULL, NULL, 1798514855643),
+	('conformance', 'serial', 'call replacement', 818253213232165891, 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', '{"execution":{"namespace":"conformance","execution_id":"serial","incarnation":"818253213232165891"},"chain":"818253213232165891","token":"0","status":"pending","created":true}', 1798514855643);
 INSERT INTO event_store.shards VALUES
 	('main', 'http://127.0.0.1:7300', true);
 INSERT INTO event_store.splits VALUES
 	('b', '1', 'main', '{dumped}', 'planned', NULL, NULL, NULL);
 INSERT INTO event_store.store VALUES
-	(true, 2, '{flow-control,redrives,replay-2,replay-3,replay-4,replay-5,replay-6,replay-7,replay-8,schedules,shards,workflow-policies}', 7724558770401918639, 1, '2026-12-29 03:13:12.571367+00');
+	(true, 2, '{flow-control,redrives,replay-2,replay-3,replay-4,replay-5,replay-6,replay-7,replay-8,schedules,shards,workflow-policies}', 7724562472243830090, 1, '2026-12-29 03:27:33.897521+00');
 INSERT INTO event_store.tallies VALUES
-	(60000, 'conformance', 'conformance', 1798513980000, 'cancelled', 0, 2, 0),
-	(60000, 'conformance', '', 1798513980000, 'cancelled', 0, 2, 0),
-	(60000, '', '', 1798513980000, 'cancelled', 0, 2, 0),
+	(60000, 'conformance', 'conformance', 1798514820000, 'cancelled', 0, 2, 0),
+	(60000, 'conformance', '', 1798514820000, 'cancelled', 0, 2, 0),
+	(60000, '', '', 1798514820000, 'cancelled', 0, 2, 0),
 	(1800000, 'conformance', 'conformance', 1798513200000, 'cancelled', 0, 2, 0),
 	(1800000, 'conformance', '', 1798513200000, 'cancelled', 0, 2, 0),
 	(1800000, '', '', 1798513200000, 'cancelled', 0, 2, 0),
-	(60000, 'conformance', 'conformance', 1798513980000, 'completed', 100, 1, 187),
-	(60000, 'conformance', '', 1798513980000, 'completed', 0, 4, 8846),
-	(60000, '', '', 1798513980000, 'completed', 0, 4, 8846),
-	(1800000, 'conformance', 'conformance', 1798513200000, 'completed', 100, 1, 187),
-	(1800000, 'conformance', '', 1798513200000, 'completed', 0, 4, 8846),
-	(1800000, '', '', 1798513200000, 'completed', 0, 4, 8846),
-	(60000, 'conformance', 'conformance', 1798513980000, 'completed', 2000, 2, 5567),
-	(1800000, 'conformance', 'conformance', 1798513200000, 'completed', 2000, 2, 5567),
-	(60000, 'conformance', 'conformance', 1798513980000, 'completed', 3000, 1, 3092),
-	(1800000, 'conformance', 'conformance', 1798513200000, 'completed', 3000, 1, 3092),
-	(60000, 'conformance', 'conformance', 1798513980000, 'failed', 0, 1, 0),
-	(60000, 'conformance', '', 1798513980000, 'failed', 0, 1, 0),
-	(60000, '', '', 1798513980000, 'failed', 0, 1, 0),
+	(60000, 'conformance', 'conformance', 1798514820000, 'completed', 60, 1, 68),
+	(60000, 'conformance', '', 1798514820000, 'completed', 0, 4, 93),
+	(60000, '', '', 1798514820000, 'completed', 0, 4, 93),
+	(1800000, 'conformance', 'conformance', 1798513200000, 'completed', 60, 1, 68),
+	(1800000, 'conformance', '', 1798513200000, 'completed', 0, 4, 93),
+	(1800000, '', '', 1798513200000, 'completed', 0, 4, 93),
+	(60000, 'conformance', 'conformance', 1798514820000, 'completed', 7, 1, 7),
+	(1800000, 'conformance', 'conformance', 1798513200000, 'completed', 7, 1, 7),
+	(60000, 'conformance', 'conformance', 1798514820000, 'completed', 9, 2, 18),
+	(1800000, 'conformance', 'conformance', 1798513200000, 'completed', 9, 2, 18),
+	(60000, 'conformance', 'conformance', 1798514820000, 'failed', 0, 1, 0),
+	(60000, 'conformance', '', 1798514820000, 'failed', 0, 1, 0),
+	(60000, '', '', 1798514820000, 'failed', 0, 1, 0),
 	(1800000, 'conformance', 'conformance', 1798513200000, 'failed', 0, 1, 0),
 	(1800000, 'conformance', '', 1798513200000, 'failed', 0, 1, 0),
 	(1800000, '', '', 1798513200000, 'failed', 0, 1, 0),
-	(60000, 'conformance', 'conformance', 1798513980000, 'started', 0, 20, 0),
-	(60000, 'conformance', '', 1798513980000, 'started', 0, 20, 0),
-	(60000, '', '', 1798513980000, 'started', 0, 20, 0),
+	(60000, 'conformance', 'conformance', 1798514820000, 'started', 0, 22, 0),
+	(60000, 'conformance', '', 1798514820000, 'started', 0, 22, 0),
+	(60000, '', '', 1798514820000, 'started', 0, 23, 0),
 	(1800000, 'conformance', 'conformance', 1798513200000, 'started', 0, 22, 0),
 	(1800000, 'conformance', '', 1798513200000, 'started', 0, 22, 0),
 	(1800000, '', '', 1798513200000, 'started', 0, 23, 0),
-	(60000, 'conformance', 'conformance', 1798514040000, 'started', 0, 2, 0),
-	(60000, 'conformance', '', 1798514040000, 'started', 0, 2, 0),
-	(60000, '', '', 1798514040000, 'started', 0, 3, 0),
-	(60000, 'dumped', 'conformance', 1798514040000, 'started', 0, 1, 0),
-	(60000, 'dumped', '', 1798514040000, 'started', 0, 1, 0),
+	(60000, 'dumped', 'conformance', 1798514820000, 'started', 0, 1, 0),
+	(60000, 'dumped', '', 1798514820000, 'started', 0, 1, 0),
 	(1800000, 'dumped', 'conformance', 1798513200000, 'started', 0, 1, 0),
 	(1800000, 'dumped', '', 1798513200000, 'started', 0, 1, 0),
-	(60000, 'conformance', '', 1798514040000, 'waiting', 0, 9, 0),
-	(60000, 'dumped', '', 1798514040000, 'waiting', 0, 1, 0),
-	(60000, '', '', 1798514040000, 'waiting', 0, 10, 0),
+	(60000, 'conformance', '', 1798514820000, 'waiting', 0, 9, 0),
+	(60000, 'dumped', '', 1798514820000, 'waiting', 0, 1, 0),
+	(60000, '', '', 1798514820000, 'waiting', 0, 10, 0),
 	(1800000, 'conformance', '', 1798513200000, 'waiting', 0, 9, 0),
 	(1800000, 'dumped', '', 1798513200000, 'waiting', 0, 1, 0),
 	(1800000, '', '', 1798513200000, 'waiting', 0, 10, 0);
 INSERT INTO event_store.tally_cursor VALUES
-	(true, 1798514045500, '{"conformance": 9, "dumped": 1, "": 10}', '73aac5dedb3f9825');
+	(true, 1798514856032, '{"conformance": 9, "dumped": 1, "": 10}', '3eaa0b00afcbe7ee');
 INSERT INTO event_store.troubles VALUES
-	(11, 3763934134494891001, 0, 'conformance', 'f05de1efbe7cca16', 'conformance', 'failed', 1798514023957, false, '{"error": "failed", "message": "", "place": "", "source": "", "through": []}');
+	(11, 5780494940725166878, 0, 'conformance', 'f05de1efbe7cca16', 'conformance', 'failed', 1798514855549, false, '{"error": "failed", "message": "", "place": "", "source": "", "through": []}');
 INSERT INTO event_store.value_uses VALUES
 	(5, 'conformance', '8dd8c429f56aeaccae1c540f78a366e07f80c0a73bb128291b6bca3ba349abc9');
 INSERT INTO event_store.versions VALUES
-	('conformance', 'queue-8ac7c826ac1a', 'conformance', '0', 1798514006913),
-	('dumped', 'q', 'conformance', '0', 1798514038682);
+	('conformance', 'queue-6dcd15f3a2d3', 'conformance', '0', 1798514855040),
+	('dumped', 'q', 'conformance', '0', 1798514855773);
 INSERT INTO loom.migrations VALUES
-	('event_store', 1, '0001_event_store', '7064fd02befef122a8009acc7fc7a1ae58ae5a9ffa5a1e7b1a63f3a5f7350f7c', '2026-12-29 03:13:13.241519+00'),
-	('event_store', 2, '0002_records', '237e576b7c0c14b1b61aef5097d2278bcf911ab8936fbdfca64917f17e8f1fbb', '2026-12-29 03:13:13.287257+00'),
-	('event_store', 3, '0003_lists', '2aa29979f7077ce36e80ad5f3dce8ae77d0cb3046637f8207afe3311c86c68fa', '2026-12-29 03:13:13.312985+00'),
-	('event_store', 4, '0004_reports', '71998c14109dbafa5798d9fe0e21bd6eb0f3888bd621d8da56d59f03f59f9df3', '2026-12-29 03:13:13.349027+00'),
-	('event_store', 5, '0005_versions', 'ec498d9cdc6c395fa541cfabed0956a653a5de7d8ddcc5c7e3234cf770293bcf', '2026-12-29 03:13:13.368984+00'),
-	('event_store', 6, '0006_append_v1', 'b37be9aa257f5a0933d9208d67e5305a5324262189f6704f609fe23d6a018162', '2026-12-29 03:13:13.397233+00'),
-	('event_store', 7, '0007_reads', '2f1b979a3b122c0364d83bdebb9c9a54c4e8b9b6a4d6c74092390c304482535c', '2026-12-29 03:13:13.41418+00'),
-	('event_store', 8, '0008_sets', '28cba0ff600ccfc3b94bd4370b77ba47408126e46add1a5b6e48a657b4b7927b', '2026-12-29 03:13:13.440951+00'),
-	('event_store', 9, '0009_prefixes', 'b6c5f5238bfe985cf4980d910cfc4ae8b175053763addbb4d5a7f2464f4ca19b', '2026-12-29 03:13:13.461313+00'),
-	('event_store', 10, '0010_server', '6be4e12d2a61928d40193c49858ee8bc89e93617b27733e4491cfb014776d49a', '2026-12-29 03:13:13.509319+00'),
-	('event_store', 11, '0011_types', 'f0b02f36a1c328b0022fde9609759bf0d15675e353f7d26774b34da5be632637', '2026-12-29 03:13:13.552922+00'),
-	('event_store', 12, '0012_heads', '1fa5167e49378cfd9d9ba1b686942a04b8376c30fe9dca3ed06580759cce27b2', '2026-12-29 03:13:13.589311+00'),
-	('event_store', 13, '0013_expiring', '5537f1d354c26d862929b7a1c6841bd8eb306036e95341767e0b5264bf6a5dfa', '2026-12-29 03:13:13.63105+00'),
-	('event_store', 14, '0014_descriptions', 'a402ccf9889552f0110f61086904b571144fd9df8de1c2a9db465035a25f3894', '2026-12-29 03:13:13.64134+00'),
-	('event_store', 15, '0015_audits', 'c3cff30e66ea0c07bdc0edab8b349f9f8b98c0d52899fea860f03cf5d06166cf', '2026-12-29 03:13:13.668862+00'),
-	('event_store', 16, '0016_approvals', '1a8b46c7cae8b72d66519c4aa80b702024f391d3e5af553194ab0bb894bf6e46', '2026-12-29 03:13:13.699495+00'),
-	('event_store', 17, '0017_awaited', '1c83ad74ed4797de3fbb578b6653636744dfd10b8ae998e116297ad6b061c132', '2026-12-29 03:13:13.710346+00'),
-	('event_store', 18, '0018_awaited_indexes', '36424bcc4d43da10c92aded6172590ed6d02c35b16be60d5d888ffd49cf7e6e4', '2026-12-29 03:13:13.71835+00'),
-	('event_store', 19, '0019_groups', 'b1d4968616d49095404b49e7aa740b7b43ae7e0955d7497a3863ecfca3ade2b7', '2026-12-29 03:13:13.755441+00'),
-	('event_store', 20, '0020_troubles', 'cc6c64015ecb6b48ecbeddac28dffe86ff8c594d3958dc1c2b82c10eb1e37d8c', '2026-12-29 03:13:13.765731+00'),
-	('event_store', 21, '0021_earlier_troubles', 'cbe8a0e33629f47d350de5528477726a4bf810fc1916509126c33059bca2a726', '2026-12-29 03:13:13.776178+00'),
-	('event_store', 22, '0022_lists', '4c773abcb9ab84a9fe1e6102d73d495f32cabdd41baad3714a6bd3d7826f2638', '2026-12-29 03:13:13.807564+00'),
-	('event_store', 23, '0023_rates', '09105196783fc41927116d0214e78d1560d487cb7c49f721bbaf411ae1d8099c', '2026-12-29 03:13:13.822521+00'),
-	('event_store', 24, '0024_schedules', '69aad8786f602d88edd311577b368db9a20da25a945e09c8f0f81e6d18bad9e2', '2026-12-29 03:13:13.837408+00'),
-	('event_store', 25, '0025_lane_indexes', '34f0784ead2af546f7bf6e2492691f5a588f3400fa1fa460e8ad8dfbe8ed9541', '2026-12-29 03:13:13.861197+00'),
-	('event_store', 26, '0026_rate_lines', '7c83835e2c95b22e2c3d2c466f75322f7c9892f5365df70eabda8d5a72466eb1', '2026-12-29 03:13:13.87371+00'),
-	('event_store', 27, '0027_schedule_limits', '3f03910eb7f673a7890a6ec53c3d45b025a2e887227d4814303668d384c6feef', '2026-12-29 03:13:13.881256+00'),
-	('event_store', 28, '0028_successors', '401685ecf562aab552cdb851fedaeadcf19b051a56354058bce838acfa50283c', '2026-12-29 03:13:13.898119+00'),
-	('event_store', 29, '0029_costs_and_heartbeats', '84856435d89226a5b008c6fa057b4c5d385210340b8cc3f8ef10b3d2685b83f0', '2026-12-29 03:13:13.909613+00'),
-	('event_store', 30, '0030_objects', '17e218649df93495205bcb4116818b669ef30735a3c5e624bf354e83e423fd3e', '2026-12-29 03:13:13.929445+00'),
-	('event_store', 31, '0031_budgets', '7d1e599dcfc962b59bd2e5c2dabdc9792c76288669a129bb41bae2bec03d63e7', '2026-12-29 03:13:13.973347+00'),
-	('event_store', 32, '0032_shards', '1d50330c255e71a4852fa8e8853f0d340dc6effc9d4db3ada531764b81924b01', '2026-12-29 03:13:13.998593+00'),
-	('event_store', 33, '0033_erasure', '1a607d25405c2657debbe8f00703a8c094aa499128c0d60fd831636d79d3dd64', '2026-12-29 03:13:14.045257+00'),
-	('event_store', 34, '0034_debts', '1646fc38fc7da9f3e2322ef06479ad97717698211d38d9389a04897ddb3a279b', '2026-12-29 03:13:14.057669+00'),
-	('event_store', 35, '0035_debt_indexes', '65f7bfeae0651d498ad34f777f4538cf3f0244738b838cb758c1124fc0ef0424', '2026-12-29 03:13:14.073193+00'),
-	('retention', 1, '0001_policies_sweeps_archives', 'a2e3d6aa3592591d8f3fed74c3c615c1963b3b7aa5dd4ec12f85df1057fbbb6f', '2026-12-29 03:13:14.101414+00'),
-	('retention', 2, '0002_batches', 'a5d84baca4b74d7a2f83acdc188ce220b19aff49ca59c3b7e124ae9db23135c9', '2026-12-29 03:13:14.14522+00'),
-	('retention', 3, '0003_sweep_keys', 'f220c60288f48ca6e12a9ef89199ee6e37eee2a5eb61997032212b07a6d10c70', '2026-12-29 03:13:14.17238+00'),
-	('event_store', 36, '0036_forced_runs', '40c151ec1ec900cce9a22bce175de51d8034257d0fb519d06afc60ccc57faac0', '2026-12-29 03:13:14.221207+00'),
-	('timers', 1, '0001_timers', '1d0aca609213c92ef782d663ad08d3f1ec10bc4ab157edb0db09ef80a55a1988', '2026-12-29 03:13:14.275222+00'),
-	('retention', 4, '0004_erasures', '509d95cf8b0e7a6fb802910ee451c93c310f6f34680c60d53b2b1722ba4bedc6', '2026-12-29 03:13:14.347719+00');
+	('event_store', 1, '0001_event_store', '7064fd02befef122a8009acc7fc7a1ae58ae5a9ffa5a1e7b1a63f3a5f7350f7c', '2026-12-29 03:27:34.233303+00'),
+	('event_store', 2, '0002_records', '237e576b7c0c14b1b61aef5097d2278bcf911ab8936fbdfca64917f17e8f1fbb', '2026-12-29 03:27:34.25319+00'),
+	('event_store', 3, '0003_lists', '2aa29979f7077ce36e80ad5f3dce8ae77d0cb3046637f8207afe3311c86c68fa', '2026-12-29 03:27:34.259066+00'),
+	('event_store', 4, '0004_reports', '71998c14109dbafa5798d9fe0e21bd6eb0f3888bd621d8da56d59f03f59f9df3', '2026-12-29 03:27:34.265048+00'),
+	('event_store', 5, '0005_versions', 'ec498d9cdc6c395fa541cfabed0956a653a5de7d8ddcc5c7e3234cf770293bcf', '2026-12-29 03:27:34.277751+00'),
+	('event_store', 6, '0006_append_v1', 'b37be9aa257f5a0933d9208d67e5305a5324262189f6704f609fe23d6a018162', '2026-12-29 03:27:34.280924+00'),
+	('event_store', 7, '0007_reads', '2f1b979a3b122c0364d83bdebb9c9a54c4e8b9b6a4d6c74092390c304482535c', '2026-12-29 03:27:34.285396+00'),
+	('event_store', 8, '0008_sets', '28cba0ff600ccfc3b94bd4370b77ba47408126e46add1a5b6e48a657b4b7927b', '2026-12-29 03:27:34.286827+00'),
+	('event_store', 9, '0009_prefixes', 'b6c5f5238bfe985cf4980d910cfc4ae8b175053763addbb4d5a7f2464f4ca19b', '2026-12-29 03:27:34.293287+00'),
+	('event_store', 10, '0010_server', '6be4e12d2a61928d40193c49858ee8bc89e93617b27733e4491cfb014776d49a', '2026-12-29 03:27:34.303306+00'),
+	('event_store', 11, '0011_types', 'f0b02f36a1c328b0022fde9609759bf0d15675e353f7d26774b34da5be632637', '2026-12-29 03:27:34.311065+00'),
+	('event_store', 12, '0012_heads', '1fa5167e49378cfd9d9ba1b686942a04b8376c30fe9dca3ed06580759cce27b2', '2026-12-29 03:27:34.325381+00'),
+	('event_store', 13, '0013_expiring', '5537f1d354c26d862929b7a1c6841bd8eb306036e95341767e0b5264bf6a5dfa', '2026-12-29 03:27:34.330654+00'),
+	('event_store', 14, '0014_descriptions', 'a402ccf9889552f0110f61086904b571144fd9df8de1c2a9db465035a25f3894', '2026-12-29 03:27:34.339579+00'),
+	('event_store', 15, '0015_audits', 'c3cff30e66ea0c07bdc0edab8b349f9f8b98c0d52899fea860f03cf5d06166cf', '2026-12-29 03:27:34.353196+00'),
+	('event_store', 16, '0016_approvals', '1a8b46c7cae8b72d66519c4aa80b702024f391d3e5af553194ab0bb894bf6e46', '2026-12-29 03:27:34.365069+00'),
+	('event_store', 17, '0017_awaited', '1c83ad74ed4797de3fbb578b6653636744dfd10b8ae998e116297ad6b061c132', '2026-12-29 03:27:34.376899+00'),
+	('event_store', 18, '0018_awaited_indexes', '36424bcc4d43da10c92aded6172590ed6d02c35b16be60d5d888ffd49cf7e6e4', '2026-12-29 03:27:34.385806+00'),
+	('event_store', 19, '0019_groups', 'b1d4968616d49095404b49e7aa740b7b43ae7e0955d7497a3863ecfca3ade2b7', '2026-12-29 03:27:34.412878+00'),
+	('event_store', 20, '0020_troubles', 'cc6c64015ecb6b48ecbeddac28dffe86ff8c594d3958dc1c2b82c10eb1e37d8c', '2026-12-29 03:27:34.426075+00'),
+	('event_store', 21, '0021_earlier_troubles', 'cbe8a0e33629f47d350de5528477726a4bf810fc1916509126c33059bca2a726', '2026-12-29 03:27:34.437317+00'),
+	('event_store', 22, '0022_lists', '4c773abcb9ab84a9fe1e6102d73d495f32cabdd41baad3714a6bd3d7826f2638', '2026-12-29 03:27:34.463678+00'),
+	('event_store', 23, '0023_rates', '09105196783fc41927116d0214e78d1560d487cb7c49f721bbaf411ae1d8099c', '2026-12-29 03:27:34.477555+00'),
+	('event_store', 24, '0024_schedules', '69aad8786f602d88edd311577b368db9a20da25a945e09c8f0f81e6d18bad9e2', '2026-12-29 03:27:34.488157+00'),
+	('event_store', 25, '0025_lane_indexes', '34f0784ead2af546f7bf6e2492691f5a588f3400fa1fa460e8ad8dfbe8ed9541', '2026-12-29 03:27:34.513832+00'),
+	('event_store', 26, '0026_rate_lines', '7c83835e2c95b22e2c3d2c466f75322f7c9892f5365df70eabda8d5a72466eb1', '2026-12-29 03:27:34.517813+00'),
+	('event_store', 27, '0027_schedule_limits', '3f03910eb7f673a7890a6ec53c3d45b025a2e887227d4814303668d384c6feef', '2026-12-29 03:27:34.530769+00'),
+	('event_store', 28, '0028_successors', '401685ecf562aab552cdb851fedaeadcf19b051a56354058bce838acfa50283c', '2026-12-29 03:27:34.541686+00'),
+	('event_store', 29, '0029_costs_and_heartbeats', '84856435d89226a5b008c6fa057b4c5d385210340b8cc3f8ef10b3d2685b83f0', '2026-12-29 03:27:34.557982+00'),
+	('event_store', 30, '0030_objects', '17e218649df93495205bcb4116818b669ef30735a3c5e624bf354e83e423fd3e', '2026-12-29 03:27:34.568815+00'),
+	('event_store', 31, '0031_budgets', '7d1e599dcfc962b59bd2e5c2dabdc9792c76288669a129bb41bae2bec03d63e7', '2026-12-29 03:27:34.58804+00'),
+	('event_store', 32, '0032_shards', '1d50330c255e71a4852fa8e8853f0d340dc6effc9d4db3ada531764b81924b01', '2026-12-29 03:27:34.601296+00'),
+	('event_store', 33, '0033_erasure', '1a607d25405c2657debbe8f00703a8c094aa499128c0d60fd831636d79d3dd64', '2026-12-29 03:27:34.625061+00'),
+	('event_store', 34, '0034_debts', '1646fc38fc7da9f3e2322ef06479ad97717698211d38d9389a04897ddb3a279b', '2026-12-29 03:27:34.634651+00'),
+	('event_store', 35, '0035_debt_indexes', '65f7bfeae0651d498ad34f777f4538cf3f0244738b838cb758c1124fc0ef0424', '2026-12-29 03:27:34.651827+00'),
+	('event_store', 36, '0036_forced_runs', '40c151ec1ec900cce9a22bce175de51d8034257d0fb519d06afc60ccc57faac0', '2026-12-29 03:27:34.66221+00'),
+	('retention', 1, '0001_policies_sweeps_archives', 'a2e3d6aa3592591d8f3fed74c3c615c1963b3b7aa5dd4ec12f85df1057fbbb6f', '2026-12-29 03:27:34.693368+00'),
+	('retention', 2, '0002_batches', 'a5d84baca4b74d7a2f83acdc188ce220b19aff49ca59c3b7e124ae9db23135c9', '2026-12-29 03:27:34.709474+00'),
+	('retention', 3, '0003_sweep_keys', 'f220c60288f48ca6e12a9ef89199ee6e37eee2a5eb61997032212b07a6d10c70', '2026-12-29 03:27:34.717701+00'),
+	('event_store', 37, '0037_cancelled_parents', 'b721d4eedbd184920d779ebbad4449f54c04e153c2c0e1553ff325bdde7ee026', '2026-12-29 03:27:34.725159+00'),
+	('timers', 1, '0001_timers', '1d0aca609213c92ef782d663ad08d3f1ec10bc4ab157edb0db09ef80a55a1988', '2026-12-29 03:27:34.737243+00'),
+	('retention', 4, '0004_erasures', '509d95cf8b0e7a6fb802910ee451c93c310f6f34680c60d53b2b1722ba4bedc6', '2026-12-29 03:27:34.755464+00');
 INSERT INTO retention.archive_copies VALUES
 	('n/batch', 7, 'n', 'e', 7, NULL, 1, '[]', '', '', false);
 INSERT INTO retention.archives VALUES
@@ -4112,9 +4143,9 @@ INSERT INTO retention.archives VALUES
 INSERT INTO retention.erasure_notes VALUES
 	('e', 'root', '8', NULL);
 INSERT INTO retention.erasures VALUES
-	('e', 'n', 'nobody', 3, '{"id":"e","namespace":"n","subject":"nobody","execution_id":null,"root":null,"reason":null,"force":false,"requested_by":null,"requested_at":3,"is_repeat":false,"state":"running","done_at":null,"executions":0,"archived":0,"large_values":0,"schedules":0,"remaining":{},"remnants":[],"beyond_reach":[]}', NULL, 0, 0);
+	('e', 'n', 'nobody', 3, '{"id":"e","namespace":"n","subject":"nobody","execution_id":null,"root":null,"reason":null,"force":false,"requested_by":null,"requested_at":3,"is_repeat":false,"state":"running","done_at":null,"executions":0,"archived":0,"large_values":0,"schedules":0,"remaining":{},"remnants":[],"beyond_reach":[],"debt_count":0,"debts":[]}', NULL, 0, 0);
 INSERT INTO retention.installation VALUES
-	('6836053594292382');
+	('27165292926334694');
 INSERT INTO retention.new_batches VALUES
 	('n/batch', 1, 2, false);
 INSERT INTO retention.policies VALUES
@@ -4124,8 +4155,8 @@ INSERT INTO retention.searched_batches VALUES
 INSERT INTO retention.sweeps VALUES
 	(1, false, '{"started_at":1,"dry_run":false,"finished":true,"counts":{},"items":[]}', 0);
 INSERT INTO timers.timers VALUES
-	('n', 'e', 7, 4, 'timer', 'redrive', 1798514045581, 0, NULL, 0, NULL, 1798514045581),
-	('n', 'e', 7, 2, 'timer', 'wake', 1798514045572, 0, 'claim', 1798514046584, NULL, 1798514045572);
+	('n', 'e', 7, 4, 'timer', 'redrive', 1798514856105, 0, NULL, 0, NULL, 1798514856105),
+	('n', 'e', 7, 2, 'timer', 'wake', 1798514856104, 0, 'claim', 1798514857109, NULL, 1798514856104);
 SELECT pg_catalog.setval('event_store.approvals_number_seq', 1, true);
 SELECT pg_catalog.setval('event_store.edges_edge_seq', 3, true);
 SELECT pg_catalog.setval('event_store.heads_head_seq', 25, true);
@@ -4280,6 +4311,7 @@ CREATE INDEX heads_by_rerun ON event_store.heads USING btree (namespace, rerun_o
 CREATE INDEX heads_by_status ON event_store.heads USING btree (namespace, status, ((- head)), execution_id) WHERE (head > 0);
 CREATE INDEX heads_by_subject ON event_store.heads USING btree (namespace, subject, head) WHERE (subject IS NOT NULL);
 CREATE INDEX heads_by_workflow ON event_store.heads USING btree (namespace, workflow, status, ((- head))) WHERE (head > 0);
+CREATE INDEX heads_cancelled ON event_store.heads USING btree (namespace, queue, cancel_requested_at) WHERE ((status = ANY (ARRAY['pending'::text, 'running'::text])) AND (grant_hash IS NULL) AND (cancel_seq IS NOT NULL));
 CREATE INDEX heads_cancels ON event_store.heads USING btree (cancel_deadline, head) WHERE ((status = ANY (ARRAY['pending'::text, 'running'::text, 'parked'::text])) AND (cancel_deadline IS NOT NULL));
 CREATE INDEX heads_created ON event_store.heads USING btree (created_at, head);
 CREATE INDEX heads_deadlines ON event_store.heads USING btree (deadline_at, head) WHERE ((status = ANY (ARRAY['pending'::text, 'running'::text, 'parked'::text])) AND (deadline_at IS NOT NULL) AND (cancel_requested_at IS NULL));

@@ -1,0 +1,4 @@
+-- A busy worker finds the cancelled executions that wait in its queue.
+
+CREATE INDEX IF NOT EXISTS heads_cancelled ON heads (namespace, queue, cancel_requested_at)
+    WHERE status IN ('pending', 'running') AND grant_hash IS NULL AND cancel_seq IS NOT NULL;
