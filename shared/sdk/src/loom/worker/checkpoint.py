@@ -7,6 +7,7 @@ from collections.abc import Coroutine
 from typing import Any, Protocol, TypeVar
 
 from loom.errors import OwnershipLost
+from loom.worker.step_calls.nested_calls import NestedCalls
 from loom.worker.step_calls.pulse import Pulse
 
 T = TypeVar("T")
@@ -14,6 +15,9 @@ T = TypeVar("T")
 
 class CheckpointStore(Protocol):
     """Keeps the checkpoints of an execution. Its methods run on the worker's loop."""
+
+    @property
+    def keeps_nested_calls(self) -> bool: ...
 
     async def save_checkpoint(self, ref: str, data: bytes) -> None: ...
 
@@ -43,12 +47,16 @@ class Checkpoint:
         self.used = False
         self._pulse = pulse
         self._is_closed = False
+        self._calls: NestedCalls | None = None  # from the first read on
         self._store = store or _Memory()
         self._loop = None if store is None else asyncio.get_running_loop()
 
     async def get(self) -> bytes | None:
         """Return what an attempt has saved last, or None."""
-        return await self._on_own_loop(self._store.read_checkpoint(self.ref))
+        stored = await self._on_own_loop(self._store.read_checkpoint(self.ref))
+        if self._calls is None and self._store.keeps_nested_calls:
+            self._calls = NestedCalls()
+        return stored if self._calls is None else self._calls.take_from(stored)
 
     async def put(self, data: bytes) -> None:
         """Save up to 16 MiB, and replace what was saved before.
@@ -60,7 +68,9 @@ class Checkpoint:
             raise OwnershipLost("a later attempt at this step has begun, so this one can't save checkpoints any more")
         self.used = True
         self._beat()
-        await self._on_own_loop(self._store.save_checkpoint(self.ref, data))
+        await self._on_own_loop(
+            self._store.save_checkpoint(self.ref, data if self._calls is None else self._calls.add_to(data))
+        )
         self._beat()
 
     def close(self) -> None:
@@ -78,6 +88,8 @@ class Checkpoint:
 
 
 class _Memory:
+    keeps_nested_calls = False
+
     def __init__(self) -> None:
         self._data: bytes | None = None
 

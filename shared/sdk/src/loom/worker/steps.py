@@ -22,10 +22,11 @@ from loom.worker.retry import DEFAULT_RETRY, NO_RETRY, Retry, choose_retry, read
 from loom.worker.step_calls.functions import call_function, submit_alone
 from loom.worker.step_calls.pulse import read_heartbeat
 from loom.worker.step_options.budgets import Reserve, check_not_nested, read_reserve
+from loom.worker.step_options.ignored import warn_if_nested, warn_once
 from loom.worker.step_options.labels import Label, check_label
 from loom.worker.step_options.routing import check_queue
 from loom.worker.step_options.transactions import in_transaction
-from loom.worker.step_options.undos import why_unfit
+from loom.worker.step_options.undos import locate_unfilled, why_unfit
 from loom.worker.this_step import ThisStep, as_this_step, enter_call
 
 P = ParamSpec("P")
@@ -53,6 +54,7 @@ class Step(Generic[P, R, T]):
 
     __name__: str
     __wrapped__: Callable[P, T]
+    _key: str | None = None
     _part: Part | None = None  # see `conversations.py`
     _prompt: Callable[[], Sequence[Message]] | None = None
     _input: Callable[[], object] | None = None
@@ -117,16 +119,22 @@ class Step(Generic[P, R, T]):
         record_arguments: bool = _UNCHANGED,
         undo: Step[..., Any, Any] | None = _UNCHANGED,
         queue: str | None = _UNCHANGED,
+        key: str | int | None = None,
     ) -> Self:
         """Return the same step with other options: `await charge.options(timeout=5, label="deposit")(order)`.
 
         The options are those of @loom.step, and `undo`: a step that reverses this one if the workflow fails or is
         cancelled later, as in `await charge.options(undo=refund)(order)`. Its parameters get this step's arguments of
         the same name, and one with another name gets the result. Raises TypeError if they don't fit.
+
+        `key` names a call inside another step, such as by the id of its item. Its idempotency key then doesn't depend
+        on the number of calls before it.
         """
         step = copy.copy(self)
         step._defined = self._defined or self
         step.label = check_label(label) or self.label
+        if key is not None:
+            step._key = str(key)
         if record_arguments is not _UNCHANGED:
             step.record_arguments = record_arguments
         if queue is not _UNCHANGED:
@@ -158,19 +166,28 @@ class Step(Generic[P, R, T]):
             raise TypeError(f"the undo of {self.name} must be a step, not {undo!r}: pass a function with @loom.step")
         if reason := why_unfit(undo.plain, self.plain):
             raise TypeError(f"{undo.name} can't undo {self.name}, because {reason}")
+        if unfilled := locate_unfilled(undo.plain, self.plain):
+            warn_once(
+                f"the undo {undo.name} gets None for `{unfilled}`, and not the result of {self.name}: "
+                "to get the result, remove that parameter's default"
+            )
+        if undo.undo is not None or undo._key is not None:
+            warn_once(f"the undo {undo.name} has an `undo` or a `key` of its own, which Loom never uses: remove it")
         return undo
 
     def __call__(self, *args: P.args, **kwargs: P.kwargs) -> Coroutine[object, None, R]:
         # With Coroutine[Any, Any, R], mypy would infer Any for `await asyncio.gather(charge(a), ship(b))`.
         loop = asyncio._get_running_loop()
         if isinstance(loop, WorkflowLoop) and (loop.is_detached or not _is_closing()):
+            if self._key is not None:
+                raise misuse(f"step {self.name} has a `key`, which is only for calls inside another step: remove it")
             return cast(Coroutine[object, None, R], loop.call_step(self, args, kwargs))
         if _is_closing():
             raise RuntimeError(
                 f"step {self.name} was called while a coroutine or generator is being closed, and nothing could record "
                 f"it: call it earlier, or call {self.name}.plain to run the function unrecorded"
             )
-        view = enter_call(self.name)
+        view = enter_call(self.name, self._key, args, kwargs)
         if self.has_transaction and view.execution_id is not None:
             raise misuse(
                 f"step {self.name} has a transaction, but inside another step it would commit again with each attempt "
@@ -178,7 +195,14 @@ class Step(Generic[P, R, T]):
             )
         if self.reserve is not None:
             check_not_nested(self.reserve, view, self.plain, args, kwargs)
+        if view.execution_id is not None:
+            self._warn_of_ignored()
         return _run_unrecorded(self, view, args, kwargs)
+
+    def _warn_of_ignored(self) -> None:
+        has_retries = self.retry is not DEFAULT_RETRY and self.retry is not NO_RETRY
+        times = {"timeout": self.timeout_ms is not None, "heartbeat": self.heartbeat_ms}
+        warn_if_nested(self.name, undo=self.undo, retry=has_retries, rate=self.rate, queue=self.queue, **times)
 
     @overload
     def __get__(self, instance: None, owner: type, /) -> Self: ...

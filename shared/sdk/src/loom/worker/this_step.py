@@ -5,16 +5,18 @@ from __future__ import annotations
 import dataclasses
 import secrets
 from collections import Counter
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from contextvars import ContextVar
 from dataclasses import dataclass, field
 from datetime import datetime
 from decimal import Decimal
 from typing import Any, Literal
+from urllib.parse import quote
 
 from loom.ids import Token
 from loom.kernel.model.conversations import Message, Usage
+from loom.misuse import misuse
 from loom.worker.checkpoint import Checkpoint
 from loom.worker.step_calls.pulse import Pulse
 from loom.worker.step_calls.reporter import Reporter
@@ -135,15 +137,38 @@ def locate_step() -> ThisStep | None:
     return _current.get()
 
 
-def enter_call(name: str) -> ThisStep:
+def enter_call(
+    name: str, own_key: str | None = None, args: Sequence[Any] = (), kwargs: Mapping[str, Any] | None = None
+) -> ThisStep:
     """Return the view of a step that ordinary code calls, inside another step or outside Loom.
 
-    Its key is that of the calling step, with the name and an index. Outside Loom each call has a random key.
+    Its key is that of the calling step, with the name and `own_key` or an index. Outside Loom that part is random.
     """
     caller = _current.get() or ThisStep(name=name, attempt=1, idempotency_key=secrets.token_hex(16), fence=Token(0))
-    index = caller._calls[name]
+    if own_key is not None:
+        return _make_nested(caller, name, f"={quote(own_key, safe='')}")
+    index, earlier = caller._calls[name], caller.checkpoint._calls
     caller._calls[name] += 1
-    key = f"{caller.idempotency_key}/{name}/{index}"
+    view = _make_nested(caller, name, str(index))
+    if earlier is not None and earlier.is_key_taken(name, index, args, kwargs or {}):
+        return _WithTakenKey(**{each.name: getattr(view, each.name) for each in dataclasses.fields(view)})
+    return view
+
+
+class _WithTakenKey(ThisStep):
+    """The view of a call whose key belongs to other work, and of its own calls. Those that need no key run as usual."""
+
+    def __getattribute__(self, name: str) -> Any:
+        if name == "idempotency_key":
+            raise misuse(
+                f"step {self.name} would reuse the key of a call with other arguments, because the step that calls it "
+                "continues from a checkpoint: name each call of that loop, as in charge.options(key=person.id)(person)"
+            )
+        return super().__getattribute__(name)
+
+
+def _make_nested(caller: ThisStep, name: str, ending: str) -> ThisStep:
+    key = f"{object.__getattribute__(caller, 'idempotency_key')}/{name}/{ending}"
     checkpoint = Checkpoint(pulse=caller._pulse)
     return dataclasses.replace(
         caller,

@@ -451,6 +451,11 @@ class OwnedLog:
             recorded_at=Instant(0),  # unknown here; the payloads that need a time contain it
         )
 
+    @property
+    def keeps_nested_calls(self) -> bool:
+        """True if a checkpoint may have the digests of `NestedCalls`, which older workers would pass to the step."""
+        return self._rules.keeps_debts
+
     async def save_checkpoint(self, ref: str, data: bytes) -> None:
         """Save the checkpoint of a running step."""
         own, data = self.credential, self.values.code_checkpoint(data) if self._rules.codes_everything else data

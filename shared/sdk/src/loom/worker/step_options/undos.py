@@ -24,6 +24,14 @@ def why_unfit(undo: Callable[..., Any], function: Callable[..., Any]) -> str | N
     return None
 
 
+def locate_unfilled(undo: Callable[..., Any], function: Callable[..., Any]) -> str | None:
+    """Return a parameter of `undo` that seems meant for the step's result, but only gets its default None."""
+    if _list_unmatched(undo, function) or read_result_type(function) in (None, NoneType):
+        return None
+    known, parameters = read_signature(function).parameters, read_signature(undo).parameters.values()
+    return next((each.name for each in parameters if each.default is None and each.name not in known), None)
+
+
 def bind_undo(undo: Callable[..., Any], function: Callable[..., Any], arguments: Arguments, result: Any) -> Arguments:
     """Return the arguments of `undo` after a call of the step `function`."""
     called = read_signature(function).bind(*arguments[0], **arguments[1])
