@@ -2,6 +2,7 @@
 
 import asyncio
 import json
+import re
 import time
 from base64 import b64encode
 from contextlib import asynccontextmanager
@@ -12,13 +13,15 @@ import pytest
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 
 import loom
+from loom.errors import Invalid
 from loom.kernel import calls as c
 from loom.stores.memory import MemoryEventStore
 from loom_event_store.app import build_service
 from loom_event_store.settings import EventStoreSettings
-from loom_event_store.webhooks import route, signatures
+from loom_event_store.webhooks import pieces, route, signatures
 from loom_servicekit.access.gate import Gate
 from loom_servicekit.bus.in_process import InProcessBus
+from loom_servicekit.http.forms import split_form
 from loom_servicekit.process.app import create_app
 from loom_servicekit.settings import SettingsError, read_settings
 from tests.fixtures.doubles.webhooks import OTHER_SECRET, SECRET, WEBHOOKS, list_forgeries, sign
@@ -99,6 +102,30 @@ async def test_a_body_that_is_neither_json_nor_a_form_is_refused(body):
 
     assert (await door.post("github", body)).status_code == 400
     assert await door.list_heads() == ()
+
+
+def test_pieces_are_json_exactly_if_the_whole_is(monkeypatch):
+    """Each comma ends a piece here. The texts differ from a valid one by a character."""
+    monkeypatch.setattr(pieces, "_PIECE", re.compile(pieces._PIECE.pattern.replace("{1,256}", ""), re.DOTALL))
+    valid = r'{"a,]": [1, [], {"b": "\\", "c": [2, "\",{"]}, {}], "d": null}'
+    places = [(at, at + skipped) for at in range(len(valid) + 1) for skipped in (0, 1)]
+
+    def accepts(check, text):
+        try:
+            return check(text) is not None
+        except (ValueError, Invalid):
+            return False
+
+    assert len([*pieces.split_json(valid, 9)]) == 7
+    for text in (valid[:at] + new + valid[end:] for at, end in places for new in ["", *'[]{},:"\\0']):
+        assert accepts(lambda text: [*pieces.split_json(text, 9)], text) == accepts(json.loads, text), text
+
+
+def test_a_long_field_is_never_cut_inside_an_escape():
+    """The cut falls on each place of a character."""
+    fields = [(b"a", b"x" * shift + "ü".encode() * 3_000) for shift in range(6)]
+
+    assert [*split_form(urlencode(fields).encode(), 6)] == fields
 
 
 async def check_forgeries(provider):

@@ -5,12 +5,14 @@ from __future__ import annotations
 import json
 import re
 from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 import httpx
 import pytest
 
 from loom.wire.batches import BATCH_PATH
+from tests.fixtures.doubles.webhooks import WEBHOOKS, sign
 from tests.fixtures.ports import keepable_ports
 from tests.fixtures.replicas import Replica
 
@@ -56,11 +58,10 @@ REQUESTS = {
 }
 
 
-@pytest.fixture(scope="module")
-def service(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Replica]:
+def run_service(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Replica]:
     """Run the event store as a process."""
     folder, (port,) = tmp_path_factory.mktemp("memory"), keepable_ports(1)
-    environ = {"LOOM_DEV": "1", "LOOM_PORT": str(port), "LOOM_DATA": str(folder)}
+    environ = {"LOOM_DEV": "1", "LOOM_PORT": str(port), "LOOM_DATA": str(folder), "LOOM_WEBHOOKS": WEBHOOKS}
     service = Replica(name="event-store-1", role="event-store", port=port, log=folder / "log", environ=environ)
     service.start()
     try:
@@ -68,6 +69,10 @@ def service(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Replica]:
         yield service
     finally:
         service.kill()
+
+
+service = pytest.fixture(run_service, scope="module", name="service")
+receiver = pytest.fixture(run_service, scope="module", name="receiver")  # of all webhooks, one after another
 
 
 @pytest.mark.parametrize("name", REQUESTS)
@@ -88,3 +93,38 @@ def test_a_hostile_request_is_refused_within_little_memory(service: Replica, nam
     (peak_kib,) = re.findall(r"VmHWM:\s+(\d+)", (process / "status").read_text())
     assert int(peak_kib) >> 10 < PEAK_MIB
     assert response.status_code == status
+
+
+EMOJI = "\N{PARTY POPPER}"
+DELIVERIES = {
+    "a form of escapes": (202, lambda: "a=" + "%C3%BC" * (BODY // 6)),
+    "a form that grows": (413, lambda: f"a={EMOJI}" + "\x01" * BODY),
+    "empty lists": (202, lambda: fill('{"data":...,"id":"a"}', BODY // 2, "[]")),
+    "records": (202, lambda: fill(f'{{"data":...,"id":"{EMOJI}"}}', BODY, '{"name":"Ada","tags":["a",1.5]}')),
+    "one text": (202, lambda: f'"{EMOJI}{"x" * BODY}"'),
+}
+
+
+def count_cpu_s(service):
+    """Return the CPU time of the service, which doesn't depend on the machine's load."""
+    return sum(map(int, Path(f"/proc/{service.pid}/stat").read_text().rpartition(")")[2].split()[11:13])) / 100
+
+
+@pytest.mark.parametrize("name", DELIVERIES)
+def test_a_large_webhook_needs_little_memory_and_lets_others_pass(receiver, name):
+    """The receiver works for less than a second between two responses to another caller."""
+    status, make_body = DELIVERIES[name]
+    body, process, stalls = make_body().encode(), Path(f"/proc/{receiver.pid}"), []
+    (process / "clear_refs").write_text("5")
+
+    with httpx.Client(base_url=receiver.url, trust_env=False, timeout=200) as http, ThreadPoolExecutor() as threads:
+        delivery = threads.submit(http.post, "/v1/webhooks/stripe", content=body, headers=sign("stripe", body))
+        while not delivery.done():
+            before = count_cpu_s(receiver)
+            http.get("/healthz/live").raise_for_status()
+            stalls.append(count_cpu_s(receiver) - before)
+
+    (peak_kib,) = re.findall(r"VmHWM:\s+(\d+)", (process / "status").read_text())
+    assert int(peak_kib) >> 10 < PEAK_MIB
+    assert max(stalls) < 1
+    assert delivery.result().status_code == status

@@ -2,45 +2,92 @@
 
 from __future__ import annotations
 
+import codecs
 import re
 from collections import defaultdict
-from urllib.parse import parse_qsl
+from collections.abc import Collection, Iterator
+from json import detect_encoding
+from typing import NamedTuple
 
-from loom.errors import Invalid
-from loom.kernel.model.raw_json import NULL, RawJson
+from loom.errors import Invalid, TooLarge
+from loom.kernel.model.raw_json import RawJson, split_members
 from loom.kernel.model.store_limits import Limits
 from loom.text_files import decode_text
-from loom_event_store.clients.client_request import check_json
+from loom_event_store.webhooks.pieces import split_json
+from loom_servicekit.http.forms import split_form
 
 FIELDS_MAX = 10_000
+PIECE_BYTES = 1 << 16
 
-_FORM = re.compile(r"[^\s=\"<\[{][^\s=]*=")  # no JSON begins like this, and no XML
+_FORM = re.compile(rb"[^\s=\"<\[{][^\s=]*+=")  # no JSON begins like this, and no XML
 
 
-def read_argument(body: bytes, form_field: str | None, limits: Limits) -> RawJson:
-    """Return JSON as it was sent, and a form as an object. Raises Invalid or TooLarge.
+class Argument(NamedTuple):
+    """JSON in UTF-8, and that of some of its members. As a text, one emoji would make it four times as large."""
+
+    json: bytes
+    members: dict[str, bytes]
+
+
+def read_argument(body: bytes, form_field: str | None, wanted: Collection[str], limits: Limits) -> Argument:
+    """Return JSON as it was sent, and a form as an object, with the `wanted` members. Raises Invalid or TooLarge.
 
     `form_field`: if a form has only this field, its value is the JSON.
     """
     try:
-        text = decode_text(body).strip(" \t\r\n")
+        is_utf8 = detect_encoding(body).startswith("utf-8") and b"\0" not in body
+        data = (body.removeprefix(codecs.BOM_UTF8) if is_utf8 else decode_text(body).encode()).strip(b" \t\r\n")
+        if _FORM.match(data):
+            data = _convert_form(data, form_field, limits)
+        for _ in codecs.iterdecode(_cut(data), "utf-8"):
+            pass
     except ValueError:
         raise Invalid("the body isn't UTF-8: send JSON or a form") from None
-    if _FORM.match(text):
-        fields = _read_form(text)
-        if form_field is None or fields.keys() != {form_field}:
-            return RawJson.of({name: texts if len(texts) > 1 else texts[0] for name, texts in fields.items()})
-        text = fields[form_field][0]
-    if text:
-        check_json(text, limits, remedy="send JSON or a form")
-    return RawJson(text or NULL)
+    members: dict[str, bytes] = {}
+    for piece in split_json(data.decode("latin-1"), limits.depth_carried):
+        found = split_members(piece) if wanted else {}
+        members |= {name: found[name].encode("latin-1") for name in wanted if name in found}
+    return Argument(data or b"null", members)
 
 
-def _read_form(text: str) -> dict[str, list[str]]:
-    fields = defaultdict[str, list[str]](list)
+def _convert_form(form: bytes, form_field: str | None, limits: Limits) -> bytes:
+    fields = _read_form(form)
+    if form_field is not None and fields.keys() == {form_field.encode()}:
+        return fields[form_field.encode()][0]
+    data = bytearray()
+    for part in _write_object(fields):
+        data += part.encode("latin-1")
+        if len(data) > limits.value_bytes:
+            raise TooLarge(f"as JSON, the form has more than {limits.value_bytes} bytes: send less")
+    return bytes(data)
+
+
+def _read_form(form: bytes) -> dict[bytes, list[bytes]]:
+    fields = defaultdict[bytes, list[bytes]](list)
     try:
-        for name, value in parse_qsl(text, keep_blank_values=True, errors="strict", max_num_fields=FIELDS_MAX):
+        for name, value in split_form(form, FIELDS_MAX):
             fields[name].append(value)
     except ValueError:
-        raise Invalid(f"the form isn't UTF-8, or has more than {FIELDS_MAX} fields: send JSON") from None
+        raise Invalid(f"the form has more than {FIELDS_MAX} fields: send JSON") from None
     return fields
+
+
+def _write_object(fields: dict[bytes, list[bytes]]) -> Iterator[str]:
+    """Yield the JSON in small parts, because an escape has up to six characters. A repeated name gets a list."""
+    for index, (name, (first, *others)) in enumerate(fields.items()):
+        yield from _write_string("," if index else "{", name)
+        yield from _write_string(":[" if others else ":", first)
+        for text in others:
+            yield from _write_string(",", text)
+        yield "]" if others else ""
+    yield "}"
+
+
+def _write_string(before: str, text: bytes) -> Iterator[str]:
+    yield f'{before}"'
+    yield from (RawJson.of(piece.decode("latin-1"))[1:-1] for piece in _cut(text))
+    yield '"'
+
+
+def _cut(data: bytes) -> Iterator[bytes]:
+    return (data[at : at + PIECE_BYTES] for at in range(0, len(data), PIECE_BYTES))

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import asyncio
+import hashlib
 import time
 from collections.abc import Sequence
 from contextlib import suppress
@@ -10,9 +12,10 @@ from functools import partial
 from starlette.responses import Response
 
 from loom import metrics
-from loom.client.values.storage import Values
+from loom.client.values.plain import escape_look_alikes
+from loom.client.values.storage import INLINE_BYTES
 from loom.errors import AlreadyExists, Deleted, Invalid, KeyReused, NotFound, Unauthenticated
-from loom.ids import ExecutionId
+from loom.ids import ExecutionId, Namespace
 from loom.kernel import calls as c
 from loom.kernel.model.raw_json import RawJson
 from loom_event_store.clients.backend import Backend
@@ -24,10 +27,13 @@ from loom_event_store.webhooks.signatures import Signed, check_time
 from loom_servicekit.access.gate import Need
 from loom_servicekit.api.routes import Request, Route
 from loom_servicekit.api.schemas import responses_of
+from loom_servicekit.http.bodies import SMALL_BYTES
 
 PREFIX = "/v1/webhooks/"
 TEMPLATE = PREFIX + "{webhook}"
 DIGEST_CHARS = 32  # of an id, so that no two deliveries share one
+
+_MARKER = RawJson('{"loom.')
 
 
 def make_route(backend: Backend, webhooks: Sequence[Webhook]) -> Route:
@@ -48,11 +54,13 @@ async def _receive(backend: Backend, webhook: Webhook, signed: Signed, call: Non
     """The argument isn't checked. An execution that blocks on it can be resumed, but a refused delivery may be lost."""
     if request.query:
         raise Invalid("a webhook takes no query, because nobody signs it: remove it from the URL")
-    argument = read_argument(request.body, webhook.provider.form_field, backend.limits)
-    if (digest := webhook.provider.identify(signed, request.body, argument)) is None:
+    provider = webhook.provider
+    read = partial(read_argument, request.body, provider.form_field, provider.members, backend.limits)
+    argument = read() if len(request.body) <= SMALL_BYTES else await asyncio.to_thread(read)
+    if (digest := provider.identify(signed, request.body, argument.members)) is None:
         return respond({"id": None}, 200)
     execution_id = ExecutionId(f"{webhook.name}-{digest[:DIGEST_CHARS]}")
-    await _start_once(backend, webhook, execution_id, argument)
+    await _start_once(backend, webhook, execution_id, argument.json)
     return respond({"id": execution_id}, 202)
 
 
@@ -66,7 +74,7 @@ def _admit(webhook: Webhook, request: Request) -> Signed:
     return signed
 
 
-async def _start_once(backend: Backend, webhook: Webhook, execution_id: ExecutionId, argument: RawJson) -> None:
+async def _start_once(backend: Backend, webhook: Webhook, execution_id: ExecutionId, argument: bytes) -> None:
     """If the id is taken, the delivery has come before. Its body, the settings or the execution may have changed."""
     workflow, _, version = webhook.workflow.partition("@")
     call = c.Start(
@@ -76,10 +84,19 @@ async def _start_once(backend: Backend, webhook: Webhook, execution_id: Executio
         workflow=workflow,
         code_version=version or None,
         queue=webhook.queue,
-        input=await Values(backend.ask, webhook.namespace).write(RawJson(f"[{argument}]")),
+        input=await _write_input(backend, webhook.namespace, argument),
     )
     with suppress(KeyReused, AlreadyExists, Deleted):
         await backend.ask(call)
+
+
+async def _write_input(backend: Backend, namespace: Namespace, argument: bytes) -> RawJson:
+    """Return what stands for the input in a start. A large one is stored first, and never decoded as UTF-8."""
+    data = b"".join((b"[", argument.replace(_MARKER.encode(), escape_look_alikes(_MARKER).encode()), b"]"))
+    if len(data) <= INLINE_BYTES:
+        return RawJson(data.decode())
+    stored = await backend.ask(c.PutValue(namespace=namespace, digest=hashlib.sha256(data).hexdigest(), data=data))
+    return stored.payload
 
 
 def _describe_response(description: str, kind: str, about_id: str) -> dict[str, object]:

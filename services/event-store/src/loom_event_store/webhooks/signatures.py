@@ -6,7 +6,7 @@ import hashlib
 import hmac
 import re
 from base64 import b64decode, b64encode
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 
@@ -14,7 +14,6 @@ from cryptography.exceptions import InvalidSignature
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PublicKey
 
 from loom.errors import Unauthenticated
-from loom.kernel.model.raw_json import RawJson, split_members
 from loom_servicekit.http.headers import Headers, list_headers
 
 TOLERANCE_S = 300  # as in the providers' own libraries; each retry is signed with a new time
@@ -49,13 +48,17 @@ class Provider:
     form_field: str | None = None
     ping_members: frozenset[str] = frozenset()
 
-    def identify(self, signed: Signed, body: bytes, argument: RawJson) -> str | None:
+    @property
+    def members(self) -> frozenset[str]:
+        """The members of a body that Loom reads."""
+        return self.ping_members.union(filter(None, [self.id_member]))
+
+    def identify(self, signed: Signed, body: bytes, members: Mapping[str, bytes]) -> str | None:
         """Return a digest that is the same in all attempts at a delivery, or None for a ping."""
-        members = split_members(argument) if self.id_member or self.ping_members else {}
         if self.ping_members and self.ping_members <= members.keys():
             return None
-        id = members.get(self.id_member, "") if self.id_member else ""
-        return hashlib.sha256(signed.id or (id.encode() if id.startswith('"') else body)).hexdigest()
+        id = members.get(self.id_member or "", b"")
+        return hashlib.sha256(signed.id or (id if id.startswith(b'"') else body)).hexdigest()
 
 
 def check_time(signed: Signed, now_s: float) -> None:

@@ -12,6 +12,7 @@ from starlette.responses import Response
 from loom.errors import Forbidden
 from loom_servicekit.access.gate import COOKIE, needs
 from loom_servicekit.http.addresses import redirect
+from loom_servicekit.http.bodies import SMALL_BYTES
 
 router = APIRouter(include_in_schema=False)
 
@@ -35,7 +36,7 @@ async def log_in(request: Request) -> Response:
     """
     if request.headers.get("sec-fetch-site", "same-origin") not in ("same-origin", "none"):
         raise Forbidden("another site's page may not log you in")
-    given = parse_qs((await request.body()).decode("utf-8", "replace"))
+    given = parse_qs((await request.body())[:SMALL_BYTES].decode("utf-8", "replace"))
     back = given.get("back", [""])[0]
     response = redirect(request.scope["raw_path"], back[1:] if back.startswith("/console") else "console", 303)
     response.set_cookie(

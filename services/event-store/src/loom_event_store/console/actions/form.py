@@ -6,7 +6,6 @@ import hashlib
 import logging
 import secrets
 from typing import TypeVar
-from urllib.parse import parse_qsl
 
 from starlette.datastructures import ImmutableMultiDict
 from starlette.requests import Request
@@ -24,6 +23,7 @@ from loom_event_store.console.links import EXECUTIONS
 from loom_event_store.console.visit import Visit
 from loom_servicekit.access.gate import admit_call, admit_scope, locate_caller
 from loom_servicekit.http.addresses import redirect
+from loom_servicekit.http.forms import split_form
 
 A = TypeVar("A")
 
@@ -98,6 +98,6 @@ def _parse_form(body: bytes, bytes_max: int) -> ImmutableMultiDict[str, str]:
     if len(body) > bytes_max:
         raise TooLarge(f"the form has more than {bytes_max} bytes: use the command")
     try:
-        return ImmutableMultiDict(parse_qsl(body.decode(), True, errors="strict", max_num_fields=FIELDS_MAX))
+        return ImmutableMultiDict([(name.decode(), value.decode()) for name, value in split_form(body, FIELDS_MAX)])
     except ValueError:
         raise Invalid("the body isn't a form of the console: use one of its buttons") from None
