@@ -38,8 +38,8 @@ webhooks: {}
 
 # Defaults for every webhook. You can override them in the webhook's own section of `webhooks`.
 webhookDefaults:
-  # How the sender signs: `standard` for Standard Webhooks, `github` or `stripe`.
-  # @schema {enum: [standard, github, stripe]}
+  # How the sender signs: `standard` for Standard Webhooks, `github`, `stripe` or `slack`.
+  # @schema {enum: [standard, github, stripe, slack]}
   provider: standard
   # Workflow to start, or `name@version`. Required.
   workflow: ""

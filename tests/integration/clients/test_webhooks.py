@@ -27,7 +27,7 @@ from loom_servicekit.settings import SettingsError, read_settings
 from tests.fixtures.doubles.webhooks import OTHER_SECRET, SECRET, WEBHOOKS, list_forgeries, sign
 from tests.fixtures.served_store import run_worker
 
-PROVIDERS = list(signatures.PROVIDERS)
+PROVIDERS = [name for name, provider in signatures.PROVIDERS.items() if not provider.shows_responses]
 BODY = b'{"id": "evt_1", "cents": 900}'
 
 
@@ -138,7 +138,7 @@ async def check_forgeries(provider):
     assert await door.list_heads() == ()
 
 
-@pytest.mark.parametrize("provider", PROVIDERS)
+@pytest.mark.parametrize("provider", signatures.PROVIDERS)
 async def test_a_delivery_without_a_valid_signature_starts_nothing(provider):
     """That includes an old request, where the time is signed."""
     await check_forgeries(provider)
@@ -159,6 +159,21 @@ async def test_a_mutant_is_noticed(name, monkeypatch):
 
     with pytest.raises(AssertionError):
         await check_forgeries("standard")
+
+
+async def test_slack_gets_its_challenge_back_and_empty_responses():
+    """Its checks start nothing, and its retry of an event starts nothing new."""
+    door, events = Door(), [b'{"event_id": "Ev1"}', b'{"event_id": "Ev1", "again": true}']
+
+    check = await door.post("slack", b'{"type": "url_verification", "challenge": "c1"}')
+    await door.post("slack", b"ssl_check=1&token=t")
+    responses = [await door.post("slack", body) for body in (*events, b"command=%2Fship", b"payload=%7B%22a%22%3A1%7D")]
+
+    assert (check.status_code, check.json()["challenge"]) == (200, "c1")
+    assert {(response.status_code, response.text) for response in responses} == {(200, "")}
+    async with door.work() as client:
+        results = [await client.result(head.execution_id, timeout=30) for head in await door.list_heads()]
+    assert sorted(results, key=str) == [{"a": 1}, {"command": "/ship"}, {"event_id": "Ev1"}]
 
 
 async def test_retries_get_the_first_execution():

@@ -58,10 +58,11 @@ async def _receive(backend: Backend, webhook: Webhook, signed: Signed, call: Non
     read = partial(read_argument, request.body, provider.form_field, provider.members, backend.limits)
     argument = read() if len(request.body) <= SMALL_BYTES else await asyncio.to_thread(read)
     if (digest := provider.identify(signed, request.body, argument.members)) is None:
-        return respond({"id": None}, 200)
+        echo = {name: RawJson(text.decode()) for name, text in argument.members.items() if name == provider.echo_member}
+        return respond({"id": None, **echo}, 200)
     execution_id = ExecutionId(f"{webhook.name}-{digest[:DIGEST_CHARS]}")
     await _start_once(backend, webhook, execution_id, argument.json)
-    return respond({"id": execution_id}, 202)
+    return Response() if provider.shows_responses else respond({"id": execution_id}, 202)
 
 
 def _admit(webhook: Webhook, request: Request) -> Signed:
@@ -111,13 +112,14 @@ _OPERATION = {
     "description": (
         "Start the workflow that the setting `LOOM_WEBHOOKS` has for this name, once for each delivery.\n\n"
         "The request needs no key, but the headers of its provider: `webhook-id`, `webhook-timestamp` and "
-        "`webhook-signature` for Standard Webhooks, `X-Hub-Signature-256` for GitHub, or `Stripe-Signature`."
+        "`webhook-signature` for Standard Webhooks, `X-Hub-Signature-256` for GitHub, `Stripe-Signature`, or "
+        "`X-Slack-Signature` and `X-Slack-Request-Timestamp`. A delivery of Slack gets an empty 200."
     ),
     "parameters": [text("webhook", "The webhook's name in the settings.", NAME, "path").describe()],
     "requestBody": describe_content("The workflow's only argument, as JSON or as a form.", {}),
     "responses": {
         **responses_of({}),
-        "200": _describe_response("GitHub's ping, which starts nothing", "null", "Always null."),
+        "200": _describe_response("A ping, which starts nothing", "null", "Always null."),
         "202": _describe_response("The delivery has an execution", "string", "The id of the execution."),
     },
 }

@@ -6,7 +6,7 @@ import hashlib
 import hmac
 import re
 from base64 import b64decode, b64encode
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence, Set
 from contextlib import suppress
 from dataclasses import dataclass
 
@@ -39,23 +39,26 @@ class Provider:
 
     - `read_key` returns the key for a secret, or raises ValueError. `verify` raises Unauthenticated.
     - `id_member` is the member of the body that stays the same in all attempts at a delivery.
-    - `form_field` is the field in which a form has the JSON. `ping_members` are those of a test of the connection.
+    - `form_field` is the field in which a form has the JSON. `pings` are the members of each test of the connection.
+    - `echo_member` is the member that a ping wants back. `shows_responses`: users would see a response's body.
     """
 
     read_key: Callable[[str], Key] = str.encode
     verify: Callable[[Sequence[Key], Headers, bytes], Signed]
     id_member: str | None = None
     form_field: str | None = None
-    ping_members: frozenset[str] = frozenset()
+    pings: tuple[Set[str], ...] = ()
+    echo_member: str | None = None
+    shows_responses: bool = False
 
     @property
     def members(self) -> frozenset[str]:
         """The members of a body that Loom reads."""
-        return self.ping_members.union(filter(None, [self.id_member]))
+        return frozenset(filter(None, [self.id_member])).union(*self.pings)
 
     def identify(self, signed: Signed, body: bytes, members: Mapping[str, bytes]) -> str | None:
         """Return a digest that is the same in all attempts at a delivery, or None for a ping."""
-        if self.ping_members and self.ping_members <= members.keys():
+        if any(ping <= members.keys() for ping in self.pings):
             return None
         id = members.get(self.id_member or "", b"")
         return hashlib.sha256(signed.id or (id if id.startswith(b'"') else body)).hexdigest()
@@ -84,6 +87,14 @@ def _verify_stripe(keys: Sequence[Key], headers: Headers, body: bytes) -> Signed
     time = _check_digits(next((text for name, _, text in parts if name == b"t"), b""))
     given = [text for name, _, text in parts if name == b"v1"]
     if not _has_match(given, (mac.hex().encode() for mac in _list_macs(keys, time + b"." + body))):
+        raise _explain_mismatch()
+    return Signed(at_s=int(time))
+
+
+def _verify_slack(keys: Sequence[Key], headers: Headers, body: bytes) -> Signed:
+    given = re.findall(rb"v0=(\w+)", _require(headers, "X-Slack-Signature"))
+    time = _check_digits(_require(headers, "X-Slack-Request-Timestamp"))
+    if not _has_match(given, (mac.hex().encode() for mac in _list_macs(keys, b"v0:%s:%s" % (time, body)))):
         raise _explain_mismatch()
     return Signed(at_s=int(time))
 
@@ -152,6 +163,14 @@ def _explain_mismatch() -> Unauthenticated:
 
 PROVIDERS = {
     "standard": Provider(read_key=_read_standard_key, verify=_verify_standard),
-    "github": Provider(verify=_verify_github, form_field="payload", ping_members=frozenset({"zen", "hook_id"})),
+    "github": Provider(verify=_verify_github, form_field="payload", pings=({"zen", "hook_id"},)),
     "stripe": Provider(verify=_verify_stripe, id_member="id"),
+    "slack": Provider(
+        verify=_verify_slack,
+        id_member="event_id",
+        form_field="payload",
+        pings=({"type", "challenge"}, {"ssl_check"}),
+        echo_member="challenge",
+        shows_responses=True,
+    ),
 }
