@@ -253,6 +253,19 @@ async def test_a_value_that_was_stored_twice_goes_after_a_day(site):
     assert ((await site.advance(receipt)).state, site.find_secret()) == ("done", set())
 
 
+async def test_a_second_erasure_names_the_first_while_that_has_a_value_left(site):
+    """Only the first has found the executions that lead to the value. Another subject's erasure doesn't wait."""
+    for _ in range(2):
+        await site.complete(input=(await store_value(site.harness, SECRET.encode()))[0])
+
+    first, second, other = await site.erase(), await site.erase(), await site.erase("bo")
+    assert (second.state, other.state) == ("waiting", "done")
+    assert [remnant.name for remnant in second.remnants] == [f"the erasure {first.id}"]
+    for receipt in (first, second):
+        await site.harness.pass_days(1)
+        assert ((await site.advance(receipt)).state, site.find_secret()) == ("done", set())
+
+
 @pytest.mark.parametrize(("bucket", "method"), [("archive", "read"), ("archive", "put"), ("values", "delete")])
 async def test_an_erasure_is_not_done_while_a_bucket_fails(site, bucket, method):
     """It erases in the store meanwhile."""

@@ -9,7 +9,8 @@ from pydantic import TypeAdapter
 
 from loom.ids import Instant, Namespace
 from loom.kernel.model.raw_json import encode
-from loom.retention.erasures import Erasure, ListErasures
+from loom.retention.erasures import Erasure, ListErasures, Remnant
+from loom_retention.erasure.receipts import describe_unfinished
 from loom_servicekit.database.tables import Request, Tables
 
 PAGE = 500
@@ -57,6 +58,13 @@ class ErasureCatalogue:
             "read_erasures", namespace=call.namespace, subject=call.subject, limit=call.limit
         )
         return [parse_receipt(row["receipt"]) for row in rows]
+
+    async def list_unfinished(self, erasure: Erasure) -> list[Remnant]:
+        """Return remnants for the other erasures that this one must wait for, among the newest of its subject."""
+        others = await self.read_receipts(
+            ListErasures(namespace=erasure.namespace, subject=erasure.subject, limit=PAGE)
+        )
+        return [remnant for other in others if (remnant := describe_unfinished(other, erasure))]
 
     async def read_open(self, limit: int) -> list[OpenErasure]:
         """Return the erasures whose rounds come next."""

@@ -19,6 +19,7 @@ from loom_retention.erasure.copies import erase_copies
 from loom_retention.erasure.executions import erase_executions, erase_schedules
 from loom_retention.erasure.index import CopyIndex
 from loom_retention.erasure.journal import Journal
+from loom_retention.erasure.receipts import OWN_FAULT
 from loom_retention.erasure.rounds import Round
 from loom_retention.erasure.values import erase_values
 from loom_retention.removal import check_store
@@ -91,7 +92,7 @@ class Eraser:
         except Exception as error:
             await check_store(self._store)
             log.exception("a round of the erasure %s has failed, and is repeated later", round.erasure.id)
-            round.remnants.add(Remnant(kind="failed", name="the erasure", why=f"{type(error).__name__}: {error}"))
+            round.remnants.add(Remnant(kind="failed", name=OWN_FAULT, why=f"{type(error).__name__}: {error}"))
         ended_at = await read_clock(self._store)
         receipt = _conclude(round, ended_at)
         await check()
@@ -114,6 +115,7 @@ class Eraser:
             current_index = None if self._archive is None else self._index
         round.erasure = replace(round.erasure, archived=await round.notes.count("copy"))
         await erase_values(round, self._large_values, current_index)
+        round.remnants.add(*await self._catalogue.list_unfinished(round.erasure))
 
 
 @contextmanager

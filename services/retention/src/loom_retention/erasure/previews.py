@@ -21,7 +21,9 @@ SEARCH_S = 10
 UNSEARCHED = "the preview has only searched a part of it, so the erasure may find more copies"
 
 
-async def preview(store: EventStore, archive: Bucket | None, index: CopyIndex, erasure: Erasure) -> Erasure:
+async def preview(
+    store: EventStore, archive: Bucket | None, index: CopyIndex, erasure: Erasure, *known: Remnant
+) -> Erasure:
     """Return what an erasure would delete. The counts include open executions, and values that others may share."""
     remnants, digests, holders, executions, schedules = Remnants(), set[str](), dict[str, c.CopyHolder](), 0, 0
     async for page in read_pages(store, erasure):
@@ -34,7 +36,7 @@ async def preview(store: EventStore, archive: Bucket | None, index: CopyIndex, e
         free = (each for each in going if describe_kept(each, erasure) is None)
         remnants.add_debts(*(describe_debt(debt) for each in free for debt in each.debts))
         remnants.add(*(describe_declared(each) for each in page.schedules if each.is_declared))
-    remnants.add(*map(describe_holder, holders.values()))
+    remnants.add(*known, *map(describe_holder, holders.values()))
     await _search_briefly(archive, index, erasure, remnants)
     archived = set[Incarnation]()
     if archive is not None:

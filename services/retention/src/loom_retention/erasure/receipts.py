@@ -9,10 +9,12 @@ from loom.kernel import calls as c
 from loom.kernel.model.heads import Head, Status
 from loom.kernel.text.debts import why_owing
 from loom.kernel.text.events import shorten
-from loom.retention.erasures import Erasure, Remnant
+from loom.retention.erasures import AWAITED, Erasure, Remnant
 
 NAMED_MAX = 100  # remnants of each kind, and debts
 DEBT_CHARS = 600  # an index of Postgres has each line
+LARGE_VALUE = "the large value"  # begins the name of such a remnant
+OWN_FAULT = "the erasure"  # the name of the remnant for a round that has failed
 
 BEYOND_REACH = (
     "ids in tombstones, logs and traces, names in limits and rates, and this receipt",
@@ -83,6 +85,15 @@ def describe_failure(head: Head, erasure: Erasure) -> Remnant | None:
 def describe_later(execution_id: str) -> Remnant:
     """Return the remnant for an execution that the erasure doesn't cover."""
     return Remnant(kind="later", name=execution_id, why="it was started after the request")
+
+
+def describe_unfinished(other: Erasure, erasure: Erasure) -> Remnant | None:
+    """Return a remnant if another erasure of the same data may have large values left. Only its notes name them."""
+    is_rival = other.id != erasure.id and (other.subject, other.root) == (erasure.subject, erasure.root)
+    awaited = [each for each in other.remnants if each.kind in AWAITED] if is_rival else []
+    if cause := next((each for each in awaited if each.name.startswith(LARGE_VALUE) or each.name == OWN_FAULT), None):
+        return Remnant(kind="delayed", name=f"the erasure {other.id}", why=f"it isn't done ({cause.name}: {cause.why})")
+    return None
 
 
 def describe_holder(holder: c.CopyHolder) -> Remnant:

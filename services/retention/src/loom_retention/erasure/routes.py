@@ -50,7 +50,9 @@ class ErasureRequests:
         if (call.subject is None) == (call.execution_id is None):
             raise Invalid("name either a `subject` or an `execution_id` to erase")
         if call.dry_run:
-            return await preview(self.store, self.archive, self.index, await self._describe(call))
+            planned = await self._describe(call)
+            unfinished = await self.catalogue.list_unfinished(planned)
+            return await preview(self.store, self.archive, self.index, planned, *unfinished)
         id = digest_of_text(f"{call.namespace}/{call.batch_id or secrets.token_hex(16)}")[:ID_CHARS]
         if await self.catalogue.locate(call.namespace, id) is None:
             await self.catalogue.add(replace(await self._describe(call), id=id, state="running"))

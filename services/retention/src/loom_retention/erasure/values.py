@@ -10,6 +10,7 @@ from loom.kernel.model.objects import ObjectName
 from loom.retention.erasures import Remnant, RemnantKind
 from loom_retention.effects import read_clock
 from loom_retention.erasure.index import CopyIndex
+from loom_retention.erasure.receipts import LARGE_VALUE
 from loom_retention.erasure.rounds import Round
 
 AT_ONCE = 100  # values, of up to 16 MiB each
@@ -65,4 +66,4 @@ async def _delete_object(bucket: Bucket | None, name: ObjectName) -> tuple[Remna
 
 def _shorten(kept: c.KeptValue) -> str:
     """Name a value by too little of its digest to confirm a guess with certainty, because receipts are kept forever."""
-    return f"the large value {kept.digest[:4]}…"
+    return f"{LARGE_VALUE} {kept.digest[:4]}…"
