@@ -242,6 +242,19 @@ async def test_split_needs_the_gate_and_a_standby(site):
     await site.check_refused("isn't a physical standby")
 
 
+async def test_plan_tries_what_later_steps_need_and_names_the_tables_of_the_application(site):
+    """Step 5 needs the function, when the source has given the namespaces away."""
+    await fetch(site.main, "CREATE TABLE customers ()")
+    code, plan = await site.split(user="keeper")
+    assert (code, "(public.customers)" in plan) == (0, True)
+
+    await fetch(site.main, "REVOKE EXECUTE ON FUNCTION pg_current_wal_flush_lsn FROM PUBLIC")
+    await site.check_refused("doesn't show how far its standbys are", "--wait", "1s", user="keeper")
+    await fetch(site.main, "REVOKE DELETE ON timers.timers FROM keeper")
+    await site.check_refused("may not change timers.timers", "--wait", "1s", user="keeper")
+    assert await fetch(site.main, "SELECT 1 FROM event_store.splits") == []
+
+
 async def test_split_needs_the_tables_of_retention(site):
     """Retention has swept, but this database has no report. The new shard would delete by the default times."""
     await fetch(

@@ -31,6 +31,9 @@ async def place_namespace(shards: Shards, namespace: str, to: str, *, settles: b
         names = " and ".join(owner.name for owner in owners)
         raise Invalid(f"{names} both claim {namespace}: pass the one with its latest writes as --to, and add --settle")
     for shard in shards.values():
+        if shard is not target:
+            await shard.check_rights()
+    for shard in shards.values():
         if target not in owners:
             await _check_empty(shard, namespace)
         elif len(owners) > 1:

@@ -8,6 +8,8 @@ from dataclasses import dataclass, fields, replace
 from functools import partial
 from typing import Literal, TypeVar, cast
 
+import asyncpg
+
 from loom.errors import Invalid
 from loom_event_store.placements import Placements
 from loom_event_store.postgres.placements import read_placements, write_placements
@@ -96,6 +98,27 @@ class ShardDatabase:
         changed = replace(self.placements, urls=urls, shards={**self.placements.shards, **moved})
         await write_placements(self.at, changed, beside)
         await self.refresh()
+
+    async def list_application_tables(self) -> list[str]:
+        """Return the tables that aren't Loom's."""
+        return list(await self.at.all("application_tables", lambda row: str(row[0])))
+
+    async def check_rights(self) -> None:
+        """Raise Invalid if a move would fail halfway here, while no shard serves its namespaces."""
+        if tables := await self.at.all("unwritable_tables", lambda row: str(row[0])):
+            raise Invalid(f"this role may not change {tables[0]}: use the URL of the database's owner")
+        try:
+            await self.at.number("count_standbys_behind", position=0)
+            await self.at.number("wal_position")
+        except asyncpg.PostgresError as error:
+            if self.server.is_standby and isinstance(error, asyncpg.ObjectNotInPrerequisiteStateError):
+                return  # only a primary has a position, but the right to ask was checked first
+            if error.sqlstate.startswith(("08", "57")):  # the server is going away
+                raise
+            raise Invalid(
+                f"the server of {self.name} doesn't show how far its standbys are ({error.message}), which a move must "
+                "wait for: let this role use pg_current_wal_flush_lsn, pg_stat_replication and pg_replication_slots"
+            ) from None
 
     async def wait_for_standbys(self, within_s: float) -> bool:
         """Return whether the connected standbys get all that is committed now, so that no failover undoes it."""

@@ -16,6 +16,21 @@ SELECT set_config('synchronous_commit', 'on', false) WHERE current_setting('sync
 SELECT count(*) AS executions, count(*) FILTER (WHERE ended_at IS NULL) AS open
   FROM own.heads WHERE namespace = :namespace AND status <> 'deleted';
 
+-- name: application_tables (postgres)
+-- those that belong neither to Loom, nor to Postgres or an extension
+SELECT format('%I.%I', nspname, relname) FROM pg_class JOIN pg_namespace ON pg_namespace.oid = relnamespace
+ WHERE relkind IN ('r', 'p') AND NOT relispartition AND nspname !~ '^pg_'
+   AND nspname NOT IN ('information_schema', 'loom', 'event_store', 'timers', 'retention')
+   AND NOT EXISTS (SELECT FROM pg_depend WHERE classid = 'pg_class'::regclass AND objid = pg_class.oid AND deptype = 'e')
+ ORDER BY 1;
+
+-- name: unwritable_tables (postgres)
+-- the last steps change and delete rows of all services
+SELECT format('%I.%I', nspname, relname) FROM pg_class JOIN pg_namespace ON pg_namespace.oid = relnamespace
+ WHERE relkind = 'r' AND nspname IN ('event_store', 'timers', 'retention')
+   AND NOT (has_table_privilege(pg_class.oid, 'UPDATE') AND has_table_privilege(pg_class.oid, 'DELETE'))
+ ORDER BY 1;
+
 -- name: read_splits (postgres)
 SELECT * FROM own.splits;
 

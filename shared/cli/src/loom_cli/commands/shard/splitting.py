@@ -15,6 +15,7 @@ from loom_event_store.postgres.splits import Plan, Splitter, abort_split, locate
 from loom_servicekit.database.connecting import connect
 
 RETRY_S = 0.5
+TABLES_SHOWN = 20
 
 EFFECTS = """
 These namespaces move from {source} to {shard}, at {url}.
@@ -64,6 +65,8 @@ class SplitCommand:
         plan, output = self._plan, self._output
         async with open_shards(self._databases, new=plan.shard) as shards, open_database(self._args.standby) as copy:
             splitter = Splitter(plan, shards, copy, report=output.note, wait_s=self._wait_s)
+            for database in () if splitter.has_given else (splitter.source, copy):
+                await database.check_rights()
             if not (splitter.has_given or self._running or self._args.no_check):
                 await check_event_stores(splitter.urls, copy, plan.shard)
             if not self._args.yes:
@@ -85,13 +88,19 @@ class SplitCommand:
         promoter = "This command promotes it." if copy.server.may_promote else "Promote it when this command asks you."
         facts = {"source": source.name, "shard": plan.shard, "url": plan.url}
         rows = tuple((name, f"{each['executions']:,}", f"{each['open']:,}") for name, each in counts.items())
+        tables = await source.list_application_tables()
         self._output.result(
-            {**facts, "namespaces": counts, "promotes": copy.server.may_promote},
+            {**facts, "namespaces": counts, "promotes": copy.server.may_promote, "application_tables": tables},
             TableBlock(("namespace", "executions", "open"), rows),
             TextBlock(EFFECTS.format(**facts, promoter=promoter)),
         )
         for name in (name for name, each in counts.items() if not each["executions"]):
             self._output.warn(f"{name} has no executions: check its spelling")
+        if tables:
+            self._output.warn(
+                f"{plan.shard} keeps a copy of {len(tables)} tables that aren't Loom's, and never updates them "
+                f"({', '.join(tables[:TABLES_SHOWN])}): keep your application on {source.name}, and drop the copies"
+            )
         if source.server.hides_standbys:
             self._output.warn("this role can only wait for other standbys if they have a slot: grant it pg_monitor")
 
