@@ -353,3 +353,19 @@ async def test_place_moves_only_empty_namespaces_and_settles_claims(postgres):
         assert await fetch(main.owner, stored) == ["new", "used"]
         assert (await shard("clean --yes"))[0] == 0
         assert await fetch(main.owner, stored) == ["used"]
+
+
+async def test_restore_reads_the_databases_of_other_shards(postgres, monkeypatch):
+    """No event store runs, and the backup has never heard of the other shard."""
+    async with migrated_database(postgres) as main, migrated_database(postgres) as east:
+        shards = {"main": (main.owner, "http://127.0.0.1:1"), "east": (east.owner, "http://127.0.0.1:1/east")}
+        await make_shards(shards, {"orders": "east"})
+        monkeypatch.setenv("LOOM_SHARD_DB_URLS", f"{main.owner} {east.owner}")
+        words = "restore", "finish", "--reason", "disk lost", "--database", main.owner
+
+        assert (await run_loom(*words))[0] == 0
+        await postgres.execute("TRUNCATE event_store.placements, event_store.shards", main.name)
+        code, printed = await run_loom(*words)
+
+        assert (code, "main and the shard east both claim orders" in printed) == (1, True)
+        assert await fetch(east.owner, "SELECT reason FROM event_store.restores") == []

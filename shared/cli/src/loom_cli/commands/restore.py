@@ -6,7 +6,7 @@ from argparse import ArgumentParser, Namespace
 
 from loom.errors import StoreUnavailable
 from loom_cli.commands.migrate import declare_owner_url
-from loom_cli.commands.shard.command import event_store_url
+from loom_cli.commands.shard.command import event_store_url, read_database_urls
 from loom_cli.exits import Exit
 from loom_cli.frame.arguments import declare_nothing
 from loom_cli.frame.command import Act, Command, Session
@@ -28,13 +28,14 @@ async def _finish(args: Namespace, session: Session) -> Exit:
     from loom_cli.commands.doctor.checks.shards import check_shards
     from loom_event_store.postgres.epochs import finish_restore
 
+    databases = read_database_urls(None, "LOOM_SHARD_DB_URLS")
     epoch = await finish_restore(args.database, args.reason)
     session.output.value({"epoch": epoch}, f"epoch is now {epoch}: workers from before the restore can no longer write")
     try:
-        findings = await check_shards(args.database, args.shard_url or ())
+        findings = await check_shards(args.database, args.shard_url or (), databases)
     except StoreUnavailable as error:  # the backup of an older release has no map
         session.output.warn(f"other shards, if there are any, weren't asked: {error}")
-        return Exit.FAILED if args.shard_url else Exit.COMPLETED
+        return Exit.FAILED if args.shard_url or databases else Exit.COMPLETED
     for finding in findings:
         if finding.fix:
             session.output.warn(f"{finding.found}: {finding.fix}")
@@ -47,7 +48,8 @@ promoting a standby. Other workers can then take over executions without waiting
 ran it in `event_store.restores`.
 
 It also asks the other shards. If one claims a namespace of this database, or can't be asked, the exit code is 1: don't
-start the services. While other shards are stopped, compare all databases with `loom shard list` instead.
+start the services. It reads the databases in LOOM_SHARD_DB_URLS directly, so their services may be stopped. Only the
+database in `--database` gets a new epoch.
 """
 ACTS = (Act("finish", "lock out workers from before the restore", _declare_finish, _finish, details=_FINISH),)
 COMMAND = Command("restore", declare_nothing, acts=ACTS)

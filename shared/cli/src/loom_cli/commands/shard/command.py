@@ -38,10 +38,17 @@ def _namespace(text: str) -> str:
 
 
 def _read_databases(args: Namespace) -> list[str]:
+    if given := read_database_urls(args.database, "LOOM_SHARD_DB_URLS", "LOOM_DB_OWNER_URL"):
+        return given
+    raise Invalid("no database is named: pass --database once for each shard")
+
+
+def read_database_urls(given: list[str] | None, *names: str) -> list[str]:
+    """Return the `given` URLs, or else those in the first of these variables that is set. Raises Invalid."""
     variables = Variables(os.environ)
-    given = args.database or (variables.read("LOOM_SHARD_DB_URLS") or variables.read("LOOM_DB_OWNER_URL") or "").split()
-    if variables.faults or not given:
-        raise Invalid(next(iter(variables.faults), "no database is named: pass --database once for each shard"))
+    given = given or next(filter(None, map(variables.read, names)), "").split()
+    if variables.faults:
+        raise Invalid(variables.faults[0])
     try:
         return [urls.check_url(url) for url in given]
     except urls.InvalidUrl as error:
