@@ -17,6 +17,17 @@ async def run_migrate(*words: str) -> tuple[int, str, str]:
     return code, stdout.getvalue(), stderr.getvalue()
 
 
+async def test_migrate_expects_no_settings_of_the_services_from_the_owner(postgres, monkeypatch):
+    """The warning would advise to run this command."""
+    warnings, name = [], await postgres.create_database()
+    monkeypatch.setattr("loom_servicekit.database.postgres._warn_of_settings", warnings.append)
+
+    code, _, printed = await run_migrate("--database", postgres.database_url(name))
+
+    assert (code, printed, warnings) == (0, "", [])
+    await postgres.drop_database(name)
+
+
 async def test_migrate_prints_the_migrations_it_applied(postgres: Postgres) -> None:
     """The first run applies every migration, the second none."""
     name = await postgres.create_database()

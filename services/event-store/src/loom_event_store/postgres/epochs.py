@@ -35,7 +35,7 @@ async def is_history_hidden(url: str) -> bool:
 
 
 async def _ask_once(url: str, statement: str, **parameters: Any) -> int:
-    database = await open_pool(url, size=1, call_s=COMMAND_S)
+    database = await open_pool(url, size=1, call_s=COMMAND_S, checks_role=False)
     try:
         return await database.run(partial(_ask_patiently, statement, parameters))
     finally:
@@ -44,6 +44,6 @@ async def _ask_once(url: str, statement: str, **parameters: Any) -> int:
 
 async def _ask_patiently(statement: str, parameters: dict[str, Any], connection: Connection) -> int:
     """Run a statement without the server's `statement_timeout`. A raise reads all heads, so each try would fail."""
-    async with connection.transaction():
+    async with connection.transaction(isolation="read_committed"):
         await connection.execute("SET LOCAL statement_timeout = 0")
         return await Statements(connection).number(statement, **parameters)

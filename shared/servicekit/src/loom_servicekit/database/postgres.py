@@ -117,14 +117,16 @@ async def open_pool(
     size: int = POOL_SIZE,
     call_s: float = CALL_S,
     wait: bool = False,
+    checks_role: bool = True,
     settings: Mapping[str, str] | None = None,
 ) -> Database:
     """Open a pool and its first connection. Others are opened when they are needed, and ask for `settings`.
 
     Raises StoreUnavailable if the database can't be reached or its role isn't configured by `loom migrate`. With `wait`
-    no connection is opened, so the database may still be down: calls raise StoreUnavailable until it is up.
+    no connection is opened, so the database may still be down: calls raise StoreUnavailable until it is up. Turn
+    `checks_role` off for the database's owner, whose role nothing configures.
     """
-    pool = make_pool(url, pooler=pooler, size=size, init=_check_role, settings=settings)
+    pool = make_pool(url, pooler=pooler, size=size, init=_check_role if checks_role else None, settings=settings)
     try:
         await pool
         if not wait:
