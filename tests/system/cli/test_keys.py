@@ -41,7 +41,8 @@ def test_an_existing_key_is_not_replaced(tmp_path: Path) -> None:
 
     assert (first.returncode, again.returncode) == (0, 0)
     assert len((tmp_path / "keys").read_text().splitlines()) == 1
-    assert KeyFile(tmp_path / "keys").caller_of((tmp_path / "key").read_text().strip()) is not None
+    assert KeyFile(tmp_path / "keys").caller_of((tmp_path / "key").read_text()) is not None
+    assert "\n" not in (tmp_path / "key").read_text()
 
 
 def test_an_unknown_scope_creates_no_key(tmp_path: Path) -> None:

@@ -96,7 +96,7 @@ def _create(args: Namespace, output: Output) -> Exit:
         keys[key.id] = key
         if args.out is not None:
             args.out.touch(0o600)
-            args.out.write_text(f"{text}\n", "utf-8")
+            args.out.write_text(text, "utf-8")  # KEDA before 2.18 would put a newline into its header
     if args.out is not None:
         output.value({"id": key.id, "file": str(args.out)}, str(args.out))
         return Exit.COMPLETED
