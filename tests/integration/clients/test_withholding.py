@@ -1,6 +1,7 @@
 """A key without the scope `read` can't read through the responses to its writes."""
 
 from loom.kernel import calls as c
+from loom.kernel.model.budgets import Budget, make_shared_id
 from loom.stores.memory import MemoryEventStore
 from loom_conformance import Subject
 from loom_conformance.approvals import KEY, start_asking
@@ -21,6 +22,8 @@ async def list_leaks(scope, folder):
     await store.ask(c.SetSchedule(namespace=namespace, name="daily", timing=c.Timing(cron="0 6 * * *"), start=start))
     await store.ask(c.PauseSchedule(namespace=namespace, name="daily", reason="private"))
     parked = await harness.start_owned(group="private", subject="private")
+    budget = Budget(id=make_shared_id("private", None, "usd"), name="private", unit="usd", amount="4711.5")
+    await parked.declare(budget)
     await parked.park(message("private"))
     await store.ask(c.SetPin(**parked.seen, owner="bob", reason="private"))
     id, other, seen = asking.ref.execution_id, f"executions/{parked.ref.execution_id}", {"incarnation": "*"}
@@ -31,6 +34,7 @@ async def list_leaks(scope, folder):
         "stop": ("DELETE", "schedules/daily/backfills", None),
         "resume": ("POST", "schedules/daily/resume", {}),
         "note": ("PUT", f"{other}/note", {**seen, "note": "mine"}),
+        "budget": ("PUT", f"budgets/{budget.id}", {}),
         "pin": ("PUT", f"{other}/pins/ada", {**seen, "reason": "mine"}),
     }
     async with browse(make_app(store, folder / "keys"), keys["ada"]) as http:
@@ -41,12 +45,12 @@ async def list_leaks(scope, folder):
             response = await http.request(method, f"/v1/namespaces/{namespace}/{path}", json=body)
             assert response.is_success, response.text
             texts[name] = response.text
-    return {name for name, text in texts.items() if "private" in text}
+    return {name for name, text in texts.items() if "private" in text or "4711.5" in text}
 
 
 async def test_only_a_key_that_may_read_gets_what_others_have_written(tmp_path):
     """The console's page after a refused form is such a response, too."""
-    everything = {"form", "decide", "pause", "backfill", "stop", "resume", "note", "pin"}
+    everything = {"form", "decide", "pause", "backfill", "stop", "resume", "note", "pin", "budget"}
 
     assert await list_leaks(WRITES, tmp_path) == set()
     assert await list_leaks(f"read,{WRITES}", tmp_path) == everything
