@@ -10,6 +10,7 @@ import pytest
 
 import loom
 from loom.errors import StoreUnavailable
+from loom.kernel import calls as c
 from loom.outbox.table import CREATE
 from loom_servicekit.database import migrations
 from loom_servicekit.database import postgres as pools
@@ -192,3 +193,16 @@ async def test_one_argument_relays_the_outbox(data, url):
         await until(is_relayed)
 
         assert await client.result(id, timeout=PATIENCE_S) == "Hello, Ada!"
+
+
+async def test_server_and_worker_both_log_that_the_worker_is_too_old(data, monkeypatch, caplog):
+    """A fresh database has all gates on."""
+
+    async def have_both_warned():
+        return len({each.name for each in caplog.records if "only knows 7: upgrade" in each.message}) == 2
+
+    monkeypatch.setattr("loom.worker.runner.REPLAY", 7)
+    async with loom.embedded(data, WORKFLOWS) as client:
+        await until(have_both_warned)
+
+        assert [each.replay for each in (await client.store.ask(c.ListWorkers(namespace="default"))).items] == [7]

@@ -10,10 +10,11 @@ WITH busy AS (
          LIMIT 100000
     ) AS owned GROUP BY queue, owner
 ), polled AS (
-    SELECT queue, worker AS owner, workflow, seen_at, max(seen_at) OVER (PARTITION BY queue, worker) AS last_at
+    SELECT queue, worker AS owner, workflow, replay, seen_at, max(seen_at) OVER (PARTITION BY queue, worker) AS last_at
       FROM own.polls WHERE namespace = :namespace AND queue = coalesce(:queue, queue) AND seen_at > 0
 )
-SELECT queue, owner, count(*) AS workflows, max(seen_at) AS polled_at, coalesce(max(running), 0) AS running
+SELECT queue, owner, count(*) AS workflows, max(seen_at) AS polled_at, coalesce(max(running), 0) AS running,
+       max(replay) AS replay
   FROM polled LEFT JOIN busy USING (queue, owner)
  WHERE workflow = coalesce(:workflow, workflow)
    AND seen_at > CASE WHEN running > 0 THEN last_at ELSE :now END - :span_ms

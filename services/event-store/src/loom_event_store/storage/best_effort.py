@@ -30,22 +30,23 @@ class PollKey(NamedTuple):
 
 
 class RateLimiter:
-    """Limits each row to one record a second."""
+    """Limits each row to one record in `every_s`, by default a second."""
 
-    def __init__(self) -> None:
+    def __init__(self, every_s: float | None = None) -> None:
+        self._every_s = every_s
         self._recorded: dict[Hashable, float] = {}
 
     def take(self, key: Hashable) -> bool:
-        """Return True if the row may be recorded now. Its next turn is a second later."""
+        """Return True if the row may be recorded now."""
         now = time.monotonic()
-        if now - self._recorded.get(key, -RECORD_S) < RECORD_S:
+        if key in self._recorded and now - self._recorded[key] < (self._every_s or RECORD_S):
             return False
         self._recorded[key] = now
         return True
 
     def forget(self) -> None:
         """Drop the rows that may be recorded again, so that this object doesn't grow."""
-        past = time.monotonic() - RECORD_S
+        past = time.monotonic() - (self._every_s or RECORD_S)
         self._recorded = {key: at for key, at in self._recorded.items() if at > past}
 
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import logging
 from abc import abstractmethod
 from collections.abc import Callable, Collection, Coroutine, Iterator
 from contextlib import suppress
@@ -14,15 +15,20 @@ from loom.kernel import calls as c
 from loom.kernel.audit.rows import Noted
 from loom.kernel.decide import StoreView
 from loom.kernel.failures.rows import SORTED_AT_ONCE, Sorted, Trouble, sort_troubles
+from loom.kernel.model.gates import why_outdated
 from loom.kernel.model.heads import RefusalRow
+from loom.kernel.model.replay_rules import REPLAY
 from loom.kernel.model.store_limits import Limits
 from loom.kernel.rules.sweeps import Looked, Unmet
 from loom.kernel.store.change import Change, Refusal, RemoveRows, Write, WriteTombstones
 from loom.kernel.store.validation import check_wellformed
 from loom.stores.event_store import EventStore
-from loom_event_store.storage.best_effort import PollKey, Polls, RefusalKey, Refusals, refusal_row
+from loom_event_store.storage.best_effort import PollKey, Polls, RateLimiter, RefusalKey, Refusals, refusal_row
 from loom_event_store.storage.stats import Stats
 
+log = logging.getLogger(__name__)
+
+OUTDATED_S = 60.0  # between two warnings of older workers in a queue
 RECORD_WAIT_S = 0.2
 AUDIT_ATTEMPTS = 5
 SORTING_ROUNDS = 3  # for one query; further troubles are left to the next
@@ -42,6 +48,7 @@ class SqlEventStore:
     def __init__(self, limits: Limits | None) -> None:
         self._limits = limits or Limits()
         self._polls = Polls()
+        self._outdated = RateLimiter(OUTDATED_S)
         self._refusals = Refusals()
         self._records: set[asyncio.Task[None]] = set()
 
@@ -156,6 +163,16 @@ class SqlEventStore:
         if due:
             with suppress(Contended):
                 await self._write_polls(due, call.replay)
+                if call.replay is not None and call.replay < REPLAY:
+                    await self._warn_if_outdated(call)
+
+    async def _warn_if_outdated(self, call: c.ClaimRunnable) -> None:
+        """Released workers log nothing themselves."""
+        self._outdated.forget()
+        if self._outdated.take((call.namespace, call.queue)):
+            worker = f"{call.owner} of {call.namespace}/{call.queue}"
+            if reason := why_outdated(worker, call.replay, (await self._answer(c.ReadStore())).features):
+                log.warning("%s", reason)
 
     async def _run_beside(self, record: Coroutine[Any, Any, None], *, wait_s: float = RECORD_WAIT_S) -> None:
         """Run `record` in its own task. It delays the caller by `wait_s` at most, and survives a hang-up."""

@@ -408,7 +408,9 @@ def _workflow_from(row: Row) -> c.KnownWorkflow:
 
 
 def _worker_from(row: Row) -> c.KnownWorker:
-    return c.KnownWorker(**{name: row[name] for name in ("queue", "owner", "workflows", "polled_at", "running")})
+    return c.KnownWorker(
+        **{name: row[name] for name in ("queue", "owner", "workflows", "polled_at", "running", "replay")}
+    )
 
 
 def _instant_from(row: Row) -> Instant:

@@ -4,14 +4,18 @@ from __future__ import annotations
 
 from argparse import ArgumentParser, Namespace
 
+from loom.errors import LoomError
 from loom.kernel import calls as c
-from loom.kernel.model.gates import FEATURES, NODE_LIVE_MS
+from loom.kernel.model.gates import FEATURES, NODE_LIVE_MS, why_outdated
 from loom.kernel.model.heads import Node
 from loom.kernel.text.times import show_instant
 from loom.stores.event_store import EventStore
 from loom_cli.frame.arguments import declare_server
 from loom_cli.frame.command import Act, Command, with_store
 from loom_cli.frame.output import Output, TableBlock
+
+WORKERS_MAX = 1_000  # of each namespace
+POLLED_MS = 60_000  # an idle worker that hasn't polled for so long has stopped
 
 
 def _declare_gate(parser: ArgumentParser) -> None:
@@ -21,6 +25,21 @@ def _declare_gate(parser: ArgumentParser) -> None:
 async def _switch(store: EventStore, args: Namespace, output: Output) -> None:
     switched = await store.ask(c.SwitchFeature(name=args.name, on=args.act == "on"))
     output.value(switched, f"{args.name} is {args.act}")
+    if args.act == "on":
+        try:
+            await _warn_of_workers(store, switched.features, output)
+        except LoomError as error:
+            output.warn(f"older workers, which may get no new executions now, couldn't be listed: {error.detail}")
+
+
+async def _warn_of_workers(store: EventStore, features: tuple[str, ...], output: Output) -> None:
+    for namespace in (await store.ask(c.ListNamespaces())).items:
+        workers = await store.ask(c.ListWorkers(namespace=namespace, limit=WORKERS_MAX))
+        for worker in workers.items:
+            is_alive = worker.running or workers.now - worker.polled_at < POLLED_MS
+            reason = why_outdated(f"{worker.owner} of {namespace}/{worker.queue}", worker.replay, features)
+            if is_alive and reason:
+                output.warn(reason)
 
 
 async def _list(store: EventStore, args: Namespace, output: Output) -> None:

@@ -41,16 +41,24 @@ def list_polling(
     """Return everything that `View.workers` has for the call. `owned`: the namespace's heads with a lease."""
     running = Counter((head.queue, head.owner) for head in owned)
     times = defaultdict[tuple[str, str], dict[str, Instant]](dict)
-    for (namespace, queue, workflow, quarantined, owner), (seen, _) in polls.items():
+    replays: dict[tuple[str, str], int | None] = {}
+    for (namespace, queue, workflow, quarantined, owner), (seen, replay) in polls.items():
         if namespace == call.namespace and call.queue in (None, queue) and not quarantined:
-            times[queue, owner][workflow] = seen
+            times[queue, owner][workflow], replays[queue, owner] = seen, replay
     workers = []
     for (queue, owner), last in sorted(times.items()):
         count = running[queue, owner]
         since = (max(last.values()) if count else now) - span_ms
         if found := [at for key, at in last.items() if at > since and call.workflow_key in (None, key)]:
             workers.append(
-                c.KnownWorker(queue=queue, owner=owner, workflows=len(found), polled_at=max(found), running=count)
+                c.KnownWorker(
+                    queue=queue,
+                    owner=owner,
+                    workflows=len(found),
+                    polled_at=max(found),
+                    running=count,
+                    replay=replays[queue, owner],
+                )
             )
     return tuple(workers)
 

@@ -21,6 +21,7 @@ from loom.errors import Contended, Invalid
 from loom.ids import GrantSecret, Namespace
 from loom.kernel import calls as c
 from loom.kernel.model.backoff import full_jitter_ms
+from loom.kernel.model.gates import why_outdated
 from loom.kernel.model.objects import OBJECT_BYTES
 from loom.kernel.model.replay_rules import REPLAY
 from loom.kernel.model.store_limits import Limits
@@ -317,6 +318,8 @@ class Worker:
                 attempt += 1
             else:
                 self._gates.note(info)
+                if outdated := why_outdated(self.owner, REPLAY, info.features):
+                    logger.warning("%s", outdated)
                 return info.limits
         return None
 

@@ -97,7 +97,8 @@ class KnownWorker:
 
     `queue`: that queue. `owner`: the worker's name. `workflows`: for how many versions of workflows it has polled.
     `polled_at`: when it last did, in milliseconds since 1970. `running`: how many leases it holds in the
-    queue. A worker that runs none and hasn't polled for a minute has stopped.
+    queue. A worker that runs none and hasn't polled for a minute has stopped. `replay`: the newest replay rules that it
+    knows, if it replays logs.
     """
 
     queue: str
@@ -105,6 +106,7 @@ class KnownWorker:
     workflows: int
     polled_at: Instant
     running: int = 0
+    replay: int | None = None
 
 
 @lenient_dataclass

@@ -70,5 +70,18 @@ def replay_of(features: tuple[str, ...]) -> int:
     return 2 if REPLAY_2 in features else 1
 
 
+def why_outdated(worker: str, replay: int | None, features: tuple[str, ...]) -> str | None:
+    """Return why a worker with these replay rules gets no new executions, or None. Later versions' gates count, too."""
+    needed = replay_of(features)
+    while needed >= 7 and f"replay-{needed + 1}" in features:
+        needed += 1
+    if replay is None or replay >= needed:
+        return None
+    return (
+        f"worker {worker} gets no new executions, because they have the replay rules {needed}, and it only knows "
+        f"{replay}: upgrade Loom in that worker"
+    )
+
+
 NODE_LIVE_MS = 30_000  # a process counts as running for this long after its last heartbeat
 NODE_KEPT_MS = 600_000  # and is listed for this long
