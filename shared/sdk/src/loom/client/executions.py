@@ -8,6 +8,7 @@ import secrets
 from collections.abc import AsyncIterator, Iterable, Mapping
 from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
+from functools import partial
 from typing import Any, Generic, ParamSpec, Self, TypeVar, cast, overload
 
 from loom.buckets.opening import Place, open_large_values
@@ -22,6 +23,7 @@ from loom.client.event_store import HttpEventStore
 from loom.client.flow_control import QueueMethods
 from loom.client.following import Follower, StepUpdate
 from loom.client.lists import list_heads, locate_moment
+from loom.client.outages import PatientStore
 from loom.client.outgoing import Outgoing
 from loom.client.requests import await_reply
 from loom.client.reruns import Code, Planner, Wish, apply_plan, list_names, plan_undos
@@ -434,7 +436,7 @@ class Client(ScheduleMethods, QueueMethods, BudgetMethods, DebtMethods, ErasureM
 
         If it continues as new, this waits for the last run. Raises ExecutionFailed if it failed or was cancelled, and
         TimeoutError after `timeout`. Raises NotFound, Deleted or Gone if the id is unknown, was deleted, or belongs to
-        another chain.
+        another chain. With a `timeout`, it waits through an outage. Without one, it raises StoreUnavailable then.
         """
         outcome = await self.outcome(execution_id, timeout=timeout, chain=chain)
         if outcome.status is Status.COMPLETED:
@@ -454,8 +456,10 @@ class Client(ScheduleMethods, QueueMethods, BudgetMethods, DebtMethods, ErasureM
         """Wait for the execution to end, and return how it ended. Raises the errors of `result` but ExecutionFailed."""
         seconds = None if timeout is None else ms_left(timeout) / 1000
         async with asyncio.timeout(seconds):
-            end = await await_end(self.store, self.namespace, ExecutionId(execution_id), chain)
-            end = await self._values.read_event(end)
+            patient = None if timeout is None else PatientStore(self.store)
+            end = await await_end(patient or self.store, self.namespace, ExecutionId(execution_id), chain)
+            read = partial(self._values.read_event, end)
+            end = await (patient.repeat(read) if patient else read())
             status = Status(end.kind.removeprefix("EXECUTION_").lower())
             return Outcome(status=status, payload=end.payload.parse(), seq=end.seq, types=end.types)
 
