@@ -73,6 +73,24 @@ engine.start()
 run_with_reloader(serve)
 """
 
+ONCE = """
+import os, signal, sys, time, loom
+
+@loom.step(once=True)
+def sms() -> str:
+    print("sent", flush=True)
+    os.kill(os.getpid(), signal.SIGKILL)
+
+@loom.workflow
+async def notify(ctx):
+    return await sms()
+
+with loom.embedded(sys.argv[1], [notify], ttl_ms=2000) as client:
+    loom.wait(client.start(notify.options(id="n", if_exists="return")))
+    while loom.wait(client.get("n")).display_status not in ("blocked", "completed"):
+        time.sleep(0.1)
+"""
+
 KILLS = """
 import os, sys, time, loom
 
@@ -186,6 +204,16 @@ def test_forked_process_opens_its_own_and_leaves_the_parent_working(url, tmp_pat
     advice, *results = result.stdout.splitlines()
     assert "post_worker_init" in advice
     assert (results, result.stderr) == (["Hello, Ada!", "0 Hello, Ada!"], "")
+
+
+def test_step_with_once_is_not_repeated_after_a_kill(url, tmp_path):
+    """The second process blocks it, and the third takes the operator's result."""
+    printed = [run_python(tmp_path, ONCE, url).stdout for _ in range(2)]
+    run_loom("resume", "n", "--result", '0/sms/0="SM17"', "--url", url, cwd=tmp_path)
+    printed.append(run_python(tmp_path, ONCE, url).stdout)
+
+    assert printed == ["sent\n", "", ""]
+    assert "SM17" in run_loom("result", "n", "--url", url, cwd=tmp_path).stdout
 
 
 def test_execution_that_kills_two_processes_waits_for_loom_run(url, tmp_path):

@@ -71,6 +71,7 @@ def test_every_kind_is_progress_unless_it_begins_something():
         EventKind.STEP_STARTED,
         EventKind.STEP_RETRIED,
         EventKind.EXECUTION_STEP_DELAYED,
+        EventKind.EXECUTION_STEP_BEGUN,
         EventKind.EFFECT_INTENT,
     }
     assert is_progress("order.placed")

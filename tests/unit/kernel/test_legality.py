@@ -48,6 +48,7 @@ KEPT                        -      -       -         -              -        pr 
 DEBOUNCED                   -      -       -         -              -        p      -
 PATCHED                     r      -       -         pr             -        -      -
 STEP_DELAYED                r      -       -         pr             -        -      -
+STEP_BEGUN                  r      -       -         pr             -        -      -
 DEBTS_CHANGED               r      -       -         pr             -        prke   -
 UNWINDING                   r      -       -         pr             -        -      -
 (any-other)                 r      k       -         prk            -        -      -

@@ -194,3 +194,20 @@ async def a_failed_parent_keeps_the_result_of_a_deleted_child(harness: Harness) 
     edges = await (await make_rerun(parent)).edges()
     check_equal([edge.outcome for edge in edges.values()], [stored.payload, "7"])
     check_equal((await harness.store.ask(c.ReadValue(namespace=harness.namespace, digest=digest))).data, data)
+
+
+@SUITE.case
+async def a_verdict_answers_only_the_step_that_the_park_names(harness: Harness) -> None:
+    """The answer's event has it for the next owner."""
+    execution = await harness.start_owned()
+    parked = await execution.park(OperatorWait(id="once", operator=Operator(reason="unknown", at="0/sms/1")))
+    call = c.Resume(
+        **execution.seen, park_seq=parked.park_seq, step="0/sms/1", verdict="completed", result=RawJson("7")
+    )
+
+    await check_refused(IllegalTransition, harness.store.ask(replace(call, step="0/sms/0")))
+    await check_refused(Invalid, harness.store.ask(replace(call, verdict="repeat")))
+    await harness.store.ask(call)
+
+    answer = (await execution.log())[-1].payload.parse()
+    check_equal((answer["step"], answer["verdict"], answer["result"]), ("0/sms/1", "completed", 7))

@@ -334,7 +334,7 @@ def _is_parkable(waits: tuple[Wait, ...]) -> bool:
 
 
 def _resume(call: c.Resume, limits: Limits, incarnations: Incarnations) -> FunctionCall[c.Resumed] | None:
-    if call.keep_names or call.repeat_names:
+    if call.keep_names or call.repeat_names or call.step or call.verdict or call.result:
         return None  # the function doesn't record answers
     shown = call.credential
     if acting.current_operator() is not None or (

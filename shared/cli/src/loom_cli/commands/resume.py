@@ -7,11 +7,15 @@ import secrets
 from argparse import ArgumentParser, ArgumentTypeError, Namespace
 from dataclasses import replace
 
+from loom.client.once import add_verdict
+from loom.client.values.converter import Packed
+from loom.client.values.plain import escape_look_alikes
 from loom.errors import Invalid, NotParked, Refused, ResumeContended
 from loom.ids import ExecutionRef, Sequence
 from loom.kernel import calls as c
 from loom.kernel.model import parks as p
 from loom.kernel.model.heads import Head
+from loom.kernel.model.once import locate_unsettled
 from loom.kernel.model.questions import check_answers, locate_question
 from loom.kernel.text.events import why_blocked
 from loom.stores.event_store import EventStore
@@ -19,6 +23,7 @@ from loom_cli.commands.list import iterate_heads
 from loom_cli.exits import Exit
 from loom_cli.frame.arguments import declare_incarnation, declare_server, filled_text
 from loom_cli.frame.command import Command, Session
+from loom_cli.frame.inputs import json_text
 from loom_cli.frame.output import Output, TableBlock
 
 
@@ -35,6 +40,8 @@ def _declare(parser: ArgumentParser) -> None:
         "--wait", metavar="WAIT", help="the wait to answer (default: the operator's wait, if there is one)"
     )
     declare_answers(parser)
+    parser.add_argument("--result", type=read_result, metavar="STEP=JSON", help="give the result of a step with `once`")
+    parser.add_argument("--fail", type=filled_text, metavar="STEP", help="fail a step with `once` that had no effect")
     declare_incarnation(parser)
     declare_server(parser)
 
@@ -46,6 +53,17 @@ def declare_answers(parser: ArgumentParser) -> None:
         ("--repeat", "in a rerun, run this step or child again although it has completed"),
     ):
         parser.add_argument(flag, action="append", type=filled_text, metavar="NAME", help=f"{what}; repeatable")
+
+
+def read_result(text: str) -> tuple[str, Packed]:
+    """Read an argument of the form STEP=JSON."""
+    step, equals, value = text.partition("=")
+    if not step or not equals:
+        raise ArgumentTypeError(f"{text!r} is not a step with a result; use the form quote=12")
+    try:
+        return step, Packed(json_text(value))
+    except ArgumentTypeError as error:
+        raise ArgumentTypeError(f"{error}; a text needs quotes, as in '{step}=\"paid\"'") from None
 
 
 def read_rate(text: str) -> float:
@@ -61,6 +79,8 @@ async def _resume(args: Namespace, session: Session) -> Exit:
         raise Invalid("pass the ID of an execution, or --blocked for all blocked ones")
     if not args.blocked and (args.workflow or args.dry_run):
         raise Invalid("--workflow and --dry-run need --blocked")
+    if args.blocked and (args.result or args.fail):
+        raise Invalid("--result and --fail answer one execution: pass its ID")
     check_answers(args.keep or (), args.repeat or ())
     return await (_resume_blocked if args.blocked else _resume_one)(args, session)
 
@@ -69,7 +89,12 @@ async def _resume_one(args: Namespace, session: Session) -> Exit:
     async with session.connect(args.url) as server:
         seen = c.ReadPark(namespace=args.namespace, execution_id=args.execution, incarnation=args.incarnation)
         park = await server.store.ask(seen)
-        resumed = await server.store.ask(_add_answers(plan_resume(park, args.park, args.wait), args))
+        results = {args.result[0]: escape_look_alikes(args.result[1].json)} if args.result else {}
+        call = _add_answers(plan_resume(park, args.park, args.wait), args)
+        call = add_verdict(call, park.waits, results, args.fail)
+        resumed = await server.store.ask(call)
+    if call.verdict is None and (step := locate_unsettled(park.waits)):
+        session.output.warn(f"the step {step} has `once`, so it stays blocked: pass --result, --fail or --repeat")
     session.output.value(resumed, f"event {resumed.resumed_seq}")
     session.output.note(f"runnable; the next free worker continues it (token {resumed.token.display})")
     return Exit.COMPLETED
@@ -149,6 +174,8 @@ async def _resume_each(blocked: list[Head], args: Namespace, store: EventStore, 
 async def _try_resume(store: EventStore, head: Head, args: Namespace) -> str:
     """Resume the execution if it is still at the park that was listed."""
     assert head.park_seq is not None, "blocked executions are parked"
+    if locate_unsettled(head.waits):
+        return "needs its own answer"
     try:
         await store.ask(_add_answers(_resume_call(head.ref, head.park_seq, _operator_wait(head.waits)), args))
     except Refused:
@@ -168,5 +195,8 @@ After you have deployed a fix, resume all blocked executions of a workflow:
 
 A rerun blocks before it would repeat a step or child that has completed. Answer with --keep or --repeat. With
 --blocked, these only resume the executions that ask about such a name.
+
+A step with `once` blocks if it may have had its effect. Check that, and pass the step's id to --result, --fail or
+--repeat. --blocked leaves these executions alone.
 """
 COMMAND = Command("resume", _declare, _resume, details=DETAILS)

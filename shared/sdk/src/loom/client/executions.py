@@ -23,6 +23,7 @@ from loom.client.event_store import HttpEventStore
 from loom.client.flow_control import QueueMethods
 from loom.client.following import Follower, StepUpdate
 from loom.client.lists import list_heads, locate_moment
+from loom.client.once import add_verdict
 from loom.client.outages import PatientStore
 from loom.client.outgoing import Outgoing
 from loom.client.requests import await_reply
@@ -339,10 +340,21 @@ class Client(ScheduleMethods, QueueMethods, BudgetMethods, DebtMethods, ErasureM
         )
         return await self.store.ask(call)
 
-    async def resume(self, execution_id: str, *, keep: Iterable[str] = (), repeat: Iterable[str] = ()) -> c.Resumed:
+    async def resume(
+        self,
+        execution_id: str,
+        *,
+        keep: Iterable[str] = (),
+        repeat: Iterable[str] = (),
+        results: Mapping[str, Any] | None = None,
+        fail: str | None = None,
+    ) -> c.Resumed:
         """Resume a parked or blocked execution, as an operator. A blocked workflow function tries again.
 
         `keep` and `repeat` answer the question of a rerun, as in `rerun`: `await client.resume("x", keep=["refund"])`.
+
+        For a blocked step with `once`, pass one answer with its id. `results={"0/sms/0": "SM17"}` gives its result,
+        `fail="0/sms/0"` says that it has had no effect, and `repeat=["0/sms/0"]` begins it again.
 
         Raises NotParked if the execution is not parked.
         """
@@ -357,7 +369,11 @@ class Client(ScheduleMethods, QueueMethods, BudgetMethods, DebtMethods, ErasureM
             repeat_names=list_names(repeat),
             batch_id=secrets.token_hex(16),
         )
-        return await self.store.ask(call)
+        given = {}
+        for step, result in (results or {}).items():
+            values = self._values.for_subject((await self.get(execution_id)).subject)
+            given[step] = await values.write(self._converter.pack(result, f"the result of step {step}").json)
+        return await self.store.ask(add_verdict(call, park.waits, given, fail))
 
     async def rerun(
         self,

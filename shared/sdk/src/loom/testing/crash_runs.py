@@ -180,6 +180,7 @@ def _describe_event(event: NewEvent) -> str:
         EventKind.STEP_FAILED,
         EventKind.STEP_RETRIED,
         EventKind.EXECUTION_STEP_DELAYED,
+        EventKind.EXECUTION_STEP_BEGUN,
     ):
         form: payloads.OfCommand = event.payload.parse()
         return f"{event.kind} {form['command']}"

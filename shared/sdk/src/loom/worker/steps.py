@@ -74,12 +74,16 @@ class Step(Generic[P, R, T]):
         queue: str | None = None,
         non_retryable: tuple[type[BaseException], ...] = (),  # in addition to those of whichever policy applies
         transaction: object = None,
+        once: bool = False,
     ) -> None:
+        if once and transaction is not None:
+            raise TypeError(f"step {name} has a `transaction`, which already commits exactly once: remove `once`")
         if transaction is not None:
             function = in_transaction(function, transaction)
         functools.update_wrapper(self, function)
         self.has_transaction = transaction is not None
         self.name = name
+        self.once = once
         self.label = check_label(label)
         self.record_arguments = record_arguments
         self.retry = read_retry(retry)
@@ -193,6 +197,11 @@ class Step(Generic[P, R, T]):
                 f"step {self.name} has a transaction, but inside another step it would commit again with each attempt "
                 f"of that: call it from the workflow function, or call {self.name}.plain to accept this"
             )
+        if self.once and view.execution_id is not None:
+            raise misuse(
+                f"step {self.name} has `once`, but inside another step it would begin again with each attempt of that: "
+                "call it from the workflow function"
+            )
         if self.reserve is not None:
             check_not_nested(self.reserve, view, self.plain, args, kwargs)
         if view.execution_id is not None:
@@ -254,6 +263,7 @@ def step(
     label: Label | None = None,
     record_arguments: bool = False,
     queue: str | None = None,
+    once: bool = False,
 ) -> StepDecorator: ...
 @overload
 def step(
@@ -282,6 +292,7 @@ def step(
     record_arguments: bool = False,
     queue: str | None = None,
     transaction: object = _UNCHANGED,
+    once: bool = False,
 ) -> Any:
     """Make a function with side effects a step, which a workflow function calls: `receipt = await charge(order)`.
 
@@ -289,8 +300,9 @@ def step(
         async def charge(order: Order) -> Receipt: ...
 
     - `name`: the step's name in the event log, by default the function's
-    - `retry`: how often a failed step is tried, and when. None means once. Without it, the policy of the workflow or
-      the worker applies. If they have none, the step fails after five attempts, which end within three seconds
+    - `retry`: how often a failed step is tried, and when. With None a failure is final, but the step still runs again
+      after a crash. Without it, the policy of the workflow or the worker applies. If they have none, the step fails
+      after five attempts, which end within three seconds
     - `timeout`: how long each attempt may take, in seconds or as a timedelta. Without any time, the step fails at once
     - `heartbeat`: how long an attempt may go on without a report or a checkpoint. Then it fails, as after a timeout
     - `rate`: how many attempts may begin within a period, across all workers, see `loom.Rate`
@@ -304,6 +316,8 @@ def step(
       Raises TypeError for a closure or a method
     - `transaction`: a pool or an engine of your Postgres, or a function that returns one. The step gets a connection
       as its first argument, which callers leave out. Its writes there commit with its result, and so exactly once
+    - `once`: never begin the function a second time unasked, for a service without idempotency keys. After a crash, or
+      an error that is neither `Fatal` nor `non_retryable`, the execution blocks until an operator decides
 
     A sync function runs in a thread. After a timeout that thread isn't stopped: it runs until the function returns.
     """
@@ -324,6 +338,7 @@ def step(
             record_arguments=record_arguments,
             queue=queue,
             transaction=source,
+            once=once,
         )
 
     return decorate if function is None else decorate(function)

@@ -11,6 +11,7 @@ from htpy import Node, a, div, li, p, strong, ul
 from loom.errors import IllegalTransition
 from loom.ids import Sequence
 from loom.kernel import calls as c
+from loom.kernel.model import once
 from loom.kernel.model.heads import Head, Status
 from loom.kernel.model.parks import OperatorWait
 from loom.kernel.model.questions import describe_question, locate_question
@@ -22,6 +23,7 @@ from loom.kernel.text.events import why_blocked
 from loom_event_store.console import buttons
 from loom_event_store.console.actions.action import Action, Preview, Seen, address_run
 from loom_event_store.console.actions.form import Form
+from loom_event_store.console.actions.once import add_verdict, format_verdict, preview_verdict
 from loom_event_store.console.actions.questions import show_rows
 from loom_event_store.console.forms.fields import Field
 from loom_event_store.console.forms.typed import locate_value, read_value
@@ -47,6 +49,8 @@ class Resume(Action):
         if wait is None:
             raise IllegalTransition(f"{head.execution_id} is {head.display_status}, not blocked")
         seen = Seen(execution_id=head.execution_id, incarnation=head.incarnation, seq=head.park_seq, wait=wait)
+        if step := once.locate_unsettled(head.waits):
+            return preview_verdict(seen, step, why_blocked(head.waits))
         if (name := locate_question(head.waits)) is None:
             return Preview(seen, (why_blocked(head.waits),), p(".notice.tone-wanted")[why_blocked(head.waits)])
         reason = f"The {describe_question(head.waits)}."
@@ -59,13 +63,18 @@ class Resume(Action):
         )
 
     async def apply(self, form: Form, seen: Seen) -> None:
+        call = c.Resume(**address_run(form, seen), park_seq=seen.seq or Sequence(0), wait=seen.wait)
+        if seen.wait == once.WAIT_ID:
+            await form.ask(add_verdict(call, form, seen))
+            return
         for name in seen.asks:
             read_value(_make_question(name, is_required=True), form.data)
         keep, repeat = _read_answers(form, seen)
-        call = c.Resume(**address_run(form, seen), park_seq=seen.seq or Sequence(0), wait=seen.wait)
         await form.ask(replace(call, keep_names=keep, repeat_names=repeat))
 
     def format_command(self, form: Form, seen: Seen) -> str:
+        if seen.wait == once.WAIT_ID:
+            return format_verdict(form, seen)
         keep, repeat = _read_answers(form, seen)
         return form.commands.format("resume", seen.execution_id, keep=keep, repeat=repeat)
 

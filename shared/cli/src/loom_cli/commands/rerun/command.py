@@ -2,21 +2,19 @@
 
 from __future__ import annotations
 
-from argparse import ArgumentParser, ArgumentTypeError, Namespace
+from argparse import ArgumentParser, Namespace
 from collections.abc import Iterator, Sequence
 
 from loom.client.reruns import Planned, Planner, Wish, apply_plan
-from loom.client.values.converter import Packed
 from loom.errors import Invalid
 from loom.kernel.reruns.text import EFFECT_COLUMNS, list_effects, summarize
 from loom.reruns import DryReplay
 from loom.stores.event_store import EventStore
 from loom_cli.commands.rerun import plans
-from loom_cli.commands.resume import declare_answers, read_rate
+from loom_cli.commands.resume import declare_answers, read_rate, read_result
 from loom_cli.exits import Exit
 from loom_cli.frame.arguments import declare_server, duration, filled_text
 from loom_cli.frame.command import Command, Session
-from loom_cli.frame.inputs import json_text
 from loom_cli.frame.output import Block, FieldsBlock, Output, TableBlock
 from loom_cli.frame.values import open_values
 from loom_cli.loading.modules import NoTarget
@@ -47,7 +45,7 @@ def _declare(parser: ArgumentParser) -> None:
         help="step, wait, child or event from which on all runs again",
     )
     add("--as", dest="new_id", type=filled_text, metavar="NEW_ID", help="fork under this ID, and leave the original")
-    add("--result", action="append", type=_result, metavar="STEP=JSON", help="replace a step's result; repeatable")
+    add("--result", action="append", type=read_result, metavar="STEP=JSON", help="replace a step's result; repeatable")
     add("--undone", action="append", type=filled_text, metavar="STEP", help="repeat a refunded step; repeatable")
     add("--new-keys", action="store_true", help="give new idempotency keys to the steps that run again")
     declare_answers(parser)
@@ -62,16 +60,6 @@ def _declare(parser: ArgumentParser) -> None:
     add("--rate", type=read_rate, default=10.0, metavar="N", help="for many: reruns per second (default: 10)")
     declare_codec(parser)
     declare_server(parser)
-
-
-def _result(text: str) -> tuple[str, Packed]:
-    step, equals, value = text.partition("=")
-    if not step or not equals:
-        raise ArgumentTypeError(f"{text!r} is not a step with a result; use the form quote=12")
-    try:
-        return step, Packed(json_text(value))
-    except ArgumentTypeError as error:
-        raise ArgumentTypeError(f"{error}; a text needs quotes, as in '{step}=\"paid\"'") from None
 
 
 def _check_options(args: Namespace) -> None:

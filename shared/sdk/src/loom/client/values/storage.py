@@ -44,6 +44,7 @@ _VALUES: dict[str, tuple[JsonPath, ...]] = {
     EventKind.EXECUTION_DEBOUNCED: (("input",),),
     EventKind.STEP_STARTED: (("arguments",), (INPUT,)),
     EventKind.STEP_COMPLETED: (("result",), ("arguments",), (ANSWER,)),
+    EventKind.EXECUTION_RESUMED: (("result",),),
     EventKind.MESSAGE_CONSUMED: (("payload",),),
     EventKind.EXECUTION_MESSAGE_REPLIED: (("payload",),),
     EventKind.CHILD_OUTCOME: (("outcome",), ("outcome", "details")),

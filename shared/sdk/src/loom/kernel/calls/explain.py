@@ -71,6 +71,8 @@ class Reason:
     With `message`, `total` is the size of a batch that has begun to fill.
     With `report`, `retry` and `hung`, `key` is a step. `since` is its last report, or sign of life.
     With `failed-children`, `count` is their number, and `total` is null if there are more.
+
+    `unsettled`: the step with `once` for which a blocked execution needs a verdict.
     """
 
     code: str
@@ -79,6 +81,7 @@ class Reason:
     key: str | None = None  # of a child or a message
     message: str | None = None  # the name of a message
     owner: str | None = None  # of a lease or a pin
+    unsettled: str | None = None
     detail: str | None = None
     since: Instant | None = None
     until: Instant | None = None

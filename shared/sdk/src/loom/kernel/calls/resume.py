@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from typing import Literal
+
 from loom.ids import (
     Credential,
     ExecutionId,
@@ -15,6 +17,7 @@ from loom.ids import (
 )
 from loom.kernel.calls.call import Call
 from loom.kernel.calls.leases import Claimed
+from loom.kernel.model.raw_json import RawJson
 
 
 @lenient_dataclass
@@ -33,6 +36,9 @@ class Resume(Call[Resumed]):
 
     `keep_names`, `repeat_names`: the steps and children whose old outcomes a rerun keeps, and those that it runs again.
     They answer a park with the wait `question`, and count until the run ends.
+
+    `step`, `verdict`: the answer to a park with the wait `once`, whose `at` has the step's id. The step has `completed`
+    with this `result`, has `failed` without any effect, or must `repeat`.
     """
 
     namespace: Namespace
@@ -43,6 +49,9 @@ class Resume(Call[Resumed]):
     keys: tuple[str, ...] = ()
     keep_names: tuple[str, ...] = ()
     repeat_names: tuple[str, ...] = ()
+    step: str | None = None
+    verdict: Literal["completed", "failed", "repeat"] | None = None
+    result: RawJson | None = None
     credential: Credential | None = None
     batch_id: str | None = None
 

@@ -11,6 +11,7 @@ from loom.kernel.calls import Cause, Reason, Why
 from loom.kernel.explain.text import format_reason
 from loom.kernel.model.approvals import DECISION, Approval
 from loom.kernel.model.heads import LIVE, Head, Pin, Status
+from loom.kernel.model.once import locate_unsettled
 from loom.kernel.model.parks import (
     ChildWait,
     Edge,
@@ -170,7 +171,8 @@ def _why_waiting(head: Head, wait: Wait, diagnostics: Diagnostics) -> Iterator[R
             yield Reason(code="message", since=head.status_at, message=message.name, key=message.key, total=total)
         case OperatorWait(operator=operator):
             detail = describe_question([wait]) or format_block(operator)
-            yield Reason(code="blocked", since=head.status_at, key=locate_question([wait]), detail=detail)
+            name, step = locate_question([wait]), locate_unsettled([wait])
+            yield Reason(code="blocked", since=head.status_at, key=name, unsettled=step, detail=detail)
         case ChildWait() | GroupWait():
             yield from _why_waiting_for_children(wait, diagnostics)
 

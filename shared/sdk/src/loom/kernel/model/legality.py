@@ -69,6 +69,7 @@ LEGAL: dict[EventKind | None, dict[Writer, frozenset[Status]]] = {
     EventKind.EXECUTION_APPROVAL_CLOSED: {**_OWN, Writer.STORE: LIVE},
     EventKind.EXECUTION_PATCHED: _OWN,
     EventKind.EXECUTION_STEP_DELAYED: _OWN,
+    EventKind.EXECUTION_STEP_BEGUN: _OWN,
     EventKind.EXECUTION_DEBTS_CHANGED: {**_OWN, Writer.STORE: _ANY},
     EventKind.EXECUTION_UNWINDING: _OWN,
 }

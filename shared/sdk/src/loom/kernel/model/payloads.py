@@ -235,7 +235,15 @@ class Answers(TypedDict, total=False):
     repeat: Sequence[str]
 
 
-class ExecutionResumed(Answers):
+class Verdict(TypedDict, total=False):
+    """An operator's word on a step with `once`, as in `Resume`."""
+
+    step: str
+    verdict: str
+    result: Any
+
+
+class ExecutionResumed(Answers, Verdict):
     wait: str | None  # the id of the one that has ended
     keys: Sequence[str] | None  # of the children that have ended it
     by: str
@@ -250,6 +258,7 @@ class ExecutionRerun(Answers):
     run: int
     fork: bool
     keys: dict[str, Any]  # by command: the digest of its arguments, and its old idempotency key or None
+    begun: NotRequired[Sequence[tuple[str, str]]]  # calls with `once` that earlier runs have begun: ids and digests
     wakes: dict[str, Instant]  # the deadlines of open sleeps
     new_keys: NotRequired[bool]
     undo: NotRequired[bool]  # the workflow function stops here, and only the owed undos run

@@ -20,12 +20,13 @@ NAMES_SHOWN = 10  # of steps, in an error
 KEYED = ("step", "send")
 """The types of commands that have an idempotency key."""
 
-_BEFORE_ENDS = (K.STEP_STARTED, K.STEP_RETRIED, K.EXECUTION_STEP_DELAYED)
+_BEFORE_ENDS = (K.STEP_STARTED, K.STEP_RETRIED, K.EXECUTION_STEP_DELAYED, K.EXECUTION_STEP_BEGUN)
 _OF_STEPS = (*_BEFORE_ENDS, K.STEP_COMPLETED, K.STEP_FAILED)
 _MEMBERS: dict[str, dict[str, Any]] = {
     K.STEP_STARTED: {"command": str, "type": str},
     K.STEP_RETRIED: {"command": str, "type": str},
     K.EXECUTION_STEP_DELAYED: {"command": str, "type": str},
+    K.EXECUTION_STEP_BEGUN: {"command": str, "type": str},
     K.STEP_COMPLETED: {"command": str, "type": str},
     K.STEP_FAILED: {"command": str, "type": str, "failure": dict},
     K.MESSAGE_CONSUMED: {},

@@ -29,6 +29,7 @@ from loom.kernel.reruns.debts import Handover, list_relied_on, list_settled, rea
 from loom.kernel.reruns.effects import Effects
 from loom.kernel.reruns.entries import Entry, read_entries
 from loom.kernel.reruns.failed_children import list_lost
+from loom.kernel.reruns.once import list_begun
 from loom.kernel.reruns.previews import (
     SUPERSEDED,
     UNREACHED,
@@ -419,6 +420,8 @@ def _copy_log(following: ChangeBuilder, plan: _Plan, result: c.RerunResult) -> N
         payload |= {"undo": True, "succeeded": plan.old.status in undo_runs.SUCCEEDED, "wakes": {}}
     elif renews_approvals:
         payload["outdated"] = outdated
+    if begun := list_begun(plan.log, plan.selection.copied):
+        payload["begun"] = begun
     if plan.shelving.unsure or plan.shelving.settled:
         payload |= {"unsure": sorted(plan.shelving.unsure), "settled": sorted(plan.shelving.settled)}
     following.with_idempotency_key(plan.call.batch_id, digest_of(plan.call)).add(K.EXECUTION_RERUN, encode(payload))

@@ -152,7 +152,9 @@ def _record(changes: ChangeBuilder, event: NewEvent, writer: Writer) -> None:
             _end_as_cancelled(changes, event)
         case EventKind.EXECUTION_STEP_DELAYED:
             rates.record_delay(changes, event)
-        case EventKind.EXECUTION_DEBTS_CHANGED | EventKind.EXECUTION_UNWINDING if not changes.head.keeps_debts:
+        case EventKind.EXECUTION_DEBTS_CHANGED | EventKind.EXECUTION_UNWINDING | EventKind.EXECUTION_STEP_BEGUN if (
+            not changes.head.keeps_debts
+        ):
             raise IllegalTransition(f"{event.kind} needs a run that has begun with the feature gate {REPLAY_8} on")
         case kind if kind in _OF_REPLAY_5 and kind is not None:
             _require_replay_5(changes, kind)

@@ -5,10 +5,10 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import Unpack
 
-from loom.errors import IllegalTransition, NotParked, NotYet, ResumeContended, Stale
+from loom.errors import IllegalTransition, Invalid, NotParked, NotYet, ResumeContended, Stale
 from loom.ids import Credential, Instant, Sequence
 from loom.kernel import calls as c
-from loom.kernel.model import payloads
+from loom.kernel.model import once, payloads
 from loom.kernel.model.events import EventKind
 from loom.kernel.model.heads import Head, InboxMessage, Status
 from loom.kernel.model.legality import Writer, check_legal
@@ -25,11 +25,12 @@ from loom.kernel.model.parks import (
     is_unnamed,
 )
 from loom.kernel.model.questions import check_answers, locate_question
-from loom.kernel.model.raw_json import encode
+from loom.kernel.model.raw_json import NULL, encode
 from loom.kernel.rules.awaited import find_awaited_edges
 from loom.kernel.rules.change_builder import ChangeBuilder
 from loom.kernel.rules.fence import authorize, check_own, require_live
 from loom.kernel.rules.idempotency import first_event, named_head
+from loom.kernel.rules.sizes import check_result
 from loom.kernel.store.change import Change, TxContext
 from loom.kernel.store.digests import digest_of, grant_hash
 from loom.kernel.store.view import View
@@ -90,6 +91,8 @@ def is_parked_at(head: Head, park_seq: Sequence) -> bool:
 
 def _answer(changes: ChangeBuilder, call: c.Resume) -> Sequence:
     bump = call.credential is None
+    if call.step or call.verdict or call.result:
+        return _give_verdict(changes, call)
     if call.keep_names or call.repeat_names:
         return _answer_question(changes, call)
     if call.wait is None:
@@ -117,6 +120,22 @@ def _answer_question(changes: ChangeBuilder, call: c.Resume) -> Sequence:
     return _record_answer(
         changes, wait=wait.id, keys=None, by="operator", keep=call.keep_names, repeat=call.repeat_names
     )
+
+
+def _give_verdict(changes: ChangeBuilder, call: c.Resume) -> Sequence:
+    """Raises IllegalTransition unless the park asks about this very call, because the next one may be another's."""
+    head, asked = changes.head, once.locate_unsettled(changes.head.waits)
+    if asked is None or call.step != asked:
+        about = f"asks about the step {asked}: name that id" if asked else "asks about no step with `once`"
+        raise IllegalTransition(f"{head.execution_id} {about}", execution_id=head.execution_id)
+    has_more = call.keep_names or call.repeat_names or (call.result not in (None, NULL) and call.verdict != "completed")
+    if call.verdict is None or has_more:
+        raise Invalid("this answer needs a `verdict`, and only `completed` has a `result`")
+    check_result(call.result or NULL, changes.tx.limits)
+    if call.credential is None:
+        take_token(changes)
+    verdict = payloads.Verdict(step=asked, verdict=call.verdict, result=call.result or NULL)
+    return _record_answer(changes, wait=once.WAIT_ID, keys=None, by="operator", verdict=verdict)
 
 
 def answer_with_outcomes(changes: ChangeBuilder, wait: Wait, edges: tuple[Edge, ...], *, by: str) -> Sequence:
@@ -244,9 +263,10 @@ def _record_answer(
     wait: str | None,
     keys: tuple[str, ...] | None,
     by: str,
+    verdict: payloads.Verdict | None = None,
     **answers: Unpack[payloads.Answers],
 ) -> Sequence:
-    payload = encode(payloads.ExecutionResumed(wait=wait, keys=keys or None, by=by, **answers))
+    payload = encode(payloads.ExecutionResumed(wait=wait, keys=keys or None, by=by, **answers, **(verdict or {})))
     seq = changes.add(EventKind.EXECUTION_RESUMED, payload, answers_park=changes.head.park_seq)
     if by != "park":  # then no hint about its timers has been sent yet
         changes.hint_unpark(wait)

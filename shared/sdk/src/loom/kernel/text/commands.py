@@ -39,6 +39,9 @@ class Commands:
     def list_remedies(self, execution: ExecutionRef | Head, reason: Reason | Need, queue: str | None) -> list[str]:
         """Return the commands that end the execution's wait. If there are several, their reader must choose one."""
         commands, id = self.within(execution.namespace), execution.execution_id
+        if isinstance(reason, Reason) and (step := reason.unsettled):
+            answers = {"result": f"{step}=JSON", "fail": step, "repeat": step}
+            return [commands.format("resume", id, **{flag: value}) for flag, value in answers.items()]
         if reason.code == "blocked" and reason.key:
             return [commands.format("resume", id, **{answer: reason.key}) for answer in ("keep", "repeat")]
         plain = self.format_remedy(execution, reason, queue)

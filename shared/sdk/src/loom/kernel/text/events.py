@@ -264,6 +264,7 @@ _FORMATTERS: dict[str, Callable[[Any], str]] = {
     K.STEP_FAILED: _format_step_failed,
     K.STEP_RETRIED: _format_step_retried,
     K.EXECUTION_STEP_DELAYED: _format_step_delayed,
+    K.EXECUTION_STEP_BEGUN: lambda form: f"{form['command']} begins, and won't begin again unasked",
     K.CANCEL_HEARD: _format_cancel_heard,
     K.MESSAGE_CONSUMED: _format_message,
     K.MESSAGE_SET_ASIDE: _format_set_aside,

@@ -62,6 +62,7 @@ class RunningAttempt:
     retry: Retry
     variables: Context
     task: asyncio.Future[object] = field(init=False)  # for a straggler, a future with the end that the worker gave it
+    may_begin: asyncio.Future[None] | None = None  # with `once`: done when the log has its beginning
     has_begun: bool = False
     began_at: float = 0.0  # on the loop's clock
     has_place: bool = False
@@ -87,12 +88,14 @@ class RunningAttempt:
 
     def is_last(self, error: BaseException, now: Instant) -> bool:
         """Return whether no attempt follows this one, which failed with `error`."""
-        return self.retry.is_over(self.view.attempt, error, self._failing_ms(now))
+        return self.command.is_spent or self.retry.is_over(self.view.attempt, error, self._failing_ms(now))
 
     def blocks(self, error: BaseException, now: Instant) -> bool:
         """Return whether an operator must decide after this attempt, which failed with `error`."""
         if self.command.is_undo:
             return self.is_last(error, now)
+        if self.command.is_spent:
+            return self.leaves_doubt
         return not self.command.is_repeat and self.retry.blocks_after(self.view.attempt, error, self._failing_ms(now))
 
     @property
@@ -150,6 +153,7 @@ class Attempts:
         reservations: Reservations,
         needs_result: Callable[[RunningAttempt], bool],
     ) -> None:
+        self.beginning: deque[RunningAttempt] = deque()  # those with `once` that wait for their event
         self.ended: deque[RunningAttempt] = deque()
         self.outlived: list[RunningAttempt] = []
         self._running: dict[str, RunningAttempt] = {}
@@ -253,6 +257,8 @@ class Attempts:
             permit = await self._reserve(running)
         else:
             permit = await (self._permits.take(running.command, step.rate) if step.rate else self._seat.take(step.name))
+        if step.once and step.timeout_ms != 0:
+            await self._await_beginning(running)
         running.has_begun = running.has_place = True
         running.began_at = asyncio.get_running_loop().time()
         if self.outlived:
@@ -278,6 +284,17 @@ class Attempts:
             raise
         finally:
             self._free_place(running)
+
+    async def _await_beginning(self, running: RunningAttempt) -> None:
+        """Wait with the step's place until the run has committed the beginning."""
+        running.may_begin = asyncio.get_running_loop().create_future()
+        self.beginning.append(running)
+        self._wake.set()
+        try:
+            await running.may_begin
+        except BaseException:
+            self._seat.put_back(running.request.step.name)
+            raise
 
     async def _reserve(self, running: RunningAttempt) -> RequestPermit | None:
         """Take a place, a reservation, and a permit if the step has a rate. Return the request for the permit.

@@ -445,6 +445,7 @@ class Command:
     is_final: bool = False  # its outermost `saga` block has ended normally
     is_of_failed_saga: bool = False  # so its undo is due, however the run ends
     is_awaited: bool = False  # by the run, whose function may have ended
+    is_spent: bool = False  # a step with `once` may have begun, so only an operator can allow an attempt
     is_repeat: bool = False  # of a step in doubt, whose undo needs the result
 
     @property
@@ -456,6 +457,10 @@ class Command:
     def has_undo(self) -> bool:
         """True for a step whose result registers an undo. An undo has none itself."""
         return isinstance(self.request, RunStep) and self.request.step.undo is not None and not self.is_undo
+
+    @property
+    def is_once(self) -> bool:
+        return isinstance(self.request, RunStep) and self.request.step.once
 
     @property
     def is_undo(self) -> bool:

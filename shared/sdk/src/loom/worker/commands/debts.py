@@ -86,7 +86,7 @@ class Debts:
     def is_untried(self, debt: Debt, owner: Token | None, now: Instant) -> bool:
         """Return whether this owner knows that no attempt has begun, apart from any of its own that hasn't ended."""
         is_held = debt.step.demand is not None or (debt.step.retry_at or 0) > now
-        return debt in self._untried and (self._untried[debt] == owner or is_held)
+        return debt in self._untried and (self._untried[debt] == owner or is_held) and not debt.step.is_spent
 
     def _read_state(self, step: str) -> str | None:
         return self.book[step]["state"] if step in self.book else None

@@ -160,6 +160,11 @@ def step_admitted(command: Command, at: Instant) -> NewEvent:
     return _delayed({"command": command.id, "type": command.request.TYPE, "budget": None, "at": at, "until": at})
 
 
+def step_begun(command: Command) -> NewEvent:
+    """Build the event that must be committed before the function of a step with `once` begins."""
+    return NewEvent(kind=K.EXECUTION_STEP_BEGUN, payload=encode(p.OfCommand(command=command.id, type=RunStep.TYPE)))
+
+
 def step_blocked(command: Command, attempt: int, error: BaseException, at: Instant) -> NewEvent:
     """Build the event for a failed attempt after which an operator must decide."""
     return _blocked(command, attempt, describe_exception(error), at)

@@ -45,13 +45,20 @@ class BlockedSteps:
         self._is_at_operator = any("operator" in wait for wait in payload["waits"])
 
     def apply_resume(self, payload: p.ExecutionResumed) -> None:
-        """Give each step another attempt, unless only a child, a timer or a message has ended the park."""
+        """Give each step another attempt, unless only a child, a timer or a message has ended the park.
+
+        A step with `once` needs a verdict instead.
+        """
         if self._is_at_operator or payload.get("by") == "operator":
-            self.release()
+            self._errors = {step: error for step, error in self._errors.items() if step.is_spent}
 
     def release(self) -> None:
         """Give each step another attempt."""
         self._errors.clear()
+
+    def locate_unsettled(self) -> tuple[Command, StepFailed] | None:
+        """Return the first step that needs a verdict, with its error, or None."""
+        return next(((step, error) for step, error in self if step.is_spent), None)
 
     def explain(self) -> tuple[str, str]:
         """Return the reason for the block, and an outline without the error's message. There must be a step."""

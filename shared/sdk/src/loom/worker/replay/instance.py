@@ -64,6 +64,7 @@ from loom.worker.replay.causes import list_causes
 from loom.worker.replay.child_waits import WAIT_IDS, ChildWaits
 from loom.worker.replay.leftovers import Leftovers
 from loom.worker.replay.old_undos import OldUndos
+from loom.worker.replay.once import EarlierCalls
 from loom.worker.replay.receipts import OpenReceipts
 from loom.worker.replay.routed_steps import RoutedSteps
 from loom.worker.replay.shelves import Shelf
@@ -110,6 +111,8 @@ class WorkflowInstance:
         self.is_cut = False  # the function was stopped before its end, so that its undos can run
         self.shelf = Shelf()
         self.receipts = OpenReceipts()
+        self.verdicts: dict[Command, p.Verdict] = {}  # on steps with `once`, whose ends the log lacks
+        self._earlier_calls: EarlierCalls | None = None
         self._leftovers = Leftovers(self.state)
         self._result: Packed | None = None
         self.done = False  # the function has ended, and so have the children that it cancels and its tasks' cleanups
@@ -196,6 +199,8 @@ class WorkflowInstance:
                 self._mark_retried(event, payload)
             case EventKind.EXECUTION_STEP_DELAYED:
                 self._mark_delayed(event, payload)
+            case EventKind.EXECUTION_STEP_BEGUN:
+                self._mark_begun(event, payload)
             case EventKind.STEP_COMPLETED if payload["type"] not in _NO_COMMANDS:
                 self._complete_command(event, payload)
             case EventKind.STEP_FAILED:
@@ -395,6 +400,7 @@ class WorkflowInstance:
         self.state.take_over(ExecutionRef.decode(payload["execution"]), payload["run"], is_fork=payload["fork"])
         self.old_undos.note_rerun(is_fork=payload["fork"])
         self.debts.apply_rerun(payload)
+        self.verdicts.clear()
         if "undo" in payload:
             self.done = self.is_cut = True
             self.blocked_steps.release()
@@ -404,6 +410,7 @@ class WorkflowInstance:
         if event.seq <= self._copied:  # of an earlier rerun
             return
         self.shelf.apply_rerun(payload)
+        self._earlier_calls = EarlierCalls(payload) if "begun" in payload else None
         for id, wake_at in payload["wakes"].items():
             if command := self.commands.by_id.get(id):
                 command.wake_at = wake_at
@@ -418,6 +425,8 @@ class WorkflowInstance:
         command.started_seq = event.seq
         self.shelf.apply_start(command, payload)
         command.key = payload.get("key")
+        if self._earlier_calls and self._earlier_calls.take(payload):
+            command.is_spent = not self.shelf.repeats(command)
         command.tried_by = event.fence
         if self.rules.keeps_debts and (command.has_undo or "debts" in payload):
             self.debts.apply_start(command, event, payload, self._make_key(command))
@@ -462,11 +471,16 @@ class WorkflowInstance:
         command.first_failed_at = command.first_failed_at or payload["at"]
         command.retry_at = payload["retry_at"]
         command.held_by, command.lost_owners = None, 0
+        self.verdicts.pop(command, None)
         self.blocked_steps.apply_retry(command, payload)
         self.routed.close(command)
         self.receipts.apply_retry(command, event, payload)
         if debt := self.debts.by_step.get(command.id):
             self.debts.apply_retry(debt, payload)
+
+    def _mark_begun(self, event: Event, payload: p.OfCommand) -> None:
+        command = self._locate(payload["command"], RunStep.TYPE, event)
+        command.is_spent, command.tried_by = True, event.fence
 
     def _mark_delayed(self, event: Event, payload: p.StepDelayed) -> None:
         """Note the step's turn. Its rate isn't compared, so the code may have another one by now, or none."""
@@ -731,6 +745,11 @@ class WorkflowInstance:
 
     def _deliver_resume(self, event: Event, payload: p.ExecutionResumed) -> None:
         self._parked = False
+        if "verdict" in payload and (step := self.commands.by_id.get(payload["step"])) and step.is_spent:
+            if payload["verdict"] == "repeat":
+                step.is_spent = False
+            else:
+                self.verdicts[step] = payload
         self.blocked_steps.apply_resume(payload)
         if self.receipts.steps:
             self.receipts.apply_resume(event)
@@ -839,6 +858,7 @@ _PARSED = frozenset(
         EventKind.STEP_STARTED,
         EventKind.STEP_RETRIED,
         EventKind.EXECUTION_STEP_DELAYED,
+        EventKind.EXECUTION_STEP_BEGUN,
         EventKind.STEP_COMPLETED,
         EventKind.STEP_FAILED,
         EventKind.CANCEL_HEARD,

@@ -11,10 +11,10 @@ from enum import StrEnum
 
 from loom.client.values.converter import Packed
 from loom.client.values.failures import outline_exception
-from loom.errors import Continuation, LimitReached, NonDeterminism, NotReplaySafe, Shredded
+from loom.errors import Continuation, LimitReached, NonDeterminism, NotReplaySafe, Shredded, StepFailed
 from loom.ids import Sequence
 from loom.kernel import calls as c
-from loom.kernel.model import late_starts, questions
+from loom.kernel.model import late_starts, once, questions
 from loom.kernel.model.events import EventKind, NewEvent
 from loom.kernel.model.parks import Operator, OperatorWait
 from loom.kernel.model.raw_json import NULL, RawJson
@@ -108,6 +108,8 @@ class Exits:
         """Park the execution, whose function waits. Block it if only an operator can end that."""
         await self._steps.note_blocked()
         instance, cache = self._instance, self._owned.runtime.cache
+        if instance.blocked_steps and (unsettled := instance.blocked_steps.locate_unsettled()):
+            return await self._block_for_verdict(*unsettled)
         if instance.blocked_steps and not self._steps.are_pausing and not instance.child_waits.started:
             reason, outline = instance.blocked_steps.explain()
             return await self._ask_operator(Operator(reason=_sanitize(reason)), outline, instance.seen_cancel_seq)
@@ -171,6 +173,13 @@ class Exits:
         """Park until an operator says whether to keep or to repeat a command."""
         operator = Operator(reason=_sanitize(str(question)), at=question.command)
         return await self._ask_operator(operator, operator.reason, self._log.cancel_seq, questions.WAIT_ID)
+
+    async def _block_for_verdict(self, step: Command, error: StepFailed) -> RunResult:
+        """Park at once, also beside children and pauses, because only this park can get the verdict."""
+        advice = "It has once=True, so check its effect, and resume with --result, --fail or --repeat"
+        reason = f"{explain_error(error)[: REASON_CHARS_MAX // 2]}. {advice}"
+        operator = Operator(reason=_sanitize(reason), at=step.id)
+        return await self._ask_operator(operator, outline_error(error), self._instance.seen_cancel_seq, once.WAIT_ID)
 
     async def _ask_operator(
         self, operator: Operator, outline: str, seen_cancel_seq: Sequence | None, wait: str = "blocked"

@@ -26,7 +26,7 @@ from loom.worker.event_log import event_factory
 from loom.worker.event_log.owned_log import EventRejected, in_callback
 from loom.worker.registry import Workflow
 from loom.worker.replay.shelves import Question
-from loom.worker.run import keeping
+from loom.worker.run import keeping, once
 from loom.worker.run.announcing import Announcer
 from loom.worker.run.cancelled_steps import WAIT_MAX_MS
 from loom.worker.run.exits import Exits, RunResult
@@ -128,8 +128,10 @@ class Run:
             return await self._exits.fail_shredded(error)
 
     async def _take_over(self) -> Working | Stop:
-        """Pick up what the log has left half done: the reruns of children, and a batch of a lost owner."""
+        """Pick up what the log has left half done: the reruns of children, verdicts, and a batch of a lost owner."""
         self._keeper.begin()
+        if self._instance.verdicts:
+            await once.record_verdicts(self._owned)
         if self._instance.taken_messages:
             await self._waits.end_batches()
         return WORKING if self._is_admitted else await self._pass_cancel_on()

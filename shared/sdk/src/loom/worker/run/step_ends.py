@@ -64,7 +64,7 @@ class StepEnds:
         has_transaction = running.request.step.has_transaction
         if has_transaction:
             event = await self._event_for_transaction(running)
-        elif running.command.id in self._instance.debts.by_step:
+        elif running.command.id in self._instance.debts.by_step or running.command.is_spent:
             event = await self._event_for_debt(running)
         else:
             event = await self._event_for(running)
@@ -141,7 +141,7 @@ class StepEnds:
         self.raise_if_shredded(error)
         if self._is_left_open(running, error):
             return None
-        if running.task.cancelled() and not command.is_undo:
+        if running.task.cancelled() and not command.is_undo and not (command.is_spent and self._is_needed(command)):
             return event_factory.step_cancelled(command, running.view.ending or "by itself", now)
         number = running.view.attempt
         if self._is_needed(command) and running.blocks(error, now):

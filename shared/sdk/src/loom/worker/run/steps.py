@@ -8,16 +8,18 @@ from collections.abc import Iterable
 from functools import partial
 from itertools import chain
 
-from loom.errors import NonDeterminism
+from loom.errors import NonDeterminism, StepFailed
 from loom.ids import Instant
 from loom.kernel import calls as c
 from loom.worker.attempts.attempts import Attempts, RunningAttempt
 from loom.worker.attempts.pauses import Pauses
 from loom.worker.attempts.rates import Permits
 from loom.worker.commands.commands import WAITS, Command, RunStep
+from loom.worker.event_log import event_factory
 from loom.worker.event_log.owned_log import in_callback
 from loom.worker.event_loop.interest import is_loser
 from loom.worker.retry import choose_retry
+from loom.worker.run import once
 from loom.worker.run.blocked_note import BlockedNote
 from loom.worker.run.budgets import Budgets
 from loom.worker.run.cancelled_steps import CancelledSteps
@@ -116,6 +118,8 @@ class Steps:
     def can_repeat(self, step: Command, until: Instant) -> bool:
         """Return whether the rest of a given-up step's retry policy has an attempt that can begin by then."""
         assert isinstance(step.request, RunStep)
+        if step.is_once or step.is_spent:
+            return False
         if (step.is_repeat and step.demand) or step in self._instance.blocked_steps or (step.retry_at or 0) >= until:
             return False
         retry, since = retry_of(step.request.step, self._retry), step.first_failed_at
@@ -158,7 +162,14 @@ class Steps:
         match self.state_of(step):
             case StepState.RETRY | StepState.RATE | StepState.BUDGET:
                 self._hold(step)
+            case StepState.READY if step.request.step.once and not self._instance.rules.keeps_debts:
+                raise StepFailed(step.request.step.name, "FeatureOff", once.OLD_RULES)
+            case StepState.READY if step.is_spent:
+                lost = once.OutcomeUnknown(once.LOST)
+                await self._log.record(event_factory.step_blocked(step, step.attempts + 1, lost, self._now()))
             case StepState.READY if step.request.step.queue is not None:
+                if step.is_once:  # its child guards the function, and this event keeps a second child from starting
+                    await self._log.append(event_factory.step_begun(step))
                 self._router.unstarted.append(step)
             case StepState.READY:
                 await self.catch_up()
@@ -176,6 +187,8 @@ class Steps:
         """Take the next action for a step of this worker, and return whether there was one."""
         if self._attempts.ended:
             await self._record(self._attempts.ended.popleft())
+        elif self._attempts.beginning:
+            await self._let_begin()
         elif self._budgets.lines and await self.admit():
             pass
         elif step := self._pauses.take(now):
@@ -183,6 +196,10 @@ class Steps:
         else:
             return False
         return True
+
+    async def _let_begin(self) -> None:
+        await self.catch_up()
+        await once.let_begin(self._log, self._attempts.beginning.popleft())
 
     async def _record(self, attempt: RunningAttempt) -> None:
         step = attempt.command
@@ -339,6 +356,8 @@ class Steps:
         """Record an attempt, or begin a step whose turn has come by `turns_until`. Return whether there was one."""
         if self._attempts.ended:
             await self._record(self._attempts.ended.popleft())
+        elif self._attempts.beginning:
+            await self._let_begin()
         elif turns_until is not None and (step := self._pauses.take(min(self._now(), turns_until))):
             await self.begin(step)
         else:

@@ -1,0 +1,23 @@
+"""An operator's verdict on a step with `once`, from the options of a resume."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from dataclasses import replace
+
+from loom.errors import Invalid
+from loom.kernel import calls as c
+from loom.kernel.model.once import locate_unsettled
+from loom.kernel.model.parks import Wait
+from loom.kernel.model.raw_json import RawJson
+
+
+def add_verdict(call: c.Resume, waits: Iterable[Wait], results: Mapping[str, RawJson], fail: str | None) -> c.Resume:
+    """Return the call with the verdict, if there is one. In a park that asks for it, a name to repeat is one, too."""
+    calls = [replace(call, step=step, verdict="completed", result=result) for step, result in results.items()]
+    calls += [replace(call, step=fail, verdict="failed")] if fail else []
+    if locate_unsettled(waits):
+        calls += (replace(call, step=step, verdict="repeat", repeat_names=()) for step in call.repeat_names)
+    if len(calls) > 1:
+        raise Invalid("an execution asks about one step at a time: give its result, fail it or repeat it")
+    return calls[0] if calls else call

@@ -1,0 +1,65 @@
+"""Steps with `once`, for services without idempotency keys. Loom never begins such a function twice unasked.
+
+EXECUTION_STEP_BEGUN is committed right before the function begins, and makes the step *spent*. A spent step without an
+end gets no attempt. It blocks until an operator's *verdict* gives its result, fails it, or allows one more beginning.
+"""
+
+from __future__ import annotations
+
+from loom.client.values.converter import Packed
+from loom.client.values.failures import RAISED_BY_USERS
+from loom.kernel.model import payloads as p
+from loom.kernel.model.events import NewEvent
+from loom.kernel.model.raw_json import RawJson
+from loom.worker.attempts.attempts import RunningAttempt
+from loom.worker.commands.commands import Command, RunStep
+from loom.worker.event_log import event_factory
+from loom.worker.event_log.owned_log import OwnedLog
+from loom.worker.run.owned_execution import OwnedExecution
+
+LOST = "it has begun under an earlier worker or in an earlier run, and this run has no result"
+OLD_RULES = (
+    "`once` needs an execution that has begun with the gate replay-8 on: "
+    "let this one finish with code that lacks `once`, or start it anew"
+)
+
+
+class OutcomeUnknown(Exception):
+    """The step may have had its effect. Users see this name in the reason of the block."""
+
+
+class FailedByOperator(Exception):
+    """An operator has found that the step had no effect. Users see this name in the failure."""
+
+
+async def let_begin(log: OwnedLog, attempt: RunningAttempt) -> None:
+    """Commit the beginning of an attempt that has its place, permit and budget, unless it was cancelled meanwhile."""
+    assert attempt.may_begin is not None
+    if not attempt.may_begin.done():
+        await log.append(event_factory.step_begun(attempt.command))
+        log.check_owned()  # after a freeze, the next owner may have got a verdict
+    if not attempt.may_begin.done():
+        attempt.may_begin.set_result(None)
+
+
+async def record_verdicts(owned: OwnedExecution) -> None:
+    """End the steps as the operator has said. Call this before a cancel or a timeout can give them up."""
+    while owned.instance.verdicts:
+        step, verdict = owned.instance.verdicts.popitem()
+        if not step.ended:
+            await owned.log.record(await _make_end(owned, step, verdict))
+
+
+async def _make_end(owned: OwnedExecution, step: Command, verdict: p.Verdict) -> NewEvent:
+    """A result that doesn't fit blocks the step again, because the workflow function must not react to a typo."""
+    assert isinstance(step.request, RunStep)
+    if verdict["verdict"] == "failed":
+        failed = event_factory.step_failed(step, FailedByOperator("the step has had no effect"), owned.now())
+        return event_factory.add_to_end(failed, {"in_doubt": False})
+    try:
+        owned.instance.converter.unpack(verdict["result"], None, step.request.result_type, "the given result")
+    except RAISED_BY_USERS as error:
+        misfit = OutcomeUnknown(f"the given result doesn't fit its type: {' '.join(str(error).split())}")
+        return event_factory.step_blocked(step, step.attempts, misfit, owned.now())
+    result = await owned.log.values.write_packed(Packed(RawJson.of(verdict["result"])))
+    return event_factory.step_completed(step, owned.now(), result)
