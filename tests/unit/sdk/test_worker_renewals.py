@@ -39,12 +39,8 @@ class Store:
         self.answers = list(answers)
         self.skipped = skipped
         self.asked: list[tuple[float, str]] = []
-        self.released_at: list[float] = []
 
     async def ask(self, call):
-        if isinstance(call, c.Release):
-            self.released_at.append(asyncio.get_running_loop().time())
-            raise Busy
         credentials = call.credentials if isinstance(call, c.RenewBatch) else (call.credential,)
         ids = "".join(own.execution_id for own in credentials)
         self.asked.append((asyncio.get_running_loop().time(), ids))
@@ -146,15 +142,7 @@ def test_a_refused_renewal_reports_the_loss_once():
     _, [listener], _ = keep(store, 5)
 
     assert [type(report) for report in listener.reports] == [Stale]
-    assert (len(store.asked), store.released_at) == (1, [])
-
-
-def test_the_release_of_a_lease_in_doubt_is_retried_for_one_lease():
-    """By then, any renewal that has taken effect has expired."""
-    store = Store(*[Busy()] * 100)
-    keep(store, 60)
-
-    assert store.asked[-1][0] == store.released_at[0] < store.released_at[-1] <= store.released_at[0] + 3
+    assert len(store.asked) == 1
 
 
 class Twins(MemoryEventStore):

@@ -8,9 +8,10 @@ import pytest
 import loom
 from loom.errors import StoreUnavailable
 from loom.kernel import calls as c
+from loom.kernel.model.gates import FEATURES, REPLAY_8
 from loom.stores.memory import MemoryEventStore
 from loom.testing import run_virtually
-from loom.worker.leases.renewals import LeaseRenewer
+from loom.worker.leases import outages
 from tests.fixtures.mutants.rewriting import rewrite
 
 OUTAGE_S = 11
@@ -22,10 +23,14 @@ class LoopClock:
 
 
 class Lossy(MemoryEventStore):
-    """Loses the responses to one kind of call at first, after they have taken effect."""
+    """Loses the responses to one kind of call at first, after they have taken effect.
+
+    Renewals are lost under older rules, where no append extends the first lease.
+    """
 
     def __init__(self, lost):
         super().__init__(LoopClock())
+        self.rows.features_on = tuple(each for each in FEATURES if each != REPLAY_8 or lost is not c.Renew)
         self._lost = lost
         self._until = asyncio.get_running_loop().time() + OUTAGE_S
 
@@ -67,7 +72,7 @@ def measure_s(lost):
     return run_virtually(scenario)
 
 
-@pytest.mark.parametrize(("lost", "least_s", "most_s"), [(None, 10, 13), (c.ClaimRunnable, 11, 20), (c.Renew, 11, 20)])
+@pytest.mark.parametrize(("lost", "least_s", "most_s"), [(None, 10, 13), (c.ClaimRunnable, 11, 20), (c.Renew, 10, 20)])
 def test_no_lost_response_costs_a_whole_lease(lost, least_s, most_s):
     """A claim's first lease is short, and a worker releases a lease whose renewal is in doubt."""
     assert least_s <= measure_s(lost) <= most_s
@@ -75,5 +80,5 @@ def test_no_lost_response_costs_a_whole_lease(lost, least_s, most_s):
 
 def test_without_the_release_an_unheard_renewal_costs_a_minute():
     """The mutant's worker has dropped the execution, but the store has renewed its lease."""
-    with rewrite(LeaseRenewer, "_drop_lost", "isinstance(error, Contended)", "False"):
+    with rewrite(outages, "_claim", "suppress(LeaseHeld)", "suppress()"):
         assert measure_s(c.Renew) > 60

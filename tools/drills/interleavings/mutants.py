@@ -289,7 +289,7 @@ MUTANTS = (
     Mutant(
         "shared appends compare only the token",
         (_make_meeting(scenarios.two_running_executions, ("append", 0), ("release", 0)),),
-        functions=partial(_drop_grant, of="append_v4"),
+        functions=partial(_drop_grant, of="append_v5"),
     ),
     Mutant(
         "shared parks compare only the token",
@@ -324,7 +324,7 @@ MUTANTS = (
     Mutant(
         "an append gets the response of another one",
         (beside(scenarios.two_running_executions, "append", "release"),),
-        functions=partial(_replace_in, what="item := done.item", by="item := coalesce(item, 0) + 1", of="append_v4"),
+        functions=partial(_replace_in, what="item := done.item", by="item := coalesce(item, 0) + 1", of="append_v5"),
     ),
     Mutant(
         "a renewal gets the response of another one",
@@ -354,17 +354,17 @@ MUTANTS = (
     Mutant(
         "only the last child of a set reaches its parent",
         (children_end("park_on_child"),),
-        functions=partial(_replace_in, what="ended || done.head", by="ARRAY[done.head]", of="append_v4"),
+        functions=partial(_replace_in, what="ended || done.head", by="ARRAY[done.head]", of="append_v5"),
     ),
     Mutant(
         "an end that overlooks the next run",
         (_make_meeting(scenarios.message_for_next_run, ("append", 1), ("send", 0)),),
-        functions=partial(_replace_in, what="OR inbox_mark IS NULL", by="OR true", of="append_v4"),
+        functions=partial(_replace_in, what="OR inbox_mark IS NULL", by="OR true", of="append_v5"),
     ),
     Mutant(
         "an end that overlooks the debts",
         (_make_meeting(scenarios.overdue_cancel_with_debts, ("append", 1), ("terminate", 0)),),
-        functions=partial(_replace_in, what="OR debts IS NULL", by="OR true", of="append_v4"),
+        functions=partial(_replace_in, what="OR debts IS NULL", by="OR true", of="append_v5"),
     ),
     Mutant(
         "a message that overlooks the replacement",

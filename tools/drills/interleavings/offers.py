@@ -144,6 +144,7 @@ def append(scenario: Scenario) -> Iterator[Any]:
         yield driver.append_call("order.placed", event("EXECUTION_COMPLETED", 1))
     if "it" in scenario.executions:
         yield scenario.it.append_call(event("EXECUTION_PATCHED", {"name": "fix"}))
+        yield replace(scenario.it.append_call("STEP_STARTED"), ttl_ms=90_000)
     if "ended" in scenario.executions:
         yield scenario.it.append_call(event("CHILD_OUTCOME", child_key="k"))
         yield scenario.it.append_call("order.placed", ignore_outcomes=("k",))
@@ -229,6 +230,8 @@ def _at(scenario: Scenario) -> dict[str, Any]:
 def claim(scenario: Scenario) -> Iterator[Any]:
     for driver in _everybody(scenario):
         yield driver.claim_call()
+    if "it" in scenario.executions and scenario.it.head.owner:
+        yield replace(scenario.it.claim_call(), takes_back=True)
     if "it" in scenario.executions and scenario.it.head.waits:
         yield scenario.it.claim_call(token=scenario.it.head.token.next(scenario.store.rows.epoch))
 

@@ -30,9 +30,11 @@ def prepare_append(call: c.Append, limits: Limits) -> FunctionCall[c.Appended] |
     if call.events[0].kind != EventKind.MESSAGE_CONSUMED:
         statement, parameters = "make_appends", _describe_work(call.events, limits)
     else:
-        statement, parameters = "make_consumptions", _describe_message(*call.events)
+        statement, parameters = "make_consumptions", None if call.ttl_ms else _describe_message(*call.events)
     if parameters is None:
         return None
+    if call.ttl_ms is not None:
+        parameters["ttl_ms"] = call.ttl_ms
     parameters.update(
         identify_writer(call),
         namespace=call.namespace,

@@ -369,7 +369,7 @@ def _acquire_parameters(call: c.Claim | c.AcquireIfParked) -> _Parameters:
 
 
 def _claim(call: c.Claim, limits: Limits, incarnations: Incarnations) -> FunctionCall[c.Claimed] | None:
-    if call.token is None or call.incarnation is None or call.start is not None:
+    if call.token is None or call.incarnation is None or call.start is not None or call.takes_back:
         return None
     return _make("make_claims", call, lambda row: build_claimed(rows.head_from(row), call), **_acquire_parameters(call))
 

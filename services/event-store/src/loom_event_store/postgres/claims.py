@@ -17,7 +17,7 @@ from loom.kernel.model.events import Event
 from loom.kernel.model.heads import Head
 from loom.kernel.model.store_limits import Limits
 from loom.kernel.rules.cancelled_parents import SEARCHED_MAX, choose_unheard, claim_unheard
-from loom.kernel.rules.polls import add_logs, add_pending, choose_short_logs, claim_from, free
+from loom.kernel.rules.polls import add_logs, add_pending, choose_short_logs, claim_from, free, list_unspared
 from loom.kernel.rules.resume import build_claimed
 from loom.kernel.rules.tails import TAIL_EVENTS, choose_tails
 from loom.kernel.store.change import Change, Refusal
@@ -110,9 +110,10 @@ async def free_expired(connection: Connection, call: c.ClaimRunnable, contexts: 
     while freed == FREED_MAX:
         async with connection.transaction(isolation="read_committed"):
             await statements.run("lock_poll", grant_hash=grant_hash(call.grant_secret))
-            heads = await statements.all(
+            lost = await statements.all(
                 "lock_lost", rows.head_from, namespace=call.namespace, queue=call.queue, limit=FREED_MAX
             )
+            heads = list_unspared(call, lost)
             freed = len(heads)
             if heads:
                 await contexts.read(statements)

@@ -31,7 +31,7 @@ SELECT * FROM own.renew_v2(:calls);
 SELECT * FROM own.release_v2(:calls);
 
 -- name: make_appends (postgres)
-SELECT * FROM own.append_v4(:calls);
+SELECT * FROM own.append_v5(:calls);
 
 -- name: make_consumptions (postgres)
 SELECT * FROM own.consume_v1(:calls);

@@ -10,7 +10,7 @@ from itertools import product
 from loom.kernel import calls as c
 from loom.kernel.model.heads import Head
 from loom.kernel.rules.cancelled_parents import SEARCHED_MAX, choose_unheard, claim_unheard
-from loom.kernel.rules.polls import claim_runnable, free, is_still_held, list_still_held, place_in_queue
+from loom.kernel.rules.polls import claim_runnable, free, is_still_held, list_still_held, list_unspared, place_in_queue
 from loom.kernel.store.change import Change
 from loom.kernel.store.digests import grant_hash
 from loom.kernel.store.flow_control import QueueRef
@@ -43,7 +43,7 @@ def decide_claims(at: Snapshot, call: c.ClaimRunnable) -> Change:
         return Change((), held)
     if call.cancelled:
         return claim_unheard(at.view, call, _find_unheard(at, call), at.tx)
-    apply(at.statements, free(_find_lost(at, call, FREED_MAX), at.tx).writes)
+    apply(at.statements, free(list_unspared(call, _find_lost(at, call, FREED_MAX)), at.tx).writes)
     place, lanes = QueueRef(call.namespace, call.queue), SqliteLanes(at.statements)
     if at.view.queue_state(place).paused_at is not None:
         return Change((), c.Claims(items=()))

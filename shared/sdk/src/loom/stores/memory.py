@@ -34,7 +34,7 @@ from loom.kernel.model.store_limits import TOGETHER_MAX, Limits
 from loom.kernel.rules.cancelled_parents import choose_unheard, claim_unheard, is_unheard
 from loom.kernel.rules.lists import matches
 from loom.kernel.rules.park import append_stamped
-from loom.kernel.rules.polls import claim_runnable, free, list_still_held, place_in_queue
+from loom.kernel.rules.polls import claim_runnable, free, list_still_held, list_unspared, place_in_queue
 from loom.kernel.rules.sweeps import Looked, Unmet
 from loom.kernel.schedules.rows import RemoveSchedule, WriteSchedule
 from loom.kernel.store import hung_steps
@@ -751,7 +751,7 @@ class MemoryEventStore:
         if call.cancelled:
             unheard = (head for head in queued if not head.ended and is_unheard(self.rows, head))
             return claim_unheard(self.rows, call, choose_unheard(call, unheard, tx.now), tx)
-        self.commit(free(queued, tx))
+        self.commit(free(list_unspared(call, queued), tx))
         runnable = (head for head in self.rows.list_for_polls() if is_runnable(head, call, tx))
         in_order = sorted(runnable, key=place_in_queue)
         if self.rows.queue_state(queue).paused_at is not None:

@@ -18,7 +18,7 @@ from loom.client.event_store import HttpEventStore
 from loom.client.executions import UNCHOSEN, Client, open_store
 from loom.client.values import Codec
 from loom.errors import Contended, Invalid
-from loom.ids import GrantSecret, Namespace
+from loom.ids import Credential, GrantSecret, Namespace
 from loom.kernel import calls as c
 from loom.kernel.model.backoff import full_jitter_ms
 from loom.kernel.model.gates import why_outdated
@@ -29,8 +29,9 @@ from loom.stores.event_store import EventStore, SharedStore
 from loom.stores.surfaces import why_unguarded
 from loom.worker.event_log.gates import Gates
 from loom.worker.isolation.quarantine import Quarantine
-from loom.worker.isolation.trial import Trial, open_trial
+from loom.worker.isolation.trial import Trial, is_trial, open_trial
 from loom.worker.leases.names import WorkerName
+from loom.worker.leases.outages import Outage, take_back
 from loom.worker.leases.process import OwnProcess
 from loom.worker.leases.renewals import LeaseRenewer, ThreadedLeaseRenewer, open_renewals
 from loom.worker.leases.watchdog import Watchdog
@@ -43,6 +44,7 @@ from loom.worker.registry import register, warn_of_constraints
 from loom.worker.replay.log_records import mark_log_records
 from loom.worker.retry import DEFAULT_RETRY, Retry, read_retry
 from loom.worker.run.exits import RunResult
+from loom.worker.run.rescued_results import RescuedResults
 from loom.worker.run.run import Run
 from loom.worker.run.runtime import WorkerRuntime
 from loom.worker.run.warm_cache import WarmCache
@@ -57,6 +59,7 @@ LEAVE_MS = 3_000  # added to the drain limit and the current poll: time to cance
 RESERVED_S = 0.5  # how long a poll keeps a place from other namespaces; its own may be on a shard that is down
 CANCELS_MS = 1_000  # between the polls for cancelled parents, while this worker's runs may hold them up
 CANCELS_MAX = 20  # parents that one such poll returns; the worker replays them at once, beyond its `concurrency`
+TAKE_BACKS_MAX = 5  # in a row without a new event; the execution itself may stall the worker each time
 UNKNOWN_DELAY_MS = 60_000  # before an execution can be claimed again whose workflow this worker doesn't have
 
 logger = logging.getLogger(__name__)
@@ -146,9 +149,11 @@ class Worker:
         self._declarations = {
             each: Declaration(self._store, each, queue, self._workflows.values()) for each in self._namespaces
         }
+        self._outages = {each: Outage() for each in self._namespaces}
         self._runs: dict[asyncio.Task[None], Run] = {}
         self._quarantine: Quarantine | None = None
         self._stopping = asyncio.Event()
+        self._drained_at = 0.0  # the end of the drain limit, on the loop's clock
         self._has_ended_run = asyncio.Event()
         self._grouped = 0  # runs that hold the slot of a group
         self._is_crowded = asyncio.Event()  # set if a cancelled parent may lack a place or a slot
@@ -167,6 +172,8 @@ class Worker:
         Steps that take longer than `drain_ms` are cancelled and run again on another worker. Call this on the worker's
         event loop.
         """
+        if self._runs and not self._stopping.is_set():
+            self._drained_at = next(iter(self._runs)).get_loop().time() + self._drain_ms / 1000
         self._stopping.set()
         for run in self._runs.values():
             run.stop()
@@ -236,6 +243,7 @@ class Worker:
             renewals=renewals,
             limits=limits,
             gates=self._gates,
+            rescued=RescuedResults(),
             cache=self.cache,
             threads=threads,
             rng=self._rng,
@@ -314,6 +322,8 @@ class Worker:
                     raise IncompatibleStore(reason)
                 info = await self._store.ask(c.ReadStore())
             except Contended as error:
+                for outage in self._outages.values():
+                    outage.note_failure()
                 await self._pause_after(error, attempt)
                 attempt += 1
             else:
@@ -408,21 +418,25 @@ class Worker:
         call = self._make_claim_call(namespace, most, wait_ms)
         if cancelled:
             call = replace(call, cancelled=True, tails_from=None)
-        attempt = 0
+        attempt, outage = 0, self._outages[namespace]
         while True:
             try:
                 await self._gates.refresh()
                 claims = await self._store.ask(call)
             except Exception as error:
-                if isinstance(error, Invalid) and (cancelled or call.tails_from is not None):
+                if isinstance(error, Invalid) and (cancelled or call.spares_expired or call.tails_from is not None):
                     self._gates.forget()  # an older store has come back
                     call = replace(call, tails_from=None)
                 if self._stopping.is_set() or (cancelled and not self._gates.has_replay_8):
                     return c.Claims(items=())
+                outage.note_failure()
+                call = replace(call, spares_expired=self._gates.has_replay_8, wait_ms=0)
                 self._ready.discard(namespace)
                 await self._pause_after(error, attempt)
                 attempt += 1
             else:
+                if outage.began_at is not None:
+                    outage.note_end()
                 self._mark_ready(namespace)
                 return claims
 
@@ -441,6 +455,7 @@ class Worker:
             replay=REPLAY,
             quarantined=quarantined,
             tails_from=self.cache.limits.events_min if wants_tails else None,
+            spares_expired=self._gates.has_replay_8 and self._outages[namespace].is_recent,
         )
 
     async def _dispatch(self, claimed: c.Claimed, requested_at: float, runtime: WorkerRuntime, seat: Seat) -> None:
@@ -455,11 +470,11 @@ class Worker:
         self._declarations[claimed.head.namespace].warn_if_ungrouped(claimed.head)
         run = Run(workflow, claimed, requested_at, runtime, seat)
         bare = replace(claimed, log=None)  # the run keeps it while the execution waits
-        task = asyncio.create_task(self._run_claimed(run, bare, seat), name=f"run {claimed.head.execution_id}")
+        task = asyncio.create_task(self._run_claimed(run, bare, runtime, seat), name=f"run {claimed.head.execution_id}")
         self._runs[task] = run
         task.add_done_callback(self._forget)
 
-    async def _run_claimed(self, run: Run, claimed: c.Claimed, seat: Seat) -> None:
+    async def _run_claimed(self, run: Run, claimed: c.Claimed, runtime: WorkerRuntime, seat: Seat) -> None:
         if has_slot := claimed.head.group is not None:
             self._grouped += 1
             self._is_crowded.set()
@@ -467,11 +482,55 @@ class Worker:
             if await run.execute() is RunResult.SUSPECT and self._quarantine:
                 seat.keep(False)
                 await self._quarantine.try_alone(claimed)
+            elif run.has_lapsed and not is_trial():  # the worker of a trial watches its lease
+                await self._run_again(claimed, replace(runtime, tries_alone=False), seat)
         finally:
+            if runtime.rescued.by_run:
+                runtime.rescued.forget_later(claimed.head.incarnation)
             self._grouped -= has_slot
             seat.keep(False)
             if self._name:
                 self._name.forget(claimed.credential)
+
+    async def _run_again(self, lost: c.Claimed, runtime: WorkerRuntime, seat: Seat) -> None:
+        """Take an execution back whenever its lease has lapsed. It keeps its place, and hasn't killed this worker."""
+        task, fruitless = asyncio.current_task(), 0
+        assert task is not None
+        while fruitless < TAKE_BACKS_MAX and (taken := await self._take_back(lost.credential)):
+            claimed, requested_at = taken
+            if claimed.head.workflow_key != lost.head.workflow_key:  # an operator has given it another version
+                return await self._release(claimed, None)
+            run = self._runs[task] = Run(self._workflows[lost.head.workflow_key], claimed, requested_at, runtime, seat)
+            if self._stopping.is_set():
+                run.stop()
+            with ExitStack() as stack:
+                if self._name:
+                    self._name.keep(claimed.credential)
+                    stack.callback(self._name.forget, claimed.credential)
+                await run.execute()
+            if not run.has_lapsed:
+                return
+            lost, fruitless = claimed, fruitless + 1 if claimed.head.last_seq == lost.head.last_seq else 1
+
+    async def _take_back(self, lost: Credential) -> tuple[c.Claimed, float] | None:
+        """Wait for the store to return the execution. A worker that stops only waits for the drain limit."""
+        call = c.Claim(
+            namespace=lost.namespace,
+            execution_id=lost.execution_id,
+            incarnation=lost.incarnation,
+            token=lost.token,
+            grant_secret=GrantSecret(secrets.token_hex(16)),
+            owner=self.owner,
+            ttl_ms=self._ttl_ms,
+            takes_back=self._gates.has_replay_8,
+        )
+        claiming = asyncio.create_task(take_back(self._store, call, lost, self._rng))
+        try:
+            if not await self._wait_unless_stopping(asyncio.wait([claiming])):
+                await asyncio.wait([claiming], timeout=self._drained_at - asyncio.get_running_loop().time())
+            return claiming.result() if claiming.done() else None
+        finally:
+            claiming.cancel()
 
     def _release_runs(self) -> None:
         """Leave all executions to other workers, because none of their steps could get a place here."""

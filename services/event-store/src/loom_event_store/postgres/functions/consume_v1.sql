@@ -1,4 +1,4 @@
--- Let the owners of different executions consume a short message each. Returns the rows of append_v4, which checks and
+-- Let the owners of different executions consume a short message each. Returns the rows of append_v5, which checks and
 -- writes the events. The kernel decides about the other calls.
 -- Locking: leaves out the calls whose head is locked. The next statement reads the inboxes.
 
@@ -20,7 +20,7 @@ DECLARE
     free_heads bigint[];
     items integer[];
     places tid[]; -- of the messages
-    appends append_call_v4[];
+    appends append_call_v5[];
     done record;
 BEGIN
     PERFORM check_isolation();
@@ -28,8 +28,8 @@ BEGIN
     SELECT array_agg(ordinality), array_agg(place), array_agg((
                namespace, execution_id, incarnation, token, grant_hash, batch_id, digest, expected_seq,
                NULL, NULL, true, NULL, NULL, ARRAY[('MESSAGE_CONSUMED', consumed, NULL, true, types)::new_event_v4],
-               size_of(consumed, types), room, traceparent
-           )::append_call_v4)
+               size_of(consumed, types), room, traceparent, NULL
+           )::append_call_v5)
       INTO items, places, appends
       FROM unnest(free_heads, p_calls) WITH ORDINALITY AS given (head)
      CROSS JOIN LATERAL (
@@ -40,7 +40,7 @@ BEGIN
      CROSS JOIN consumed_payload(m.message_id, name, key, payload, wait) AS consumed
      WHERE m.message_id = given.message_id AND consumed_at_seq IS NULL AND NOT refers_to('', payload, types)
        AND (SELECT status FROM heads WHERE head = given.head) = 'running';
-    FOR done IN SELECT items[item] AS number, free_heads[items[item]] AS head, * FROM append_v4(appends) LOOP
+    FOR done IN SELECT items[item] AS number, free_heads[items[item]] AS head, * FROM append_v5(appends) LOOP
         UPDATE inbox SET consumed_at_seq = done.last_seq, consumed_at = (
             SELECT recorded_at FROM events WHERE head = done.head AND seq = done.last_seq
         )

@@ -46,6 +46,7 @@ class Append(Call[Appended]):
     `set_meta`, `transcripts` and `delete_transcripts`, which has names, take effect in the same transaction. So does
     `end_reports`, the steps whose reports nobody needs any more, because their results are in the log.
     `settlements` settles the reservations of the attempts whose ends are among the events.
+    `ttl_ms` also renews the lease of a running execution. Older stores reject it, so wait for the gate `replay-8`.
     """
 
     namespace: Namespace
@@ -61,6 +62,7 @@ class Append(Call[Appended]):
     delete_transcripts: tuple[str, ...] = ()
     end_reports: tuple[str, ...] = ()
     settlements: tuple[Settlement, ...] = ()
+    ttl_ms: int | None = None
 
 
 @strict_dataclass

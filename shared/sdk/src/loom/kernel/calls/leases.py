@@ -45,6 +45,9 @@ class Claim(Call[Claimed]):
     With a `start`, you need not have seen it: claim the execution if it exists, or start it with this owner. A
     `delay_ms` then has no effect. While a limit of its group or a pause holds it, the call fails with `not-yet`.
 
+    `takes_back`: you were the owner with this `token`, and have outlived your lease. The lost claim then doesn't count
+    towards quarantine, and no delay applies. Older stores reject it, so wait for the gate `replay-8`.
+
     To retry the call, send the same grant secret.
     """
 
@@ -56,6 +59,7 @@ class Claim(Call[Claimed]):
     grant_secret: GrantSecret
     owner: str
     ttl_ms: int
+    takes_back: bool = False
 
 
 @lenient_dataclass

@@ -39,6 +39,9 @@ class ClaimRunnable(Call[Claims]):
     `cancelled`: claim only parents with open children that nobody has claimed since their cancel request, also beyond
     a `running` limit. Cancel their children and release them, but begin no step. This call never waits, and needs the
     gate `replay-8`.
+
+    `spares_expired`: leave executions whose lease has expired to their last owners. Send it for some seconds after an
+    outage, because these may have results to record. It needs the gate `replay-8`.
     """
 
     namespace: Namespace
@@ -53,3 +56,4 @@ class ClaimRunnable(Call[Claims]):
     quarantined: bool = False
     tails_from: int | None = None
     cancelled: bool = False
+    spares_expired: bool = False

@@ -78,6 +78,9 @@ class ReplayRules:
     keeps_debts: bool = _since(8)
     """The log has what the run owes (`debts.py`), so that no deadline, deploy or operator drops an undo unnoticed."""
 
+    renews_with_appends: bool = _since(8)
+    """The start of a step extends the short lease of a claim. Older event stores would reject that append."""
+
     ends_in_order: bool = _since(8)
     """A run waits for the work that it hasn't given up, and ends its children before its undos or its replacement."""
 

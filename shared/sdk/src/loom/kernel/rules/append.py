@@ -12,7 +12,7 @@ from loom.errors import (
     SequenceConflict,
     UnchangedMismatch,
 )
-from loom.ids import Sequence
+from loom.ids import Instant, Sequence
 from loom.kernel import calls as c
 from loom.kernel.model.events import AUDIT_KINDS, TERMINAL_KINDS, EventKind, NewEvent, is_progress, kind_of
 from loom.kernel.model.gates import REPLAY_5, REPLAY_8
@@ -76,6 +76,8 @@ def append_to(
     changes = ChangeBuilder(view, tx, head, edges).with_idempotency_key(call.batch_id, digest_of(batch or call))
     if writer is Writer.UNFENCED and head.status is Status.PENDING:
         changes.update_head(status=Status.RUNNING)
+    if call.ttl_ms is not None and writer is Writer.OWNER:
+        changes.update_head(lease_until=Instant(tx.now + call.ttl_ms), lease_ms=call.ttl_ms)
     for event in call.events:
         _record(changes, event, writer)
     for key in call.ignore_outcomes:

@@ -27,7 +27,7 @@ from loom.kernel.model.store_limits import TOGETHER_MAX, Limits
 from loom.kernel.rules.change_builder import ChangeBuilder, merge_changes
 from loom.kernel.rules.fence import authorize, check_own, incarnation_matches, is_old_epoch, require_live, token_matches
 from loom.kernel.rules.flow_control import check_admitted
-from loom.kernel.rules.quarantine import clear_lost_owner, record_failure, shorten_terms
+from loom.kernel.rules.quarantine import clear_lost_owner, forgive_claim, record_failure, shorten_terms
 from loom.kernel.rules.resume import build_claimed, grant, is_held, is_repeat
 from loom.kernel.rules.start import start_if_absent
 from loom.kernel.store.change import Change, TxContext, WriteHead
@@ -58,6 +58,8 @@ def claim(view: View, call: c.Claim, tx: TxContext) -> Change:
     kept = shorten_terms(head, tx)
     try:
         free = clear_lost_owner(kept, tx)
+        if call.takes_back and call.token is not None:
+            free = forgive_claim(free, tx.limits)
         check_claimable(free, call, tx)
         check_admitted(view, head)
     except (LeaseHeld, NotYet) as refusal:

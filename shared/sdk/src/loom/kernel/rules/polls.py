@@ -42,6 +42,13 @@ def place_in_queue(head: Head) -> tuple[int, int]:
     return head.created_at if head.not_before is None else head.not_before, head.row_id
 
 
+def list_unspared(call: c.ClaimRunnable, heads: Iterable[Head]) -> tuple[Head, ...]:
+    """Return the heads that this poll may free. Nobody has a result for what only its own earlier try has claimed."""
+    if not call.spares_expired:
+        return tuple(heads)
+    return tuple(head for head in heads if head.grant_hash == grant_hash(call.grant_secret))
+
+
 def free(heads: Iterable[Head], tx: TxContext) -> Change:
     """Clear the owners of heads whose lease has expired, so that polls find them.
 

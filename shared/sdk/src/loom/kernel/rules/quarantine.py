@@ -59,6 +59,15 @@ def clear_lost_owner(head: Head, tx: TxContext) -> Head:
     )
 
 
+def forgive_claim(head: Head, limits: Limits) -> Head:
+    """Return the head without the count, the delay and the quarantine that its last claim has caused."""
+    if head.status is not Status.RUNNING:
+        return head
+    claims = max(0, head.claims_without_progress - 1)
+    since = head.quarantined_at if claims >= limits.claims_without_progress else None
+    return replace(head, claims_without_progress=claims, quarantined_at=since, not_before=None)
+
+
 def delay_ms(head: Head) -> int:
     """Return how long an execution can't be claimed after its lease has expired.
 

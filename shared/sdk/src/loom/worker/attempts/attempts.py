@@ -65,6 +65,7 @@ class RunningAttempt:
     may_begin: asyncio.Future[None] | None = None  # with `once`: done when the log has its beginning
     has_begun: bool = False
     began_at: float = 0.0  # on the loop's clock
+    ended_at: float = 0.0
     has_place: bool = False
     cancels: int = 0  # how often the worker or the timeout has cancelled the task
     timers: list[asyncio.TimerHandle] = field(default_factory=list)  # cancelled when the attempt ends
@@ -83,8 +84,8 @@ class RunningAttempt:
         return self.is_silent and self.call is not None and not self.has_left
 
     def count_ms(self) -> int:
-        """Return the time since the attempt began."""
-        return round((asyncio.get_running_loop().time() - self.began_at) * 1000)
+        """Return for how long the ended attempt ran."""
+        return round((self.ended_at - self.began_at) * 1000)
 
     def is_last(self, error: BaseException, now: Instant) -> bool:
         """Return whether no attempt follows this one, which failed with `error`."""
@@ -460,6 +461,7 @@ class Attempts:
         if self._running.get(running.command.id) is not running:  # a straggler, whose attempt has ended before
             return
         del self._running[running.command.id]
+        running.ended_at = asyncio.get_running_loop().time()
         while running.timers:
             running.timers.pop().cancel()
         if running.has_begun and not running.has_left:

@@ -425,6 +425,7 @@ class Command:
     fingerprint: Fingerprint | None = None  # with `compares_fields`, the source of `digest`
     input_digest: str | None = None  # see `digest_input`
     started_seq: Sequence | None = None  # sequence of its STEP_STARTED, which is part of the idempotency key
+    started_by: Token | None = None  # the owner that wrote this event
     key: str | None = None  # the idempotency key instead, if it is from before a rerun
     is_cleanup: bool = False  # an undo, or of a cancelled task; it goes first at a rate
     kept: Item | None = None  # the old run's outcome, which a rerun takes instead of running it

@@ -104,6 +104,7 @@ class OwnedLog:
         renewals: LeaseRenewer,
         limits: Limits,
         rng: Random,
+        ttl_ms: int,
         valid_until: float,
         trace: RunTrace,
         codec: Codec | None,
@@ -117,6 +118,7 @@ class OwnedLog:
         self.cancel_seq = claimed.head.cancel_seq  # the newest cancel request, whether the workflow has seen it or not
         self.pending = claimed.pending  # the last report
         self.has_unchecked_work = True  # until `take_pending_work`
+        self.has_short_lease = claimed.ttl_ms < ttl_ms  # that of a poll, which costs little if the poller is dead
         self.wake = asyncio.Event()  # set by each report, and when a step ends
         on_coded = None if samples is None else samples.add
         own = claimed.credential
@@ -131,6 +133,7 @@ class OwnedLog:
         self._claimed_log = claimed.log  # emptied by `replay`
         self._claimed_seq = claimed.head.last_seq
         self._lease = Lease(claimed.credential, valid_until, self)
+        self._ttl_ms = ttl_ms
         self._renewals = renewals
         self._limits = limits
         self._rng = rng
@@ -144,6 +147,13 @@ class OwnedLog:
     def start_renewing(self) -> None:
         """Start renewing the lease."""
         self._renewals.start_renewing(self._lease)
+
+    async def extend_lease(self) -> None:
+        """Replace the short lease by a whole one, unless a renewal has done that."""
+        if not self._lease.renewals:
+            await self._renewals.renew(self._lease)
+            self.check_owned()
+        self.has_short_lease = False
 
     def close(self) -> None:
         """Stop renewing the lease, which isn't released. Break reference cycles, so that memory is freed at once."""
@@ -419,6 +429,9 @@ class OwnedLog:
     async def _write(self, events: tuple[NewEvent, ...], ignore_outcomes: tuple[str, ...] = ()) -> Seq:
         events = await self._code(events)
         own, meta = self.credential, self._board.unwritten
+        may_renew = self.has_short_lease and self._rules.renews_with_appends
+        renews = may_renew and EventKind.STEP_STARTED in map(attrgetter("kind"), events)
+        valid_until = asyncio.get_running_loop().time() + self._ttl_ms / 1000 if renews else 0.0
         call = c.Append(
             namespace=own.namespace,
             execution_id=own.execution_id,
@@ -430,8 +443,11 @@ class OwnedLog:
             delete_transcripts=tuple(self._spent.values()),
             end_reports=tuple(self._spent),
             settlements=self._settlements,
+            ttl_ms=self._ttl_ms if renews else None,
         )
         appended = await self._write_call(call)
+        if renews:
+            self.has_short_lease, self._lease.valid_until = False, max(self._lease.valid_until, valid_until)
         self._settlements = ()
         for step in call.end_reports:
             self._spent.pop(step)

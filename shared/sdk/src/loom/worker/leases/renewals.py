@@ -14,11 +14,10 @@ from collections import deque
 from collections.abc import Callable, Mapping
 from contextlib import suppress
 from functools import partial
-from itertools import count
 from random import Random
 from typing import Any
 
-from loom.errors import Contended, Refused, Superseded
+from loom.errors import Refused, Superseded
 from loom.ids import Credential, Incarnation
 from loom.kernel import calls as c
 from loom.kernel.model.backoff import full_jitter_ms
@@ -51,7 +50,6 @@ class LeaseRenewer:
         self._leases: dict[Lease, float] = {}  # when each is due; infinite while it is being renewed
         self._next_due = math.inf
         self._is_sooner = asyncio.Event()
-        self._in_doubt: list[Credential] = []  # of leases that were given up, and are still to be released
 
     async def start(self) -> None:
         """Start to renew leases, on the current loop."""
@@ -96,8 +94,6 @@ class LeaseRenewer:
                 self._is_sooner.clear()
                 for leases in group_by_namespace(self._take_due()):
                     tasks.create_task(self._renew_together(leases))
-                while self._in_doubt:
-                    tasks.create_task(self._release_in_doubt(self._in_doubt.pop()))
                 self._next_due = min(self._leases.values(), default=math.inf)
                 with suppress(TimeoutError):
                     async with asyncio.timeout_at(None if math.isinf(self._next_due) else self._next_due):
@@ -162,19 +158,6 @@ class LeaseRenewer:
     def _drop_lost(self, lease: Lease, error: Exception) -> None:
         if self._leases.pop(lease, None) is not None:
             self._notify(lease.listener.on_lease_lost, error)
-            if isinstance(error, Contended):
-                self._in_doubt.append(lease.credential)
-                self._is_sooner.set()
-
-    async def _release_in_doubt(self, own: Credential) -> None:
-        """A renewal without a response may have taken effect. Nobody would then run the execution for a whole lease."""
-        with suppress(Exception):  # the lease has ended in another way
-            async with asyncio.timeout(self._ttl_s):
-                for attempt in count():
-                    with suppress(Contended):
-                        await self._store.ask(_release(own, None))
-                        return
-                    await asyncio.sleep(full_jitter_ms(attempt, self._rng, cap_ms=RETRY_CAP_MS) / 1000)
 
     def _notify(self, callback: Callable[[Any], None], argument: Any) -> None:
         with suppress(RuntimeError):  # the worker's loop is closed

@@ -422,7 +422,7 @@ class WorkflowInstance:
         _compare_arguments(command, payload, event)
         if self.routed.leaving:  # new commands have ceased to wait for them
             self.routed.leaving.clear()
-        command.started_seq = event.seq
+        command.started_seq, command.started_by = event.seq, event.fence
         self.shelf.apply_start(command, payload)
         command.key = payload.get("key")
         if self._earlier_calls and self._earlier_calls.take(payload):

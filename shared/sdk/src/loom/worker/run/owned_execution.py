@@ -44,6 +44,7 @@ class OwnedExecution:
             renewals=runtime.renewals,
             limits=runtime.limits,
             rng=runtime.rng,
+            ttl_ms=runtime.ttl_ms,
             valid_until=requested_at + claimed.ttl_ms / 1000,
             trace=self.trace,
             codec=codec,

@@ -24,6 +24,7 @@ from loom.kernel import calls as c
 from loom.worker.commands.bugs import blame_arguments
 from loom.worker.event_log import event_factory
 from loom.worker.event_log.owned_log import EventRejected, in_callback
+from loom.worker.leases.outages import has_lapsed, is_of_store
 from loom.worker.registry import Workflow
 from loom.worker.replay.shelves import Question
 from loom.worker.run import keeping, once
@@ -56,6 +57,9 @@ class Run:
     `Starter`, `Steps`, `Waits`, `Unwinder` and `Exits` carry them out. The function gets events in the log's order.
     """
 
+    has_lapsed = False
+    """True after a loss of the lease that no other owner or operator has caused."""
+
     def __init__(
         self, workflow: Workflow[..., Any], claimed: c.Claimed, requested_at: float, runtime: WorkerRuntime, seat: Seat
     ) -> None:
@@ -65,7 +69,7 @@ class Run:
         self._stopping = asyncio.Event()
         self._is_admitted = seat.is_admitted
         announcer = Announcer(log, runtime.gates, claimed.head.replay)
-        ends = StepEnds(log, owned.instance, runtime, owned.now, blocks_on_bug=workflow.on_bug == "block")
+        self._ends = ends = StepEnds(log, owned.instance, runtime, owned.now, blocks_on_bug=workflow.on_bug == "block")
         self._others = OtherExecutions(log, ends, runtime.limits, owned.now, claimed.head.queue)
         self._keeper = keeping.Keeper(log, owned.instance.shelf, self._others, owned.now)
         self._waits = Waits(owned, announcer)
@@ -90,7 +94,9 @@ class Run:
         except OwnershipLost as lost:
             logger.warning("OwnershipLost: stopped running %s, another worker may own it: %s", own, lost)
             metrics.WORKER_LOST.add()
-            loss = lost
+            loss, self.has_lapsed = lost, has_lapsed(lost, own)
+            if is_of_store(lost):
+                self._steps.rescue_results()
         except RAISED_BY_USERS as error:
             result = await self._exits.back_off(error)
         finally:
@@ -110,6 +116,8 @@ class Run:
         try:
             try:
                 await self._owned.replay()
+                if self._log.credential.incarnation in self._owned.runtime.rescued.by_run:
+                    await self._record_rescued()
                 result = await self._exits.turn_away() if self._is_admitted else None  # a trial would run steps
                 return await self._advance(result or await self._take_over())
             except (NonDeterminism, NotReplaySafe) as error:
@@ -126,6 +134,16 @@ class Run:
             return await self._advance(await self._exits.fail(error))
         except Shredded as error:
             return await self._exits.fail_shredded(error)
+
+    async def _record_rescued(self) -> None:
+        """Write the results from this worker's last claim, before any step could begin again."""
+        results, run = self._owned.runtime.rescued, self._log.credential.incarnation
+        await self._waits.end_batches()
+        for rescued in results.hold(run):
+            await self._starter.declare(self._owned.now())
+            await self._ends.record_rescued(rescued)
+        await self._log.flush()
+        results.forget(run)
 
     async def _take_over(self) -> Working | Stop:
         """Pick up what the log has left half done: the reruns of children, verdicts, and a batch of a lost owner."""

@@ -13,6 +13,7 @@ from loom.stores.event_store import EventStore
 from loom.worker.event_log.gates import Gates
 from loom.worker.leases.renewals import LeaseRenewer
 from loom.worker.retry import Retry
+from loom.worker.run.rescued_results import RescuedResults
 from loom.worker.run.warm_cache import WarmCache
 
 
@@ -24,6 +25,7 @@ class WorkerRuntime:
     renewals: LeaseRenewer
     limits: Limits
     gates: Gates
+    rescued: RescuedResults
     cache: WarmCache
     threads: Executor
     rng: Random

@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 import logging
 from collections.abc import Callable
+from dataclasses import replace
 from functools import cached_property, partial
 from typing import cast
 
@@ -16,6 +17,7 @@ from loom.kernel.model.events import EventKind, NewEvent
 from loom.worker.attempts.attempts import RunningAttempt
 from loom.worker.attempts.budgets import NoRoom
 from loom.worker.attempts.rates import Delayed, Unanswered
+from loom.worker.checkpoint import Checkpoint
 from loom.worker.commands import bugs
 from loom.worker.commands.bugs import outline_error
 from loom.worker.commands.commands import Command, RunStep
@@ -25,7 +27,9 @@ from loom.worker.event_log.conversations import describe_end
 from loom.worker.event_log.owned_log import EventRejected, OwnedLog
 from loom.worker.replay.instance import WorkflowInstance
 from loom.worker.run.receipts import Receipts
+from loom.worker.run.rescued_results import Rescued, Start
 from loom.worker.run.runtime import WorkerRuntime
+from loom.worker.step_calls.reporter import Reporter
 from loom.worker.step_options.transactions import Committed
 
 logger = logging.getLogger("loom.worker.run")
@@ -77,6 +81,27 @@ class StepEnds:
         if running.command.ended and self._has_traces(running):
             self._log.forget_step(running.command.id, running.view.checkpoint.ref)
         return True
+
+    def rescue(self, running: RunningAttempt) -> Rescued | None:
+        """Return the result of an ended attempt, or None. That of a step with a transaction is in its receipt."""
+        if running.task.cancelled() or running.task.exception() or running.request.step.has_transaction:
+            return None
+        try:
+            result = _pack(self._instance, self._runtime, running.request, running.task.result())
+        except RAISED_BY_USERS:  # the next attempt meets the error again
+            return None
+        view = replace(running.view, checkpoint=Checkpoint(running.view.checkpoint.ref), _reporter=Reporter())
+        return Rescued(Start.of(running.command, self._own), result, running.count_ms(), view)
+
+    async def record_rescued(self, rescued: Rescued) -> None:
+        """Record a result from an earlier claim, if the log has its very start and no end."""
+        step, values = self._instance.commands.by_id.get(rescued.start.command), self._log.values
+        if step is None or step.ended or Start.of(step, self._own) != rescued.start:
+            return
+        event = event_factory.step_completed(step, self._now(), await values.write_packed(rescued.result))
+        event = describe_end(event, rescued.view, values, self._runtime.limits)
+        await self._log.record(event_factory.add_to_end(event, {"ran_ms": rescued.ran_ms}))
+        self._log.forget_step(step.id, rescued.view.checkpoint.ref)
 
     async def record_failure(self, command: Command, error: BaseException) -> None:
         """Record that a command which has no attempts has failed."""

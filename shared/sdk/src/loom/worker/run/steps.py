@@ -53,6 +53,7 @@ class Steps:
         self._now = now
         self._drain_ms = runtime.drain_ms
         self._retry = retry
+        self._rescued = runtime.rescued
         self._fates = FATES if instance.rules.ends_in_order else OLD_FATES
         self._cause: Cause | None = None  # once `sort_out` has it
         self._seat = seat
@@ -62,6 +63,7 @@ class Steps:
         self._budgets = Budgets(log, head, now, has_codec=runtime.codec is not None)  # BUDGET
         self._router = Router(log, instance, ends, runtime, head, retry, now)  # QUEUE
         self._attempted: dict[Command, RunningAttempt] = {}  # PLACE and RUNNING
+        self._unwritten: list[RunningAttempt] = []  # ENDED, but perhaps only in this worker's memory
         self._attempts = Attempts(
             log.credential,
             runtime.threads,
@@ -173,6 +175,8 @@ class Steps:
                 self._router.unstarted.append(step)
             case StepState.READY:
                 await self.catch_up()
+                if self._log.has_short_lease:
+                    await self._log.extend_lease()
                 turn = self._ends.receipts.begin_attempt(step) if step.request.step.has_transaction else None
                 self._attempted[step] = self._attempts.launch(step, turn)
 
@@ -204,6 +208,7 @@ class Steps:
     async def _record(self, attempt: RunningAttempt) -> None:
         step = attempt.command
         del self._attempted[step]
+        self._unwritten.append(attempt)
         settlement = attempt.reservation and await self._budgets.close(attempt)
         try:
             is_recorded = await self._ends.record_attempt(attempt)
@@ -281,6 +286,7 @@ class Steps:
     async def catch_up(self) -> None:
         """Write the recorded events, then cancel the steps that the workflow no longer needs."""
         await self._log.flush()
+        self._unwritten = []
         self._attempts.end_unwanted()
 
     async def interrupt(self, steps: Iterable[Command]) -> None:
@@ -422,6 +428,14 @@ class Steps:
         """Drop the pauses and waits of the ended function, so that a park only names its steps on other queues."""
         self._pauses.keep(lambda _: False)
         self._waits.keep_only_routed(with_undo=False)
+
+    # Results that outlive the lease.
+
+    def rescue_results(self) -> None:
+        """Leave the results that the log may lack to this worker's next claim."""
+        for attempt in (*self._unwritten, *self._attempts.ended):
+            if rescued := self._ends.rescue(attempt):
+                self._rescued.keep(self._log.credential, rescued)
 
     # Undos.
 

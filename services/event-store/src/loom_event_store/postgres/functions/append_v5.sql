@@ -7,19 +7,24 @@
 
 DO $$ BEGIN
     CREATE TYPE event_store.new_event_v4 AS (kind text, payload text, position bigint, kernel boolean, types text);
-    CREATE TYPE event_store.append_call_v4 AS (
+EXCEPTION WHEN duplicate_object THEN NULL;
+END $$;
+
+DO $$ BEGIN
+    CREATE TYPE event_store.append_call_v5 AS (
         namespace text, execution_id text, incarnation bigint,
         token bigint, -- null in unfenced mode
         grant_hash text, batch_id text, digest text, expected_seq bigint, first_position bigint, last_position bigint,
         completes boolean, -- the events count as progress
         final_status text, result_digest text, events event_store.new_event_v4[], bytes bigint,
         room bigint, -- how many events the log may have, without the one that ends it
-        traceparent text
+        traceparent text,
+        ttl_ms bigint -- renews the lease of a running owner
     );
 EXCEPTION WHEN duplicate_object THEN NULL;
 END $$;
 
-CREATE OR REPLACE FUNCTION event_store.append_v4(p_calls event_store.append_call_v4[])
+CREATE OR REPLACE FUNCTION event_store.append_v5(p_calls event_store.append_call_v5[])
 RETURNS TABLE (item integer, first_seq bigint, last_seq bigint, messages boolean, outcomes boolean, cancel_seq bigint)
 LANGUAGE plpgsql VOLATILE SECURITY DEFINER
 SET search_path = event_store, pg_temp SET plan_cache_mode = force_generic_plan
@@ -66,7 +71,8 @@ BEGIN
                 status_at = CASE WHEN given.final_status IS NOT NULL OR status = 'pending' THEN now ELSE status_at END,
                 owner = CASE WHEN given.final_status IS NULL THEN owner END,
                 grant_hash = CASE WHEN given.final_status IS NULL THEN h.grant_hash END,
-                lease_until = CASE WHEN given.final_status IS NULL THEN lease_until END,
+                lease_until = CASE WHEN given.final_status IS NULL THEN coalesce(now + ttl_ms, lease_until) END,
+                lease_ms = coalesce(ttl_ms, lease_ms),
                 cancel_deadline = CASE WHEN given.final_status IS NULL THEN cancel_deadline END,
                 unknown_tail = unknown_tail AND given.final_status IS NULL,
                 final_status = given.final_status,
@@ -82,6 +88,7 @@ BEGIN
                     OR status = 'parked' AND given.final_status IS NULL AND (given.token IS NULL OR owner IS NULL))
                AND (given.final_status IS NULL OR inbox_mark IS NULL) -- otherwise the end may start a successor
                AND (given.final_status IS NULL OR debts IS NULL) -- otherwise the end settles or lists them
+               AND (ttl_ms IS NULL OR status = 'running' AND given.token IS NOT NULL)
                AND (given.expected_seq IS NULL OR h.last_seq = given.expected_seq)
                AND (given.first_position IS NULL OR h.last_position IS NULL AND given.first_position >= 0
                     OR given.first_position > h.last_position
