@@ -125,7 +125,22 @@ async def served_without_loops(postgres, monkeypatch):
         await store.close()
 
 
-async def test_three_steps_need_six_statements(served_without_loops, statements):
+@loom.step
+async def book() -> None:
+    """Do nothing."""
+
+
+@loom.workflow
+async def three_with_undos(ctx):
+    """Owe three undos, of which one is final before the end."""
+    async with ctx.saga():
+        await book.options(undo=book)()
+    for _ in range(2):
+        await book.options(undo=book)()
+
+
+@pytest.mark.parametrize("workflow", [three, three_with_undos], ids=["plain", "undos"])
+async def test_three_steps_need_six_statements(served_without_loops, statements, workflow):
     """They are five commits, and the read of the result. The fewest of some runs count: a worker's start has others."""
     url, store = served_without_loops
 
@@ -135,11 +150,11 @@ async def test_three_steps_need_six_statements(served_without_loops, statements)
     async def list_statements():
         assert await poll(is_idle, every_s=0.01, within_s=30)
         statements.clear()
-        await (await client.start(three)).result()
+        await (await client.start(workflow)).result()
         assert await poll(is_idle, every_s=0.01, within_s=30)
         return list(statements)
 
-    async with loom.Client(url) as client, run_worker(url, WORKFLOWS, poll_wait_ms=120_000):
+    async with loom.Client(url) as client, run_worker(url, [workflow], poll_wait_ms=120_000):
         runs = [await list_statements() for _ in range(5)]
 
     assert min(map(len, runs)) == 6, runs[-1]

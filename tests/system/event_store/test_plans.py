@@ -44,7 +44,7 @@ SELECT head, 1, 'claim', 0 FROM event_store.heads ON CONFLICT DO NOTHING;
 TOKEN = "(event_store.epoch() << 32) + 1"
 OWNED = "'n', 'running1', 1, TOKEN, 'grant1'"
 APPEND = """append_v5(ARRAY[(OWNED, 'b', 'd', NULL, NULL, NULL, true, STATUS, NULL, '{"(STEP,1,,t,)"}', 1, 1000, NULL,
-    NULL)::event_store.append_call_v5])"""
+    NULL, NULL)::event_store.append_call_v5])"""
 CALLS = {
     "start": """start_v5('{"(n,new,999999999,w,0,q,{},,,b,d,,,,,)"}')""",
     "start child": """start_children_v5(ARRAY[(OWNED, '{"(new,999999999,new,w,0,,,,cancel,run,d,b,d,s,p,p,,,)"}',

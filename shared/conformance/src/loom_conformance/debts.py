@@ -117,6 +117,23 @@ async def only_a_success_makes_owed_steps_final(harness: Harness) -> None:
 
 
 @SUITE.case
+async def no_append_hides_a_debt_that_it_does_not_settle(harness: Harness) -> None:
+    """I76: a store may count the debts of an execution that goes well in a simpler way."""
+    doubting, unended = await _start_with(harness, *doubt()), await _start_with(harness, *pay())
+    failing, mistaken = await harness.start_owned(), await harness.start_owned()
+
+    await doubting.append(*pay(), "EXECUTION_COMPLETED")
+    await unended.append(begin("ship"), "EXECUTION_COMPLETED")
+    await failing.append(*pay(), "EXECUTION_FAILED")
+    await mistaken.append(_change("STEP_COMPLETED", "0/other/0", "owed", "final"), *pay())
+
+    await _check_debts(doubting, doubt=1)
+    await _check_debts(unended, begun=1)
+    await _check_debts(failing, owed=1)
+    await _check_debts(mistaken, owed=1)
+
+
+@SUITE.case
 async def a_log_with_older_rules_has_no_debts(harness: Harness) -> None:
     """I56: older servers and workers may still read it."""
     async with harness.gate_off(REPLAY_8):

@@ -2,14 +2,16 @@
 
 from __future__ import annotations
 
+from itertools import accumulate
 from typing import Any
 
 from loom.kernel import calls as c
-from loom.kernel.model.debts import read_changes
+from loom.kernel.model.debts import LISTED, DebtState, read_changes
 from loom.kernel.model.events import BEGINNING_KINDS, EventKind, NewEvent, kind_of
 from loom.kernel.model.heads import Status
 from loom.kernel.model.large_values import has_references
 from loom.kernel.model.legality import LEGAL
+from loom.kernel.model.payloads import DebtChange
 from loom.kernel.model.store_limits import Limits
 from loom.kernel.rules.append import is_next_position
 from loom.kernel.rules.sizes import size_of
@@ -61,11 +63,13 @@ def _describe_work(events: tuple[NewEvent, ...], limits: Limits) -> dict[str, An
     final_status = _ENDS.get(events[-1].kind)
     end = len(events) - 1 if final_status else None
     rows, positions, total, completes = [], [], 0, False
+    changes: list[DebtChange] = []
     for number, event in enumerate(events):
         kind, payload, size = event.kind, event.payload, size_of(event.payload, event.types)
         is_plain = size <= limits.result_bytes if number == end else kind not in _NOT_WORK
-        if not is_plain or size > limits.event_bytes or has_references(payload, event.types) or read_changes(event):
+        if not is_plain or size > limits.event_bytes or has_references(payload, event.types):
             return None
+        changes += read_changes(event)
         if event.position is not None:
             positions.append(event.position)
         rows.append((kind, payload, event.position, kind_of(kind) is not None, event.types))
@@ -73,11 +77,24 @@ def _describe_work(events: tuple[NewEvent, ...], limits: Limits) -> dict[str, An
     if total > limits.append_bytes or (positions and not all(map(is_next_position, positions, positions[1:]))):
         return None
     parameters = {"events": rows, "bytes": total, "completes": completes}  # missing ones are null
+    if changes:
+        if any(change["state"] in LISTED or change["was"] in LISTED for change in changes):
+            return None
+        parameters["tally"] = _tally(changes)
     if positions:
         parameters.update(first_position=positions[0], last_position=positions[-1])
     if final_status:
         parameters.update(final_status=final_status, result_digest=digest_of_text(events[-1].payload))
     return parameters
+
+
+def _tally(changes: list[DebtChange]) -> list[int]:
+    """Return the four numbers of `debts_v1.sql`."""
+    begun, owed = (
+        list(accumulate(((each["state"] == state) - (each["was"] == state) for each in changes), initial=0))
+        for state in (DebtState.BEGUN, DebtState.OWED)
+    )
+    return [begun[-1], owed[-1], -min(begun), -min(owed)]
 
 
 def _describe_message(event: NewEvent, *others: NewEvent) -> dict[str, Any] | None:

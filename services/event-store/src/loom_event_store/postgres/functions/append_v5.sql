@@ -19,7 +19,8 @@ DO $$ BEGIN
         final_status text, result_digest text, events event_store.new_event_v4[], bytes bigint,
         room bigint, -- how many events the log may have, without the one that ends it
         traceparent text,
-        ttl_ms bigint -- renews the lease of a running owner
+        ttl_ms bigint, -- renews the lease of a running owner
+        tally integer[] -- see debts_v1.sql; null if the events change no debt
     );
 EXCEPTION WHEN duplicate_object THEN NULL;
 END $$;
@@ -75,6 +76,8 @@ BEGIN
                 lease_ms = coalesce(ttl_ms, lease_ms),
                 cancel_deadline = CASE WHEN given.final_status IS NULL THEN cancel_deadline END,
                 unknown_tail = unknown_tail AND given.final_status IS NULL,
+                debts = CASE WHEN given.final_status IS NOT NULL THEN NULL WHEN tally IS NULL THEN debts
+                             ELSE count_debts(debts, tally) END,
                 final_status = given.final_status,
                 ended_at = CASE WHEN given.final_status IS NOT NULL THEN now END,
                 result_digest = given.result_digest
@@ -87,7 +90,8 @@ BEGIN
                AND (status = 'running' OR given.token IS NULL AND status = 'pending'
                     OR status = 'parked' AND given.final_status IS NULL AND (given.token IS NULL OR owner IS NULL))
                AND (given.final_status IS NULL OR inbox_mark IS NULL) -- otherwise the end may start a successor
-               AND (given.final_status IS NULL OR debts IS NULL) -- otherwise the end settles or lists them
+               AND (tally IS NULL AND (given.final_status IS NULL OR debts IS NULL)
+                    OR can_count_debts(h, tally, given.final_status))
                AND (ttl_ms IS NULL OR status = 'running' AND given.token IS NOT NULL)
                AND (given.expected_seq IS NULL OR h.last_seq = given.expected_seq)
                AND (given.first_position IS NULL OR h.last_position IS NULL AND given.first_position >= 0

@@ -28,7 +28,7 @@ BEGIN
     SELECT array_agg(ordinality), array_agg(place), array_agg((
                namespace, execution_id, incarnation, token, grant_hash, batch_id, digest, expected_seq,
                NULL, NULL, true, NULL, NULL, ARRAY[('MESSAGE_CONSUMED', consumed, NULL, true, types)::new_event_v4],
-               size_of(consumed, types), room, traceparent, NULL
+               size_of(consumed, types), room, traceparent, NULL, NULL
            )::append_call_v5)
       INTO items, places, appends
       FROM unnest(free_heads, p_calls) WITH ORDINALITY AS given (head)
