@@ -20,7 +20,7 @@ CREATE TABLE approvals (
     decided_by   TEXT,
     batch_id     TEXT -- of the decision
 ) STRICT;
-INSERT INTO "approvals" VALUES(1,21,'conformance','dump-af252226ab11',4900786125432084751,4900786125432084751,'conformance','refund','null','{}','[]',NULL,'open',1798514857545,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "approvals" VALUES(1,21,'conformance','dump-eb5f66a087bd',6890943412734506622,6890943412734506622,'conformance','refund','null','{}','[]',NULL,'open',1798515709225,NULL,NULL,NULL,NULL,NULL);
 CREATE TABLE audit_cursors (
     lane TEXT PRIMARY KEY,
     head INTEGER NOT NULL -- the last one that the continuous audit has visited
@@ -38,9 +38,9 @@ CREATE TABLE audits (
     findings    TEXT, -- JSON: the open ones; null if there are none
     accepted    TEXT  -- JSON: the evidence of suspect findings that an operator has accepted
 ) STRICT;
-INSERT INTO "audits" VALUES(1,1,8124615622324128316,1,1,'116d6087b5f949ae75d5a42d73dcbc823e674fbdf16c70a1fa8a6c7284666d5e','{"port_version":15,"fold":{"last_seq":1},"digest":"116d6087b5f949ae75d5a42d73dcbc823e674fbdf16c70a1fa8a6c7284666d5e","size":116,"workflow":"conformance"}',NULL,NULL,NULL);
-INSERT INTO "audits" VALUES(2,1,7769107389403746830,1,1,'c61810aed76e7409223314b86b137ddbfde92f1aa0652b81ff557b2c5baedd24','{"port_version":15,"fold":{"last_seq":1},"digest":"c61810aed76e7409223314b86b137ddbfde92f1aa0652b81ff557b2c5baedd24","size":100,"workflow":"conformance"}',NULL,NULL,NULL);
-INSERT INTO "audits" VALUES(22,1,4123087419841013184,1,2,'b220f671450e495ea431d5a998450dda561cecabb799a516b8c1c9c8b59815ee','{"port_version":15,"fold":{"status":"parked","last_seq":2,"park_seq":2,"greatest_fence":"4294967297"},"digest":"b220f671450e495ea431d5a998450dda561cecabb799a516b8c1c9c8b59815ee","size":215,"has_begun":true,"workflow":"conformance"}','[{"id":"timer","timer":{"wake_at":1798514857537,"delay_ms":null}}]',NULL,NULL);
+INSERT INTO "audits" VALUES(1,1,7135721472398066946,1,1,'789f48fa5101794d4a2a40b384e9cfb448643e7519919f2e95cd0eb30959898b','{"port_version":15,"fold":{"last_seq":1},"digest":"789f48fa5101794d4a2a40b384e9cfb448643e7519919f2e95cd0eb30959898b","size":116,"workflow":"conformance"}',NULL,NULL,NULL);
+INSERT INTO "audits" VALUES(2,1,144813684595687770,1,1,'f5dbff2f6fb9a5b18ab8470a596ca53876e99cbddc247edf2cd677d1d8f20519','{"port_version":15,"fold":{"last_seq":1},"digest":"f5dbff2f6fb9a5b18ab8470a596ca53876e99cbddc247edf2cd677d1d8f20519","size":100,"workflow":"conformance"}',NULL,NULL,NULL);
+INSERT INTO "audits" VALUES(22,1,4302240478661841034,1,2,'c9d1076ee729d33ea01ef2328b152f69f744105515ca8a5fc406df6a10e5141a','{"port_version":15,"fold":{"status":"parked","last_seq":2,"park_seq":2,"greatest_fence":"4294967297"},"digest":"c9d1076ee729d33ea01ef2328b152f69f744105515ca8a5fc406df6a10e5141a","size":215,"has_begun":true,"workflow":"conformance"}','[{"id":"timer","timer":{"wake_at":1798515709220,"delay_ms":null}}]',NULL,NULL);
 CREATE TABLE blobs (
     head   INTEGER NOT NULL,
     ref    TEXT    NOT NULL,
@@ -60,7 +60,7 @@ CREATE TABLE budget_waits (
     since       INTEGER NOT NULL,
     PRIMARY KEY (incarnation, budget_id, raises)
 ) STRICT;
-INSERT INTO "budget_waits" VALUES('conformance','a59ded030106a4131a996335cf32b886',7379034341975150053,0,2,5.0,1798514857585);
+INSERT INTO "budget_waits" VALUES('conformance','f486f4118a94a99dfef0c0547406f39d',4354977176052809588,0,2,5.0,1798515709257);
 CREATE TABLE budgets (
     namespace    TEXT NOT NULL,
     id           TEXT NOT NULL,
@@ -77,9 +77,9 @@ CREATE TABLE budgets (
     check_at     INTEGER,
     PRIMARY KEY (namespace, id)
 ) STRICT;
-INSERT INTO "budgets" VALUES('conformance','a59ded030106a4131a996335cf32b886','budget-8945d299d775','acme','usd',NULL,'10',NULL,'7.5',2.5,0,NULL,NULL);
+INSERT INTO "budgets" VALUES('conformance','f486f4118a94a99dfef0c0547406f39d','budget-359f6a46431b','acme','usd',NULL,'10',NULL,'7.5',2.5,0,NULL,NULL);
 CREATE TABLE clock (only INTEGER PRIMARY KEY CHECK (only = 1), seen_at INTEGER NOT NULL);
-INSERT INTO "clock" VALUES(1,1798514857704);
+INSERT INTO "clock" VALUES(1,1798515709355);
 CREATE TABLE descriptions (
     namespace     TEXT NOT NULL,
     queue         TEXT NOT NULL,
@@ -111,9 +111,9 @@ CREATE TABLE edges (
     orphaned           INTEGER NOT NULL DEFAULT 0, types TEXT, awaited INTEGER, -- the parent ended first, and the child must be ended too
     UNIQUE (parent_head, parent_incarnation, child_key)
 ) STRICT;
-INSERT INTO "edges" VALUES(1,5,5271318087105626658,'done','conformance','dump-2ee0fa768fb8~cnlvkgkqet25t72qfkcney3fq36',6309085571597050670,'completed','{"paid":3}','cancel','chain',0,NULL,'conformance@0','74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b',0,0,NULL,0);
-INSERT INTO "edges" VALUES(2,5,5271318087105626658,'open','conformance','dump-2ee0fa768fb8~c6wox3fxrij4eej6pqlymc34pjm',5120993876993176847,'open',NULL,'cancel','chain',0,NULL,'conformance@0','74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b',0,0,NULL,0);
-INSERT INTO "edges" VALUES(3,19,7117269195398189809,'kept','conformance','dump-2430760928d9~cpdes7xivfxqdziuubbbpwymind',4440473983104969468,'open',NULL,'cancel','chain',0,NULL,'conformance@0','74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b',0,0,NULL,0);
+INSERT INTO "edges" VALUES(1,5,117543204631327481,'done','conformance','dump-9f6e680cc5b2~croocngmcmvl72dbqnlxpecyopo',1996428391184792959,'completed','{"paid":3}','cancel','chain',0,NULL,'conformance@0','74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b',0,0,NULL,0);
+INSERT INTO "edges" VALUES(2,5,117543204631327481,'open','conformance','dump-9f6e680cc5b2~c3nlucdfrcta5tqu6aehp6npgv4',5941153101521718671,'open',NULL,'cancel','chain',0,NULL,'conformance@0','74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b',0,0,NULL,0);
+INSERT INTO "edges" VALUES(3,19,9219592573535859150,'kept','conformance','dump-e56adeaad007~cy27rccrqivddozbrmtiwt45dx3',1383370545412788905,'open',NULL,'cancel','chain',0,NULL,'conformance@0','74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b',0,0,NULL,0);
 CREATE TABLE events (
     head         INTEGER NOT NULL,
     seq          INTEGER NOT NULL,
@@ -130,51 +130,51 @@ CREATE TABLE events (
     recorded_at  INTEGER NOT NULL, types TEXT,
     PRIMARY KEY (head, seq)
 ) STRICT, WITHOUT ROWID;
-INSERT INTO "events" VALUES(1,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-4dd82db6aac8","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-c93b3ef296ca','839958cd1602d922bae23726af68a4f2ccabb28c1dd3b85baa9678d538ca118c',NULL,1798514857019,NULL);
-INSERT INTO "events" VALUES(2,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":null,"input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-df2144e8d983','e647b7d93e16621870b2688c055ba66fa174d499bc69e61bd9b57518b80543ec',NULL,1798514857033,NULL);
-INSERT INTO "events" VALUES(3,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-e4bee898f802","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-bb86b6aa948f','3f942349994cf0c76150be9edcbe8f378a5838921ec4438dc1d8e78c5a237512',NULL,1798514857045,NULL);
-INSERT INTO "events" VALUES(4,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-e4bee898f802","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-38bb0d0f741e','81463794b8a83d68e198aab52e78cbf103d3503cde4c904f84b0981e28801184',NULL,1798514857070,NULL);
-INSERT INTO "events" VALUES(5,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-4dd82db6aac8","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-7bdf77649995','84bc2017ff233425fe15dafe96014b24f9fc8aca9ac86e0a3cf2f2f140a3ca1a',NULL,1798514857085,NULL);
-INSERT INTO "events" VALUES(5,2,'loaded','{"loom.value":"8dd8c429f56aeaccae1c540f78a366e07f80c0a73bb128291b6bca3ba349abc9","bytes":7}',NULL,4294967297,0,NULL,NULL,'key-109857b8ec9a','c2d0d44e073caeb2b14e3255b6bc67873f8ff4d765cb3a0718afa0b2cb289b98',NULL,1798514857117,NULL);
-INSERT INTO "events" VALUES(5,3,'CHILD_STARTED','{"key":"done","child":{"namespace":"conformance","execution_id":"dump-2ee0fa768fb8~cnlvkgkqet25t72qfkcney3fq36","incarnation":"6309085571597050670"},"workflow":"conformance","attached":false}',NULL,4294967297,1,NULL,NULL,'key-fac0a74e0c09','0d52069ba974ca2d804bc0cf30dd24987b045945fd08b556295d39d01160eeec',NULL,1798514857133,NULL);
-INSERT INTO "events" VALUES(5,4,'CHILD_STARTED','{"key":"open","child":{"namespace":"conformance","execution_id":"dump-2ee0fa768fb8~c6wox3fxrij4eej6pqlymc34pjm","incarnation":"5120993876993176847"},"workflow":"conformance","attached":false}',NULL,4294967297,1,NULL,NULL,'key-3244c59993ac','92525ac01547c30f9a7577f28846b0539791bad19f19de99dc73239366ea4d34',NULL,1798514857146,NULL);
-INSERT INTO "events" VALUES(5,5,'EXECUTION_SUSPENDED','{"waits":[{"id":"open","child":{"key":"open"}},{"id":"mail","message":{"name":"mail","key":"k"}}],"seen_cancel_seq":null}',NULL,4294967297,1,NULL,NULL,'key-bb8790fc0495','9bb767faf56ade32b33dd91b0961d6b6d99ae6b1a13a874e24b9ad5965fc7a4c',NULL,1798514857177,NULL);
-INSERT INTO "events" VALUES(6,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-4dd82db6aac8","input":null,"parent":{"namespace":"conformance","execution_id":"dump-2ee0fa768fb8","incarnation":"5271318087105626658","key":"done"},"cancel":false}',NULL,0,1,NULL,NULL,NULL,NULL,NULL,1798514857133,NULL);
-INSERT INTO "events" VALUES(6,2,'EXECUTION_COMPLETED','{"paid":3}',NULL,4294967297,1,NULL,NULL,'key-50029653be49','3d9c9e3d89e2026a95e28ed73dbad214ed948e817589fdd9ce5fd388bca9bb61',NULL,1798514857168,NULL);
-INSERT INTO "events" VALUES(7,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-4dd82db6aac8","input":null,"parent":{"namespace":"conformance","execution_id":"dump-2ee0fa768fb8","incarnation":"5271318087105626658","key":"open"},"cancel":false}',NULL,0,1,NULL,NULL,NULL,NULL,NULL,1798514857146,NULL);
-INSERT INTO "events" VALUES(8,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-4dd82db6aac8","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-bbd21be6b630','3829d61a4bcd783c383529a3b6e7e41c866799531523abc234c10ae3bf373b9f',NULL,1798514857189,NULL);
-INSERT INTO "events" VALUES(8,2,'EXECUTION_SUSPENDED','{"waits":[{"id":"mail","message":{"name":"mail","key":null}}],"seen_cancel_seq":null}',NULL,4294967297,1,NULL,NULL,'key-e6fbd65ccab3','5d57a0a46c68dd68672edab3439ba216545253ad9c55df87fc92e2209903238b',NULL,1798514857205,NULL);
-INSERT INTO "events" VALUES(8,3,'MESSAGE_CONSUMED','{"message_id":"message-edbfb84fa58b","name":"mail","key":null,"payload":{"text":"é\\u0000"},"wait":"mail"}',NULL,4294967298,1,NULL,NULL,NULL,NULL,NULL,1798514857213,NULL);
-INSERT INTO "events" VALUES(8,4,'EXECUTION_RESUMED','{"wait":"mail","keys":null,"by":"send"}',NULL,4294967298,1,NULL,2,NULL,NULL,NULL,1798514857213,NULL);
-INSERT INTO "events" VALUES(9,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-4dd82db6aac8","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-437c921eeba1','70891e5fdf586b75d2128a062fb2049a9ec00851f2301a5f94317146451888bd',NULL,1798514857221,NULL);
-INSERT INTO "events" VALUES(9,2,'EXECUTION_SUSPENDED','{"waits":[{"id":"timer","timer":{"wake_at":1798518457237,"delay_ms":null}}],"seen_cancel_seq":null}',NULL,4294967297,1,NULL,NULL,'key-f28980f4a322','4f4deb202e301d5da4b047133fd7be038eafe432f9c78aa7de036e8a4876ce4b',NULL,1798514857237,NULL);
-INSERT INTO "events" VALUES(9,3,'EXECUTION_CANCEL_REQUESTED','{"by":"request","reason":null}',NULL,4294967297,1,NULL,NULL,NULL,NULL,NULL,1798514857245,NULL);
-INSERT INTO "events" VALUES(9,4,'EXECUTION_RESUMED','{"wait":null,"keys":null,"by":"cancel"}',NULL,4294967298,1,NULL,2,NULL,NULL,NULL,1798514857245,NULL);
-INSERT INTO "events" VALUES(10,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-4dd82db6aac8","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-a1587b078e15','fd5d3a03d2b50c346e444acc731c4294a95e85b933ef6ee70877395dbfa51cb0',NULL,1798514857253,NULL);
-INSERT INTO "events" VALUES(10,2,'EXECUTION_COMPLETED','null',NULL,4294967297,1,NULL,NULL,'key-eb49d9cf8a76','574bdd8a6ac5470f178fe0ab047bd4bab1bf34fd53c65b6e8f232bd1948dbbb2',NULL,1798514857266,NULL);
-INSERT INTO "events" VALUES(11,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-4dd82db6aac8","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-5b50d3faf70e','e5028aea1bbdaf13c5122ecf8b5b588572bf0ca9018b571a4a0cd710f15053b7',NULL,1798514857277,NULL);
-INSERT INTO "events" VALUES(11,2,'EXECUTION_FAILED','null',NULL,4294967297,1,NULL,NULL,'key-bbd555825b75','839ba22d943ad77fa24ef326ea9adb8bedd8db458bc16e9021189b3114ccb0b9',NULL,1798514857290,NULL);
-INSERT INTO "events" VALUES(12,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-4dd82db6aac8","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-5c65b32a8113','a4fbdd9daeaf374445ab52b02dcc247ae717064cf775c9f571fb059eabe57b89',NULL,1798514857297,NULL);
-INSERT INTO "events" VALUES(12,2,'EXECUTION_CANCEL_REQUESTED','{"by":"request","reason":null}',NULL,4294967297,1,NULL,NULL,NULL,NULL,NULL,1798514857314,NULL);
-INSERT INTO "events" VALUES(12,3,'EXECUTION_CANCELLED','{"by":"request","reason":null,"detail":null}',NULL,4294967297,1,NULL,NULL,'key-b5762610b479','7aa8df89cb1c583d34a26cf95976045636fc8dbdeb7ea782ea699fef63dd52e6',NULL,1798514857325,NULL);
-INSERT INTO "events" VALUES(13,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-4dd82db6aac8","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-d00a92c596f2','a43078353b44ce39c7a861630b91bb610ba978f27bbd53415e14ac9669e16949',NULL,1798514857337,NULL);
-INSERT INTO "events" VALUES(13,2,'EXECUTION_COMPLETED','null',NULL,4294967297,1,NULL,NULL,'key-cd0a038eea8e','60d25c3afdea8f37cbe9e281b961095118feef275ba4534ce50b5d21a8bdbdcb',NULL,1798514857350,NULL);
-INSERT INTO "events" VALUES(15,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"serial","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'first','ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062',NULL,1798514857393,NULL);
-INSERT INTO "events" VALUES(15,2,'EXECUTION_CANCELLED','{"by":"request","reason":"a later start has replaced it","detail":null}',NULL,0,1,NULL,NULL,NULL,NULL,NULL,1798514857401,NULL);
-INSERT INTO "events" VALUES(16,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"serial","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'replacement','ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062',NULL,1798514857401,NULL);
-INSERT INTO "events" VALUES(17,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-4dd82db6aac8","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-b205d3f97f2f','b67d8a1144a1139482ccb7b7e45b481a4b9e639ce5272e396df5f2809f3a6fcb',NULL,1798514857409,NULL);
-INSERT INTO "events" VALUES(17,2,'CHILD_STARTED','{"key":"kept","child":{"namespace":"conformance","execution_id":"dump-2430760928d9~cpdes7xivfxqdziuubbbpwymind","incarnation":"4440473983104969468"},"workflow":"conformance","attached":false}',NULL,4294967297,1,NULL,NULL,'key-fcab9f3a9cf9','6194e0a6ab91f9cb4e0043e737a455ccef24f443ac0ede6ea4ab8dad26d73446',NULL,1798514857424,NULL);
-INSERT INTO "events" VALUES(17,3,'EXECUTION_CONTINUED','{"next":{"namespace":"conformance","execution_id":"dump-2430760928d9","incarnation":"7117269195398189809"}}',NULL,4294967297,1,NULL,NULL,'key-684a715792f1','78f9f5697b5168839f6565382e44a2d0ce4547cc31a9f738a202b1dadb8e7f22',NULL,1798514857437,NULL);
-INSERT INTO "events" VALUES(18,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-4dd82db6aac8","input":null,"parent":{"namespace":"conformance","execution_id":"dump-2430760928d9","incarnation":"6235145804064177316","key":"kept"},"cancel":false}',NULL,0,1,NULL,NULL,NULL,NULL,NULL,1798514857424,NULL);
-INSERT INTO "events" VALUES(19,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-4dd82db6aac8","input":null,"parent":null,"cancel":false}',NULL,4294967297,1,NULL,NULL,'start of the chain key-b205d3f97f2f',NULL,NULL,1798514857437,NULL);
-INSERT INTO "events" VALUES(20,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-4dd82db6aac8","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-22d6b734358e','badee9364a09e5694d066ba5a1309f8f3b79c9296e790f5608aa5ebdbad9beda',NULL,1798514857445,NULL);
-INSERT INTO "events" VALUES(21,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-4dd82db6aac8","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-c5adeac22572','c9c0b05ddcb06ae239b41e6cc6950570379b0a75e15f67b4005aca4342faee2a',NULL,1798514857498,NULL);
-INSERT INTO "events" VALUES(21,2,'EXECUTION_APPROVAL_REQUESTED','{"key":"refund"}',NULL,4294967297,1,NULL,NULL,'key-e2bee4d27ed7','934d56d84d5f5d0d162d32115f6f299a9ffaa5ad6336c9624c48f9da41d54d25',NULL,1798514857545,NULL);
-INSERT INTO "events" VALUES(22,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-4dd82db6aac8","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-c6b835037fdf','075b42e995519893cab67139c87dfeb4fdaa6a32b40ba3c7a57144b0a31c30ea',NULL,1798514857517,NULL);
-INSERT INTO "events" VALUES(22,2,'EXECUTION_SUSPENDED','{"waits":[{"id":"timer","timer":{"wake_at":1798514857537,"delay_ms":null}}],"seen_cancel_seq":null}',NULL,4294967297,1,NULL,NULL,'key-57e99cd03fe7','ff5dcb42db6b0701144e299d29d104e61930a116afe00efe9a04b74c05bfaa11',NULL,1798514857537,NULL);
-INSERT INTO "events" VALUES(23,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-4dd82db6aac8","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-242bb5d0c2ba','17304dbca3f0b7616dfbddb88298a60bd5749f2d369d3acf12af9801c27b98a1',NULL,1798514857557,NULL);
-INSERT INTO "events" VALUES(23,2,'EXECUTION_SUSPENDED','{"waits":[{"id":"~budget a59ded030106a4131a996335cf32b886 5 wait","timer":{"wake_at":null,"delay_ms":null}}],"seen_cancel_seq":null}',NULL,4294967297,1,NULL,NULL,'key-b87e2bad9c87','a235cd1c59929b376ab3e78c849f483892b64b1be99e00977c76c0b4e4d6f0dc',NULL,1798514857585,NULL);
-INSERT INTO "events" VALUES(24,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"q","input":null,"parent":null,"cancel":false,"schedule":{"name":"nightly","time":1798514857000,"offset_s":3600,"zone":"Europe/Berlin","rules":"VFppZjIAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAQAAAAEAAAAAAAAAVFppZjIAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA8AAAABAAAABL/////b6Jh+P////+bDBdg/////5vV2vD/////nNmukP////+dpLWQ/////565kJD/////n4SXkP/////ICXGQ/////8znSxD/////zakXkP/////OokMQ/////8+SNBD/////0IIlEP/////RchYQ/////9G2lgD/////0li+gP/////SoU8Q/////9NjG5D/////1EsjkP/////VOdEg/////9Vn55D/////1ahzAP/////WKbQQ/////9csGhD/////2AmWEP/////ZAsGQ/////9npeBAAAAAAE01EEAAAAAAUM/qQAAAAABUj65AAAAAAFhPckAAAAAAXA82QAAAAABfzvpAAAAAAGOOvkAAAAAAZ06CQAAAAABrDkZAAAAAAG7y9EAAAAAAcrK4QAAAAAB2cnxAAAAAAHoyQEAAAAAAffIEQAAAAACBschAAAAAAIVxjEAAAAAAiTFQQAAAAACM8RRAAAAAAJCw2EAAAAAAlHCcQAAAAACYMGBAAAAAAJwVDkAAAAAAn9TSQAAAAACjlJZAAAAAAKdUWkAAAAAAqxQeQAAAAACu0+JAAAAAALKTpkAAAAAAtlNqQAAAAAC6Ey5AAAAAAL3S8kAAAAAAwZK2QAAAAADFd2RACAQIBAgECAQIBAgECAQMBAgECAQMBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgEAAAyIAAAAABwgAQQAAA4QAAkAACowAQ1MTVQAQ0VTVABDRVQAQ0VNVAAKQ0VULTFDRVNULE0zLjUuMCxNMTAuNS4wLzMK"}}',NULL,0,1,NULL,NULL,NULL,NULL,NULL,1798514857613,NULL);
+INSERT INTO "events" VALUES(1,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-50cf4f3ea85e","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-c24d4fe222e7','e80508aadc1f0c81dc1c20e55031d58e957cebb4dfa3cbbb959cc34e9c06a094',NULL,1798515708826,NULL);
+INSERT INTO "events" VALUES(2,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":null,"input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-42250cd1cf0d','d54c1a05d60c12b21af80cff53f8676e8fde6143a847c327e79754e4b3cf4c8a',NULL,1798515708832,NULL);
+INSERT INTO "events" VALUES(3,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-bbb1a31ed0a3","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-019b6c53212f','60b5509f8f7105297bf835aac3d6460c1b0b226de8dfe45c804aa2dda26a4ddc',NULL,1798515708841,NULL);
+INSERT INTO "events" VALUES(4,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-bbb1a31ed0a3","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-b94f2e8d4729','709f1599399d828a1a02c251f4f073a6886e2170b666b5f0ea192f4bfcc7609f',NULL,1798515708860,NULL);
+INSERT INTO "events" VALUES(5,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-50cf4f3ea85e","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-46d6a4ad3be0','8f89edcf7c8f3c4937ec3b2d02c54b4209b206b2cf4a3f715149e7bd473e459e',NULL,1798515708877,NULL);
+INSERT INTO "events" VALUES(5,2,'loaded','{"loom.value":"8dd8c429f56aeaccae1c540f78a366e07f80c0a73bb128291b6bca3ba349abc9","bytes":7}',NULL,4294967297,0,NULL,NULL,'key-3843425648d2','cb60c1974b0c7de76dd393308607ee4cd66fc24605ab511409a67d5e0db43af3',NULL,1798515708918,NULL);
+INSERT INTO "events" VALUES(5,3,'CHILD_STARTED','{"key":"done","child":{"namespace":"conformance","execution_id":"dump-9f6e680cc5b2~croocngmcmvl72dbqnlxpecyopo","incarnation":"1996428391184792959"},"workflow":"conformance","attached":false}',NULL,4294967297,1,NULL,NULL,'key-51a39c4678c8','beeae7c0b4be9d86ea09b15f4cfc019cc314c1aee5c390c27b013f14dde7b032',NULL,1798515708928,NULL);
+INSERT INTO "events" VALUES(5,4,'CHILD_STARTED','{"key":"open","child":{"namespace":"conformance","execution_id":"dump-9f6e680cc5b2~c3nlucdfrcta5tqu6aehp6npgv4","incarnation":"5941153101521718671"},"workflow":"conformance","attached":false}',NULL,4294967297,1,NULL,NULL,'key-0ac4e83a1bac','3564ee1252f360070fb8fb8a1d0eaf4678b72b74b4fcde49570433bf6a958979',NULL,1798515708936,NULL);
+INSERT INTO "events" VALUES(5,5,'EXECUTION_SUSPENDED','{"waits":[{"id":"open","child":{"key":"open"}},{"id":"mail","message":{"name":"mail","key":"k"}}],"seen_cancel_seq":null}',NULL,4294967297,1,NULL,NULL,'key-8fbbf33ded4c','59c9eec6f683ca8f3d2aecf2737a33a0f1a0e1522991f362fba5fd816450bf2d',NULL,1798515708954,NULL);
+INSERT INTO "events" VALUES(6,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-50cf4f3ea85e","input":null,"parent":{"namespace":"conformance","execution_id":"dump-9f6e680cc5b2","incarnation":"117543204631327481","key":"done"},"cancel":false}',NULL,0,1,NULL,NULL,NULL,NULL,NULL,1798515708928,NULL);
+INSERT INTO "events" VALUES(6,2,'EXECUTION_COMPLETED','{"paid":3}',NULL,4294967297,1,NULL,NULL,'key-821d1389f6c1','ded2f2d109925983f6105fb3c8f4c09adb8b9443e12dae3aca30f6d47d8552f1',NULL,1798515708950,NULL);
+INSERT INTO "events" VALUES(7,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-50cf4f3ea85e","input":null,"parent":{"namespace":"conformance","execution_id":"dump-9f6e680cc5b2","incarnation":"117543204631327481","key":"open"},"cancel":false}',NULL,0,1,NULL,NULL,NULL,NULL,NULL,1798515708936,NULL);
+INSERT INTO "events" VALUES(8,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-50cf4f3ea85e","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-2801c1f22fc6','c003f20327a28f20e78a73d6a62e649697b5d2364bb3640e1cfab1d45896d388',NULL,1798515708961,NULL);
+INSERT INTO "events" VALUES(8,2,'EXECUTION_SUSPENDED','{"waits":[{"id":"mail","message":{"name":"mail","key":null}}],"seen_cancel_seq":null}',NULL,4294967297,1,NULL,NULL,'key-04665cc68ab9','e3a0c98d86da1d17e1ffe14a358fabd9eb55dd1249875af0ddcf167954f02586',NULL,1798515708970,NULL);
+INSERT INTO "events" VALUES(8,3,'MESSAGE_CONSUMED','{"message_id":"message-21e831951407","name":"mail","key":null,"payload":{"text":"é\\u0000"},"wait":"mail"}',NULL,4294967298,1,NULL,NULL,NULL,NULL,NULL,1798515708973,NULL);
+INSERT INTO "events" VALUES(8,4,'EXECUTION_RESUMED','{"wait":"mail","keys":null,"by":"send"}',NULL,4294967298,1,NULL,2,NULL,NULL,NULL,1798515708973,NULL);
+INSERT INTO "events" VALUES(9,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-50cf4f3ea85e","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-50b480986372','09d23a89fa8760468d17d4b0189486ef1eb0ccd35c9b910b1f03df45501bc8fd',NULL,1798515708977,NULL);
+INSERT INTO "events" VALUES(9,2,'EXECUTION_SUSPENDED','{"waits":[{"id":"timer","timer":{"wake_at":1798519308983,"delay_ms":null}}],"seen_cancel_seq":null}',NULL,4294967297,1,NULL,NULL,'key-dc14588f7b09','0722f1d4d23592819ff73bfe5498e41840e571e32172e68e0005d9ff8020ea28',NULL,1798515708983,NULL);
+INSERT INTO "events" VALUES(9,3,'EXECUTION_CANCEL_REQUESTED','{"by":"request","reason":null}',NULL,4294967297,1,NULL,NULL,NULL,NULL,NULL,1798515708987,NULL);
+INSERT INTO "events" VALUES(9,4,'EXECUTION_RESUMED','{"wait":null,"keys":null,"by":"cancel"}',NULL,4294967298,1,NULL,2,NULL,NULL,NULL,1798515708987,NULL);
+INSERT INTO "events" VALUES(10,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-50cf4f3ea85e","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-11a81e1c099f','f530aded69a6bc44b7e40fdfe58693b946bcd9fa7279b984fb03d5ba75e97b08',NULL,1798515708991,NULL);
+INSERT INTO "events" VALUES(10,2,'EXECUTION_COMPLETED','null',NULL,4294967297,1,NULL,NULL,'key-8ebe3a0e015c','e5c5c48c26bcd88a2fc3b5e3aa974c884744812d3258c4b930bdff137ef08dc7',NULL,1798515709002,NULL);
+INSERT INTO "events" VALUES(11,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-50cf4f3ea85e","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-5e8e0bb39ef1','1fcee11adae3b60ff9bc06f18000ebb0a00aa93a701efa9ff5cf61828cf4059a',NULL,1798515709011,NULL);
+INSERT INTO "events" VALUES(11,2,'EXECUTION_FAILED','null',NULL,4294967297,1,NULL,NULL,'key-abde2a9ba197','923628b76231ae6a25f4649f9fd919ee776ad497574566ffaef2c4df02102de0',NULL,1798515709034,NULL);
+INSERT INTO "events" VALUES(12,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-50cf4f3ea85e","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-fcc39539cf9d','3a46cc4a81b8a990624beca4e3fd9234ef29d70e93b14001d281a2642a54cd0b',NULL,1798515709037,NULL);
+INSERT INTO "events" VALUES(12,2,'EXECUTION_CANCEL_REQUESTED','{"by":"request","reason":null}',NULL,4294967297,1,NULL,NULL,NULL,NULL,NULL,1798515709050,NULL);
+INSERT INTO "events" VALUES(12,3,'EXECUTION_CANCELLED','{"by":"request","reason":null,"detail":null}',NULL,4294967297,1,NULL,NULL,'key-02e122a30b91','3358ef6807e26c944821613a99af4d2d4efa08ee89a8e6494a842377ab472e6c',NULL,1798515709056,NULL);
+INSERT INTO "events" VALUES(13,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-50cf4f3ea85e","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-efb6b3f1ab70','1a8c84f8444380a707e7b6fd5081529154cdb320d9cd28a9d15b8b360769b3d4',NULL,1798515709061,NULL);
+INSERT INTO "events" VALUES(13,2,'EXECUTION_COMPLETED','null',NULL,4294967297,1,NULL,NULL,'key-351ff974cc25','5a9e3357a10dfe9f120f6918909b94d18f29e37df86d1468598b327fe311d2df',NULL,1798515709078,NULL);
+INSERT INTO "events" VALUES(15,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"serial","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'first','ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062',NULL,1798515709116,NULL);
+INSERT INTO "events" VALUES(15,2,'EXECUTION_CANCELLED','{"by":"request","reason":"a later start has replaced it","detail":null}',NULL,0,1,NULL,NULL,NULL,NULL,NULL,1798515709127,NULL);
+INSERT INTO "events" VALUES(16,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"serial","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'replacement','ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062',NULL,1798515709127,NULL);
+INSERT INTO "events" VALUES(17,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-50cf4f3ea85e","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-521ac670c6fd','b1f7005da7607262f4a0c93093242ac44085809256183ab9637d0a3a1564017c',NULL,1798515709137,NULL);
+INSERT INTO "events" VALUES(17,2,'CHILD_STARTED','{"key":"kept","child":{"namespace":"conformance","execution_id":"dump-e56adeaad007~cy27rccrqivddozbrmtiwt45dx3","incarnation":"1383370545412788905"},"workflow":"conformance","attached":false}',NULL,4294967297,1,NULL,NULL,'key-447a086cea8e','0ec5f9b4d093a4682c852316539b1b94e4a1d76bbcc56fdac2d21be26255e849',NULL,1798515709152,NULL);
+INSERT INTO "events" VALUES(17,3,'EXECUTION_CONTINUED','{"next":{"namespace":"conformance","execution_id":"dump-e56adeaad007","incarnation":"9219592573535859150"}}',NULL,4294967297,1,NULL,NULL,'key-ff1fe2dc9b55','b656e3ab4b25fff59386a09e549ea6713eee14af4b461a15ceb88ac0d90fe2d2',NULL,1798515709161,NULL);
+INSERT INTO "events" VALUES(18,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-50cf4f3ea85e","input":null,"parent":{"namespace":"conformance","execution_id":"dump-e56adeaad007","incarnation":"5800841850356194257","key":"kept"},"cancel":false}',NULL,0,1,NULL,NULL,NULL,NULL,NULL,1798515709152,NULL);
+INSERT INTO "events" VALUES(19,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-50cf4f3ea85e","input":null,"parent":null,"cancel":false}',NULL,4294967297,1,NULL,NULL,'start of the chain key-521ac670c6fd',NULL,NULL,1798515709161,NULL);
+INSERT INTO "events" VALUES(20,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-50cf4f3ea85e","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-8f4346b14778','1ec02359e478bf9f4b7234015c0bfd04ce4273df98d9ae4e3f7d93773003f4af',NULL,1798515709169,NULL);
+INSERT INTO "events" VALUES(21,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-50cf4f3ea85e","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-095ff33f94fc','7cc2b8f6b93456899ad6d6c7a5d6a1c4d3dff8c287b20ba12fcf0c5e87f289b7',NULL,1798515709204,NULL);
+INSERT INTO "events" VALUES(21,2,'EXECUTION_APPROVAL_REQUESTED','{"key":"refund"}',NULL,4294967297,1,NULL,NULL,'key-6d216b655209','1630474acda1d66704a439fb94eebcd8147ad2493283c0ad4764b00a151de476',NULL,1798515709225,NULL);
+INSERT INTO "events" VALUES(22,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-50cf4f3ea85e","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-47fa058cb229','b60814c9b595f14dd6d8d751d59bdec7e90e913b0d2b2038294c50e9af583298',NULL,1798515709213,NULL);
+INSERT INTO "events" VALUES(22,2,'EXECUTION_SUSPENDED','{"waits":[{"id":"timer","timer":{"wake_at":1798515709220,"delay_ms":null}}],"seen_cancel_seq":null}',NULL,4294967297,1,NULL,NULL,'key-0edb1442af51','d565e09447812379bd407398e9280a2db0de3cc950aa8f38752eaa4dfbd326e0',NULL,1798515709220,NULL);
+INSERT INTO "events" VALUES(23,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-50cf4f3ea85e","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-c5bd63d6dee9','a996caf1620751e33163211024570ba3a06f422fc273484309519876c79a2c74',NULL,1798515709237,NULL);
+INSERT INTO "events" VALUES(23,2,'EXECUTION_SUSPENDED','{"waits":[{"id":"~budget f486f4118a94a99dfef0c0547406f39d 5 wait","timer":{"wake_at":null,"delay_ms":null}}],"seen_cancel_seq":null}',NULL,4294967297,1,NULL,NULL,'key-f4bfff6e0a53','6af8d76fa8570a0a6cc8f60bf10f8743f1824028c348250ce025f4d855c68746',NULL,1798515709257,NULL);
+INSERT INTO "events" VALUES(24,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"q","input":null,"parent":null,"cancel":false,"schedule":{"name":"nightly","time":1798515709000,"offset_s":3600,"zone":"Europe/Berlin","rules":"VFppZjIAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAQAAAAEAAAAAAAAAVFppZjIAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA8AAAABAAAABL/////b6Jh+P////+bDBdg/////5vV2vD/////nNmukP////+dpLWQ/////565kJD/////n4SXkP/////ICXGQ/////8znSxD/////zakXkP/////OokMQ/////8+SNBD/////0IIlEP/////RchYQ/////9G2lgD/////0li+gP/////SoU8Q/////9NjG5D/////1EsjkP/////VOdEg/////9Vn55D/////1ahzAP/////WKbQQ/////9csGhD/////2AmWEP/////ZAsGQ/////9npeBAAAAAAE01EEAAAAAAUM/qQAAAAABUj65AAAAAAFhPckAAAAAAXA82QAAAAABfzvpAAAAAAGOOvkAAAAAAZ06CQAAAAABrDkZAAAAAAG7y9EAAAAAAcrK4QAAAAAB2cnxAAAAAAHoyQEAAAAAAffIEQAAAAACBschAAAAAAIVxjEAAAAAAiTFQQAAAAACM8RRAAAAAAJCw2EAAAAAAlHCcQAAAAACYMGBAAAAAAJwVDkAAAAAAn9TSQAAAAACjlJZAAAAAAKdUWkAAAAAAqxQeQAAAAACu0+JAAAAAALKTpkAAAAAAtlNqQAAAAAC6Ey5AAAAAAL3S8kAAAAAAwZK2QAAAAADFd2RACAQIBAgECAQIBAgECAQMBAgECAQMBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgEAAAyIAAAAABwgAQQAAA4QAAkAACowAQ1MTVQAQ0VTVABDRVQAQ0VNVAAKQ0VULTFDRVNULE0zLjUuMCxNMTAuNS4wLzMK"}}',NULL,0,1,NULL,NULL,NULL,NULL,NULL,1798515709277,NULL);
 CREATE TABLE firings (
     schedule     INTEGER NOT NULL, -- its incarnation
     number       INTEGER NOT NULL,
@@ -187,7 +187,7 @@ CREATE TABLE firings (
     found        TEXT,
     PRIMARY KEY (schedule, number)
 ) STRICT, WITHOUT ROWID;
-INSERT INTO "firings" VALUES(7622656746737353468,1,1798514857000,NULL,1798514857613,'run','started','nightly~run-352c6d483418',NULL);
+INSERT INTO "firings" VALUES(4785325895804300248,1,1798515709000,NULL,1798515709277,'run','started','nightly~run-28138ff461ee',NULL);
 CREATE TABLE grants (
     head  INTEGER NOT NULL,
     token INTEGER NOT NULL,
@@ -196,20 +196,20 @@ CREATE TABLE grants (
     at    INTEGER NOT NULL,
     PRIMARY KEY (head, token)
 ) STRICT, WITHOUT ROWID;
-INSERT INTO "grants" VALUES(5,4294967297,'claim','owner-af2ef06d9d98',1798514857093);
-INSERT INTO "grants" VALUES(6,4294967297,'claim','owner-14a2252ef039',1798514857161);
-INSERT INTO "grants" VALUES(8,4294967297,'claim','owner-75ca61ded229',1798514857198);
-INSERT INTO "grants" VALUES(9,4294967297,'claim','owner-facd88f33a39',1798514857230);
-INSERT INTO "grants" VALUES(10,4294967297,'claim','owner-8bd86f5f10d7',1798514857260);
-INSERT INTO "grants" VALUES(11,4294967297,'claim','owner-57867a2a7a76',1798514857281);
-INSERT INTO "grants" VALUES(12,4294967297,'claim','owner-2c3c97fbfe3b',1798514857302);
-INSERT INTO "grants" VALUES(13,4294967297,'claim','owner-ba5633d89bee',1798514857344);
-INSERT INTO "grants" VALUES(17,4294967297,'claim','owner-f51957cfe723',1798514857414);
-INSERT INTO "grants" VALUES(20,4294967297,'claim','owner-cb8c46693330',1798514857454);
-INSERT INTO "grants" VALUES(20,4294967298,'claim','owner-015b08e5ac32',1798514857466);
-INSERT INTO "grants" VALUES(21,4294967297,'claim','owner-b1a76d0a83df',1798514857510);
-INSERT INTO "grants" VALUES(22,4294967297,'claim','owner-f02a77cd8c33',1798514857526);
-INSERT INTO "grants" VALUES(23,4294967297,'claim','owner-632341237044',1798514857566);
+INSERT INTO "grants" VALUES(5,4294967297,'claim','owner-c9ece62ddabf',1798515708893);
+INSERT INTO "grants" VALUES(6,4294967297,'claim','owner-f6e58d0dd44c',1798515708946);
+INSERT INTO "grants" VALUES(8,4294967297,'claim','owner-4f95ae15cef0',1798515708966);
+INSERT INTO "grants" VALUES(9,4294967297,'claim','owner-74258be45d07',1798515708981);
+INSERT INTO "grants" VALUES(10,4294967297,'claim','owner-5d2d4e07155f',1798515708995);
+INSERT INTO "grants" VALUES(11,4294967297,'claim','owner-d7b666551e5f',1798515709022);
+INSERT INTO "grants" VALUES(12,4294967297,'claim','owner-a15c81e59320',1798515709042);
+INSERT INTO "grants" VALUES(13,4294967297,'claim','owner-7e0b13d79f41',1798515709069);
+INSERT INTO "grants" VALUES(17,4294967297,'claim','owner-c32baa3ba916',1798515709145);
+INSERT INTO "grants" VALUES(20,4294967297,'claim','owner-79ffa32e03a0',1798515709173);
+INSERT INTO "grants" VALUES(20,4294967298,'claim','owner-6783fa9ab660',1798515709181);
+INSERT INTO "grants" VALUES(21,4294967297,'claim','owner-5a29cc268584',1798515709209);
+INSERT INTO "grants" VALUES(22,4294967297,'claim','owner-03d68d741b95',1798515709217);
+INSERT INTO "grants" VALUES(23,4294967297,'claim','owner-94fd1ac4dc5a',1798515709241);
 CREATE TABLE heads (
     head                INTEGER PRIMARY KEY,
     namespace           TEXT    NOT NULL,
@@ -259,30 +259,30 @@ CREATE TABLE heads (
     delay_ms            INTEGER, rules INTEGER, subject TEXT, postponed_until INTEGER, deletion TEXT, rerun_of TEXT, rerun_as INTEGER, "group" TEXT, priority INTEGER, shares_slot INTEGER, successor INTEGER, inbox_mark TEXT, budgets TEXT, debts TEXT, debt_list TEXT,
     UNIQUE (namespace, execution_id)
 ) STRICT;
-INSERT INTO "heads" VALUES(1,'conformance','dump-20e1d85b7f1b',8124615622324128316,8124615622324128316,1,0,0,NULL,NULL,NULL,'pending',1,NULL,NULL,NULL,NULL,0,'conformance','0','queue-4dd82db6aac8',NULL,NULL,NULL,NULL,NULL,8124615622324128316,NULL,NULL,NULL,0,NULL,116,1798514857019,1798514857019,NULL,NULL,NULL,NULL,8,NULL,0,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(2,'conformance','dump-1227a6d642dc',7769107389403746830,7769107389403746830,1,1,0,NULL,NULL,NULL,'pending',1,NULL,NULL,NULL,NULL,0,'conformance','0',NULL,NULL,1798518457033,NULL,NULL,NULL,7769107389403746830,NULL,NULL,NULL,0,NULL,100,1798514857033,1798514857033,NULL,NULL,NULL,NULL,8,NULL,0,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(3,'conformance','lanes-7708fed93e42',2261595344550911453,2261595344550911453,1,0,0,NULL,NULL,NULL,'pending',1,NULL,NULL,NULL,NULL,0,'conformance','0','queue-e4bee898f802',NULL,NULL,NULL,NULL,NULL,2261595344550911453,NULL,NULL,NULL,0,NULL,116,1798514857045,1798514857045,NULL,NULL,NULL,NULL,8,NULL,0,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,'acme',1,NULL,NULL,NULL,NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(4,'conformance','lanes-a8807bf0968d',8483442106281366606,8483442106281366606,1,0,0,NULL,NULL,NULL,'pending',1,NULL,NULL,NULL,NULL,0,'conformance','0','queue-e4bee898f802',NULL,NULL,NULL,NULL,NULL,8483442106281366606,NULL,NULL,NULL,0,NULL,116,1798514857070,1798514857070,NULL,NULL,NULL,NULL,8,NULL,0,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,'globex',NULL,NULL,NULL,NULL,NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(5,'conformance','dump-2ee0fa768fb8',5271318087105626658,5271318087105626658,1,0,4294967297,'a16c631a9ac1eeb9cadfdf8a905b3a327df35ae73c6f3e13929a446ee6524674',NULL,1798514917093,'parked',5,NULL,5,'[{"id":"open","child":{"key":"open"}},{"id":"mail","message":{"name":"mail","key":"k"}}]',NULL,0,'conformance','0','queue-4dd82db6aac8',NULL,NULL,NULL,NULL,NULL,5271318087105626658,NULL,NULL,NULL,0,NULL,710,1798514857085,1798514857177,NULL,NULL,NULL,NULL,8,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(6,'conformance','dump-2ee0fa768fb8~cnlvkgkqet25t72qfkcney3fq36',6309085571597050670,6309085571597050670,1,0,4294967297,NULL,NULL,NULL,'completed',2,NULL,NULL,NULL,NULL,0,'conformance','0','queue-4dd82db6aac8',NULL,NULL,5,5271318087105626658,'done',5271318087105626658,NULL,NULL,NULL,0,NULL,233,1798514857133,1798514857168,1798514857168,'completed','fa6e5718bd5d9417beaa3c279f83459c1c26d04df67ecbcdd5a0083389af72ab',NULL,8,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(7,'conformance','dump-2ee0fa768fb8~c6wox3fxrij4eej6pqlymc34pjm',5120993876993176847,5120993876993176847,1,0,0,NULL,NULL,NULL,'pending',1,NULL,NULL,NULL,NULL,0,'conformance','0','queue-4dd82db6aac8',NULL,NULL,5,5271318087105626658,'open',5271318087105626658,NULL,NULL,NULL,0,NULL,223,1798514857146,1798514857146,NULL,NULL,NULL,NULL,8,NULL,0,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(8,'conformance','dump-f8b7c85a145f',3145552361303482353,3145552361303482353,1,0,4294967298,NULL,NULL,NULL,'running',4,NULL,NULL,NULL,NULL,0,'conformance','0','queue-4dd82db6aac8',NULL,NULL,NULL,NULL,NULL,3145552361303482353,NULL,NULL,NULL,0,NULL,347,1798514857189,1798514857213,NULL,NULL,NULL,NULL,8,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(9,'conformance','dump-8e3d6cadbde5',7118964991093689466,7118964991093689466,1,0,4294967298,NULL,NULL,NULL,'running',4,NULL,NULL,NULL,NULL,0,'conformance','0','queue-4dd82db6aac8',NULL,NULL,NULL,NULL,NULL,7118964991093689466,1798514857245,3,1798515457245,0,NULL,284,1798514857221,1798514857245,NULL,NULL,NULL,NULL,8,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(10,'conformance','dump-2799ebb5d000',2596213882158838522,2596213882158838522,1,0,4294967297,NULL,NULL,NULL,'completed',2,NULL,NULL,NULL,NULL,0,'conformance','0','queue-4dd82db6aac8',NULL,NULL,NULL,NULL,NULL,2596213882158838522,NULL,NULL,NULL,0,NULL,120,1798514857253,1798514857266,1798514857266,'completed','74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b',NULL,8,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(11,'conformance','dump-1c854cc9fa7e',83758691956386356,83758691956386356,1,0,4294967297,NULL,NULL,NULL,'failed',2,NULL,NULL,NULL,NULL,0,'conformance','0','queue-4dd82db6aac8',NULL,NULL,NULL,NULL,NULL,83758691956386356,NULL,NULL,NULL,0,NULL,120,1798514857277,1798514857290,1798514857290,'failed','74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b',NULL,8,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(12,'conformance','dump-86d240a9b5ce',4065972145115408197,4065972145115408197,1,0,4294967297,NULL,NULL,NULL,'cancelled',3,NULL,NULL,NULL,NULL,0,'conformance','0','queue-4dd82db6aac8',NULL,NULL,NULL,NULL,NULL,4065972145115408197,1798514857314,2,NULL,0,NULL,190,1798514857297,1798514857325,1798514857325,'cancelled','a723364d1fcd892c771c8d912aed4007e60b5995ed3239220993916027c3b112',NULL,8,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(13,'conformance','dump-aa82eefb8f74',5584670109195223559,5584670109195223559,1,0,4294967297,NULL,NULL,NULL,'completed',2,NULL,NULL,NULL,NULL,0,'conformance','0','queue-4dd82db6aac8',NULL,NULL,NULL,NULL,NULL,5584670109195223559,NULL,NULL,NULL,0,NULL,120,1798514857337,1798514857350,1798514857350,'completed','74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b',NULL,8,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(14,'conformance','dump-0a2f8e21afd6',7163489150887502095,7163489150887502095,1,0,4294967297,NULL,NULL,NULL,'deleted',2,NULL,NULL,NULL,NULL,0,'conformance','0','queue-4dd82db6aac8',NULL,NULL,NULL,NULL,NULL,7163489150887502095,NULL,NULL,NULL,0,NULL,0,1798514857365,1798514857385,1798514857378,'completed','74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b',NULL,8,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,'a request of a client',NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(15,'conformance','serial~5665347264870474940',5665347264870474940,5665347264870474940,1,0,0,NULL,NULL,NULL,'cancelled',2,NULL,NULL,NULL,NULL,0,'conformance','0','serial',NULL,NULL,NULL,NULL,NULL,5665347264870474940,NULL,NULL,NULL,0,NULL,175,1798514857393,1798514857401,1798514857401,'cancelled','4cfd92ec61b574b658c6e2b96f6b26bb57a57ff7a9a94a1d853e54d15e06f8d9',NULL,8,NULL,0,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,5067040492498225136,'',NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(16,'conformance','serial',5067040492498225136,5067040492498225136,1,0,0,NULL,NULL,NULL,'pending',1,NULL,NULL,NULL,NULL,0,'conformance','0','serial',NULL,NULL,NULL,NULL,NULL,5067040492498225136,NULL,NULL,NULL,0,NULL,104,1798514857401,1798514857401,NULL,NULL,NULL,NULL,8,NULL,0,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,'',NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(17,'conformance','dump-2430760928d9~6235145804064177316',6235145804064177316,6235145804064177316,1,0,4294967297,NULL,NULL,NULL,'continued',3,NULL,NULL,NULL,NULL,0,'conformance','0','queue-4dd82db6aac8',NULL,NULL,NULL,NULL,NULL,6235145804064177316,NULL,NULL,NULL,0,NULL,414,1798514857409,1798514857437,1798514857437,'continued','35b8a860cf86e81b967035e42f9d34963f390fac58011f7f4f8536beff7b1130',NULL,8,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(18,'conformance','dump-2430760928d9~cpdes7xivfxqdziuubbbpwymind',4440473983104969468,4440473983104969468,1,0,0,NULL,NULL,NULL,'pending',1,NULL,NULL,NULL,NULL,0,'conformance','0','queue-4dd82db6aac8',NULL,NULL,17,6235145804064177316,'kept',6235145804064177316,NULL,NULL,NULL,0,NULL,223,1798514857424,1798514857424,NULL,NULL,NULL,NULL,8,NULL,0,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(19,'conformance','dump-2430760928d9',7117269195398189809,6235145804064177316,2,0,4294967297,NULL,NULL,NULL,'pending',1,NULL,NULL,NULL,NULL,0,'conformance','0','queue-4dd82db6aac8',NULL,NULL,NULL,NULL,NULL,6235145804064177316,NULL,NULL,NULL,0,NULL,116,1798514857437,1798514857437,NULL,NULL,NULL,NULL,8,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(20,'conformance','dump-b817d84ab338',5393879505101443635,5393879505101443635,1,0,4294967298,'ca50595b2e0b3daa85bfc774e3ad9410d5ef0ed5ba2ca9974f0d065618984026','owner-015b08e5ac32',1798514917466,'running',1,NULL,NULL,NULL,NULL,0,'conformance','0','queue-4dd82db6aac8',NULL,NULL,NULL,NULL,NULL,5393879505101443635,NULL,NULL,NULL,1,NULL,116,1798514857445,1798514857454,NULL,NULL,NULL,NULL,8,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(21,'conformance','dump-af252226ab11',4900786125432084751,4900786125432084751,1,0,4294967297,'92ccd9024df0d9d1be7d9708abeee05a12c0441d9b3275be473d670de350837a','owner-b1a76d0a83df',1798514917510,'running',2,NULL,NULL,NULL,NULL,0,'conformance','0','queue-4dd82db6aac8',NULL,NULL,NULL,NULL,NULL,4900786125432084751,NULL,NULL,NULL,0,NULL,132,1798514857498,1798514857510,NULL,NULL,NULL,NULL,8,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(22,'conformance','dump-7dc67a2ca7d0',4123087419841013184,4123087419841013184,1,0,4294967297,NULL,NULL,NULL,'parked',2,NULL,2,'[{"id":"timer","timer":{"wake_at":1798514857537,"delay_ms":null}}]',1798514857537,0,'conformance','0','queue-4dd82db6aac8',NULL,NULL,NULL,NULL,NULL,4123087419841013184,NULL,NULL,NULL,0,NULL,215,1798514857517,1798514857537,NULL,NULL,NULL,NULL,8,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(23,'conformance','dump-7ca10a6c8e2e',7379034341975150053,7379034341975150053,1,0,4294967297,'e2f8f1a1e52fc97189c6b50cfd65394c3ee62c920ec138e27b67a68740d3bb94',NULL,1798514917566,'parked',2,NULL,2,'[{"id":"~budget a59ded030106a4131a996335cf32b886 5 wait","timer":{"wake_at":null,"delay_ms":null}}]',NULL,0,'conformance','0','queue-4dd82db6aac8',NULL,NULL,NULL,NULL,NULL,7379034341975150053,NULL,NULL,NULL,0,NULL,248,1798514857557,1798514857585,NULL,NULL,NULL,NULL,8,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,'[{"id":"a59ded030106a4131a996335cf32b886","unit":"usd","amount":"10","name":"budget-8945d299d775","key":"acme","chain":null,"then":"wait"}]',NULL,NULL);
-INSERT INTO "heads" VALUES(24,'dumped','nightly~run-352c6d483418',2736783523942818649,2736783523942818649,1,0,0,NULL,NULL,NULL,'pending',1,NULL,NULL,NULL,NULL,0,'conformance','0','q',NULL,NULL,NULL,NULL,NULL,2736783523942818649,NULL,NULL,NULL,0,NULL,1140,1798514857613,1798514857613,NULL,NULL,NULL,NULL,8,NULL,0,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(1,'conformance','dump-c091d859cb42',7135721472398066946,7135721472398066946,1,0,0,NULL,NULL,NULL,'pending',1,NULL,NULL,NULL,NULL,0,'conformance','0','queue-50cf4f3ea85e',NULL,NULL,NULL,NULL,NULL,7135721472398066946,NULL,NULL,NULL,0,NULL,116,1798515708826,1798515708826,NULL,NULL,NULL,NULL,8,NULL,0,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(2,'conformance','dump-fc8dbb7f1c8c',144813684595687770,144813684595687770,1,1,0,NULL,NULL,NULL,'pending',1,NULL,NULL,NULL,NULL,0,'conformance','0',NULL,NULL,1798519308832,NULL,NULL,NULL,144813684595687770,NULL,NULL,NULL,0,NULL,100,1798515708832,1798515708832,NULL,NULL,NULL,NULL,8,NULL,0,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(3,'conformance','lanes-715801cfd996',6227033902286305715,6227033902286305715,1,0,0,NULL,NULL,NULL,'pending',1,NULL,NULL,NULL,NULL,0,'conformance','0','queue-bbb1a31ed0a3',NULL,NULL,NULL,NULL,NULL,6227033902286305715,NULL,NULL,NULL,0,NULL,116,1798515708841,1798515708841,NULL,NULL,NULL,NULL,8,NULL,0,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,'acme',1,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(4,'conformance','lanes-684f50c6a186',4082716468778815865,4082716468778815865,1,0,0,NULL,NULL,NULL,'pending',1,NULL,NULL,NULL,NULL,0,'conformance','0','queue-bbb1a31ed0a3',NULL,NULL,NULL,NULL,NULL,4082716468778815865,NULL,NULL,NULL,0,NULL,116,1798515708860,1798515708860,NULL,NULL,NULL,NULL,8,NULL,0,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,'globex',NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(5,'conformance','dump-9f6e680cc5b2',117543204631327481,117543204631327481,1,0,4294967297,'5c88d9ed8343fd17d915e3dd486c91ecc72751872c12f469a55f514a69f4d914',NULL,1798515768893,'parked',5,NULL,5,'[{"id":"open","child":{"key":"open"}},{"id":"mail","message":{"name":"mail","key":"k"}}]',NULL,0,'conformance','0','queue-50cf4f3ea85e',NULL,NULL,NULL,NULL,NULL,117543204631327481,NULL,NULL,NULL,0,NULL,710,1798515708877,1798515708954,NULL,NULL,NULL,NULL,8,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(6,'conformance','dump-9f6e680cc5b2~croocngmcmvl72dbqnlxpecyopo',1996428391184792959,1996428391184792959,1,0,4294967297,NULL,NULL,NULL,'completed',2,NULL,NULL,NULL,NULL,0,'conformance','0','queue-50cf4f3ea85e',NULL,NULL,5,117543204631327481,'done',117543204631327481,NULL,NULL,NULL,0,NULL,232,1798515708928,1798515708950,1798515708950,'completed','fa6e5718bd5d9417beaa3c279f83459c1c26d04df67ecbcdd5a0083389af72ab',NULL,8,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(7,'conformance','dump-9f6e680cc5b2~c3nlucdfrcta5tqu6aehp6npgv4',5941153101521718671,5941153101521718671,1,0,0,NULL,NULL,NULL,'pending',1,NULL,NULL,NULL,NULL,0,'conformance','0','queue-50cf4f3ea85e',NULL,NULL,5,117543204631327481,'open',117543204631327481,NULL,NULL,NULL,0,NULL,222,1798515708936,1798515708936,NULL,NULL,NULL,NULL,8,NULL,0,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(8,'conformance','dump-fb0e2e7ccda9',5574479132113238986,5574479132113238986,1,0,4294967298,NULL,NULL,NULL,'running',4,NULL,NULL,NULL,NULL,0,'conformance','0','queue-50cf4f3ea85e',NULL,NULL,NULL,NULL,NULL,5574479132113238986,NULL,NULL,NULL,0,NULL,347,1798515708961,1798515708973,NULL,NULL,NULL,NULL,8,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(9,'conformance','dump-2ab57a91c38d',7335705251759701648,7335705251759701648,1,0,4294967298,NULL,NULL,NULL,'running',4,NULL,NULL,NULL,NULL,0,'conformance','0','queue-50cf4f3ea85e',NULL,NULL,NULL,NULL,NULL,7335705251759701648,1798515708987,3,1798516308987,0,NULL,284,1798515708977,1798515708987,NULL,NULL,NULL,NULL,8,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(10,'conformance','dump-16ef0d559862',8974133658225322384,8974133658225322384,1,0,4294967297,NULL,NULL,NULL,'completed',2,NULL,NULL,NULL,NULL,0,'conformance','0','queue-50cf4f3ea85e',NULL,NULL,NULL,NULL,NULL,8974133658225322384,NULL,NULL,NULL,0,NULL,120,1798515708991,1798515709002,1798515709002,'completed','74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b',NULL,8,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(11,'conformance','dump-ec76d3102138',8667925092753018672,8667925092753018672,1,0,4294967297,NULL,NULL,NULL,'failed',2,NULL,NULL,NULL,NULL,0,'conformance','0','queue-50cf4f3ea85e',NULL,NULL,NULL,NULL,NULL,8667925092753018672,NULL,NULL,NULL,0,NULL,120,1798515709011,1798515709034,1798515709034,'failed','74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b',NULL,8,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(12,'conformance','dump-310376561dd2',276974950688324839,276974950688324839,1,0,4294967297,NULL,NULL,NULL,'cancelled',3,NULL,NULL,NULL,NULL,0,'conformance','0','queue-50cf4f3ea85e',NULL,NULL,NULL,NULL,NULL,276974950688324839,1798515709050,2,NULL,0,NULL,190,1798515709037,1798515709056,1798515709056,'cancelled','a723364d1fcd892c771c8d912aed4007e60b5995ed3239220993916027c3b112',NULL,8,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(13,'conformance','dump-15fcd5850702',8360963064179799695,8360963064179799695,1,0,4294967297,NULL,NULL,NULL,'completed',2,NULL,NULL,NULL,NULL,0,'conformance','0','queue-50cf4f3ea85e',NULL,NULL,NULL,NULL,NULL,8360963064179799695,NULL,NULL,NULL,0,NULL,120,1798515709061,1798515709078,1798515709078,'completed','74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b',NULL,8,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(14,'conformance','dump-5aea6fe34d43',4689796604259029652,4689796604259029652,1,0,4294967297,NULL,NULL,NULL,'deleted',2,NULL,NULL,NULL,NULL,0,'conformance','0','queue-50cf4f3ea85e',NULL,NULL,NULL,NULL,NULL,4689796604259029652,NULL,NULL,NULL,0,NULL,0,1798515709089,1798515709112,1798515709106,'completed','74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b',NULL,8,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,'a request of a client',NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(15,'conformance','serial~3686968689222650071',3686968689222650071,3686968689222650071,1,0,0,NULL,NULL,NULL,'cancelled',2,NULL,NULL,NULL,NULL,0,'conformance','0','serial',NULL,NULL,NULL,NULL,NULL,3686968689222650071,NULL,NULL,NULL,0,NULL,175,1798515709116,1798515709127,1798515709127,'cancelled','4cfd92ec61b574b658c6e2b96f6b26bb57a57ff7a9a94a1d853e54d15e06f8d9',NULL,8,NULL,0,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,670932982560778416,'',NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(16,'conformance','serial',670932982560778416,670932982560778416,1,0,0,NULL,NULL,NULL,'pending',1,NULL,NULL,NULL,NULL,0,'conformance','0','serial',NULL,NULL,NULL,NULL,NULL,670932982560778416,NULL,NULL,NULL,0,NULL,104,1798515709127,1798515709127,NULL,NULL,NULL,NULL,8,NULL,0,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,'',NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(17,'conformance','dump-e56adeaad007~5800841850356194257',5800841850356194257,5800841850356194257,1,0,4294967297,NULL,NULL,NULL,'continued',3,NULL,NULL,NULL,NULL,0,'conformance','0','queue-50cf4f3ea85e',NULL,NULL,NULL,NULL,NULL,5800841850356194257,NULL,NULL,NULL,0,NULL,414,1798515709137,1798515709161,1798515709161,'continued','2d20bed95b8d037f783262fab5edc45a765c68504ba8eb2f1b4c5137e8a92840',NULL,8,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(18,'conformance','dump-e56adeaad007~cy27rccrqivddozbrmtiwt45dx3',1383370545412788905,1383370545412788905,1,0,0,NULL,NULL,NULL,'pending',1,NULL,NULL,NULL,NULL,0,'conformance','0','queue-50cf4f3ea85e',NULL,NULL,17,5800841850356194257,'kept',5800841850356194257,NULL,NULL,NULL,0,NULL,223,1798515709152,1798515709152,NULL,NULL,NULL,NULL,8,NULL,0,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(19,'conformance','dump-e56adeaad007',9219592573535859150,5800841850356194257,2,0,4294967297,NULL,NULL,NULL,'pending',1,NULL,NULL,NULL,NULL,0,'conformance','0','queue-50cf4f3ea85e',NULL,NULL,NULL,NULL,NULL,5800841850356194257,NULL,NULL,NULL,0,NULL,116,1798515709161,1798515709161,NULL,NULL,NULL,NULL,8,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(20,'conformance','dump-981198d43328',2073452715421550476,2073452715421550476,1,0,4294967298,'b6b66ac77b7f93b86cb1ab99c412af876226260bf4bccffa0e4347ddf3b71a0a','owner-6783fa9ab660',1798515769181,'running',1,NULL,NULL,NULL,NULL,0,'conformance','0','queue-50cf4f3ea85e',NULL,NULL,NULL,NULL,NULL,2073452715421550476,NULL,NULL,NULL,1,NULL,116,1798515709169,1798515709173,NULL,NULL,NULL,NULL,8,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(21,'conformance','dump-eb5f66a087bd',6890943412734506622,6890943412734506622,1,0,4294967297,'ca5ad6e49662ae4bc7ab99e585c80889a42a82c117cefc2206249e403e4513eb','owner-5a29cc268584',1798515769209,'running',2,NULL,NULL,NULL,NULL,0,'conformance','0','queue-50cf4f3ea85e',NULL,NULL,NULL,NULL,NULL,6890943412734506622,NULL,NULL,NULL,0,NULL,132,1798515709204,1798515709209,NULL,NULL,NULL,NULL,8,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(22,'conformance','dump-9fa8c5373376',4302240478661841034,4302240478661841034,1,0,4294967297,NULL,NULL,NULL,'parked',2,NULL,2,'[{"id":"timer","timer":{"wake_at":1798515709220,"delay_ms":null}}]',1798515709220,0,'conformance','0','queue-50cf4f3ea85e',NULL,NULL,NULL,NULL,NULL,4302240478661841034,NULL,NULL,NULL,0,NULL,215,1798515709213,1798515709220,NULL,NULL,NULL,NULL,8,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(23,'conformance','dump-cdbcfd42fe2a',4354977176052809588,4354977176052809588,1,0,4294967297,'7eb5e1485c7dd22fe319cc20aa0803fd0c4918d35084fc8af9244b6a36b2c190',NULL,1798515769241,'parked',2,NULL,2,'[{"id":"~budget f486f4118a94a99dfef0c0547406f39d 5 wait","timer":{"wake_at":null,"delay_ms":null}}]',NULL,0,'conformance','0','queue-50cf4f3ea85e',NULL,NULL,NULL,NULL,NULL,4354977176052809588,NULL,NULL,NULL,0,NULL,248,1798515709237,1798515709257,NULL,NULL,NULL,NULL,8,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,'[{"id":"f486f4118a94a99dfef0c0547406f39d","unit":"usd","amount":"10","name":"budget-359f6a46431b","key":"acme","chain":null,"then":"wait"}]',NULL,NULL);
+INSERT INTO "heads" VALUES(24,'dumped','nightly~run-28138ff461ee',8778147276512619180,8778147276512619180,1,0,0,NULL,NULL,NULL,'pending',1,NULL,NULL,NULL,NULL,0,'conformance','0','q',NULL,NULL,NULL,NULL,NULL,8778147276512619180,NULL,NULL,NULL,0,NULL,1140,1798515709277,1798515709277,NULL,NULL,NULL,NULL,8,NULL,0,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
 CREATE TABLE inbox (
     head            INTEGER NOT NULL,
     message_id      TEXT    NOT NULL,
@@ -297,9 +297,9 @@ CREATE TABLE inbox (
     consumed_at     INTEGER, types TEXT, reply_status TEXT, reply TEXT, reply_types TEXT, next_start TEXT,
     PRIMARY KEY (head, message_id)
 ) STRICT, WITHOUT ROWID;
-INSERT INTO "inbox" VALUES(5,'message-7eb277885ec9',1,'mail','other','{"x":1}',NULL,1798514857185,0,NULL,NULL,'{"x":"Decimal"}',NULL,NULL,NULL,NULL);
-INSERT INTO "inbox" VALUES(8,'message-edbfb84fa58b',1,'mail',NULL,'{"text":"é\\u0000"}',NULL,1798514857213,1,3,1798514857213,NULL,NULL,NULL,NULL,NULL);
-INSERT INTO "inbox" VALUES(19,'message-4a5b12bbc7fc',1,'mail',NULL,'null',NULL,1798514857430,0,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "inbox" VALUES(5,'message-b1fc03bf9e8c',1,'mail','other','{"x":1}',NULL,1798515708958,0,NULL,NULL,'{"x":"Decimal"}',NULL,NULL,NULL,NULL);
+INSERT INTO "inbox" VALUES(8,'message-21e831951407',1,'mail',NULL,'{"text":"é\\u0000"}',NULL,1798515708973,1,3,1798515708973,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "inbox" VALUES(19,'message-b948f8c79778',1,'mail',NULL,'null',NULL,1798515709157,0,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
 CREATE TABLE lane_changes (
     id       INTEGER PRIMARY KEY,
     place    TEXT NOT NULL,
@@ -307,7 +307,7 @@ CREATE TABLE lane_changes (
     priority INTEGER NOT NULL, -- the highest of the executions that it may concern
     freed_at INTEGER -- when a slot became free, or a limit changed
 );
-INSERT INTO "lane_changes" VALUES(1,'conformance/queue-e4bee898f802','globex',0,NULL);
+INSERT INTO "lane_changes" VALUES(1,'conformance/queue-bbb1a31ed0a3','globex',0,NULL);
 CREATE TABLE lanes (
     place       TEXT NOT NULL, -- namespace/queue
     "group"     TEXT NOT NULL, -- empty for executions that only have a priority
@@ -322,7 +322,7 @@ CREATE TABLE lanes (
     served      INTEGER NOT NULL, -- executions in this turn
     PRIMARY KEY (place, "group", track)
 );
-INSERT INTO "lanes" VALUES('conformance/queue-e4bee898f802','acme','8 1 2 conformance@0','conformance@0',8,0,1,1,NULL,1,0);
+INSERT INTO "lanes" VALUES('conformance/queue-bbb1a31ed0a3','acme','8 1 2 conformance@0','conformance@0',8,0,1,1,NULL,1,0);
 CREATE TABLE large_values (
     namespace    TEXT NOT NULL,
     digest       TEXT NOT NULL,
@@ -339,7 +339,7 @@ CREATE TABLE leader_leases (
     last_run INTEGER,
     ttl_ms   INTEGER
 ) STRICT, WITHOUT ROWID;
-INSERT INTO "leader_leases" VALUES('dumped','somebody',1,1798514858697,NULL,1000);
+INSERT INTO "leader_leases" VALUES('dumped','somebody',1,1798515710355,NULL,1000);
 CREATE TABLE limits (
     id        INTEGER PRIMARY KEY,
     namespace TEXT NOT NULL,
@@ -352,7 +352,7 @@ CREATE TABLE limits (
     set_by    TEXT,
     set_at    INTEGER NOT NULL
 );
-INSERT INTO "limits" VALUES(1,'conformance','queue-e4bee898f802','*',NULL,0,NULL,NULL,NULL,1798514857037);
+INSERT INTO "limits" VALUES(1,'conformance','queue-bbb1a31ed0a3','*',NULL,0,NULL,NULL,NULL,1798515708836);
 CREATE TABLE metas (
     head    INTEGER PRIMARY KEY,
     version INTEGER NOT NULL,
@@ -376,7 +376,7 @@ CREATE TABLE nodes (
     features TEXT    NOT NULL, -- a JSON array of the feature gates that it knows
     seen_at  INTEGER NOT NULL
 ) STRICT, WITHOUT ROWID;
-INSERT INTO "nodes" VALUES('timers.old','timers','0.1.0','["redrives"]',1798514857704);
+INSERT INTO "nodes" VALUES('timers.old','timers','0.1.0','["redrives"]',1798515709355);
 CREATE TABLE outbox (
     id          INTEGER PRIMARY KEY AUTOINCREMENT, -- never reused, so a late acknowledgement deletes no newer row
     head        INTEGER NOT NULL,
@@ -388,43 +388,43 @@ CREATE TABLE outbox (
     attempts    INTEGER NOT NULL DEFAULT 0,
     dead_at     INTEGER
 ) STRICT;
-INSERT INTO "outbox" VALUES(1,1,'loom.notify-resume.v1','conformance/dump-20e1d85b7f1b','{"namespace":"conformance","execution":"dump-20e1d85b7f1b","incarnation":"8124615622324128316","queue":"queue-4dd82db6aac8","workflow":"conformance","reason":"started","sequence":1}',NULL,1798514857019,0,NULL);
-INSERT INTO "outbox" VALUES(2,3,'loom.notify-resume.v1','conformance/lanes-7708fed93e42','{"namespace":"conformance","execution":"lanes-7708fed93e42","incarnation":"2261595344550911453","queue":"queue-e4bee898f802","workflow":"conformance","reason":"started","sequence":1}',NULL,1798514857045,0,NULL);
-INSERT INTO "outbox" VALUES(3,4,'loom.notify-resume.v1','conformance/lanes-a8807bf0968d','{"namespace":"conformance","execution":"lanes-a8807bf0968d","incarnation":"8483442106281366606","queue":"queue-e4bee898f802","workflow":"conformance","reason":"started","sequence":1}',NULL,1798514857070,0,NULL);
-INSERT INTO "outbox" VALUES(4,5,'loom.notify-resume.v1','conformance/dump-2ee0fa768fb8','{"namespace":"conformance","execution":"dump-2ee0fa768fb8","incarnation":"5271318087105626658","queue":"queue-4dd82db6aac8","workflow":"conformance","reason":"started","sequence":1}',NULL,1798514857085,0,NULL);
-INSERT INTO "outbox" VALUES(5,6,'loom.notify-resume.v1','conformance/dump-2ee0fa768fb8~cnlvkgkqet25t72qfkcney3fq36','{"namespace":"conformance","execution":"dump-2ee0fa768fb8~cnlvkgkqet25t72qfkcney3fq36","incarnation":"6309085571597050670","queue":"queue-4dd82db6aac8","workflow":"conformance","reason":"started","sequence":1}',NULL,1798514857133,0,NULL);
-INSERT INTO "outbox" VALUES(6,7,'loom.notify-resume.v1','conformance/dump-2ee0fa768fb8~c6wox3fxrij4eej6pqlymc34pjm','{"namespace":"conformance","execution":"dump-2ee0fa768fb8~c6wox3fxrij4eej6pqlymc34pjm","incarnation":"5120993876993176847","queue":"queue-4dd82db6aac8","workflow":"conformance","reason":"started","sequence":1}',NULL,1798514857146,0,NULL);
-INSERT INTO "outbox" VALUES(7,6,'loom.child-done.v1','conformance/dump-2ee0fa768fb8','{"namespace":"conformance","parent":"dump-2ee0fa768fb8","parent_incarnation":"5271318087105626658","child_key":"done","child":"dump-2ee0fa768fb8~cnlvkgkqet25t72qfkcney3fq36","child_incarnation":"6309085571597050670","status":"completed","sequence":2}',NULL,1798514857168,0,NULL);
-INSERT INTO "outbox" VALUES(8,5,'loom.execution-parked.v1','conformance/dump-2ee0fa768fb8','{"namespace":"conformance","execution":"dump-2ee0fa768fb8","incarnation":"5271318087105626658","park_seq":5,"wait_kinds":["child","message"]}',NULL,1798514857177,0,NULL);
-INSERT INTO "outbox" VALUES(9,8,'loom.notify-resume.v1','conformance/dump-f8b7c85a145f','{"namespace":"conformance","execution":"dump-f8b7c85a145f","incarnation":"3145552361303482353","queue":"queue-4dd82db6aac8","workflow":"conformance","reason":"started","sequence":1}',NULL,1798514857189,0,NULL);
-INSERT INTO "outbox" VALUES(10,8,'loom.execution-parked.v1','conformance/dump-f8b7c85a145f','{"namespace":"conformance","execution":"dump-f8b7c85a145f","incarnation":"3145552361303482353","park_seq":2,"wait_kinds":["message"]}',NULL,1798514857205,0,NULL);
-INSERT INTO "outbox" VALUES(11,8,'loom.notify-resume.v1','conformance/dump-f8b7c85a145f','{"namespace":"conformance","execution":"dump-f8b7c85a145f","incarnation":"3145552361303482353","queue":"queue-4dd82db6aac8","workflow":"conformance","reason":"send","sequence":4}',NULL,1798514857213,0,NULL);
-INSERT INTO "outbox" VALUES(12,9,'loom.notify-resume.v1','conformance/dump-8e3d6cadbde5','{"namespace":"conformance","execution":"dump-8e3d6cadbde5","incarnation":"7118964991093689466","queue":"queue-4dd82db6aac8","workflow":"conformance","reason":"started","sequence":1}',NULL,1798514857221,0,NULL);
-INSERT INTO "outbox" VALUES(13,9,'loom.execution-parked.v1','conformance/dump-8e3d6cadbde5','{"namespace":"conformance","execution":"dump-8e3d6cadbde5","incarnation":"7118964991093689466","park_seq":2,"wait_kinds":["timer"]}',NULL,1798514857237,0,NULL);
-INSERT INTO "outbox" VALUES(14,9,'loom.execution-parked.v1','conformance/dump-8e3d6cadbde5','{"namespace":"conformance","execution":"dump-8e3d6cadbde5","incarnation":"7118964991093689466","park_seq":2,"wait_kinds":[]}',NULL,1798514857245,0,NULL);
-INSERT INTO "outbox" VALUES(15,9,'loom.notify-resume.v1','conformance/dump-8e3d6cadbde5','{"namespace":"conformance","execution":"dump-8e3d6cadbde5","incarnation":"7118964991093689466","queue":"queue-4dd82db6aac8","workflow":"conformance","reason":"cancel","sequence":4}',NULL,1798514857245,0,NULL);
-INSERT INTO "outbox" VALUES(16,10,'loom.notify-resume.v1','conformance/dump-2799ebb5d000','{"namespace":"conformance","execution":"dump-2799ebb5d000","incarnation":"2596213882158838522","queue":"queue-4dd82db6aac8","workflow":"conformance","reason":"started","sequence":1}',NULL,1798514857253,0,NULL);
-INSERT INTO "outbox" VALUES(17,11,'loom.notify-resume.v1','conformance/dump-1c854cc9fa7e','{"namespace":"conformance","execution":"dump-1c854cc9fa7e","incarnation":"83758691956386356","queue":"queue-4dd82db6aac8","workflow":"conformance","reason":"started","sequence":1}',NULL,1798514857277,0,NULL);
-INSERT INTO "outbox" VALUES(18,12,'loom.notify-resume.v1','conformance/dump-86d240a9b5ce','{"namespace":"conformance","execution":"dump-86d240a9b5ce","incarnation":"4065972145115408197","queue":"queue-4dd82db6aac8","workflow":"conformance","reason":"started","sequence":1}',NULL,1798514857297,0,NULL);
-INSERT INTO "outbox" VALUES(19,12,'loom.notify-resume.v1','conformance/dump-86d240a9b5ce','{"namespace":"conformance","execution":"dump-86d240a9b5ce","incarnation":"4065972145115408197","queue":null,"workflow":"conformance","reason":"cancel","sequence":2}',NULL,1798514857314,0,NULL);
-INSERT INTO "outbox" VALUES(20,13,'loom.notify-resume.v1','conformance/dump-aa82eefb8f74','{"namespace":"conformance","execution":"dump-aa82eefb8f74","incarnation":"5584670109195223559","queue":"queue-4dd82db6aac8","workflow":"conformance","reason":"started","sequence":1}',NULL,1798514857337,0,NULL);
-INSERT INTO "outbox" VALUES(21,14,'loom.notify-resume.v1','conformance/dump-0a2f8e21afd6','{"namespace":"conformance","execution":"dump-0a2f8e21afd6","incarnation":"7163489150887502095","queue":"queue-4dd82db6aac8","workflow":"conformance","reason":"started","sequence":1}',NULL,1798514857365,0,NULL);
-INSERT INTO "outbox" VALUES(22,15,'loom.notify-resume.v1','conformance/serial','{"namespace":"conformance","execution":"serial","incarnation":"5665347264870474940","queue":"serial","workflow":"conformance","reason":"started","sequence":1}',NULL,1798514857393,0,NULL);
-INSERT INTO "outbox" VALUES(23,16,'loom.notify-resume.v1','conformance/serial','{"namespace":"conformance","execution":"serial","incarnation":"5067040492498225136","queue":"serial","workflow":"conformance","reason":"started","sequence":1}',NULL,1798514857401,0,NULL);
-INSERT INTO "outbox" VALUES(24,17,'loom.notify-resume.v1','conformance/dump-2430760928d9','{"namespace":"conformance","execution":"dump-2430760928d9","incarnation":"6235145804064177316","queue":"queue-4dd82db6aac8","workflow":"conformance","reason":"started","sequence":1}',NULL,1798514857409,0,NULL);
-INSERT INTO "outbox" VALUES(25,18,'loom.notify-resume.v1','conformance/dump-2430760928d9~cpdes7xivfxqdziuubbbpwymind','{"namespace":"conformance","execution":"dump-2430760928d9~cpdes7xivfxqdziuubbbpwymind","incarnation":"4440473983104969468","queue":"queue-4dd82db6aac8","workflow":"conformance","reason":"started","sequence":1}',NULL,1798514857424,0,NULL);
-INSERT INTO "outbox" VALUES(26,17,'loom.notify-resume.v1','conformance/dump-2430760928d9','{"namespace":"conformance","execution":"dump-2430760928d9","incarnation":"6235145804064177316","queue":null,"workflow":"conformance","reason":"send","sequence":2}',NULL,1798514857430,0,NULL);
-INSERT INTO "outbox" VALUES(27,19,'loom.notify-resume.v1','conformance/dump-2430760928d9','{"namespace":"conformance","execution":"dump-2430760928d9","incarnation":"7117269195398189809","queue":"queue-4dd82db6aac8","workflow":"conformance","reason":"continued","sequence":1}',NULL,1798514857437,0,NULL);
-INSERT INTO "outbox" VALUES(28,20,'loom.notify-resume.v1','conformance/dump-b817d84ab338','{"namespace":"conformance","execution":"dump-b817d84ab338","incarnation":"5393879505101443635","queue":"queue-4dd82db6aac8","workflow":"conformance","reason":"started","sequence":1}',NULL,1798514857445,0,NULL);
-INSERT INTO "outbox" VALUES(29,20,'loom.notify-resume.v1','conformance/dump-b817d84ab338','{"namespace":"conformance","execution":"dump-b817d84ab338","incarnation":"5393879505101443635","queue":"queue-4dd82db6aac8","workflow":"conformance","reason":"released","sequence":1}',NULL,1798514857461,0,NULL);
-INSERT INTO "outbox" VALUES(30,21,'loom.notify-resume.v1','conformance/dump-af252226ab11','{"namespace":"conformance","execution":"dump-af252226ab11","incarnation":"4900786125432084751","queue":"queue-4dd82db6aac8","workflow":"conformance","reason":"started","sequence":1}',NULL,1798514857498,0,NULL);
-INSERT INTO "outbox" VALUES(31,22,'loom.notify-resume.v1','conformance/dump-7dc67a2ca7d0','{"namespace":"conformance","execution":"dump-7dc67a2ca7d0","incarnation":"4123087419841013184","queue":"queue-4dd82db6aac8","workflow":"conformance","reason":"started","sequence":1}',NULL,1798514857517,0,NULL);
-INSERT INTO "outbox" VALUES(32,22,'loom.execution-parked.v1','conformance/dump-7dc67a2ca7d0','{"namespace":"conformance","execution":"dump-7dc67a2ca7d0","incarnation":"4123087419841013184","park_seq":2,"wait_kinds":["timer"]}',NULL,1798514857537,0,NULL);
-INSERT INTO "outbox" VALUES(33,23,'loom.notify-resume.v1','conformance/dump-7ca10a6c8e2e','{"namespace":"conformance","execution":"dump-7ca10a6c8e2e","incarnation":"7379034341975150053","queue":"queue-4dd82db6aac8","workflow":"conformance","reason":"started","sequence":1}',NULL,1798514857557,0,NULL);
-INSERT INTO "outbox" VALUES(34,23,'loom.execution-parked.v1','conformance/dump-7ca10a6c8e2e','{"namespace":"conformance","execution":"dump-7ca10a6c8e2e","incarnation":"7379034341975150053","park_seq":2,"wait_kinds":["timer"]}',NULL,1798514857585,0,NULL);
-INSERT INTO "outbox" VALUES(35,0,'loom.execution-parked.v1','dumped/nightly~schedule','{"namespace":"dumped","execution":"nightly~schedule","incarnation":"0","park_seq":0,"wait_kinds":["schedule"]}',NULL,1798514857601,0,NULL);
-INSERT INTO "outbox" VALUES(36,24,'loom.notify-resume.v1','dumped/nightly~run-352c6d483418','{"namespace":"dumped","execution":"nightly~run-352c6d483418","incarnation":"2736783523942818649","queue":"q","workflow":"conformance","reason":"started","sequence":1}',NULL,1798514857613,0,NULL);
-INSERT INTO "outbox" VALUES(37,22,'loom.execution-parked.v1','conformance/dump-7dc67a2ca7d0','{"namespace":"conformance","execution":"dump-7dc67a2ca7d0","incarnation":"4123087419841013184","park_seq":2,"wait_kinds":["timer"]}',NULL,1798514857649,0,NULL);
+INSERT INTO "outbox" VALUES(1,1,'loom.notify-resume.v1','conformance/dump-c091d859cb42','{"namespace":"conformance","execution":"dump-c091d859cb42","incarnation":"7135721472398066946","queue":"queue-50cf4f3ea85e","workflow":"conformance","reason":"started","sequence":1}',NULL,1798515708826,0,NULL);
+INSERT INTO "outbox" VALUES(2,3,'loom.notify-resume.v1','conformance/lanes-715801cfd996','{"namespace":"conformance","execution":"lanes-715801cfd996","incarnation":"6227033902286305715","queue":"queue-bbb1a31ed0a3","workflow":"conformance","reason":"started","sequence":1}',NULL,1798515708841,0,NULL);
+INSERT INTO "outbox" VALUES(3,4,'loom.notify-resume.v1','conformance/lanes-684f50c6a186','{"namespace":"conformance","execution":"lanes-684f50c6a186","incarnation":"4082716468778815865","queue":"queue-bbb1a31ed0a3","workflow":"conformance","reason":"started","sequence":1}',NULL,1798515708860,0,NULL);
+INSERT INTO "outbox" VALUES(4,5,'loom.notify-resume.v1','conformance/dump-9f6e680cc5b2','{"namespace":"conformance","execution":"dump-9f6e680cc5b2","incarnation":"117543204631327481","queue":"queue-50cf4f3ea85e","workflow":"conformance","reason":"started","sequence":1}',NULL,1798515708877,0,NULL);
+INSERT INTO "outbox" VALUES(5,6,'loom.notify-resume.v1','conformance/dump-9f6e680cc5b2~croocngmcmvl72dbqnlxpecyopo','{"namespace":"conformance","execution":"dump-9f6e680cc5b2~croocngmcmvl72dbqnlxpecyopo","incarnation":"1996428391184792959","queue":"queue-50cf4f3ea85e","workflow":"conformance","reason":"started","sequence":1}',NULL,1798515708928,0,NULL);
+INSERT INTO "outbox" VALUES(6,7,'loom.notify-resume.v1','conformance/dump-9f6e680cc5b2~c3nlucdfrcta5tqu6aehp6npgv4','{"namespace":"conformance","execution":"dump-9f6e680cc5b2~c3nlucdfrcta5tqu6aehp6npgv4","incarnation":"5941153101521718671","queue":"queue-50cf4f3ea85e","workflow":"conformance","reason":"started","sequence":1}',NULL,1798515708936,0,NULL);
+INSERT INTO "outbox" VALUES(7,6,'loom.child-done.v1','conformance/dump-9f6e680cc5b2','{"namespace":"conformance","parent":"dump-9f6e680cc5b2","parent_incarnation":"117543204631327481","child_key":"done","child":"dump-9f6e680cc5b2~croocngmcmvl72dbqnlxpecyopo","child_incarnation":"1996428391184792959","status":"completed","sequence":2}',NULL,1798515708950,0,NULL);
+INSERT INTO "outbox" VALUES(8,5,'loom.execution-parked.v1','conformance/dump-9f6e680cc5b2','{"namespace":"conformance","execution":"dump-9f6e680cc5b2","incarnation":"117543204631327481","park_seq":5,"wait_kinds":["child","message"]}',NULL,1798515708954,0,NULL);
+INSERT INTO "outbox" VALUES(9,8,'loom.notify-resume.v1','conformance/dump-fb0e2e7ccda9','{"namespace":"conformance","execution":"dump-fb0e2e7ccda9","incarnation":"5574479132113238986","queue":"queue-50cf4f3ea85e","workflow":"conformance","reason":"started","sequence":1}',NULL,1798515708961,0,NULL);
+INSERT INTO "outbox" VALUES(10,8,'loom.execution-parked.v1','conformance/dump-fb0e2e7ccda9','{"namespace":"conformance","execution":"dump-fb0e2e7ccda9","incarnation":"5574479132113238986","park_seq":2,"wait_kinds":["message"]}',NULL,1798515708970,0,NULL);
+INSERT INTO "outbox" VALUES(11,8,'loom.notify-resume.v1','conformance/dump-fb0e2e7ccda9','{"namespace":"conformance","execution":"dump-fb0e2e7ccda9","incarnation":"5574479132113238986","queue":"queue-50cf4f3ea85e","workflow":"conformance","reason":"send","sequence":4}',NULL,1798515708973,0,NULL);
+INSERT INTO "outbox" VALUES(12,9,'loom.notify-resume.v1','conformance/dump-2ab57a91c38d','{"namespace":"conformance","execution":"dump-2ab57a91c38d","incarnation":"7335705251759701648","queue":"queue-50cf4f3ea85e","workflow":"conformance","reason":"started","sequence":1}',NULL,1798515708977,0,NULL);
+INSERT INTO "outbox" VALUES(13,9,'loom.execution-parked.v1','conformance/dump-2ab57a91c38d','{"namespace":"conformance","execution":"dump-2ab57a91c38d","incarnation":"7335705251759701648","park_seq":2,"wait_kinds":["timer"]}',NULL,1798515708983,0,NULL);
+INSERT INTO "outbox" VALUES(14,9,'loom.execution-parked.v1','conformance/dump-2ab57a91c38d','{"namespace":"conformance","execution":"dump-2ab57a91c38d","incarnation":"7335705251759701648","park_seq":2,"wait_kinds":[]}',NULL,1798515708987,0,NULL);
+INSERT INTO "outbox" VALUES(15,9,'loom.notify-resume.v1','conformance/dump-2ab57a91c38d','{"namespace":"conformance","execution":"dump-2ab57a91c38d","incarnation":"7335705251759701648","queue":"queue-50cf4f3ea85e","workflow":"conformance","reason":"cancel","sequence":4}',NULL,1798515708987,0,NULL);
+INSERT INTO "outbox" VALUES(16,10,'loom.notify-resume.v1','conformance/dump-16ef0d559862','{"namespace":"conformance","execution":"dump-16ef0d559862","incarnation":"8974133658225322384","queue":"queue-50cf4f3ea85e","workflow":"conformance","reason":"started","sequence":1}',NULL,1798515708991,0,NULL);
+INSERT INTO "outbox" VALUES(17,11,'loom.notify-resume.v1','conformance/dump-ec76d3102138','{"namespace":"conformance","execution":"dump-ec76d3102138","incarnation":"8667925092753018672","queue":"queue-50cf4f3ea85e","workflow":"conformance","reason":"started","sequence":1}',NULL,1798515709011,0,NULL);
+INSERT INTO "outbox" VALUES(18,12,'loom.notify-resume.v1','conformance/dump-310376561dd2','{"namespace":"conformance","execution":"dump-310376561dd2","incarnation":"276974950688324839","queue":"queue-50cf4f3ea85e","workflow":"conformance","reason":"started","sequence":1}',NULL,1798515709037,0,NULL);
+INSERT INTO "outbox" VALUES(19,12,'loom.notify-resume.v1','conformance/dump-310376561dd2','{"namespace":"conformance","execution":"dump-310376561dd2","incarnation":"276974950688324839","queue":null,"workflow":"conformance","reason":"cancel","sequence":2}',NULL,1798515709050,0,NULL);
+INSERT INTO "outbox" VALUES(20,13,'loom.notify-resume.v1','conformance/dump-15fcd5850702','{"namespace":"conformance","execution":"dump-15fcd5850702","incarnation":"8360963064179799695","queue":"queue-50cf4f3ea85e","workflow":"conformance","reason":"started","sequence":1}',NULL,1798515709061,0,NULL);
+INSERT INTO "outbox" VALUES(21,14,'loom.notify-resume.v1','conformance/dump-5aea6fe34d43','{"namespace":"conformance","execution":"dump-5aea6fe34d43","incarnation":"4689796604259029652","queue":"queue-50cf4f3ea85e","workflow":"conformance","reason":"started","sequence":1}',NULL,1798515709089,0,NULL);
+INSERT INTO "outbox" VALUES(22,15,'loom.notify-resume.v1','conformance/serial','{"namespace":"conformance","execution":"serial","incarnation":"3686968689222650071","queue":"serial","workflow":"conformance","reason":"started","sequence":1}',NULL,1798515709116,0,NULL);
+INSERT INTO "outbox" VALUES(23,16,'loom.notify-resume.v1','conformance/serial','{"namespace":"conformance","execution":"serial","incarnation":"670932982560778416","queue":"serial","workflow":"conformance","reason":"started","sequence":1}',NULL,1798515709127,0,NULL);
+INSERT INTO "outbox" VALUES(24,17,'loom.notify-resume.v1','conformance/dump-e56adeaad007','{"namespace":"conformance","execution":"dump-e56adeaad007","incarnation":"5800841850356194257","queue":"queue-50cf4f3ea85e","workflow":"conformance","reason":"started","sequence":1}',NULL,1798515709137,0,NULL);
+INSERT INTO "outbox" VALUES(25,18,'loom.notify-resume.v1','conformance/dump-e56adeaad007~cy27rccrqivddozbrmtiwt45dx3','{"namespace":"conformance","execution":"dump-e56adeaad007~cy27rccrqivddozbrmtiwt45dx3","incarnation":"1383370545412788905","queue":"queue-50cf4f3ea85e","workflow":"conformance","reason":"started","sequence":1}',NULL,1798515709152,0,NULL);
+INSERT INTO "outbox" VALUES(26,17,'loom.notify-resume.v1','conformance/dump-e56adeaad007','{"namespace":"conformance","execution":"dump-e56adeaad007","incarnation":"5800841850356194257","queue":null,"workflow":"conformance","reason":"send","sequence":2}',NULL,1798515709157,0,NULL);
+INSERT INTO "outbox" VALUES(27,19,'loom.notify-resume.v1','conformance/dump-e56adeaad007','{"namespace":"conformance","execution":"dump-e56adeaad007","incarnation":"9219592573535859150","queue":"queue-50cf4f3ea85e","workflow":"conformance","reason":"continued","sequence":1}',NULL,1798515709161,0,NULL);
+INSERT INTO "outbox" VALUES(28,20,'loom.notify-resume.v1','conformance/dump-981198d43328','{"namespace":"conformance","execution":"dump-981198d43328","incarnation":"2073452715421550476","queue":"queue-50cf4f3ea85e","workflow":"conformance","reason":"started","sequence":1}',NULL,1798515709169,0,NULL);
+INSERT INTO "outbox" VALUES(29,20,'loom.notify-resume.v1','conformance/dump-981198d43328','{"namespace":"conformance","execution":"dump-981198d43328","incarnation":"2073452715421550476","queue":"queue-50cf4f3ea85e","workflow":"conformance","reason":"released","sequence":1}',NULL,1798515709177,0,NULL);
+INSERT INTO "outbox" VALUES(30,21,'loom.notify-resume.v1','conformance/dump-eb5f66a087bd','{"namespace":"conformance","execution":"dump-eb5f66a087bd","incarnation":"6890943412734506622","queue":"queue-50cf4f3ea85e","workflow":"conformance","reason":"started","sequence":1}',NULL,1798515709204,0,NULL);
+INSERT INTO "outbox" VALUES(31,22,'loom.notify-resume.v1','conformance/dump-9fa8c5373376','{"namespace":"conformance","execution":"dump-9fa8c5373376","incarnation":"4302240478661841034","queue":"queue-50cf4f3ea85e","workflow":"conformance","reason":"started","sequence":1}',NULL,1798515709213,0,NULL);
+INSERT INTO "outbox" VALUES(32,22,'loom.execution-parked.v1','conformance/dump-9fa8c5373376','{"namespace":"conformance","execution":"dump-9fa8c5373376","incarnation":"4302240478661841034","park_seq":2,"wait_kinds":["timer"]}',NULL,1798515709220,0,NULL);
+INSERT INTO "outbox" VALUES(33,23,'loom.notify-resume.v1','conformance/dump-cdbcfd42fe2a','{"namespace":"conformance","execution":"dump-cdbcfd42fe2a","incarnation":"4354977176052809588","queue":"queue-50cf4f3ea85e","workflow":"conformance","reason":"started","sequence":1}',NULL,1798515709237,0,NULL);
+INSERT INTO "outbox" VALUES(34,23,'loom.execution-parked.v1','conformance/dump-cdbcfd42fe2a','{"namespace":"conformance","execution":"dump-cdbcfd42fe2a","incarnation":"4354977176052809588","park_seq":2,"wait_kinds":["timer"]}',NULL,1798515709257,0,NULL);
+INSERT INTO "outbox" VALUES(35,0,'loom.execution-parked.v1','dumped/nightly~schedule','{"namespace":"dumped","execution":"nightly~schedule","incarnation":"0","park_seq":0,"wait_kinds":["schedule"]}',NULL,1798515709269,0,NULL);
+INSERT INTO "outbox" VALUES(36,24,'loom.notify-resume.v1','dumped/nightly~run-28138ff461ee','{"namespace":"dumped","execution":"nightly~run-28138ff461ee","incarnation":"8778147276512619180","queue":"q","workflow":"conformance","reason":"started","sequence":1}',NULL,1798515709277,0,NULL);
+INSERT INTO "outbox" VALUES(37,22,'loom.execution-parked.v1','conformance/dump-9fa8c5373376','{"namespace":"conformance","execution":"dump-9fa8c5373376","incarnation":"4302240478661841034","park_seq":2,"wait_kinds":["timer"]}',NULL,1798515709317,0,NULL);
 CREATE TABLE pins (
     head   INTEGER NOT NULL,
     owner  TEXT    NOT NULL,
@@ -443,15 +443,15 @@ CREATE TABLE polls (
     quarantine_seen_at INTEGER, -- when the worker last asked for quarantined executions
     PRIMARY KEY (namespace, queue, workflow, worker)
 ) STRICT, WITHOUT ROWID;
-INSERT INTO "polls" VALUES('conformance','queue-e4bee898f802','conformance@0','owner-85ead24b8e97',1798514857069,NULL,NULL);
-INSERT INTO "polls" VALUES('dumped','q','conformance@0','worker',1798514857497,NULL,NULL);
+INSERT INTO "polls" VALUES('conformance','queue-bbb1a31ed0a3','conformance@0','owner-d789d25cf643',1798515708857,NULL,NULL);
+INSERT INTO "polls" VALUES('dumped','q','conformance@0','worker',1798515709201,NULL,NULL);
 CREATE TABLE queues (
     namespace TEXT    NOT NULL,
     name      TEXT    NOT NULL,
     paused    INTEGER NOT NULL DEFAULT 0, paused_at INTEGER, paused_by TEXT, turn INTEGER NOT NULL DEFAULT 0, last_turn INTEGER NOT NULL DEFAULT 0,
     PRIMARY KEY (namespace, name)
 ) STRICT, WITHOUT ROWID;
-INSERT INTO "queues" VALUES('conformance','queue-e4bee898f802',1,1798514857081,NULL,0,1);
+INSERT INTO "queues" VALUES('conformance','queue-bbb1a31ed0a3',1,1798515708873,NULL,0,1);
 CREATE TABLE rates (
     namespace   TEXT NOT NULL,
     rate        TEXT NOT NULL,
@@ -463,7 +463,7 @@ CREATE TABLE rates (
     expires_at  INTEGER NOT NULL, ends_us TEXT, extra_us INTEGER,
     PRIMARY KEY (namespace, rate, key)
 ) STRICT;
-INSERT INTO "rates" VALUES('conformance','rate-e4bd92ca5319','',1798514857553000,1000000000000000,0,1798514857553,2798514900000,'{}',0);
+INSERT INTO "rates" VALUES('conformance','rate-dcd04d55e3d9','',1798515709233000,1000000000000000,0,1798515709233,2798515740000,'{}',0);
 CREATE TABLE refusals (
     head          INTEGER NOT NULL,
     token         INTEGER NOT NULL,
@@ -475,7 +475,7 @@ CREATE TABLE refusals (
     last_at       INTEGER NOT NULL,
     PRIMARY KEY (head, token, surface) -- each refusal gets a new rowid, which orders them
 ) STRICT;
-INSERT INTO "refusals" VALUES(20,4294967297,'events','stale',4294967298,1,1798514857489,1798514857489);
+INSERT INTO "refusals" VALUES(20,4294967297,'events','stale',4294967298,1,1798515709197,1798515709197);
 CREATE TABLE repairs (
     repair     INTEGER PRIMARY KEY,
     head       INTEGER NOT NULL,
@@ -485,7 +485,7 @@ CREATE TABLE repairs (
     old_values TEXT, -- JSON; null for an acceptance
     reason     TEXT  -- of an acceptance
 ) STRICT;
-INSERT INTO "repairs" VALUES(1,22,1798514857649,NULL,'["head-behind: wake_at is 1 in the head, but 1798514857537 by the log"]','{"head":{"wake_at":1},"edges":[]}',NULL);
+INSERT INTO "repairs" VALUES(1,22,1798515709317,NULL,'["head-behind: wake_at is 1 in the head, but 1798515709220 by the log"]','{"head":{"wake_at":1},"edges":[]}',NULL);
 CREATE TABLE reports (
     number INTEGER PRIMARY KEY AUTOINCREMENT,
     head   INTEGER NOT NULL,
@@ -494,7 +494,7 @@ CREATE TABLE reports (
     "values" TEXT  NOT NULL, -- a JSON array
     fence  INTEGER NOT NULL -- the token of the writer
 , reported_at INTEGER) STRICT;
-INSERT INTO "reports" VALUES(1,5,'answer',0,'["The","cat"]',4294967297,1798514857129);
+INSERT INTO "reports" VALUES(1,5,'answer',0,'["The","cat"]',4294967297,1798515708924);
 CREATE TABLE reservations (
     namespace   TEXT NOT NULL,
     budget_id   TEXT NOT NULL,
@@ -504,7 +504,7 @@ CREATE TABLE reservations (
     amount      TEXT NOT NULL,
     PRIMARY KEY (incarnation, token, reservation, budget_id)
 ) STRICT;
-INSERT INTO "reservations" VALUES('conformance','a59ded030106a4131a996335cf32b886',7379034341975150053,4294967297,0,'7.5');
+INSERT INTO "reservations" VALUES('conformance','f486f4118a94a99dfef0c0547406f39d',4354977176052809588,4294967297,0,'7.5');
 CREATE TABLE schedules (
     namespace         TEXT NOT NULL,
     name              TEXT NOT NULL,
@@ -542,7 +542,7 @@ CREATE TABLE schedules (
     types             TEXT, start_within_ms INTEGER, next_offset_s INTEGER, yielded_id TEXT, overlapped_ids TEXT,
     PRIMARY KEY (namespace, name)
 ) STRICT;
-INSERT INTO "schedules" VALUES('dumped','nightly',7622656746737353468,3,'0 3 * * *','Europe/Berlin',NULL,0,'skip','latest','{"workflow":"conformance","queue":"q","recreate":false}',1798514857601,NULL,1,'so that it stays as it is',NULL,NULL,NULL,1798514857621,NULL,1,'nightly~run-352c6d483418',0,NULL,0,NULL,NULL,NULL,NULL,0,NULL,NULL,'null',NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "schedules" VALUES('dumped','nightly',4785325895804300248,3,'0 3 * * *','Europe/Berlin',NULL,0,'skip','latest','{"workflow":"conformance","queue":"q","recreate":false}',1798515709269,NULL,1,'so that it stays as it is',NULL,NULL,NULL,1798515709289,NULL,1,'nightly~run-28138ff461ee',0,NULL,0,NULL,NULL,NULL,NULL,0,NULL,NULL,'null',NULL,NULL,NULL,NULL,NULL);
 CREATE TABLE seen_keys (
     namespace    TEXT NOT NULL,
     execution_id TEXT NOT NULL,
@@ -553,9 +553,9 @@ CREATE TABLE seen_keys (
     seen_at      INTEGER NOT NULL,
     PRIMARY KEY (namespace, execution_id, key)
 ) STRICT;
-INSERT INTO "seen_keys" VALUES('conformance','serial','call first',5665347264870474940,'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062','{"execution":{"namespace":"conformance","execution_id":"serial","incarnation":"5665347264870474940"},"chain":"5665347264870474940","token":"0","status":"pending","created":true}',1798514857393);
-INSERT INTO "seen_keys" VALUES('conformance','serial','chain 5665347264870474940',5665347264870474940,NULL,NULL,1798514857401);
-INSERT INTO "seen_keys" VALUES('conformance','serial','call replacement',5067040492498225136,'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062','{"execution":{"namespace":"conformance","execution_id":"serial","incarnation":"5067040492498225136"},"chain":"5067040492498225136","token":"0","status":"pending","created":true}',1798514857401);
+INSERT INTO "seen_keys" VALUES('conformance','serial','call first',3686968689222650071,'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062','{"execution":{"namespace":"conformance","execution_id":"serial","incarnation":"3686968689222650071"},"chain":"3686968689222650071","token":"0","status":"pending","created":true}',1798515709116);
+INSERT INTO "seen_keys" VALUES('conformance','serial','chain 3686968689222650071',3686968689222650071,NULL,NULL,1798515709127);
+INSERT INTO "seen_keys" VALUES('conformance','serial','call replacement',670932982560778416,'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062','{"execution":{"namespace":"conformance","execution_id":"serial","incarnation":"670932982560778416"},"chain":"670932982560778416","token":"0","status":"pending","created":true}',1798515709127);
 CREATE TABLE store (
     only     INTEGER PRIMARY KEY CHECK (only = 1),
     epoch    INTEGER NOT NULL,
@@ -573,49 +573,49 @@ CREATE TABLE tallies (
     total_ms  INTEGER NOT NULL,
     PRIMARY KEY (width, namespace, workflow, at, measure, least_ms)
 ) STRICT, WITHOUT ROWID;
-INSERT INTO "tallies" VALUES(60000,'','',1798514820000,'cancelled',0,2,0);
-INSERT INTO "tallies" VALUES(60000,'','',1798514820000,'completed',0,4,74);
-INSERT INTO "tallies" VALUES(60000,'','',1798514820000,'failed',0,1,0);
-INSERT INTO "tallies" VALUES(60000,'','',1798514820000,'started',0,23,0);
-INSERT INTO "tallies" VALUES(60000,'','',1798514820000,'waiting',0,10,0);
-INSERT INTO "tallies" VALUES(60000,'conformance','',1798514820000,'cancelled',0,2,0);
-INSERT INTO "tallies" VALUES(60000,'conformance','',1798514820000,'completed',0,4,74);
-INSERT INTO "tallies" VALUES(60000,'conformance','',1798514820000,'failed',0,1,0);
-INSERT INTO "tallies" VALUES(60000,'conformance','',1798514820000,'started',0,22,0);
-INSERT INTO "tallies" VALUES(60000,'conformance','',1798514820000,'waiting',0,9,0);
-INSERT INTO "tallies" VALUES(60000,'conformance','conformance',1798514820000,'cancelled',0,2,0);
-INSERT INTO "tallies" VALUES(60000,'conformance','conformance',1798514820000,'completed',10,3,39);
-INSERT INTO "tallies" VALUES(60000,'conformance','conformance',1798514820000,'completed',30,1,35);
-INSERT INTO "tallies" VALUES(60000,'conformance','conformance',1798514820000,'failed',0,1,0);
-INSERT INTO "tallies" VALUES(60000,'conformance','conformance',1798514820000,'started',0,22,0);
-INSERT INTO "tallies" VALUES(60000,'dumped','',1798514820000,'started',0,1,0);
-INSERT INTO "tallies" VALUES(60000,'dumped','',1798514820000,'waiting',0,1,0);
-INSERT INTO "tallies" VALUES(60000,'dumped','conformance',1798514820000,'started',0,1,0);
-INSERT INTO "tallies" VALUES(1800000,'','',1798513200000,'cancelled',0,2,0);
-INSERT INTO "tallies" VALUES(1800000,'','',1798513200000,'completed',0,4,74);
-INSERT INTO "tallies" VALUES(1800000,'','',1798513200000,'failed',0,1,0);
-INSERT INTO "tallies" VALUES(1800000,'','',1798513200000,'started',0,23,0);
-INSERT INTO "tallies" VALUES(1800000,'','',1798513200000,'waiting',0,10,0);
-INSERT INTO "tallies" VALUES(1800000,'conformance','',1798513200000,'cancelled',0,2,0);
-INSERT INTO "tallies" VALUES(1800000,'conformance','',1798513200000,'completed',0,4,74);
-INSERT INTO "tallies" VALUES(1800000,'conformance','',1798513200000,'failed',0,1,0);
-INSERT INTO "tallies" VALUES(1800000,'conformance','',1798513200000,'started',0,22,0);
-INSERT INTO "tallies" VALUES(1800000,'conformance','',1798513200000,'waiting',0,9,0);
-INSERT INTO "tallies" VALUES(1800000,'conformance','conformance',1798513200000,'cancelled',0,2,0);
-INSERT INTO "tallies" VALUES(1800000,'conformance','conformance',1798513200000,'completed',10,3,39);
-INSERT INTO "tallies" VALUES(1800000,'conformance','conformance',1798513200000,'completed',30,1,35);
-INSERT INTO "tallies" VALUES(1800000,'conformance','conformance',1798513200000,'failed',0,1,0);
-INSERT INTO "tallies" VALUES(1800000,'conformance','conformance',1798513200000,'started',0,22,0);
-INSERT INTO "tallies" VALUES(1800000,'dumped','',1798513200000,'started',0,1,0);
-INSERT INTO "tallies" VALUES(1800000,'dumped','',1798513200000,'waiting',0,1,0);
-INSERT INTO "tallies" VALUES(1800000,'dumped','conformance',1798513200000,'started',0,1,0);
+INSERT INTO "tallies" VALUES(60000,'','',1798515660000,'cancelled',0,2,0);
+INSERT INTO "tallies" VALUES(60000,'','',1798515660000,'completed',0,4,67);
+INSERT INTO "tallies" VALUES(60000,'','',1798515660000,'failed',0,1,0);
+INSERT INTO "tallies" VALUES(60000,'','',1798515660000,'started',0,23,0);
+INSERT INTO "tallies" VALUES(60000,'','',1798515660000,'waiting',0,10,0);
+INSERT INTO "tallies" VALUES(60000,'conformance','',1798515660000,'cancelled',0,2,0);
+INSERT INTO "tallies" VALUES(60000,'conformance','',1798515660000,'completed',0,4,67);
+INSERT INTO "tallies" VALUES(60000,'conformance','',1798515660000,'failed',0,1,0);
+INSERT INTO "tallies" VALUES(60000,'conformance','',1798515660000,'started',0,22,0);
+INSERT INTO "tallies" VALUES(60000,'conformance','',1798515660000,'waiting',0,9,0);
+INSERT INTO "tallies" VALUES(60000,'conformance','conformance',1798515660000,'cancelled',0,2,0);
+INSERT INTO "tallies" VALUES(60000,'conformance','conformance',1798515660000,'completed',10,3,45);
+INSERT INTO "tallies" VALUES(60000,'conformance','conformance',1798515660000,'completed',20,1,22);
+INSERT INTO "tallies" VALUES(60000,'conformance','conformance',1798515660000,'failed',0,1,0);
+INSERT INTO "tallies" VALUES(60000,'conformance','conformance',1798515660000,'started',0,22,0);
+INSERT INTO "tallies" VALUES(60000,'dumped','',1798515660000,'started',0,1,0);
+INSERT INTO "tallies" VALUES(60000,'dumped','',1798515660000,'waiting',0,1,0);
+INSERT INTO "tallies" VALUES(60000,'dumped','conformance',1798515660000,'started',0,1,0);
+INSERT INTO "tallies" VALUES(1800000,'','',1798515000000,'cancelled',0,2,0);
+INSERT INTO "tallies" VALUES(1800000,'','',1798515000000,'completed',0,4,67);
+INSERT INTO "tallies" VALUES(1800000,'','',1798515000000,'failed',0,1,0);
+INSERT INTO "tallies" VALUES(1800000,'','',1798515000000,'started',0,23,0);
+INSERT INTO "tallies" VALUES(1800000,'','',1798515000000,'waiting',0,10,0);
+INSERT INTO "tallies" VALUES(1800000,'conformance','',1798515000000,'cancelled',0,2,0);
+INSERT INTO "tallies" VALUES(1800000,'conformance','',1798515000000,'completed',0,4,67);
+INSERT INTO "tallies" VALUES(1800000,'conformance','',1798515000000,'failed',0,1,0);
+INSERT INTO "tallies" VALUES(1800000,'conformance','',1798515000000,'started',0,22,0);
+INSERT INTO "tallies" VALUES(1800000,'conformance','',1798515000000,'waiting',0,9,0);
+INSERT INTO "tallies" VALUES(1800000,'conformance','conformance',1798515000000,'cancelled',0,2,0);
+INSERT INTO "tallies" VALUES(1800000,'conformance','conformance',1798515000000,'completed',10,3,45);
+INSERT INTO "tallies" VALUES(1800000,'conformance','conformance',1798515000000,'completed',20,1,22);
+INSERT INTO "tallies" VALUES(1800000,'conformance','conformance',1798515000000,'failed',0,1,0);
+INSERT INTO "tallies" VALUES(1800000,'conformance','conformance',1798515000000,'started',0,22,0);
+INSERT INTO "tallies" VALUES(1800000,'dumped','',1798515000000,'started',0,1,0);
+INSERT INTO "tallies" VALUES(1800000,'dumped','',1798515000000,'waiting',0,1,0);
+INSERT INTO "tallies" VALUES(1800000,'dumped','conformance',1798515000000,'started',0,1,0);
 CREATE TABLE tally_cursor (
     one           INTEGER PRIMARY KEY CHECK (one = 1),
     counted_until INTEGER NOT NULL,
     backlogs      TEXT   NOT NULL, -- JSON: by namespace, at that time
     round         TEXT   NOT NULL -- the id of the round that wrote this row
 ) STRICT;
-INSERT INTO "tally_cursor" VALUES(1,1798514857679,'{"conformance": 9, "dumped": 1, "": 10}','64af4b5bcdb98048');
+INSERT INTO "tally_cursor" VALUES(1,1798515709346,'{"conformance": 9, "dumped": 1, "": 10}','ec319fe9a3e8ac34');
 CREATE TABLE troubles (
     head        INTEGER PRIMARY KEY,
     incarnation INTEGER NOT NULL,
@@ -628,7 +628,7 @@ CREATE TABLE troubles (
     is_child    INTEGER,
     origin      TEXT -- JSON
 ) STRICT;
-INSERT INTO "troubles" VALUES(11,83758691956386356,0,'conformance','f05de1efbe7cca16','conformance','failed',1798514857290,0,'{"error": "failed", "message": "", "place": "", "source": "", "through": []}');
+INSERT INTO "troubles" VALUES(11,8667925092753018672,0,'conformance','f05de1efbe7cca16','conformance','failed',1798515709034,0,'{"error": "failed", "message": "", "place": "", "source": "", "through": []}');
 CREATE TABLE value_uses (
     head      INTEGER NOT NULL,
     namespace TEXT NOT NULL,
@@ -644,8 +644,8 @@ CREATE TABLE versions (
     first_seen_at INTEGER NOT NULL,
     PRIMARY KEY (namespace, queue, workflow, code_version)
 ) STRICT;
-INSERT INTO "versions" VALUES('conformance','queue-e4bee898f802','conformance','0',1798514857069);
-INSERT INTO "versions" VALUES('dumped','q','conformance','0',1798514857497);
+INSERT INTO "versions" VALUES('conformance','queue-bbb1a31ed0a3','conformance','0',1798515708857);
+INSERT INTO "versions" VALUES('dumped','q','conformance','0',1798515709201);
 CREATE INDEX heads_listed ON heads (namespace, head);
 CREATE INDEX heads_by_status ON heads (namespace, status);
 CREATE INDEX heads_runnable ON heads (namespace, queue, status_at, head)

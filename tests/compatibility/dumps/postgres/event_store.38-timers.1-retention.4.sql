@@ -73,6 +73,27 @@ CREATE TYPE event_store.append_call_v4 AS (
 	room bigint,
 	traceparent text
 );
+CREATE TYPE event_store.append_call_v5 AS (
+	namespace text,
+	execution_id text,
+	incarnation bigint,
+	token bigint,
+	grant_hash text,
+	batch_id text,
+	digest text,
+	expected_seq bigint,
+	first_position bigint,
+	last_position bigint,
+	completes boolean,
+	final_status text,
+	result_digest text,
+	events event_store.new_event_v4[],
+	bytes bigint,
+	room bigint,
+	traceparent text,
+	ttl_ms bigint,
+	tally integer[]
+);
 CREATE TYPE event_store.claim_call_v2 AS (
 	namespace text,
 	execution_id text,
@@ -577,6 +598,16 @@ $$;
 CREATE FUNCTION event_store.append_v4(p_calls event_store.append_call_v4[]) RETURNS TABLE(item integer, first_seq bigint, last_seq bigint, messages boolean, outcomes boolean, cancel_seq bigint)
     LANGUAGE plpgsql SECURITY DEFINER
     SET search_path TO 'event_store', 'pg_temp'
+    AS $$
+BEGIN
+    RETURN QUERY SELECT * FROM append_v5(ARRAY(
+        SELECT (given.*, NULL, NULL)::append_call_v5 FROM unnest(p_calls) AS given
+    ));
+END
+$$;
+CREATE FUNCTION event_store.append_v5(p_calls event_store.append_call_v5[]) RETURNS TABLE(item integer, first_seq bigint, last_seq bigint, messages boolean, outcomes boolean, cancel_seq bigint)
+    LANGUAGE plpgsql SECURITY DEFINER
+    SET search_path TO 'event_store', 'pg_temp'
     SET plan_cache_mode TO 'force_generic_plan'
     SET enable_seqscan TO 'off'
     SET enable_hashjoin TO 'off'
@@ -625,9 +656,12 @@ BEGIN
                 status_at = CASE WHEN given.final_status IS NOT NULL OR status = 'pending' THEN now ELSE status_at END,
                 owner = CASE WHEN given.final_status IS NULL THEN owner END,
                 grant_hash = CASE WHEN given.final_status IS NULL THEN h.grant_hash END,
-                lease_until = CASE WHEN given.final_status IS NULL THEN lease_until END,
+                lease_until = CASE WHEN given.final_status IS NULL THEN coalesce(now + ttl_ms, lease_until) END,
+                lease_ms = coalesce(ttl_ms, lease_ms),
                 cancel_deadline = CASE WHEN given.final_status IS NULL THEN cancel_deadline END,
                 unknown_tail = unknown_tail AND given.final_status IS NULL,
+                debts = CASE WHEN given.final_status IS NOT NULL THEN NULL WHEN tally IS NULL THEN debts
+                             ELSE count_debts(debts, tally) END,
                 final_status = given.final_status,
                 ended_at = CASE WHEN given.final_status IS NOT NULL THEN now END,
                 result_digest = given.result_digest
@@ -640,7 +674,9 @@ BEGIN
                AND (status = 'running' OR given.token IS NULL AND status = 'pending'
                     OR status = 'parked' AND given.final_status IS NULL AND (given.token IS NULL OR owner IS NULL))
                AND (given.final_status IS NULL OR inbox_mark IS NULL) -- otherwise the end may start a successor
-               AND (given.final_status IS NULL OR debts IS NULL) -- otherwise the end settles or lists them
+               AND (tally IS NULL AND (given.final_status IS NULL OR debts IS NULL)
+                    OR can_count_debts(h, tally, given.final_status))
+               AND (ttl_ms IS NULL OR status = 'running' AND given.token IS NOT NULL)
                AND (given.expected_seq IS NULL OR h.last_seq = given.expected_seq)
                AND (given.first_position IS NULL OR h.last_position IS NULL AND given.first_position >= 0
                     OR given.first_position > h.last_position
@@ -960,6 +996,19 @@ BEGIN
         RETURN false;
     END IF;
     RETURN true;
+END
+$$;
+CREATE FUNCTION event_store.can_count_debts(h event_store.heads, tally integer[], final_status text) RETURNS boolean
+    LANGUAGE plpgsql IMMUTABLE
+    AS $$
+DECLARE
+    begun integer := coalesce((h.debts::json ->> 'begun')::integer, 0);
+    owed integer := coalesce((h.debts::json ->> 'owed')::integer, 0);
+BEGIN
+    tally := coalesce(tally, '{0,0,0,0}');
+    RETURN coalesce(h.rules, h.replay) >= 8 AND h.debt_list IS NULL AND h.cancel_seq IS NULL
+       AND begun >= tally[3] AND owed >= tally[4]
+       AND (final_status IS NULL OR final_status = 'completed' AND begun + tally[1] = 0);
 END
 $$;
 CREATE FUNCTION event_store.can_run(h event_store.heads, p_workflows text[], p_replay integer) RETURNS boolean
@@ -1295,7 +1344,7 @@ DECLARE
     free_heads bigint[];
     items integer[];
     places tid[]; -- of the messages
-    appends append_call_v4[];
+    appends append_call_v5[];
     done record;
 BEGIN
     PERFORM check_isolation();
@@ -1303,8 +1352,8 @@ BEGIN
     SELECT array_agg(ordinality), array_agg(place), array_agg((
                namespace, execution_id, incarnation, token, grant_hash, batch_id, digest, expected_seq,
                NULL, NULL, true, NULL, NULL, ARRAY[('MESSAGE_CONSUMED', consumed, NULL, true, types)::new_event_v4],
-               size_of(consumed, types), room, traceparent
-           )::append_call_v4)
+               size_of(consumed, types), room, traceparent, NULL, NULL
+           )::append_call_v5)
       INTO items, places, appends
       FROM unnest(free_heads, p_calls) WITH ORDINALITY AS given (head)
      CROSS JOIN LATERAL (
@@ -1315,7 +1364,7 @@ BEGIN
      CROSS JOIN consumed_payload(m.message_id, name, key, payload, wait) AS consumed
      WHERE m.message_id = given.message_id AND consumed_at_seq IS NULL AND NOT refers_to('', payload, types)
        AND (SELECT status FROM heads WHERE head = given.head) = 'running';
-    FOR done IN SELECT items[item] AS number, free_heads[items[item]] AS head, * FROM append_v4(appends) LOOP
+    FOR done IN SELECT items[item] AS number, free_heads[items[item]] AS head, * FROM append_v5(appends) LOOP
         UPDATE inbox SET consumed_at_seq = done.last_seq, consumed_at = (
             SELECT recorded_at FROM events WHERE head = done.head AND seq = done.last_seq
         )
@@ -1399,6 +1448,18 @@ BEGIN
          WHERE parent_head = h.head AND parent_incarnation = h.incarnation AND child_key = ANY (members)
            AND consumed_at_seq IS NULL AND NOT ignored;
     END IF;
+END
+$$;
+CREATE FUNCTION event_store.count_debts(debts text, tally integer[]) RETURNS text
+    LANGUAGE plpgsql IMMUTABLE
+    AS $$
+DECLARE
+    begun integer := coalesce((debts::json ->> 'begun')::integer, 0) + tally[1];
+    owed integer := coalesce((debts::json ->> 'owed')::integer, 0) + tally[2];
+BEGIN
+    RETURN CASE WHEN begun + owed > 0 THEN
+        format('{"begun":%s,"owed":%s,"stranded":0,"doubt":0,"unreceived":0,"abandoned":0}', begun, owed)
+    END;
 END
 $$;
 CREATE FUNCTION event_store.deliver(given event_store.send_call_v3, locked bigint[], generation bigint) RETURNS TABLE(inbox_seq bigint, resumed boolean)
@@ -3847,295 +3908,296 @@ CREATE TABLE timers.timers (
     made_at bigint DEFAULT 0 NOT NULL
 );
 INSERT INTO event_store.approvals OVERRIDING SYSTEM VALUE VALUES
-	(1, 21, 'conformance', 'dump-ac60ae076c6e', 4446715888837337622, 4446715888837337622, 'conformance', 'refund', 'null', '{}', '[]', NULL, 'open', 1798514855790, NULL, NULL, NULL, NULL, NULL);
+	(1, 21, 'conformance', 'dump-3e58f01782c6', 3424222747986415914, 3424222747986415914, 'conformance', 'refund', 'null', '{}', '[]', NULL, 'open', 1798515707707, NULL, NULL, NULL, NULL, NULL);
 INSERT INTO event_store.audit_cursors VALUES
 	('all', 2);
 INSERT INTO event_store.audits VALUES
-	(1, 1, 2983089811960626065, true, 1, '5445366d8d67dc7ec385a01ead92f977f7c7fa5491d02d55b10829d18a9e6aba', '{"port_version":15,"fold":{"last_seq":1},"digest":"5445366d8d67dc7ec385a01ead92f977f7c7fa5491d02d55b10829d18a9e6aba","size":116,"workflow":"conformance"}', NULL, NULL, NULL),
-	(2, 1, 2629762829361886907, true, 1, '255bf9077b3b71a45e48038c456a0de946b7ddd30111ba087d2c87b3dee6bf8b', '{"port_version":15,"fold":{"last_seq":1},"digest":"255bf9077b3b71a45e48038c456a0de946b7ddd30111ba087d2c87b3dee6bf8b","size":100,"workflow":"conformance"}', NULL, NULL, NULL),
-	(22, 1, 4593337971326401009, true, 2, '7301e662d48018a80abb1bae1232c49104556626f8fc84805a816b739b8bb423', '{"port_version":15,"fold":{"status":"parked","last_seq":2,"park_seq":2,"greatest_fence":"4294967297"},"digest":"7301e662d48018a80abb1bae1232c49104556626f8fc84805a816b739b8bb423","size":215,"has_begun":true,"workflow":"conformance"}', '[{"id":"timer","timer":{"wake_at":1798514855788,"delay_ms":null}}]', NULL, NULL);
+	(1, 1, 2671015010722543239, true, 1, '795f9f38f6d26bac7c9200b4f948327db48df87334b4ca6125b7b6d757227ede', '{"port_version":15,"fold":{"last_seq":1},"digest":"795f9f38f6d26bac7c9200b4f948327db48df87334b4ca6125b7b6d757227ede","size":116,"workflow":"conformance"}', NULL, NULL, NULL),
+	(2, 1, 981067971542847229, true, 1, '8711946d024427dc94249905197d8dbbcca267110fd015ad3c44efd8d764a08b', '{"port_version":15,"fold":{"last_seq":1},"digest":"8711946d024427dc94249905197d8dbbcca267110fd015ad3c44efd8d764a08b","size":100,"workflow":"conformance"}', NULL, NULL, NULL),
+	(22, 1, 3699509760496314546, true, 2, 'd9a48fef67c89b2a9d1e15b8b46dfbab30c572b0ddcbd46997cdf0c64cffd861', '{"port_version":15,"fold":{"status":"parked","last_seq":2,"park_seq":2,"greatest_fence":"4294967297"},"digest":"d9a48fef67c89b2a9d1e15b8b46dfbab30c572b0ddcbd46997cdf0c64cffd861","size":215,"has_begun":true,"workflow":"conformance"}', '[{"id":"timer","timer":{"wake_at":1798515707704,"delay_ms":null}}]', NULL, NULL);
 INSERT INTO event_store.blobs VALUES
 	(5, 'turns/1', 4294967297, '40aff2e9d2d8922e47afd4648e6967497158785fbd1da870e7110266bf944880', '\x000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff');
 INSERT INTO event_store.budget_waits VALUES
-	('conformance', 'c50b74d49b2a92f9c60c62a98f54a1e1', 9163650983508591037, false, 2, 5, 1798514855869);
+	('conformance', 'd583cc581b46f338f9125abd0f614c7d', 5162349743289155006, false, 2, 5, 1798515707750);
 INSERT INTO event_store.budgets VALUES
-	('conformance', 'c50b74d49b2a92f9c60c62a98f54a1e1', 'budget-794fa08c8f0a', 'acme', 'usd', NULL, '10', NULL, '7.5', 2.5, false, NULL, NULL);
+	('conformance', 'd583cc581b46f338f9125abd0f614c7d', 'budget-0d533ced62f0', 'acme', 'usd', NULL, '10', NULL, '7.5', 2.5, false, NULL, NULL);
 INSERT INTO event_store.descriptions VALUES
 	('dumped', 'q', 'conformance', '0', 'Does nothing.', NULL, NULL);
 INSERT INTO event_store.edges OVERRIDING SYSTEM VALUE VALUES
-	(2, 5, 1145333785450822286, 'open', 'conformance', 'dump-7450d4a28405~cmcsp3b6rri6adj6lntjru2akio', 7390304138214032990, 'open', NULL, 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, false),
-	(1, 5, 1145333785450822286, 'done', 'conformance', 'dump-7450d4a28405~cpkl35no2z24cjjo3akrk7vq2mi', 3255542693327420579, 'completed', '{"paid":3}', 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, false),
-	(3, 19, 8921274238237880716, 'kept', 'conformance', 'dump-4d7e4359799a~cofyhtromkm2xytzq6cbnb4nyyt', 3784199727799699347, 'open', NULL, 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, NULL);
+	(2, 5, 978878762643728581, 'open', 'conformance', 'dump-a42b443e436d~cusnrsdr2o6z2usd6vzt4ooscmw', 3362120143204950880, 'open', NULL, 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, false),
+	(1, 5, 978878762643728581, 'done', 'conformance', 'dump-a42b443e436d~cq47knzkj223dmwgsf45fjiumg6', 4483562007145506028, 'completed', '{"paid":3}', 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, false),
+	(3, 19, 7446933419476431349, 'kept', 'conformance', 'dump-3a9a9531a311~coqxvphj2hogq7ufjaldm7aslja', 9174503278746383749, 'open', NULL, 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, NULL);
 INSERT INTO event_store.events VALUES
-	(1, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-70cc70639d11","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-035c58cb96fc', '65fa5833b70c2435c5af4d8539c49a227672630ac71b5a63623e6cfa82051dca', NULL, 1798514854951, NULL),
-	(2, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":null,"input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-3af566e3b6a8', '6f688175e661cb49bd5af5cd3e6cd7812b2e5284f6ce29fef715400c7c0d95e6', NULL, 1798514854969, NULL),
-	(3, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-6dcd15f3a2d3","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-bf383a3ab34e', '0dc89eec6aced5eed2b8cb209bcf19fb9a4cd5e61df33fbb97a5b9ae9bbb064c', NULL, 1798514854991, NULL),
-	(4, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-6dcd15f3a2d3","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-767ac4a557ce', 'eafb0d7da540cf8f74029f78b4a2f3ac086b052231c26f8ccac0a48feb3e66bd', NULL, 1798514855044, NULL),
-	(5, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-70cc70639d11","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-14e1b59cdcef', '5b560238d9645610567ea30af4f9e14a7d4a29cd0ce9508024a1eb0e439f2122', NULL, 1798514855058, NULL),
-	(5, 2, 'loaded', '{"loom.value":"8dd8c429f56aeaccae1c540f78a366e07f80c0a73bb128291b6bca3ba349abc9","bytes":7}', NULL, 4294967297, false, NULL, NULL, 'key-5aefb9a30271', '2f5efce6359aec1e0d5e4132b5cff14e42f63c27774fcdc2a6324832b1477eb5', NULL, 1798514855123, NULL),
-	(6, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-70cc70639d11","input":null,"parent":{"namespace":"conformance","execution_id":"dump-7450d4a28405","incarnation":"1145333785450822286","key":"done"},"cancel":false}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798514855177, NULL),
-	(5, 3, 'CHILD_STARTED', '{"key":"done","child":{"namespace":"conformance","execution_id":"dump-7450d4a28405~cpkl35no2z24cjjo3akrk7vq2mi","incarnation":"3255542693327420579"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-ee89df17859b', 'd0badd532707674f7beefc32e606296c8c6d3c967c58f27aee6a1b8cb750634d', NULL, 1798514855177, NULL),
-	(7, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-70cc70639d11","input":null,"parent":{"namespace":"conformance","execution_id":"dump-7450d4a28405","incarnation":"1145333785450822286","key":"open"},"cancel":false}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798514855206, NULL),
-	(5, 4, 'CHILD_STARTED', '{"key":"open","child":{"namespace":"conformance","execution_id":"dump-7450d4a28405~cmcsp3b6rri6adj6lntjru2akio","incarnation":"7390304138214032990"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-ff87927a8513', 'c236d353a25c94a7adf356341715a989e3a5dea1be51d05221fa715471ae61e5', NULL, 1798514855206, NULL),
-	(6, 2, 'EXECUTION_COMPLETED', '{"paid":3}', NULL, 4294967297, true, NULL, NULL, 'key-d33f6eaa84cb', 'd6c89a6e673dbe78a52a5e7ec3d12b2d7a861c6a94dc83569c0522705f0ea911', NULL, 1798514855245, NULL),
-	(5, 5, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"open","child":{"key":"open"}},{"id":"mail","message":{"name":"mail","key":"k"}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-2a15c838d722', 'ca2a2d4eb5ed6d2c35059f0480e6e1c9ae3f4f9f3a6ef76b72766707c3cee39b', NULL, 1798514855296, NULL),
-	(8, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-70cc70639d11","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-bbc35608613b', '081ef97ab34fa024af258a5d0aed76250d16e6997d04bd275a2969febc25371a', NULL, 1798514855347, NULL),
-	(8, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"mail","message":{"name":"mail","key":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-df5cbadde979', 'c67e5cdf5d46efcc3a8faddef785df5ee42f0eda04ea15080827a22e6bdb1ff7', NULL, 1798514855353, NULL),
-	(8, 3, 'MESSAGE_CONSUMED', '{"message_id":"message-e85d7255b709","name":"mail","key":null,"payload":{"text":"é\\u0000"},"wait":"mail"}', NULL, 4294967298, true, NULL, NULL, NULL, NULL, NULL, 1798514855358, NULL),
-	(8, 4, 'EXECUTION_RESUMED', '{"wait":"mail","keys":null,"by":"send"}', NULL, 4294967298, true, NULL, 2, NULL, NULL, NULL, 1798514855358, NULL),
-	(9, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-70cc70639d11","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-8a0a2df15e6f', '894ad70acd8ffd3426f7341b32a4c22bff6007ae2ff21068cfbf7fe6dfcccd98', NULL, 1798514855366, NULL),
-	(9, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"timer","timer":{"wake_at":1798518455511,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-d11cfe0337b0', 'b43126955aa3a1da56631544833e09818628f2e481a97a95d95de2a21d807004', NULL, 1798514855511, NULL),
-	(9, 3, 'EXECUTION_CANCEL_REQUESTED', '{"by":"request","reason":null}', NULL, 4294967297, true, NULL, NULL, NULL, NULL, NULL, 1798514855518, NULL),
-	(9, 4, 'EXECUTION_RESUMED', '{"wait":null,"keys":null,"by":"cancel"}', NULL, 4294967298, true, NULL, 2, NULL, NULL, NULL, 1798514855518, NULL),
-	(10, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-70cc70639d11","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-8627ec24dd46', '63523e6169c1235ae573ec3e189b5bb3313dffbcd8bdebb2e34df89066daa414', NULL, 1798514855527, NULL),
-	(10, 2, 'EXECUTION_COMPLETED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-c4a649c240f0', 'f54d19c38fcdf36e45ea1e36b2b1b529633121617f0125ce25c203137a848f9e', NULL, 1798514855536, NULL),
-	(11, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-70cc70639d11","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-91ee1f4f4d18', '842f947bffbbec9ca77706f6c8eaf150600238887c826625df898b506f7e632a', NULL, 1798514855537, NULL),
-	(11, 2, 'EXECUTION_FAILED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-b49be3ae2bb6', '450fadf5d831e9473bb85439e6af1caff0df46952cdc0e7c9417c7c35681be10', NULL, 1798514855549, NULL),
-	(12, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-70cc70639d11","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-e549f8db3f87', '7103a6e7e22be124b659eec207ccbe5c18c00282b7646e8c3e9ac472db89b1d4', NULL, 1798514855552, NULL),
-	(12, 2, 'EXECUTION_CANCEL_REQUESTED', '{"by":"request","reason":null}', NULL, 4294967297, true, NULL, NULL, NULL, NULL, NULL, 1798514855561, NULL),
-	(12, 3, 'EXECUTION_CANCELLED', '{"by":"request","reason":null,"detail":null}', NULL, 4294967297, true, NULL, NULL, 'key-6f0f4e8148cf', '829271e26b81b9021f610c3e3fd03b49582b03657a3253d26dfd7fba092a978b', NULL, 1798514855569, NULL),
-	(13, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-70cc70639d11","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-fa38c6463c3b', 'b1d78302db0a0cabcd85d7dc367277174f09fe53d5757f07580f9bef35ff80b5', NULL, 1798514855581, NULL),
-	(13, 2, 'EXECUTION_COMPLETED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-c3f5d71e2f16', '3c52d63d9668cd7e6d84cd5bccf4772cf8f6cefc9d9abe333ff8fb1f729d228f', NULL, 1798514855590, NULL),
-	(15, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"serial","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'first', 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', NULL, 1798514855630, NULL),
-	(15, 2, 'EXECUTION_CANCELLED', '{"by":"request","reason":"a later start has replaced it","detail":null}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798514855643, NULL),
-	(16, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"serial","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'replacement', 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', NULL, 1798514855643, NULL),
-	(17, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-70cc70639d11","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-bd7d18b2fac5', 'db793add0b3bd893fcc2b06dcb062fcaf5dc1b3f90244bd7bc14427a4e14b752', NULL, 1798514855662, NULL),
-	(18, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-70cc70639d11","input":null,"parent":{"namespace":"conformance","execution_id":"dump-4d7e4359799a","incarnation":"6097568658010224759","key":"kept"},"cancel":false}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798514855676, NULL),
-	(17, 2, 'CHILD_STARTED', '{"key":"kept","child":{"namespace":"conformance","execution_id":"dump-4d7e4359799a~cofyhtromkm2xytzq6cbnb4nyyt","incarnation":"3784199727799699347"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-68aa00b1821b', '5b5052c04e56e9457dcd6c7f27b37d2ed08a0325dac0f02dec196a1a3f343432', NULL, 1798514855676, NULL),
-	(17, 3, 'EXECUTION_CONTINUED', '{"next":{"namespace":"conformance","execution_id":"dump-4d7e4359799a","incarnation":"8921274238237880716"}}', NULL, 4294967297, true, NULL, NULL, 'key-de392d933e73', 'c75ac939fa9bc6d1e96e862eb08cd60b9e756970d6674aba5313ced0b53cf3e4', NULL, 1798514855706, NULL),
-	(19, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-70cc70639d11","input":null,"parent":null,"cancel":false}', NULL, 4294967297, true, NULL, NULL, 'start of the chain key-bd7d18b2fac5', NULL, NULL, 1798514855706, NULL),
-	(20, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-70cc70639d11","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-e25b79069957', '7c21481f76f1f63922faca4da33c95732df6da7f84747a6893e8c89ac82dfd3d', NULL, 1798514855722, NULL),
-	(21, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-70cc70639d11","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-07f55a67fc9e', '104622e2db07e1ecf7781d34db4674bdf336390e32f90c1a569bdb7bdf11a250', NULL, 1798514855775, NULL),
-	(22, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-70cc70639d11","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-1d41d6f408fe', 'fa848e898f1f78b8fc8639850961c397a8bda8c45c709732828a023562668454', NULL, 1798514855778, NULL),
-	(22, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"timer","timer":{"wake_at":1798514855788,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-6726c7327f37', '93f5064ff6de7128206008a957ea0874a1afbc803e97f7e6487b982edc070247', NULL, 1798514855788, NULL),
-	(21, 2, 'EXECUTION_APPROVAL_REQUESTED', '{"key":"refund"}', NULL, 4294967297, true, NULL, NULL, 'key-681d5f6e0942', '091001fa6424c0627bf49d2628df6a8085255cb60d91334b97a44ce45a03c4b6', NULL, 1798514855790, NULL),
-	(23, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-70cc70639d11","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-7cdbd5bbad1c', '51995ae97d71de1c6dced4e6e8e6e3dc0b074120bdf10c6201daaeb57464343d', NULL, 1798514855826, NULL),
-	(23, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"~budget c50b74d49b2a92f9c60c62a98f54a1e1 5 wait","timer":{"wake_at":null,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-e17167c23321', 'f8849f02ef5f1b097b242e1e2d82c341391967b44ea5272db160b44e33814b99', NULL, 1798514855869, NULL),
-	(25, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"q","input":null,"parent":null,"cancel":false,"schedule":{"name":"nightly","time":1798514855000,"offset_s":3600,"zone":"Europe/Berlin","rules":"VFppZjIAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAQAAAAEAAAAAAAAAVFppZjIAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA8AAAABAAAABL/////b6Jh+P////+bDBdg/////5vV2vD/////nNmukP////+dpLWQ/////565kJD/////n4SXkP/////ICXGQ/////8znSxD/////zakXkP/////OokMQ/////8+SNBD/////0IIlEP/////RchYQ/////9G2lgD/////0li+gP/////SoU8Q/////9NjG5D/////1EsjkP/////VOdEg/////9Vn55D/////1ahzAP/////WKbQQ/////9csGhD/////2AmWEP/////ZAsGQ/////9npeBAAAAAAE01EEAAAAAAUM/qQAAAAABUj65AAAAAAFhPckAAAAAAXA82QAAAAABfzvpAAAAAAGOOvkAAAAAAZ06CQAAAAABrDkZAAAAAAG7y9EAAAAAAcrK4QAAAAAB2cnxAAAAAAHoyQEAAAAAAffIEQAAAAACBschAAAAAAIVxjEAAAAAAiTFQQAAAAACM8RRAAAAAAJCw2EAAAAAAlHCcQAAAAACYMGBAAAAAAJwVDkAAAAAAn9TSQAAAAACjlJZAAAAAAKdUWkAAAAAAqxQeQAAAAACu0+JAAAAAALKTpkAAAAAAtlNqQAAAAAC6Ey5AAAAAAL3S8kAAAAAAwZK2QAAAAADFd2RACAQIBAgECAQIBAgECAQMBAgECAQMBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgEAAAyIAAAAABwgAQQAAA4QAAkAACowAQ1MTVQAQ0VTVABDRVQAQ0VNVAAKQ0VULTFDRVNULE0zLjUuMCxNMTAuNS4wLzMK"}}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798514855913, NULL);
+	(1, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-4670f6824f94","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-8930d68b388d', 'fe162d810e886b825be185a77af4577b923f3c2d8c2c87c68f9d412a83c39587', NULL, 1798515706939, NULL),
+	(2, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":null,"input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-e1310d56199b', '10f621842bdb3b4722c0a7caa1b46fd1ed8408b1eb8a0b738982d9e7b7931b30', NULL, 1798515706966, NULL),
+	(3, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-4449d1cf1723","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-1343bcb983a3', '1986fccb0beb770dc5b187ca6117e89b686a50bb63e579dbf6058239d2f3d853', NULL, 1798515706998, NULL),
+	(4, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-4449d1cf1723","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-10e6cbf913aa', '686a217a5fbf03efd5424576413d837e9f327caac5315e6fee3676535e48ae5d', NULL, 1798515707079, NULL),
+	(5, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-4670f6824f94","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-4e21cefcec1c', '49fa28edd5084e32670140d1595d2b69c2462b4ae0764eacb134f46172a03f29', NULL, 1798515707093, NULL),
+	(5, 2, 'loaded', '{"loom.value":"8dd8c429f56aeaccae1c540f78a366e07f80c0a73bb128291b6bca3ba349abc9","bytes":7}', NULL, 4294967297, false, NULL, NULL, 'key-a45971c9b2e4', 'd7f540ce7597d124746dc50db464b2da889472861e403f11d9ff89dfb3507655', NULL, 1798515707178, NULL),
+	(6, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-4670f6824f94","input":null,"parent":{"namespace":"conformance","execution_id":"dump-a42b443e436d","incarnation":"978878762643728581","key":"done"},"cancel":false}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798515707376, NULL),
+	(5, 3, 'CHILD_STARTED', '{"key":"done","child":{"namespace":"conformance","execution_id":"dump-a42b443e436d~cq47knzkj223dmwgsf45fjiumg6","incarnation":"4483562007145506028"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-36837fc6d77e', '8b279265a3b2925a2297b6080de259b813c1ef9b54bc44ae921b747d2fc53fdf', NULL, 1798515707376, NULL),
+	(7, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-4670f6824f94","input":null,"parent":{"namespace":"conformance","execution_id":"dump-a42b443e436d","incarnation":"978878762643728581","key":"open"},"cancel":false}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798515707408, NULL),
+	(5, 4, 'CHILD_STARTED', '{"key":"open","child":{"namespace":"conformance","execution_id":"dump-a42b443e436d~cusnrsdr2o6z2usd6vzt4ooscmw","incarnation":"3362120143204950880"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-8df35acba2e2', '39fd1b6e1ea6a188fbb76b829b717184b92eb1a260b202dd9c38dd40653c6eb9', NULL, 1798515707408, NULL),
+	(6, 2, 'EXECUTION_COMPLETED', '{"paid":3}', NULL, 4294967297, true, NULL, NULL, 'key-2e64be016616', 'bc477e730c9fc7c0181891acc89a2adb50a9d79f16d41efb75b34f2256d2e510', NULL, 1798515707453, NULL),
+	(5, 5, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"open","child":{"key":"open"}},{"id":"mail","message":{"name":"mail","key":"k"}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-4bae57347160', '4626969956af8b50db757bc7cad312bfd0317eb07cc75dcdc0c7b7ac41877168', NULL, 1798515707492, NULL),
+	(8, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-4670f6824f94","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-56d0f16fc988', '27d414e6ffe0bed222455f9a1fd18d83bc1c6605630db3d2c8682c30099d647f', NULL, 1798515707522, NULL),
+	(8, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"mail","message":{"name":"mail","key":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-4f9a22805163', '08880f5e89d904e0957c305a612a2c5828d67d5233072e6d1b53b00c2d8f130b', NULL, 1798515707528, NULL),
+	(8, 3, 'MESSAGE_CONSUMED', '{"message_id":"message-918ebdc097f8","name":"mail","key":null,"payload":{"text":"é\\u0000"},"wait":"mail"}', NULL, 4294967298, true, NULL, NULL, NULL, NULL, NULL, 1798515707530, NULL),
+	(8, 4, 'EXECUTION_RESUMED', '{"wait":"mail","keys":null,"by":"send"}', NULL, 4294967298, true, NULL, 2, NULL, NULL, NULL, 1798515707530, NULL),
+	(9, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-4670f6824f94","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-9806b5938e9c', '1a523a8eb92aba4f14d2a90f5367956867cbd9bf41240631eb1c0f30f139b58a', NULL, 1798515707534, NULL),
+	(9, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"timer","timer":{"wake_at":1798519307538,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-178063b6f632', '9f6194fce7a7ce2c3bf5353356884c4d06390b29ec91603ffd00691b833862fa', NULL, 1798515707538, NULL),
+	(9, 3, 'EXECUTION_CANCEL_REQUESTED', '{"by":"request","reason":null}', NULL, 4294967297, true, NULL, NULL, NULL, NULL, NULL, 1798515707541, NULL),
+	(9, 4, 'EXECUTION_RESUMED', '{"wait":null,"keys":null,"by":"cancel"}', NULL, 4294967298, true, NULL, 2, NULL, NULL, NULL, 1798515707541, NULL),
+	(10, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-4670f6824f94","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-58bc331040e2', '80b108e3d1c5ae63a9a1d7be0bfef59b30d5b0a5f3fc63693a65a6a8dd4feed1', NULL, 1798515707546, NULL),
+	(10, 2, 'EXECUTION_COMPLETED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-2476d8288ac7', '80a3e4c79a52a16eb5799708d88aeb8b854a49728ff9b2238131dec938a001bf', NULL, 1798515707551, NULL),
+	(11, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-4670f6824f94","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-44f93c15803f', 'af01edaa1f1a5157783c2060d237a5b54416a327ee0f7999c5bafbd3bcab95da', NULL, 1798515707552, NULL),
+	(11, 2, 'EXECUTION_FAILED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-e37f86f7f668', 'ddc9e4fe159e95d487a490a45c83e50a9c19c3496368ce9041586290eeb08125', NULL, 1798515707557, NULL),
+	(12, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-4670f6824f94","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-87ac969b36be', '60f92e7e9e51e655106b8ea86bb6a00eaf548124c01b79fb2305335a2f26d6ff', NULL, 1798515707561, NULL),
+	(12, 2, 'EXECUTION_CANCEL_REQUESTED', '{"by":"request","reason":null}', NULL, 4294967297, true, NULL, NULL, NULL, NULL, NULL, 1798515707566, NULL),
+	(12, 3, 'EXECUTION_CANCELLED', '{"by":"request","reason":null,"detail":null}', NULL, 4294967297, true, NULL, NULL, 'key-94e9faaa049a', '55319d0f13a5ce39e23f233c7006218143b988a1ca6c3d64ff48f2173332f329', NULL, 1798515707570, NULL),
+	(13, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-4670f6824f94","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-43cefb63683b', '34b986d6c3d1a8073811a0f56a53134b6178b0d8a1f5e5cce32e093a4b517227', NULL, 1798515707579, NULL),
+	(13, 2, 'EXECUTION_COMPLETED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-44660d5b983c', '7a27c9f0e53e4293cf0cef66d36e3b68629e70bdc20cc51803e18993c4850d4d', NULL, 1798515707585, NULL),
+	(15, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"serial","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'first', 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', NULL, 1798515707610, NULL),
+	(15, 2, 'EXECUTION_CANCELLED', '{"by":"request","reason":"a later start has replaced it","detail":null}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798515707618, NULL),
+	(16, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"serial","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'replacement', 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', NULL, 1798515707618, NULL),
+	(17, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-4670f6824f94","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-bb21d1ccff3d', 'cc8975c5d49e9b2aaf165aa4e33aeaf560565f23e41951ee2d8f921294b4e3c6', NULL, 1798515707631, NULL),
+	(18, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-4670f6824f94","input":null,"parent":{"namespace":"conformance","execution_id":"dump-3a9a9531a311","incarnation":"5815588189911709186","key":"kept"},"cancel":false}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798515707640, NULL),
+	(17, 2, 'CHILD_STARTED', '{"key":"kept","child":{"namespace":"conformance","execution_id":"dump-3a9a9531a311~coqxvphj2hogq7ufjaldm7aslja","incarnation":"9174503278746383749"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-2914c9eeedf9', '9961a44bdbadd597a47f476583883d2648b064658fb543a712105893c00700c2', NULL, 1798515707640, NULL),
+	(17, 3, 'EXECUTION_CONTINUED', '{"next":{"namespace":"conformance","execution_id":"dump-3a9a9531a311","incarnation":"7446933419476431349"}}', NULL, 4294967297, true, NULL, NULL, 'key-f893f800f5a5', 'c9a5ed7a68d655c2495667b60d99687eaa2a865ed26afa8fd1dc41b607518df8', NULL, 1798515707657, NULL),
+	(19, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-4670f6824f94","input":null,"parent":null,"cancel":false}', NULL, 4294967297, true, NULL, NULL, 'start of the chain key-bb21d1ccff3d', NULL, NULL, 1798515707657, NULL),
+	(20, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-4670f6824f94","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-f3068edcb472', 'c8103bfa8e8f733b39b1e7b8c736961b4888c37c8efe87af94f2b7ada8689eef', NULL, 1798515707666, NULL),
+	(21, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-4670f6824f94","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-bac639c08729', 'a0a1f180f0d8264f28765bdd631c62829022aefd4ed5786bb89430a743a15de9', NULL, 1798515707697, NULL),
+	(22, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-4670f6824f94","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-c4d9274062bf', 'a5e19a85fd346b014224fa4bf1ad64d07f77b8bd00f6f83032cb770b63b305e5', NULL, 1798515707701, NULL),
+	(22, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"timer","timer":{"wake_at":1798515707704,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-4becd0d68928', '03368a5faec5593b2eb086a8f245dc54588838722c827e59d0b1e39363fc1cf1', NULL, 1798515707704, NULL),
+	(21, 2, 'EXECUTION_APPROVAL_REQUESTED', '{"key":"refund"}', NULL, 4294967297, true, NULL, NULL, 'key-9a4a701e7cf2', '286a1d560fcb33c85d77490fa6895a3129a41f35cb7ee96b121a4066104232dd', NULL, 1798515707707, NULL),
+	(23, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-4670f6824f94","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-78bcd8fdce69', '44c086e0bb6a0380a2b9fe571eaa9f9357b3791ea4c065419ce6c5a441a9c140', NULL, 1798515707726, NULL),
+	(23, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"~budget d583cc581b46f338f9125abd0f614c7d 5 wait","timer":{"wake_at":null,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-d7ca5bb17fe7', '095436b1ca77d1fc79e937f812670496d41e9786d0ed7b0e5e47ceaf8967a67e', NULL, 1798515707750, NULL),
+	(25, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"q","input":null,"parent":null,"cancel":false,"schedule":{"name":"nightly","time":1798515707000,"offset_s":3600,"zone":"Europe/Berlin","rules":"VFppZjIAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAQAAAAEAAAAAAAAAVFppZjIAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA8AAAABAAAABL/////b6Jh+P////+bDBdg/////5vV2vD/////nNmukP////+dpLWQ/////565kJD/////n4SXkP/////ICXGQ/////8znSxD/////zakXkP/////OokMQ/////8+SNBD/////0IIlEP/////RchYQ/////9G2lgD/////0li+gP/////SoU8Q/////9NjG5D/////1EsjkP/////VOdEg/////9Vn55D/////1ahzAP/////WKbQQ/////9csGhD/////2AmWEP/////ZAsGQ/////9npeBAAAAAAE01EEAAAAAAUM/qQAAAAABUj65AAAAAAFhPckAAAAAAXA82QAAAAABfzvpAAAAAAGOOvkAAAAAAZ06CQAAAAABrDkZAAAAAAG7y9EAAAAAAcrK4QAAAAAB2cnxAAAAAAHoyQEAAAAAAffIEQAAAAACBschAAAAAAIVxjEAAAAAAiTFQQAAAAACM8RRAAAAAAJCw2EAAAAAAlHCcQAAAAACYMGBAAAAAAJwVDkAAAAAAn9TSQAAAAACjlJZAAAAAAKdUWkAAAAAAqxQeQAAAAACu0+JAAAAAALKTpkAAAAAAtlNqQAAAAAC6Ey5AAAAAAL3S8kAAAAAAwZK2QAAAAADFd2RACAQIBAgECAQIBAgECAQMBAgECAQMBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgEAAAyIAAAAABwgAQQAAA4QAAkAACowAQ1MTVQAQ0VTVABDRVQAQ0VNVAAKQ0VULTFDRVNULE0zLjUuMCxNMTAuNS4wLzMK"}}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798515707789, NULL);
 INSERT INTO event_store.firings VALUES
-	(3285448580673798363, 1, 1798514855000, NULL, 1798514855913, 'run', 'started', 'nightly~run-1638f9768a70', NULL);
+	(2001732856857829460, 1, 1798515707000, NULL, 1798515707789, 'run', 'started', 'nightly~run-4736cecd2e8d', NULL);
 INSERT INTO event_store.grants VALUES
-	(5, 4294967297, 'claim', 'owner-1447eafb8f84', 1798514855082),
-	(6, 4294967297, 'claim', 'owner-98f05643cb89', 1798514855222),
-	(8, 4294967297, 'claim', 'owner-74cf9bc34810', 1798514855350),
-	(9, 4294967297, 'claim', 'owner-ed9d98ef9343', 1798514855373),
-	(10, 4294967297, 'claim', 'owner-e49ddfeda30d', 1798514855534),
-	(11, 4294967297, 'claim', 'owner-14e3ea6e390a', 1798514855542),
-	(12, 4294967297, 'claim', 'owner-417e159ff1e4', 1798514855558),
-	(13, 4294967297, 'claim', 'owner-ce35bca92776', 1798514855586),
-	(17, 4294967297, 'claim', 'owner-85d23f138c88', 1798514855664),
-	(20, 4294967297, 'claim', 'owner-ac29ff9d688f', 1798514855724),
-	(20, 4294967298, 'claim', 'owner-9c1d46ba3dd3', 1798514855747),
-	(21, 4294967297, 'claim', 'owner-990d640e64d9', 1798514855777),
-	(22, 4294967297, 'claim', 'owner-2e76a5bf70d4', 1798514855786),
-	(23, 4294967297, 'claim', 'owner-7461592bd83b', 1798514855833);
+	(5, 4294967297, 'claim', 'owner-efc29335bfe6', 1798515707124),
+	(6, 4294967297, 'claim', 'owner-0b16c8ceabb1', 1798515707429),
+	(8, 4294967297, 'claim', 'owner-6fbbb8f4f7d4', 1798515707526),
+	(9, 4294967297, 'claim', 'owner-16af534d95c4', 1798515707536),
+	(10, 4294967297, 'claim', 'owner-001b9d5ea28b', 1798515707548),
+	(11, 4294967297, 'claim', 'owner-20a0e8f37163', 1798515707555),
+	(12, 4294967297, 'claim', 'owner-f3ac3074551d', 1798515707563),
+	(13, 4294967297, 'claim', 'owner-9db8c589b0d9', 1798515707582),
+	(17, 4294967297, 'claim', 'owner-ade6ffa4fcdc', 1798515707634),
+	(20, 4294967297, 'claim', 'owner-465545e2ba3c', 1798515707668),
+	(20, 4294967298, 'claim', 'owner-f4440838ba6c', 1798515707681),
+	(21, 4294967297, 'claim', 'owner-4b2f4c8d226a', 1798515707699),
+	(22, 4294967297, 'claim', 'owner-f863f1381d66', 1798515707703),
+	(23, 4294967297, 'claim', 'owner-812ba2db6082', 1798515707729);
 INSERT INTO event_store.heads VALUES
-	(1, 'conformance', 'dump-d2c8b7391e72', 2983089811960626065, 2983089811960626065, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-70cc70639d11', NULL, NULL, NULL, NULL, NULL, 2983089811960626065, NULL, NULL, NULL, 0, NULL, 116, 1798514854951, 1798514854951, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(2, 'conformance', 'dump-c73b3feea1ad', 2629762829361886907, 2629762829361886907, 1, true, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', NULL, NULL, 1798518454969, NULL, NULL, NULL, 2629762829361886907, NULL, NULL, NULL, 0, NULL, 100, 1798514854969, 1798514854969, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(3, 'conformance', 'lanes-4e31af1a1b0d', 5453289600144763496, 5453289600144763496, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-6dcd15f3a2d3', NULL, NULL, NULL, NULL, NULL, 5453289600144763496, NULL, NULL, NULL, 0, NULL, 116, 1798514854991, 1798514854991, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 'acme', 1, NULL, NULL, NULL, NULL, NULL, NULL),
-	(4, 'conformance', 'lanes-0c2eda3e1695', 8077411706064808868, 8077411706064808868, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-6dcd15f3a2d3', NULL, NULL, NULL, NULL, NULL, 8077411706064808868, NULL, NULL, NULL, 0, NULL, 116, 1798514855044, 1798514855044, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 'globex', NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(7, 'conformance', 'dump-7450d4a28405~cmcsp3b6rri6adj6lntjru2akio', 7390304138214032990, 7390304138214032990, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-70cc70639d11', NULL, NULL, 5, 1145333785450822286, 'open', 1145333785450822286, NULL, NULL, NULL, 0, NULL, 223, 1798514855206, 1798514855206, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(6, 'conformance', 'dump-7450d4a28405~cpkl35no2z24cjjo3akrk7vq2mi', 3255542693327420579, 3255542693327420579, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-70cc70639d11', NULL, NULL, 5, 1145333785450822286, 'done', 1145333785450822286, NULL, NULL, NULL, 0, NULL, 233, 1798514855177, 1798514855245, 1798514855245, 'completed', 'fa6e5718bd5d9417beaa3c279f83459c1c26d04df67ecbcdd5a0083389af72ab', NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(5, 'conformance', 'dump-7450d4a28405', 1145333785450822286, 1145333785450822286, 1, false, 4294967297, '350b7be07282e125044c16127817ac11c6b18d6ba83445d4b57133dd9a252abf', NULL, 1798514915082, 'parked', 5, NULL, 5, '[{"id": "open", "child": {"key": "open"}}, {"id": "mail", "message": {"key": "k", "name": "mail"}}]', NULL, false, 'conformance', '0', 'queue-70cc70639d11', NULL, NULL, NULL, NULL, NULL, 1145333785450822286, NULL, NULL, NULL, 0, NULL, 710, 1798514855058, 1798514855296, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(8, 'conformance', 'dump-178e13aca182', 4166639011256687265, 4166639011256687265, 1, false, 4294967298, NULL, NULL, NULL, 'running', 4, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-70cc70639d11', NULL, NULL, NULL, NULL, NULL, 4166639011256687265, NULL, NULL, NULL, 0, NULL, 347, 1798514855347, 1798514855358, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(9, 'conformance', 'dump-1541749da50f', 1557783740839081973, 1557783740839081973, 1, false, 4294967298, NULL, NULL, NULL, 'running', 4, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-70cc70639d11', NULL, NULL, NULL, NULL, NULL, 1557783740839081973, 1798514855518, 3, 1798515455518, 0, NULL, 284, 1798514855366, 1798514855518, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(10, 'conformance', 'dump-7b1d83104893', 6080116318412337576, 6080116318412337576, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-70cc70639d11', NULL, NULL, NULL, NULL, NULL, 6080116318412337576, NULL, NULL, NULL, 0, NULL, 120, 1798514855527, 1798514855536, 1798514855536, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(11, 'conformance', 'dump-77053d624b00', 5780494940725166878, 5780494940725166878, 1, false, 4294967297, NULL, NULL, NULL, 'failed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-70cc70639d11', NULL, NULL, NULL, NULL, NULL, 5780494940725166878, NULL, NULL, NULL, 0, NULL, 120, 1798514855537, 1798514855549, 1798514855549, 'failed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(12, 'conformance', 'dump-e24362901183', 3464281936715992418, 3464281936715992418, 1, false, 4294967297, NULL, NULL, NULL, 'cancelled', 3, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-70cc70639d11', NULL, NULL, NULL, NULL, NULL, 3464281936715992418, 1798514855561, 2, NULL, 0, NULL, 190, 1798514855552, 1798514855569, 1798514855569, 'cancelled', 'a723364d1fcd892c771c8d912aed4007e60b5995ed3239220993916027c3b112', NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(13, 'conformance', 'dump-f8032cae5db8', 8491566947418914326, 8491566947418914326, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-70cc70639d11', NULL, NULL, NULL, NULL, NULL, 8491566947418914326, NULL, NULL, NULL, 0, NULL, 120, 1798514855581, 1798514855590, 1798514855590, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(14, 'conformance', 'dump-ab5af6b011d3', 3565999942980496243, 3565999942980496243, 1, false, 4294967297, NULL, NULL, NULL, 'deleted', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-70cc70639d11', NULL, NULL, NULL, NULL, NULL, 3565999942980496243, NULL, NULL, NULL, 0, NULL, 0, 1798514855601, 1798514855614, 1798514855608, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, 'a request of a client', NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(15, 'conformance', 'serial~730893056774149870', 730893056774149870, 730893056774149870, 1, false, 0, NULL, NULL, NULL, 'cancelled', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'serial', NULL, NULL, NULL, NULL, NULL, 730893056774149870, NULL, NULL, NULL, 0, NULL, 175, 1798514855630, 1798514855643, 1798514855643, 'cancelled', '4cfd92ec61b574b658c6e2b96f6b26bb57a57ff7a9a94a1d853e54d15e06f8d9', NULL, 8, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 818253213232165891, '', NULL, NULL, NULL),
-	(16, 'conformance', 'serial', 818253213232165891, 818253213232165891, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'serial', NULL, NULL, NULL, NULL, NULL, 818253213232165891, NULL, NULL, NULL, 0, NULL, 104, 1798514855643, 1798514855643, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, '', NULL, NULL, NULL),
-	(18, 'conformance', 'dump-4d7e4359799a~cofyhtromkm2xytzq6cbnb4nyyt', 3784199727799699347, 3784199727799699347, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-70cc70639d11', NULL, NULL, 17, 6097568658010224759, 'kept', 6097568658010224759, NULL, NULL, NULL, 0, NULL, 223, 1798514855676, 1798514855676, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(21, 'conformance', 'dump-ac60ae076c6e', 4446715888837337622, 4446715888837337622, 1, false, 4294967297, '7f449c3248c1d6a3b731accd48e700ccdb4221fa6b927efc012cb72d3b23572b', 'owner-990d640e64d9', 1798514915777, 'running', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-70cc70639d11', NULL, NULL, NULL, NULL, NULL, 4446715888837337622, NULL, NULL, NULL, 0, NULL, 132, 1798514855775, 1798514855777, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(17, 'conformance', 'dump-4d7e4359799a~6097568658010224759', 6097568658010224759, 6097568658010224759, 1, false, 4294967297, NULL, NULL, NULL, 'continued', 3, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-70cc70639d11', NULL, NULL, NULL, NULL, NULL, 6097568658010224759, NULL, NULL, NULL, 0, NULL, 414, 1798514855662, 1798514855706, 1798514855706, 'continued', 'e5745ef429b4ccf275306f374069e0d6013dd868fe65aed71c7c6e0e4d4cdd06', NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(19, 'conformance', 'dump-4d7e4359799a', 8921274238237880716, 6097568658010224759, 2, false, 4294967297, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-70cc70639d11', NULL, NULL, NULL, NULL, NULL, 6097568658010224759, NULL, NULL, NULL, 0, NULL, 116, 1798514855706, 1798514855706, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(20, 'conformance', 'dump-67c96986f78e', 1881686365334250928, 1881686365334250928, 1, false, 4294967298, '2faa95904e1875cba3a91544030d57f062be848b412da93f4b587d29791eea61', 'owner-9c1d46ba3dd3', 1798514915747, 'running', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-70cc70639d11', NULL, NULL, NULL, NULL, NULL, 1881686365334250928, NULL, NULL, NULL, 1, NULL, 116, 1798514855722, 1798514855724, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(23, 'conformance', 'dump-e26af9af2152', 9163650983508591037, 9163650983508591037, 1, false, 4294967297, '8a6a31da39b25bf9212c50ed4b69bb559b3018049c863734c00ce860e7a5f9e0', NULL, 1798514915833, 'parked', 2, NULL, 2, '[{"id": "~budget c50b74d49b2a92f9c60c62a98f54a1e1 5 wait", "timer": {"wake_at": null, "delay_ms": null}}]', NULL, false, 'conformance', '0', 'queue-70cc70639d11', NULL, NULL, NULL, NULL, NULL, 9163650983508591037, NULL, NULL, NULL, 0, NULL, 248, 1798514855826, 1798514855869, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, '[{"id":"c50b74d49b2a92f9c60c62a98f54a1e1","unit":"usd","amount":"10","name":"budget-794fa08c8f0a","key":"acme","chain":null,"then":"wait"}]', NULL, NULL),
-	(25, 'dumped', 'nightly~run-1638f9768a70', 3680293832056059026, 3680293832056059026, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'q', NULL, NULL, NULL, NULL, NULL, 3680293832056059026, NULL, NULL, NULL, 0, NULL, 1140, 1798514855913, 1798514855913, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(22, 'conformance', 'dump-1b099650e058', 4593337971326401009, 4593337971326401009, 1, false, 4294967297, NULL, NULL, NULL, 'parked', 2, NULL, 2, '[{"id": "timer", "timer": {"wake_at": 1798514855788, "delay_ms": null}}]', 1798514855788, false, 'conformance', '0', 'queue-70cc70639d11', NULL, NULL, NULL, NULL, NULL, 4593337971326401009, NULL, NULL, NULL, 0, NULL, 215, 1798514855778, 1798514855788, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL);
+	(1, 'conformance', 'dump-585d9951f4a3', 2671015010722543239, 2671015010722543239, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-4670f6824f94', NULL, NULL, NULL, NULL, NULL, 2671015010722543239, NULL, NULL, NULL, 0, NULL, 116, 1798515706939, 1798515706939, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(2, 'conformance', 'dump-2ac168b5f1cd', 981067971542847229, 981067971542847229, 1, true, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', NULL, NULL, 1798519306966, NULL, NULL, NULL, 981067971542847229, NULL, NULL, NULL, 0, NULL, 100, 1798515706966, 1798515706966, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(3, 'conformance', 'lanes-98b881d6b5b3', 9104635133425771025, 9104635133425771025, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-4449d1cf1723', NULL, NULL, NULL, NULL, NULL, 9104635133425771025, NULL, NULL, NULL, 0, NULL, 116, 1798515706998, 1798515706998, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 'acme', 1, NULL, NULL, NULL, NULL, NULL, NULL),
+	(4, 'conformance', 'lanes-d1fa0404aa82', 5102638071886732047, 5102638071886732047, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-4449d1cf1723', NULL, NULL, NULL, NULL, NULL, 5102638071886732047, NULL, NULL, NULL, 0, NULL, 116, 1798515707079, 1798515707079, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 'globex', NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(7, 'conformance', 'dump-a42b443e436d~cusnrsdr2o6z2usd6vzt4ooscmw', 3362120143204950880, 3362120143204950880, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-4670f6824f94', NULL, NULL, 5, 978878762643728581, 'open', 978878762643728581, NULL, NULL, NULL, 0, NULL, 222, 1798515707408, 1798515707408, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(6, 'conformance', 'dump-a42b443e436d~cq47knzkj223dmwgsf45fjiumg6', 4483562007145506028, 4483562007145506028, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-4670f6824f94', NULL, NULL, 5, 978878762643728581, 'done', 978878762643728581, NULL, NULL, NULL, 0, NULL, 232, 1798515707376, 1798515707453, 1798515707453, 'completed', 'fa6e5718bd5d9417beaa3c279f83459c1c26d04df67ecbcdd5a0083389af72ab', NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(5, 'conformance', 'dump-a42b443e436d', 978878762643728581, 978878762643728581, 1, false, 4294967297, 'e7e163295e5e4c052578351a286eeb7158efea023b63c86fd5648cdb08fbd278', NULL, 1798515767124, 'parked', 5, NULL, 5, '[{"id": "open", "child": {"key": "open"}}, {"id": "mail", "message": {"key": "k", "name": "mail"}}]', NULL, false, 'conformance', '0', 'queue-4670f6824f94', NULL, NULL, NULL, NULL, NULL, 978878762643728581, NULL, NULL, NULL, 0, NULL, 710, 1798515707093, 1798515707492, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(8, 'conformance', 'dump-5e2e00dbf723', 1687074021087980938, 1687074021087980938, 1, false, 4294967298, NULL, NULL, NULL, 'running', 4, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-4670f6824f94', NULL, NULL, NULL, NULL, NULL, 1687074021087980938, NULL, NULL, NULL, 0, NULL, 347, 1798515707522, 1798515707530, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(9, 'conformance', 'dump-2cd6307308b9', 4991471822647870714, 4991471822647870714, 1, false, 4294967298, NULL, NULL, NULL, 'running', 4, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-4670f6824f94', NULL, NULL, NULL, NULL, NULL, 4991471822647870714, 1798515707541, 3, 1798516307541, 0, NULL, 284, 1798515707534, 1798515707541, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(10, 'conformance', 'dump-c871360c7a77', 3479848399243883782, 3479848399243883782, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-4670f6824f94', NULL, NULL, NULL, NULL, NULL, 3479848399243883782, NULL, NULL, NULL, 0, NULL, 120, 1798515707546, 1798515707551, 1798515707551, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(11, 'conformance', 'dump-1c04e8392a26', 5992783395222171887, 5992783395222171887, 1, false, 4294967297, NULL, NULL, NULL, 'failed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-4670f6824f94', NULL, NULL, NULL, NULL, NULL, 5992783395222171887, NULL, NULL, NULL, 0, NULL, 120, 1798515707552, 1798515707557, 1798515707557, 'failed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(12, 'conformance', 'dump-d771efd9e430', 355938121977991903, 355938121977991903, 1, false, 4294967297, NULL, NULL, NULL, 'cancelled', 3, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-4670f6824f94', NULL, NULL, NULL, NULL, NULL, 355938121977991903, 1798515707566, 2, NULL, 0, NULL, 190, 1798515707561, 1798515707570, 1798515707570, 'cancelled', 'a723364d1fcd892c771c8d912aed4007e60b5995ed3239220993916027c3b112', NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(13, 'conformance', 'dump-f2d9f2ed5b6c', 5579476561576565623, 5579476561576565623, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-4670f6824f94', NULL, NULL, NULL, NULL, NULL, 5579476561576565623, NULL, NULL, NULL, 0, NULL, 120, 1798515707579, 1798515707585, 1798515707585, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(14, 'conformance', 'dump-edff6c90f203', 2438247852532163969, 2438247852532163969, 1, false, 4294967297, NULL, NULL, NULL, 'deleted', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-4670f6824f94', NULL, NULL, NULL, NULL, NULL, 2438247852532163969, NULL, NULL, NULL, 0, NULL, 0, 1798515707591, 1798515707598, 1798515707596, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, 'a request of a client', NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(15, 'conformance', 'serial~4913271270547262859', 4913271270547262859, 4913271270547262859, 1, false, 0, NULL, NULL, NULL, 'cancelled', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'serial', NULL, NULL, NULL, NULL, NULL, 4913271270547262859, NULL, NULL, NULL, 0, NULL, 175, 1798515707610, 1798515707618, 1798515707618, 'cancelled', '4cfd92ec61b574b658c6e2b96f6b26bb57a57ff7a9a94a1d853e54d15e06f8d9', NULL, 8, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 8835710423754053675, '', NULL, NULL, NULL),
+	(16, 'conformance', 'serial', 8835710423754053675, 8835710423754053675, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'serial', NULL, NULL, NULL, NULL, NULL, 8835710423754053675, NULL, NULL, NULL, 0, NULL, 104, 1798515707618, 1798515707618, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, '', NULL, NULL, NULL),
+	(18, 'conformance', 'dump-3a9a9531a311~coqxvphj2hogq7ufjaldm7aslja', 9174503278746383749, 9174503278746383749, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-4670f6824f94', NULL, NULL, 17, 5815588189911709186, 'kept', 5815588189911709186, NULL, NULL, NULL, 0, NULL, 223, 1798515707640, 1798515707640, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(21, 'conformance', 'dump-3e58f01782c6', 3424222747986415914, 3424222747986415914, 1, false, 4294967297, '7c0a58fe5648d75582d4223caebc6bedae15038fa8114a5255a2a793e62b997e', 'owner-4b2f4c8d226a', 1798515767699, 'running', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-4670f6824f94', NULL, NULL, NULL, NULL, NULL, 3424222747986415914, NULL, NULL, NULL, 0, NULL, 132, 1798515707697, 1798515707699, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(17, 'conformance', 'dump-3a9a9531a311~5815588189911709186', 5815588189911709186, 5815588189911709186, 1, false, 4294967297, NULL, NULL, NULL, 'continued', 3, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-4670f6824f94', NULL, NULL, NULL, NULL, NULL, 5815588189911709186, NULL, NULL, NULL, 0, NULL, 414, 1798515707631, 1798515707657, 1798515707657, 'continued', '559731bbd68d88a82a1d3fec0a50ac9ec76dcdf68e991411f8cc1d181ab7b150', NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(19, 'conformance', 'dump-3a9a9531a311', 7446933419476431349, 5815588189911709186, 2, false, 4294967297, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-4670f6824f94', NULL, NULL, NULL, NULL, NULL, 5815588189911709186, NULL, NULL, NULL, 0, NULL, 116, 1798515707657, 1798515707657, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(20, 'conformance', 'dump-043e8a8f40c4', 7139628474264580116, 7139628474264580116, 1, false, 4294967298, '02fc523d63a373d55b09b3de50c83e72a3c0b8336e07d1ceb5ba113c7361bd61', 'owner-f4440838ba6c', 1798515767681, 'running', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-4670f6824f94', NULL, NULL, NULL, NULL, NULL, 7139628474264580116, NULL, NULL, NULL, 1, NULL, 116, 1798515707666, 1798515707668, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(23, 'conformance', 'dump-3e60051bb962', 5162349743289155006, 5162349743289155006, 1, false, 4294967297, '11e02b5c661e8192c7eb62016bca8838b6bc0f7c524fc2dfe346752dd0af4426', NULL, 1798515767729, 'parked', 2, NULL, 2, '[{"id": "~budget d583cc581b46f338f9125abd0f614c7d 5 wait", "timer": {"wake_at": null, "delay_ms": null}}]', NULL, false, 'conformance', '0', 'queue-4670f6824f94', NULL, NULL, NULL, NULL, NULL, 5162349743289155006, NULL, NULL, NULL, 0, NULL, 248, 1798515707726, 1798515707750, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, '[{"id":"d583cc581b46f338f9125abd0f614c7d","unit":"usd","amount":"10","name":"budget-0d533ced62f0","key":"acme","chain":null,"then":"wait"}]', NULL, NULL),
+	(25, 'dumped', 'nightly~run-4736cecd2e8d', 3499999309598960584, 3499999309598960584, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'q', NULL, NULL, NULL, NULL, NULL, 3499999309598960584, NULL, NULL, NULL, 0, NULL, 1140, 1798515707789, 1798515707789, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(22, 'conformance', 'dump-69927ba4094d', 3699509760496314546, 3699509760496314546, 1, false, 4294967297, NULL, NULL, NULL, 'parked', 2, NULL, 2, '[{"id": "timer", "timer": {"wake_at": 1798515707704, "delay_ms": null}}]', 1798515707704, false, 'conformance', '0', 'queue-4670f6824f94', NULL, NULL, NULL, NULL, NULL, 3699509760496314546, NULL, NULL, NULL, 0, NULL, 215, 1798515707701, 1798515707704, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL);
 INSERT INTO event_store.inbox VALUES
-	(5, 'message-209d15e5724f', 1, 'mail', 'other', '{"x":1}', NULL, 1798514855339, false, NULL, NULL, '{"x":"Decimal"}', NULL, NULL, NULL, NULL),
-	(8, 'message-e85d7255b709', 1, 'mail', NULL, '{"text":"é\\u0000"}', NULL, 1798514855358, true, 3, 1798514855358, NULL, NULL, NULL, NULL, NULL),
-	(19, 'message-1edf73f4f865', 1, 'mail', NULL, 'null', NULL, 1798514855687, false, NULL, NULL, NULL, NULL, NULL, NULL, NULL);
+	(5, 'message-1af88422a29f', 1, 'mail', 'other', '{"x":1}', NULL, 1798515707517, false, NULL, NULL, '{"x":"Decimal"}', NULL, NULL, NULL, NULL),
+	(8, 'message-918ebdc097f8', 1, 'mail', NULL, '{"text":"é\\u0000"}', NULL, 1798515707530, true, 3, 1798515707530, NULL, NULL, NULL, NULL, NULL),
+	(19, 'message-2bdc03a0c4f2', 1, 'mail', NULL, 'null', NULL, 1798515707647, false, NULL, NULL, NULL, NULL, NULL, NULL, NULL);
 INSERT INTO event_store.lane_changes OVERRIDING SYSTEM VALUE VALUES
-	(2, 'conformance/queue-6dcd15f3a2d3', 'globex', 0, NULL);
+	(2, 'conformance/queue-4449d1cf1723', 'globex', 0, NULL);
 INSERT INTO event_store.lanes VALUES
-	('conformance/queue-6dcd15f3a2d3', 'acme', 891384888929381241, 'conformance@0', 8, false, 1, true, NULL, 1, 0);
+	('conformance/queue-4449d1cf1723', 'acme', 891384888929381241, 'conformance@0', 8, false, 1, true, NULL, 1, 0);
 INSERT INTO event_store.large_values VALUES
 	('conformance', '8dd8c429f56aeaccae1c540f78a366e07f80c0a73bb128291b6bca3ba349abc9', '\x226c6172676522', NULL, NULL, NULL);
 INSERT INTO event_store.leader_leases VALUES
-	('dumped', 'somebody', 1, 1798514857057, NULL, 1000);
+	('dumped', 'somebody', 1, 1798515708884, NULL, 1000);
 INSERT INTO event_store.limits OVERRIDING SYSTEM VALUE VALUES
-	(1, 'conformance', 'queue-6dcd15f3a2d3', '*', NULL, 0, NULL, NULL, NULL, 1798514854972);
+	(1, 'conformance', 'queue-4449d1cf1723', '*', NULL, 0, NULL, NULL, NULL, 1798515706973);
 INSERT INTO event_store.metas VALUES
 	(5, 1, 4294967297, '{"step":2}', 'nightly', '{a,b}', 'loading');
 INSERT INTO event_store.namespaces VALUES
 	('dumped', NULL, false);
 INSERT INTO event_store.nodes VALUES
-	('timers.old', 'timers', '0.1.0', '{redrives}', 1798514856063);
+	('timers.old', 'timers', '0.1.0', '{redrives}', 1798515707888);
 INSERT INTO event_store.outbox OVERRIDING SYSTEM VALUE VALUES
-	(1, 1, 'loom.notify-resume.v1', 'conformance/dump-d2c8b7391e72', '{"namespace" : "conformance", "execution" : "dump-d2c8b7391e72", "incarnation" : "2983089811960626065", "queue" : "queue-70cc70639d11", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798514854951, 0, NULL),
-	(2, 3, 'loom.notify-resume.v1', 'conformance/lanes-4e31af1a1b0d', '{"namespace" : "conformance", "execution" : "lanes-4e31af1a1b0d", "incarnation" : "5453289600144763496", "queue" : "queue-6dcd15f3a2d3", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798514854991, 0, NULL),
-	(3, 4, 'loom.notify-resume.v1', 'conformance/lanes-0c2eda3e1695', '{"namespace" : "conformance", "execution" : "lanes-0c2eda3e1695", "incarnation" : "8077411706064808868", "queue" : "queue-6dcd15f3a2d3", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798514855044, 0, NULL),
-	(4, 5, 'loom.notify-resume.v1', 'conformance/dump-7450d4a28405', '{"namespace" : "conformance", "execution" : "dump-7450d4a28405", "incarnation" : "1145333785450822286", "queue" : "queue-70cc70639d11", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798514855058, 0, NULL),
-	(5, 6, 'loom.notify-resume.v1', 'conformance/dump-7450d4a28405~cpkl35no2z24cjjo3akrk7vq2mi', '{"namespace":"conformance","execution":"dump-7450d4a28405~cpkl35no2z24cjjo3akrk7vq2mi","incarnation":"3255542693327420579","queue":"queue-70cc70639d11","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798514855177, 0, NULL),
-	(6, 7, 'loom.notify-resume.v1', 'conformance/dump-7450d4a28405~cmcsp3b6rri6adj6lntjru2akio', '{"namespace":"conformance","execution":"dump-7450d4a28405~cmcsp3b6rri6adj6lntjru2akio","incarnation":"7390304138214032990","queue":"queue-70cc70639d11","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798514855206, 0, NULL),
-	(7, 6, 'loom.child-done.v1', 'conformance/dump-7450d4a28405', '{"namespace" : "conformance", "parent" : "dump-7450d4a28405", "parent_incarnation" : "1145333785450822286", "child_key" : "done", "child" : "dump-7450d4a28405~cpkl35no2z24cjjo3akrk7vq2mi", "child_incarnation" : "3255542693327420579", "status" : "completed", "sequence" : 2}', NULL, 1798514855245, 0, NULL),
-	(8, 5, 'loom.execution-parked.v1', 'conformance/dump-7450d4a28405', '{"namespace" : "conformance", "execution" : "dump-7450d4a28405", "incarnation" : "1145333785450822286", "park_seq" : 5, "wait_kinds" : ["child","message"]}', NULL, 1798514855296, 0, NULL),
-	(9, 8, 'loom.notify-resume.v1', 'conformance/dump-178e13aca182', '{"namespace" : "conformance", "execution" : "dump-178e13aca182", "incarnation" : "4166639011256687265", "queue" : "queue-70cc70639d11", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798514855347, 0, NULL),
-	(10, 8, 'loom.execution-parked.v1', 'conformance/dump-178e13aca182', '{"namespace" : "conformance", "execution" : "dump-178e13aca182", "incarnation" : "4166639011256687265", "park_seq" : 2, "wait_kinds" : ["message"]}', NULL, 1798514855353, 0, NULL),
-	(11, 8, 'loom.notify-resume.v1', 'conformance/dump-178e13aca182', '{"namespace" : "conformance", "execution" : "dump-178e13aca182", "incarnation" : "4166639011256687265", "queue" : "queue-70cc70639d11", "workflow" : "conformance", "reason" : "send", "sequence" : 4}', NULL, 1798514855358, 0, NULL),
-	(12, 9, 'loom.notify-resume.v1', 'conformance/dump-1541749da50f', '{"namespace" : "conformance", "execution" : "dump-1541749da50f", "incarnation" : "1557783740839081973", "queue" : "queue-70cc70639d11", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798514855366, 0, NULL),
-	(13, 9, 'loom.execution-parked.v1', 'conformance/dump-1541749da50f', '{"namespace" : "conformance", "execution" : "dump-1541749da50f", "incarnation" : "1557783740839081973", "park_seq" : 2, "wait_kinds" : ["timer"]}', NULL, 1798514855511, 0, NULL),
-	(14, 9, 'loom.execution-parked.v1', 'conformance/dump-1541749da50f', '{"namespace":"conformance","execution":"dump-1541749da50f","incarnation":"1557783740839081973","park_seq":2,"wait_kinds":[]}', NULL, 1798514855518, 0, NULL),
-	(15, 9, 'loom.notify-resume.v1', 'conformance/dump-1541749da50f', '{"namespace":"conformance","execution":"dump-1541749da50f","incarnation":"1557783740839081973","queue":"queue-70cc70639d11","workflow":"conformance","reason":"cancel","sequence":4}', NULL, 1798514855518, 0, NULL),
-	(16, 10, 'loom.notify-resume.v1', 'conformance/dump-7b1d83104893', '{"namespace" : "conformance", "execution" : "dump-7b1d83104893", "incarnation" : "6080116318412337576", "queue" : "queue-70cc70639d11", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798514855527, 0, NULL),
-	(17, 11, 'loom.notify-resume.v1', 'conformance/dump-77053d624b00', '{"namespace" : "conformance", "execution" : "dump-77053d624b00", "incarnation" : "5780494940725166878", "queue" : "queue-70cc70639d11", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798514855537, 0, NULL),
-	(18, 12, 'loom.notify-resume.v1', 'conformance/dump-e24362901183', '{"namespace" : "conformance", "execution" : "dump-e24362901183", "incarnation" : "3464281936715992418", "queue" : "queue-70cc70639d11", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798514855552, 0, NULL),
-	(19, 12, 'loom.notify-resume.v1', 'conformance/dump-e24362901183', '{"namespace":"conformance","execution":"dump-e24362901183","incarnation":"3464281936715992418","queue":null,"workflow":"conformance","reason":"cancel","sequence":2}', NULL, 1798514855561, 0, NULL),
-	(20, 13, 'loom.notify-resume.v1', 'conformance/dump-f8032cae5db8', '{"namespace" : "conformance", "execution" : "dump-f8032cae5db8", "incarnation" : "8491566947418914326", "queue" : "queue-70cc70639d11", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798514855581, 0, NULL),
-	(21, 14, 'loom.notify-resume.v1', 'conformance/dump-ab5af6b011d3', '{"namespace" : "conformance", "execution" : "dump-ab5af6b011d3", "incarnation" : "3565999942980496243", "queue" : "queue-70cc70639d11", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798514855601, 0, NULL),
-	(22, 15, 'loom.notify-resume.v1', 'conformance/serial', '{"namespace":"conformance","execution":"serial","incarnation":"730893056774149870","queue":"serial","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798514855630, 0, NULL),
-	(23, 16, 'loom.notify-resume.v1', 'conformance/serial', '{"namespace":"conformance","execution":"serial","incarnation":"818253213232165891","queue":"serial","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798514855643, 0, NULL),
-	(24, 17, 'loom.notify-resume.v1', 'conformance/dump-4d7e4359799a', '{"namespace" : "conformance", "execution" : "dump-4d7e4359799a", "incarnation" : "6097568658010224759", "queue" : "queue-70cc70639d11", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798514855662, 0, NULL),
-	(25, 18, 'loom.notify-resume.v1', 'conformance/dump-4d7e4359799a~cofyhtromkm2xytzq6cbnb4nyyt', '{"namespace":"conformance","execution":"dump-4d7e4359799a~cofyhtromkm2xytzq6cbnb4nyyt","incarnation":"3784199727799699347","queue":"queue-70cc70639d11","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798514855676, 0, NULL),
-	(26, 17, 'loom.notify-resume.v1', 'conformance/dump-4d7e4359799a', '{"namespace" : "conformance", "execution" : "dump-4d7e4359799a", "incarnation" : "6097568658010224759", "queue" : null, "workflow" : "conformance", "reason" : "send", "sequence" : 2}', NULL, 1798514855687, 0, NULL),
-	(27, 19, 'loom.notify-resume.v1', 'conformance/dump-4d7e4359799a', '{"namespace":"conformance","execution":"dump-4d7e4359799a","incarnation":"8921274238237880716","queue":"queue-70cc70639d11","workflow":"conformance","reason":"continued","sequence":1}', NULL, 1798514855706, 0, NULL),
-	(28, 20, 'loom.notify-resume.v1', 'conformance/dump-67c96986f78e', '{"namespace" : "conformance", "execution" : "dump-67c96986f78e", "incarnation" : "1881686365334250928", "queue" : "queue-70cc70639d11", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798514855722, 0, NULL),
-	(29, 20, 'loom.notify-resume.v1', 'conformance/dump-67c96986f78e', '{"namespace" : "conformance", "execution" : "dump-67c96986f78e", "incarnation" : "1881686365334250928", "queue" : "queue-70cc70639d11", "workflow" : "conformance", "reason" : "released", "sequence" : 1}', NULL, 1798514855739, 0, NULL),
-	(30, 21, 'loom.notify-resume.v1', 'conformance/dump-ac60ae076c6e', '{"namespace" : "conformance", "execution" : "dump-ac60ae076c6e", "incarnation" : "4446715888837337622", "queue" : "queue-70cc70639d11", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798514855775, 0, NULL),
-	(31, 22, 'loom.notify-resume.v1', 'conformance/dump-1b099650e058', '{"namespace" : "conformance", "execution" : "dump-1b099650e058", "incarnation" : "4593337971326401009", "queue" : "queue-70cc70639d11", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798514855778, 0, NULL),
-	(32, 22, 'loom.execution-parked.v1', 'conformance/dump-1b099650e058', '{"namespace" : "conformance", "execution" : "dump-1b099650e058", "incarnation" : "4593337971326401009", "park_seq" : 2, "wait_kinds" : ["timer"]}', NULL, 1798514855788, 0, NULL),
-	(33, 23, 'loom.notify-resume.v1', 'conformance/dump-e26af9af2152', '{"namespace" : "conformance", "execution" : "dump-e26af9af2152", "incarnation" : "9163650983508591037", "queue" : "queue-70cc70639d11", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798514855826, 0, NULL),
-	(34, 23, 'loom.execution-parked.v1', 'conformance/dump-e26af9af2152', '{"namespace":"conformance","execution":"dump-e26af9af2152","incarnation":"9163650983508591037","park_seq":2,"wait_kinds":["timer"]}', NULL, 1798514855869, 0, NULL),
-	(35, 0, 'loom.execution-parked.v1', 'dumped/nightly~schedule', '{"namespace":"dumped","execution":"nightly~schedule","incarnation":"0","park_seq":0,"wait_kinds":["schedule"]}', NULL, 1798514855889, 0, NULL),
-	(36, 25, 'loom.notify-resume.v1', 'dumped/nightly~run-1638f9768a70', '{"namespace":"dumped","execution":"nightly~run-1638f9768a70","incarnation":"3680293832056059026","queue":"q","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798514855913, 0, NULL),
-	(37, 22, 'loom.execution-parked.v1', 'conformance/dump-1b099650e058', '{"namespace":"conformance","execution":"dump-1b099650e058","incarnation":"4593337971326401009","park_seq":2,"wait_kinds":["timer"]}', NULL, 1798514855987, 0, NULL);
+	(1, 1, 'loom.notify-resume.v1', 'conformance/dump-585d9951f4a3', '{"namespace" : "conformance", "execution" : "dump-585d9951f4a3", "incarnation" : "2671015010722543239", "queue" : "queue-4670f6824f94", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798515706939, 0, NULL),
+	(2, 3, 'loom.notify-resume.v1', 'conformance/lanes-98b881d6b5b3', '{"namespace" : "conformance", "execution" : "lanes-98b881d6b5b3", "incarnation" : "9104635133425771025", "queue" : "queue-4449d1cf1723", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798515706998, 0, NULL),
+	(3, 4, 'loom.notify-resume.v1', 'conformance/lanes-d1fa0404aa82', '{"namespace" : "conformance", "execution" : "lanes-d1fa0404aa82", "incarnation" : "5102638071886732047", "queue" : "queue-4449d1cf1723", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798515707079, 0, NULL),
+	(4, 5, 'loom.notify-resume.v1', 'conformance/dump-a42b443e436d', '{"namespace" : "conformance", "execution" : "dump-a42b443e436d", "incarnation" : "978878762643728581", "queue" : "queue-4670f6824f94", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798515707093, 0, NULL),
+	(5, 6, 'loom.notify-resume.v1', 'conformance/dump-a42b443e436d~cq47knzkj223dmwgsf45fjiumg6', '{"namespace":"conformance","execution":"dump-a42b443e436d~cq47knzkj223dmwgsf45fjiumg6","incarnation":"4483562007145506028","queue":"queue-4670f6824f94","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798515707376, 0, NULL),
+	(6, 7, 'loom.notify-resume.v1', 'conformance/dump-a42b443e436d~cusnrsdr2o6z2usd6vzt4ooscmw', '{"namespace":"conformance","execution":"dump-a42b443e436d~cusnrsdr2o6z2usd6vzt4ooscmw","incarnation":"3362120143204950880","queue":"queue-4670f6824f94","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798515707408, 0, NULL),
+	(7, 6, 'loom.child-done.v1', 'conformance/dump-a42b443e436d', '{"namespace" : "conformance", "parent" : "dump-a42b443e436d", "parent_incarnation" : "978878762643728581", "child_key" : "done", "child" : "dump-a42b443e436d~cq47knzkj223dmwgsf45fjiumg6", "child_incarnation" : "4483562007145506028", "status" : "completed", "sequence" : 2}', NULL, 1798515707453, 0, NULL),
+	(8, 5, 'loom.execution-parked.v1', 'conformance/dump-a42b443e436d', '{"namespace" : "conformance", "execution" : "dump-a42b443e436d", "incarnation" : "978878762643728581", "park_seq" : 5, "wait_kinds" : ["child","message"]}', NULL, 1798515707492, 0, NULL),
+	(9, 8, 'loom.notify-resume.v1', 'conformance/dump-5e2e00dbf723', '{"namespace" : "conformance", "execution" : "dump-5e2e00dbf723", "incarnation" : "1687074021087980938", "queue" : "queue-4670f6824f94", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798515707522, 0, NULL),
+	(10, 8, 'loom.execution-parked.v1', 'conformance/dump-5e2e00dbf723', '{"namespace" : "conformance", "execution" : "dump-5e2e00dbf723", "incarnation" : "1687074021087980938", "park_seq" : 2, "wait_kinds" : ["message"]}', NULL, 1798515707528, 0, NULL),
+	(11, 8, 'loom.notify-resume.v1', 'conformance/dump-5e2e00dbf723', '{"namespace" : "conformance", "execution" : "dump-5e2e00dbf723", "incarnation" : "1687074021087980938", "queue" : "queue-4670f6824f94", "workflow" : "conformance", "reason" : "send", "sequence" : 4}', NULL, 1798515707530, 0, NULL),
+	(12, 9, 'loom.notify-resume.v1', 'conformance/dump-2cd6307308b9', '{"namespace" : "conformance", "execution" : "dump-2cd6307308b9", "incarnation" : "4991471822647870714", "queue" : "queue-4670f6824f94", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798515707534, 0, NULL),
+	(13, 9, 'loom.execution-parked.v1', 'conformance/dump-2cd6307308b9', '{"namespace" : "conformance", "execution" : "dump-2cd6307308b9", "incarnation" : "4991471822647870714", "park_seq" : 2, "wait_kinds" : ["timer"]}', NULL, 1798515707538, 0, NULL),
+	(14, 9, 'loom.execution-parked.v1', 'conformance/dump-2cd6307308b9', '{"namespace":"conformance","execution":"dump-2cd6307308b9","incarnation":"4991471822647870714","park_seq":2,"wait_kinds":[]}', NULL, 1798515707541, 0, NULL),
+	(15, 9, 'loom.notify-resume.v1', 'conformance/dump-2cd6307308b9', '{"namespace":"conformance","execution":"dump-2cd6307308b9","incarnation":"4991471822647870714","queue":"queue-4670f6824f94","workflow":"conformance","reason":"cancel","sequence":4}', NULL, 1798515707541, 0, NULL),
+	(16, 10, 'loom.notify-resume.v1', 'conformance/dump-c871360c7a77', '{"namespace" : "conformance", "execution" : "dump-c871360c7a77", "incarnation" : "3479848399243883782", "queue" : "queue-4670f6824f94", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798515707546, 0, NULL),
+	(17, 11, 'loom.notify-resume.v1', 'conformance/dump-1c04e8392a26', '{"namespace" : "conformance", "execution" : "dump-1c04e8392a26", "incarnation" : "5992783395222171887", "queue" : "queue-4670f6824f94", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798515707552, 0, NULL),
+	(18, 12, 'loom.notify-resume.v1', 'conformance/dump-d771efd9e430', '{"namespace" : "conformance", "execution" : "dump-d771efd9e430", "incarnation" : "355938121977991903", "queue" : "queue-4670f6824f94", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798515707561, 0, NULL),
+	(19, 12, 'loom.notify-resume.v1', 'conformance/dump-d771efd9e430', '{"namespace":"conformance","execution":"dump-d771efd9e430","incarnation":"355938121977991903","queue":null,"workflow":"conformance","reason":"cancel","sequence":2}', NULL, 1798515707566, 0, NULL),
+	(20, 13, 'loom.notify-resume.v1', 'conformance/dump-f2d9f2ed5b6c', '{"namespace" : "conformance", "execution" : "dump-f2d9f2ed5b6c", "incarnation" : "5579476561576565623", "queue" : "queue-4670f6824f94", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798515707579, 0, NULL),
+	(21, 14, 'loom.notify-resume.v1', 'conformance/dump-edff6c90f203', '{"namespace" : "conformance", "execution" : "dump-edff6c90f203", "incarnation" : "2438247852532163969", "queue" : "queue-4670f6824f94", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798515707591, 0, NULL),
+	(22, 15, 'loom.notify-resume.v1', 'conformance/serial', '{"namespace":"conformance","execution":"serial","incarnation":"4913271270547262859","queue":"serial","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798515707610, 0, NULL),
+	(23, 16, 'loom.notify-resume.v1', 'conformance/serial', '{"namespace":"conformance","execution":"serial","incarnation":"8835710423754053675","queue":"serial","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798515707618, 0, NULL),
+	(24, 17, 'loom.notify-resume.v1', 'conformance/dump-3a9a9531a311', '{"namespace" : "conformance", "execution" : "dump-3a9a9531a311", "incarnation" : "5815588189911709186", "queue" : "queue-4670f6824f94", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798515707631, 0, NULL),
+	(25, 18, 'loom.notify-resume.v1', 'conformance/dump-3a9a9531a311~coqxvphj2hogq7ufjaldm7aslja', '{"namespace":"conformance","execution":"dump-3a9a9531a311~coqxvphj2hogq7ufjaldm7aslja","incarnation":"9174503278746383749","queue":"queue-4670f6824f94","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798515707640, 0, NULL),
+	(26, 17, 'loom.notify-resume.v1', 'conformance/dump-3a9a9531a311', '{"namespace" : "conformance", "execution" : "dump-3a9a9531a311", "incarnation" : "5815588189911709186", "queue" : null, "workflow" : "conformance", "reason" : "send", "sequence" : 2}', NULL, 1798515707647, 0, NULL),
+	(27, 19, 'loom.notify-resume.v1', 'conformance/dump-3a9a9531a311', '{"namespace":"conformance","execution":"dump-3a9a9531a311","incarnation":"7446933419476431349","queue":"queue-4670f6824f94","workflow":"conformance","reason":"continued","sequence":1}', NULL, 1798515707657, 0, NULL),
+	(28, 20, 'loom.notify-resume.v1', 'conformance/dump-043e8a8f40c4', '{"namespace" : "conformance", "execution" : "dump-043e8a8f40c4", "incarnation" : "7139628474264580116", "queue" : "queue-4670f6824f94", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798515707666, 0, NULL),
+	(29, 20, 'loom.notify-resume.v1', 'conformance/dump-043e8a8f40c4', '{"namespace" : "conformance", "execution" : "dump-043e8a8f40c4", "incarnation" : "7139628474264580116", "queue" : "queue-4670f6824f94", "workflow" : "conformance", "reason" : "released", "sequence" : 1}', NULL, 1798515707678, 0, NULL),
+	(30, 21, 'loom.notify-resume.v1', 'conformance/dump-3e58f01782c6', '{"namespace" : "conformance", "execution" : "dump-3e58f01782c6", "incarnation" : "3424222747986415914", "queue" : "queue-4670f6824f94", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798515707697, 0, NULL),
+	(31, 22, 'loom.notify-resume.v1', 'conformance/dump-69927ba4094d', '{"namespace" : "conformance", "execution" : "dump-69927ba4094d", "incarnation" : "3699509760496314546", "queue" : "queue-4670f6824f94", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798515707701, 0, NULL),
+	(32, 22, 'loom.execution-parked.v1', 'conformance/dump-69927ba4094d', '{"namespace" : "conformance", "execution" : "dump-69927ba4094d", "incarnation" : "3699509760496314546", "park_seq" : 2, "wait_kinds" : ["timer"]}', NULL, 1798515707704, 0, NULL),
+	(33, 23, 'loom.notify-resume.v1', 'conformance/dump-3e60051bb962', '{"namespace" : "conformance", "execution" : "dump-3e60051bb962", "incarnation" : "5162349743289155006", "queue" : "queue-4670f6824f94", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798515707726, 0, NULL),
+	(34, 23, 'loom.execution-parked.v1', 'conformance/dump-3e60051bb962', '{"namespace":"conformance","execution":"dump-3e60051bb962","incarnation":"5162349743289155006","park_seq":2,"wait_kinds":["timer"]}', NULL, 1798515707750, 0, NULL),
+	(35, 0, 'loom.execution-parked.v1', 'dumped/nightly~schedule', '{"namespace":"dumped","execution":"nightly~schedule","incarnation":"0","park_seq":0,"wait_kinds":["schedule"]}', NULL, 1798515707762, 0, NULL),
+	(36, 25, 'loom.notify-resume.v1', 'dumped/nightly~run-4736cecd2e8d', '{"namespace":"dumped","execution":"nightly~run-4736cecd2e8d","incarnation":"3499999309598960584","queue":"q","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798515707789, 0, NULL),
+	(37, 22, 'loom.execution-parked.v1', 'conformance/dump-69927ba4094d', '{"namespace":"conformance","execution":"dump-69927ba4094d","incarnation":"3699509760496314546","park_seq":2,"wait_kinds":["timer"]}', NULL, 1798515707846, 0, NULL);
 INSERT INTO event_store.pins VALUES
 	(13, 'operator', 'to be looked at', NULL);
 INSERT INTO event_store.placements VALUES
 	('*', 'main');
 INSERT INTO event_store.polls VALUES
-	('conformance', 'queue-6dcd15f3a2d3', 'conformance@0', 'owner-d4961ca1b0f4', 1798514855039, NULL, NULL),
-	('dumped', 'q', 'conformance@0', 'worker', 1798514855772, NULL, NULL);
+	('conformance', 'queue-4449d1cf1723', 'conformance@0', 'owner-185a0309ac44', 1798515707066, NULL, NULL),
+	('dumped', 'q', 'conformance@0', 'worker', 1798515707694, NULL, NULL);
 INSERT INTO event_store.queues VALUES
-	('conformance', 'queue-6dcd15f3a2d3', true, 1798514855049, NULL, 0);
+	('conformance', 'queue-4449d1cf1723', true, 1798515707088, NULL, 0);
 INSERT INTO event_store.rates VALUES
-	('conformance', 'rate-233e5002d6d6', '', 1798514855817000, 1000000000000000, 0, 1798514855817, 2798514900000, '{}', 0);
+	('conformance', 'rate-7e37580ebf39', '', 1798515707721000, 1000000000000000, 0, 1798515707721, 2798515740000, '{}', 0);
 INSERT INTO event_store.refusals VALUES
-	(1, 20, 4294967297, 'events', 'stale', 4294967298, 1, 1798514855753, 1798514855753);
+	(1, 20, 4294967297, 'events', 'stale', 4294967298, 1, 1798515707685, 1798515707685);
 INSERT INTO event_store.repairs OVERRIDING SYSTEM VALUE VALUES
-	(1, 22, 1798514855987, NULL, '["head-behind: wake_at is 1 in the head, but 1798514855788 by the log"]', '{"head":{"wake_at":1},"edges":[]}', NULL);
+	(1, 22, 1798515707846, NULL, '["head-behind: wake_at is 1 in the head, but 1798515707704 by the log"]', '{"head":{"wake_at":1},"edges":[]}', NULL);
 INSERT INTO event_store.reports OVERRIDING SYSTEM VALUE VALUES
-	(1, 5, 'answer', 0, '["The","cat"]', 4294967297, 1798514855149);
+	(1, 5, 'answer', 0, '["The","cat"]', 4294967297, 1798515707338);
 INSERT INTO event_store.reservations VALUES
-	('conformance', 'c50b74d49b2a92f9c60c62a98f54a1e1', 9163650983508591037, 4294967297, 0, '7.5');
+	('conformance', 'd583cc581b46f338f9125abd0f614c7d', 5162349743289155006, 4294967297, 0, '7.5');
 INSERT INTO event_store.restores VALUES
-	(2, 'dumped', 'postgres', 1798514856201);
+	(2, 'dumped', 'postgres', 1798515707976);
 INSERT INTO event_store.schedules VALUES
-	('dumped', 'nightly', 3285448580673798363, 3, '0 3 * * *', 'Europe/Berlin', NULL, 0, 'skip', 'latest', '{"workflow":"conformance","queue":"q","recreate":false}', 1798514855889, NULL, true, 'so that it stays as it is', NULL, NULL, NULL, 1798514855932, NULL, 1, 'nightly~run-1638f9768a70', false, NULL, 0, NULL, NULL, NULL, NULL, false, NULL, NULL, 'null', NULL, NULL, NULL, NULL, NULL);
+	('dumped', 'nightly', 2001732856857829460, 3, '0 3 * * *', 'Europe/Berlin', NULL, 0, 'skip', 'latest', '{"workflow":"conformance","queue":"q","recreate":false}', 1798515707762, NULL, true, 'so that it stays as it is', NULL, NULL, NULL, 1798515707814, NULL, 1, 'nightly~run-4736cecd2e8d', false, NULL, 0, NULL, NULL, NULL, NULL, false, NULL, NULL, 'null', NULL, NULL, NULL, NULL, NULL);
 INSERT INTO event_store.seen_keys VALUES
-	('conformance', 'serial', 'call first', 730893056774149870, 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', '{"execution":{"namespace":"conformance","execution_id":"serial","incarnation":"730893056774149870"},"chain":"730893056774149870","token":"0","status":"pending","created":true}', 1798514855630),
-	('conformance', 'serial', 'chain 730893056774149870', 730893056774149870, NULL, NULL, 1798514855643),
-	('conformance', 'serial', 'call replacement', 818253213232165891, 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', '{"execution":{"namespace":"conformance","execution_id":"serial","incarnation":"818253213232165891"},"chain":"818253213232165891","token":"0","status":"pending","created":true}', 1798514855643);
+	('conformance', 'serial', 'call first', 4913271270547262859, 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', '{"execution":{"namespace":"conformance","execution_id":"serial","incarnation":"4913271270547262859"},"chain":"4913271270547262859","token":"0","status":"pending","created":true}', 1798515707610),
+	('conformance', 'serial', 'chain 4913271270547262859', 4913271270547262859, NULL, NULL, 1798515707618),
+	('conformance', 'serial', 'call replacement', 8835710423754053675, 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', '{"execution":{"namespace":"conformance","execution_id":"serial","incarnation":"8835710423754053675"},"chain":"8835710423754053675","token":"0","status":"pending","created":true}', 1798515707618);
 INSERT INTO event_store.shards VALUES
 	('main', 'http://127.0.0.1:7300', true);
 INSERT INTO event_store.splits VALUES
 	('b', '1', 'main', '{dumped}', 'planned', NULL, NULL, NULL);
 INSERT INTO event_store.store VALUES
-	(true, 2, '{flow-control,redrives,replay-2,replay-3,replay-4,replay-5,replay-6,replay-7,replay-8,schedules,shards,workflow-policies}', 7724562472243830090, 1, '2026-12-29 03:27:33.897521+00');
+	(true, 2, '{flow-control,redrives,replay-2,replay-3,replay-4,replay-5,replay-6,replay-7,replay-8,schedules,shards,workflow-policies}', 7724566132599763650, 1, '2026-12-29 03:41:45.981472+00');
 INSERT INTO event_store.tallies VALUES
-	(60000, 'conformance', 'conformance', 1798514820000, 'cancelled', 0, 2, 0),
-	(60000, 'conformance', '', 1798514820000, 'cancelled', 0, 2, 0),
-	(60000, '', '', 1798514820000, 'cancelled', 0, 2, 0),
-	(1800000, 'conformance', 'conformance', 1798513200000, 'cancelled', 0, 2, 0),
-	(1800000, 'conformance', '', 1798513200000, 'cancelled', 0, 2, 0),
-	(1800000, '', '', 1798513200000, 'cancelled', 0, 2, 0),
-	(60000, 'conformance', 'conformance', 1798514820000, 'completed', 60, 1, 68),
-	(60000, 'conformance', '', 1798514820000, 'completed', 0, 4, 93),
-	(60000, '', '', 1798514820000, 'completed', 0, 4, 93),
-	(1800000, 'conformance', 'conformance', 1798513200000, 'completed', 60, 1, 68),
-	(1800000, 'conformance', '', 1798513200000, 'completed', 0, 4, 93),
-	(1800000, '', '', 1798513200000, 'completed', 0, 4, 93),
-	(60000, 'conformance', 'conformance', 1798514820000, 'completed', 7, 1, 7),
-	(1800000, 'conformance', 'conformance', 1798513200000, 'completed', 7, 1, 7),
-	(60000, 'conformance', 'conformance', 1798514820000, 'completed', 9, 2, 18),
-	(1800000, 'conformance', 'conformance', 1798513200000, 'completed', 9, 2, 18),
-	(60000, 'conformance', 'conformance', 1798514820000, 'failed', 0, 1, 0),
-	(60000, 'conformance', '', 1798514820000, 'failed', 0, 1, 0),
-	(60000, '', '', 1798514820000, 'failed', 0, 1, 0),
-	(1800000, 'conformance', 'conformance', 1798513200000, 'failed', 0, 1, 0),
-	(1800000, 'conformance', '', 1798513200000, 'failed', 0, 1, 0),
-	(1800000, '', '', 1798513200000, 'failed', 0, 1, 0),
-	(60000, 'conformance', 'conformance', 1798514820000, 'started', 0, 22, 0),
-	(60000, 'conformance', '', 1798514820000, 'started', 0, 22, 0),
-	(60000, '', '', 1798514820000, 'started', 0, 23, 0),
-	(1800000, 'conformance', 'conformance', 1798513200000, 'started', 0, 22, 0),
-	(1800000, 'conformance', '', 1798513200000, 'started', 0, 22, 0),
-	(1800000, '', '', 1798513200000, 'started', 0, 23, 0),
-	(60000, 'dumped', 'conformance', 1798514820000, 'started', 0, 1, 0),
-	(60000, 'dumped', '', 1798514820000, 'started', 0, 1, 0),
-	(1800000, 'dumped', 'conformance', 1798513200000, 'started', 0, 1, 0),
-	(1800000, 'dumped', '', 1798513200000, 'started', 0, 1, 0),
-	(60000, 'conformance', '', 1798514820000, 'waiting', 0, 9, 0),
-	(60000, 'dumped', '', 1798514820000, 'waiting', 0, 1, 0),
-	(60000, '', '', 1798514820000, 'waiting', 0, 10, 0),
-	(1800000, 'conformance', '', 1798513200000, 'waiting', 0, 9, 0),
-	(1800000, 'dumped', '', 1798513200000, 'waiting', 0, 1, 0),
-	(1800000, '', '', 1798513200000, 'waiting', 0, 10, 0);
+	(60000, 'conformance', 'conformance', 1798515660000, 'cancelled', 0, 2, 0),
+	(60000, 'conformance', '', 1798515660000, 'cancelled', 0, 2, 0),
+	(60000, '', '', 1798515660000, 'cancelled', 0, 2, 0),
+	(1800000, 'conformance', 'conformance', 1798515000000, 'cancelled', 0, 2, 0),
+	(1800000, 'conformance', '', 1798515000000, 'cancelled', 0, 2, 0),
+	(1800000, '', '', 1798515000000, 'cancelled', 0, 2, 0),
+	(60000, 'conformance', 'conformance', 1798515660000, 'completed', 5, 2, 10),
+	(60000, 'conformance', '', 1798515660000, 'completed', 0, 4, 93),
+	(60000, '', '', 1798515660000, 'completed', 0, 4, 93),
+	(1800000, 'conformance', 'conformance', 1798515000000, 'completed', 5, 2, 10),
+	(1800000, 'conformance', '', 1798515000000, 'completed', 0, 4, 93),
+	(1800000, '', '', 1798515000000, 'completed', 0, 4, 93),
+	(60000, 'conformance', 'conformance', 1798515660000, 'completed', 6, 1, 6),
+	(1800000, 'conformance', 'conformance', 1798515000000, 'completed', 6, 1, 6),
+	(60000, 'conformance', 'conformance', 1798515660000, 'completed', 70, 1, 77),
+	(1800000, 'conformance', 'conformance', 1798515000000, 'completed', 70, 1, 77),
+	(60000, 'conformance', 'conformance', 1798515660000, 'failed', 0, 1, 0),
+	(60000, 'conformance', '', 1798515660000, 'failed', 0, 1, 0),
+	(60000, '', '', 1798515660000, 'failed', 0, 1, 0),
+	(1800000, 'conformance', 'conformance', 1798515000000, 'failed', 0, 1, 0),
+	(1800000, 'conformance', '', 1798515000000, 'failed', 0, 1, 0),
+	(1800000, '', '', 1798515000000, 'failed', 0, 1, 0),
+	(60000, 'conformance', 'conformance', 1798515660000, 'started', 0, 22, 0),
+	(60000, 'conformance', '', 1798515660000, 'started', 0, 22, 0),
+	(60000, '', '', 1798515660000, 'started', 0, 23, 0),
+	(1800000, 'conformance', 'conformance', 1798515000000, 'started', 0, 22, 0),
+	(1800000, 'conformance', '', 1798515000000, 'started', 0, 22, 0),
+	(1800000, '', '', 1798515000000, 'started', 0, 23, 0),
+	(60000, 'dumped', 'conformance', 1798515660000, 'started', 0, 1, 0),
+	(60000, 'dumped', '', 1798515660000, 'started', 0, 1, 0),
+	(1800000, 'dumped', 'conformance', 1798515000000, 'started', 0, 1, 0),
+	(1800000, 'dumped', '', 1798515000000, 'started', 0, 1, 0),
+	(60000, 'conformance', '', 1798515660000, 'waiting', 0, 9, 0),
+	(60000, 'dumped', '', 1798515660000, 'waiting', 0, 1, 0),
+	(60000, '', '', 1798515660000, 'waiting', 0, 10, 0),
+	(1800000, 'conformance', '', 1798515000000, 'waiting', 0, 9, 0),
+	(1800000, 'dumped', '', 1798515000000, 'waiting', 0, 1, 0),
+	(1800000, '', '', 1798515000000, 'waiting', 0, 10, 0);
 INSERT INTO event_store.tally_cursor VALUES
-	(true, 1798514856032, '{"conformance": 9, "dumped": 1, "": 10}', '3eaa0b00afcbe7ee');
+	(true, 1798515707871, '{"conformance": 9, "dumped": 1, "": 10}', 'f8aaff1cefc56348');
 INSERT INTO event_store.troubles VALUES
-	(11, 5780494940725166878, 0, 'conformance', 'f05de1efbe7cca16', 'conformance', 'failed', 1798514855549, false, '{"error": "failed", "message": "", "place": "", "source": "", "through": []}');
+	(11, 5992783395222171887, 0, 'conformance', 'f05de1efbe7cca16', 'conformance', 'failed', 1798515707557, false, '{"error": "failed", "message": "", "place": "", "source": "", "through": []}');
 INSERT INTO event_store.value_uses VALUES
 	(5, 'conformance', '8dd8c429f56aeaccae1c540f78a366e07f80c0a73bb128291b6bca3ba349abc9');
 INSERT INTO event_store.versions VALUES
-	('conformance', 'queue-6dcd15f3a2d3', 'conformance', '0', 1798514855040),
-	('dumped', 'q', 'conformance', '0', 1798514855773);
+	('conformance', 'queue-4449d1cf1723', 'conformance', '0', 1798515707069),
+	('dumped', 'q', 'conformance', '0', 1798515707695);
 INSERT INTO loom.migrations VALUES
-	('event_store', 1, '0001_event_store', '7064fd02befef122a8009acc7fc7a1ae58ae5a9ffa5a1e7b1a63f3a5f7350f7c', '2026-12-29 03:27:34.233303+00'),
-	('event_store', 2, '0002_records', '237e576b7c0c14b1b61aef5097d2278bcf911ab8936fbdfca64917f17e8f1fbb', '2026-12-29 03:27:34.25319+00'),
-	('event_store', 3, '0003_lists', '2aa29979f7077ce36e80ad5f3dce8ae77d0cb3046637f8207afe3311c86c68fa', '2026-12-29 03:27:34.259066+00'),
-	('event_store', 4, '0004_reports', '71998c14109dbafa5798d9fe0e21bd6eb0f3888bd621d8da56d59f03f59f9df3', '2026-12-29 03:27:34.265048+00'),
-	('event_store', 5, '0005_versions', 'ec498d9cdc6c395fa541cfabed0956a653a5de7d8ddcc5c7e3234cf770293bcf', '2026-12-29 03:27:34.277751+00'),
-	('event_store', 6, '0006_append_v1', 'b37be9aa257f5a0933d9208d67e5305a5324262189f6704f609fe23d6a018162', '2026-12-29 03:27:34.280924+00'),
-	('event_store', 7, '0007_reads', '2f1b979a3b122c0364d83bdebb9c9a54c4e8b9b6a4d6c74092390c304482535c', '2026-12-29 03:27:34.285396+00'),
-	('event_store', 8, '0008_sets', '28cba0ff600ccfc3b94bd4370b77ba47408126e46add1a5b6e48a657b4b7927b', '2026-12-29 03:27:34.286827+00'),
-	('event_store', 9, '0009_prefixes', 'b6c5f5238bfe985cf4980d910cfc4ae8b175053763addbb4d5a7f2464f4ca19b', '2026-12-29 03:27:34.293287+00'),
-	('event_store', 10, '0010_server', '6be4e12d2a61928d40193c49858ee8bc89e93617b27733e4491cfb014776d49a', '2026-12-29 03:27:34.303306+00'),
-	('event_store', 11, '0011_types', 'f0b02f36a1c328b0022fde9609759bf0d15675e353f7d26774b34da5be632637', '2026-12-29 03:27:34.311065+00'),
-	('event_store', 12, '0012_heads', '1fa5167e49378cfd9d9ba1b686942a04b8376c30fe9dca3ed06580759cce27b2', '2026-12-29 03:27:34.325381+00'),
-	('event_store', 13, '0013_expiring', '5537f1d354c26d862929b7a1c6841bd8eb306036e95341767e0b5264bf6a5dfa', '2026-12-29 03:27:34.330654+00'),
-	('event_store', 14, '0014_descriptions', 'a402ccf9889552f0110f61086904b571144fd9df8de1c2a9db465035a25f3894', '2026-12-29 03:27:34.339579+00'),
-	('event_store', 15, '0015_audits', 'c3cff30e66ea0c07bdc0edab8b349f9f8b98c0d52899fea860f03cf5d06166cf', '2026-12-29 03:27:34.353196+00'),
-	('event_store', 16, '0016_approvals', '1a8b46c7cae8b72d66519c4aa80b702024f391d3e5af553194ab0bb894bf6e46', '2026-12-29 03:27:34.365069+00'),
-	('event_store', 17, '0017_awaited', '1c83ad74ed4797de3fbb578b6653636744dfd10b8ae998e116297ad6b061c132', '2026-12-29 03:27:34.376899+00'),
-	('event_store', 18, '0018_awaited_indexes', '36424bcc4d43da10c92aded6172590ed6d02c35b16be60d5d888ffd49cf7e6e4', '2026-12-29 03:27:34.385806+00'),
-	('event_store', 19, '0019_groups', 'b1d4968616d49095404b49e7aa740b7b43ae7e0955d7497a3863ecfca3ade2b7', '2026-12-29 03:27:34.412878+00'),
-	('event_store', 20, '0020_troubles', 'cc6c64015ecb6b48ecbeddac28dffe86ff8c594d3958dc1c2b82c10eb1e37d8c', '2026-12-29 03:27:34.426075+00'),
-	('event_store', 21, '0021_earlier_troubles', 'cbe8a0e33629f47d350de5528477726a4bf810fc1916509126c33059bca2a726', '2026-12-29 03:27:34.437317+00'),
-	('event_store', 22, '0022_lists', '4c773abcb9ab84a9fe1e6102d73d495f32cabdd41baad3714a6bd3d7826f2638', '2026-12-29 03:27:34.463678+00'),
-	('event_store', 23, '0023_rates', '09105196783fc41927116d0214e78d1560d487cb7c49f721bbaf411ae1d8099c', '2026-12-29 03:27:34.477555+00'),
-	('event_store', 24, '0024_schedules', '69aad8786f602d88edd311577b368db9a20da25a945e09c8f0f81e6d18bad9e2', '2026-12-29 03:27:34.488157+00'),
-	('event_store', 25, '0025_lane_indexes', '34f0784ead2af546f7bf6e2492691f5a588f3400fa1fa460e8ad8dfbe8ed9541', '2026-12-29 03:27:34.513832+00'),
-	('event_store', 26, '0026_rate_lines', '7c83835e2c95b22e2c3d2c466f75322f7c9892f5365df70eabda8d5a72466eb1', '2026-12-29 03:27:34.517813+00'),
-	('event_store', 27, '0027_schedule_limits', '3f03910eb7f673a7890a6ec53c3d45b025a2e887227d4814303668d384c6feef', '2026-12-29 03:27:34.530769+00'),
-	('event_store', 28, '0028_successors', '401685ecf562aab552cdb851fedaeadcf19b051a56354058bce838acfa50283c', '2026-12-29 03:27:34.541686+00'),
-	('event_store', 29, '0029_costs_and_heartbeats', '84856435d89226a5b008c6fa057b4c5d385210340b8cc3f8ef10b3d2685b83f0', '2026-12-29 03:27:34.557982+00'),
-	('event_store', 30, '0030_objects', '17e218649df93495205bcb4116818b669ef30735a3c5e624bf354e83e423fd3e', '2026-12-29 03:27:34.568815+00'),
-	('event_store', 31, '0031_budgets', '7d1e599dcfc962b59bd2e5c2dabdc9792c76288669a129bb41bae2bec03d63e7', '2026-12-29 03:27:34.58804+00'),
-	('event_store', 32, '0032_shards', '1d50330c255e71a4852fa8e8853f0d340dc6effc9d4db3ada531764b81924b01', '2026-12-29 03:27:34.601296+00'),
-	('event_store', 33, '0033_erasure', '1a607d25405c2657debbe8f00703a8c094aa499128c0d60fd831636d79d3dd64', '2026-12-29 03:27:34.625061+00'),
-	('event_store', 34, '0034_debts', '1646fc38fc7da9f3e2322ef06479ad97717698211d38d9389a04897ddb3a279b', '2026-12-29 03:27:34.634651+00'),
-	('event_store', 35, '0035_debt_indexes', '65f7bfeae0651d498ad34f777f4538cf3f0244738b838cb758c1124fc0ef0424', '2026-12-29 03:27:34.651827+00'),
-	('event_store', 36, '0036_forced_runs', '40c151ec1ec900cce9a22bce175de51d8034257d0fb519d06afc60ccc57faac0', '2026-12-29 03:27:34.66221+00'),
-	('retention', 1, '0001_policies_sweeps_archives', 'a2e3d6aa3592591d8f3fed74c3c615c1963b3b7aa5dd4ec12f85df1057fbbb6f', '2026-12-29 03:27:34.693368+00'),
-	('retention', 2, '0002_batches', 'a5d84baca4b74d7a2f83acdc188ce220b19aff49ca59c3b7e124ae9db23135c9', '2026-12-29 03:27:34.709474+00'),
-	('retention', 3, '0003_sweep_keys', 'f220c60288f48ca6e12a9ef89199ee6e37eee2a5eb61997032212b07a6d10c70', '2026-12-29 03:27:34.717701+00'),
-	('event_store', 37, '0037_cancelled_parents', 'b721d4eedbd184920d779ebbad4449f54c04e153c2c0e1553ff325bdde7ee026', '2026-12-29 03:27:34.725159+00'),
-	('timers', 1, '0001_timers', '1d0aca609213c92ef782d663ad08d3f1ec10bc4ab157edb0db09ef80a55a1988', '2026-12-29 03:27:34.737243+00'),
-	('retention', 4, '0004_erasures', '509d95cf8b0e7a6fb802910ee451c93c310f6f34680c60d53b2b1722ba4bedc6', '2026-12-29 03:27:34.755464+00');
+	('event_store', 1, '0001_event_store', '7064fd02befef122a8009acc7fc7a1ae58ae5a9ffa5a1e7b1a63f3a5f7350f7c', '2026-12-29 03:41:46.389392+00'),
+	('event_store', 2, '0002_records', '237e576b7c0c14b1b61aef5097d2278bcf911ab8936fbdfca64917f17e8f1fbb', '2026-12-29 03:41:46.417188+00'),
+	('event_store', 3, '0003_lists', '2aa29979f7077ce36e80ad5f3dce8ae77d0cb3046637f8207afe3311c86c68fa', '2026-12-29 03:41:46.428203+00'),
+	('event_store', 4, '0004_reports', '71998c14109dbafa5798d9fe0e21bd6eb0f3888bd621d8da56d59f03f59f9df3', '2026-12-29 03:41:46.436287+00'),
+	('event_store', 5, '0005_versions', 'ec498d9cdc6c395fa541cfabed0956a653a5de7d8ddcc5c7e3234cf770293bcf', '2026-12-29 03:41:46.450046+00'),
+	('event_store', 6, '0006_append_v1', 'b37be9aa257f5a0933d9208d67e5305a5324262189f6704f609fe23d6a018162', '2026-12-29 03:41:46.453134+00'),
+	('event_store', 7, '0007_reads', '2f1b979a3b122c0364d83bdebb9c9a54c4e8b9b6a4d6c74092390c304482535c', '2026-12-29 03:41:46.454621+00'),
+	('event_store', 8, '0008_sets', '28cba0ff600ccfc3b94bd4370b77ba47408126e46add1a5b6e48a657b4b7927b', '2026-12-29 03:41:46.45638+00'),
+	('event_store', 9, '0009_prefixes', 'b6c5f5238bfe985cf4980d910cfc4ae8b175053763addbb4d5a7f2464f4ca19b', '2026-12-29 03:41:46.45889+00'),
+	('event_store', 10, '0010_server', '6be4e12d2a61928d40193c49858ee8bc89e93617b27733e4491cfb014776d49a', '2026-12-29 03:41:46.463888+00'),
+	('event_store', 11, '0011_types', 'f0b02f36a1c328b0022fde9609759bf0d15675e353f7d26774b34da5be632637', '2026-12-29 03:41:46.467601+00'),
+	('event_store', 12, '0012_heads', '1fa5167e49378cfd9d9ba1b686942a04b8376c30fe9dca3ed06580759cce27b2', '2026-12-29 03:41:46.471288+00'),
+	('event_store', 13, '0013_expiring', '5537f1d354c26d862929b7a1c6841bd8eb306036e95341767e0b5264bf6a5dfa', '2026-12-29 03:41:46.475855+00'),
+	('event_store', 14, '0014_descriptions', 'a402ccf9889552f0110f61086904b571144fd9df8de1c2a9db465035a25f3894', '2026-12-29 03:41:46.478601+00'),
+	('event_store', 15, '0015_audits', 'c3cff30e66ea0c07bdc0edab8b349f9f8b98c0d52899fea860f03cf5d06166cf', '2026-12-29 03:41:46.487152+00'),
+	('event_store', 16, '0016_approvals', '1a8b46c7cae8b72d66519c4aa80b702024f391d3e5af553194ab0bb894bf6e46', '2026-12-29 03:41:46.496619+00'),
+	('event_store', 17, '0017_awaited', '1c83ad74ed4797de3fbb578b6653636744dfd10b8ae998e116297ad6b061c132', '2026-12-29 03:41:46.500237+00'),
+	('event_store', 18, '0018_awaited_indexes', '36424bcc4d43da10c92aded6172590ed6d02c35b16be60d5d888ffd49cf7e6e4', '2026-12-29 03:41:46.503829+00'),
+	('event_store', 19, '0019_groups', 'b1d4968616d49095404b49e7aa740b7b43ae7e0955d7497a3863ecfca3ade2b7', '2026-12-29 03:41:46.518135+00'),
+	('event_store', 20, '0020_troubles', 'cc6c64015ecb6b48ecbeddac28dffe86ff8c594d3958dc1c2b82c10eb1e37d8c', '2026-12-29 03:41:46.525142+00'),
+	('event_store', 21, '0021_earlier_troubles', 'cbe8a0e33629f47d350de5528477726a4bf810fc1916509126c33059bca2a726', '2026-12-29 03:41:46.541354+00'),
+	('event_store', 22, '0022_lists', '4c773abcb9ab84a9fe1e6102d73d495f32cabdd41baad3714a6bd3d7826f2638', '2026-12-29 03:41:46.570746+00'),
+	('event_store', 23, '0023_rates', '09105196783fc41927116d0214e78d1560d487cb7c49f721bbaf411ae1d8099c', '2026-12-29 03:41:46.585551+00'),
+	('event_store', 24, '0024_schedules', '69aad8786f602d88edd311577b368db9a20da25a945e09c8f0f81e6d18bad9e2', '2026-12-29 03:41:46.601221+00'),
+	('event_store', 25, '0025_lane_indexes', '34f0784ead2af546f7bf6e2492691f5a588f3400fa1fa460e8ad8dfbe8ed9541', '2026-12-29 03:41:46.620752+00'),
+	('event_store', 26, '0026_rate_lines', '7c83835e2c95b22e2c3d2c466f75322f7c9892f5365df70eabda8d5a72466eb1', '2026-12-29 03:41:46.628966+00'),
+	('event_store', 27, '0027_schedule_limits', '3f03910eb7f673a7890a6ec53c3d45b025a2e887227d4814303668d384c6feef', '2026-12-29 03:41:46.632337+00'),
+	('event_store', 28, '0028_successors', '401685ecf562aab552cdb851fedaeadcf19b051a56354058bce838acfa50283c', '2026-12-29 03:41:46.637559+00'),
+	('event_store', 29, '0029_costs_and_heartbeats', '84856435d89226a5b008c6fa057b4c5d385210340b8cc3f8ef10b3d2685b83f0', '2026-12-29 03:41:46.64296+00'),
+	('event_store', 30, '0030_objects', '17e218649df93495205bcb4116818b669ef30735a3c5e624bf354e83e423fd3e', '2026-12-29 03:41:46.648006+00'),
+	('event_store', 31, '0031_budgets', '7d1e599dcfc962b59bd2e5c2dabdc9792c76288669a129bb41bae2bec03d63e7', '2026-12-29 03:41:46.66015+00'),
+	('event_store', 32, '0032_shards', '1d50330c255e71a4852fa8e8853f0d340dc6effc9d4db3ada531764b81924b01', '2026-12-29 03:41:46.667392+00'),
+	('event_store', 33, '0033_erasure', '1a607d25405c2657debbe8f00703a8c094aa499128c0d60fd831636d79d3dd64', '2026-12-29 03:41:46.680442+00'),
+	('event_store', 34, '0034_debts', '1646fc38fc7da9f3e2322ef06479ad97717698211d38d9389a04897ddb3a279b', '2026-12-29 03:41:46.685864+00'),
+	('event_store', 35, '0035_debt_indexes', '65f7bfeae0651d498ad34f777f4538cf3f0244738b838cb758c1124fc0ef0424', '2026-12-29 03:41:46.694147+00'),
+	('event_store', 36, '0036_forced_runs', '40c151ec1ec900cce9a22bce175de51d8034257d0fb519d06afc60ccc57faac0', '2026-12-29 03:41:46.699163+00'),
+	('event_store', 37, '0037_cancelled_parents', 'b721d4eedbd184920d779ebbad4449f54c04e153c2c0e1553ff325bdde7ee026', '2026-12-29 03:41:46.703113+00'),
+	('retention', 1, '0001_policies_sweeps_archives', 'a2e3d6aa3592591d8f3fed74c3c615c1963b3b7aa5dd4ec12f85df1057fbbb6f', '2026-12-29 03:41:46.71046+00'),
+	('retention', 2, '0002_batches', 'a5d84baca4b74d7a2f83acdc188ce220b19aff49ca59c3b7e124ae9db23135c9', '2026-12-29 03:41:46.716917+00'),
+	('retention', 3, '0003_sweep_keys', 'f220c60288f48ca6e12a9ef89199ee6e37eee2a5eb61997032212b07a6d10c70', '2026-12-29 03:41:46.721891+00'),
+	('event_store', 38, '0038_full_leases', '3773051185ce8d48b0ed0b0bf2e5b90ba871b5edb6f57888b0444a6068f60554', '2026-12-29 03:41:46.72452+00'),
+	('timers', 1, '0001_timers', '1d0aca609213c92ef782d663ad08d3f1ec10bc4ab157edb0db09ef80a55a1988', '2026-12-29 03:41:46.728773+00'),
+	('retention', 4, '0004_erasures', '509d95cf8b0e7a6fb802910ee451c93c310f6f34680c60d53b2b1722ba4bedc6', '2026-12-29 03:41:46.742091+00');
 INSERT INTO retention.archive_copies VALUES
 	('n/batch', 7, 'n', 'e', 7, NULL, 1, '[]', '', '', false);
 INSERT INTO retention.archives VALUES
@@ -4145,7 +4207,7 @@ INSERT INTO retention.erasure_notes VALUES
 INSERT INTO retention.erasures VALUES
 	('e', 'n', 'nobody', 3, '{"id":"e","namespace":"n","subject":"nobody","execution_id":null,"root":null,"reason":null,"force":false,"requested_by":null,"requested_at":3,"is_repeat":false,"state":"running","done_at":null,"executions":0,"archived":0,"large_values":0,"schedules":0,"remaining":{},"remnants":[],"beyond_reach":[],"debt_count":0,"debts":[]}', NULL, 0, 0);
 INSERT INTO retention.installation VALUES
-	('27165292926334694');
+	('46366633978899907');
 INSERT INTO retention.new_batches VALUES
 	('n/batch', 1, 2, false);
 INSERT INTO retention.policies VALUES
@@ -4155,8 +4217,8 @@ INSERT INTO retention.searched_batches VALUES
 INSERT INTO retention.sweeps VALUES
 	(1, false, '{"started_at":1,"dry_run":false,"finished":true,"counts":{},"items":[]}', 0);
 INSERT INTO timers.timers VALUES
-	('n', 'e', 7, 4, 'timer', 'redrive', 1798514856105, 0, NULL, 0, NULL, 1798514856105),
-	('n', 'e', 7, 2, 'timer', 'wake', 1798514856104, 0, 'claim', 1798514857109, NULL, 1798514856104);
+	('n', 'e', 7, 4, 'timer', 'redrive', 1798515707917, 0, NULL, 0, NULL, 1798515707917),
+	('n', 'e', 7, 2, 'timer', 'wake', 1798515707915, 0, 'claim', 1798515708920, NULL, 1798515707915);
 SELECT pg_catalog.setval('event_store.approvals_number_seq', 1, true);
 SELECT pg_catalog.setval('event_store.edges_edge_seq', 3, true);
 SELECT pg_catalog.setval('event_store.heads_head_seq', 25, true);
