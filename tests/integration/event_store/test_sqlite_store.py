@@ -203,6 +203,7 @@ SCANNED = {
     "unheld": ("plain", "laned"),
     "backlogs": ("found",),
     "count_queued": ("due",),  # rows that another step has found, up to a limit
+    "unheard_parents": ("h",),  # the same
     "unheld_groups": ("due", "changed"),  # the same
     "count_waiting": ("fronts",),  # a row per track of the given groups
     "count_heads_between": ("found",),

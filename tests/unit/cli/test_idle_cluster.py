@@ -49,9 +49,9 @@ async def _count_at_rest(data: Path, transactions: Counter[str]) -> Counter[str]
     return counted
 
 
-def _make_relay(*args: Any, is_alone: bool) -> Relay:
+def _make_relay(*args: Any, **options: Any) -> Relay:
     """Give the relay the virtual clock. On the real one, a slow machine would bring its next scan nearer."""
-    return Relay(*args, is_alone=is_alone, monotonic=asyncio.get_running_loop().time)
+    return Relay(*args, **options, monotonic=asyncio.get_running_loop().time)
 
 
 def test_an_idle_cluster_only_sends_heartbeats_and_sweeps(
@@ -70,7 +70,7 @@ def test_an_idle_cluster_only_sends_heartbeats_and_sweeps(
 @pytest.mark.exhaustive
 def test_a_polling_background_is_noticed(tmp_path: Path, transactions: Counter[str], monkeypatch: pytest.MonkeyPatch):
     """The control: the relay reads the outbox every 50 ms, as it does beside other processes."""
-    monkeypatch.setattr("loom_event_store.app.Relay", lambda *args, is_alone: Relay(*args))
+    monkeypatch.setattr("loom_event_store.app.Relay", lambda *args, **_: Relay(*args))
 
     counted = run_virtually(lambda: _count_at_rest(tmp_path, transactions))
 

@@ -19,8 +19,6 @@ from loom.kernel.model.events import Event, read_start
 from loom.kernel.model.heads import Head, Status
 from loom.kernel.model.parks import Edge
 from loom.kernel.reruns.entries import KEYED
-from loom.kernel.reruns.previews import UNREACHED, explain_served
-from loom.kernel.reruns.text import add_summary
 from loom.kernel.store.digests import chain_id
 from loom.stores.event_store import EventStore
 
@@ -77,6 +75,8 @@ class Planner:
 
     async def plan(self, execution_id: str, wish: Wish) -> list[Planned]:
         """Return the plan for this execution. Raises the errors of `Rerun`, and Invalid if `code` doesn't fit."""
+        from loom.kernel.reruns.previews import UNREACHED, explain_served
+
         head = await self._read_head(execution_id)
         if self.code is not None and self.code.locate_version(head) is None:
             raise Invalid(f"the code has no workflow {head.workflow_key}, nor a single other version of it")
@@ -202,6 +202,8 @@ def _name_effects(preview: c.RerunPreview) -> set[str]:
 
 
 def _drop_notes(planned: Planned, void: Collection[str]) -> Planned:
+    from loom.kernel.reruns.text import add_summary
+
     preview = replace(planned.preview, notes=tuple(note for note in planned.preview.notes if note not in void))
     return replace(planned, result=replace(planned.result, preview=add_summary(preview)))
 

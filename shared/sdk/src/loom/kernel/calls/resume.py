@@ -37,8 +37,8 @@ class Resume(Call[Resumed]):
     `keep_names`, `repeat_names`: the steps and children whose old outcomes a rerun keeps, and those that it runs again.
     They answer a park with the wait `question`, and count until the run ends.
 
-    `step`, `verdict`: the answer to a park with the wait `once`, whose `at` has the step's id. The step has `completed`
-    with this `result`, has `failed` without any effect, or must `repeat`.
+    `step`, `verdict`: the answer to a park with the wait `once`, whose `at` is the step. The step has `completed`,
+    has `failed` without any effect, or must `repeat`. `result`: that of a step which has completed.
     """
 
     namespace: Namespace
