@@ -1,5 +1,7 @@
 """The console's pages for reruns of real workflows. A ledger outside Loom shows what each button has done."""
 
+import asyncio
+
 import pytest
 from playwright.async_api import expect
 
@@ -9,7 +11,17 @@ from loom.stores.memory import MemoryEventStore
 from loom.testing import Loom, run_virtually
 from loom_event_store.console.actions import reruns
 from tests.fixtures.console_forms import browse, make_app, open_sheet
-from tests.fixtures.sdk.rerun_shop import WORKFLOWS, cart, month, order, read_ledger, run_during_outage, trip
+from tests.fixtures.sdk.rerun_shop import (
+    WORKFLOWS,
+    cart,
+    charge,
+    month,
+    order,
+    read_ledger,
+    refund,
+    run_during_outage,
+    trip,
+)
 from tests.fixtures.served_store import run_worker, serve_store
 from tests.system.console.test_morning import WITHIN_MS, check_page, press
 
@@ -177,3 +189,28 @@ def test_a_broken_guard_is_noticed(name, monkeypatch):
 
     with pytest.raises(AssertionError):
         test()
+
+
+@in_shop()
+async def test_the_button_runs_the_undos_of_a_terminated_run(env, http):
+    """Its page warns of a successor, and so stands for --force."""
+
+    @loom.workflow
+    async def booking(ctx: loom.Context, name: str) -> None:
+        await charge.options(undo=refund)(name)
+        await ctx.receive("confirmed")
+
+    env.work(booking)
+    await env.client.start(booking.options(id="x"), "first")
+    await asyncio.sleep(60)
+    old = f"x~{int((await env.client.get('x')).incarnation)}"
+    await env.client.terminate("x")
+    await env.client.start(booking.options(id="x", if_exists="again"), "second")
+
+    sheet = await (await open_sheet(http, f"/console/executions/default/{old}")).follow("Run the undos")
+    await sheet.press()
+    await asyncio.sleep(60)
+
+    assert "A later run has the id x" in sheet.text
+    assert "--force --yes" in sheet.commands[0]
+    assert (read_ledger("first"), read_ledger("second")) == (["charge", "refund"], ["charge"])

@@ -75,7 +75,7 @@ class OfAttempt(TypedDict, total=False):
 
     usage: Any  # a list of `Usage`
     ran_ms: int  # before that, the step has waited for a worker or a place
-    in_doubt: bool  # a step with an undo may have had its effect; in a STEP_RETRIED, its transaction may commit
+    in_doubt: bool  # the step may have had its effect; in a STEP_RETRIED, its transaction may commit
 
 
 class News(TypedDict, total=False):
@@ -289,7 +289,7 @@ class ExecutionContinued(TypedDict):
 class ExecutionFailed(Failure, total=False):
     cause: list[str]  # the ids of the commands and the keys of the children whose errors have ended the workflow
     bug: bool  # in the child of a routed step
-    in_doubt: bool  # the same, if the step has an undo
+    in_doubt: bool  # the same
 
 
 # Messages and approvals.

@@ -16,7 +16,7 @@ from loom.kernel.model.replay_rules import rules_of
 from loom.kernel.reruns.causes import locate_cause
 from loom.kernel.reruns.effects import Effect, Effects
 from loom.kernel.reruns.entries import NAMES_SHOWN, Entry
-from loom.kernel.reruns.undos import locate_first_undo, locate_first_undone, locate_unwinding
+from loom.kernel.reruns.undos import find_undone, locate_first_undo, locate_first_undone, locate_unwinding
 
 
 @dataclass(frozen=True, slots=True)
@@ -89,6 +89,24 @@ def list_later(head: Head, log: Sequence[Entry], effects: Effects) -> set[Effect
     """Return the effects that the run began after its failure, and that may depend on it."""
     failure = locate_failure(head, log, effects)
     return set() if failure is None else set(effects.all) - effects.list_independent(log[failure - 1])
+
+
+def find_reversed(head: Head, log: Sequence[Entry], effects: Effects, names: Collection[str]) -> set[str]:
+    """Return the ids of the commands that an operator names as undone. Raises Invalid for an unknown name.
+
+    The cut moves before these, so earlier failures behind it are tried again. If their tasks have run the same cleanup,
+    the names mean their calls, too.
+    """
+    later = list_later(head, log, effects)
+    cleanups = {effect.start.name for effect in later}
+    while True:
+        named = find_undone(effects, later, names)
+        first = next(effect.start.seq for effect in effects.all if effect.command in named)
+        failure = next((entry for entry in log[first:] if entry.is_failure), None)
+        after = set(effects.all) - effects.list_independent(failure) - later if failure else ()
+        if not (more := {effect for effect in after if effect.start.name in cleanups and effect.command not in named}):
+            return named
+        later |= more
 
 
 def _locate_end(head: Head, log: Sequence[Entry]) -> int:

@@ -24,7 +24,7 @@ from loom.kernel.model.routed_steps import read_route
 from loom.kernel.reruns import copies, heirs, inbox, routed_steps, slots, text, undo_runs
 from loom.kernel.reruns.aftermath import UNCHECKED, Aftermath
 from loom.kernel.reruns.copies import LOG_BYTES_MAX
-from loom.kernel.reruns.cuts import Cut, choose_cut, find_replaced, list_later
+from loom.kernel.reruns.cuts import Cut, choose_cut, find_replaced, find_reversed
 from loom.kernel.reruns.debts import Handover, list_relied_on, list_settled, read_book, restate
 from loom.kernel.reruns.effects import Effects
 from loom.kernel.reruns.entries import Entry, read_entries
@@ -40,7 +40,7 @@ from loom.kernel.reruns.previews import (
 )
 from loom.kernel.reruns.relatives import Child, Relatives, list_forks, read_relatives, reopen_edge
 from loom.kernel.reruns.shelving import Shelver, Shelving
-from loom.kernel.reruns.undos import check_undos_ended, find_undone, list_undone, pair_undos
+from loom.kernel.reruns.undos import check_undos_ended, list_undone, pair_undos
 from loom.kernel.rules.change_builder import ChangeBuilder
 from loom.kernel.rules.debts import record_debts
 from loom.kernel.rules.earlier_runs import locate_replacement
@@ -213,7 +213,7 @@ def _make_plan(call: c.Rerun, old: Head, log: list[Entry], relatives: Relatives,
     started = {entry.read(p.OfChild)["key"] for entry in log if entry.kind == K.CHILD_STARTED}
     lost = list_lost(call, old, log, relatives.children) & started
     results, effects = find_replaced(log, call.results), Effects(log)
-    named = find_undone(effects, list_later(old, log, effects), call.undone) - results.keys() if call.undone else set()
+    named = find_reversed(old, log, effects, call.undone) - results.keys() if call.undone else set()
     book = read_book(old, log)
     settled = list_settled(book)
     cut = choose_cut(old, log, effects, call.start_at, results, lost, named, list_relied_on(settled))
@@ -417,11 +417,13 @@ def _copy_log(following: ChangeBuilder, plan: _Plan, result: c.RerunResult) -> N
     if new.replay >= ReplayFor.KEPT_OUTCOMES:
         payload |= {"keep": plan.call.keep_names, "repeat": plan.call.repeat_names, "new_keys": plan.call.new_keys}
     if plan.call.undo:
-        payload |= {"undo": True, "succeeded": plan.old.status in undo_runs.SUCCEEDED, "wakes": {}}
+        payload |= {"undo": True, "wakes": {}}
     elif renews_approvals:
         payload["outdated"] = outdated
     if begun := list_begun(plan.log, plan.selection.copied):
         payload["begun"] = begun
+    if plan.old.keeps_debts and plan.old.status in undo_runs.SUCCEEDED:
+        payload["succeeded"] = True
     if plan.shelving.unsure or plan.shelving.settled:
         payload |= {"unsure": sorted(plan.shelving.unsure), "settled": sorted(plan.shelving.settled)}
     following.with_idempotency_key(plan.call.batch_id, digest_of(plan.call)).add(K.EXECUTION_RERUN, encode(payload))

@@ -218,7 +218,7 @@ def _has_completed(effect: Effect) -> bool:
 def _is_unsure(effect: Effect) -> bool:
     """Return whether a step has no result, but may have had its effect."""
     end = effect.end
-    return effect.start.type == "step" and (end is None or end.is_cancelled or "in_doubt" in end.form)
+    return effect.start.type == "step" and (end is None or end.read(p.StepFailed).get("in_doubt", end.is_cancelled))
 
 
 def _claim_id(id: str, used: set[str]) -> str:

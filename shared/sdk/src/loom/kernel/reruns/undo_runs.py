@@ -80,7 +80,7 @@ def check_forced(old: Head, call: c.Rerun) -> None:
 
 def check_has_work(old: Head, log: Sequence[Entry]) -> None:
     """Raise IllegalTransition for the undo run of a run that has succeeded. Its rerun would do all that again."""
-    if any(entry.kind == K.EXECUTION_RERUN and entry.read(p.ExecutionRerun).get("succeeded") for entry in log):
+    if any(entry.is_undo_run and entry.read(p.ExecutionRerun).get("succeeded") for entry in log):
         raise IllegalTransition(
             f"{old.execution_id} has only run the undos of an execution that succeeded, so it has nothing to rerun",
             execution_id=old.execution_id,

@@ -98,7 +98,10 @@ class Debts:
         if not isinstance(step.request, RunStep) or not self.is_logged:
             return []
         change = make_change(self.book, step.id, DebtState.BEGUN)
-        if step.key is not None and self._read_state(step.key) in RUNNING:
+        inherited = None if step.key is None else self._read_state(step.key)
+        if inherited == DebtState.FINAL:
+            return [make_change(self.book, step.id, DebtState.FINAL)]
+        if step.key is not None and (inherited in RUNNING or inherited == DebtState.DISMISSED):
             return [make_change(self.book, step.key, DebtState.MOVED), self.book[step.key] | change]
         return [_add_names(change, step.request)] if step.has_undo and step.kept is None else []
 

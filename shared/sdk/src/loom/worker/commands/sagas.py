@@ -16,6 +16,8 @@ from loom.worker.commands.outcomes import continuation_in
 from loom.worker.event_loop import waiting
 from loom.worker.event_loop.blocks import Block
 
+LEFT_BLOCK = "_loom_saga"  # the attribute of an error with the id of the first block that it has left
+
 
 @dataclass(slots=True, eq=False)
 class Saga:
@@ -54,7 +56,7 @@ class Sagas:
             if continuation_in(error) is not None:
                 self._end(saga)
             elif not (self._commands.loop.is_detached or isinstance(error, GeneratorExit)):
-                await self._fail(saga, is_blocking=blocks_on_bug and locate_bug(error) is not None)
+                await self._fail(saga, error, is_blocking=blocks_on_bug and locate_bug(error) is not None)
             raise
         else:
             self._end(saga)
@@ -99,19 +101,20 @@ class Sagas:
         saga.has_ended, saga.is_final = True, saga.outer is None and not has_failed
         self._add(commands, saga)
 
-    async def _fail(self, saga: Saga, *, is_blocking: bool) -> None:
+    async def _fail(self, saga: Saga, error: BaseException, *, is_blocking: bool) -> None:
         """Wait for the undos. After a bug they wait for the end of the run, which only comes if the bug is caught."""
-        cancel = None if is_blocking else await self._wait_for_undos(saga)
+        cancel = None if is_blocking else await self._wait_for_undos(saga, error)
         _mark_failed(saga)
         self._end(saga, has_failed=True)
         if cancel is not None:
             raise cancel
 
-    async def _wait_for_undos(self, saga: Saga) -> asyncio.CancelledError | None:
+    async def _wait_for_undos(self, saga: Saga, failure: BaseException) -> asyncio.CancelledError | None:
         """Return the cancel that has come meanwhile, or None."""
         _current.set(None)
         ended, cancel = self._commands.ask("~saga", EndSaga()), None
         self.failed.append((saga, self._commands.new[-1]))
+        vars(failure).setdefault(LEFT_BLOCK, self._commands.new[-1].id)
         while not ended.done():
             try:
                 await waiting.wait([ended], None, asyncio.ALL_COMPLETED)

@@ -7,6 +7,7 @@ from typing import Any
 
 from loom.errors import MessageTimeout
 from loom.worker.commands.commands import Command, Sleep
+from loom.worker.commands.sagas import LEFT_BLOCK
 from loom.worker.event_loop.waiting import SLEEP_OF_TIMEOUT
 
 CAUSES_MAX = 20  # of an exception group
@@ -16,6 +17,7 @@ def list_causes(error: BaseException, commands: Iterable[Command], outcomes: Map
     """Return the ids of the commands and the keys of the children whose errors are this one, or have led to it.
 
     `outcomes`: those of the children, by key. An error that was being handled when one of these came doesn't count.
+    An error of the workflow function itself is named by the `saga` block that it has left, if any.
     """
     sources = {id(outcome): key for key, outcome in outcomes.items() if isinstance(outcome, BaseException)}
     last_timeout = None
@@ -39,7 +41,10 @@ def _follow(error: BaseException, sources: dict[int, str], last_timeout: str | N
         source = sources.get(id(vars(each).get(SLEEP_OF_TIMEOUT, each)))
         if source := source or (last_timeout if isinstance(each, MessageTimeout) else None):
             yield source
-        elif isinstance(each, BaseExceptionGroup):
+            continue
+        if LEFT_BLOCK in vars(each):
+            yield vars(each)[LEFT_BLOCK]
+        if isinstance(each, BaseExceptionGroup):
             waiting += reversed(each.exceptions)
         elif (earlier := each.__cause__ or each.__context__) is not None:
             waiting.append(earlier)

@@ -334,7 +334,7 @@ class WorkflowInstance:
         """Return the commands and children whose errors have led to this one. None if none has failed or timed out."""
         commands, outcomes = self.commands.by_id.values(), self.state.list_outcomes()
         has_errors = any(isinstance(outcome, BaseException) for outcome in outcomes.values()) or any(
-            each.failure is not None or (isinstance(each.request, Sleep) and each.ended) for each in commands
+            each.failure is not None or (isinstance(each.request, Sleep | EndSaga) and each.ended) for each in commands
         )
         return list_causes(error, commands, outcomes) if has_errors else None
 

@@ -177,7 +177,8 @@ class Shelf:
             return alike
         keeps = self._keeps.get(name)
         if keeps is None or (keeps and not alike and name not in self._warned):
-            raise Question(command, SETTLED if alike else NEW_KEY, is_about_key=True)
+            problems = [NEW_KEY] * (not alike) + [SETTLED] * (key in self._settled)
+            raise Question(command, ", and ".join(problems), is_about_key=True)
         return id if keeps else None
 
     def _ask(self, command: Command, item: Item | None, problem: str | None) -> None:

@@ -193,6 +193,8 @@ class Router:
             if command.id in self._instance.debts.by_step and _leaves_doubt(command, status, form):
                 is_given_up = status == "cancelled" and not command.open
                 event = event_factory.step_interrupted(command, now) if is_given_up else event_factory.add_doubt(event)
+            elif self._instance.rules.keeps_debts and isinstance(form, dict) and form.get("in_doubt"):
+                event = event_factory.add_doubt(event)
         if await self._ends.record_end(command, event):
             self._log.forget_step(command.id, f"checkpoints/{command.started_seq}")
         return True

@@ -72,6 +72,8 @@ class StepEnds:
             event = await self._event_for_debt(running)
         else:
             event = await self._event_for(running)
+            if event is not None and event.kind == EventKind.STEP_FAILED and self._instance.rules.keeps_debts:
+                event = event_factory.add_doubt(event) if running.has_begun and running.leaves_doubt else event
         if event is not None and running.has_begun:
             if running.view._usages or running.view._answers:
                 event = describe_end(event, running.view, self._log.values, self._runtime.limits)
