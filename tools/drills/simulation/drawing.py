@@ -76,6 +76,7 @@ class _Author:
         self._disturbances += [s.DestroyKey] if self._codec and self._chance(0.3) else []
         self._parts = 0
         self._batch_rng = Random(f"batches {seed}")
+        self._has_scopes = self._has_undo and Random(f"sagas {seed}").random() < 0.5
         self._pace_rng = Random(f"paced {seed}")
         self._paces = ("", "costly", "refused", "hung") if self._pace_rng.random() < 0.15 else ("",)
 
@@ -241,7 +242,7 @@ class _Author:
             case p.Timeout:
                 return p.Timeout(body, one_of(2, 5, 15), caught=self._chance(0.6), rest=self._chance(0.1))
             case p.Try:
-                return p.Try(body, tries=one_of(1, 3))
+                return p.Try(body, tries=one_of(1, 3), scoped=self._has_scopes)
             case p.Saga:
                 return p.Saga(body, rated=self._has_rate and self._chance(0.8))
             case p.Together:
@@ -252,7 +253,7 @@ class _Author:
                 items = one_of(2, 3, 4) if depth == 1 else 2
                 self._parts += items
                 troubled = tuple(item for item in range(items) if self._chance(0.5))
-                return p.Map(body, items, troubled, limit=one_of(2, 3), collect=self._chance(0.3))
+                return p.Map(body, items, troubled, one_of(2, 3), collect=self._chance(0.3), scoped=self._has_scopes)
         return kind(body)
 
     # Chance.

@@ -48,11 +48,13 @@ class Diary:
     """The notes of one call of a workflow function. Each replay makes them again.
 
     `results`: what it got for each of its effects, and the name of the step. `owed`: the blocks whose cleanup it has
-    called and not seen end.
+    called and not seen end. `failed`: the saga blocks that haven't had a normal end. `final`: the outermost that have.
     """
 
     results: dict[str, tuple[str, str]] = field(default_factory=dict)
     owed: set[str] = field(default_factory=set)
+    failed: set[str] = field(default_factory=set)
+    final: set[str] = field(default_factory=set)
 
 
 @dataclass(eq=False)
@@ -115,6 +117,12 @@ class Run:
         """Return the `what` of each step by its id."""
         steps = (form for form in self.read(EventKind.STEP_STARTED) if "child_key" not in form)
         return {form["command"]: form["label"] for form in steps if "label" in form}
+
+    def read_keys(self) -> dict[str, str]:
+        """Return the idempotency key of each step by its `what`."""
+        starts = ((event.seq, event.payload.parse()) for event in self.events if event.kind == EventKind.STEP_STARTED)
+        own = f"{self.id}@{int(self.head.incarnation)}"
+        return {form["label"]: form.get("key", f"{own}/{seq}") for seq, form in starts if "label" in form}
 
     def read_results(self) -> list[str]:
         """Return the `what` of the steps that have a result, in the order of the log."""

@@ -20,7 +20,7 @@ from loom.kernel import calls as c
 from loom.kernel.model.events import EventKind
 from loom.kernel.model.gates import FEATURES, REPLAY_7
 from loom.kernel.model.heads import LIVE, Status
-from loom.kernel.model.questions import locate_question
+from loom.kernel.model.questions import is_about_key, locate_question
 from loom.kernel.reruns.entries import name_in
 from loom.retention.erasures import Erase
 from loom_cli.frame.command import Server
@@ -223,6 +223,7 @@ class Operator:
             if any(sign in run.head.waits[0].operator.reason for sign in HOPELESS):
                 await self._client.fail(run.id, {"type": BY_OPERATOR})
             elif name := locate_question(run.head.waits):
+                repeat |= is_about_key(run.head.waits)  # here, other arguments always mean another effect
                 self._ledger.add(Answered(execution_id=run.id, name=name, repeat=repeat))
                 await self._client.resume(run.id, **{"repeat" if repeat else "keep": [name]})
             else:

@@ -81,10 +81,14 @@ class Timeout:
 
 @dataclass(frozen=True)
 class Try:
-    """A block whose failure is caught. The program repeats it on purpose, and the last of several `tries` succeeds."""
+    """A block whose failure is caught. The program repeats it on purpose, and the last of several `tries` succeeds.
+
+    `scoped`: each try is in `ctx.saga()`.
+    """
 
     body: Body = ()
     tries: int = 1
+    scoped: bool = False
 
 
 @dataclass(frozen=True)
@@ -105,13 +109,17 @@ class Together:
 
 @dataclass(frozen=True)
 class Map:
-    """A `ctx.map` of `items` copies of the body. Only those in `troubled` fail. Each deploy changes the `limit`."""
+    """A `ctx.map` of `items` copies of the body. Only those in `troubled` fail. Each deploy changes the `limit`.
+
+    `scoped`: each item is in `ctx.saga()`.
+    """
 
     body: Body = ()
     items: int = 2
     troubled: tuple[int, ...] = ()
     limit: int = 2
     collect: bool = False
+    scoped: bool = False
 
 
 @dataclass(frozen=True)

@@ -175,6 +175,14 @@ class _Interpreter:
         for number, part in enumerate(body):
             await self._begin(part, f"{place}/{number}")
 
+    async def _run_in_scope(self, body: p.Body, place: str) -> None:
+        self._diary.failed.add(place)
+        async with self._ctx.saga():
+            await self._run_body(body, place)
+        self._diary.failed.remove(place)
+        if not any(is_within(place, outer) for outer in self._diary.failed):
+            self._diary.final.add(place)
+
     def _begin(self, part: p.Part, place: str) -> Awaitable[Any]:
         return getattr(self, f"_{type(part).__name__.lower()}")(part, place)
 
@@ -283,9 +291,8 @@ class _Interpreter:
         for number in range(block.tries):
             with suppress(*FAILURES):
                 is_lucky = 0 < number == block.tries - 1
-                return await self._run_body(
-                    p.remove_troubles(block.body) if is_lucky else block.body, f"{place}/{number}"
-                )
+                run = self._run_in_scope if block.scoped else self._run_body
+                return await run(p.remove_troubles(block.body) if is_lucky else block.body, f"{place}/{number}")
 
     async def _saga(self, saga: p.Saga, place: str) -> None:
         try:
@@ -319,6 +326,8 @@ class _Interpreter:
         def begin(item: int) -> Awaitable[Any]:
             body = block.body if item in block.troubled else p.remove_troubles(block.body)
             at = f"{place}/{item}"
+            if block.scoped:
+                return self._run_in_scope(body, at)
             return self._begin(body[0], at) if len(body) == 1 else self._run_body(body, at)
 
         limit = block.limit - self._deploys % 2 or 1

@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from functools import partial
 
-from tools.drills.simulation.ledger import Answered, Applied, Attempt, Ledger, Recorded, Reran, is_within
+from tools.drills.simulation.ledger import Applied, Attempt, Ledger, Reran, Run, is_within
 from tools.drills.simulation.trials import Trial
 
 
@@ -34,38 +35,48 @@ def cleanups_come_last(trial: Trial) -> Iterator[str]:
 
 
 def undos_run_in_reverse(trial: Trial) -> Iterator[str]:
-    """A run that fails or is cancelled runs all its undos, the newest first. Other runs run none."""
+    """A run or a saga block that fails runs its undos, the newest first. Nothing undoes a step that has been final."""
+    final: set[str] = set()  # keys
+    unreceived: set[str] = set()  # a rerun may receive these, or leave them listed
     for run in trial.ledger.runs.values():
-        undoable = {
-            each.what for each in trial.ledger.select(Attempt) if each.execution_id == run.id and each.undo is not None
-        }
-        results = run.read_results()
+        keys, results = run.read_keys(), run.read_results()
+        attempts = (each for each in trial.ledger.select(Attempt) if each.execution_id == run.id)
+        undoable = {each.key for each in attempts if each.undo is not None}
+        for what in filter(partial(_is_final, run), results):
+            (final if what in run.diary.results else unreceived).add(keys[what])
+        due = [what for what in reversed(results) if keys[what] in undoable - final - unreceived]
         undone = [what.removesuffix("/undo") for what in results if what.endswith("/undo")]
-        due = (
-            [what for what in reversed(results) if what in undoable]
-            if run.head.status in ("failed", "cancelled")
-            else []
-        )
-        if run.head.ended and not run.was_cut_short and undone != due:
+        undone = [what for what in undone if keys[what] not in unreceived or _is_final(run, what)]
+        block_of = {what: _locate_block(what, run.diary.failed) or "" for what in (*due, *undone)}
+        if (
+            run.head.ended
+            and not run.was_cut_short
+            and sorted(undone, key=block_of.get) != sorted(due, key=block_of.get)
+        ):
             yield f"{run.id} is {run.head.status}, and has undone {undone} instead of {due}"
 
 
 def completed_runs_stand(trial: Trial) -> Iterator[str]:
-    """No execution completes on the strength of an effect that an undo has reversed.
-
-    The operator may keep a step whose undo has no recorded result.
-    """
-    recorded = {each.effect for each in trial.ledger.select(Recorded) if each.is_result}
-    kept = {(each.execution_id, each.name) for each in trial.ledger.select(Answered) if not each.repeat}
-    undos = {each.attempt.undoes: each.attempt for each in trial.ledger.select(Applied)}
+    """No execution completes on the strength of an effect that an undo has reversed."""
+    undos = {each.attempt.undoes for each in trial.ledger.select(Applied)}
     for run in trial.ledger.list_newest():
-        for receipt, name in run.diary.results.values() if run.head.status == "completed" else ():
+        for what, (receipt, _) in run.diary.results.items() if run.head.status == "completed" else ():
             is_undone = receipt in undos and receipt.partition(" ")[2].startswith(run.id)
-            if is_undone and (undos[receipt].effect in recorded or (run.id, name) not in kept):
+            if is_undone and _locate_block(what, run.diary.failed) is None:
                 yield f"{run.id} has completed with {receipt}, which was undone"
 
 
 LAWS = (cleanups_run, cleanups_come_last, undos_run_in_reverse, completed_runs_stand)
+
+
+def _is_final(run: Run, what: str) -> bool:
+    has_succeeded = run.head.status in ("completed", "continued") or _locate_block(what, run.diary.final)
+    return bool(has_succeeded) and _locate_block(what, run.diary.failed) is None
+
+
+def _locate_block(place: str, blocks: set[str]) -> str | None:
+    """Return the innermost of these blocks that has the place."""
+    return max((block for block in blocks if is_within(place, block)), key=len, default=None)
 
 
 def _is_undone_by(work: Attempt, cleanup: Attempt) -> bool:
@@ -73,6 +84,5 @@ def _is_undone_by(work: Attempt, cleanup: Attempt) -> bool:
 
 
 def _may_go_on(ledger: Ledger, work: Attempt, cleanup: Attempt) -> bool:
-    """Return whether the program has let the work go on, or nothing could wait for it because of a terminate."""
-    is_spared = any(is_within(work.place, place) and is_within(place, cleanup.cleans) for place in ledger.spared)
-    return is_spared or any(run.was_cut_short and work.execution_id.startswith(run.id) for run in ledger.runs.values())
+    """Return whether the program has let the work go on."""
+    return any(is_within(work.place, place) and is_within(place, cleanup.cleans) for place in ledger.spared)

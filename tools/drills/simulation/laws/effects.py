@@ -110,7 +110,6 @@ class _Book:
             self._forget(
                 lambda each: each.execution_id == rerun.old.id and (each.what in whats or each.name == "send note")
             )
-            self._forget(lambda each: each.execution_id == rerun.old.id and each.effect not in self.recorded)
         if [*rerun.new.read(EventKind.EXECUTION_RERUN)][-1].get("new_keys") or (rerun.call and rerun.call.new_keys):
             ends = (form["type"] for form in rerun.old.read(EventKind.STEP_COMPLETED))
             starts = (form["type"] for form in rerun.old.read(EventKind.STEP_STARTED))

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from tools.drills.simulation.ledger import BY_OPERATOR, Crashed, Reran, family_of
+from tools.drills.simulation.ledger import BY_OPERATOR, Crashed
 from tools.drills.simulation.trials import Trial
 
 OWN_ERRORS = (
@@ -20,14 +20,9 @@ OWN_ERRORS = (
 
 
 def nothing_stands_still(trial: Trial) -> Iterator[str]:
-    """Every execution ends, once its steps are mended and its questions answered.
-
-    After a cut of the operator's own inside a map, a deploy that lowers its limit may block the rerun.
-    """
-    cut = {each.new.family for each in trial.ledger.select(Reran) if each.is_explicit}
+    """Every execution ends, once its steps are mended and its questions answered."""
     for why in trial.reports.whys.values():
-        is_excused = "NonDeterminism" in why.sentence and family_of(why.head.execution_id) in cut
-        if not why.head.ended and not is_excused:
+        if not why.head.ended:
             yield why.sentence
 
 

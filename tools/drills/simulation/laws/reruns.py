@@ -19,7 +19,7 @@ def previews_come_true(trial: Trial) -> Iterator[str]:
         attempts = _list_attempts(trial.ledger, rerun)
         began = next((each.at for each in trial.ledger.select(Reran) if each.new is rerun.old), 0)
         old_keys = {
-            each.what: each.key
+            (each.what, each.undoes): each.key
             for each in trial.ledger.select(Attempt)
             if each.execution_id == rerun.old.id and began <= each.at < rerun.at
         }
@@ -28,7 +28,7 @@ def previews_come_true(trial: Trial) -> Iterator[str]:
         for attempt in attempts:
             if attempt.what in kept:
                 yield f"the preview of {rerun.old.id} keeps {attempt.what}, but it ran again"
-            if attempt.what in promised and attempt.key != old_keys.get(attempt.what, attempt.key):
+            if attempt.what in promised and attempt.key != old_keys.get((attempt.what, attempt.undoes), attempt.key):
                 yield f"the preview of {rerun.old.id} promises the old key for {attempt.what}, but it got another"
 
 
