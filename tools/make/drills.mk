@@ -4,8 +4,8 @@
 MINUTES ?= 15
 
 # The drills of `make test-long`, beside a short form of the interleavings.
-LONG := slow brokers databases s3 dumps embedded versions chart agents laws conformance access boot-storm failover \
-        frozen limits budgets asks again killpoints receipts neighbours shards upgrade fuzz soak storm
+LONG := slow brokers databases s3 dumps embedded versions chart agents laws shop real-shop conformance access \
+        boot-storm failover frozen limits budgets asks again killpoints receipts neighbours shards upgrade fuzz soak storm
 
 # A drill without a recipe of its own is a package of tools/drills.
 drill-%: $(DEV)
@@ -24,6 +24,7 @@ drill-shards: .postgres .kafka ## Split a shard under load, with kills after eac
 drill-simulation: ## Run random programs under a random operator, on virtual time; ARGS="--minutes 1" is shorter, ARGS="--seed 7" repeats one
 
 drill-shop: ## Check the books of a shop whose bank, carrier and workers fail, on virtual time; ARGS="--stories 50" is shorter, ARGS="--seed 7" repeats one
+drill-real-shop: .postgres ## Check the same books with real processes, threads and Postgres, while workers are killed
 
 drill-laws: $(DEV) ## Simulate all of Loom for MINUTES=15, then check 500 random workflows and 5,000 values; ARGS="-k crash" only checks one law of these
 	$(if $(ARGS),,@$(MAKE) drill-simulation ARGS="--minutes $(MINUTES)")

@@ -4,6 +4,8 @@ from dataclasses import replace
 
 import pytest
 
+from loom.kernel.reruns import cuts
+from tests.fixtures.mutants.rewriting import rewrite_in_place
 from tools.drills.shop.laws import LAWS, judge
 from tools.drills.shop.stories import Cancel, Down, Order, Reject, Slow, Story
 from tools.drills.shop.trials import play
@@ -102,10 +104,20 @@ def test_an_ignored_cancel_and_a_lost_order_are_found():
 
 def test_a_thread_outlasts_its_timeout_on_virtual_time():
     """A real thread takes no real time, and gives the same ledger in each run."""
-    story = Story((Order(), Slow("ship", 45, arrival=True)), traits=("ship once", "ship thread", "ship timeout"))
+    story = Story((Order(), Slow("ship", 45, arrival=True)), traits=("ship unretried", "ship thread", "ship timeout"))
 
     ledger = play(story)
 
     assert find(ledger, "ship").at - find(ledger, "ship").sent_at == pytest.approx(45)
     assert "The step ship runs in a thread." in tell(story, ledger)
     assert play(story) == ledger
+
+
+def test_a_step_named_as_undone_includes_the_item_that_failed_first():
+    """The other item's failure ends the run, because its refund is faster. Both items must pay again."""
+    events = (Order(items=2), Reject(), Down("refund", when="refund"))
+    story = Story(events, traits=("order hand", "order split", "refund shielded"), places=1, reruns=True)
+
+    assert list_deeds(play(story)).count("charge") == 4
+    with rewrite_in_place(cuts.find_reversed, "if failure else ()", "if False else ()"):
+        assert judge(story, play(story))

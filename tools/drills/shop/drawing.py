@@ -31,10 +31,10 @@ class _Drawing:
         self._theme = theme
         focus = rng.choice(theme.focuses)
         self._step = focus.split()[0]
-        self._traits = {focus} - {self._step}
-        if theme.is_by_hand or focus in ("refund shielded", "recall shielded"):
+        self._traits = {focus, *theme.always} - {self._step}
+        if focus in ("refund shielded", "recall shielded"):
             self._traits.add("order hand")
-        elif self._step == "notice":
+        elif self._step == "notice" and "order hand" not in self._traits:
             self._traits.add(rng.choice(("order except", "order finally")))
         self._items = rng.choice(theme.items)
         self._how = rng.choice(theme.hows)
@@ -49,6 +49,7 @@ class _Drawing:
             limit=rng.choice(("", "", "", "", "running", "open")),
             reruns=self._theme.is_lasting or rng.random() < 0.5,
             remedy=rng.choice(("resume", "resume", "cancel", "fail")),
+            settles=rng.choice(("", "undo", "undo", "hand")),
         )
 
     def _draw_traits(self) -> set[str]:
@@ -92,7 +93,8 @@ class _Drawing:
             case s.Order:
                 return s.Order(how=self._how, **during)
             case s.Cancel:
-                return s.Cancel(rng.choice((0, 0, 0, 1)), rng.choice((0, 0, 0, 60)), **during)
+                deadlines = (0, s.PATIENT_S) if "order hand" in self._traits else (0, 0, 0, 60)
+                return s.Cancel(rng.choice((0, 0, 0, 1)), rng.choice(deadlines), **during)
             case s.Terminate:
                 return s.Terminate(rng.choice((0, 0, 1)), **during)
             case s.Crash:

@@ -17,7 +17,6 @@ from tools.drills.shop.outside import ANSWER_S, LOST_S, TRAVEL_S
 Symptom = tuple[str, str]
 """A law, and its violation without names and numbers. A story is only shortened while its symptom stays."""
 
-DEADLINE_S = 600  # of a cancel
 HEEDED_S = 30  # within which a worker hears of a cancel, also through a parent
 
 
@@ -63,16 +62,21 @@ def nothing_comes_late(story: s.Story, ledger: Ledger) -> Iterator[str]:
             ends["its refund"] = refunds[request.sale]
         if request.step == "refund":
             refunds[request.sale] = effect
-        if not (request.is_abandoned or effect.is_lease_lost or id in ledger.listed):
+        if not (request.is_abandoned or effect.is_lease_lost or id in ledger.listed or id in ledger.settled):
             for name, end in ends.items():
                 if end.at < effect.at and not _was_asked_for(effect, end, ledger):
                     yield f"the {request.step} of {request.sale} arrives {effect.at - end.at:.0f} s after {name}"
 
 
 def _was_asked_for(effect: Effect, end: Effect, ledger: Ledger) -> bool:
-    """Return whether the effect belongs to a rerun that the operator began after the order's end."""
+    """Return whether the effect belongs to a rerun that the operator began after the order's end.
+
+    With a terminate, the operator also asks for a replacement that doesn't wait for the order's children.
+    """
     id = ledger.orders[effect.request.order].execution_id
     is_replaced = end.request.order != effect.request.order  # then a fork may also run beside the replacement
+    if is_replaced and any(each == id and at <= end.at for each, at in ledger.terminates):
+        return True
     return any(each == id and (is_replaced or end.at <= at) and at <= effect.sent_at for each, at in ledger.reruns)
 
 
@@ -83,13 +87,6 @@ def nothing_listed_without_cause(story: s.Story, ledger: Ledger) -> Iterator[str
 
 
 def _is_cause(event: s.Event, story: s.Story) -> bool:
-    deadlines = [each.deadline or DEADLINE_S for each in story.select(s.Cancel)]
-    deadlines += [DEADLINE_S for each in story.select(s.Order) if each.timeout or each.how == "replace"]
-    items = max((each.items for each in story.select(s.Order)), default=1)
-
-    def is_late(seconds: float) -> bool:
-        return any(4 * seconds > deadline for deadline in deadlines)  # retries pause, and an item has several steps
-
     gives_up = any(trait.split()[1] in ("timeout", "limited", "dropped", "raced") for trait in story.traits)
     match event:
         case s.Terminate() | s.Deploy(change="undo" | "bug"):
@@ -100,16 +97,16 @@ def _is_cause(event: s.Event, story: s.Story) -> bool:
             steps = [step for step, service in s.SERVICES.items() if service == s.SERVICES[event.step]]
             is_patient = all(story.has("order patient", f"{step} patient") for step in steps)
             is_outlasted = is_patient and not story.has(
-                *(f"{step} {how}" for step in steps for how in ("once", "blocks"))
+                *(f"{step} {how}" for step in steps for how in ("unretried", "blocks"))
             )
             seconds = event.seconds if isinstance(event, s.Down) else event.answers * LOST_S
-            return not is_outlasted or gives_up or is_late(seconds)
+            return not is_outlasted or gives_up or story.may_overrun(seconds)
         case s.Slow():
-            return gives_up or is_late(event.seconds * items)
+            return gives_up or story.may_overrun(event.seconds * story.items)
         case s.Cancel():
-            return is_late(items * (TRAVEL_S + ANSWER_S))
+            return story.may_overrun(story.items * (TRAVEL_S + ANSWER_S))
         case s.Crash() | s.Away() | s.Deploy():
-            return gives_up or any(trait.endswith(" once") for trait in story.traits)
+            return gives_up or any(trait.endswith(" unretried") for trait in story.traits)
     return False
 
 
@@ -117,13 +114,15 @@ def customers_are_heard(story: s.Story, ledger: Ledger) -> Iterator[str]:
     """A cancel stops further payments and parcels, and an order that comes after the cancel is begun."""
     is_delayed = story.select(s.Crash, s.Away, s.Deploy) or story.has("ship shielded", "ship early", "ship unawaited")
     for id, at in () if story.select(s.Terminate) else ledger.cancels:
-        later = [number for number, order in ledger.orders.items() if order.execution_id == id and order.at > at]
+        until = min((other for each, other in ledger.reruns if each == id and other > at), default=inf)
+        later = [
+            number for number, order in ledger.orders.items() if order.execution_id == id and at < order.at < until
+        ]
         is_last = not any(each == id and other > at for each, other in ledger.cancels)
-        if later and is_last and not ledger.listed and ledger.begun.isdisjoint(later):
+        if later and is_last and not ledger.listed and max(ledger.begun, default=0) < min(later):
             yield from (
                 f"order {each} comes after a cancel, and is lost" for each in later if not ledger.orders[each].may_lapse
             )
-        until = min((other for each, other in ledger.reruns if each == id and other > at), default=inf)
         for effect in () if is_delayed else ledger.effects:
             request, order = effect.request, ledger.orders[effect.request.order]
             is_cancelled = order.execution_id == id and order.at <= at and request.step in ("charge", "ship")

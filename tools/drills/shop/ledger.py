@@ -49,25 +49,29 @@ class Placed:
 
 @dataclass
 class Ledger:
-    """`orders` are by number. `reruns` and `cancels` have an execution id and a time for each rerun, and each cancel.
+    """`orders` are by number. `reruns`, `cancels` and `terminates` have an execution id and a time for each such act.
 
     `begun`: the orders that have tried a step. `answered`: the effects whose answer a step has got. `final`: those of
-    an order that Loom has shown as completed. `ends`: how the first run of each execution id has ended.
+    a sale that has left its saga block, or that Loom has shown as completed. `ends`: how the first run of each
+    execution id has ended.
 
     `listed` has the entry of `loom needs` for each execution id that is listed at the end, and `ever_listed` for each
-    that was listed whenever the operator looked. `diary` has all that happened in words, with the times.
+    that was listed whenever the operator looked. `settled`: the ids whose debts the operator has dismissed.
+    `diary` has all that happened in words, with the times.
     """
 
     orders: dict[int, Placed] = field(default_factory=dict)
     effects: list[Effect] = field(default_factory=list)
     reruns: list[tuple[str, float]] = field(default_factory=list)
     cancels: list[tuple[str, float]] = field(default_factory=list)
+    terminates: list[tuple[str, float]] = field(default_factory=list)
     begun: set[int] = field(default_factory=set)
     answered: set[int] = field(default_factory=set)
     final: set[int] = field(default_factory=set)
     ends: dict[str, str] = field(default_factory=dict)
     listed: dict[str, str] = field(default_factory=dict)
     ever_listed: dict[str, str] = field(default_factory=dict)
+    settled: set[str] = field(default_factory=set)
     diary: list[tuple[float, str]] = field(default_factory=list)
 
     def select(self, sale: str, *steps: str) -> dict[int, Effect]:
@@ -82,6 +86,10 @@ class Ledger:
         """Return the numbers of a sale's payments or parcels that aren't refunded or recalled."""
         gone = {number for effect in self.select(sale, "refund", "recall").values() for number in effect.reverses}
         return [number for number in self.select(sale, step) if number not in gone]
+
+    def make_final(self, sale: str) -> None:
+        """Note that nothing may reverse what the sale has now."""
+        self.final.update(*(self.list_standing(sale, step) for step in ("charge", "ship")))
 
     def list_sales(self) -> dict[str, Placed]:
         """Return the order of each sale that has had an effect."""

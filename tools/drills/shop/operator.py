@@ -54,7 +54,7 @@ class Operator:
             return True
         if self._world.story.reruns:
             needy += [head.execution_id async for head in self._world.client.list(statuses=["cancelled"], roots=True)]
-        return any([await self._follow_advice(id) for id in needy])
+        return any([await self._follow_advice(id) for id in dict.fromkeys(needy)])
 
     async def resend(self, id: str) -> None:
         """Rerun the order from its confirmation, if it has completed."""
@@ -63,8 +63,7 @@ class Operator:
             return
         if (preview := await self._preview(words)) is not None and not _warns(preview, is_only_way=False):
             orders = [number for number in self._ledger.begun if self._ledger.orders[number].execution_id == id]
-            sale = f"order {max(orders)}"
-            self._ledger.final.update(*(self._ledger.list_standing(sale, step) for step in ("charge", "ship")))
+            self._ledger.make_final(f"order {max(orders)}")
             self._ledger.reruns.append((id, read_time()))
             await self._do(*words, "--yes")
 
@@ -73,25 +72,53 @@ class Operator:
         return any(reason.code == "blocked-step" and "/undo " in reason.text for reason in reasons)
 
     async def _follow_advice(self, id: str) -> bool:
-        advice = [
-            shlex.split(line)
-            for line in re.findall(r"^ +loom ((?:resume|rerun) .*)$", await self._read("why", id), re.M)
-        ]
+        lines = re.findall(r"^ +loom (.*?)(?: --namespace \S+)?$", await self._read("why", id), re.M)
+        commands = list(map(shlex.split, lines))
+        advice = [words for words in commands if words[0] in ("resume", "rerun")]
+        for_debts = [words for words in commands if words[0] == "undo" and self._world.story.settles]
+        may_resume = advice and advice[0][0] == "resume" and self._world.story.remedy != "fail"
+        if not may_resume and await self._settle(for_debts):
+            return True
         if advice and advice[0][0] == "resume":
             return await self._resume(advice)
         return bool(advice) and self._world.story.reruns and await self._rerun(advice[0])
 
+    async def _settle(self, advice: list[list[str]]) -> bool:
+        """Run the undos of an execution once, and settle by hand what is listed after that."""
+        for _, id, *flags in advice:
+            if "--dismiss" in flags:
+                return await self._dismiss(id)
+            if self._world.story.settles == "undo" and not self._tries["undo", id] and "~undo" not in id:
+                self._tries["undo", id] += 1
+                self._ledger.reruns.append((name_order(id), read_time()))
+                return await self._do("undo", id, "--force", "--yes")
+        return False
+
+    async def _dismiss(self, id: str) -> bool:
+        """Only dismiss what a reversal settles. That excludes abandoned work, and parcels that nothing awaits."""
+        debts = await self._world.client.debts(id)
+        if not all(debt.undo for debt in debts) or self._world.story.has("ship unawaited"):
+            return False
+        for debt in reversed(debts):
+            self._world.outside.reverse_by_hand(debt.key, debt.undo)
+        self._ledger.settled.add(name_order(id))
+        return await self._do("undo", id, "--dismiss", "reversed by hand")
+
     async def _resume(self, advice: list[list[str]]) -> bool:
         """Answer a question, or else try the story's remedy, then resumes, and at last end the execution."""
-        words = advice[0] if len(advice) == 1 or self._is_still_right(advice[0][1], advice[0][-1]) else advice[1]
+        words = advice[0] if len(advice) == 1 or await self._is_still_right(advice[0][1], advice[0][-1]) else advice[1]
         first = self._world.story.remedy if len(advice) == 1 else "resume"
-        remedies = (first, "resume", "resume", "cancel", "fail")[self._tries[*words] :]
+        remedy = (first, "resume", "resume", "cancel", "fail")[min(self._tries[*words], 4)]
         self._tries[*words] += 1
-        return bool(remedies) and await self._do(*(words if remedies[0] == "resume" else (remedies[0], words[1])))
+        if remedy != "resume" and words[1] == name_order(words[1]):
+            (self._ledger.cancels if remedy == "cancel" else self._ledger.terminates).append((words[1], read_time()))
+        return await self._do(*(words if remedy == "resume" else (remedy, words[1])))
 
-    def _is_still_right(self, id: str, step: str) -> bool:
+    async def _is_still_right(self, id: str, step: str) -> bool:
         """Return whether to keep the old result of a step. The operator looks up payments and parcels in the books."""
-        sales = [sale for sale, order in self._ledger.list_sales().items() if order.execution_id == name_order(id)]
+        subject = (await anext(self._world.client.events(id))).payload["input"][0]  # as `loom show` prints it
+        name = subject["name"] if isinstance(subject, dict) else f"order {subject}"
+        sales = [sale for sale in self._ledger.list_sales() if f"{sale},".startswith(f"{name},")]
         effect = {"parcels": "ship", "payment": "charge", "sale": "charge"}.get(step, step)
         return effect not in REVERSED and any(self._ledger.list_standing(sale, effect) for sale in sales[-1:])
 
@@ -140,7 +167,11 @@ class Operator:
             yield Server(store=self._world.store, timers=MemoryTimerStore(LoopClock()))
 
         out, err = io.StringIO(), io.StringIO()
-        return await run_command(words, connect, out, err), out.getvalue(), err.getvalue().strip()
+        return (
+            await run_command((*words, "--namespace", self._world.client.namespace), connect, out, err),
+            out.getvalue(),
+            err.getvalue().strip(),
+        )
 
     def _note(self, text: str) -> None:
         self._ledger.diary.append((read_time(), text))

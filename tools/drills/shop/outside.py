@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 from collections import Counter, defaultdict
 from collections.abc import Callable
+from dataclasses import replace
 
 import loom
 from tools.drills.shop import stories as s
@@ -53,6 +54,15 @@ class Outside:
     async def wait_for(self, step: str, nth: int) -> None:
         await self._begun[step, nth].wait()
 
+    def reverse_by_hand(self, key: str, undo: str) -> None:
+        """Reverse the effect of the step with this key, or of a step that it calls, unless its undo has done so."""
+        done = {each.request.of for each in self._ledger.effects}
+        done.update(*(each.reverses for each in self._ledger.effects))
+        for own, number in self._answers.items():
+            request = self._ledger.effects[number].request
+            if f"{own}/".startswith(f"{key}/") and request.step not in REVERSED and number not in done:
+                self._act(replace(request, step=undo, of=number), read_time(), read_time(), is_lease_lost=False)
+
     def suffer(self, mishap: s.Down | s.Slow | s.Lose | s.Reject) -> None:
         match mishap:
             case s.Down():
@@ -79,6 +89,8 @@ class Outside:
                 raise loom.Fatal(f"the {service} rejects the request")
 
     def _act(self, request: Request, began_at: float, sent_at: float, *, is_lease_lost: bool) -> int:
+        if request.step == "close":
+            self._ledger.make_final(request.sale)
         reverses = () if request.of is None else (request.of,)
         if request.step in REVERSED and (
             request.of is None or self._ledger.effects[request.of].request.step == "reserve"

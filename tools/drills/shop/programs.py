@@ -5,7 +5,7 @@ from __future__ import annotations
 import asyncio
 import inspect
 from collections.abc import Awaitable, Callable
-from contextlib import suppress
+from contextlib import nullcontext, suppress
 from dataclasses import dataclass, replace
 from functools import partial
 from typing import Any
@@ -19,7 +19,7 @@ MONTH_S = 30 * 24 * 3600
 MONTHS = 3
 PAUSE_S = 300
 OPTIONS = {
-    "once": {"retry": None},
+    "unretried": {"retry": None},
     "blocks": {"retry": loom.Retry(3, then="block")},
     "patient": {"retry": loom.Retry(duration=PATIENT_S, initial=5, cap=300)},
     "timeout": {"timeout": TIMEOUT_S},
@@ -51,7 +51,8 @@ class Dropped(Exception):
     """The program has given up a payment."""
 
 
-FAILURES = (loom.StepFailed, loom.ChildFailed, TimeoutError, TooSlow, ExceptionGroup, asyncio.CancelledError)
+ERRORS = (loom.StepFailed, loom.ChildFailed, TimeoutError, TooSlow, ExceptionGroup)
+FAILURES = (*ERRORS, asyncio.CancelledError)
 
 
 class Program:
@@ -84,6 +85,7 @@ class Program:
 
     async def _order(self, ctx: loom.Context, number: int, items: int, first: int) -> None:
         sell = partial(ctx.run_child, "sale@0") if self._has("order child") else partial(self._sell, ctx)
+        sell = partial(_go_on_after, sell) if self._has("order lenient") else sell
         months = MONTHS if self._has("order monthly") else 1
         for month in range(first, months):
             name = f"order {number}" + f", month {month + 1}" * (months > 1)
@@ -97,10 +99,15 @@ class Program:
                 ctx.continue_as_new(number, items, month + 1)
 
     async def _sell(self, ctx: loom.Context, sale: Sale) -> None:
+        with suppress(Dropped):
+            async with ctx.saga() if self._has("order saga") else nullcontext():
+                await self._sell_or_reverse(ctx, sale)
+            if self._has("order saga"):
+                await self._steps["close"](sale)
+
+    async def _sell_or_reverse(self, ctx: loom.Context, sale: Sale) -> None:
         try:
             await self._sell_with_notices(ctx, sale)
-        except Dropped:
-            return
         except FAILURES:
             if self._has("order hand"):
                 await self._reverse_by_hand(sale)
@@ -202,11 +209,15 @@ class Program:
         def in_thread(*args: Any, **kwargs: Any) -> int:
             return self._threads.wait_for(prepare(*args, **kwargs))
 
+        async def to_thread(*args: Any, **kwargs: Any) -> int:
+            return await self._threads.to_thread(self._threads.wait_for, prepare(*args, **kwargs))
+
         async def nested(*args: Any, **kwargs: Any) -> int:
             return await inner(*args, **kwargs)
 
         inner = loom.step(name=f"request_{name}")(_imitate(describe, on_loop))
-        body = in_thread if self._has(f"{name} thread") else nested if self._has(f"{name} nested") else on_loop
+        bodies = {"thread": in_thread, "to_thread": to_thread, "nested": nested}
+        body = next((each for trait, each in bodies.items() if self._has(f"{name} {trait}")), on_loop)
         options = {"rate": loom.Rate(name, 1, per=20)} if self._has(f"{name} rate") else {}
         for trait, more in OPTIONS.items():
             options |= more if self._has(f"{name} {trait}") else {}
@@ -292,6 +303,11 @@ async def _await_in_turn(starts: list[Awaitable[loom.ChildHandle[None]]]) -> Non
         await child
 
 
+async def _go_on_after(sell: Callable[[Sale], Awaitable[None]], sale: Sale) -> None:
+    with suppress(*ERRORS):
+        await sell(sale)
+
+
 async def _help(work: Work) -> Any:
     return await work()
 
@@ -312,6 +328,11 @@ def check(sale: Sale) -> Request:
 def reserve(sale: Sale) -> Request:
     """Note the sale, so that an undo can reverse all its payments or parcels."""
     return Request(step="reserve", order=sale.order, sale=sale.name)
+
+
+def close(sale: Sale) -> Request:
+    """Enter the finished sale in the books."""
+    return Request(step="close", order=sale.order, sale=sale.name)
 
 
 def charge(sale: Sale, cents: int) -> Request:
@@ -344,4 +365,4 @@ def notice(sale: Sale) -> Request:
     return Request(step="notice", order=sale.order, sale=sale.name)
 
 
-REQUESTS = (quote, check, reserve, charge, refund, ship, recall, mail, notice)
+REQUESTS = (quote, check, reserve, close, charge, refund, ship, recall, mail, notice)

@@ -9,6 +9,7 @@ SERVICES = {
     "quote": "warehouse",
     "check": "warehouse",
     "reserve": "warehouse",
+    "close": "warehouse",
     "charge": "bank",
     "refund": "bank",
     "ship": "carrier",
@@ -20,13 +21,15 @@ SERVICES = {
 
 TIMEOUT_S = 30  # of a step or a block that has one
 PATIENT_S = 3 * 3600
+DEADLINE_S = 600  # of a cancel
 
 STEP_TRAITS = {
     "thread": "runs in a thread",
+    "to_thread": "awaits a thread",
     "nested": "leaves its request to another step that it calls",
     "patient": "is retried for three hours",
     "blocks": "blocks after three attempts",
-    "once": "is never retried",
+    "unretried": "is never retried",
     "timeout": f"has {TIMEOUT_S} s for each attempt",
     "rate": "may begin once in 20 s",
 }
@@ -54,6 +57,8 @@ ORDER_TRAITS = {
     "child": "runs in a child",
     "split": "pays and ships each item by itself, in ctx.map",
     "monthly": "is a subscription for three months",
+    "saga": "has each sale in a saga block",
+    "lenient": "goes on after a sale has failed",
     "continues": "ends each sale with continue_as_new",
     "unprotected": "has no undo for the charge at first",
 }
@@ -165,7 +170,8 @@ class Story:
 
     `places`: the concurrency of each worker. `limit`: the kind of limit that lets the orders' group have one execution.
     `reruns`: whether the owner wants failed and cancelled orders to be run again. `remedy`: the operator's choice among
-    those that `loom why` offers for a blocked execution.
+    those that `loom why` offers for a blocked execution. `settles`: whether the operator runs `loom undo` for listed
+    debts and settles the rest by hand, or settles all by hand.
     """
 
     events: tuple[Event, ...] = ()
@@ -175,6 +181,7 @@ class Story:
     limit: Literal["", "running", "open"] = ""
     reruns: bool = False
     remedy: Literal["resume", "cancel", "fail"] = "resume"
+    settles: Literal["", "undo", "hand"] = ""
 
     def has(self, *traits: str) -> bool:
         """Return whether the program has any of these traits."""
@@ -182,6 +189,16 @@ class Story:
 
     def select(self, *kinds: type[Event]) -> list[Event]:
         return [event for event in self.events if isinstance(event, kinds)]
+
+    @property
+    def items(self) -> int:
+        return max((each.items for each in self.select(Order)), default=1)
+
+    def may_overrun(self, seconds: float) -> bool:
+        """Return whether a delay may outlast a cancel deadline. Retries pause, and an item has several steps."""
+        deadlines = [each.deadline or DEADLINE_S for each in self.select(Cancel)]
+        deadlines += [DEADLINE_S for each in self.select(Order) if each.timeout or each.how == "replace"]
+        return any(4 * seconds > deadline for deadline in deadlines)
 
 
 def is_correct(story: Story) -> bool:
@@ -193,7 +210,12 @@ def is_correct(story: Story) -> bool:
     losers = [f"{step} {form}" for step in ("charge", "ship") for form in ("beside", "grouped")]
     rejected = {each.step for each in story.select(Reject)}
     has_bug = any(each.change == "bug" for each in story.select(Deploy))
+    slow_s = sum(each.seconds for each in story.select(Slow)) + 20 * any(each.endswith("rate") for each in story.traits)
+    delay_s = (
+        (2 + slow_s) * story.items + sum(each.seconds for each in story.select(Down)) + 100 * len(story.select(Lose))
+    )
     mistakes = (
+        by_hand and story.may_overrun(delay_s),  # a deadline cuts a cleanup short, and only spares undos
         by_hand and story.has(*goes_on),  # the except clause would overtake work that nothing has cancelled
         by_hand and is_apart and story.has(*losers, "order split"),  # a child that loses goes on
         by_hand and (story.select(Terminate) or story.remedy == "fail"),  # Loom only knows of a refund that is an undo
@@ -204,9 +226,11 @@ def is_correct(story: Story) -> bool:
         story.has("charge child") and story.has("charge dropped"),  # a child that completes is final
         story.has("ship unawaited")
         and ("ship" in rejected or sum(each.startswith("ship ") for each in story.traits) > 1),
-        story.has("ship batch") and story.has("ship thread", "ship nested"),
+        story.has("ship batch") and story.has("ship thread", "ship to_thread", "ship nested"),
+        story.has("order lenient") and not story.has("order saga", "order child"),  # a run that completes is final
+        story.has("order saga") and story.has("ship unawaited"),  # the payment would be final before the parcel
         story.has("order split") and story.has("order monthly"),
-        story.select(Resend) and (by_hand or story.has("order split", "order monthly", "order child")),
+        story.select(Resend) and (by_hand or story.has("order split", "order monthly", "order child", "order lenient")),
         len({each.how == "" for each in story.select(Order)}) > 1,
     )
     return not any(mistakes)

@@ -29,6 +29,7 @@ class Theme:
 
     `traits`: each is added to half of the stories, and `{}` stands for the step. `interruptions`: one of each tuple
     happens. An interruption by `Reject` is a failed stock check. `is_lasting`: the trouble outlasts a default policy.
+    `always`: the traits of all stories.
     """
 
     focuses: tuple[str, ...] = FORMS + STEPS * 2
@@ -38,7 +39,7 @@ class Theme:
     items: tuple[int, ...] = (1,) * 160 + (2, 3) * 100 + (12,) * 32 + (60,) * 7 + (1000,)
     hows: tuple[str, ...] = ("", "", "again", "again", "replace", "debounce")
     places: tuple[int, ...] = (10, 10, 2, 1)
-    is_by_hand: bool = False
+    always: tuple[str, ...] = ()
     is_lasting: bool = False
 
 
@@ -46,7 +47,7 @@ THEMES = {
     "anything": Theme(interruptions=(INTERRUPTIONS, INTERRUPTIONS + (None,) * 16)),
     "children": Theme(
         focuses=("charge child", "ship child", "ship children", "ship children"),
-        traits=("{} thread",),
+        traits=("{} thread", "{} to_thread"),
         troubles=(s.Slow,),
         interruptions=((s.Cancel,) * 5 + (s.Order,),),
         items=(2, 3, 3, 12),
@@ -65,7 +66,7 @@ THEMES = {
         traits=("order split",),
         troubles=(s.Down, s.Down, s.Lose, s.Reject),
         interruptions=((s.Cancel, None, None),),
-        is_by_hand=True,
+        always=("order hand",),
     ),
     "work side by side": Theme(
         focuses=tuple(f"{step} {form}" for step in ("charge", "ship") for form in ("early", "beside", "grouped")),
@@ -80,6 +81,18 @@ THEMES = {
     ),
     "deploys": Theme(
         focuses=("charge", "ship"), traits=("order pause",), interruptions=((s.Deploy,), (s.Cancel, None))
+    ),
+    "sagas": Theme(
+        focuses=(*STEPS, *(form for form in FORMS if form.startswith(("charge", "ship")) and "unawaited" not in form)),
+        traits=("order split", "order monthly", "order lenient"),
+        troubles=(*TROUBLES, s.Reject, s.Reject),
+        interruptions=(INTERRUPTIONS + (None,) * 8,),
+        items=(1, 2, 3, 12),
+        always=("order saga",),
+    ),
+    "debts": Theme(
+        interruptions=((s.Terminate, s.Terminate, s.Deploy),),
+        focuses=("charge", "ship", "ship child", "refund", "recall", "mail"),
     ),
     "reruns": Theme(
         focuses=("charge", "ship", "mail"),

@@ -5,7 +5,7 @@ from __future__ import annotations
 import asyncio
 import threading
 from collections.abc import Awaitable, Callable, Iterator
-from concurrent.futures import Future
+from concurrent.futures import Future, ThreadPoolExecutor
 from contextlib import contextmanager
 from queue import SimpleQueue
 from types import SimpleNamespace
@@ -28,6 +28,13 @@ class Threads:
         outcome: Future[int] = Future()
         self._waits.put((work, outcome))
         return outcome.result()
+
+    async def to_thread(self, function: Callable[..., int], *args: Any) -> int:
+        """Do what `asyncio.to_thread` does. Its few threads would wait for each other."""
+        executor = ThreadPoolExecutor(1)
+        call = executor.submit(function, *args)
+        executor.shutdown(wait=False)
+        return await self._wrap(call)
 
     @contextmanager
     def take_turns(self) -> Iterator[None]:

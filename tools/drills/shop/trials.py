@@ -15,19 +15,16 @@ import loom
 from loom.errors import Refused
 from loom.flow import Limit
 from loom.testing import run_virtually
-from loom.testing.virtual_time import to_loop_time
 from tools.drills.shop import stories as s
 from tools.drills.shop.ledger import Ledger, Placed
 from tools.drills.shop.operator import Operator, name_order
 from tools.drills.shop.outside import Outside
-from tools.drills.shop.threads import Threads
 from tools.drills.shop.words import tell_event
-from tools.drills.shop.world import World
+from tools.drills.shop.world import Store, World
 from tools.drills.simulation.ledger import read_time
 
 GROUP = "shop"
 DEBOUNCE_S = 10
-LOOK_S = 300
 ROUNDS_MAX = 12  # in which the operator acts
 NEVER_S = 365 * 24 * 3600  # a replacement that waits for its id has a time beyond this
 LOOKS_MAX = 2_000  # for a rest
@@ -36,31 +33,38 @@ ORDER = loom.workflow_ref("order@0")
 
 def play(story: s.Story) -> Ledger:
     """Run a story until everything has come to rest, and the operator has nothing left to do."""
-    ledger, threads, tokens = Ledger(), Threads(), Random(0)
+    ledger, tokens = Ledger(), Random(0)
+
+    async def run() -> None:
+        world = World(story, Outside(ledger), loom.Client(Store()))
+        with world.threads.take_turns():
+            await Trial(world, ledger).run()
+
     logging.disable()
     try:
         with (
-            threads.take_turns(),
             patch("secrets.token_hex", lambda size: tokens.randbytes(size).hex()),
             warnings.catch_warnings(action="ignore", category=RuntimeWarning),  # of steps that nothing awaits
         ):
-            run_virtually(lambda: _Trial(story, ledger, threads).run())
+            run_virtually(run)
     finally:
         logging.disable(logging.NOTSET)
     return ledger
 
 
-class _Trial:
-    def __init__(self, story: s.Story, ledger: Ledger, threads: Threads) -> None:
-        self._story = story
+class Trial:
+    """Lets the events of a world's story happen, and calls the operator at each rest."""
+
+    def __init__(self, world: World, ledger: Ledger) -> None:
+        self._world = world
+        self._story = world.story
         self._ledger = ledger
-        self._threads = threads
+        self._operator = Operator(world, ledger)
         self._rested = asyncio.Event()
         self._busy_until = 0.0  # the end of the last event that is due or under way
 
     async def run(self) -> None:
-        self._world = World(self._story, Outside(self._ledger), self._threads)
-        self._operator = operator = Operator(self._world, self._ledger)
+        operator = self._operator
         self._world.start()
         try:
             if self._story.limit:
@@ -84,10 +88,14 @@ class _Trial:
         """Wait until no execution runs, has a timer or has changed since the last look."""
         before = None
         for _ in range(LOOKS_MAX):
-            await asyncio.sleep(LOOK_S)
+            await asyncio.sleep(self._world.look_s)
             heads = [head async for head in self._world.client.list(statuses=["pending", "running", "parked"])]
             timers = [at for head in heads for at in (head.wake_at, head.not_before, head.deadline_at) if at]
-            due = [at for at in (*map(to_loop_time, timers), self._busy_until) if 0 < at - read_time() < NEVER_S]
+            due = [
+                at
+                for at in (*map(self._world.to_loop_time, timers), self._busy_until)
+                if 0 < at - read_time() < NEVER_S
+            ]
             now = [(head.execution_id, head.token, head.display_status) for head in heads]
             if not any(head.display_status == "running" for head in heads):
                 if not due and now == before:
@@ -109,7 +117,7 @@ class _Trial:
         elif event.when != "start":
             await self._world.outside.wait_for(event.when, event.nth)
         lasts_s = event.down if isinstance(event, s.Crash) else event.seconds if isinstance(event, s.Away) else 0
-        self._busy_until = max(self._busy_until, read_time() + event.after + lasts_s + LOOK_S)
+        self._busy_until = max(self._busy_until, read_time() + event.after + lasts_s + self._world.look_s)
         await asyncio.sleep(event.after)
         if isinstance(event, s.Order | s.Cancel | s.Terminate | s.Resend):
             await self._world.wait_for_store()
@@ -128,7 +136,8 @@ class _Trial:
             case s.Resend() if orders:
                 await self._operator.resend(_pick(event, orders))
             case s.Terminate() if orders:
-                await world.client.terminate(_pick(event, orders))
+                await world.client.terminate(id := _pick(event, orders))
+                self._ledger.terminates.append((id, read_time()))
                 world.terminated_at = read_time()
             case s.Down() | s.Slow() | s.Lose() | s.Reject():
                 world.outside.suffer(event)

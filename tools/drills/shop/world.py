@@ -17,6 +17,7 @@ from loom.retention.policies import ReadKeeping
 from loom.stores.memory import MemoryEventStore
 from loom.testing.local_store import LocalStore
 from loom.testing.sweeps import sweep
+from loom.testing.virtual_time import to_loop_time
 from tools.drills.shop import stories as s
 from tools.drills.shop.ledger import Request
 from tools.drills.shop.outside import Outside
@@ -32,13 +33,16 @@ LEASE_S = 15  # a worker hears of a cancel request at its next renewal, within a
 class World:
     """Starts and ends the workers. `release` is the code that new ones get."""
 
-    def __init__(self, story: s.Story, outside: Outside, threads: Threads) -> None:
+    look_s = 300  # between two looks for a rest
+    to_loop_time = staticmethod(to_loop_time)
+
+    def __init__(self, story: s.Story, outside: Outside, client: loom.Client) -> None:
         self.story = story
-        self.store = Store()
-        self.client = loom.Client(self.store)
+        self.store = client.store
+        self.client = client
         self.release = Release(has_undo=not story.has("order unprotected"))
         self.outside = outside
-        self.threads = threads
+        self.threads = Threads()
         self.terminated_at = 0.0
         self._back_at = 0.0
         self._numbers = count()
