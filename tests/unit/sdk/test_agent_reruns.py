@@ -135,6 +135,10 @@ async def test_a_failed_tool_keeps_its_key_unless_its_arguments_are_known_to_dif
 
     await env.client.rerun("agent")
     await until_end(env)
+    if count == 2:
+        assert len(set(keys)) == 1
+        await env.client.resume("agent", repeat=[(await env.client.why("agent")).reasons[0].key])
+        await until_end(env)
 
     assert len({keys[0], keys[-1]}) == count
 

@@ -369,7 +369,7 @@ async def test_key_outlasts_a_rerun_that_fails_in_its_place(env, client):
     await fail(env, patched_above)
     code["is_patched"] = True
     world.down.add("check")
-    await client.rerun("x")
+    await client.rerun("x", repeat=["call"])
     await env.until("x", "failed")
     world.down.clear()
 
@@ -695,6 +695,8 @@ def test_step_under_a_new_patch_has_its_old_key(patch, start_at):
         code["patch"] = patch
 
         await client.rerun("x", start_at=start_at)
+        if patch == "same":  # the new step could be the old one with other arguments
+            await client.resume("x", repeat=[await read_question(env)])
 
         assert await client.result("x") == "charge"
         assert (len(world.calls), len({key for _, key in world.calls}), len(set(world.keys("charge")))) == (3, 2, 1)

@@ -164,7 +164,7 @@ class Program:
     async def _ship_batch(self, sale: Sale, receipt: int) -> None:
         checkpoint = loom.this_step().checkpoint
         for item in range(int(await checkpoint.get() or 0), sale.items):
-            await self._steps["ship"](sale, receipt, item)
+            await self._steps["ship"].options(key=f"item-{item}")(sale, receipt, item)
             await checkpoint.put(b"%d" % (item + 1))
 
     def _add_undo(self, step: str, undo: str) -> Any:
