@@ -704,6 +704,22 @@ async def a_quarantined_execution_is_claimed_by_its_id(harness: Harness) -> None
 
 
 @SUITE.case
+async def an_eviction_lifts_a_quarantine(harness: Harness) -> None:
+    """I29: normal polls return the execution at once. A retry doesn't evict its new owner."""
+    execution = await harness.start_quarantined()
+    await execution.claim()
+    await execution.release(failure=FAILURE, delay_ms=3_600_000)
+    seen = (await execution.head()).token
+
+    lifted = await execution.evict(token=seen)
+
+    check_equal(await _poll_ids(harness), [execution.ref.execution_id])
+    check_equal(await execution.evict(token=seen), lifted)
+    head = await execution.head()
+    check_equal((head.display_status, head.claims_without_progress, head.quarantined_at), ("running", 1, None))
+
+
+@SUITE.case
 async def progress_ends_a_quarantine(harness: Harness) -> None:
     """I27: an execution that makes progress leaves quarantine, and normal polls return it again."""
     execution = await harness.start_quarantined()

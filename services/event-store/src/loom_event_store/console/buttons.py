@@ -50,6 +50,7 @@ UNDO = Verb("undo", "Run the undos", c.Rerun)
 RESUME = Verb("resume", "Resume", c.Resume, "primary")
 CHOOSE = replace(RERUN, label="Choose a rerun", look="")
 ANSWER = replace(RESUME, label="Keep or repeat")
+LIFT = Verb("lift", "Lift the quarantine", c.Evict, "primary")
 CANCEL = Verb("cancel", "Cancel", c.Cancel)
 TERMINATE = Verb("terminate", "Terminate", c.Terminate, "danger")
 DISMISS = Verb("dismiss", "Dismiss", c.DismissDebts)
@@ -116,6 +117,7 @@ class Buttons:
         fitting = {
             ANSWER if locate_question(head.waits) else RESUME: head.display_status == "blocked",
             CHOOSE if any(reason.after for reason in reasons) else RERUN: why_not_rerunnable(head) is None,
+            LIFT: head.awaits_trial,
             UNDO: why_not_undoable(head) is None,
             **dict.fromkeys(_FOR_OPEN, not head.ended),
         }

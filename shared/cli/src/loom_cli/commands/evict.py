@@ -36,7 +36,8 @@ async def _evict(args: Namespace, session: Session) -> Exit:
         )
         released = await server.store.ask(call)
     session.output.value(released, released.token.display)
-    session.output.note(f"runnable; late writes from {seen.owner} will be rejected (token {released.token.display})")
+    effect = "its quarantine is lifted" if seen.awaits_trial else f"late writes from {seen.owner} will be rejected"
+    session.output.note(f"runnable; {effect} (token {released.token.display})")
     return Exit.COMPLETED
 
 

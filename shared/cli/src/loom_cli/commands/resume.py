@@ -8,6 +8,7 @@ from argparse import ArgumentParser, ArgumentTypeError, Namespace
 from dataclasses import replace
 
 from loom.client.once import add_verdict
+from loom.client.quarantine import lift_quarantine
 from loom.client.values.converter import Packed
 from loom.client.values.plain import escape_look_alikes
 from loom.errors import Invalid, NotParked, Refused, ResumeContended
@@ -89,6 +90,11 @@ async def _resume_one(args: Namespace, session: Session) -> Exit:
     async with session.connect(args.url) as server:
         seen = c.ReadPark(namespace=args.namespace, execution_id=args.execution, incarnation=args.incarnation)
         park = await server.store.ask(seen)
+        is_plain = not (args.park or args.wait or args.keep or args.repeat or args.result or args.fail)
+        if is_plain and (lifted := await lift_quarantine(server.store, park)):
+            session.output.value(lifted, f"event {lifted.resumed_seq}")
+            session.output.note("the quarantine is lifted; the next free worker continues the execution")
+            return Exit.COMPLETED
         results = {args.result[0]: escape_look_alikes(args.result[1].json)} if args.result else {}
         call = _add_answers(plan_resume(park, args.park, args.wait), args)
         call = add_verdict(call, park.waits, results, args.fail)
@@ -188,6 +194,8 @@ async def _try_resume(store: EventStore, head: Head, args: Namespace) -> str:
 DETAILS = """
 The next worker that claims it runs the workflow function again, with that worker's code. If the execution leaves this
 park in the meantime, the command fails instead of resuming a later one.
+
+For a quarantined execution, the command lifts the quarantine, so that ordinary workers run it again.
 
 After you have deployed a fix, resume all blocked executions of a workflow:
 

@@ -26,6 +26,7 @@ from loom.client.lists import list_heads, locate_moment
 from loom.client.once import add_verdict
 from loom.client.outages import PatientStore
 from loom.client.outgoing import Outgoing
+from loom.client.quarantine import lift_quarantine
 from loom.client.requests import await_reply
 from loom.client.reruns import Code, Planner, Wish, apply_plan, list_names, plan_undos
 from loom.client.runs import Cursor, Runs
@@ -356,10 +357,12 @@ class Client(ScheduleMethods, QueueMethods, BudgetMethods, DebtMethods, ErasureM
         For a blocked step with `once`, pass one answer with its id. `results={"0/sms/0": "SM17"}` gives its result,
         `fail="0/sms/0"` says that it has had no effect, and `repeat=["0/sms/0"]` begins it again.
 
-        Raises NotParked if the execution is not parked.
+        For a quarantined execution, this lifts the quarantine. Raises NotParked if any other one is not parked.
         """
         namespace, name = self.namespace, ExecutionId(execution_id)
         park = await self.store.ask(c.ReadPark(namespace=namespace, execution_id=name))
+        if not (keep or repeat or results or fail) and (lifted := await lift_quarantine(self.store, park)):
+            return lifted
         call = c.Resume(
             namespace=namespace,
             execution_id=name,

@@ -6,6 +6,7 @@ nothing shows that the process will become such a parent, and neither reloader h
 
 from __future__ import annotations
 
+import os
 import pkgutil
 import sys
 from collections.abc import Callable
@@ -13,6 +14,11 @@ from contextlib import suppress
 from typing import Any
 
 _RELOADERS = {"werkzeug": "werkzeug._reloader:ReloaderLoop", "django": "django.utils.autoreload"}
+
+
+def is_under_reloader() -> bool:
+    """Return whether this process is the child of such a reloader, which kills it within moments of a Ctrl-C."""
+    return "true" in (os.environ.get("RUN_MAIN"), os.environ.get("WERKZEUG_RUN_MAIN"))
 
 
 def call_before_reloader(stop: Callable[[], None]) -> None:

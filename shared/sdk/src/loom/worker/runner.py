@@ -7,7 +7,7 @@ import logging
 import math
 import secrets
 from collections.abc import Coroutine, Iterable
-from contextlib import ExitStack
+from contextlib import ExitStack, suppress
 from dataclasses import replace
 from functools import partial
 from random import Random, SystemRandom
@@ -16,6 +16,7 @@ from typing import Any
 from loom.buckets.opening import Place
 from loom.client.event_store import HttpEventStore
 from loom.client.executions import UNCHOSEN, Client, open_store
+from loom.client.reloaders import is_under_reloader
 from loom.client.values import Codec
 from loom.errors import Contended, Invalid
 from loom.ids import Credential, GrantSecret, Namespace
@@ -285,6 +286,8 @@ class Worker:
             tasks.create_task(self._wait_unless_stopping(declare_schedules(self._store, namespace, self._schedules)))
         if self._quarantine:
             tasks.create_task(self._quarantine.run(partial(self._make_claim_call, namespace, 1, 0, quarantined=True)))
+        elif is_under_reloader():
+            tasks.create_task(self._claim_quarantined(namespace, runtime))
         tasks.create_task(self._pass_cancels_on(namespace, runtime))
         while not self._stopping.is_set():
             await self._claim_some(namespace, runtime)
@@ -359,6 +362,20 @@ class Worker:
             self._is_crowded.set()
             if await self._wait_unless_stopping(self._places.take()):
                 await self._claim_for_free_place(namespace, runtime)
+
+    async def _claim_quarantined(self, namespace: Namespace, runtime: WorkerRuntime) -> None:
+        """Run quarantined executions like others. In a development server, each stop during a step is a lost owner."""
+        while await self._wait_unless_stopping(self._places.take()):
+            seat, requested_at, claims = Seat(self._places), asyncio.get_running_loop().time(), c.Claims(items=())
+            with suppress(Exception):  # the ordinary poll reports it
+                claims = await self._store.ask(self._make_claim_call(namespace, 1, 0, quarantined=True))
+            for claimed in claims.items:
+                await self._dispatch(claimed, requested_at, runtime, seat)
+            if not claims.items:
+                seat.keep(False)
+                await self._pause(self._poll_wait_ms + self._idle_ms)
+            if self._stopping.is_set():
+                return
 
     async def _pass_cancels_on(self, namespace: Namespace, runtime: WorkerRuntime) -> None:
         """Claim cancelled parents while this worker is full or holds slots. Their own children may hold them up."""

@@ -8,6 +8,7 @@ from typing import Any, ClassVar
 
 from htpy import Node
 
+from loom.client.quarantine import plan_lift
 from loom.client.values.storage import Values
 from loom.errors import IllegalTransition
 from loom.ids import ExecutionId, Incarnation, Sequence, lenient_dataclass
@@ -129,6 +130,24 @@ class Cancel(Action):
 
     def format_command(self, form: Form, seen: Seen) -> str:
         return form.commands.format("cancel", seen.execution_id, reason=_read_text(form, REASON))
+
+
+class Lift(Action):
+    verb, title, done = buttons.LIFT, "Lift the quarantine of {}", "Lifted the quarantine of {}"
+    text = "Ordinary workers run the execution again. If it has killed its last workers, it may kill two more."
+
+    async def preview(self, form: Form, head: Head) -> Preview:
+        if not head.awaits_trial:
+            raise IllegalTransition(f"{head.execution_id} doesn't wait in quarantine")
+        return await super().preview(form, head)
+
+    async def apply(self, form: Form, seen: Seen) -> None:
+        head = await form.read_head(seen.execution_id, seen.incarnation)
+        if head.awaits_trial:  # a second press must not evict the new owner
+            await form.ask(plan_lift(head))
+
+    def format_command(self, form: Form, seen: Seen) -> str:
+        return form.commands.format("resume", seen.execution_id)
 
 
 class Terminate(Action):

@@ -12,7 +12,7 @@ from loom.kernel.model.heads import Head
 from loom.kernel.model.raw_json import encode
 from loom.wire.codec import decode_answer
 from loom_event_store.console.actions import bulk
-from loom_event_store.console.actions.action import Action, Cancel, Seen, Send, Terminate
+from loom_event_store.console.actions.action import Action, Cancel, Lift, Seen, Send, Terminate
 from loom_event_store.console.actions.form import SEEN, Form
 from loom_event_store.console.actions.questions import Choice, Dialog, Question, pin
 from loom_event_store.console.actions.reports import Report, show_report
@@ -70,5 +70,5 @@ async def _act(action: Action, form: Form) -> Response:
     return form.go_to(back)
 
 
-ACTIONS = (Send(), Cancel(), Terminate(), Resume(), Rerun(), Undo())
+ACTIONS = (Send(), Cancel(), Terminate(), Resume(), Rerun(), Undo(), Lift())
 DIALOGS = tuple(Dialog(each.verb, partial(_ask, each), partial(_act, each)) for each in ACTIONS)

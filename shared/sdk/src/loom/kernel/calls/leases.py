@@ -165,6 +165,8 @@ class Evict(Call[Released]):
     """Take a running execution from its worker, if `token` is still current. Another worker can then claim it.
 
     The log records the reason, in an ANNOTATED event with the payload `{"evicted": owner, "reason"}`.
+
+    For a quarantined execution without a worker, this lifts the quarantine, and the owner is null.
     """
 
     namespace: Namespace

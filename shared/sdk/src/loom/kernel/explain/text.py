@@ -279,7 +279,10 @@ def format_next(head: Head, reason: Reason, now: Instant, parents: Sequence[Head
         case "no-queue":
             return "Claim it by its ID, or start it again on a queue."
         case "quarantined" if not reason.pollers:
-            return f"Start a worker that takes quarantined executions of {head.workflow_key}, or terminate it."
+            return (
+                f"Start a worker that takes quarantined executions of {head.workflow_key}, or terminate it. "
+                "If it hasn't killed its workers, resume it, which lifts the quarantine."
+            )
         case "quarantined" if reason.until is not None and reason.until > now:
             return f"A worker tries it alone in {show_duration(reason.until - now)}."
         case "quarantined":

@@ -151,6 +151,11 @@ class Head:
         return self.status in ENDED
 
     @property
+    def awaits_trial(self) -> bool:
+        """True if it is quarantined, and no worker has it."""
+        return self.quarantined_at is not None and self.status is Status.RUNNING and self.owner is None
+
+    @property
     def keeps_debts(self) -> bool:
         """Whether its log has its debts. Under older rules, only a worker knows them."""
         return rules_of(self.replay_rules).keeps_debts

@@ -210,18 +210,22 @@ def evict(view: View, call: c.Evict, tx: TxContext) -> Change:
     """Take a running execution from its owner, for an operator. The owner's claim doesn't count any more.
 
     Raises Stale if the token is not the one that was seen, IllegalTransition if no worker runs the execution.
+    A quarantined one without an owner is given back to ordinary workers instead.
     """
     head = require_live(view.head_named(call.namespace, call.execution_id), call.incarnation, of=call.execution_id)
     if head.token != call.token and (token := _find_eviction(view, head, call.token)):
         return Change((), c.Released(token=token))
     _check_seen(head, call.token)
-    if head.status is not Status.RUNNING or head.owner is None:
+    if not head.awaits_trial and (head.status is not Status.RUNNING or head.owner is None):
         raise IllegalTransition(
             f"{head.execution_id} is {head.display_status}: no worker runs it", execution_id=head.execution_id
         )
     changes = ChangeBuilder(view, tx, head)
     changes.bump()
     changes.update_head(claims_without_progress=max(0, head.claims_without_progress - 1))
+    if head.awaits_trial:
+        changes.reset_claim_counts()
+        changes.update_head(not_before=None)
     changes.add(EventKind.ANNOTATED, encode({"evicted": head.owner, "reason": call.reason}))
     changes.record_grant("evict")
     changes.hint_runnable("evicted")

@@ -55,6 +55,8 @@ class Commands:
         match reason.code:
             case "no-worker" if not (isinstance(reason, Reason) and reason.count):  # else the workers are too old
                 return commands.format("run", "FILE", queue=queue != "default" and queue)
+            case "quarantined" if not (isinstance(reason, Reason) and reason.pollers):
+                return commands.format("resume", execution.execution_id)
             case "finding":
                 is_sound = isinstance(reason, Reason) and not (reason.detail or "").startswith(SUSPECT)
                 return commands.format("audit", execution.execution_id, repair=is_sound)
