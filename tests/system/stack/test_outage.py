@@ -20,12 +20,13 @@ def stack():
 
 
 @pytest.mark.parametrize("url", ["url", "owner_url"], ids=["service", "embedded"])
-async def test_result_with_a_timeout_waits_through_an_outage(stack, url, caplog):
+async def test_result_with_a_timeout_waits_through_an_outage(stack, url, caplog, monkeypatch):
     """The outage lasts until the retries of a call are used up."""
 
     async def has_noticed():
         return waiting.done() or "retrying until its timeout" in caplog.text
 
+    monkeypatch.setattr("loom.client.outages.PatientStore._warn_at", 0)
     async with loom.embedded(getattr(stack, url)) as client:
         execution = await client.start(hello, "Ada")
         waiting = asyncio.create_task(execution.result(timeout=120))
