@@ -87,7 +87,7 @@ def nothing_listed_without_cause(story: s.Story, ledger: Ledger) -> Iterator[str
 
 
 def _is_cause(event: s.Event, story: s.Story) -> bool:
-    gives_up = any(trait.split()[1] in ("timeout", "limited", "dropped", "raced") for trait in story.traits)
+    gives_up = any(trait.split()[1] in ("timeout", "limited", "dropped", "raced", "once") for trait in story.traits)
     match event:
         case s.Terminate() | s.Deploy(change="undo" | "bug"):
             return True
@@ -119,14 +119,16 @@ def customers_are_heard(story: s.Story, ledger: Ledger) -> Iterator[str]:
             number for number, order in ledger.orders.items() if order.execution_id == id and at < order.at < until
         ]
         is_last = not any(each == id and other > at for each, other in ledger.cancels)
-        if later and is_last and not ledger.listed and max(ledger.begun, default=0) < min(later):
+        if later and is_last and not ledger.listed and all(ledger.orders[each].at < at for each in ledger.begun):
             yield from (
                 f"order {each} comes after a cancel, and is lost" for each in later if not ledger.orders[each].may_lapse
             )
+        earlier = (each.request.order for each in ledger.effects if each.at <= at)
+        newest = max((number for number in earlier if ledger.orders[number].execution_id == id), default=0)
         for effect in () if is_delayed else ledger.effects:
             request, order = effect.request, ledger.orders[effect.request.order]
-            is_cancelled = order.execution_id == id and order.at <= at and request.step in ("charge", "ship")
-            if is_cancelled and at + HEEDED_S < effect.began_at < until:
+            is_cancelled = order.execution_id == id and order.at < at and request.order >= newest  # others are forks
+            if is_cancelled and request.step in ("charge", "ship") and at + HEEDED_S < effect.began_at < until:
                 yield f"a {request.step} of {request.sale} begins {effect.began_at - at:.0f} s after the cancel"
 
 

@@ -11,6 +11,7 @@ class Request:
 
     `order`: the order's number. `item`: the parcel to ship. `of`: the effect to reverse, or a reservation for all.
     `is_abandoned`: the program doesn't promise to wait for it. `has_undo`: false for a charge by code without one.
+    `is_keyless`: the service acts on each attempt.
     """
 
     step: str
@@ -20,6 +21,7 @@ class Request:
     of: int | None = None
     is_abandoned: bool = False
     has_undo: bool = True
+    is_keyless: bool = False
 
 
 @dataclass(frozen=True, kw_only=True)

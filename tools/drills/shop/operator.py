@@ -79,6 +79,8 @@ class Operator:
         may_resume = advice and advice[0][0] == "resume" and self._world.story.remedy != "fail"
         if not may_resume and await self._settle(for_debts):
             return True
+        if advice and "--result" in advice[0]:
+            return await self._give_verdict(advice[0][1], advice[-1][-1])
         if advice and advice[0][0] == "resume":
             return await self._resume(advice)
         return bool(advice) and self._world.story.reruns and await self._rerun(advice[0])
@@ -103,6 +105,17 @@ class Operator:
             self._world.outside.reverse_by_hand(debt.key, debt.undo)
         self._ledger.settled.add(name_order(id))
         return await self._do("undo", id, "--dismiss", "reversed by hand")
+
+    async def _give_verdict(self, id: str, step: str) -> bool:
+        """Look up a step with `once` in its service, by its idempotency key, and give Loom the result."""
+        client = self._world.client
+        starts = [event async for event in client.events(id) if event.kind == "STEP_STARTED"]
+        start = next(event for event in reversed(starts) if event.payload["command"] == step)
+        key = start.payload.get("key") or f"{id}@{int((await client.get(id)).incarnation)}/{start.seq}"
+        number = self._world.outside.look_up(key)
+        return await self._do(
+            "resume", id, *(("--repeat", step) if number is None else ("--result", f"{step}={number}"))
+        )
 
     async def _resume(self, advice: list[list[str]]) -> bool:
         """Answer a question, or else try the story's remedy, then resumes, and at last end the execution."""

@@ -19,7 +19,7 @@ REVERSED = {"refund": "charge", "recall": "ship"}
 
 
 class Outside:
-    """All services act once for each key, except the mail server. The answer is the number of the effect."""
+    """A service acts once for each key, unless it ignores keys. The answer is the number of the effect."""
 
     def __init__(self, ledger: Ledger) -> None:
         self._ledger = ledger
@@ -41,7 +41,7 @@ class Outside:
         self._begun[step, self._attempts[step]].set()
         await asyncio.sleep(self._delays_s.get((step, True), TRAVEL_S))
         self._admit(request, key)
-        if key not in self._answers or s.SERVICES[step] == "mail server":
+        if key not in self._answers or request.is_keyless:
             self._answers[key] = self._act(request, began_at, sent_at, is_lease_lost=has_lost_lease(sent_at))
         if self._losses[step]:
             self._losses[step] -= 1
@@ -53,6 +53,10 @@ class Outside:
 
     async def wait_for(self, step: str, nth: int) -> None:
         await self._begun[step, nth].wait()
+
+    def look_up(self, key: str) -> int | None:
+        """Return the number of the effect that a request with this key has had, or None."""
+        return self._answers.get(key)
 
     def reverse_by_hand(self, key: str, undo: str) -> None:
         """Reverse the effect of the step with this key, or of a step that it calls, unless its undo has done so."""

@@ -12,13 +12,14 @@ from typing import Any
 
 import loom
 from tools.drills.shop.ledger import Request
-from tools.drills.shop.stories import PATIENT_S, TIMEOUT_S, Story
+from tools.drills.shop.stories import PATIENT_S, SERVICES, TIMEOUT_S, Story
 from tools.drills.shop.threads import Threads
 
 MONTH_S = 30 * 24 * 3600
 MONTHS = 3
 PAUSE_S = 300
 OPTIONS = {
+    "once": {"once": True},
     "unretried": {"retry": None},
     "blocks": {"retry": loom.Retry(3, then="block")},
     "patient": {"retry": loom.Retry(duration=PATIENT_S, initial=5, cap=300)},
@@ -197,6 +198,7 @@ class Program:
         name = describe.__name__
         facts = {
             "is_abandoned": self._has(f"{name} dropped") or (name == "mail" and self._has("mail unawaited")),
+            "is_keyless": SERVICES[name] == "mail server" or self._has(f"{name} once"),
             "has_undo": self._release.has_undo or name != "charge",
         }
 

@@ -29,6 +29,7 @@ STEP_TRAITS = {
     "nested": "leaves its request to another step that it calls",
     "patient": "is retried for three hours",
     "blocks": "blocks after three attempts",
+    "once": "has once=True, because its service ignores keys",
     "unretried": "is never retried",
     "timeout": f"has {TIMEOUT_S} s for each attempt",
     "rate": "may begin once in 20 s",
@@ -226,7 +227,8 @@ def is_correct(story: Story) -> bool:
         story.has("charge child") and story.has("charge dropped"),  # a child that completes is final
         story.has("ship unawaited")
         and ("ship" in rejected or sum(each.startswith("ship ") for each in story.traits) > 1),
-        story.has("ship batch") and story.has("ship thread", "ship to_thread", "ship nested"),
+        story.has("ship batch") and story.has("ship thread", "ship to_thread", "ship nested", "ship once"),
+        any(story.has(f"{step} once") and (by_hand or story.has(f"{step} nested")) for step in SERVICES),
         story.has("order lenient") and not story.has("order saga", "order child"),  # a run that completes is final
         story.has("order saga") and story.has("ship unawaited"),  # the payment would be final before the parcel
         story.has("order split") and story.has("order monthly"),

@@ -94,6 +94,11 @@ THEMES = {
         interruptions=((s.Terminate, s.Terminate, s.Deploy),),
         focuses=("charge", "ship", "ship child", "refund", "recall", "mail"),
     ),
+    "no keys": Theme(
+        focuses=("charge once", "ship once", "refund once", "recall once"),
+        interruptions=((*INTERRUPTIONS, s.Crash, s.Crash, s.Away, None, None),),
+        items=(1, 1, 2, 3),
+    ),
     "reruns": Theme(
         focuses=("charge", "ship", "mail"),
         traits=(),
