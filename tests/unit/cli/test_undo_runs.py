@@ -9,6 +9,7 @@ import pytest
 import loom
 from loom.kernel.reruns import heirs, rules, shelving, takes, undos
 from loom.testing import Loom, run_virtually
+from loom.worker.commands.debts import Debts
 from loom.worker.replay.shelves import Shelf
 from tests.fixtures.cli.shell import Shell
 from tests.fixtures.mutants.rewriting import rewrite
@@ -86,6 +87,46 @@ async def offer(ctx: loom.Context) -> None:
             raise loom.Fatal("too heavy")
 
 
+@loom.step
+async def pay(way: str, takes: int = 0) -> int:
+    """Take the money in one of several ways. No cancel interrupts it."""
+    with suppress(asyncio.CancelledError):
+        await asyncio.sleep(takes if "slow" in WORLD.troubles else 0)
+    return act(way)
+
+
+@loom.workflow
+async def fallback(ctx: loom.Context) -> None:
+    """Pay by invoice if the first block fails."""
+    await charge.options(undo=refund)()
+    try:
+        async with ctx.saga():
+            await ship(0)
+    except loom.StepFailed:
+        async with ctx.saga():
+            await pay.options(undo=refund)("invoice")
+    await mail()
+
+
+@loom.workflow
+async def pair(ctx: loom.Context) -> None:
+    """Pay a deposit, a fee without an undo, and an item that is final."""
+    await pay.options(undo=refund)("deposit")
+    async with ctx.saga():
+        await pay.options(undo=refund)("item")
+    await pay("fee")
+    await mail()
+
+
+@loom.workflow
+async def hasty(ctx: loom.Context) -> None:
+    """Give up a slow payment."""
+    await pay.options(undo=refund)("deposit")
+    with suppress(TimeoutError):
+        async with ctx.timeout(1):
+            await pay.options(undo=refund)("item", 10)
+
+
 def after(*troubles, workflow=order):
     """Run the test when the execution `x` has met these troubles, which are over then. It gets a `loom` command."""
 
@@ -93,7 +134,7 @@ def after(*troubles, workflow=order):
         async def main():
             WORLD.ledger, WORLD.troubles = {}, set(troubles)
             async with Loom() as env:
-                env.work(order, cart, offer)
+                env.work(order, cart, offer, fallback, pair, hasty)
                 shell = Shell()
                 shell.store = env.memory
 
@@ -246,8 +287,57 @@ async def test_a_rerun_only_repeats_the_block_that_has_failed_the_run(run, clien
     assert (deeds(), (await client.get("x")).status) == ("charge refund ship recall ship", "completed")
 
 
+@after("ship rejects", "mail rejects", workflow=fallback)
+async def test_a_final_step_that_the_rerun_bypasses_is_listed(run, client):
+    """The first block succeeds this time, so the customer has paid the invoice for nothing."""
+    await run("rerun x --yes")
+
+    assert deeds() == "charge invoice refund charge ship mail"
+    assert [(debt.name, debt.state) for debt in await client.debts()] == [("pay", "unreceived")]
+
+
+@after("mail rejects", workflow=pair)
+async def test_a_rerun_asks_neither_about_an_undone_step_nor_a_final_one(run, client):
+    """So an answer for another call of that name doesn't charge the final item again."""
+    await run("rerun x --yes")
+    assert deeds() == "deposit item fee refund deposit"
+
+    await run("resume x --repeat pay")
+
+    assert (deeds(), list(await client.debts())) == ("deposit item fee refund deposit fee mail", [])
+
+
+@after("slow", workflow=hasty)
+async def test_a_result_that_came_too_late_is_undone_and_can_be_repeated(run, client):
+    """The execution stays completed, and its deposit final."""
+    assert "only undoes pay (0/pay/1)" in await run("undo x --yes")
+    assert (deeds(), (await client.get("x")).status) == ("deposit item refund", "completed")
+
+    await run("rerun x --from 0/pay/1 --yes")
+    await run("resume x --repeat pay")
+
+    assert deeds() == "deposit item refund item"
+
+
+UNASKED = test_a_rerun_asks_neither_about_an_undone_step_nor_a_final_one
 NEW_KEY = test_a_rerun_asks_before_a_step_in_doubt_gets_a_new_key
 MUTANTS = {
+    "question about an undone step": (Shelf, "_choose", "command.id not in self._undone", "True", UNASKED),
+    "question about a final step": (shelving.Shelver, "_pass_on", "self.cut.is_for_undo", "False", UNASKED),
+    "bypassed step unlisted": (
+        Debts,
+        "list_bypassed",
+        "self.has_succeeded",
+        "False",
+        test_a_final_step_that_the_rerun_bypasses_is_listed,
+    ),
+    "final step owes again": (
+        Debts,
+        "describe_start",
+        "inherited == DebtState.FINAL",
+        "False",
+        test_the_steps_of_a_completed_order_stay_final,
+    ),
     "new key unasked": (Shelf, "_choose_key", "key not in self._unsure", "True", NEW_KEY),
     "old key without a warning": (Shelf, "_choose_key", "name not in self._warned", "False", NEW_KEY),
     "second rerun forgets the doubt": (shelving.Shelver, "sort", '"unsure"', '""', NEW_KEY),
@@ -261,7 +351,7 @@ MUTANTS = {
     "dismissed payment kept": (
         rules,
         "_make_plan",
-        "list_relied_on(settled)",
+        "list_relied_on(settled, call.start_at)",
         "()",
         test_a_rerun_asks_about_a_dismissed_step,
     ),

@@ -5,6 +5,7 @@ from dataclasses import replace
 import pytest
 
 from loom.kernel.reruns import cuts
+from loom.worker.run.cancelled_steps import CancelledSteps
 from tests.fixtures.mutants.rewriting import rewrite_in_place
 from tools.drills.shop.laws import LAWS, judge
 from tools.drills.shop.stories import Cancel, Down, Order, Reject, Slow, Story
@@ -120,4 +121,15 @@ def test_a_step_named_as_undone_includes_the_item_that_failed_first():
 
     assert list_deeds(play(story)).count("charge") == 4
     with rewrite_in_place(cuts.find_reversed, "if failure else ()", "if False else ()"):
+        assert judge(story, play(story))
+
+
+def test_a_thread_that_a_cleanup_overtakes_is_listed():
+    """The refund only waits for a minute, and the parcel leaves after it."""
+    events = (Order(), Slow("ship", 100, arrival=True), Reject("check"))
+    story = Story(events, traits=("order hand", "ship grouped", "ship thread"))
+
+    assert "abandoned" in play(story).listed["order-1"]
+    assert judge(story, play(story)) == {}
+    with rewrite_in_place(CancelledSteps.count_wait_ms, "if was_waiting", "if False"):
         assert judge(story, play(story))

@@ -17,6 +17,7 @@ from tools.drills.shop.outside import ANSWER_S, LOST_S, TRAVEL_S
 Symptom = tuple[str, str]
 """A law, and its violation without names and numbers. A story is only shortened while its symptom stays."""
 
+THREAD_WAIT_S = 60  # after which a cleanup begins although a cancelled thread still runs
 HEEDED_S = 30  # within which a worker hears of a cancel, also through a parent
 
 
@@ -102,7 +103,8 @@ def _is_cause(event: s.Event, story: s.Story) -> bool:
             seconds = event.seconds if isinstance(event, s.Down) else event.answers * LOST_S
             return not is_outlasted or gives_up or story.may_overrun(seconds)
         case s.Slow():
-            return gives_up or story.may_overrun(event.seconds * story.items)
+            is_stuck = event.seconds > THREAD_WAIT_S and story.has(f"{event.step} thread", f"{event.step} to_thread")
+            return gives_up or is_stuck or story.may_overrun(event.seconds * story.items)
         case s.Cancel():
             return story.may_overrun(story.items * (TRAVEL_S + ANSWER_S))
         case s.Crash() | s.Away() | s.Deploy():
@@ -112,7 +114,8 @@ def _is_cause(event: s.Event, story: s.Story) -> bool:
 
 def customers_are_heard(story: s.Story, ledger: Ledger) -> Iterator[str]:
     """A cancel stops further payments and parcels, and an order that comes after the cancel is begun."""
-    is_delayed = story.select(s.Crash, s.Away, s.Deploy) or story.has("ship shielded", "ship early", "ship unawaited")
+    unawaited = ("ship shielded", "ship early", "ship unawaited", "ship children")  # go on until after the cleanups
+    is_delayed = story.select(s.Crash, s.Away, s.Deploy) or story.has(*unawaited)
     for id, at in () if story.select(s.Terminate) else ledger.cancels:
         until = min((other for each, other in ledger.reruns if each == id and other > at), default=inf)
         later = [

@@ -72,7 +72,7 @@ class Operator:
         return any(reason.code == "blocked-step" and "/undo " in reason.text for reason in reasons)
 
     async def _follow_advice(self, id: str) -> bool:
-        lines = re.findall(r"^ +loom (.*?)(?: --namespace \S+)?$", await self._read("why", id), re.M)
+        lines = re.findall(r"^ +loom (.*?)(?: -n \S+)?$", await self._read("why", id), re.M)
         commands = list(map(shlex.split, lines))
         advice = [words for words in commands if words[0] in ("resume", "rerun")]
         for_debts = [words for words in commands if words[0] == "undo" and self._world.story.settles]

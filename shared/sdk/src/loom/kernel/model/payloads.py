@@ -263,6 +263,7 @@ class ExecutionRerun(Answers):
     new_keys: NotRequired[bool]
     undo: NotRequired[bool]  # the workflow function stops here, and only the owed undos run
     succeeded: NotRequired[bool]  # with `undo`: the old run has completed or continued
+    undone: NotRequired[list[str]]  # the ids of the steps that were undone, and so run again without a question
     unsure: NotRequired[list[str]]  # the keys of steps that may have had their effect; the run asks before they change
     settled: NotRequired[list[str]]  # those of steps whose doubt was dismissed; the run asks before it uses them
     outdated: NotRequired[list[str]]  # the keys of approvals that the workflow must ask again under a new key

@@ -17,7 +17,7 @@ from loom.kernel.model.heads import Head
 from loom.kernel.model.payloads import DebtChange
 from loom.kernel.model.raw_json import encode, split_members
 from loom.kernel.reruns.copies import Selection, read_key
-from loom.kernel.reruns.entries import Entry
+from loom.kernel.reruns.entries import Entry, name_in
 
 _TAKEN = " has taken over"
 _INHERITED: dict[str, S] = {S.STRANDED: S.OWED, S.UNRECEIVED: S.OWED, S.DOUBT: S.BEGUN}
@@ -42,9 +42,13 @@ def _is_settled(debt: DebtChange) -> bool:
     return debt["state"] == S.DISMISSED or (debt["state"] == S.MOVED and debt.get("reason", "").endswith(_TAKEN))
 
 
-def list_relied_on(settled: Book) -> set[str]:
-    """Return the steps among these whose result the workflow has received. The cut must lie before them."""
-    return {step for step, debt in settled.items() if debt["was"] in (S.OWED, S.STRANDED)}
+def list_relied_on(settled: Book, start_at: str | None) -> set[str]:
+    """Return those before which the cut must lie: the workflow has received their result, or the rerun starts there."""
+    return {
+        step
+        for step, debt in settled.items()
+        if debt["was"] in (S.OWED, S.STRANDED) or start_at in (step, name_in(step))
+    }
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -99,7 +103,10 @@ class Handover:
         return S.OWED if is_due_again else state
 
     def _is_inherited(self, debt: DebtChange) -> bool:
-        """A closed debt matters to the step that takes its key, which stays final, or owes again after a dismissal."""
+        """A closed debt matters to the step that takes its key, which stays final, or owes again after a dismissal.
+
+        If the new run succeeds without taking a final one, it may have paid in another way, so its worker lists that.
+        """
         is_offered = debt["state"] in (S.FINAL, S.DISMISSED) and debt.get("key") in self.offered
         return self.is_owner and debt["step"] not in self.undone and (debt["state"] in OPEN or is_offered)
 

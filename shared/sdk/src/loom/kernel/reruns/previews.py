@@ -23,7 +23,10 @@ from loom.kernel.reruns.undos import list_undone
 from loom.kernel.store.digests import chain_id
 from loom.kernel.store.shelves import Item
 
-UNREACHED = "begins after the cut, so it can't get a result: replace it in a later rerun"
+UNREACHED = (
+    "begins after the cut, so it can't get a result: replace it in a later rerun. If its failure undoes earlier steps, "
+    'first let it block instead, with Retry(then="block")'
+)
 """The end of the note, or the error, about such a step."""
 
 SUPERSEDED = "its parent was rerun without it or was deleted, so another child may have done its work"

@@ -11,6 +11,7 @@ from loom.ids import Chain, ExecutionId, ExecutionRef, Incarnation, Instant, Seq
 from loom.kernel import calls as c
 from loom.kernel.model import payloads as p
 from loom.kernel.model.budgets import fork_budgets
+from loom.kernel.model.debts import DebtState
 from loom.kernel.model.events import TERMINAL_KINDS
 from loom.kernel.model.events import EventKind as K
 from loom.kernel.model.gates import REPLAY_5, REPLAY_7
@@ -216,7 +217,7 @@ def _make_plan(call: c.Rerun, old: Head, log: list[Entry], relatives: Relatives,
     named = find_reversed(old, log, effects, call.undone) - results.keys() if call.undone else set()
     book = read_book(old, log)
     settled = list_settled(book)
-    cut = choose_cut(old, log, effects, call.start_at, results, lost, named, list_relied_on(settled))
+    cut = choose_cut(old, log, effects, call.start_at, results, lost, named, list_relied_on(settled, call.start_at))
     if call.cut not in (None, cut.seq):
         raise UnchangedMismatch(
             f"the cut of {old.execution_id} is at event {cut.seq} now, not {call.cut}: preview the rerun again",
@@ -237,10 +238,11 @@ def _make_plan(call: c.Rerun, old: Head, log: list[Entry], relatives: Relatives,
         undone=list_undone(log, cut.seq) | undos.keys() | named,  # the key of an undo derives from that of its step
         undoing=set(undos.values()),
         settled={debt.get("key") for debt in settled.values()},
+        final={debt.get("key") for debt in book.values() if debt["state"] == DebtState.FINAL},
         is_owner=is_owner,
         routed=routed_steps.list_results(log, relatives.routed),
     ).sort()
-    offered = {key for _, key in shelving.keys.values()} | {item.key for item in shelving.all if item.is_settled}
+    offered = {key for _, key in shelving.keys.values()} | {item.key for item in shelving.all}
     debts = Handover(book=book, selection=selection, offered=offered, undone=named, is_owner=is_owner)
     plan = _Plan(call, old, log, cut, selection, relatives, children, lost, shelving, debts)
     _check_selection(plan, set(results))
@@ -313,7 +315,7 @@ def _make_preview(plan: _Plan, aftermath: Aftermath, forks: tuple[ExecutionId, .
 
 
 def _preview_undos(plan: _Plan, forks: tuple[ExecutionId, ...]) -> c.RerunPreview:
-    notes, undos = tuple(undo_runs.list_notes(plan.old, plan.call)), undo_runs.list_undos(plan.debts.book)
+    notes, undos = tuple(undo_runs.list_notes(plan.old, plan.call)), undo_runs.list_undos(plan.debts.book, plan.log)
     return c.RerunPreview(kept=(), again=(), behind=(), children=(), notes=notes, forks=forks, undos=undos)
 
 
@@ -424,6 +426,8 @@ def _copy_log(following: ChangeBuilder, plan: _Plan, result: c.RerunResult) -> N
         payload["begun"] = begun
     if plan.old.keeps_debts and plan.old.status in undo_runs.SUCCEEDED:
         payload["succeeded"] = True
+    if plan.old.keeps_debts and (undone := sorted(entry.command for entry in plan.shelving.undone if entry.command)):
+        payload["undone"] = undone
     if plan.shelving.unsure or plan.shelving.settled:
         payload |= {"unsure": sorted(plan.shelving.unsure), "settled": sorted(plan.shelving.settled)}
     following.with_idempotency_key(plan.call.batch_id, digest_of(plan.call)).add(K.EXECUTION_RERUN, encode(payload))

@@ -63,6 +63,7 @@ class Shelver:
     undone: Collection[str] = ()
     undoing: Collection[str] = ()  # the steps whose undo has begun
     settled: Collection[str | None] = ()  # the keys of the steps whose debts others have dealt with
+    final: Collection[str | None] = ()  # those of the final steps, which an undo of another step leaves as they are
     is_owner: bool = True  # false for a fork that isn't an heir
     routed: Mapping[str, Result] = field(default_factory=dict)  # by step: the result that its child has
 
@@ -138,6 +139,8 @@ class Shelver:
     def _pass_on(self, item: Item) -> Item:
         if item.key is not None and item.key in self.settled:
             item = replace(item, asks=True, is_settled=True)
+        elif item.key is not None and item.key in self.final and self.cut.is_for_undo:
+            item = replace(item, asks=False)
         return item if self.is_owner else replace(item, key=None)
 
     def _add_child(self, item: Item, child: Child, *, is_started: bool = False) -> Item:

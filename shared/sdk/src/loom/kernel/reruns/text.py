@@ -47,7 +47,8 @@ def summarize(preview: c.RerunPreview) -> Iterator[tuple[str, str]]:
         children = _join(list(dict.fromkeys(str(effect.child) for effect in theirs)))
         yield "careful", f"Children ran {names} after their failure: {children}. {_CHILDREN_KEEP}"
     if preview.forks:
-        yield "careful", f"The old run was forked as {_join(preview.forks)}, which may have done this work already."
+        danger = "rely on the steps that you undo here" if preview.undos else "have done this work already"
+        yield "careful", f"The old run was forked as {_join(preview.forks)}, which may {danger}."
     if preview.undos:
         yield from _describe_undos(preview.undos)
     else:
@@ -67,7 +68,8 @@ def _describe_undos(steps: _Effects) -> Iterator[tuple[str, str]]:
     if unsure := [each for each in steps if each.status != "completed"]:
         text = "This has no result, so it first runs again with its old idempotency key, which may cause its effect"
         yield "careful", f"{text}: {format_names(unsure)}."
-    yield "undoes", f"The new run only undoes {format_names(steps)}, and ends as cancelled."
+    which = f" ({steps[0].label})" if len(steps) == 1 and steps[0].label else ""
+    yield "undoes", f"The new run only undoes {format_names(steps)}{which}, and ends as cancelled."
 
 
 def _may_happen_twice(effect: c.PastEffect) -> bool:

@@ -5,6 +5,7 @@ Such a run begins like one whose cancel deadline has passed, so its workflow fun
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import fields, replace
 
@@ -102,8 +103,13 @@ def select(log: Sequence[Entry]) -> Selection:
     return Selection(copied, [])
 
 
-def list_undos(book: Book) -> tuple[c.PastEffect, ...]:
-    """Return the steps that the new run undoes, the newest first."""
+def list_undos(book: Book, log: Sequence[Entry]) -> tuple[c.PastEffect, ...]:
+    """Return the steps that the new run undoes, the newest first. One of several calls has its label or its id."""
+    starts = [entry for entry in log if entry.kind == K.STEP_STARTED]
+    counts = Counter(entry.name for entry in starts)
+    labels = {
+        each.command: each.read(p.StepStarted).get("label", each.command) for each in starts if counts[each.name] > 1
+    }
     return tuple(
         c.PastEffect(
             id=step,
@@ -111,6 +117,7 @@ def list_undos(book: Book) -> tuple[c.PastEffect, ...]:
             status="unfinished" if debt["state"] == S.BEGUN else "completed",
             keeps_key=True,
             name=debt.get("name") or name_in(step),
+            label=labels.get(step),
             undo=debt.get("undo"),
         )
         for step, debt in reversed(book.items())

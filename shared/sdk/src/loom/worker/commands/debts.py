@@ -83,6 +83,11 @@ class Debts:
         """Yield the running debts of the log that no step of this code has, such as those of an earlier run."""
         return (debt for step, debt in self.book.items() if debt["state"] in RUNNING and step not in self.by_step)
 
+    def list_bypassed(self) -> list[str]:
+        """Return the keys of an earlier run's final steps that this run has succeeded without."""
+        inherited = (step for step, debt in self.book.items() if step == debt.get("key"))
+        return [key for key in inherited if self._read_state(key) == DebtState.FINAL] if self.has_succeeded else []
+
     def is_untried(self, debt: Debt, owner: Token | None, now: Instant) -> bool:
         """Return whether this owner knows that no attempt has begun, apart from any of its own that hasn't ended."""
         is_held = debt.step.demand is not None or (debt.step.retry_at or 0) > now
@@ -97,11 +102,9 @@ class Debts:
         """Return the changes for a STEP_STARTED. A result that a rerun keeps is final, unless the old run owed it."""
         if not isinstance(step.request, RunStep) or not self.is_logged:
             return []
-        change = make_change(self.book, step.id, DebtState.BEGUN)
         inherited = None if step.key is None else self._read_state(step.key)
-        if inherited == DebtState.FINAL:
-            return [make_change(self.book, step.id, DebtState.FINAL)]
-        if step.key is not None and (inherited in RUNNING or inherited == DebtState.DISMISSED):
+        change = make_change(self.book, step.id, DebtState.FINAL if inherited == DebtState.FINAL else DebtState.BEGUN)
+        if step.key is not None and inherited in (*RUNNING, DebtState.FINAL, DebtState.DISMISSED):
             return [make_change(self.book, step.key, DebtState.MOVED), self.book[step.key] | change]
         return [_add_names(change, step.request)] if step.has_undo and step.kept is None else []
 

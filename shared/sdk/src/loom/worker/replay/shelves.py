@@ -63,6 +63,7 @@ class Shelf:
         self._owners: dict[str, str] = {}  # by key: its id in `_keys`
         self._unsure: set[str | None] = set()  # keys, as in EXECUTION_RERUN
         self._settled: set[str | None] = set()
+        self._undone: set[str] = set()  # commands
         self._keeps: dict[str, bool] = {}  # the answers, by name
         self._warned: set[str] = set()  # names whose last question was about other arguments
 
@@ -86,6 +87,7 @@ class Shelf:
         for id, (digest, key) in payload["keys"].items():
             self._keys[id], self._owners[key] = (digest, key), id
             self._keys_alike[name_in(id), digest][id] = None
+        self._undone = {*payload.get("undone", ())}
         self._unsure, self._settled = {*payload.get("unsure", ())}, {*payload.get("settled", ())}
         self._is_used = bool(self.places or self._keys)
         if payload.get("undo"):  # it only has the shelf to pass it on to a later rerun
@@ -160,7 +162,7 @@ class Shelf:
             self._ask(command, twin, AFTER_FAILURE if twin.asks else problem)
         elif own is not None:
             self._ask_about_arguments(command, own)
-        elif name in self._asking:
+        elif name in self._asking and command.id not in self._undone:
             self._ask(command, None, AFTER_FAILURE)
         if command.kept is None and (key_id := self._choose_key(command, key_id)):
             command.key = self._keys[key_id][1]

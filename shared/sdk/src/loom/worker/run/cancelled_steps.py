@@ -30,6 +30,7 @@ class CancelledSteps:
         self._clean_up_at = Instant(0)  # the latest time for a cancelled workflow to begin its cleanup
         self._interruptions = 0  # how many of the function's timeouts and cleanups this run has seen
         self._go_on_at = Instant(0)  # the latest time to start commands after the last of them
+        self._is_waiting = False  # for that time
 
     @property
     def have_threads(self) -> bool:
@@ -42,8 +43,12 @@ class CancelledSteps:
             self._interruptions, self._go_on_at = count, max(self._go_on_at, Instant(self._now() + WAIT_MAX_MS))
         # a commit outlives a cancelled attempt, so a step with a transaction counts until its receipt is closed
         if not (self._attempts.has_cancelled or self._instance.routed.leaving or self._instance.receipts.unwanted):
+            self._is_waiting = False
             return 0
         if self._instance.seen_cancel_seq is None:
+            was_waiting, self._is_waiting = self._is_waiting, self._go_on_at > self._now()
+            if was_waiting and not self._is_waiting:
+                self.abandon_threads()
             return max(0, self._go_on_at - self._now())
         left_ms = max(0, await self._choose_cleanup_time() - self._now())
         if not left_ms:

@@ -186,6 +186,8 @@ class Unwinder:
         unpaid = DebtState.UNRECEIVED if debts.has_succeeded else DebtState.STRANDED
         for debt in debts.list_unclaimed():
             debts.report(debt["step"], unpaid if debt["state"] == DebtState.OWED else DebtState.DOUBT, reason)
+        for key in debts.list_bypassed():
+            debts.report(key, DebtState.UNRECEIVED, reason)
         for step in self._unwindings.dropped:
             if not step.ended or step.failure is not None:
                 debts.abandon(step, DROPPED)
