@@ -266,7 +266,7 @@ MUTANTS = {
         partial(test_undos_wait_for_a_thread_or_list_it, "timeout", 2 * MINUTE),
     ),
     "a late thread isn't listed": (
-        mutate(Unwinder, "_begin_stage", "self._steps.cancelled.abandon_threads(commands)", "pass"),
+        mutate(CancelledSteps, "abandon_threads", "self._list_threads(steps)", "()"),
         partial(test_undos_wait_for_a_thread_or_list_it, "timeout", HOUR),
     ),
     "undos overtake children": (

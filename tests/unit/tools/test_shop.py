@@ -1,4 +1,4 @@
-"""Each law of the shop holds for plain stories, and fails on a broken ledger. `make drill NAME=shop` draws others."""
+"""Each law of the shop holds for fixed stories, and fails on a broken Loom. `make drill NAME=shop` draws others."""
 
 from dataclasses import replace
 
@@ -7,8 +7,12 @@ import pytest
 from loom.kernel.reruns import cuts
 from loom.worker.run.cancelled_steps import CancelledSteps
 from tests.fixtures.mutants.rewriting import rewrite_in_place
+from tools.drills.shop.__main__ import explain
+from tools.drills.shop.drawing import draw_story
 from tools.drills.shop.laws import LAWS, judge
+from tools.drills.shop.mutants import MUTANTS
 from tools.drills.shop.stories import Cancel, Down, Order, Reject, Slow, Story
+from tools.drills.shop.themes import THEMES
 from tools.drills.shop.trials import play
 from tools.drills.shop.words import tell
 
@@ -47,6 +51,26 @@ def test_laws_hold_for_a_plain_story(story, deeds):
 
     assert list_deeds(ledger) == deeds.split()
     assert judge(story, ledger) == {}
+
+
+@pytest.mark.exhaustive(every=4)
+@pytest.mark.parametrize("seed", sorted({*range(4 * len(THEMES)), *(mutant.seed for mutant in MUTANTS.values())}))
+def test_laws_hold_for_a_seed(seed):
+    """A failure prints the shortest story that was found."""
+    story = draw_story(seed)
+
+    for symptom in judge(story, play(story)):
+        pytest.fail(explain(seed, symptom), pytrace=False)
+
+
+@pytest.mark.parametrize("name", MUTANTS)
+def test_a_mutant_breaks_its_law(name):
+    """If this fails, `python -m tools.drills.shop --mutant NAME` prints other seeds."""
+    mutant = MUTANTS[name]
+    story = draw_story(mutant.seed)
+
+    with mutant.swap():
+        assert list_violations(mutant.law, story, play(story))
 
 
 def test_a_missing_refund_breaks_the_books_unless_it_is_listed():

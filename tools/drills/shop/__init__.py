@@ -12,5 +12,6 @@ laws read the ledger of the outside services and what Loom shows to users, and n
 | `world.py`, `threads.py` | Loom's store and workers, and real threads on virtual time |
 | `operator.py` | The operator, who follows the advice of `loom why` |
 | `trials.py`, `laws.py` | The run of a story, and the statements that must hold after it |
+| `mutants.py` | Faults of Loom that the laws must notice |
 | `words.py` | A story and its ledger in the owner's words |
 """

@@ -4,11 +4,15 @@ from __future__ import annotations
 
 import gc
 import sys
+import time
 from argparse import ArgumentParser, Namespace
 from collections import defaultdict
+from contextlib import nullcontext
+from itertools import count, takewhile
 
 from tools.drills.shop.drawing import draw_story
 from tools.drills.shop.laws import LAWS, Symptom, judge
+from tools.drills.shop.mutants import MUTANTS
 from tools.drills.shop.stories import Story, is_correct
 from tools.drills.shop.trials import play
 from tools.drills.shop.words import tell
@@ -19,10 +23,17 @@ def main() -> int:
     """Return 1 if a law was broken."""
     args = _parse_arguments()
     gc.freeze()  # the collector would look through all modules after each few stories
-    seeds = args.seed or range(args.first, args.first + args.stories)
+    with MUTANTS[args.mutant].swap() if args.mutant else nullcontext():
+        return _search(args)
+
+
+def _search(args: Namespace) -> int:
+    ends_at, tried = time.monotonic() + 60 * args.minutes, 0
+    timed = takewhile(lambda _: time.monotonic() < ends_at, count(args.first))
+    seeds = args.seed or (timed if args.minutes else range(args.first, args.first + args.stories))
     broken: dict[Symptom, list[int]] = defaultdict(list)
     for seed in seeds:
-        story = draw_story(seed)
+        story, tried = draw_story(seed), tried + 1
         for symptom in judge(story, play(story)):
             is_new = symptom not in broken if args.all else all(symptom[0] != law for law, _ in broken)
             broken[symptom].append(seed)
@@ -30,7 +41,7 @@ def main() -> int:
                 print(explain(seed, symptom), flush=True)
     for (law, text), found in sorted(broken.items()):
         print(f"{law}: {text}: {len(found)} seeds, such as {', '.join(map(str, found[:5]))}")
-    print(f"{len(seeds):,} stories: {len({law for law, _ in broken})} of {len(LAWS)} laws are broken")
+    print(f"{tried:,} stories: {len({law for law, _ in broken})} of {len(LAWS)} laws are broken")
     return int(bool(broken))
 
 
@@ -51,6 +62,8 @@ def explain(seed: int, symptom: Symptom) -> str:
 def _parse_arguments() -> Namespace:
     parser = ArgumentParser(prog="python -m tools.drills.shop", description="Check a shop's books on random stories.")
     parser.add_argument("--stories", type=int, default=500, help="how many seeds to try")
+    parser.add_argument("--minutes", type=float, default=0, help="try seeds for so long instead")
+    parser.add_argument("--mutant", choices=MUTANTS, metavar="NAME", help="run with this fault, to find a seed for it")
     parser.add_argument("--first", type=int, default=0, help="the first seed")
     parser.add_argument("--seed", type=int, action="append", help="run only this seed; repeatable")
     parser.add_argument("--all", action="store_true", help="tell a story for each symptom, not only for each law")
