@@ -681,6 +681,7 @@ async def test_a_step_in_a_pause_is_closed_when_the_workflow_ends(bank):
     async def leave(ctx: loom.Context):
         insert()
         await ctx.receive("stop")
+        raise loom.Fatal("sold out")  # after a return, the run would wait for the step
 
     await bank.client.start(leave.options(id="e"))
     async with bank.work(leave):
@@ -689,7 +690,7 @@ async def test_a_step_in_a_pause_is_closed_when_the_workflow_ends(bank):
         await bank.outcome()
 
     kinds = [event.kind async for event in bank.client.events("e")]
-    assert kinds[-2:] == ["STEP_COMPLETED", "EXECUTION_COMPLETED"]
+    assert kinds[-2:] == ["STEP_COMPLETED", "EXECUTION_FAILED"]
 
 
 async def test_a_database_that_is_down_blocks_only_a_step_in_doubt(bank, monkeypatch):
