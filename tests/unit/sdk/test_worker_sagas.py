@@ -2,13 +2,14 @@
 # ruff: noqa: D103 - workflows and steps are named by what they do
 
 import asyncio
-from contextlib import suppress
+from contextlib import aclosing, nullcontext, suppress
 from functools import partial
 
 import pytest
 
 import loom
 from loom.kernel.model.gates import FEATURES, REPLAY_8
+from loom.worker.commands import sagas
 from loom.worker.commands.sagas import Sagas
 from loom.worker.replay.unwindings import Unwindings
 from tests.fixtures.mutants.rewriting import rewrite
@@ -164,14 +165,54 @@ def test_a_bug_that_blocks_undoes_nothing():
 
 
 @warm_and_cold
-def test_a_block_whose_bug_is_caught_is_undone_at_the_end(options):
+@pytest.mark.parametrize("pause_s", [None, 0.5, HOUR])
+@pytest.mark.parametrize("is_task", [False, True])
+def test_a_block_whose_bug_is_caught_is_undone(is_task, pause_s, options):
     async def order(ctx):
         async with ctx.saga():
             with suppress(KeyError):
-                await buggy(ctx)
-        await pay("b")
+                await (ctx.gather(buggy(ctx)) if is_task else buggy(ctx))
+        if pause_s:
+            await asyncio.create_task(ctx.sleep(pause_s))
+            await pay("b")
 
-    assert play(order, lost={"refund a": 1}, **options) == End("completed", ["charge a", "charge b", "refund a"])
+    end = play(order, lost={"refund a": 1}, **options)
+
+    assert end == End("completed", ["charge a", "refund a", *["charge b"] * bool(pause_s)])
+
+
+def test_a_cleanup_after_a_bug_undoes_nothing():
+    async def order(ctx):
+        try:
+            await buggy(ctx)
+        finally:
+            await do("mail")
+
+    assert play(order) == End("blocked", ["charge a", "mail"], {"charge": "owed"})
+
+
+@warm_and_cold
+def test_a_short_deadline_leaves_a_block_the_time_to_ask_for_a_result(options):
+    async def order(ctx):
+        async with ctx.saga():
+            await pay("a", 2 * MINUTE)
+
+    assert play(order, script=cancel_after(5, deadline=MINUTE), **options) == End("cancelled", ["charge a", "refund a"])
+
+
+@pytest.mark.parametrize("fails", [False, True])
+@pytest.mark.parametrize("closing", [aclosing, nullcontext])
+def test_a_block_in_an_unfinished_generator_shares_the_end_of_its_run(closing, fails):
+    async def payments(ctx):
+        async with ctx.saga():
+            yield await pay()
+
+    async def order(ctx):
+        async with closing(payments(ctx)) as paid:
+            await anext(paid)
+            await (sold_out() if fails else do("ship"))
+
+    assert play(order).ledger == ["charge a", "refund a" if fails else "ship"]
 
 
 def test_a_terminate_leaves_only_the_open_block_owed():
@@ -214,10 +255,22 @@ MUTANTS = {
         (Sagas, "_end", "saga.outer is None and ", ""),
         test_an_inner_block_passes_its_undos_to_the_outer_one,
     ),
-    "a bug is a failure": ((Sagas, "_fail", "if is_blocking", "if False"), test_a_bug_that_blocks_undoes_nothing),
+    "a bug is a failure": ((sagas, "locate_bug", "is_bug(error)", "False"), test_a_bug_that_blocks_undoes_nothing),
     "a caught bug is a success": (
-        (Sagas, "_fail", "_mark_failed(saga)", "pass"),
-        partial(test_a_block_whose_bug_is_caught_is_undone_at_the_end, {}),
+        (Sagas, "_break", "_mark_failed(saga)", "pass"),
+        partial(test_a_block_whose_bug_is_caught_is_undone, False, None, {}),
+    ),
+    "a caught bug waits for the end": (
+        (Sagas, "_note_command", "self._unwind_broken(saga)", "pass"),
+        partial(test_a_block_whose_bug_is_caught_is_undone, False, HOUR, {}),
+    ),
+    "a cleanup has caught the bug": (
+        (sagas, "_shows_catch", "command.handled_bug is None", "True"),
+        test_a_cleanup_after_a_bug_undoes_nothing,
+    ),
+    "the deadline ends the repeats": (
+        (Unwindings, "halt", "in block.repeats", "in ()"),
+        partial(test_a_short_deadline_leaves_a_block_the_time_to_ask_for_a_result, {}),
     ),
     "a cancel interrupts": (
         (Sagas, "_wait_for_undos", "cancel = error", "raise"),

@@ -6,7 +6,7 @@ import asyncio
 from collections.abc import AsyncIterator, Callable
 from contextlib import asynccontextmanager
 from contextvars import ContextVar
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 
 from loom.kernel.model.gates import REPLAY_8
 from loom.misuse import misuse
@@ -15,6 +15,7 @@ from loom.worker.commands.commands import FIRST_BRANCH, Command, Commands, EndSa
 from loom.worker.commands.outcomes import continuation_in
 from loom.worker.event_loop import waiting
 from loom.worker.event_loop.blocks import Block
+from loom.worker.event_loop.tasks import WorkflowFuture, WorkflowTask
 
 LEFT_BLOCK = "_loom_saga"  # the attribute of an error with the id of the first block that it has left
 
@@ -24,6 +25,7 @@ class Saga:
     """One block, with its own commands and those of the inner blocks that have ended."""
 
     outer: Saga | None
+    owner: WorkflowTask
     tasks: Block
     commands: list[Command] = field(default_factory=list)
     has_ended: bool = False
@@ -44,6 +46,8 @@ class Sagas:
         self._commands = commands
         self._on_final = on_final
         self._open: dict[Saga, None] = {}
+        self._broken: list[Saga] = []  # a bug has left them, which may still block the execution
+        self._caught = 0
 
     @asynccontextmanager
     async def enter(self, *, blocks_on_bug: bool) -> AsyncIterator[None]:
@@ -55,8 +59,12 @@ class Sagas:
         except BaseException as error:
             if continuation_in(error) is not None:
                 self._end(saga)
-            elif not (self._commands.loop.is_detached or isinstance(error, GeneratorExit)):
-                await self._fail(saga, error, is_blocking=blocks_on_bug and locate_bug(error) is not None)
+            elif self._commands.loop.is_detached or isinstance(error, GeneratorExit):
+                self._end(saga, is_normal=False)  # only the consumer of a generator knows whether it has failed
+            elif blocks_on_bug and locate_bug(error) is not None:
+                self._break(saga)
+            else:
+                await self._fail(saga, error)
             raise
         else:
             self._end(saga)
@@ -66,7 +74,8 @@ class Sagas:
     def fail_open(self) -> None:
         """Leave the undos of the open blocks to the end of the run, because their tasks don't run again."""
         for saga in self._open:
-            _mark_failed(saga)
+            if not saga.owner.done():  # otherwise the block is in a generator that its consumer has dropped
+                _mark_failed(saga)
 
     def _begin(self) -> Saga:
         commands, branch = self._commands, self._commands.branch()
@@ -75,10 +84,17 @@ class Sagas:
                 f"ctx.saga() can't work in a run that began before the feature gate {REPLAY_8} was on: "
                 "turn the gate on, and use the block in a new version of the workflow"
             )
-        commands.on_new = lambda command: self._add([command], _current.get())
-        saga = Saga(_current.get(), Block(branch, commands.loop.count_created(branch), ()))
+        commands.on_new = self._note_command
+        owner = asyncio.current_task()
+        assert isinstance(owner, WorkflowTask)
+        saga = Saga(_current.get(), owner, Block(branch, commands.loop.count_created(branch), ()))
         self._open[saga] = None
         return saga
+
+    def _note_command(self, command: Command) -> None:
+        self._add([command], _current.get())
+        for saga in [each for each in self._broken if _shows_catch(command, each)]:
+            self._unwind_broken(saga)
 
     def _add(self, commands: list[Command], saga: Saga | None) -> None:
         """Give commands to the innermost block that is still open. A task may outlive the block that created it."""
@@ -93,19 +109,17 @@ class Sagas:
                     command.is_final = True
                     self._on_final(command)
 
-    def _end(self, saga: Saga, *, has_failed: bool = False) -> None:
-        if self._commands.loop.is_detached:  # the block has caught the exception that closes the function
+    def _end(self, saga: Saga, *, is_normal: bool = True) -> None:
+        if self._commands.loop.is_detached:
             return
         del self._open[saga]
         commands, saga.commands = saga.commands, []
-        saga.has_ended, saga.is_final = True, saga.outer is None and not has_failed
+        saga.has_ended, saga.is_final = True, saga.outer is None and is_normal
         self._add(commands, saga)
 
-    async def _fail(self, saga: Saga, error: BaseException, *, is_blocking: bool) -> None:
-        """Wait for the undos. After a bug they wait for the end of the run, which only comes if the bug is caught."""
-        cancel = None if is_blocking else await self._wait_for_undos(saga, error)
-        _mark_failed(saga)
-        self._end(saga, has_failed=True)
+    async def _fail(self, saga: Saga, error: BaseException) -> None:
+        cancel = await self._wait_for_undos(saga, error)
+        self._end_failed(saga)
         if cancel is not None:
             raise cancel
 
@@ -121,6 +135,32 @@ class Sagas:
             except asyncio.CancelledError as error:
                 cancel = error
         return cancel
+
+    def _end_failed(self, saga: Saga) -> None:
+        _mark_failed(saga)
+        self._end(saga, is_normal=False)
+
+    def _break(self, saga: Saga) -> None:
+        """Let the bug go on at once. The undos only become due if the workflow catches it."""
+        saga.tasks = replace(saga.tasks, end=self._commands.loop.count_created(saga.tasks.branch))
+        _mark_failed(saga)
+        self._broken.append(saga)
+
+    def _unwind_broken(self, saga: Saga) -> None:
+        """Run the block's undos beside the workflow, which has gone on."""
+        branch, future = saga.tasks.branch, WorkflowFuture(0, loop=self._commands.loop)
+        id = f"{branch}/~saga with a bug/{self._caught}"
+        end = self._commands.by_id[id] = Command(id, branch, EndSaga(), "", future)
+        future.add_done_callback(lambda _: self._end_failed(saga))
+        self._caught += 1
+        self._broken.remove(saga)
+        self.failed.append((saga, end))
+
+
+def _shows_catch(command: Command, broken: Saga) -> bool:
+    """Return whether the block's task goes on after the bug, or a task above it does after that task's end."""
+    is_above = broken.owner.done() and broken.owner.branch.startswith(f"{command.branch}.")
+    return command.handled_bug is None and (is_above or command.branch == broken.owner.branch)
 
 
 def _mark_failed(saga: Saga) -> None:

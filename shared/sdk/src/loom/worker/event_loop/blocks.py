@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 from collections.abc import Container
 from dataclasses import dataclass
+from math import inf
 from typing import Any
 
 from loom.worker.event_loop.tasks import WorkflowTask
@@ -12,7 +13,7 @@ from loom.worker.event_loop.tasks import WorkflowTask
 
 @dataclass(frozen=True, slots=True)
 class Block:
-    """The task `branch` with the tasks that it has created from number `first` on, and the `awaited` ones.
+    """The task `branch` with the tasks that it has created with numbers in `[first, end)`, and the `awaited` ones.
 
     The tasks that any of the others create belong to it, too. An empty `branch` stands for the whole function.
     """
@@ -20,6 +21,7 @@ class Block:
     branch: str
     first: int
     awaited: Container[str]
+    end: float = inf
 
     def has(self, branch: str, shielded: Container[str] = ()) -> bool:
         """Return whether this task belongs to the block. A `shielded` one only does if the block awaits it directly."""
@@ -30,7 +32,7 @@ class Block:
                 return True
             branch, _, number = branch.rpartition(".")
             if branch == self.branch:
-                return int(number) >= self.first
+                return self.first <= int(number) < self.end
         return False
 
 

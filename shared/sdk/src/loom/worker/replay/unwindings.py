@@ -85,6 +85,8 @@ class Unwindings:
             self._commands.loop.halt()
             self._state.cancels.close()
             self._state.sagas.fail_open()
+            for repeat in (step for block in self.active.values() for step in block.repeats):
+                repeat.is_repeat = self._state.debts.by_step[repeat.id].was_asked = False  # the run asks anew
             self.cleaning.clear()
             self.active.clear()
         for command in unwanted:
