@@ -220,9 +220,30 @@ def test_a_wait_of_the_ended_function_takes_no_message_from_the_next_run():
     assert play(order, script=script, down={"mail": MINUTE}) == End("completed", ["mail", "book"])
 
 
-def test_a_cancel_after_the_return_lists_the_step_that_it_drops():
+async def ship_later(ctx):
+    await pay()
+    do("ship")
+
+
+@warm_and_cold
+def test_a_cancel_after_the_return_lets_the_steps_run(options):
+    assert play(ship_later, script=cancel_after(10), down={"ship": MINUTE}, **options) == End(
+        "completed", ["charge a", "ship"]
+    )
+
+
+@warm_and_cold
+def test_the_deadline_of_that_cancel_lists_the_step_that_it_drops(options):
+    end = play(ship_later, script=cancel_after(10), down={"ship": HOUR}, **options)
+
+    assert end == End("completed", ["charge a"], {"do": "abandoned"})
+
+
+def test_a_function_that_swallows_its_cancel_lists_the_step_that_it_drops():
     async def order(ctx):
         do("ship")
+        with suppress(asyncio.CancelledError):
+            await ctx.sleep(HOUR)
 
     assert play(order, script=cancel_after(10), down={"ship": MINUTE}) == End("completed", [], {"do": "abandoned"})
 
@@ -296,6 +317,10 @@ MUTANTS = {
     "a cleanup's child is cancelled": (
         mutate(Cancels, "_list_of_cleanups", "each.is_cleanup", "False"),
         partial(test_the_child_of_a_cleanup_outlasts_a_cancel, {}),
+    ),
+    "a late cancel drops steps": (
+        mutate(Steps, "fate_of", "was_cancelled if is_ordered", "was_cancelled if False"),
+        partial(test_a_cancel_after_the_return_lets_the_steps_run, {}),
     ),
     "waits go on": (
         mutate(Steps, "sort_out", "*waits, ", ""),

@@ -108,6 +108,7 @@ class WorkflowInstance:
         self.debts = self.state.debts
         self.debts.is_logged = not workflow.serves_step
         self.unwindings = Unwindings(self.state, self.routed)
+        self.was_cancelled = False  # a cancel request has reached the function before its end
         self.is_cut = False  # the function was stopped before its end, so that its undos can run
         self.shelf = Shelf()
         self.receipts = OpenReceipts()
@@ -793,7 +794,9 @@ class WorkflowInstance:
         self.state.advance_time(at)
         self.seen_cancel_seq = request
         self.routed.apply_cancel()
-        if self.rules.stops_children and not self._has_ended and not self.done:  # otherwise only cleanups are left
+        is_in_time = not self._has_ended and not self.done  # otherwise only cleanups are left
+        self.was_cancelled |= is_in_time
+        if self.rules.stops_children and is_in_time:
             self.cancels.request(self._task, has_earlier_runs=self._has_earlier_runs)
         self._task.cancel()
 

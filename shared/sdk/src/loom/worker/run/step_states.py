@@ -39,7 +39,7 @@ class Cause(StrEnum):
     RETURN = "return"
     CONTINUE = "continue_as_new"
     FAILURE = "failure"
-    CANCEL = "cancel"  # there is a cancel request, however the function has ended
+    CANCEL = "cancel"  # the function was cancelled, however it has ended then
     RACE = "race"  # only for a single step: the function has ended after a race or a timeout that the step has lost
     STOP = "stop"  # the worker stops, or the execution blocks; the function hasn't ended for good
 

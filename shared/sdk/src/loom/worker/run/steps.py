@@ -99,10 +99,11 @@ class Steps:
         return StepState.READY
 
     def fate_of(self, step: Command, cause: Cause) -> Fate:
-        """Return the step's entry in the table. A cancel request counts even if it comes after the function's end."""
-        is_cancelled = cause is not Cause.STOP and self._log.cancel_seq is not None
-        cause = Cause.CANCEL if is_cancelled else cause
-        column = choose_column(step, cause) if self._instance.rules.ends_in_order else cause
+        """Return the step's entry in the table. A cancel after the function's end only counts under older rules."""
+        is_ordered = self._instance.rules.ends_in_order
+        is_cancelled = self._instance.was_cancelled if is_ordered else self._log.cancel_seq is not None
+        cause = Cause.CANCEL if is_cancelled and cause is not Cause.STOP else cause
+        column = choose_column(step, cause) if is_ordered else cause
         fate = self._fates[self.state_of(step), column]
         if fate is Fate.AWAIT_CLEANUP:
             return Fate.AWAIT if step.must_wait() else Fate.DROP
