@@ -71,7 +71,7 @@ def is_alive(pid: int) -> bool:
 
 
 def test_changed_code_continues_the_open_execution_at_once(tmp_path: Path) -> None:
-    """The first worker's lease lasts a minute. It releases the execution, whose step starts again in new code."""
+    """The first worker's lease lasts a minute. The next worker shortens it, and runs the step in new code."""
     (tmp_path / "flow.py").write_text(FLOW.format(ENDLESS))
 
     with dev(tmp_path) as run:

@@ -501,13 +501,13 @@ class Worker:
                 await self._quarantine.try_alone(claimed)
             elif run.has_lapsed and not is_trial():  # the worker of a trial watches its lease
                 await self._run_again(claimed, replace(runtime, tries_alone=False), seat)
+            if self._name:  # not after a cancel, which leaves the lease for the name's next worker to shorten
+                self._name.forget(claimed.credential)
         finally:
             if runtime.rescued.by_run:
                 runtime.rescued.forget_later(claimed.head.incarnation)
             self._grouped -= has_slot
             seat.keep(False)
-            if self._name:
-                self._name.forget(claimed.credential)
 
     async def _run_again(self, lost: c.Claimed, runtime: WorkerRuntime, seat: Seat) -> None:
         """Take an execution back whenever its lease has lapsed. It keeps its place, and hasn't killed this worker."""
@@ -520,11 +520,11 @@ class Worker:
             run = self._runs[task] = Run(self._workflows[lost.head.workflow_key], claimed, requested_at, runtime, seat)
             if self._stopping.is_set():
                 run.stop()
-            with ExitStack() as stack:
-                if self._name:
-                    self._name.keep(claimed.credential)
-                    stack.callback(self._name.forget, claimed.credential)
-                await run.execute()
+            if self._name:
+                self._name.keep(claimed.credential)
+            await run.execute()
+            if self._name:
+                self._name.forget(claimed.credential)
             if not run.has_lapsed:
                 return
             lost, fruitless = claimed, fruitless + 1 if claimed.head.last_seq == lost.head.last_seq else 1
