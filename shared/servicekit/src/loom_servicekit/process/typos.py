@@ -26,7 +26,7 @@ def list_typos(known: Collection[str], environ: Mapping[str, str]) -> Iterator[s
         name = variable if variable in known else variable.removesuffix("_FILE")
         if name in known:
             is_empty = not any(environ.get(each, "").strip() for each in (name, f"{name}_FILE"))
-            if is_empty and (default := _describe_default(name)):
+            if is_empty and (default := _describe_default(name, known)):
                 yield f"{variable} is set but empty, so {default}: give the variable a value, or unset it"
         elif name.startswith(S3) and not any(each.startswith(S3) for each in known):
             continue
@@ -35,8 +35,8 @@ def list_typos(known: Collection[str], environ: Mapping[str, str]) -> Iterator[s
             yield f"{variable} isn't a setting and has no effect: did you mean {meant}?"
 
 
-def _describe_default(name: str) -> str | None:
-    if name == "LOOM_DB_URL":
+def _describe_default(name: str, known: Collection[str]) -> str | None:
+    if name == "LOOM_DB_URL" and "LOOM_DATA" in known:
         return "the service uses SQLite instead of Postgres"
     return "retention deletes executions after the default time" if name.startswith(KEEP) else None
 
