@@ -11,6 +11,7 @@ from urllib.parse import quote, urlencode
 import httpx
 import pytest
 
+from loom.kernel import calls as c
 from loom.stores.memory import MemoryEventStore
 from loom.wire.members import fields_of, list_names
 from loom.wire.paths import PATHS, Path
@@ -23,6 +24,7 @@ from loom_servicekit.process.app import create_app
 from tests.fixtures.event_stores import migrated_database
 
 ROUNDS = 1_500
+WEIGHTS = [10 if path.call in (c.Start, c.Claim) else 1 for path in PATHS]  # so that other calls find an execution
 CREDENTIAL = {"namespace": "a", "execution_id": "e", "incarnation": "1", "token": "1", "grant_secret": "n" * 22}
 TIMER = {"id": "w", "timer": {"delay_ms": 5}}
 ODD: list[Any] = [
@@ -132,7 +134,7 @@ async def count_statuses(store: OwnStore, rng: Random) -> dict[int, int]:
     transport = httpx.ASGITransport(app, raise_app_exceptions=False)
     async with httpx.AsyncClient(base_url="http://loom", transport=transport) as client:
         for _ in range(ROUNDS):
-            path = rng.choice(PATHS)
+            (path,) = rng.choices(PATHS, WEIGHTS)
             answer = await client.send(request_of(rng, path, client))
             answers[answer.status_code] = answers.get(answer.status_code, 0) + 1
             assert answer.status_code < 500, (path.name, answer.text)

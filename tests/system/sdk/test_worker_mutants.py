@@ -325,7 +325,7 @@ MUTANTS: list[tuple[Patch, Callable[[], Any]]] = [
     (promise_a_resume_that_cannot_help, blocks.test_a_resume_cannot_help_if_the_workflow_has_reacted_to_its_bug),
     (count_deliberate_exceptions_as_bugs, blocks.test_exceptions_that_are_raised_deliberately_fail_the_execution),
     (block_even_if_a_parent_must_react, blocks.test_a_parent_hears_of_a_childs_bug_if_the_child_asks_for_it),
-    (retry_unneeded_steps, steps.test_a_step_that_fails_after_the_workflow_has_returned_is_recorded_as_failed),
+    (retry_unneeded_steps, steps.test_a_loser_that_fails_after_the_workflow_has_returned_is_recorded_as_failed),
     (drain_without_waiting, endings.test_draining_worker_records_running_steps_and_the_next_one_continues),
     (forget_seen_cancel_in_parks, endings.test_a_blocked_workflow_handles_a_cancel_request_once),
     (ignore_unsafe_calls, endings.test_an_unsafe_call_blocks_the_workflow_even_if_its_error_is_swallowed),

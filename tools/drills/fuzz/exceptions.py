@@ -114,6 +114,11 @@ INEXPRESSIBLE_RULES = (
         r"the log of \S+ ends at",
     ),
     InexpressibleRule(
+        "a rerun that names a step which isn't in the event log",
+        "the document can't know what is stored",
+        r"(?s)/rerun: (no step .* (has run|ran before the failure)|the event log has no step)",
+    ),
+    InexpressibleRule(
         "an execution attached to itself",
         "the parent is in the path, and the child is in the body",
         r"can't wait for itself",

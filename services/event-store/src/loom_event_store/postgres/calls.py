@@ -285,7 +285,7 @@ def _describe_child(child: c.StartChild, ref: ExecutionRef, parent: ExecutionRef
 def _describe_carried(events: tuple[NewEvent, ...], limits: Limits) -> _Parameters | None:
     """Return the parameters for events that travel with a call. None if only the kernel can write or refuse them."""
     size = sum(size_of(event.payload, event.types) for event in events)
-    if any(map(read_changes, events)):  # only the kernel counts debts
+    if any(map(read_changes, events)):  # of the SQL functions, only that of appends counts debts
         return None
     are_plain = all(can_carry(event) and _is_inline(event.payload, event.types, limits) for event in events)
     if not are_plain or len(events) > limits.append_events or size > limits.append_bytes:
