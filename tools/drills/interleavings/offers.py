@@ -245,6 +245,8 @@ def claim_runnable(scenario: Scenario) -> Iterator[Any]:
         "grant_secret": scenario.grant_secret(),
     }
     yield c.ClaimRunnable(**given, max=2, owner="poller", ttl_ms=10_000)
+    yield c.ClaimRunnable(**given, max=2, owner="poller", ttl_ms=10_000, spares_expired=True)
+    yield c.ClaimRunnable(**given, max=2, owner="poller", ttl_ms=10_000, cancelled=True)
 
 
 @_offer
@@ -368,6 +370,8 @@ def rerun(scenario: Scenario) -> Iterator[Any]:
         seen = driver.seen | {"last_seq": driver.head.last_seq, "start_at": str(driver.head.last_seq)}
         yield c.Rerun(**seen, batch_id=scenario.name())
         yield c.Rerun(**seen, batch_id=scenario.name(), new_id=ExecutionId("new"))
+        if driver.head.debts:
+            yield c.Rerun(**driver.seen, last_seq=driver.head.last_seq, batch_id=scenario.name(), undo=True)
 
 
 @_offer

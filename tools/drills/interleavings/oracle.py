@@ -328,8 +328,9 @@ FOR_DEBTS = (
         for rival in (("append", 1), ("park", 0), ("continue_as_new", 0), ("terminate", 0), ("fail", 0))
     ),
     *((scenarios.owed_undo, ("dismiss_debts", 0), (rival, 0)) for rival in ("rerun", "delete", "delete_ended")),
+    *((scenarios.owed_undo, ("rerun", 2), (rival, 0)) for rival in ("rerun", "dismiss_debts", "start")),
 )
-"""Races of a cut or a dismissal, which are always run as well."""
+"""Races of a cut, a dismissal or an undo run, which are always run as well."""
 
 
 def _known_to_break(first: str, second: str) -> list[Meeting]:
