@@ -12,7 +12,7 @@ from time import monotonic
 from loom.client.event_logs import read_other_run
 from loom.client.values import Codec
 from loom.client.values.storage import Values
-from loom.errors import Gone, LoomError, Shredded, UnsupportedValue
+from loom.errors import Contended, Gone, LoomError, Shredded, UnsupportedValue
 from loom.ids import Chain, ExecutionId, Incarnation, Sequence
 from loom.ids import Namespace as NamespaceName
 from loom.kernel import calls as c
@@ -143,7 +143,8 @@ async def await_end(
     """Wait until the chain has ended or is blocked. Return None if `timeout_ms` passes first.
 
     `show` is called with a line about progress. Raises NotFound if the id is unknown, Deleted if the execution was
-    deleted, and Gone if it is started again meanwhile. `chain`: by default that of the id's last start.
+    deleted, and Gone if it is started again meanwhile. `chain`: by default that of the id's last start. A wait with a
+    timeout outlasts an outage.
     """
     ends_at = None if timeout_ms is None else monotonic() + timeout_ms / 1_000
     head = await _read_run(store, namespace, execution, chain)
@@ -152,8 +153,13 @@ async def await_end(
         left_ms = _POLL_MS if ends_at is None else round((ends_at - monotonic()) * 1_000)
         if left_ms <= 0:
             return None
-        await _await_event(store, head, min(left_ms, _POLL_MS))
-        head = await _read_run(store, namespace, execution, head.chain)
+        try:
+            await _await_event(store, head, min(left_ms, _POLL_MS))
+            head = await _read_run(store, namespace, execution, head.chain)
+        except Contended:
+            if ends_at is None:
+                raise
+            await asyncio.sleep(_PAUSE_S)
     return WaitResult(head=head, last_event=await read_ending(store, head))
 
 
@@ -206,6 +212,6 @@ def format_progress(head: Head) -> str:
 DETAILS = """
 In a terminal, the command shows meanwhile what the execution is waiting for. If the execution failed, was cancelled or
 is blocked, the reason is on stderr. --timeout ends only the command, not the execution. The result of a deleted
-execution is read from the archive.
+execution is read from the archive. With --timeout, the wait goes on through an outage.
 """
 COMMAND = Command("result", _declare, _result, details=DETAILS)
