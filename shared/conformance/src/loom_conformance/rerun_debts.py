@@ -84,7 +84,7 @@ def _name_key(run: Execution, seq: int) -> str:
 
 @SUITE.case
 async def a_rerun_takes_over_all_debts(harness: Harness) -> None:
-    """Those behind the cut go by their keys, also in a further rerun."""
+    """Debts behind the cut are known by their idempotency keys, also in a further rerun."""
     run = first = await _start_with(harness, *_pay(), started("ship"), completed("ship"), *_pay("tip"), _pay("book")[0])
 
     for start_at in ("ship", None):

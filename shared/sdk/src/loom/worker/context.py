@@ -64,6 +64,7 @@ class Context:
     """
 
     def __init__(self, state: WorkflowState, workflow: WorkflowRef[..., Any]) -> None:
+        self.replay = state.rules.number  # programs of 0.3.0 may read it
         self._state = state
         self._commands = commands = state.commands
         self._workflow = workflow
