@@ -33,8 +33,8 @@ def _search(args: Namespace) -> int:
     seeds = args.seed or (timed if args.minutes else range(args.first, args.first + args.stories))
     broken: dict[Symptom, list[int]] = defaultdict(list)
     for seed in seeds:
-        story, tried = draw_story(seed), tried + 1
-        for symptom in judge(story, play(story)):
+        tried += 1
+        for symptom in _judge_seed(seed):
             is_new = symptom not in broken if args.all else all(symptom[0] != law for law, _ in broken)
             broken[symptom].append(seed)
             if args.seed or is_new:
@@ -43,6 +43,15 @@ def _search(args: Namespace) -> int:
         print(f"{law}: {text}: {len(found)} seeds, such as {', '.join(map(str, found[:5]))}")
     print(f"{tried:,} stories: {len({law for law, _ in broken})} of {len(LAWS)} laws are broken")
     return int(bool(broken))
+
+
+def _judge_seed(seed: int) -> dict[Symptom, str]:
+    story = draw_story(seed)
+    try:
+        return judge(story, play(story))
+    except Exception as error:
+        error.add_note(f"in the story of seed {seed}")
+        raise
 
 
 def explain(seed: int, symptom: Symptom) -> str:
