@@ -10,6 +10,7 @@ from pathlib import Path
 import pytest
 
 import loom
+from loom.kernel.model.replay_rules import REPLAY
 from loom.testing import Loom, run_virtually
 from tests.compatibility.records import RECORDS
 from tests.compatibility.surface.facts import collect, list_breaks, read_surface
@@ -82,11 +83,12 @@ def test_public_name_stays_in_its_module(module: str) -> None:
 
 def test_context_shows_only_the_users_api() -> None:
     """An editor offers every member without an underscore. `list_members` leaves out those that are internal."""
-    shown = set()
+    shown, hidden = set(), []
 
     @loom.workflow
     async def look(ctx: loom.Context) -> None:
         shown.update(name for name in dir(ctx) if not name.startswith("_"))
+        hidden.append(ctx.replay)
 
     async def run() -> None:
         async with Loom() as env:
@@ -96,3 +98,4 @@ def test_context_shows_only_the_users_api() -> None:
     run_virtually(run)
 
     assert {"sleep", "execution"} <= shown <= set(list_members(loom.Context))
+    assert hidden == [REPLAY], "a released name still works"

@@ -10,7 +10,7 @@ from contextlib import AbstractAsyncContextManager
 from datetime import UTC, datetime
 from functools import partial
 from random import Random
-from typing import Any, Generic, Literal, NoReturn, ParamSpec, TypeVar, overload
+from typing import TYPE_CHECKING, Any, Generic, Literal, NoReturn, ParamSpec, TypeVar, overload
 
 from loom.client.values.annotations import read_signature
 from loom.client.values.converter import UNKNOWN
@@ -64,7 +64,6 @@ class Context:
     """
 
     def __init__(self, state: WorkflowState, workflow: WorkflowRef[..., Any]) -> None:
-        self.replay = state.rules.number  # programs of 0.3.0 may read it
         self._state = state
         self._commands = commands = state.commands
         self._workflow = workflow
@@ -73,6 +72,12 @@ class Context:
         self._timeout = state.cancels.timeout if state.rules.stops_children else waiting.timeout
         self._sent: defaultdict[tuple[str, str], set[str]] = defaultdict(set)  # digests, by receiver and message id
         commands.context = commands.loop.context = self
+
+    if not TYPE_CHECKING:  # adapters for 0.3.0 may read `replay`, but no editor should offer it
+        replay = property(lambda self: self._state.rules.number)
+
+        def __dir__(self) -> list[str]:
+            return [name for name in super().__dir__() if name != "replay"]
 
     @property
     def execution(self) -> ExecutionRef:
