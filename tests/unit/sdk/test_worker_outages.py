@@ -139,6 +139,20 @@ def test_the_first_worker_to_return_leaves_the_others_their_executions():
     assert play(script, [2]) == ([1], 1)
 
 
+def test_the_reservation_ends_if_the_last_owner_stays_away():
+    async def script(env):
+        env.work(order, store=(rival := Line(env.memory)))
+        await asyncio.sleep(0.5)
+        rival.cut(120)
+        env.line.cut(1000)
+        await rival.is_back.wait()
+        await asyncio.sleep(outages.RESERVED_S + 2)
+        env.line.cut(5)
+        assert len(ledger) == 2
+
+    assert play(script, [2]) == ([2], 2)
+
+
 def test_another_owner_wins_if_the_first_stays_away():
     async def script(env):
         env.line.cut(120)
@@ -240,6 +254,10 @@ MUTANTS = {
     "nothing is reserved": (
         patch_function("is_recent", False, outages.Outage),
         test_the_first_worker_to_return_leaves_the_others_their_executions,
+    ),
+    "a poll outlasts the reservation": (
+        partial(rewrite, Worker, "_make_claim_call", "0 if spares_expired", "0 if False"),
+        test_the_reservation_ends_if_the_last_owner_stays_away,
     ),
     "any start will do": (
         partial(rewrite, StepEnds, "record_rescued", "Start.of(step, self._own) != rescued.start", "False"),

@@ -461,6 +461,7 @@ class Worker:
         self, namespace: Namespace, most: int, wait_ms: int, *, quarantined: bool = False
     ) -> c.ClaimRunnable:
         wants_tails = self._gates.has_replay_5 and self.cache.limits.executions_max > 0 and not quarantined
+        spares_expired = self._gates.has_replay_8 and self._outages[namespace].is_recent
         return c.ClaimRunnable(
             namespace=namespace,
             queue=self._queue,
@@ -468,11 +469,11 @@ class Worker:
             max=most,
             grant_secret=GrantSecret(secrets.token_hex(16)),
             owner=self.owner,
-            wait_ms=wait_ms,
+            wait_ms=0 if spares_expired else wait_ms,  # a long poll would outlast the reservation
             replay=REPLAY,
             quarantined=quarantined,
             tails_from=self.cache.limits.events_min if wants_tails else None,
-            spares_expired=self._gates.has_replay_8 and self._outages[namespace].is_recent,
+            spares_expired=spares_expired,
         )
 
     async def _dispatch(self, claimed: c.Claimed, requested_at: float, runtime: WorkerRuntime, seat: Seat) -> None:
