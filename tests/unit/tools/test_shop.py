@@ -6,12 +6,13 @@ import pytest
 
 from loom.kernel.reruns import cuts
 from loom.worker.run.cancelled_steps import CancelledSteps
+from loom.worker.run.run import Run
 from tests.fixtures.mutants.rewriting import rewrite_in_place
 from tools.drills.shop.__main__ import explain
 from tools.drills.shop.drawing import draw_story
 from tools.drills.shop.laws import LAWS, judge
 from tools.drills.shop.mutants import MUTANTS
-from tools.drills.shop.stories import Cancel, Down, Order, Reject, Slow, Story
+from tools.drills.shop.stories import Away, Cancel, Down, Order, Reject, Slow, Story
 from tools.drills.shop.themes import THEMES
 from tools.drills.shop.trials import play
 from tools.drills.shop.words import tell
@@ -145,6 +146,18 @@ def test_a_step_named_as_undone_includes_the_item_that_failed_first():
 
     assert list_deeds(play(story)).count("charge") == 4
     with rewrite_in_place(cuts.find_reversed, "if failure else ()", "if False else ()"):
+        assert judge(story, play(story))
+
+
+@pytest.mark.parametrize("form", ["ship thread", "ship to_thread"])
+@pytest.mark.parametrize("after", [2, 20], ids=["before the cancel is heard", "afterwards"])
+def test_undos_wait_for_a_thread_that_has_outlived_its_lease(form, after):
+    """The worker takes the cancelled child back after an outage, while its parcel is still on the way."""
+    outage = Away(60, when="ship", after=after)
+    story = Story((Order(), Slow("ship", 150, arrival=True), Cancel(when="ship"), outage), traits=("ship child", form))
+
+    assert list_deeds(play(story)) == ["charge", "reserve", "ship", "recall", "refund"]
+    with rewrite_in_place(Run.follow, "self._steps.adopt_threads(lapsed._steps)", "pass"):
         assert judge(story, play(story))
 
 

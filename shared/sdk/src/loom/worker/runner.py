@@ -518,7 +518,9 @@ class Worker:
             claimed, requested_at = taken
             if claimed.head.workflow_key != lost.head.workflow_key:  # an operator has given it another version
                 return await self._release(claimed, None)
-            run = self._runs[task] = Run(self._workflows[lost.head.workflow_key], claimed, requested_at, runtime, seat)
+            run = Run(self._workflows[lost.head.workflow_key], claimed, requested_at, runtime, seat)
+            run.follow(self._runs[task])
+            self._runs[task] = run
             if self._stopping.is_set():
                 run.stop()
             if self._name:

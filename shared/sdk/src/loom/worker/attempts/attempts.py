@@ -77,6 +77,7 @@ class RunningAttempt:
     is_silent: bool = False  # it was interrupted because it has missed its heartbeat
     asked_pause_ms: int | None = None  # with RetryAfter
     reservation: Reservation | None = None  # if the execution has budgets
+    adopted_by: Attempts | None = None  # if its function has outlived the lease
 
     @property
     def is_hung(self) -> bool:
@@ -211,6 +212,14 @@ class Attempts:
         running.task.add_done_callback(lambda _: self._on_done(running))
         command.future.add_done_callback(lambda _: self._on_future_done(running))
         return running
+
+    def adopt(self, lapsed: Attempts) -> None:
+        """Take over the functions that still run from this worker's last claim, so that no cleanup overtakes them."""
+        self._leaving |= lapsed._leaving
+        for running in (*lapsed.outlived, *lapsed._running.values()):
+            if running.has_begun and not running.has_left:
+                running.adopted_by = self
+                self.outlived.append(running)
 
     def note_running(self) -> None:
         """Count the running steps as cancelled. A cancel request misses shielded ones and those of other tasks."""
@@ -412,7 +421,7 @@ class Attempts:
             self._put_back(running)  # they aren't this worker's threads
             return self._follow_threads(running)
         if running.call is None or running.call.done():
-            return self._leave(running)
+            return (running.adopted_by or self)._leave(running)
         logger.warning(
             "%s: step %s was cancelled (%s), but its thread still runs and takes a place until the function returns",
             self.credential,
@@ -435,7 +444,7 @@ class Attempts:
         if call := next((each for each in running.threads if not each.done()), None):
             call.add_done_callback(look_again)
         else:
-            self._leave(running)
+            (running.adopted_by or self)._leave(running)
 
     def _leave(self, running: RunningAttempt) -> None:
         was_awaited = self.has_cancelled  # new commands wait for cancelled steps; `_on_done` reports all others

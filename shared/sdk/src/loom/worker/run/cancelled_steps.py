@@ -69,7 +69,9 @@ class CancelledSteps:
 
     def _list_threads(self, steps: Collection[Command] | None) -> list[RunningAttempt]:
         outlived = self._attempts.outlived if self._instance.rules.ends_in_order else ()
-        return [each for each in outlived if not each.has_left and (steps is None or each.command in steps)]
+        threads = [each for each in outlived if not each.has_left]
+        ids = {step.id for step in steps} if threads and steps is not None else None
+        return [each for each in threads if ids is None or each.command.id in ids]
 
     async def choose_end_time(self, *, has_failed: bool) -> Instant:
         """Return until when the end of the run waits for them, or 0 if no next run or cleanup of a parent follows."""

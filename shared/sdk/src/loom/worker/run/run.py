@@ -78,6 +78,10 @@ class Run:
         self._unwinder = Unwinder(owned, self._steps, self._others)
         self._exits = Exits(owned, self._steps, self._waits, ends)
 
+    def follow(self, lapsed: Run) -> None:
+        """Go on from this worker's last run of the execution, whose lease has lapsed."""
+        self._steps.adopt_threads(lapsed._steps)
+
     def stop(self) -> None:
         """Stop the workflow function at once, record running steps, then release the execution."""
         self._stopping.set()

@@ -430,7 +430,11 @@ class Steps:
         self._pauses.keep(lambda _: False)
         self._waits.keep_only_routed(with_undo=False)
 
-    # Results that outlive the lease.
+    # Threads and results that outlive the lease.
+
+    def adopt_threads(self, lapsed: Steps) -> None:
+        """Take over the threads of this worker's last claim."""
+        self._attempts.adopt(lapsed._attempts)
 
     def rescue_results(self) -> None:
         """Leave the results that the log may lack to this worker's next claim."""
