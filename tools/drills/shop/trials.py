@@ -25,7 +25,7 @@ from tools.drills.simulation.ledger import read_time
 
 GROUP = "shop"
 DEBOUNCE_S = 10
-ROUNDS_MAX = 12  # in which the operator acts
+ROUNDS_MAX = 12  # in which the operator acts, besides one for each call of a step with `once`
 NEVER_S = 365 * 24 * 3600  # a replacement that waits for its id has a time beyond this
 LOOKS_MAX = 2_000  # for a rest
 ORDER = loom.workflow_ref("order@0")
@@ -71,7 +71,8 @@ class Trial:
                 await self._world.client.set_limit(Limit(GROUP, **{self._story.limit: 1}))
             for event in self._story.events:
                 self._world.spawn(self._await_event(event))
-            for _ in range(ROUNDS_MAX):
+            verdicts = self._story.items * sum(trait.endswith(" once") for trait in self._story.traits)
+            for _ in range(ROUNDS_MAX + verdicts):
                 await self._wait_for_rest()
                 has_acted = await operator.attend()
                 if not has_acted and (self._rested.is_set() or all(each.when != "rest" for each in self._story.events)):
