@@ -15,6 +15,7 @@ CREATE OR REPLACE FUNCTION event_store.append_v4(p_calls event_store.append_call
 RETURNS TABLE (item integer, first_seq bigint, last_seq bigint, messages boolean, outcomes boolean, cancel_seq bigint)
 LANGUAGE plpgsql VOLATILE SECURITY DEFINER SET search_path = event_store, pg_temp AS $$
 BEGIN
+    PERFORM check_isolation();
     RETURN QUERY SELECT * FROM append_v5(ARRAY(
         SELECT (given.*, NULL, NULL)::append_call_v5 FROM unnest(p_calls) AS given
     ));
