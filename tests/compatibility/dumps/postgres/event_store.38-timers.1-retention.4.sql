@@ -600,6 +600,7 @@ CREATE FUNCTION event_store.append_v4(p_calls event_store.append_call_v4[]) RETU
     SET search_path TO 'event_store', 'pg_temp'
     AS $$
 BEGIN
+    PERFORM check_isolation();
     RETURN QUERY SELECT * FROM append_v5(ARRAY(
         SELECT (given.*, NULL, NULL)::append_call_v5 FROM unnest(p_calls) AS given
     ));
@@ -3908,296 +3909,296 @@ CREATE TABLE timers.timers (
     made_at bigint DEFAULT 0 NOT NULL
 );
 INSERT INTO event_store.approvals OVERRIDING SYSTEM VALUE VALUES
-	(1, 21, 'conformance', 'dump-3e58f01782c6', 3424222747986415914, 3424222747986415914, 'conformance', 'refund', 'null', '{}', '[]', NULL, 'open', 1798515707707, NULL, NULL, NULL, NULL, NULL);
+	(1, 21, 'conformance', 'dump-580745f82868', 2312479727251774693, 2312479727251774693, 'conformance', 'refund', 'null', '{}', '[]', NULL, 'open', 1798520794074, NULL, NULL, NULL, NULL, NULL);
 INSERT INTO event_store.audit_cursors VALUES
 	('all', 2);
 INSERT INTO event_store.audits VALUES
-	(1, 1, 2671015010722543239, true, 1, '795f9f38f6d26bac7c9200b4f948327db48df87334b4ca6125b7b6d757227ede', '{"port_version":15,"fold":{"last_seq":1},"digest":"795f9f38f6d26bac7c9200b4f948327db48df87334b4ca6125b7b6d757227ede","size":116,"workflow":"conformance"}', NULL, NULL, NULL),
-	(2, 1, 981067971542847229, true, 1, '8711946d024427dc94249905197d8dbbcca267110fd015ad3c44efd8d764a08b', '{"port_version":15,"fold":{"last_seq":1},"digest":"8711946d024427dc94249905197d8dbbcca267110fd015ad3c44efd8d764a08b","size":100,"workflow":"conformance"}', NULL, NULL, NULL),
-	(22, 1, 3699509760496314546, true, 2, 'd9a48fef67c89b2a9d1e15b8b46dfbab30c572b0ddcbd46997cdf0c64cffd861', '{"port_version":15,"fold":{"status":"parked","last_seq":2,"park_seq":2,"greatest_fence":"4294967297"},"digest":"d9a48fef67c89b2a9d1e15b8b46dfbab30c572b0ddcbd46997cdf0c64cffd861","size":215,"has_begun":true,"workflow":"conformance"}', '[{"id":"timer","timer":{"wake_at":1798515707704,"delay_ms":null}}]', NULL, NULL);
+	(1, 1, 2877365315383724191, true, 1, 'ffb2d4f53130a46a9b6f962e0ba0fc0ec3f40757f4a23bb462493f5e5dd6c078', '{"port_version":15,"fold":{"last_seq":1},"digest":"ffb2d4f53130a46a9b6f962e0ba0fc0ec3f40757f4a23bb462493f5e5dd6c078","size":116,"workflow":"conformance"}', NULL, NULL, NULL),
+	(2, 1, 3468844334396874651, true, 1, '045fbdd5ca2492499f3836a4b2a8eb5740f5aa0ca69801ab8b4e3f25385ca84b', '{"port_version":15,"fold":{"last_seq":1},"digest":"045fbdd5ca2492499f3836a4b2a8eb5740f5aa0ca69801ab8b4e3f25385ca84b","size":100,"workflow":"conformance"}', NULL, NULL, NULL),
+	(22, 1, 7695079235841141291, true, 2, 'cfd56a0c2b99f8e86fcc71c733fc2bf01553a2e773864fdf8ee95d085a52cc23', '{"port_version":15,"fold":{"status":"parked","last_seq":2,"park_seq":2,"greatest_fence":"4294967297"},"digest":"cfd56a0c2b99f8e86fcc71c733fc2bf01553a2e773864fdf8ee95d085a52cc23","size":215,"has_begun":true,"workflow":"conformance"}', '[{"id":"timer","timer":{"wake_at":1798520794038,"delay_ms":null}}]', NULL, NULL);
 INSERT INTO event_store.blobs VALUES
 	(5, 'turns/1', 4294967297, '40aff2e9d2d8922e47afd4648e6967497158785fbd1da870e7110266bf944880', '\x000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff');
 INSERT INTO event_store.budget_waits VALUES
-	('conformance', 'd583cc581b46f338f9125abd0f614c7d', 5162349743289155006, false, 2, 5, 1798515707750);
+	('conformance', 'b6136f11ea0b19d78415f86f1a52e6d4', 6990467681570631254, false, 2, 5, 1798520794256);
 INSERT INTO event_store.budgets VALUES
-	('conformance', 'd583cc581b46f338f9125abd0f614c7d', 'budget-0d533ced62f0', 'acme', 'usd', NULL, '10', NULL, '7.5', 2.5, false, NULL, NULL);
+	('conformance', 'b6136f11ea0b19d78415f86f1a52e6d4', 'budget-14bb652baa6f', 'acme', 'usd', NULL, '10', NULL, '7.5', 2.5, false, NULL, NULL);
 INSERT INTO event_store.descriptions VALUES
 	('dumped', 'q', 'conformance', '0', 'Does nothing.', NULL, NULL);
 INSERT INTO event_store.edges OVERRIDING SYSTEM VALUE VALUES
-	(2, 5, 978878762643728581, 'open', 'conformance', 'dump-a42b443e436d~cusnrsdr2o6z2usd6vzt4ooscmw', 3362120143204950880, 'open', NULL, 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, false),
-	(1, 5, 978878762643728581, 'done', 'conformance', 'dump-a42b443e436d~cq47knzkj223dmwgsf45fjiumg6', 4483562007145506028, 'completed', '{"paid":3}', 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, false),
-	(3, 19, 7446933419476431349, 'kept', 'conformance', 'dump-3a9a9531a311~coqxvphj2hogq7ufjaldm7aslja', 9174503278746383749, 'open', NULL, 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, NULL);
+	(2, 5, 2259002057524395012, 'open', 'conformance', 'dump-a5baa7beabad~cjxwbttex5lakgnm6l23er7do3m', 396356746445848402, 'open', NULL, 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, false),
+	(1, 5, 2259002057524395012, 'done', 'conformance', 'dump-a5baa7beabad~chevzbblaucwme6lqf2rfktgmsn', 9059204005615084022, 'completed', '{"paid":3}', 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, false),
+	(3, 19, 3231445065364020044, 'kept', 'conformance', 'dump-8331b2350b31~ctpj446mt5hnn4ak6hsylwow52i', 2887132178397982783, 'open', NULL, 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, NULL);
 INSERT INTO event_store.events VALUES
-	(1, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-4670f6824f94","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-8930d68b388d', 'fe162d810e886b825be185a77af4577b923f3c2d8c2c87c68f9d412a83c39587', NULL, 1798515706939, NULL),
-	(2, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":null,"input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-e1310d56199b', '10f621842bdb3b4722c0a7caa1b46fd1ed8408b1eb8a0b738982d9e7b7931b30', NULL, 1798515706966, NULL),
-	(3, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-4449d1cf1723","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-1343bcb983a3', '1986fccb0beb770dc5b187ca6117e89b686a50bb63e579dbf6058239d2f3d853', NULL, 1798515706998, NULL),
-	(4, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-4449d1cf1723","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-10e6cbf913aa', '686a217a5fbf03efd5424576413d837e9f327caac5315e6fee3676535e48ae5d', NULL, 1798515707079, NULL),
-	(5, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-4670f6824f94","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-4e21cefcec1c', '49fa28edd5084e32670140d1595d2b69c2462b4ae0764eacb134f46172a03f29', NULL, 1798515707093, NULL),
-	(5, 2, 'loaded', '{"loom.value":"8dd8c429f56aeaccae1c540f78a366e07f80c0a73bb128291b6bca3ba349abc9","bytes":7}', NULL, 4294967297, false, NULL, NULL, 'key-a45971c9b2e4', 'd7f540ce7597d124746dc50db464b2da889472861e403f11d9ff89dfb3507655', NULL, 1798515707178, NULL),
-	(6, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-4670f6824f94","input":null,"parent":{"namespace":"conformance","execution_id":"dump-a42b443e436d","incarnation":"978878762643728581","key":"done"},"cancel":false}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798515707376, NULL),
-	(5, 3, 'CHILD_STARTED', '{"key":"done","child":{"namespace":"conformance","execution_id":"dump-a42b443e436d~cq47knzkj223dmwgsf45fjiumg6","incarnation":"4483562007145506028"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-36837fc6d77e', '8b279265a3b2925a2297b6080de259b813c1ef9b54bc44ae921b747d2fc53fdf', NULL, 1798515707376, NULL),
-	(7, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-4670f6824f94","input":null,"parent":{"namespace":"conformance","execution_id":"dump-a42b443e436d","incarnation":"978878762643728581","key":"open"},"cancel":false}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798515707408, NULL),
-	(5, 4, 'CHILD_STARTED', '{"key":"open","child":{"namespace":"conformance","execution_id":"dump-a42b443e436d~cusnrsdr2o6z2usd6vzt4ooscmw","incarnation":"3362120143204950880"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-8df35acba2e2', '39fd1b6e1ea6a188fbb76b829b717184b92eb1a260b202dd9c38dd40653c6eb9', NULL, 1798515707408, NULL),
-	(6, 2, 'EXECUTION_COMPLETED', '{"paid":3}', NULL, 4294967297, true, NULL, NULL, 'key-2e64be016616', 'bc477e730c9fc7c0181891acc89a2adb50a9d79f16d41efb75b34f2256d2e510', NULL, 1798515707453, NULL),
-	(5, 5, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"open","child":{"key":"open"}},{"id":"mail","message":{"name":"mail","key":"k"}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-4bae57347160', '4626969956af8b50db757bc7cad312bfd0317eb07cc75dcdc0c7b7ac41877168', NULL, 1798515707492, NULL),
-	(8, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-4670f6824f94","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-56d0f16fc988', '27d414e6ffe0bed222455f9a1fd18d83bc1c6605630db3d2c8682c30099d647f', NULL, 1798515707522, NULL),
-	(8, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"mail","message":{"name":"mail","key":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-4f9a22805163', '08880f5e89d904e0957c305a612a2c5828d67d5233072e6d1b53b00c2d8f130b', NULL, 1798515707528, NULL),
-	(8, 3, 'MESSAGE_CONSUMED', '{"message_id":"message-918ebdc097f8","name":"mail","key":null,"payload":{"text":"é\\u0000"},"wait":"mail"}', NULL, 4294967298, true, NULL, NULL, NULL, NULL, NULL, 1798515707530, NULL),
-	(8, 4, 'EXECUTION_RESUMED', '{"wait":"mail","keys":null,"by":"send"}', NULL, 4294967298, true, NULL, 2, NULL, NULL, NULL, 1798515707530, NULL),
-	(9, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-4670f6824f94","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-9806b5938e9c', '1a523a8eb92aba4f14d2a90f5367956867cbd9bf41240631eb1c0f30f139b58a', NULL, 1798515707534, NULL),
-	(9, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"timer","timer":{"wake_at":1798519307538,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-178063b6f632', '9f6194fce7a7ce2c3bf5353356884c4d06390b29ec91603ffd00691b833862fa', NULL, 1798515707538, NULL),
-	(9, 3, 'EXECUTION_CANCEL_REQUESTED', '{"by":"request","reason":null}', NULL, 4294967297, true, NULL, NULL, NULL, NULL, NULL, 1798515707541, NULL),
-	(9, 4, 'EXECUTION_RESUMED', '{"wait":null,"keys":null,"by":"cancel"}', NULL, 4294967298, true, NULL, 2, NULL, NULL, NULL, 1798515707541, NULL),
-	(10, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-4670f6824f94","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-58bc331040e2', '80b108e3d1c5ae63a9a1d7be0bfef59b30d5b0a5f3fc63693a65a6a8dd4feed1', NULL, 1798515707546, NULL),
-	(10, 2, 'EXECUTION_COMPLETED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-2476d8288ac7', '80a3e4c79a52a16eb5799708d88aeb8b854a49728ff9b2238131dec938a001bf', NULL, 1798515707551, NULL),
-	(11, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-4670f6824f94","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-44f93c15803f', 'af01edaa1f1a5157783c2060d237a5b54416a327ee0f7999c5bafbd3bcab95da', NULL, 1798515707552, NULL),
-	(11, 2, 'EXECUTION_FAILED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-e37f86f7f668', 'ddc9e4fe159e95d487a490a45c83e50a9c19c3496368ce9041586290eeb08125', NULL, 1798515707557, NULL),
-	(12, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-4670f6824f94","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-87ac969b36be', '60f92e7e9e51e655106b8ea86bb6a00eaf548124c01b79fb2305335a2f26d6ff', NULL, 1798515707561, NULL),
-	(12, 2, 'EXECUTION_CANCEL_REQUESTED', '{"by":"request","reason":null}', NULL, 4294967297, true, NULL, NULL, NULL, NULL, NULL, 1798515707566, NULL),
-	(12, 3, 'EXECUTION_CANCELLED', '{"by":"request","reason":null,"detail":null}', NULL, 4294967297, true, NULL, NULL, 'key-94e9faaa049a', '55319d0f13a5ce39e23f233c7006218143b988a1ca6c3d64ff48f2173332f329', NULL, 1798515707570, NULL),
-	(13, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-4670f6824f94","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-43cefb63683b', '34b986d6c3d1a8073811a0f56a53134b6178b0d8a1f5e5cce32e093a4b517227', NULL, 1798515707579, NULL),
-	(13, 2, 'EXECUTION_COMPLETED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-44660d5b983c', '7a27c9f0e53e4293cf0cef66d36e3b68629e70bdc20cc51803e18993c4850d4d', NULL, 1798515707585, NULL),
-	(15, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"serial","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'first', 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', NULL, 1798515707610, NULL),
-	(15, 2, 'EXECUTION_CANCELLED', '{"by":"request","reason":"a later start has replaced it","detail":null}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798515707618, NULL),
-	(16, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"serial","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'replacement', 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', NULL, 1798515707618, NULL),
-	(17, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-4670f6824f94","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-bb21d1ccff3d', 'cc8975c5d49e9b2aaf165aa4e33aeaf560565f23e41951ee2d8f921294b4e3c6', NULL, 1798515707631, NULL),
-	(18, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-4670f6824f94","input":null,"parent":{"namespace":"conformance","execution_id":"dump-3a9a9531a311","incarnation":"5815588189911709186","key":"kept"},"cancel":false}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798515707640, NULL),
-	(17, 2, 'CHILD_STARTED', '{"key":"kept","child":{"namespace":"conformance","execution_id":"dump-3a9a9531a311~coqxvphj2hogq7ufjaldm7aslja","incarnation":"9174503278746383749"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-2914c9eeedf9', '9961a44bdbadd597a47f476583883d2648b064658fb543a712105893c00700c2', NULL, 1798515707640, NULL),
-	(17, 3, 'EXECUTION_CONTINUED', '{"next":{"namespace":"conformance","execution_id":"dump-3a9a9531a311","incarnation":"7446933419476431349"}}', NULL, 4294967297, true, NULL, NULL, 'key-f893f800f5a5', 'c9a5ed7a68d655c2495667b60d99687eaa2a865ed26afa8fd1dc41b607518df8', NULL, 1798515707657, NULL),
-	(19, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-4670f6824f94","input":null,"parent":null,"cancel":false}', NULL, 4294967297, true, NULL, NULL, 'start of the chain key-bb21d1ccff3d', NULL, NULL, 1798515707657, NULL),
-	(20, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-4670f6824f94","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-f3068edcb472', 'c8103bfa8e8f733b39b1e7b8c736961b4888c37c8efe87af94f2b7ada8689eef', NULL, 1798515707666, NULL),
-	(21, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-4670f6824f94","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-bac639c08729', 'a0a1f180f0d8264f28765bdd631c62829022aefd4ed5786bb89430a743a15de9', NULL, 1798515707697, NULL),
-	(22, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-4670f6824f94","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-c4d9274062bf', 'a5e19a85fd346b014224fa4bf1ad64d07f77b8bd00f6f83032cb770b63b305e5', NULL, 1798515707701, NULL),
-	(22, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"timer","timer":{"wake_at":1798515707704,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-4becd0d68928', '03368a5faec5593b2eb086a8f245dc54588838722c827e59d0b1e39363fc1cf1', NULL, 1798515707704, NULL),
-	(21, 2, 'EXECUTION_APPROVAL_REQUESTED', '{"key":"refund"}', NULL, 4294967297, true, NULL, NULL, 'key-9a4a701e7cf2', '286a1d560fcb33c85d77490fa6895a3129a41f35cb7ee96b121a4066104232dd', NULL, 1798515707707, NULL),
-	(23, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-4670f6824f94","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-78bcd8fdce69', '44c086e0bb6a0380a2b9fe571eaa9f9357b3791ea4c065419ce6c5a441a9c140', NULL, 1798515707726, NULL),
-	(23, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"~budget d583cc581b46f338f9125abd0f614c7d 5 wait","timer":{"wake_at":null,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-d7ca5bb17fe7', '095436b1ca77d1fc79e937f812670496d41e9786d0ed7b0e5e47ceaf8967a67e', NULL, 1798515707750, NULL),
-	(25, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"q","input":null,"parent":null,"cancel":false,"schedule":{"name":"nightly","time":1798515707000,"offset_s":3600,"zone":"Europe/Berlin","rules":"VFppZjIAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAQAAAAEAAAAAAAAAVFppZjIAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA8AAAABAAAABL/////b6Jh+P////+bDBdg/////5vV2vD/////nNmukP////+dpLWQ/////565kJD/////n4SXkP/////ICXGQ/////8znSxD/////zakXkP/////OokMQ/////8+SNBD/////0IIlEP/////RchYQ/////9G2lgD/////0li+gP/////SoU8Q/////9NjG5D/////1EsjkP/////VOdEg/////9Vn55D/////1ahzAP/////WKbQQ/////9csGhD/////2AmWEP/////ZAsGQ/////9npeBAAAAAAE01EEAAAAAAUM/qQAAAAABUj65AAAAAAFhPckAAAAAAXA82QAAAAABfzvpAAAAAAGOOvkAAAAAAZ06CQAAAAABrDkZAAAAAAG7y9EAAAAAAcrK4QAAAAAB2cnxAAAAAAHoyQEAAAAAAffIEQAAAAACBschAAAAAAIVxjEAAAAAAiTFQQAAAAACM8RRAAAAAAJCw2EAAAAAAlHCcQAAAAACYMGBAAAAAAJwVDkAAAAAAn9TSQAAAAACjlJZAAAAAAKdUWkAAAAAAqxQeQAAAAACu0+JAAAAAALKTpkAAAAAAtlNqQAAAAAC6Ey5AAAAAAL3S8kAAAAAAwZK2QAAAAADFd2RACAQIBAgECAQIBAgECAQMBAgECAQMBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgEAAAyIAAAAABwgAQQAAA4QAAkAACowAQ1MTVQAQ0VTVABDRVQAQ0VNVAAKQ0VULTFDRVNULE0zLjUuMCxNMTAuNS4wLzMK"}}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798515707789, NULL);
+	(1, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-8ac3849f8d24","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-427eeacb13a1', 'dac2d0b4b57f854bd60cdc8a029961d5c60461bff919db8a3638597ca4730784', NULL, 1798520792487, NULL),
+	(2, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":null,"input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-18be2696fd50', 'f8a57f14279fac3ca6476b912c006d1b50eb704c7a1c1e83e8a4e884e638a238', NULL, 1798520792503, NULL),
+	(3, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-fda906da65e7","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-110f77933d09', '2ea1f0a7047501616e228730f17e61318dd4393325243ed02e1a7a0efe448ee7', NULL, 1798520792542, NULL),
+	(4, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-fda906da65e7","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-00f70d027851', '83bd5c0d275413a8671006b309614d4c9ffa9bfb512025f4896c4a50c915265f', NULL, 1798520792621, NULL),
+	(5, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-8ac3849f8d24","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-d776cfddb13d', '5c46d15b66b7fc57e86c41c000064993936777258e0a5dafbbcd03ae4077393f', NULL, 1798520792638, NULL),
+	(5, 2, 'loaded', '{"loom.value":"8dd8c429f56aeaccae1c540f78a366e07f80c0a73bb128291b6bca3ba349abc9","bytes":7}', NULL, 4294967297, false, NULL, NULL, 'key-0e717208ce82', '26b9764473d82291bc416284d3b6337fd3a7c25fca581002d00e26958b164b6c', NULL, 1798520792746, NULL),
+	(6, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-8ac3849f8d24","input":null,"parent":{"namespace":"conformance","execution_id":"dump-a5baa7beabad","incarnation":"2259002057524395012","key":"done"},"cancel":false}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798520793184, NULL),
+	(5, 3, 'CHILD_STARTED', '{"key":"done","child":{"namespace":"conformance","execution_id":"dump-a5baa7beabad~chevzbblaucwme6lqf2rfktgmsn","incarnation":"9059204005615084022"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-87ebf1d732eb', '036d6f9469b8932c088d5d1871b768d07df007e5b5f615af392939346b3c72e4', NULL, 1798520793184, NULL),
+	(7, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-8ac3849f8d24","input":null,"parent":{"namespace":"conformance","execution_id":"dump-a5baa7beabad","incarnation":"2259002057524395012","key":"open"},"cancel":false}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798520793232, NULL),
+	(5, 4, 'CHILD_STARTED', '{"key":"open","child":{"namespace":"conformance","execution_id":"dump-a5baa7beabad~cjxwbttex5lakgnm6l23er7do3m","incarnation":"396356746445848402"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-43f27b9cdf37', '560b06748aa748c6b4742ec3fcc7621f49a1bbb1fd501baf88e00be9a677c417', NULL, 1798520793232, NULL),
+	(6, 2, 'EXECUTION_COMPLETED', '{"paid":3}', NULL, 4294967297, true, NULL, NULL, 'key-cc21c15aaad0', 'd298c4ce7885a2bb2529411c9a824f88067377660a064671e822ccb1ea6b5337', NULL, 1798520793294, NULL),
+	(5, 5, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"open","child":{"key":"open"}},{"id":"mail","message":{"name":"mail","key":"k"}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-931b7add952c', 'da4ab87516ab8915b702fdafb4641798408e4b367549c6181b7c75fd0f16e7fe', NULL, 1798520793367, NULL),
+	(8, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-8ac3849f8d24","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-0fa85b852dfb', '8d764b0e6aeffbb0f465fb2e4c7934eb018b25ad2d85cd41f4ca0d7cb531bfb7', NULL, 1798520793442, NULL),
+	(8, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"mail","message":{"name":"mail","key":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-94dfb62e2342', '27431bf3c636e5db15c76e1ff6f0eda6c345f4372dc9eb9828a393828e65ad80', NULL, 1798520793462, NULL),
+	(8, 3, 'MESSAGE_CONSUMED', '{"message_id":"message-67d54792ec3b","name":"mail","key":null,"payload":{"text":"é\\u0000"},"wait":"mail"}', NULL, 4294967298, true, NULL, NULL, NULL, NULL, NULL, 1798520793473, NULL),
+	(8, 4, 'EXECUTION_RESUMED', '{"wait":"mail","keys":null,"by":"send"}', NULL, 4294967298, true, NULL, 2, NULL, NULL, NULL, 1798520793473, NULL),
+	(9, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-8ac3849f8d24","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-b555952028c9', '1068553de68e8b7734b01a0e5e1b9856716b9ce6039a58510b08a552177888e7', NULL, 1798520793478, NULL),
+	(9, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"timer","timer":{"wake_at":1798524393498,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-5807863e02fe', 'eb0dfb796e5a98384ba7d666784aba2ad3a2b9b2ee7c63af22d80e8f6f0a3f16', NULL, 1798520793498, NULL),
+	(9, 3, 'EXECUTION_CANCEL_REQUESTED', '{"by":"request","reason":null}', NULL, 4294967297, true, NULL, NULL, NULL, NULL, NULL, 1798520793522, NULL),
+	(9, 4, 'EXECUTION_RESUMED', '{"wait":null,"keys":null,"by":"cancel"}', NULL, 4294967298, true, NULL, 2, NULL, NULL, NULL, 1798520793522, NULL),
+	(10, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-8ac3849f8d24","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-a546dd7b9d4c', '6181b37353872faa47a8f976368abac2538dd69fe24c10017421e073f918b862', NULL, 1798520793532, NULL),
+	(10, 2, 'EXECUTION_COMPLETED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-b5d6a69a8124', '2d6055b724366c6f8143f5d6499bb4a671fcc1c197b578eec15d53695f397764', NULL, 1798520793556, NULL),
+	(11, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-8ac3849f8d24","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-e888c96cfbe3', 'fc08adce7d5c6f6970c0d33c7cb62c81922c3337a33a37f446f415628c2f8bdc', NULL, 1798520793559, NULL),
+	(11, 2, 'EXECUTION_FAILED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-2e15df267d4b', 'c3eec15dde96c1e4b2d15f058ecd859969a233d80bc2f44308d33d1403d670bf', NULL, 1798520793582, NULL),
+	(12, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-8ac3849f8d24","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-6cb06db163d8', '0dbd5d9c6ce5d72dea8c26c69e48c21f102552652f8fde1d5614cb37aa172230', NULL, 1798520793593, NULL),
+	(12, 2, 'EXECUTION_CANCEL_REQUESTED', '{"by":"request","reason":null}', NULL, 4294967297, true, NULL, NULL, NULL, NULL, NULL, 1798520793620, NULL),
+	(12, 3, 'EXECUTION_CANCELLED', '{"by":"request","reason":null,"detail":null}', NULL, 4294967297, true, NULL, NULL, 'key-2ee3359d42ac', '3d5f46abebeee0a983922ce1488ffdddeaffebd6448315c7578b7f55b01272a3', NULL, 1798520793636, NULL),
+	(13, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-8ac3849f8d24","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-74bb0384aef1', 'c21b246a9636bf16bf1efc1278d19725d689d34a1d646147d28d37e2ed6043cc', NULL, 1798520793664, NULL),
+	(13, 2, 'EXECUTION_COMPLETED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-17053e7b5f9a', '1db1bfec4acb9ac1b7f6a5b10136c46a7d33013a09cb1d92d478551abd6c1095', NULL, 1798520793682, NULL),
+	(15, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"serial","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'first', 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', NULL, 1798520793741, NULL),
+	(15, 2, 'EXECUTION_CANCELLED', '{"by":"request","reason":"a later start has replaced it","detail":null}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798520793778, NULL),
+	(16, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"serial","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'replacement', 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', NULL, 1798520793778, NULL),
+	(17, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-8ac3849f8d24","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-f0cde9b76246', '712c2b7bbb62db4881ff54a0eb81a3295ed68a9810622aff244564bb18c1b0e4', NULL, 1798520793818, NULL),
+	(18, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-8ac3849f8d24","input":null,"parent":{"namespace":"conformance","execution_id":"dump-8331b2350b31","incarnation":"2350386623172221867","key":"kept"},"cancel":false}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798520793846, NULL),
+	(17, 2, 'CHILD_STARTED', '{"key":"kept","child":{"namespace":"conformance","execution_id":"dump-8331b2350b31~ctpj446mt5hnn4ak6hsylwow52i","incarnation":"2887132178397982783"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-c719195275b1', '11c75c261786fc0567725bea45fbe3293a15a7d68c2bd092bb5459cdc376dc3a', NULL, 1798520793846, NULL),
+	(17, 3, 'EXECUTION_CONTINUED', '{"next":{"namespace":"conformance","execution_id":"dump-8331b2350b31","incarnation":"3231445065364020044"}}', NULL, 4294967297, true, NULL, NULL, 'key-e744cf61e7ec', 'c4e859e0ef039725e77ee24e40e07a47cbca7b5846469258a1b765bf270c6a81', NULL, 1798520793896, NULL),
+	(19, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-8ac3849f8d24","input":null,"parent":null,"cancel":false}', NULL, 4294967297, true, NULL, NULL, 'start of the chain key-f0cde9b76246', NULL, NULL, 1798520793896, NULL),
+	(20, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-8ac3849f8d24","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-edb4ceafe841', 'e730b750ae9fe13228496d9ac70d2e5cb096092a7b676ab6d96f4a1f94761b55', NULL, 1798520793928, NULL),
+	(21, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-8ac3849f8d24","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-f8ae0df67956', '71dd18a9184911030d3a60d4cc4d2210a0cc7340a88f6d3355b99750263c9d37', NULL, 1798520794010, NULL),
+	(22, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-8ac3849f8d24","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-abd3328ef9de', '5f41a12fd8140a7db680ea056245872f8f62c8c4599c56364f37a26a2e78c42b', NULL, 1798520794021, NULL),
+	(22, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"timer","timer":{"wake_at":1798520794038,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-61124d009307', '37a49a9cd5f46f5dcd3e0e07fea9c971d37f1f393398939d53c1dbb0cdd652d3', NULL, 1798520794038, NULL),
+	(21, 2, 'EXECUTION_APPROVAL_REQUESTED', '{"key":"refund"}', NULL, 4294967297, true, NULL, NULL, 'key-a8d6733fe466', '43e7af77d1ac154717a03b877a863e221cd36cfa8ef8de60e5ca117bba284f0e', NULL, 1798520794074, NULL),
+	(23, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-8ac3849f8d24","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-f86651a2b545', 'e69a537ae7e777045b283ebee692cc38ed92764efeaa05256943e7f6a96b43bb', NULL, 1798520794147, NULL),
+	(23, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"~budget b6136f11ea0b19d78415f86f1a52e6d4 5 wait","timer":{"wake_at":null,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-ea048b29cd86', '2df4ba2d1c236b65953526b4f363e1eaa9e5a999f722580d3f1cced115bcf17e', NULL, 1798520794256, NULL),
+	(25, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"q","input":null,"parent":null,"cancel":false,"schedule":{"name":"nightly","time":1798520794000,"offset_s":3600,"zone":"Europe/Berlin","rules":"VFppZjIAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAQAAAAEAAAAAAAAAVFppZjIAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA8AAAABAAAABL/////b6Jh+P////+bDBdg/////5vV2vD/////nNmukP////+dpLWQ/////565kJD/////n4SXkP/////ICXGQ/////8znSxD/////zakXkP/////OokMQ/////8+SNBD/////0IIlEP/////RchYQ/////9G2lgD/////0li+gP/////SoU8Q/////9NjG5D/////1EsjkP/////VOdEg/////9Vn55D/////1ahzAP/////WKbQQ/////9csGhD/////2AmWEP/////ZAsGQ/////9npeBAAAAAAE01EEAAAAAAUM/qQAAAAABUj65AAAAAAFhPckAAAAAAXA82QAAAAABfzvpAAAAAAGOOvkAAAAAAZ06CQAAAAABrDkZAAAAAAG7y9EAAAAAAcrK4QAAAAAB2cnxAAAAAAHoyQEAAAAAAffIEQAAAAACBschAAAAAAIVxjEAAAAAAiTFQQAAAAACM8RRAAAAAAJCw2EAAAAAAlHCcQAAAAACYMGBAAAAAAJwVDkAAAAAAn9TSQAAAAACjlJZAAAAAAKdUWkAAAAAAqxQeQAAAAACu0+JAAAAAALKTpkAAAAAAtlNqQAAAAAC6Ey5AAAAAAL3S8kAAAAAAwZK2QAAAAADFd2RACAQIBAgECAQIBAgECAQMBAgECAQMBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgEAAAyIAAAAABwgAQQAAA4QAAkAACowAQ1MTVQAQ0VTVABDRVQAQ0VNVAAKQ0VULTFDRVNULE0zLjUuMCxNMTAuNS4wLzMK"}}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798520794369, NULL);
 INSERT INTO event_store.firings VALUES
-	(2001732856857829460, 1, 1798515707000, NULL, 1798515707789, 'run', 'started', 'nightly~run-4736cecd2e8d', NULL);
+	(1315183460976058511, 1, 1798520794000, NULL, 1798520794369, 'run', 'started', 'nightly~run-6def266fceab', NULL);
 INSERT INTO event_store.grants VALUES
-	(5, 4294967297, 'claim', 'owner-efc29335bfe6', 1798515707124),
-	(6, 4294967297, 'claim', 'owner-0b16c8ceabb1', 1798515707429),
-	(8, 4294967297, 'claim', 'owner-6fbbb8f4f7d4', 1798515707526),
-	(9, 4294967297, 'claim', 'owner-16af534d95c4', 1798515707536),
-	(10, 4294967297, 'claim', 'owner-001b9d5ea28b', 1798515707548),
-	(11, 4294967297, 'claim', 'owner-20a0e8f37163', 1798515707555),
-	(12, 4294967297, 'claim', 'owner-f3ac3074551d', 1798515707563),
-	(13, 4294967297, 'claim', 'owner-9db8c589b0d9', 1798515707582),
-	(17, 4294967297, 'claim', 'owner-ade6ffa4fcdc', 1798515707634),
-	(20, 4294967297, 'claim', 'owner-465545e2ba3c', 1798515707668),
-	(20, 4294967298, 'claim', 'owner-f4440838ba6c', 1798515707681),
-	(21, 4294967297, 'claim', 'owner-4b2f4c8d226a', 1798515707699),
-	(22, 4294967297, 'claim', 'owner-f863f1381d66', 1798515707703),
-	(23, 4294967297, 'claim', 'owner-812ba2db6082', 1798515707729);
+	(5, 4294967297, 'claim', 'owner-deb6da2ef325', 1798520792687),
+	(6, 4294967297, 'claim', 'owner-bff679a932f9', 1798520793255),
+	(8, 4294967297, 'claim', 'owner-0206c3d43429', 1798520793455),
+	(9, 4294967297, 'claim', 'owner-4197792df1ed', 1798520793490),
+	(10, 4294967297, 'claim', 'owner-286589bb55d6', 1798520793547),
+	(11, 4294967297, 'claim', 'owner-9162448b793e', 1798520793569),
+	(12, 4294967297, 'claim', 'owner-fa6732abacb6', 1798520793600),
+	(13, 4294967297, 'claim', 'owner-0d18656c9ede', 1798520793668),
+	(17, 4294967297, 'claim', 'owner-a0468e82cabe', 1798520793830),
+	(20, 4294967297, 'claim', 'owner-d63aeb221e85', 1798520793933),
+	(20, 4294967298, 'claim', 'owner-36b366ace17a', 1798520793973),
+	(21, 4294967297, 'claim', 'owner-ff0ca5e96177', 1798520794018),
+	(22, 4294967297, 'claim', 'owner-4a8301ec0fa4', 1798520794030),
+	(23, 4294967297, 'claim', 'owner-26b2653da7b0', 1798520794153);
 INSERT INTO event_store.heads VALUES
-	(1, 'conformance', 'dump-585d9951f4a3', 2671015010722543239, 2671015010722543239, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-4670f6824f94', NULL, NULL, NULL, NULL, NULL, 2671015010722543239, NULL, NULL, NULL, 0, NULL, 116, 1798515706939, 1798515706939, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(2, 'conformance', 'dump-2ac168b5f1cd', 981067971542847229, 981067971542847229, 1, true, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', NULL, NULL, 1798519306966, NULL, NULL, NULL, 981067971542847229, NULL, NULL, NULL, 0, NULL, 100, 1798515706966, 1798515706966, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(3, 'conformance', 'lanes-98b881d6b5b3', 9104635133425771025, 9104635133425771025, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-4449d1cf1723', NULL, NULL, NULL, NULL, NULL, 9104635133425771025, NULL, NULL, NULL, 0, NULL, 116, 1798515706998, 1798515706998, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 'acme', 1, NULL, NULL, NULL, NULL, NULL, NULL),
-	(4, 'conformance', 'lanes-d1fa0404aa82', 5102638071886732047, 5102638071886732047, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-4449d1cf1723', NULL, NULL, NULL, NULL, NULL, 5102638071886732047, NULL, NULL, NULL, 0, NULL, 116, 1798515707079, 1798515707079, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 'globex', NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(7, 'conformance', 'dump-a42b443e436d~cusnrsdr2o6z2usd6vzt4ooscmw', 3362120143204950880, 3362120143204950880, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-4670f6824f94', NULL, NULL, 5, 978878762643728581, 'open', 978878762643728581, NULL, NULL, NULL, 0, NULL, 222, 1798515707408, 1798515707408, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(6, 'conformance', 'dump-a42b443e436d~cq47knzkj223dmwgsf45fjiumg6', 4483562007145506028, 4483562007145506028, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-4670f6824f94', NULL, NULL, 5, 978878762643728581, 'done', 978878762643728581, NULL, NULL, NULL, 0, NULL, 232, 1798515707376, 1798515707453, 1798515707453, 'completed', 'fa6e5718bd5d9417beaa3c279f83459c1c26d04df67ecbcdd5a0083389af72ab', NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(5, 'conformance', 'dump-a42b443e436d', 978878762643728581, 978878762643728581, 1, false, 4294967297, 'e7e163295e5e4c052578351a286eeb7158efea023b63c86fd5648cdb08fbd278', NULL, 1798515767124, 'parked', 5, NULL, 5, '[{"id": "open", "child": {"key": "open"}}, {"id": "mail", "message": {"key": "k", "name": "mail"}}]', NULL, false, 'conformance', '0', 'queue-4670f6824f94', NULL, NULL, NULL, NULL, NULL, 978878762643728581, NULL, NULL, NULL, 0, NULL, 710, 1798515707093, 1798515707492, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(8, 'conformance', 'dump-5e2e00dbf723', 1687074021087980938, 1687074021087980938, 1, false, 4294967298, NULL, NULL, NULL, 'running', 4, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-4670f6824f94', NULL, NULL, NULL, NULL, NULL, 1687074021087980938, NULL, NULL, NULL, 0, NULL, 347, 1798515707522, 1798515707530, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(9, 'conformance', 'dump-2cd6307308b9', 4991471822647870714, 4991471822647870714, 1, false, 4294967298, NULL, NULL, NULL, 'running', 4, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-4670f6824f94', NULL, NULL, NULL, NULL, NULL, 4991471822647870714, 1798515707541, 3, 1798516307541, 0, NULL, 284, 1798515707534, 1798515707541, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(10, 'conformance', 'dump-c871360c7a77', 3479848399243883782, 3479848399243883782, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-4670f6824f94', NULL, NULL, NULL, NULL, NULL, 3479848399243883782, NULL, NULL, NULL, 0, NULL, 120, 1798515707546, 1798515707551, 1798515707551, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(11, 'conformance', 'dump-1c04e8392a26', 5992783395222171887, 5992783395222171887, 1, false, 4294967297, NULL, NULL, NULL, 'failed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-4670f6824f94', NULL, NULL, NULL, NULL, NULL, 5992783395222171887, NULL, NULL, NULL, 0, NULL, 120, 1798515707552, 1798515707557, 1798515707557, 'failed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(12, 'conformance', 'dump-d771efd9e430', 355938121977991903, 355938121977991903, 1, false, 4294967297, NULL, NULL, NULL, 'cancelled', 3, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-4670f6824f94', NULL, NULL, NULL, NULL, NULL, 355938121977991903, 1798515707566, 2, NULL, 0, NULL, 190, 1798515707561, 1798515707570, 1798515707570, 'cancelled', 'a723364d1fcd892c771c8d912aed4007e60b5995ed3239220993916027c3b112', NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(13, 'conformance', 'dump-f2d9f2ed5b6c', 5579476561576565623, 5579476561576565623, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-4670f6824f94', NULL, NULL, NULL, NULL, NULL, 5579476561576565623, NULL, NULL, NULL, 0, NULL, 120, 1798515707579, 1798515707585, 1798515707585, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(14, 'conformance', 'dump-edff6c90f203', 2438247852532163969, 2438247852532163969, 1, false, 4294967297, NULL, NULL, NULL, 'deleted', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-4670f6824f94', NULL, NULL, NULL, NULL, NULL, 2438247852532163969, NULL, NULL, NULL, 0, NULL, 0, 1798515707591, 1798515707598, 1798515707596, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, 'a request of a client', NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(15, 'conformance', 'serial~4913271270547262859', 4913271270547262859, 4913271270547262859, 1, false, 0, NULL, NULL, NULL, 'cancelled', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'serial', NULL, NULL, NULL, NULL, NULL, 4913271270547262859, NULL, NULL, NULL, 0, NULL, 175, 1798515707610, 1798515707618, 1798515707618, 'cancelled', '4cfd92ec61b574b658c6e2b96f6b26bb57a57ff7a9a94a1d853e54d15e06f8d9', NULL, 8, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 8835710423754053675, '', NULL, NULL, NULL),
-	(16, 'conformance', 'serial', 8835710423754053675, 8835710423754053675, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'serial', NULL, NULL, NULL, NULL, NULL, 8835710423754053675, NULL, NULL, NULL, 0, NULL, 104, 1798515707618, 1798515707618, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, '', NULL, NULL, NULL),
-	(18, 'conformance', 'dump-3a9a9531a311~coqxvphj2hogq7ufjaldm7aslja', 9174503278746383749, 9174503278746383749, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-4670f6824f94', NULL, NULL, 17, 5815588189911709186, 'kept', 5815588189911709186, NULL, NULL, NULL, 0, NULL, 223, 1798515707640, 1798515707640, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(21, 'conformance', 'dump-3e58f01782c6', 3424222747986415914, 3424222747986415914, 1, false, 4294967297, '7c0a58fe5648d75582d4223caebc6bedae15038fa8114a5255a2a793e62b997e', 'owner-4b2f4c8d226a', 1798515767699, 'running', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-4670f6824f94', NULL, NULL, NULL, NULL, NULL, 3424222747986415914, NULL, NULL, NULL, 0, NULL, 132, 1798515707697, 1798515707699, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(17, 'conformance', 'dump-3a9a9531a311~5815588189911709186', 5815588189911709186, 5815588189911709186, 1, false, 4294967297, NULL, NULL, NULL, 'continued', 3, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-4670f6824f94', NULL, NULL, NULL, NULL, NULL, 5815588189911709186, NULL, NULL, NULL, 0, NULL, 414, 1798515707631, 1798515707657, 1798515707657, 'continued', '559731bbd68d88a82a1d3fec0a50ac9ec76dcdf68e991411f8cc1d181ab7b150', NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(19, 'conformance', 'dump-3a9a9531a311', 7446933419476431349, 5815588189911709186, 2, false, 4294967297, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-4670f6824f94', NULL, NULL, NULL, NULL, NULL, 5815588189911709186, NULL, NULL, NULL, 0, NULL, 116, 1798515707657, 1798515707657, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(20, 'conformance', 'dump-043e8a8f40c4', 7139628474264580116, 7139628474264580116, 1, false, 4294967298, '02fc523d63a373d55b09b3de50c83e72a3c0b8336e07d1ceb5ba113c7361bd61', 'owner-f4440838ba6c', 1798515767681, 'running', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-4670f6824f94', NULL, NULL, NULL, NULL, NULL, 7139628474264580116, NULL, NULL, NULL, 1, NULL, 116, 1798515707666, 1798515707668, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(23, 'conformance', 'dump-3e60051bb962', 5162349743289155006, 5162349743289155006, 1, false, 4294967297, '11e02b5c661e8192c7eb62016bca8838b6bc0f7c524fc2dfe346752dd0af4426', NULL, 1798515767729, 'parked', 2, NULL, 2, '[{"id": "~budget d583cc581b46f338f9125abd0f614c7d 5 wait", "timer": {"wake_at": null, "delay_ms": null}}]', NULL, false, 'conformance', '0', 'queue-4670f6824f94', NULL, NULL, NULL, NULL, NULL, 5162349743289155006, NULL, NULL, NULL, 0, NULL, 248, 1798515707726, 1798515707750, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, '[{"id":"d583cc581b46f338f9125abd0f614c7d","unit":"usd","amount":"10","name":"budget-0d533ced62f0","key":"acme","chain":null,"then":"wait"}]', NULL, NULL),
-	(25, 'dumped', 'nightly~run-4736cecd2e8d', 3499999309598960584, 3499999309598960584, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'q', NULL, NULL, NULL, NULL, NULL, 3499999309598960584, NULL, NULL, NULL, 0, NULL, 1140, 1798515707789, 1798515707789, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(22, 'conformance', 'dump-69927ba4094d', 3699509760496314546, 3699509760496314546, 1, false, 4294967297, NULL, NULL, NULL, 'parked', 2, NULL, 2, '[{"id": "timer", "timer": {"wake_at": 1798515707704, "delay_ms": null}}]', 1798515707704, false, 'conformance', '0', 'queue-4670f6824f94', NULL, NULL, NULL, NULL, NULL, 3699509760496314546, NULL, NULL, NULL, 0, NULL, 215, 1798515707701, 1798515707704, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL);
+	(1, 'conformance', 'dump-2a0beb1e9cd3', 2877365315383724191, 2877365315383724191, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-8ac3849f8d24', NULL, NULL, NULL, NULL, NULL, 2877365315383724191, NULL, NULL, NULL, 0, NULL, 116, 1798520792487, 1798520792487, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(2, 'conformance', 'dump-4bbd98ac0e87', 3468844334396874651, 3468844334396874651, 1, true, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', NULL, NULL, 1798524392503, NULL, NULL, NULL, 3468844334396874651, NULL, NULL, NULL, 0, NULL, 100, 1798520792503, 1798520792503, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(3, 'conformance', 'lanes-c6de4f4c3091', 6192391727591519717, 6192391727591519717, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-fda906da65e7', NULL, NULL, NULL, NULL, NULL, 6192391727591519717, NULL, NULL, NULL, 0, NULL, 116, 1798520792542, 1798520792542, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 'acme', 1, NULL, NULL, NULL, NULL, NULL, NULL),
+	(4, 'conformance', 'lanes-91ec7af910b0', 7125718046397283208, 7125718046397283208, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-fda906da65e7', NULL, NULL, NULL, NULL, NULL, 7125718046397283208, NULL, NULL, NULL, 0, NULL, 116, 1798520792621, 1798520792621, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 'globex', NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(7, 'conformance', 'dump-a5baa7beabad~cjxwbttex5lakgnm6l23er7do3m', 396356746445848402, 396356746445848402, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-8ac3849f8d24', NULL, NULL, 5, 2259002057524395012, 'open', 2259002057524395012, NULL, NULL, NULL, 0, NULL, 223, 1798520793232, 1798520793232, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(6, 'conformance', 'dump-a5baa7beabad~chevzbblaucwme6lqf2rfktgmsn', 9059204005615084022, 9059204005615084022, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-8ac3849f8d24', NULL, NULL, 5, 2259002057524395012, 'done', 2259002057524395012, NULL, NULL, NULL, 0, NULL, 233, 1798520793184, 1798520793294, 1798520793294, 'completed', 'fa6e5718bd5d9417beaa3c279f83459c1c26d04df67ecbcdd5a0083389af72ab', NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(5, 'conformance', 'dump-a5baa7beabad', 2259002057524395012, 2259002057524395012, 1, false, 4294967297, 'b2c69ed8d9f50283a9a491c327956019d5325f2587015a0115b2ba0935b0a892', NULL, 1798520852687, 'parked', 5, NULL, 5, '[{"id": "open", "child": {"key": "open"}}, {"id": "mail", "message": {"key": "k", "name": "mail"}}]', NULL, false, 'conformance', '0', 'queue-8ac3849f8d24', NULL, NULL, NULL, NULL, NULL, 2259002057524395012, NULL, NULL, NULL, 0, NULL, 709, 1798520792638, 1798520793367, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(8, 'conformance', 'dump-a7fe177bdb83', 8503227499243060437, 8503227499243060437, 1, false, 4294967298, NULL, NULL, NULL, 'running', 4, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-8ac3849f8d24', NULL, NULL, NULL, NULL, NULL, 8503227499243060437, NULL, NULL, NULL, 0, NULL, 347, 1798520793442, 1798520793473, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(9, 'conformance', 'dump-b57956debad5', 4382077520215500083, 4382077520215500083, 1, false, 4294967298, NULL, NULL, NULL, 'running', 4, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-8ac3849f8d24', NULL, NULL, NULL, NULL, NULL, 4382077520215500083, 1798520793522, 3, 1798521393522, 0, NULL, 284, 1798520793478, 1798520793522, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(10, 'conformance', 'dump-0a85718df340', 7503676703923702427, 7503676703923702427, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-8ac3849f8d24', NULL, NULL, NULL, NULL, NULL, 7503676703923702427, NULL, NULL, NULL, 0, NULL, 120, 1798520793532, 1798520793556, 1798520793556, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(11, 'conformance', 'dump-f781db9f4e13', 7569784311745223079, 7569784311745223079, 1, false, 4294967297, NULL, NULL, NULL, 'failed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-8ac3849f8d24', NULL, NULL, NULL, NULL, NULL, 7569784311745223079, NULL, NULL, NULL, 0, NULL, 120, 1798520793559, 1798520793582, 1798520793582, 'failed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(12, 'conformance', 'dump-f518938da223', 8621462430495006709, 8621462430495006709, 1, false, 4294967297, NULL, NULL, NULL, 'cancelled', 3, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-8ac3849f8d24', NULL, NULL, NULL, NULL, NULL, 8621462430495006709, 1798520793620, 2, NULL, 0, NULL, 190, 1798520793593, 1798520793636, 1798520793636, 'cancelled', 'a723364d1fcd892c771c8d912aed4007e60b5995ed3239220993916027c3b112', NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(13, 'conformance', 'dump-8ca3a3ae2d1f', 7680137546887834381, 7680137546887834381, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-8ac3849f8d24', NULL, NULL, NULL, NULL, NULL, 7680137546887834381, NULL, NULL, NULL, 0, NULL, 120, 1798520793664, 1798520793682, 1798520793682, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(14, 'conformance', 'dump-5e6be43b1bf5', 2387728976322133622, 2387728976322133622, 1, false, 4294967297, NULL, NULL, NULL, 'deleted', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-8ac3849f8d24', NULL, NULL, NULL, NULL, NULL, 2387728976322133622, NULL, NULL, NULL, 0, NULL, 0, 1798520793690, 1798520793713, 1798520793707, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, 'a request of a client', NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(15, 'conformance', 'serial~6089997013066430814', 6089997013066430814, 6089997013066430814, 1, false, 0, NULL, NULL, NULL, 'cancelled', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'serial', NULL, NULL, NULL, NULL, NULL, 6089997013066430814, NULL, NULL, NULL, 0, NULL, 175, 1798520793741, 1798520793778, 1798520793778, 'cancelled', '4cfd92ec61b574b658c6e2b96f6b26bb57a57ff7a9a94a1d853e54d15e06f8d9', NULL, 8, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 7055641362931617861, '', NULL, NULL, NULL),
+	(16, 'conformance', 'serial', 7055641362931617861, 7055641362931617861, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'serial', NULL, NULL, NULL, NULL, NULL, 7055641362931617861, NULL, NULL, NULL, 0, NULL, 104, 1798520793778, 1798520793778, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, '', NULL, NULL, NULL),
+	(18, 'conformance', 'dump-8331b2350b31~ctpj446mt5hnn4ak6hsylwow52i', 2887132178397982783, 2887132178397982783, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-8ac3849f8d24', NULL, NULL, 17, 2350386623172221867, 'kept', 2350386623172221867, NULL, NULL, NULL, 0, NULL, 223, 1798520793846, 1798520793846, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(21, 'conformance', 'dump-580745f82868', 2312479727251774693, 2312479727251774693, 1, false, 4294967297, '7331993cb91252e199bab42d5134d1c9a8f70c542b7a3a18d4eb0105441866ba', 'owner-ff0ca5e96177', 1798520854018, 'running', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-8ac3849f8d24', NULL, NULL, NULL, NULL, NULL, 2312479727251774693, NULL, NULL, NULL, 0, NULL, 132, 1798520794010, 1798520794018, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(17, 'conformance', 'dump-8331b2350b31~2350386623172221867', 2350386623172221867, 2350386623172221867, 1, false, 4294967297, NULL, NULL, NULL, 'continued', 3, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-8ac3849f8d24', NULL, NULL, NULL, NULL, NULL, 2350386623172221867, NULL, NULL, NULL, 0, NULL, 414, 1798520793818, 1798520793896, 1798520793896, 'continued', 'eae9428f04145d7286c77751fe4a1dd77ff2320c094f43c133eaf15ba8e72545', NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(19, 'conformance', 'dump-8331b2350b31', 3231445065364020044, 2350386623172221867, 2, false, 4294967297, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-8ac3849f8d24', NULL, NULL, NULL, NULL, NULL, 2350386623172221867, NULL, NULL, NULL, 0, NULL, 116, 1798520793896, 1798520793896, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(20, 'conformance', 'dump-380fcef69610', 7488726116995379565, 7488726116995379565, 1, false, 4294967298, '11621208fe7de2e6dc0d0cf0094fe2d55e49c06246a76cd6da23e948c9425829', 'owner-36b366ace17a', 1798520853973, 'running', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-8ac3849f8d24', NULL, NULL, NULL, NULL, NULL, 7488726116995379565, NULL, NULL, NULL, 1, NULL, 116, 1798520793928, 1798520793933, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(23, 'conformance', 'dump-a8b2cb26bbed', 6990467681570631254, 6990467681570631254, 1, false, 4294967297, 'c638816f0f372dfafd95eab3b305f73b3e867e0fd204eab17ae118f5a4a96053', NULL, 1798520854153, 'parked', 2, NULL, 2, '[{"id": "~budget b6136f11ea0b19d78415f86f1a52e6d4 5 wait", "timer": {"wake_at": null, "delay_ms": null}}]', NULL, false, 'conformance', '0', 'queue-8ac3849f8d24', NULL, NULL, NULL, NULL, NULL, 6990467681570631254, NULL, NULL, NULL, 0, NULL, 248, 1798520794147, 1798520794256, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, '[{"id":"b6136f11ea0b19d78415f86f1a52e6d4","unit":"usd","amount":"10","name":"budget-14bb652baa6f","key":"acme","chain":null,"then":"wait"}]', NULL, NULL),
+	(25, 'dumped', 'nightly~run-6def266fceab', 8665136233393960044, 8665136233393960044, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'q', NULL, NULL, NULL, NULL, NULL, 8665136233393960044, NULL, NULL, NULL, 0, NULL, 1140, 1798520794369, 1798520794369, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(22, 'conformance', 'dump-93a1e8b57944', 7695079235841141291, 7695079235841141291, 1, false, 4294967297, NULL, NULL, NULL, 'parked', 2, NULL, 2, '[{"id": "timer", "timer": {"wake_at": 1798520794038, "delay_ms": null}}]', 1798520794038, false, 'conformance', '0', 'queue-8ac3849f8d24', NULL, NULL, NULL, NULL, NULL, 7695079235841141291, NULL, NULL, NULL, 0, NULL, 215, 1798520794021, 1798520794038, NULL, NULL, NULL, NULL, 8, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL);
 INSERT INTO event_store.inbox VALUES
-	(5, 'message-1af88422a29f', 1, 'mail', 'other', '{"x":1}', NULL, 1798515707517, false, NULL, NULL, '{"x":"Decimal"}', NULL, NULL, NULL, NULL),
-	(8, 'message-918ebdc097f8', 1, 'mail', NULL, '{"text":"é\\u0000"}', NULL, 1798515707530, true, 3, 1798515707530, NULL, NULL, NULL, NULL, NULL),
-	(19, 'message-2bdc03a0c4f2', 1, 'mail', NULL, 'null', NULL, 1798515707647, false, NULL, NULL, NULL, NULL, NULL, NULL, NULL);
+	(5, 'message-4fd30c7c89e4', 1, 'mail', 'other', '{"x":1}', NULL, 1798520793432, false, NULL, NULL, '{"x":"Decimal"}', NULL, NULL, NULL, NULL),
+	(8, 'message-67d54792ec3b', 1, 'mail', NULL, '{"text":"é\\u0000"}', NULL, 1798520793473, true, 3, 1798520793473, NULL, NULL, NULL, NULL, NULL),
+	(19, 'message-453be9913604', 1, 'mail', NULL, 'null', NULL, 1798520793861, false, NULL, NULL, NULL, NULL, NULL, NULL, NULL);
 INSERT INTO event_store.lane_changes OVERRIDING SYSTEM VALUE VALUES
-	(2, 'conformance/queue-4449d1cf1723', 'globex', 0, NULL);
+	(2, 'conformance/queue-fda906da65e7', 'globex', 0, NULL);
 INSERT INTO event_store.lanes VALUES
-	('conformance/queue-4449d1cf1723', 'acme', 891384888929381241, 'conformance@0', 8, false, 1, true, NULL, 1, 0);
+	('conformance/queue-fda906da65e7', 'acme', 891384888929381241, 'conformance@0', 8, false, 1, true, NULL, 1, 0);
 INSERT INTO event_store.large_values VALUES
 	('conformance', '8dd8c429f56aeaccae1c540f78a366e07f80c0a73bb128291b6bca3ba349abc9', '\x226c6172676522', NULL, NULL, NULL);
 INSERT INTO event_store.leader_leases VALUES
-	('dumped', 'somebody', 1, 1798515708884, NULL, 1000);
+	('dumped', 'somebody', 1, 1798520795657, NULL, 1000);
 INSERT INTO event_store.limits OVERRIDING SYSTEM VALUE VALUES
-	(1, 'conformance', 'queue-4449d1cf1723', '*', NULL, 0, NULL, NULL, NULL, 1798515706973);
+	(1, 'conformance', 'queue-fda906da65e7', '*', NULL, 0, NULL, NULL, NULL, 1798520792516);
 INSERT INTO event_store.metas VALUES
 	(5, 1, 4294967297, '{"step":2}', 'nightly', '{a,b}', 'loading');
 INSERT INTO event_store.namespaces VALUES
 	('dumped', NULL, false);
 INSERT INTO event_store.nodes VALUES
-	('timers.old', 'timers', '0.1.0', '{redrives}', 1798515707888);
+	('timers.old', 'timers', '0.1.0', '{redrives}', 1798520794666);
 INSERT INTO event_store.outbox OVERRIDING SYSTEM VALUE VALUES
-	(1, 1, 'loom.notify-resume.v1', 'conformance/dump-585d9951f4a3', '{"namespace" : "conformance", "execution" : "dump-585d9951f4a3", "incarnation" : "2671015010722543239", "queue" : "queue-4670f6824f94", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798515706939, 0, NULL),
-	(2, 3, 'loom.notify-resume.v1', 'conformance/lanes-98b881d6b5b3', '{"namespace" : "conformance", "execution" : "lanes-98b881d6b5b3", "incarnation" : "9104635133425771025", "queue" : "queue-4449d1cf1723", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798515706998, 0, NULL),
-	(3, 4, 'loom.notify-resume.v1', 'conformance/lanes-d1fa0404aa82', '{"namespace" : "conformance", "execution" : "lanes-d1fa0404aa82", "incarnation" : "5102638071886732047", "queue" : "queue-4449d1cf1723", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798515707079, 0, NULL),
-	(4, 5, 'loom.notify-resume.v1', 'conformance/dump-a42b443e436d', '{"namespace" : "conformance", "execution" : "dump-a42b443e436d", "incarnation" : "978878762643728581", "queue" : "queue-4670f6824f94", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798515707093, 0, NULL),
-	(5, 6, 'loom.notify-resume.v1', 'conformance/dump-a42b443e436d~cq47knzkj223dmwgsf45fjiumg6', '{"namespace":"conformance","execution":"dump-a42b443e436d~cq47knzkj223dmwgsf45fjiumg6","incarnation":"4483562007145506028","queue":"queue-4670f6824f94","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798515707376, 0, NULL),
-	(6, 7, 'loom.notify-resume.v1', 'conformance/dump-a42b443e436d~cusnrsdr2o6z2usd6vzt4ooscmw', '{"namespace":"conformance","execution":"dump-a42b443e436d~cusnrsdr2o6z2usd6vzt4ooscmw","incarnation":"3362120143204950880","queue":"queue-4670f6824f94","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798515707408, 0, NULL),
-	(7, 6, 'loom.child-done.v1', 'conformance/dump-a42b443e436d', '{"namespace" : "conformance", "parent" : "dump-a42b443e436d", "parent_incarnation" : "978878762643728581", "child_key" : "done", "child" : "dump-a42b443e436d~cq47knzkj223dmwgsf45fjiumg6", "child_incarnation" : "4483562007145506028", "status" : "completed", "sequence" : 2}', NULL, 1798515707453, 0, NULL),
-	(8, 5, 'loom.execution-parked.v1', 'conformance/dump-a42b443e436d', '{"namespace" : "conformance", "execution" : "dump-a42b443e436d", "incarnation" : "978878762643728581", "park_seq" : 5, "wait_kinds" : ["child","message"]}', NULL, 1798515707492, 0, NULL),
-	(9, 8, 'loom.notify-resume.v1', 'conformance/dump-5e2e00dbf723', '{"namespace" : "conformance", "execution" : "dump-5e2e00dbf723", "incarnation" : "1687074021087980938", "queue" : "queue-4670f6824f94", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798515707522, 0, NULL),
-	(10, 8, 'loom.execution-parked.v1', 'conformance/dump-5e2e00dbf723', '{"namespace" : "conformance", "execution" : "dump-5e2e00dbf723", "incarnation" : "1687074021087980938", "park_seq" : 2, "wait_kinds" : ["message"]}', NULL, 1798515707528, 0, NULL),
-	(11, 8, 'loom.notify-resume.v1', 'conformance/dump-5e2e00dbf723', '{"namespace" : "conformance", "execution" : "dump-5e2e00dbf723", "incarnation" : "1687074021087980938", "queue" : "queue-4670f6824f94", "workflow" : "conformance", "reason" : "send", "sequence" : 4}', NULL, 1798515707530, 0, NULL),
-	(12, 9, 'loom.notify-resume.v1', 'conformance/dump-2cd6307308b9', '{"namespace" : "conformance", "execution" : "dump-2cd6307308b9", "incarnation" : "4991471822647870714", "queue" : "queue-4670f6824f94", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798515707534, 0, NULL),
-	(13, 9, 'loom.execution-parked.v1', 'conformance/dump-2cd6307308b9', '{"namespace" : "conformance", "execution" : "dump-2cd6307308b9", "incarnation" : "4991471822647870714", "park_seq" : 2, "wait_kinds" : ["timer"]}', NULL, 1798515707538, 0, NULL),
-	(14, 9, 'loom.execution-parked.v1', 'conformance/dump-2cd6307308b9', '{"namespace":"conformance","execution":"dump-2cd6307308b9","incarnation":"4991471822647870714","park_seq":2,"wait_kinds":[]}', NULL, 1798515707541, 0, NULL),
-	(15, 9, 'loom.notify-resume.v1', 'conformance/dump-2cd6307308b9', '{"namespace":"conformance","execution":"dump-2cd6307308b9","incarnation":"4991471822647870714","queue":"queue-4670f6824f94","workflow":"conformance","reason":"cancel","sequence":4}', NULL, 1798515707541, 0, NULL),
-	(16, 10, 'loom.notify-resume.v1', 'conformance/dump-c871360c7a77', '{"namespace" : "conformance", "execution" : "dump-c871360c7a77", "incarnation" : "3479848399243883782", "queue" : "queue-4670f6824f94", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798515707546, 0, NULL),
-	(17, 11, 'loom.notify-resume.v1', 'conformance/dump-1c04e8392a26', '{"namespace" : "conformance", "execution" : "dump-1c04e8392a26", "incarnation" : "5992783395222171887", "queue" : "queue-4670f6824f94", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798515707552, 0, NULL),
-	(18, 12, 'loom.notify-resume.v1', 'conformance/dump-d771efd9e430', '{"namespace" : "conformance", "execution" : "dump-d771efd9e430", "incarnation" : "355938121977991903", "queue" : "queue-4670f6824f94", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798515707561, 0, NULL),
-	(19, 12, 'loom.notify-resume.v1', 'conformance/dump-d771efd9e430', '{"namespace":"conformance","execution":"dump-d771efd9e430","incarnation":"355938121977991903","queue":null,"workflow":"conformance","reason":"cancel","sequence":2}', NULL, 1798515707566, 0, NULL),
-	(20, 13, 'loom.notify-resume.v1', 'conformance/dump-f2d9f2ed5b6c', '{"namespace" : "conformance", "execution" : "dump-f2d9f2ed5b6c", "incarnation" : "5579476561576565623", "queue" : "queue-4670f6824f94", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798515707579, 0, NULL),
-	(21, 14, 'loom.notify-resume.v1', 'conformance/dump-edff6c90f203', '{"namespace" : "conformance", "execution" : "dump-edff6c90f203", "incarnation" : "2438247852532163969", "queue" : "queue-4670f6824f94", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798515707591, 0, NULL),
-	(22, 15, 'loom.notify-resume.v1', 'conformance/serial', '{"namespace":"conformance","execution":"serial","incarnation":"4913271270547262859","queue":"serial","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798515707610, 0, NULL),
-	(23, 16, 'loom.notify-resume.v1', 'conformance/serial', '{"namespace":"conformance","execution":"serial","incarnation":"8835710423754053675","queue":"serial","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798515707618, 0, NULL),
-	(24, 17, 'loom.notify-resume.v1', 'conformance/dump-3a9a9531a311', '{"namespace" : "conformance", "execution" : "dump-3a9a9531a311", "incarnation" : "5815588189911709186", "queue" : "queue-4670f6824f94", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798515707631, 0, NULL),
-	(25, 18, 'loom.notify-resume.v1', 'conformance/dump-3a9a9531a311~coqxvphj2hogq7ufjaldm7aslja', '{"namespace":"conformance","execution":"dump-3a9a9531a311~coqxvphj2hogq7ufjaldm7aslja","incarnation":"9174503278746383749","queue":"queue-4670f6824f94","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798515707640, 0, NULL),
-	(26, 17, 'loom.notify-resume.v1', 'conformance/dump-3a9a9531a311', '{"namespace" : "conformance", "execution" : "dump-3a9a9531a311", "incarnation" : "5815588189911709186", "queue" : null, "workflow" : "conformance", "reason" : "send", "sequence" : 2}', NULL, 1798515707647, 0, NULL),
-	(27, 19, 'loom.notify-resume.v1', 'conformance/dump-3a9a9531a311', '{"namespace":"conformance","execution":"dump-3a9a9531a311","incarnation":"7446933419476431349","queue":"queue-4670f6824f94","workflow":"conformance","reason":"continued","sequence":1}', NULL, 1798515707657, 0, NULL),
-	(28, 20, 'loom.notify-resume.v1', 'conformance/dump-043e8a8f40c4', '{"namespace" : "conformance", "execution" : "dump-043e8a8f40c4", "incarnation" : "7139628474264580116", "queue" : "queue-4670f6824f94", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798515707666, 0, NULL),
-	(29, 20, 'loom.notify-resume.v1', 'conformance/dump-043e8a8f40c4', '{"namespace" : "conformance", "execution" : "dump-043e8a8f40c4", "incarnation" : "7139628474264580116", "queue" : "queue-4670f6824f94", "workflow" : "conformance", "reason" : "released", "sequence" : 1}', NULL, 1798515707678, 0, NULL),
-	(30, 21, 'loom.notify-resume.v1', 'conformance/dump-3e58f01782c6', '{"namespace" : "conformance", "execution" : "dump-3e58f01782c6", "incarnation" : "3424222747986415914", "queue" : "queue-4670f6824f94", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798515707697, 0, NULL),
-	(31, 22, 'loom.notify-resume.v1', 'conformance/dump-69927ba4094d', '{"namespace" : "conformance", "execution" : "dump-69927ba4094d", "incarnation" : "3699509760496314546", "queue" : "queue-4670f6824f94", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798515707701, 0, NULL),
-	(32, 22, 'loom.execution-parked.v1', 'conformance/dump-69927ba4094d', '{"namespace" : "conformance", "execution" : "dump-69927ba4094d", "incarnation" : "3699509760496314546", "park_seq" : 2, "wait_kinds" : ["timer"]}', NULL, 1798515707704, 0, NULL),
-	(33, 23, 'loom.notify-resume.v1', 'conformance/dump-3e60051bb962', '{"namespace" : "conformance", "execution" : "dump-3e60051bb962", "incarnation" : "5162349743289155006", "queue" : "queue-4670f6824f94", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798515707726, 0, NULL),
-	(34, 23, 'loom.execution-parked.v1', 'conformance/dump-3e60051bb962', '{"namespace":"conformance","execution":"dump-3e60051bb962","incarnation":"5162349743289155006","park_seq":2,"wait_kinds":["timer"]}', NULL, 1798515707750, 0, NULL),
-	(35, 0, 'loom.execution-parked.v1', 'dumped/nightly~schedule', '{"namespace":"dumped","execution":"nightly~schedule","incarnation":"0","park_seq":0,"wait_kinds":["schedule"]}', NULL, 1798515707762, 0, NULL),
-	(36, 25, 'loom.notify-resume.v1', 'dumped/nightly~run-4736cecd2e8d', '{"namespace":"dumped","execution":"nightly~run-4736cecd2e8d","incarnation":"3499999309598960584","queue":"q","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798515707789, 0, NULL),
-	(37, 22, 'loom.execution-parked.v1', 'conformance/dump-69927ba4094d', '{"namespace":"conformance","execution":"dump-69927ba4094d","incarnation":"3699509760496314546","park_seq":2,"wait_kinds":["timer"]}', NULL, 1798515707846, 0, NULL);
+	(1, 1, 'loom.notify-resume.v1', 'conformance/dump-2a0beb1e9cd3', '{"namespace" : "conformance", "execution" : "dump-2a0beb1e9cd3", "incarnation" : "2877365315383724191", "queue" : "queue-8ac3849f8d24", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798520792487, 0, NULL),
+	(2, 3, 'loom.notify-resume.v1', 'conformance/lanes-c6de4f4c3091', '{"namespace" : "conformance", "execution" : "lanes-c6de4f4c3091", "incarnation" : "6192391727591519717", "queue" : "queue-fda906da65e7", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798520792542, 0, NULL),
+	(3, 4, 'loom.notify-resume.v1', 'conformance/lanes-91ec7af910b0', '{"namespace" : "conformance", "execution" : "lanes-91ec7af910b0", "incarnation" : "7125718046397283208", "queue" : "queue-fda906da65e7", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798520792621, 0, NULL),
+	(4, 5, 'loom.notify-resume.v1', 'conformance/dump-a5baa7beabad', '{"namespace" : "conformance", "execution" : "dump-a5baa7beabad", "incarnation" : "2259002057524395012", "queue" : "queue-8ac3849f8d24", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798520792638, 0, NULL),
+	(5, 6, 'loom.notify-resume.v1', 'conformance/dump-a5baa7beabad~chevzbblaucwme6lqf2rfktgmsn', '{"namespace":"conformance","execution":"dump-a5baa7beabad~chevzbblaucwme6lqf2rfktgmsn","incarnation":"9059204005615084022","queue":"queue-8ac3849f8d24","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798520793184, 0, NULL),
+	(6, 7, 'loom.notify-resume.v1', 'conformance/dump-a5baa7beabad~cjxwbttex5lakgnm6l23er7do3m', '{"namespace":"conformance","execution":"dump-a5baa7beabad~cjxwbttex5lakgnm6l23er7do3m","incarnation":"396356746445848402","queue":"queue-8ac3849f8d24","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798520793232, 0, NULL),
+	(7, 6, 'loom.child-done.v1', 'conformance/dump-a5baa7beabad', '{"namespace" : "conformance", "parent" : "dump-a5baa7beabad", "parent_incarnation" : "2259002057524395012", "child_key" : "done", "child" : "dump-a5baa7beabad~chevzbblaucwme6lqf2rfktgmsn", "child_incarnation" : "9059204005615084022", "status" : "completed", "sequence" : 2}', NULL, 1798520793294, 0, NULL),
+	(8, 5, 'loom.execution-parked.v1', 'conformance/dump-a5baa7beabad', '{"namespace" : "conformance", "execution" : "dump-a5baa7beabad", "incarnation" : "2259002057524395012", "park_seq" : 5, "wait_kinds" : ["child","message"]}', NULL, 1798520793367, 0, NULL),
+	(9, 8, 'loom.notify-resume.v1', 'conformance/dump-a7fe177bdb83', '{"namespace" : "conformance", "execution" : "dump-a7fe177bdb83", "incarnation" : "8503227499243060437", "queue" : "queue-8ac3849f8d24", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798520793442, 0, NULL),
+	(10, 8, 'loom.execution-parked.v1', 'conformance/dump-a7fe177bdb83', '{"namespace" : "conformance", "execution" : "dump-a7fe177bdb83", "incarnation" : "8503227499243060437", "park_seq" : 2, "wait_kinds" : ["message"]}', NULL, 1798520793462, 0, NULL),
+	(11, 8, 'loom.notify-resume.v1', 'conformance/dump-a7fe177bdb83', '{"namespace" : "conformance", "execution" : "dump-a7fe177bdb83", "incarnation" : "8503227499243060437", "queue" : "queue-8ac3849f8d24", "workflow" : "conformance", "reason" : "send", "sequence" : 4}', NULL, 1798520793473, 0, NULL),
+	(12, 9, 'loom.notify-resume.v1', 'conformance/dump-b57956debad5', '{"namespace" : "conformance", "execution" : "dump-b57956debad5", "incarnation" : "4382077520215500083", "queue" : "queue-8ac3849f8d24", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798520793478, 0, NULL),
+	(13, 9, 'loom.execution-parked.v1', 'conformance/dump-b57956debad5', '{"namespace" : "conformance", "execution" : "dump-b57956debad5", "incarnation" : "4382077520215500083", "park_seq" : 2, "wait_kinds" : ["timer"]}', NULL, 1798520793498, 0, NULL),
+	(14, 9, 'loom.execution-parked.v1', 'conformance/dump-b57956debad5', '{"namespace":"conformance","execution":"dump-b57956debad5","incarnation":"4382077520215500083","park_seq":2,"wait_kinds":[]}', NULL, 1798520793522, 0, NULL),
+	(15, 9, 'loom.notify-resume.v1', 'conformance/dump-b57956debad5', '{"namespace":"conformance","execution":"dump-b57956debad5","incarnation":"4382077520215500083","queue":"queue-8ac3849f8d24","workflow":"conformance","reason":"cancel","sequence":4}', NULL, 1798520793522, 0, NULL),
+	(16, 10, 'loom.notify-resume.v1', 'conformance/dump-0a85718df340', '{"namespace" : "conformance", "execution" : "dump-0a85718df340", "incarnation" : "7503676703923702427", "queue" : "queue-8ac3849f8d24", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798520793532, 0, NULL),
+	(17, 11, 'loom.notify-resume.v1', 'conformance/dump-f781db9f4e13', '{"namespace" : "conformance", "execution" : "dump-f781db9f4e13", "incarnation" : "7569784311745223079", "queue" : "queue-8ac3849f8d24", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798520793559, 0, NULL),
+	(18, 12, 'loom.notify-resume.v1', 'conformance/dump-f518938da223', '{"namespace" : "conformance", "execution" : "dump-f518938da223", "incarnation" : "8621462430495006709", "queue" : "queue-8ac3849f8d24", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798520793593, 0, NULL),
+	(19, 12, 'loom.notify-resume.v1', 'conformance/dump-f518938da223', '{"namespace":"conformance","execution":"dump-f518938da223","incarnation":"8621462430495006709","queue":null,"workflow":"conformance","reason":"cancel","sequence":2}', NULL, 1798520793620, 0, NULL),
+	(20, 13, 'loom.notify-resume.v1', 'conformance/dump-8ca3a3ae2d1f', '{"namespace" : "conformance", "execution" : "dump-8ca3a3ae2d1f", "incarnation" : "7680137546887834381", "queue" : "queue-8ac3849f8d24", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798520793664, 0, NULL),
+	(21, 14, 'loom.notify-resume.v1', 'conformance/dump-5e6be43b1bf5', '{"namespace" : "conformance", "execution" : "dump-5e6be43b1bf5", "incarnation" : "2387728976322133622", "queue" : "queue-8ac3849f8d24", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798520793690, 0, NULL),
+	(22, 15, 'loom.notify-resume.v1', 'conformance/serial', '{"namespace":"conformance","execution":"serial","incarnation":"6089997013066430814","queue":"serial","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798520793741, 0, NULL),
+	(23, 16, 'loom.notify-resume.v1', 'conformance/serial', '{"namespace":"conformance","execution":"serial","incarnation":"7055641362931617861","queue":"serial","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798520793778, 0, NULL),
+	(24, 17, 'loom.notify-resume.v1', 'conformance/dump-8331b2350b31', '{"namespace" : "conformance", "execution" : "dump-8331b2350b31", "incarnation" : "2350386623172221867", "queue" : "queue-8ac3849f8d24", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798520793818, 0, NULL),
+	(25, 18, 'loom.notify-resume.v1', 'conformance/dump-8331b2350b31~ctpj446mt5hnn4ak6hsylwow52i', '{"namespace":"conformance","execution":"dump-8331b2350b31~ctpj446mt5hnn4ak6hsylwow52i","incarnation":"2887132178397982783","queue":"queue-8ac3849f8d24","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798520793846, 0, NULL),
+	(26, 17, 'loom.notify-resume.v1', 'conformance/dump-8331b2350b31', '{"namespace" : "conformance", "execution" : "dump-8331b2350b31", "incarnation" : "2350386623172221867", "queue" : null, "workflow" : "conformance", "reason" : "send", "sequence" : 2}', NULL, 1798520793861, 0, NULL),
+	(27, 19, 'loom.notify-resume.v1', 'conformance/dump-8331b2350b31', '{"namespace":"conformance","execution":"dump-8331b2350b31","incarnation":"3231445065364020044","queue":"queue-8ac3849f8d24","workflow":"conformance","reason":"continued","sequence":1}', NULL, 1798520793896, 0, NULL),
+	(28, 20, 'loom.notify-resume.v1', 'conformance/dump-380fcef69610', '{"namespace" : "conformance", "execution" : "dump-380fcef69610", "incarnation" : "7488726116995379565", "queue" : "queue-8ac3849f8d24", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798520793928, 0, NULL),
+	(29, 20, 'loom.notify-resume.v1', 'conformance/dump-380fcef69610', '{"namespace" : "conformance", "execution" : "dump-380fcef69610", "incarnation" : "7488726116995379565", "queue" : "queue-8ac3849f8d24", "workflow" : "conformance", "reason" : "released", "sequence" : 1}', NULL, 1798520793962, 0, NULL),
+	(30, 21, 'loom.notify-resume.v1', 'conformance/dump-580745f82868', '{"namespace" : "conformance", "execution" : "dump-580745f82868", "incarnation" : "2312479727251774693", "queue" : "queue-8ac3849f8d24", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798520794010, 0, NULL),
+	(31, 22, 'loom.notify-resume.v1', 'conformance/dump-93a1e8b57944', '{"namespace" : "conformance", "execution" : "dump-93a1e8b57944", "incarnation" : "7695079235841141291", "queue" : "queue-8ac3849f8d24", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798520794021, 0, NULL),
+	(32, 22, 'loom.execution-parked.v1', 'conformance/dump-93a1e8b57944', '{"namespace" : "conformance", "execution" : "dump-93a1e8b57944", "incarnation" : "7695079235841141291", "park_seq" : 2, "wait_kinds" : ["timer"]}', NULL, 1798520794038, 0, NULL),
+	(33, 23, 'loom.notify-resume.v1', 'conformance/dump-a8b2cb26bbed', '{"namespace" : "conformance", "execution" : "dump-a8b2cb26bbed", "incarnation" : "6990467681570631254", "queue" : "queue-8ac3849f8d24", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798520794147, 0, NULL),
+	(34, 23, 'loom.execution-parked.v1', 'conformance/dump-a8b2cb26bbed', '{"namespace":"conformance","execution":"dump-a8b2cb26bbed","incarnation":"6990467681570631254","park_seq":2,"wait_kinds":["timer"]}', NULL, 1798520794256, 0, NULL),
+	(35, 0, 'loom.execution-parked.v1', 'dumped/nightly~schedule', '{"namespace":"dumped","execution":"nightly~schedule","incarnation":"0","park_seq":0,"wait_kinds":["schedule"]}', NULL, 1798520794310, 0, NULL),
+	(36, 25, 'loom.notify-resume.v1', 'dumped/nightly~run-6def266fceab', '{"namespace":"dumped","execution":"nightly~run-6def266fceab","incarnation":"8665136233393960044","queue":"q","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798520794369, 0, NULL),
+	(37, 22, 'loom.execution-parked.v1', 'conformance/dump-93a1e8b57944', '{"namespace":"conformance","execution":"dump-93a1e8b57944","incarnation":"7695079235841141291","park_seq":2,"wait_kinds":["timer"]}', NULL, 1798520794518, 0, NULL);
 INSERT INTO event_store.pins VALUES
 	(13, 'operator', 'to be looked at', NULL);
 INSERT INTO event_store.placements VALUES
 	('*', 'main');
 INSERT INTO event_store.polls VALUES
-	('conformance', 'queue-4449d1cf1723', 'conformance@0', 'owner-185a0309ac44', 1798515707066, NULL, NULL),
-	('dumped', 'q', 'conformance@0', 'worker', 1798515707694, NULL, NULL);
+	('conformance', 'queue-fda906da65e7', 'conformance@0', 'owner-b93fd52eca93', 1798520792605, NULL, NULL),
+	('dumped', 'q', 'conformance@0', 'worker', 1798520794006, NULL, NULL);
 INSERT INTO event_store.queues VALUES
-	('conformance', 'queue-4449d1cf1723', true, 1798515707088, NULL, 0);
+	('conformance', 'queue-fda906da65e7', true, 1798520792625, NULL, 0);
 INSERT INTO event_store.rates VALUES
-	('conformance', 'rate-7e37580ebf39', '', 1798515707721000, 1000000000000000, 0, 1798515707721, 2798515740000, '{}', 0);
+	('conformance', 'rate-62947bd2e19c', '', 1798520794135000, 1000000000000000, 0, 1798520794135, 2798520840000, '{}', 0);
 INSERT INTO event_store.refusals VALUES
-	(1, 20, 4294967297, 'events', 'stale', 4294967298, 1, 1798515707685, 1798515707685);
+	(1, 20, 4294967297, 'events', 'stale', 4294967298, 1, 1798520793982, 1798520793982);
 INSERT INTO event_store.repairs OVERRIDING SYSTEM VALUE VALUES
-	(1, 22, 1798515707846, NULL, '["head-behind: wake_at is 1 in the head, but 1798515707704 by the log"]', '{"head":{"wake_at":1},"edges":[]}', NULL);
+	(1, 22, 1798520794518, NULL, '["head-behind: wake_at is 1 in the head, but 1798520794038 by the log"]', '{"head":{"wake_at":1},"edges":[]}', NULL);
 INSERT INTO event_store.reports OVERRIDING SYSTEM VALUE VALUES
-	(1, 5, 'answer', 0, '["The","cat"]', 4294967297, 1798515707338);
+	(1, 5, 'answer', 0, '["The","cat"]', 4294967297, 1798520792776);
 INSERT INTO event_store.reservations VALUES
-	('conformance', 'd583cc581b46f338f9125abd0f614c7d', 5162349743289155006, 4294967297, 0, '7.5');
+	('conformance', 'b6136f11ea0b19d78415f86f1a52e6d4', 6990467681570631254, 4294967297, 0, '7.5');
 INSERT INTO event_store.restores VALUES
-	(2, 'dumped', 'postgres', 1798515707976);
+	(2, 'dumped', 'postgres', 1798520794932);
 INSERT INTO event_store.schedules VALUES
-	('dumped', 'nightly', 2001732856857829460, 3, '0 3 * * *', 'Europe/Berlin', NULL, 0, 'skip', 'latest', '{"workflow":"conformance","queue":"q","recreate":false}', 1798515707762, NULL, true, 'so that it stays as it is', NULL, NULL, NULL, 1798515707814, NULL, 1, 'nightly~run-4736cecd2e8d', false, NULL, 0, NULL, NULL, NULL, NULL, false, NULL, NULL, 'null', NULL, NULL, NULL, NULL, NULL);
+	('dumped', 'nightly', 1315183460976058511, 3, '0 3 * * *', 'Europe/Berlin', NULL, 0, 'skip', 'latest', '{"workflow":"conformance","queue":"q","recreate":false}', 1798520794310, NULL, true, 'so that it stays as it is', NULL, NULL, NULL, 1798520794423, NULL, 1, 'nightly~run-6def266fceab', false, NULL, 0, NULL, NULL, NULL, NULL, false, NULL, NULL, 'null', NULL, NULL, NULL, NULL, NULL);
 INSERT INTO event_store.seen_keys VALUES
-	('conformance', 'serial', 'call first', 4913271270547262859, 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', '{"execution":{"namespace":"conformance","execution_id":"serial","incarnation":"4913271270547262859"},"chain":"4913271270547262859","token":"0","status":"pending","created":true}', 1798515707610),
-	('conformance', 'serial', 'chain 4913271270547262859', 4913271270547262859, NULL, NULL, 1798515707618),
-	('conformance', 'serial', 'call replacement', 8835710423754053675, 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', '{"execution":{"namespace":"conformance","execution_id":"serial","incarnation":"8835710423754053675"},"chain":"8835710423754053675","token":"0","status":"pending","created":true}', 1798515707618);
+	('conformance', 'serial', 'call first', 6089997013066430814, 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', '{"execution":{"namespace":"conformance","execution_id":"serial","incarnation":"6089997013066430814"},"chain":"6089997013066430814","token":"0","status":"pending","created":true}', 1798520793741),
+	('conformance', 'serial', 'chain 6089997013066430814', 6089997013066430814, NULL, NULL, 1798520793778),
+	('conformance', 'serial', 'call replacement', 7055641362931617861, 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', '{"execution":{"namespace":"conformance","execution_id":"serial","incarnation":"7055641362931617861"},"chain":"7055641362931617861","token":"0","status":"pending","created":true}', 1798520793778);
 INSERT INTO event_store.shards VALUES
 	('main', 'http://127.0.0.1:7300', true);
 INSERT INTO event_store.splits VALUES
 	('b', '1', 'main', '{dumped}', 'planned', NULL, NULL, NULL);
 INSERT INTO event_store.store VALUES
-	(true, 2, '{flow-control,redrives,replay-2,replay-3,replay-4,replay-5,replay-6,replay-7,replay-8,schedules,shards,workflow-policies}', 7724566132599763650, 1, '2026-12-29 03:41:45.981472+00');
+	(true, 2, '{flow-control,redrives,replay-2,replay-3,replay-4,replay-5,replay-6,replay-7,replay-8,schedules,shards,workflow-policies}', 7724587964666629380, 1, '2026-12-29 05:06:31.455952+00');
 INSERT INTO event_store.tallies VALUES
-	(60000, 'conformance', 'conformance', 1798515660000, 'cancelled', 0, 2, 0),
-	(60000, 'conformance', '', 1798515660000, 'cancelled', 0, 2, 0),
-	(60000, '', '', 1798515660000, 'cancelled', 0, 2, 0),
-	(1800000, 'conformance', 'conformance', 1798515000000, 'cancelled', 0, 2, 0),
-	(1800000, 'conformance', '', 1798515000000, 'cancelled', 0, 2, 0),
-	(1800000, '', '', 1798515000000, 'cancelled', 0, 2, 0),
-	(60000, 'conformance', 'conformance', 1798515660000, 'completed', 5, 2, 10),
-	(60000, 'conformance', '', 1798515660000, 'completed', 0, 4, 93),
-	(60000, '', '', 1798515660000, 'completed', 0, 4, 93),
-	(1800000, 'conformance', 'conformance', 1798515000000, 'completed', 5, 2, 10),
-	(1800000, 'conformance', '', 1798515000000, 'completed', 0, 4, 93),
-	(1800000, '', '', 1798515000000, 'completed', 0, 4, 93),
-	(60000, 'conformance', 'conformance', 1798515660000, 'completed', 6, 1, 6),
-	(1800000, 'conformance', 'conformance', 1798515000000, 'completed', 6, 1, 6),
-	(60000, 'conformance', 'conformance', 1798515660000, 'completed', 70, 1, 77),
-	(1800000, 'conformance', 'conformance', 1798515000000, 'completed', 70, 1, 77),
-	(60000, 'conformance', 'conformance', 1798515660000, 'failed', 0, 1, 0),
-	(60000, 'conformance', '', 1798515660000, 'failed', 0, 1, 0),
-	(60000, '', '', 1798515660000, 'failed', 0, 1, 0),
-	(1800000, 'conformance', 'conformance', 1798515000000, 'failed', 0, 1, 0),
-	(1800000, 'conformance', '', 1798515000000, 'failed', 0, 1, 0),
-	(1800000, '', '', 1798515000000, 'failed', 0, 1, 0),
-	(60000, 'conformance', 'conformance', 1798515660000, 'started', 0, 22, 0),
-	(60000, 'conformance', '', 1798515660000, 'started', 0, 22, 0),
-	(60000, '', '', 1798515660000, 'started', 0, 23, 0),
-	(1800000, 'conformance', 'conformance', 1798515000000, 'started', 0, 22, 0),
-	(1800000, 'conformance', '', 1798515000000, 'started', 0, 22, 0),
-	(1800000, '', '', 1798515000000, 'started', 0, 23, 0),
-	(60000, 'dumped', 'conformance', 1798515660000, 'started', 0, 1, 0),
-	(60000, 'dumped', '', 1798515660000, 'started', 0, 1, 0),
-	(1800000, 'dumped', 'conformance', 1798515000000, 'started', 0, 1, 0),
-	(1800000, 'dumped', '', 1798515000000, 'started', 0, 1, 0),
-	(60000, 'conformance', '', 1798515660000, 'waiting', 0, 9, 0),
-	(60000, 'dumped', '', 1798515660000, 'waiting', 0, 1, 0),
-	(60000, '', '', 1798515660000, 'waiting', 0, 10, 0),
-	(1800000, 'conformance', '', 1798515000000, 'waiting', 0, 9, 0),
-	(1800000, 'dumped', '', 1798515000000, 'waiting', 0, 1, 0),
-	(1800000, '', '', 1798515000000, 'waiting', 0, 10, 0);
+	(60000, 'conformance', 'conformance', 1798520760000, 'cancelled', 0, 2, 0),
+	(60000, 'conformance', '', 1798520760000, 'cancelled', 0, 2, 0),
+	(60000, '', '', 1798520760000, 'cancelled', 0, 2, 0),
+	(1800000, 'conformance', 'conformance', 1798520400000, 'cancelled', 0, 2, 0),
+	(1800000, 'conformance', '', 1798520400000, 'cancelled', 0, 2, 0),
+	(1800000, '', '', 1798520400000, 'cancelled', 0, 2, 0),
+	(60000, 'conformance', 'conformance', 1798520760000, 'completed', 10, 2, 35),
+	(60000, 'conformance', '', 1798520760000, 'completed', 0, 4, 169),
+	(60000, '', '', 1798520760000, 'completed', 0, 4, 169),
+	(1800000, 'conformance', 'conformance', 1798520400000, 'completed', 10, 2, 35),
+	(1800000, 'conformance', '', 1798520400000, 'completed', 0, 4, 169),
+	(1800000, '', '', 1798520400000, 'completed', 0, 4, 169),
+	(60000, 'conformance', 'conformance', 1798520760000, 'completed', 100, 1, 110),
+	(1800000, 'conformance', 'conformance', 1798520400000, 'completed', 100, 1, 110),
+	(60000, 'conformance', 'conformance', 1798520760000, 'completed', 20, 1, 24),
+	(1800000, 'conformance', 'conformance', 1798520400000, 'completed', 20, 1, 24),
+	(60000, 'conformance', 'conformance', 1798520760000, 'failed', 0, 1, 0),
+	(60000, 'conformance', '', 1798520760000, 'failed', 0, 1, 0),
+	(60000, '', '', 1798520760000, 'failed', 0, 1, 0),
+	(1800000, 'conformance', 'conformance', 1798520400000, 'failed', 0, 1, 0),
+	(1800000, 'conformance', '', 1798520400000, 'failed', 0, 1, 0),
+	(1800000, '', '', 1798520400000, 'failed', 0, 1, 0),
+	(60000, 'conformance', 'conformance', 1798520760000, 'started', 0, 22, 0),
+	(60000, 'conformance', '', 1798520760000, 'started', 0, 22, 0),
+	(60000, '', '', 1798520760000, 'started', 0, 23, 0),
+	(1800000, 'conformance', 'conformance', 1798520400000, 'started', 0, 22, 0),
+	(1800000, 'conformance', '', 1798520400000, 'started', 0, 22, 0),
+	(1800000, '', '', 1798520400000, 'started', 0, 23, 0),
+	(60000, 'dumped', 'conformance', 1798520760000, 'started', 0, 1, 0),
+	(60000, 'dumped', '', 1798520760000, 'started', 0, 1, 0),
+	(1800000, 'dumped', 'conformance', 1798520400000, 'started', 0, 1, 0),
+	(1800000, 'dumped', '', 1798520400000, 'started', 0, 1, 0),
+	(60000, 'conformance', '', 1798520760000, 'waiting', 0, 9, 0),
+	(60000, 'dumped', '', 1798520760000, 'waiting', 0, 1, 0),
+	(60000, '', '', 1798520760000, 'waiting', 0, 10, 0),
+	(1800000, 'conformance', '', 1798520400000, 'waiting', 0, 9, 0),
+	(1800000, 'dumped', '', 1798520400000, 'waiting', 0, 1, 0),
+	(1800000, '', '', 1798520400000, 'waiting', 0, 10, 0);
 INSERT INTO event_store.tally_cursor VALUES
-	(true, 1798515707871, '{"conformance": 9, "dumped": 1, "": 10}', 'f8aaff1cefc56348');
+	(true, 1798520794631, '{"conformance": 9, "dumped": 1, "": 10}', '52b5a3a53fdf8bed');
 INSERT INTO event_store.troubles VALUES
-	(11, 5992783395222171887, 0, 'conformance', 'f05de1efbe7cca16', 'conformance', 'failed', 1798515707557, false, '{"error": "failed", "message": "", "place": "", "source": "", "through": []}');
+	(11, 7569784311745223079, 0, 'conformance', 'f05de1efbe7cca16', 'conformance', 'failed', 1798520793582, false, '{"error": "failed", "message": "", "place": "", "source": "", "through": []}');
 INSERT INTO event_store.value_uses VALUES
 	(5, 'conformance', '8dd8c429f56aeaccae1c540f78a366e07f80c0a73bb128291b6bca3ba349abc9');
 INSERT INTO event_store.versions VALUES
-	('conformance', 'queue-4449d1cf1723', 'conformance', '0', 1798515707069),
-	('dumped', 'q', 'conformance', '0', 1798515707695);
+	('conformance', 'queue-fda906da65e7', 'conformance', '0', 1798520792613),
+	('dumped', 'q', 'conformance', '0', 1798520794008);
 INSERT INTO loom.migrations VALUES
-	('event_store', 1, '0001_event_store', '7064fd02befef122a8009acc7fc7a1ae58ae5a9ffa5a1e7b1a63f3a5f7350f7c', '2026-12-29 03:41:46.389392+00'),
-	('event_store', 2, '0002_records', '237e576b7c0c14b1b61aef5097d2278bcf911ab8936fbdfca64917f17e8f1fbb', '2026-12-29 03:41:46.417188+00'),
-	('event_store', 3, '0003_lists', '2aa29979f7077ce36e80ad5f3dce8ae77d0cb3046637f8207afe3311c86c68fa', '2026-12-29 03:41:46.428203+00'),
-	('event_store', 4, '0004_reports', '71998c14109dbafa5798d9fe0e21bd6eb0f3888bd621d8da56d59f03f59f9df3', '2026-12-29 03:41:46.436287+00'),
-	('event_store', 5, '0005_versions', 'ec498d9cdc6c395fa541cfabed0956a653a5de7d8ddcc5c7e3234cf770293bcf', '2026-12-29 03:41:46.450046+00'),
-	('event_store', 6, '0006_append_v1', 'b37be9aa257f5a0933d9208d67e5305a5324262189f6704f609fe23d6a018162', '2026-12-29 03:41:46.453134+00'),
-	('event_store', 7, '0007_reads', '2f1b979a3b122c0364d83bdebb9c9a54c4e8b9b6a4d6c74092390c304482535c', '2026-12-29 03:41:46.454621+00'),
-	('event_store', 8, '0008_sets', '28cba0ff600ccfc3b94bd4370b77ba47408126e46add1a5b6e48a657b4b7927b', '2026-12-29 03:41:46.45638+00'),
-	('event_store', 9, '0009_prefixes', 'b6c5f5238bfe985cf4980d910cfc4ae8b175053763addbb4d5a7f2464f4ca19b', '2026-12-29 03:41:46.45889+00'),
-	('event_store', 10, '0010_server', '6be4e12d2a61928d40193c49858ee8bc89e93617b27733e4491cfb014776d49a', '2026-12-29 03:41:46.463888+00'),
-	('event_store', 11, '0011_types', 'f0b02f36a1c328b0022fde9609759bf0d15675e353f7d26774b34da5be632637', '2026-12-29 03:41:46.467601+00'),
-	('event_store', 12, '0012_heads', '1fa5167e49378cfd9d9ba1b686942a04b8376c30fe9dca3ed06580759cce27b2', '2026-12-29 03:41:46.471288+00'),
-	('event_store', 13, '0013_expiring', '5537f1d354c26d862929b7a1c6841bd8eb306036e95341767e0b5264bf6a5dfa', '2026-12-29 03:41:46.475855+00'),
-	('event_store', 14, '0014_descriptions', 'a402ccf9889552f0110f61086904b571144fd9df8de1c2a9db465035a25f3894', '2026-12-29 03:41:46.478601+00'),
-	('event_store', 15, '0015_audits', 'c3cff30e66ea0c07bdc0edab8b349f9f8b98c0d52899fea860f03cf5d06166cf', '2026-12-29 03:41:46.487152+00'),
-	('event_store', 16, '0016_approvals', '1a8b46c7cae8b72d66519c4aa80b702024f391d3e5af553194ab0bb894bf6e46', '2026-12-29 03:41:46.496619+00'),
-	('event_store', 17, '0017_awaited', '1c83ad74ed4797de3fbb578b6653636744dfd10b8ae998e116297ad6b061c132', '2026-12-29 03:41:46.500237+00'),
-	('event_store', 18, '0018_awaited_indexes', '36424bcc4d43da10c92aded6172590ed6d02c35b16be60d5d888ffd49cf7e6e4', '2026-12-29 03:41:46.503829+00'),
-	('event_store', 19, '0019_groups', 'b1d4968616d49095404b49e7aa740b7b43ae7e0955d7497a3863ecfca3ade2b7', '2026-12-29 03:41:46.518135+00'),
-	('event_store', 20, '0020_troubles', 'cc6c64015ecb6b48ecbeddac28dffe86ff8c594d3958dc1c2b82c10eb1e37d8c', '2026-12-29 03:41:46.525142+00'),
-	('event_store', 21, '0021_earlier_troubles', 'cbe8a0e33629f47d350de5528477726a4bf810fc1916509126c33059bca2a726', '2026-12-29 03:41:46.541354+00'),
-	('event_store', 22, '0022_lists', '4c773abcb9ab84a9fe1e6102d73d495f32cabdd41baad3714a6bd3d7826f2638', '2026-12-29 03:41:46.570746+00'),
-	('event_store', 23, '0023_rates', '09105196783fc41927116d0214e78d1560d487cb7c49f721bbaf411ae1d8099c', '2026-12-29 03:41:46.585551+00'),
-	('event_store', 24, '0024_schedules', '69aad8786f602d88edd311577b368db9a20da25a945e09c8f0f81e6d18bad9e2', '2026-12-29 03:41:46.601221+00'),
-	('event_store', 25, '0025_lane_indexes', '34f0784ead2af546f7bf6e2492691f5a588f3400fa1fa460e8ad8dfbe8ed9541', '2026-12-29 03:41:46.620752+00'),
-	('event_store', 26, '0026_rate_lines', '7c83835e2c95b22e2c3d2c466f75322f7c9892f5365df70eabda8d5a72466eb1', '2026-12-29 03:41:46.628966+00'),
-	('event_store', 27, '0027_schedule_limits', '3f03910eb7f673a7890a6ec53c3d45b025a2e887227d4814303668d384c6feef', '2026-12-29 03:41:46.632337+00'),
-	('event_store', 28, '0028_successors', '401685ecf562aab552cdb851fedaeadcf19b051a56354058bce838acfa50283c', '2026-12-29 03:41:46.637559+00'),
-	('event_store', 29, '0029_costs_and_heartbeats', '84856435d89226a5b008c6fa057b4c5d385210340b8cc3f8ef10b3d2685b83f0', '2026-12-29 03:41:46.64296+00'),
-	('event_store', 30, '0030_objects', '17e218649df93495205bcb4116818b669ef30735a3c5e624bf354e83e423fd3e', '2026-12-29 03:41:46.648006+00'),
-	('event_store', 31, '0031_budgets', '7d1e599dcfc962b59bd2e5c2dabdc9792c76288669a129bb41bae2bec03d63e7', '2026-12-29 03:41:46.66015+00'),
-	('event_store', 32, '0032_shards', '1d50330c255e71a4852fa8e8853f0d340dc6effc9d4db3ada531764b81924b01', '2026-12-29 03:41:46.667392+00'),
-	('event_store', 33, '0033_erasure', '1a607d25405c2657debbe8f00703a8c094aa499128c0d60fd831636d79d3dd64', '2026-12-29 03:41:46.680442+00'),
-	('event_store', 34, '0034_debts', '1646fc38fc7da9f3e2322ef06479ad97717698211d38d9389a04897ddb3a279b', '2026-12-29 03:41:46.685864+00'),
-	('event_store', 35, '0035_debt_indexes', '65f7bfeae0651d498ad34f777f4538cf3f0244738b838cb758c1124fc0ef0424', '2026-12-29 03:41:46.694147+00'),
-	('event_store', 36, '0036_forced_runs', '40c151ec1ec900cce9a22bce175de51d8034257d0fb519d06afc60ccc57faac0', '2026-12-29 03:41:46.699163+00'),
-	('event_store', 37, '0037_cancelled_parents', 'b721d4eedbd184920d779ebbad4449f54c04e153c2c0e1553ff325bdde7ee026', '2026-12-29 03:41:46.703113+00'),
-	('retention', 1, '0001_policies_sweeps_archives', 'a2e3d6aa3592591d8f3fed74c3c615c1963b3b7aa5dd4ec12f85df1057fbbb6f', '2026-12-29 03:41:46.71046+00'),
-	('retention', 2, '0002_batches', 'a5d84baca4b74d7a2f83acdc188ce220b19aff49ca59c3b7e124ae9db23135c9', '2026-12-29 03:41:46.716917+00'),
-	('retention', 3, '0003_sweep_keys', 'f220c60288f48ca6e12a9ef89199ee6e37eee2a5eb61997032212b07a6d10c70', '2026-12-29 03:41:46.721891+00'),
-	('event_store', 38, '0038_full_leases', '3773051185ce8d48b0ed0b0bf2e5b90ba871b5edb6f57888b0444a6068f60554', '2026-12-29 03:41:46.72452+00'),
-	('timers', 1, '0001_timers', '1d0aca609213c92ef782d663ad08d3f1ec10bc4ab157edb0db09ef80a55a1988', '2026-12-29 03:41:46.728773+00'),
-	('retention', 4, '0004_erasures', '509d95cf8b0e7a6fb802910ee451c93c310f6f34680c60d53b2b1722ba4bedc6', '2026-12-29 03:41:46.742091+00');
+	('event_store', 1, '0001_event_store', '7064fd02befef122a8009acc7fc7a1ae58ae5a9ffa5a1e7b1a63f3a5f7350f7c', '2026-12-29 05:06:31.813567+00'),
+	('event_store', 2, '0002_records', '237e576b7c0c14b1b61aef5097d2278bcf911ab8936fbdfca64917f17e8f1fbb', '2026-12-29 05:06:31.835913+00'),
+	('event_store', 3, '0003_lists', '2aa29979f7077ce36e80ad5f3dce8ae77d0cb3046637f8207afe3311c86c68fa', '2026-12-29 05:06:31.840545+00'),
+	('event_store', 4, '0004_reports', '71998c14109dbafa5798d9fe0e21bd6eb0f3888bd621d8da56d59f03f59f9df3', '2026-12-29 05:06:31.844876+00'),
+	('event_store', 5, '0005_versions', 'ec498d9cdc6c395fa541cfabed0956a653a5de7d8ddcc5c7e3234cf770293bcf', '2026-12-29 05:06:31.855564+00'),
+	('event_store', 6, '0006_append_v1', 'b37be9aa257f5a0933d9208d67e5305a5324262189f6704f609fe23d6a018162', '2026-12-29 05:06:31.86105+00'),
+	('event_store', 7, '0007_reads', '2f1b979a3b122c0364d83bdebb9c9a54c4e8b9b6a4d6c74092390c304482535c', '2026-12-29 05:06:31.866065+00'),
+	('event_store', 8, '0008_sets', '28cba0ff600ccfc3b94bd4370b77ba47408126e46add1a5b6e48a657b4b7927b', '2026-12-29 05:06:31.867799+00'),
+	('event_store', 9, '0009_prefixes', 'b6c5f5238bfe985cf4980d910cfc4ae8b175053763addbb4d5a7f2464f4ca19b', '2026-12-29 05:06:31.873404+00'),
+	('event_store', 10, '0010_server', '6be4e12d2a61928d40193c49858ee8bc89e93617b27733e4491cfb014776d49a', '2026-12-29 05:06:31.884858+00'),
+	('event_store', 11, '0011_types', 'f0b02f36a1c328b0022fde9609759bf0d15675e353f7d26774b34da5be632637', '2026-12-29 05:06:31.893453+00'),
+	('event_store', 12, '0012_heads', '1fa5167e49378cfd9d9ba1b686942a04b8376c30fe9dca3ed06580759cce27b2', '2026-12-29 05:06:31.901759+00'),
+	('event_store', 13, '0013_expiring', '5537f1d354c26d862929b7a1c6841bd8eb306036e95341767e0b5264bf6a5dfa', '2026-12-29 05:06:31.91834+00'),
+	('event_store', 14, '0014_descriptions', 'a402ccf9889552f0110f61086904b571144fd9df8de1c2a9db465035a25f3894', '2026-12-29 05:06:31.923857+00'),
+	('event_store', 15, '0015_audits', 'c3cff30e66ea0c07bdc0edab8b349f9f8b98c0d52899fea860f03cf5d06166cf', '2026-12-29 05:06:31.936287+00'),
+	('event_store', 16, '0016_approvals', '1a8b46c7cae8b72d66519c4aa80b702024f391d3e5af553194ab0bb894bf6e46', '2026-12-29 05:06:31.952223+00'),
+	('event_store', 17, '0017_awaited', '1c83ad74ed4797de3fbb578b6653636744dfd10b8ae998e116297ad6b061c132', '2026-12-29 05:06:31.969572+00'),
+	('event_store', 18, '0018_awaited_indexes', '36424bcc4d43da10c92aded6172590ed6d02c35b16be60d5d888ffd49cf7e6e4', '2026-12-29 05:06:31.974771+00'),
+	('event_store', 19, '0019_groups', 'b1d4968616d49095404b49e7aa740b7b43ae7e0955d7497a3863ecfca3ade2b7', '2026-12-29 05:06:32.004015+00'),
+	('event_store', 20, '0020_troubles', 'cc6c64015ecb6b48ecbeddac28dffe86ff8c594d3958dc1c2b82c10eb1e37d8c', '2026-12-29 05:06:32.017305+00'),
+	('event_store', 21, '0021_earlier_troubles', 'cbe8a0e33629f47d350de5528477726a4bf810fc1916509126c33059bca2a726', '2026-12-29 05:06:32.026057+00'),
+	('event_store', 22, '0022_lists', '4c773abcb9ab84a9fe1e6102d73d495f32cabdd41baad3714a6bd3d7826f2638', '2026-12-29 05:06:32.046519+00'),
+	('event_store', 23, '0023_rates', '09105196783fc41927116d0214e78d1560d487cb7c49f721bbaf411ae1d8099c', '2026-12-29 05:06:32.053891+00'),
+	('event_store', 24, '0024_schedules', '69aad8786f602d88edd311577b368db9a20da25a945e09c8f0f81e6d18bad9e2', '2026-12-29 05:06:32.066952+00'),
+	('event_store', 25, '0025_lane_indexes', '34f0784ead2af546f7bf6e2492691f5a588f3400fa1fa460e8ad8dfbe8ed9541', '2026-12-29 05:06:32.082701+00'),
+	('event_store', 26, '0026_rate_lines', '7c83835e2c95b22e2c3d2c466f75322f7c9892f5365df70eabda8d5a72466eb1', '2026-12-29 05:06:32.089324+00'),
+	('event_store', 27, '0027_schedule_limits', '3f03910eb7f673a7890a6ec53c3d45b025a2e887227d4814303668d384c6feef', '2026-12-29 05:06:32.096968+00'),
+	('event_store', 28, '0028_successors', '401685ecf562aab552cdb851fedaeadcf19b051a56354058bce838acfa50283c', '2026-12-29 05:06:32.107857+00'),
+	('event_store', 29, '0029_costs_and_heartbeats', '84856435d89226a5b008c6fa057b4c5d385210340b8cc3f8ef10b3d2685b83f0', '2026-12-29 05:06:32.117653+00'),
+	('event_store', 30, '0030_objects', '17e218649df93495205bcb4116818b669ef30735a3c5e624bf354e83e423fd3e', '2026-12-29 05:06:32.132103+00'),
+	('event_store', 31, '0031_budgets', '7d1e599dcfc962b59bd2e5c2dabdc9792c76288669a129bb41bae2bec03d63e7', '2026-12-29 05:06:32.14374+00'),
+	('event_store', 32, '0032_shards', '1d50330c255e71a4852fa8e8853f0d340dc6effc9d4db3ada531764b81924b01', '2026-12-29 05:06:32.159009+00'),
+	('event_store', 33, '0033_erasure', '1a607d25405c2657debbe8f00703a8c094aa499128c0d60fd831636d79d3dd64', '2026-12-29 05:06:32.176055+00'),
+	('event_store', 34, '0034_debts', '1646fc38fc7da9f3e2322ef06479ad97717698211d38d9389a04897ddb3a279b', '2026-12-29 05:06:32.180588+00'),
+	('event_store', 35, '0035_debt_indexes', '65f7bfeae0651d498ad34f777f4538cf3f0244738b838cb758c1124fc0ef0424', '2026-12-29 05:06:32.189196+00'),
+	('event_store', 36, '0036_forced_runs', '40c151ec1ec900cce9a22bce175de51d8034257d0fb519d06afc60ccc57faac0', '2026-12-29 05:06:32.197508+00'),
+	('event_store', 37, '0037_cancelled_parents', 'b721d4eedbd184920d779ebbad4449f54c04e153c2c0e1553ff325bdde7ee026', '2026-12-29 05:06:32.204923+00'),
+	('retention', 1, '0001_policies_sweeps_archives', 'a2e3d6aa3592591d8f3fed74c3c615c1963b3b7aa5dd4ec12f85df1057fbbb6f', '2026-12-29 05:06:32.217075+00'),
+	('retention', 2, '0002_batches', 'a5d84baca4b74d7a2f83acdc188ce220b19aff49ca59c3b7e124ae9db23135c9', '2026-12-29 05:06:32.226236+00'),
+	('retention', 3, '0003_sweep_keys', 'f220c60288f48ca6e12a9ef89199ee6e37eee2a5eb61997032212b07a6d10c70', '2026-12-29 05:06:32.230868+00'),
+	('event_store', 38, '0038_full_leases', '3773051185ce8d48b0ed0b0bf2e5b90ba871b5edb6f57888b0444a6068f60554', '2026-12-29 05:06:32.238085+00'),
+	('timers', 1, '0001_timers', '1d0aca609213c92ef782d663ad08d3f1ec10bc4ab157edb0db09ef80a55a1988', '2026-12-29 05:06:32.246921+00'),
+	('retention', 4, '0004_erasures', '509d95cf8b0e7a6fb802910ee451c93c310f6f34680c60d53b2b1722ba4bedc6', '2026-12-29 05:06:32.264839+00');
 INSERT INTO retention.archive_copies VALUES
 	('n/batch', 7, 'n', 'e', 7, NULL, 1, '[]', '', '', false);
 INSERT INTO retention.archives VALUES
@@ -4207,7 +4208,7 @@ INSERT INTO retention.erasure_notes VALUES
 INSERT INTO retention.erasures VALUES
 	('e', 'n', 'nobody', 3, '{"id":"e","namespace":"n","subject":"nobody","execution_id":null,"root":null,"reason":null,"force":false,"requested_by":null,"requested_at":3,"is_repeat":false,"state":"running","done_at":null,"executions":0,"archived":0,"large_values":0,"schedules":0,"remaining":{},"remnants":[],"beyond_reach":[],"debt_count":0,"debts":[]}', NULL, 0, 0);
 INSERT INTO retention.installation VALUES
-	('46366633978899907');
+	('5718690797023847');
 INSERT INTO retention.new_batches VALUES
 	('n/batch', 1, 2, false);
 INSERT INTO retention.policies VALUES
@@ -4217,8 +4218,8 @@ INSERT INTO retention.searched_batches VALUES
 INSERT INTO retention.sweeps VALUES
 	(1, false, '{"started_at":1,"dry_run":false,"finished":true,"counts":{},"items":[]}', 0);
 INSERT INTO timers.timers VALUES
-	('n', 'e', 7, 4, 'timer', 'redrive', 1798515707917, 0, NULL, 0, NULL, 1798515707917),
-	('n', 'e', 7, 2, 'timer', 'wake', 1798515707915, 0, 'claim', 1798515708920, NULL, 1798515707915);
+	('n', 'e', 7, 4, 'timer', 'redrive', 1798520794737, 0, NULL, 0, NULL, 1798520794737),
+	('n', 'e', 7, 2, 'timer', 'wake', 1798520794733, 0, 'claim', 1798520795755, NULL, 1798520794733);
 SELECT pg_catalog.setval('event_store.approvals_number_seq', 1, true);
 SELECT pg_catalog.setval('event_store.edges_edge_seq', 3, true);
 SELECT pg_catalog.setval('event_store.heads_head_seq', 25, true);

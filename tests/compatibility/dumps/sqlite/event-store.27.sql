@@ -20,7 +20,7 @@ CREATE TABLE approvals (
     decided_by   TEXT,
     batch_id     TEXT -- of the decision
 ) STRICT;
-INSERT INTO "approvals" VALUES(1,21,'conformance','dump-eb5f66a087bd',6890943412734506622,6890943412734506622,'conformance','refund','null','{}','[]',NULL,'open',1798515709225,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "approvals" VALUES(1,21,'conformance','dump-171bc7a88c51',4397072303753073260,4397072303753073260,'conformance','refund','null','{}','[]',NULL,'open',1798520796888,NULL,NULL,NULL,NULL,NULL);
 CREATE TABLE audit_cursors (
     lane TEXT PRIMARY KEY,
     head INTEGER NOT NULL -- the last one that the continuous audit has visited
@@ -38,9 +38,9 @@ CREATE TABLE audits (
     findings    TEXT, -- JSON: the open ones; null if there are none
     accepted    TEXT  -- JSON: the evidence of suspect findings that an operator has accepted
 ) STRICT;
-INSERT INTO "audits" VALUES(1,1,7135721472398066946,1,1,'789f48fa5101794d4a2a40b384e9cfb448643e7519919f2e95cd0eb30959898b','{"port_version":15,"fold":{"last_seq":1},"digest":"789f48fa5101794d4a2a40b384e9cfb448643e7519919f2e95cd0eb30959898b","size":116,"workflow":"conformance"}',NULL,NULL,NULL);
-INSERT INTO "audits" VALUES(2,1,144813684595687770,1,1,'f5dbff2f6fb9a5b18ab8470a596ca53876e99cbddc247edf2cd677d1d8f20519','{"port_version":15,"fold":{"last_seq":1},"digest":"f5dbff2f6fb9a5b18ab8470a596ca53876e99cbddc247edf2cd677d1d8f20519","size":100,"workflow":"conformance"}',NULL,NULL,NULL);
-INSERT INTO "audits" VALUES(22,1,4302240478661841034,1,2,'c9d1076ee729d33ea01ef2328b152f69f744105515ca8a5fc406df6a10e5141a','{"port_version":15,"fold":{"status":"parked","last_seq":2,"park_seq":2,"greatest_fence":"4294967297"},"digest":"c9d1076ee729d33ea01ef2328b152f69f744105515ca8a5fc406df6a10e5141a","size":215,"has_begun":true,"workflow":"conformance"}','[{"id":"timer","timer":{"wake_at":1798515709220,"delay_ms":null}}]',NULL,NULL);
+INSERT INTO "audits" VALUES(1,1,5617793877131259972,1,1,'d1d3733cce933bd176292cf55660a150826bd2b4f73d655d3512b9f117fd2f1a','{"port_version":15,"fold":{"last_seq":1},"digest":"d1d3733cce933bd176292cf55660a150826bd2b4f73d655d3512b9f117fd2f1a","size":116,"workflow":"conformance"}',NULL,NULL,NULL);
+INSERT INTO "audits" VALUES(2,1,1574990492884766154,1,1,'167df98b46e1bda3f80a19a9c7ebf6412f53dbb99aa4fbeb538e8349d8f40a82','{"port_version":15,"fold":{"last_seq":1},"digest":"167df98b46e1bda3f80a19a9c7ebf6412f53dbb99aa4fbeb538e8349d8f40a82","size":100,"workflow":"conformance"}',NULL,NULL,NULL);
+INSERT INTO "audits" VALUES(22,1,8334997427783844140,1,2,'29d3675c8ec26f4fedd4a048e223dc8b0a86c9c5f45707aecf39c79fc00d4c9d','{"port_version":15,"fold":{"status":"parked","last_seq":2,"park_seq":2,"greatest_fence":"4294967297"},"digest":"29d3675c8ec26f4fedd4a048e223dc8b0a86c9c5f45707aecf39c79fc00d4c9d","size":215,"has_begun":true,"workflow":"conformance"}','[{"id":"timer","timer":{"wake_at":1798520796885,"delay_ms":null}}]',NULL,NULL);
 CREATE TABLE blobs (
     head   INTEGER NOT NULL,
     ref    TEXT    NOT NULL,
@@ -60,7 +60,7 @@ CREATE TABLE budget_waits (
     since       INTEGER NOT NULL,
     PRIMARY KEY (incarnation, budget_id, raises)
 ) STRICT;
-INSERT INTO "budget_waits" VALUES('conformance','f486f4118a94a99dfef0c0547406f39d',4354977176052809588,0,2,5.0,1798515709257);
+INSERT INTO "budget_waits" VALUES('conformance','050a31a1d584784c7f593167e72013f5',8339293706603398928,0,2,5.0,1798520796961);
 CREATE TABLE budgets (
     namespace    TEXT NOT NULL,
     id           TEXT NOT NULL,
@@ -77,9 +77,9 @@ CREATE TABLE budgets (
     check_at     INTEGER,
     PRIMARY KEY (namespace, id)
 ) STRICT;
-INSERT INTO "budgets" VALUES('conformance','f486f4118a94a99dfef0c0547406f39d','budget-359f6a46431b','acme','usd',NULL,'10',NULL,'7.5',2.5,0,NULL,NULL);
+INSERT INTO "budgets" VALUES('conformance','050a31a1d584784c7f593167e72013f5','budget-ae7461fbc33b','acme','usd',NULL,'10',NULL,'7.5',2.5,0,NULL,NULL);
 CREATE TABLE clock (only INTEGER PRIMARY KEY CHECK (only = 1), seen_at INTEGER NOT NULL);
-INSERT INTO "clock" VALUES(1,1798515709355);
+INSERT INTO "clock" VALUES(1,1798520797090);
 CREATE TABLE descriptions (
     namespace     TEXT NOT NULL,
     queue         TEXT NOT NULL,
@@ -111,9 +111,9 @@ CREATE TABLE edges (
     orphaned           INTEGER NOT NULL DEFAULT 0, types TEXT, awaited INTEGER, -- the parent ended first, and the child must be ended too
     UNIQUE (parent_head, parent_incarnation, child_key)
 ) STRICT;
-INSERT INTO "edges" VALUES(1,5,117543204631327481,'done','conformance','dump-9f6e680cc5b2~croocngmcmvl72dbqnlxpecyopo',1996428391184792959,'completed','{"paid":3}','cancel','chain',0,NULL,'conformance@0','74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b',0,0,NULL,0);
-INSERT INTO "edges" VALUES(2,5,117543204631327481,'open','conformance','dump-9f6e680cc5b2~c3nlucdfrcta5tqu6aehp6npgv4',5941153101521718671,'open',NULL,'cancel','chain',0,NULL,'conformance@0','74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b',0,0,NULL,0);
-INSERT INTO "edges" VALUES(3,19,9219592573535859150,'kept','conformance','dump-e56adeaad007~cy27rccrqivddozbrmtiwt45dx3',1383370545412788905,'open',NULL,'cancel','chain',0,NULL,'conformance@0','74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b',0,0,NULL,0);
+INSERT INTO "edges" VALUES(1,5,9114376173370790898,'done','conformance','dump-e3edcc7d5b62~cpnp7hct2vfeai3y4xeeo7eqxds',9104133909363181678,'completed','{"paid":3}','cancel','chain',0,NULL,'conformance@0','74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b',0,0,NULL,0);
+INSERT INTO "edges" VALUES(2,5,9114376173370790898,'open','conformance','dump-e3edcc7d5b62~csst7ytzuas5fd4em6av6cqcijz',3957779755859250148,'open',NULL,'cancel','chain',0,NULL,'conformance@0','74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b',0,0,NULL,0);
+INSERT INTO "edges" VALUES(3,19,7448945594893404547,'kept','conformance','dump-0c3403fcad49~cbv6oijrrzok4fyqttwteor4z3m',8931787400707640287,'open',NULL,'cancel','chain',0,NULL,'conformance@0','74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b',0,0,NULL,0);
 CREATE TABLE events (
     head         INTEGER NOT NULL,
     seq          INTEGER NOT NULL,
@@ -130,51 +130,51 @@ CREATE TABLE events (
     recorded_at  INTEGER NOT NULL, types TEXT,
     PRIMARY KEY (head, seq)
 ) STRICT, WITHOUT ROWID;
-INSERT INTO "events" VALUES(1,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-50cf4f3ea85e","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-c24d4fe222e7','e80508aadc1f0c81dc1c20e55031d58e957cebb4dfa3cbbb959cc34e9c06a094',NULL,1798515708826,NULL);
-INSERT INTO "events" VALUES(2,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":null,"input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-42250cd1cf0d','d54c1a05d60c12b21af80cff53f8676e8fde6143a847c327e79754e4b3cf4c8a',NULL,1798515708832,NULL);
-INSERT INTO "events" VALUES(3,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-bbb1a31ed0a3","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-019b6c53212f','60b5509f8f7105297bf835aac3d6460c1b0b226de8dfe45c804aa2dda26a4ddc',NULL,1798515708841,NULL);
-INSERT INTO "events" VALUES(4,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-bbb1a31ed0a3","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-b94f2e8d4729','709f1599399d828a1a02c251f4f073a6886e2170b666b5f0ea192f4bfcc7609f',NULL,1798515708860,NULL);
-INSERT INTO "events" VALUES(5,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-50cf4f3ea85e","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-46d6a4ad3be0','8f89edcf7c8f3c4937ec3b2d02c54b4209b206b2cf4a3f715149e7bd473e459e',NULL,1798515708877,NULL);
-INSERT INTO "events" VALUES(5,2,'loaded','{"loom.value":"8dd8c429f56aeaccae1c540f78a366e07f80c0a73bb128291b6bca3ba349abc9","bytes":7}',NULL,4294967297,0,NULL,NULL,'key-3843425648d2','cb60c1974b0c7de76dd393308607ee4cd66fc24605ab511409a67d5e0db43af3',NULL,1798515708918,NULL);
-INSERT INTO "events" VALUES(5,3,'CHILD_STARTED','{"key":"done","child":{"namespace":"conformance","execution_id":"dump-9f6e680cc5b2~croocngmcmvl72dbqnlxpecyopo","incarnation":"1996428391184792959"},"workflow":"conformance","attached":false}',NULL,4294967297,1,NULL,NULL,'key-51a39c4678c8','beeae7c0b4be9d86ea09b15f4cfc019cc314c1aee5c390c27b013f14dde7b032',NULL,1798515708928,NULL);
-INSERT INTO "events" VALUES(5,4,'CHILD_STARTED','{"key":"open","child":{"namespace":"conformance","execution_id":"dump-9f6e680cc5b2~c3nlucdfrcta5tqu6aehp6npgv4","incarnation":"5941153101521718671"},"workflow":"conformance","attached":false}',NULL,4294967297,1,NULL,NULL,'key-0ac4e83a1bac','3564ee1252f360070fb8fb8a1d0eaf4678b72b74b4fcde49570433bf6a958979',NULL,1798515708936,NULL);
-INSERT INTO "events" VALUES(5,5,'EXECUTION_SUSPENDED','{"waits":[{"id":"open","child":{"key":"open"}},{"id":"mail","message":{"name":"mail","key":"k"}}],"seen_cancel_seq":null}',NULL,4294967297,1,NULL,NULL,'key-8fbbf33ded4c','59c9eec6f683ca8f3d2aecf2737a33a0f1a0e1522991f362fba5fd816450bf2d',NULL,1798515708954,NULL);
-INSERT INTO "events" VALUES(6,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-50cf4f3ea85e","input":null,"parent":{"namespace":"conformance","execution_id":"dump-9f6e680cc5b2","incarnation":"117543204631327481","key":"done"},"cancel":false}',NULL,0,1,NULL,NULL,NULL,NULL,NULL,1798515708928,NULL);
-INSERT INTO "events" VALUES(6,2,'EXECUTION_COMPLETED','{"paid":3}',NULL,4294967297,1,NULL,NULL,'key-821d1389f6c1','ded2f2d109925983f6105fb3c8f4c09adb8b9443e12dae3aca30f6d47d8552f1',NULL,1798515708950,NULL);
-INSERT INTO "events" VALUES(7,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-50cf4f3ea85e","input":null,"parent":{"namespace":"conformance","execution_id":"dump-9f6e680cc5b2","incarnation":"117543204631327481","key":"open"},"cancel":false}',NULL,0,1,NULL,NULL,NULL,NULL,NULL,1798515708936,NULL);
-INSERT INTO "events" VALUES(8,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-50cf4f3ea85e","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-2801c1f22fc6','c003f20327a28f20e78a73d6a62e649697b5d2364bb3640e1cfab1d45896d388',NULL,1798515708961,NULL);
-INSERT INTO "events" VALUES(8,2,'EXECUTION_SUSPENDED','{"waits":[{"id":"mail","message":{"name":"mail","key":null}}],"seen_cancel_seq":null}',NULL,4294967297,1,NULL,NULL,'key-04665cc68ab9','e3a0c98d86da1d17e1ffe14a358fabd9eb55dd1249875af0ddcf167954f02586',NULL,1798515708970,NULL);
-INSERT INTO "events" VALUES(8,3,'MESSAGE_CONSUMED','{"message_id":"message-21e831951407","name":"mail","key":null,"payload":{"text":"é\\u0000"},"wait":"mail"}',NULL,4294967298,1,NULL,NULL,NULL,NULL,NULL,1798515708973,NULL);
-INSERT INTO "events" VALUES(8,4,'EXECUTION_RESUMED','{"wait":"mail","keys":null,"by":"send"}',NULL,4294967298,1,NULL,2,NULL,NULL,NULL,1798515708973,NULL);
-INSERT INTO "events" VALUES(9,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-50cf4f3ea85e","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-50b480986372','09d23a89fa8760468d17d4b0189486ef1eb0ccd35c9b910b1f03df45501bc8fd',NULL,1798515708977,NULL);
-INSERT INTO "events" VALUES(9,2,'EXECUTION_SUSPENDED','{"waits":[{"id":"timer","timer":{"wake_at":1798519308983,"delay_ms":null}}],"seen_cancel_seq":null}',NULL,4294967297,1,NULL,NULL,'key-dc14588f7b09','0722f1d4d23592819ff73bfe5498e41840e571e32172e68e0005d9ff8020ea28',NULL,1798515708983,NULL);
-INSERT INTO "events" VALUES(9,3,'EXECUTION_CANCEL_REQUESTED','{"by":"request","reason":null}',NULL,4294967297,1,NULL,NULL,NULL,NULL,NULL,1798515708987,NULL);
-INSERT INTO "events" VALUES(9,4,'EXECUTION_RESUMED','{"wait":null,"keys":null,"by":"cancel"}',NULL,4294967298,1,NULL,2,NULL,NULL,NULL,1798515708987,NULL);
-INSERT INTO "events" VALUES(10,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-50cf4f3ea85e","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-11a81e1c099f','f530aded69a6bc44b7e40fdfe58693b946bcd9fa7279b984fb03d5ba75e97b08',NULL,1798515708991,NULL);
-INSERT INTO "events" VALUES(10,2,'EXECUTION_COMPLETED','null',NULL,4294967297,1,NULL,NULL,'key-8ebe3a0e015c','e5c5c48c26bcd88a2fc3b5e3aa974c884744812d3258c4b930bdff137ef08dc7',NULL,1798515709002,NULL);
-INSERT INTO "events" VALUES(11,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-50cf4f3ea85e","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-5e8e0bb39ef1','1fcee11adae3b60ff9bc06f18000ebb0a00aa93a701efa9ff5cf61828cf4059a',NULL,1798515709011,NULL);
-INSERT INTO "events" VALUES(11,2,'EXECUTION_FAILED','null',NULL,4294967297,1,NULL,NULL,'key-abde2a9ba197','923628b76231ae6a25f4649f9fd919ee776ad497574566ffaef2c4df02102de0',NULL,1798515709034,NULL);
-INSERT INTO "events" VALUES(12,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-50cf4f3ea85e","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-fcc39539cf9d','3a46cc4a81b8a990624beca4e3fd9234ef29d70e93b14001d281a2642a54cd0b',NULL,1798515709037,NULL);
-INSERT INTO "events" VALUES(12,2,'EXECUTION_CANCEL_REQUESTED','{"by":"request","reason":null}',NULL,4294967297,1,NULL,NULL,NULL,NULL,NULL,1798515709050,NULL);
-INSERT INTO "events" VALUES(12,3,'EXECUTION_CANCELLED','{"by":"request","reason":null,"detail":null}',NULL,4294967297,1,NULL,NULL,'key-02e122a30b91','3358ef6807e26c944821613a99af4d2d4efa08ee89a8e6494a842377ab472e6c',NULL,1798515709056,NULL);
-INSERT INTO "events" VALUES(13,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-50cf4f3ea85e","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-efb6b3f1ab70','1a8c84f8444380a707e7b6fd5081529154cdb320d9cd28a9d15b8b360769b3d4',NULL,1798515709061,NULL);
-INSERT INTO "events" VALUES(13,2,'EXECUTION_COMPLETED','null',NULL,4294967297,1,NULL,NULL,'key-351ff974cc25','5a9e3357a10dfe9f120f6918909b94d18f29e37df86d1468598b327fe311d2df',NULL,1798515709078,NULL);
-INSERT INTO "events" VALUES(15,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"serial","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'first','ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062',NULL,1798515709116,NULL);
-INSERT INTO "events" VALUES(15,2,'EXECUTION_CANCELLED','{"by":"request","reason":"a later start has replaced it","detail":null}',NULL,0,1,NULL,NULL,NULL,NULL,NULL,1798515709127,NULL);
-INSERT INTO "events" VALUES(16,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"serial","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'replacement','ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062',NULL,1798515709127,NULL);
-INSERT INTO "events" VALUES(17,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-50cf4f3ea85e","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-521ac670c6fd','b1f7005da7607262f4a0c93093242ac44085809256183ab9637d0a3a1564017c',NULL,1798515709137,NULL);
-INSERT INTO "events" VALUES(17,2,'CHILD_STARTED','{"key":"kept","child":{"namespace":"conformance","execution_id":"dump-e56adeaad007~cy27rccrqivddozbrmtiwt45dx3","incarnation":"1383370545412788905"},"workflow":"conformance","attached":false}',NULL,4294967297,1,NULL,NULL,'key-447a086cea8e','0ec5f9b4d093a4682c852316539b1b94e4a1d76bbcc56fdac2d21be26255e849',NULL,1798515709152,NULL);
-INSERT INTO "events" VALUES(17,3,'EXECUTION_CONTINUED','{"next":{"namespace":"conformance","execution_id":"dump-e56adeaad007","incarnation":"9219592573535859150"}}',NULL,4294967297,1,NULL,NULL,'key-ff1fe2dc9b55','b656e3ab4b25fff59386a09e549ea6713eee14af4b461a15ceb88ac0d90fe2d2',NULL,1798515709161,NULL);
-INSERT INTO "events" VALUES(18,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-50cf4f3ea85e","input":null,"parent":{"namespace":"conformance","execution_id":"dump-e56adeaad007","incarnation":"5800841850356194257","key":"kept"},"cancel":false}',NULL,0,1,NULL,NULL,NULL,NULL,NULL,1798515709152,NULL);
-INSERT INTO "events" VALUES(19,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-50cf4f3ea85e","input":null,"parent":null,"cancel":false}',NULL,4294967297,1,NULL,NULL,'start of the chain key-521ac670c6fd',NULL,NULL,1798515709161,NULL);
-INSERT INTO "events" VALUES(20,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-50cf4f3ea85e","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-8f4346b14778','1ec02359e478bf9f4b7234015c0bfd04ce4273df98d9ae4e3f7d93773003f4af',NULL,1798515709169,NULL);
-INSERT INTO "events" VALUES(21,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-50cf4f3ea85e","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-095ff33f94fc','7cc2b8f6b93456899ad6d6c7a5d6a1c4d3dff8c287b20ba12fcf0c5e87f289b7',NULL,1798515709204,NULL);
-INSERT INTO "events" VALUES(21,2,'EXECUTION_APPROVAL_REQUESTED','{"key":"refund"}',NULL,4294967297,1,NULL,NULL,'key-6d216b655209','1630474acda1d66704a439fb94eebcd8147ad2493283c0ad4764b00a151de476',NULL,1798515709225,NULL);
-INSERT INTO "events" VALUES(22,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-50cf4f3ea85e","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-47fa058cb229','b60814c9b595f14dd6d8d751d59bdec7e90e913b0d2b2038294c50e9af583298',NULL,1798515709213,NULL);
-INSERT INTO "events" VALUES(22,2,'EXECUTION_SUSPENDED','{"waits":[{"id":"timer","timer":{"wake_at":1798515709220,"delay_ms":null}}],"seen_cancel_seq":null}',NULL,4294967297,1,NULL,NULL,'key-0edb1442af51','d565e09447812379bd407398e9280a2db0de3cc950aa8f38752eaa4dfbd326e0',NULL,1798515709220,NULL);
-INSERT INTO "events" VALUES(23,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-50cf4f3ea85e","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-c5bd63d6dee9','a996caf1620751e33163211024570ba3a06f422fc273484309519876c79a2c74',NULL,1798515709237,NULL);
-INSERT INTO "events" VALUES(23,2,'EXECUTION_SUSPENDED','{"waits":[{"id":"~budget f486f4118a94a99dfef0c0547406f39d 5 wait","timer":{"wake_at":null,"delay_ms":null}}],"seen_cancel_seq":null}',NULL,4294967297,1,NULL,NULL,'key-f4bfff6e0a53','6af8d76fa8570a0a6cc8f60bf10f8743f1824028c348250ce025f4d855c68746',NULL,1798515709257,NULL);
-INSERT INTO "events" VALUES(24,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"q","input":null,"parent":null,"cancel":false,"schedule":{"name":"nightly","time":1798515709000,"offset_s":3600,"zone":"Europe/Berlin","rules":"VFppZjIAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAQAAAAEAAAAAAAAAVFppZjIAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA8AAAABAAAABL/////b6Jh+P////+bDBdg/////5vV2vD/////nNmukP////+dpLWQ/////565kJD/////n4SXkP/////ICXGQ/////8znSxD/////zakXkP/////OokMQ/////8+SNBD/////0IIlEP/////RchYQ/////9G2lgD/////0li+gP/////SoU8Q/////9NjG5D/////1EsjkP/////VOdEg/////9Vn55D/////1ahzAP/////WKbQQ/////9csGhD/////2AmWEP/////ZAsGQ/////9npeBAAAAAAE01EEAAAAAAUM/qQAAAAABUj65AAAAAAFhPckAAAAAAXA82QAAAAABfzvpAAAAAAGOOvkAAAAAAZ06CQAAAAABrDkZAAAAAAG7y9EAAAAAAcrK4QAAAAAB2cnxAAAAAAHoyQEAAAAAAffIEQAAAAACBschAAAAAAIVxjEAAAAAAiTFQQAAAAACM8RRAAAAAAJCw2EAAAAAAlHCcQAAAAACYMGBAAAAAAJwVDkAAAAAAn9TSQAAAAACjlJZAAAAAAKdUWkAAAAAAqxQeQAAAAACu0+JAAAAAALKTpkAAAAAAtlNqQAAAAAC6Ey5AAAAAAL3S8kAAAAAAwZK2QAAAAADFd2RACAQIBAgECAQIBAgECAQMBAgECAQMBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgEAAAyIAAAAABwgAQQAAA4QAAkAACowAQ1MTVQAQ0VTVABDRVQAQ0VNVAAKQ0VULTFDRVNULE0zLjUuMCxNMTAuNS4wLzMK"}}',NULL,0,1,NULL,NULL,NULL,NULL,NULL,1798515709277,NULL);
+INSERT INTO "events" VALUES(1,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-65503fcc6b9d","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-45bbacb6627d','94a75bf0013b2e32508cf6f09b086e343dc7e370ce51ec99dd5074e3f9c38760',NULL,1798520796284,NULL);
+INSERT INTO "events" VALUES(2,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":null,"input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-b9be975cf3e2','a807008100109d66a2ff00480cdab6afe06154e3965b8fed5c63a0a25400436c',NULL,1798520796294,NULL);
+INSERT INTO "events" VALUES(3,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-ce268e03363b","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-8c6c2ed8ee41','d2b3bc0c5eef2321aeb147c6c5bb1db0b464c99d99653dd7bb9186838d146ead',NULL,1798520796308,NULL);
+INSERT INTO "events" VALUES(4,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-ce268e03363b","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-b90887e10bb4','dc6db91aefce2faae789a9c44f87587efda1b77e11b485dcd491e0e64c6c77b2',NULL,1798520796347,NULL);
+INSERT INTO "events" VALUES(5,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-65503fcc6b9d","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-825cee9a72aa','8b61166030f7af51253cfc620db30064c028c0d2da50bbf03152f188e18e4507',NULL,1798520796357,NULL);
+INSERT INTO "events" VALUES(5,2,'loaded','{"loom.value":"8dd8c429f56aeaccae1c540f78a366e07f80c0a73bb128291b6bca3ba349abc9","bytes":7}',NULL,4294967297,0,NULL,NULL,'key-34985469e521','a495f1c4ac28df42d4b10bbab5e4574651446c55c23b62442235b094471e74f8',NULL,1798520796397,NULL);
+INSERT INTO "events" VALUES(5,3,'CHILD_STARTED','{"key":"done","child":{"namespace":"conformance","execution_id":"dump-e3edcc7d5b62~cpnp7hct2vfeai3y4xeeo7eqxds","incarnation":"9104133909363181678"},"workflow":"conformance","attached":false}',NULL,4294967297,1,NULL,NULL,'key-884b3315ec91','18109a6b65ae7c44f9d315095a476ded74cd4157521b2609f462f66107780ea3',NULL,1798520796412,NULL);
+INSERT INTO "events" VALUES(5,4,'CHILD_STARTED','{"key":"open","child":{"namespace":"conformance","execution_id":"dump-e3edcc7d5b62~csst7ytzuas5fd4em6av6cqcijz","incarnation":"3957779755859250148"},"workflow":"conformance","attached":false}',NULL,4294967297,1,NULL,NULL,'key-c583f11abaa8','0cac168cc9c02cf603db5ae852d80dde5ea158d459545d08d402d0f842f6e3f4',NULL,1798520796428,NULL);
+INSERT INTO "events" VALUES(5,5,'EXECUTION_SUSPENDED','{"waits":[{"id":"open","child":{"key":"open"}},{"id":"mail","message":{"name":"mail","key":"k"}}],"seen_cancel_seq":null}',NULL,4294967297,1,NULL,NULL,'key-70b60b4cccce','9fa922f4bd43d7bc7053775eca97fe19a5bc486d6b8ef06075bcb57776c6302a',NULL,1798520796475,NULL);
+INSERT INTO "events" VALUES(6,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-65503fcc6b9d","input":null,"parent":{"namespace":"conformance","execution_id":"dump-e3edcc7d5b62","incarnation":"9114376173370790898","key":"done"},"cancel":false}',NULL,0,1,NULL,NULL,NULL,NULL,NULL,1798520796412,NULL);
+INSERT INTO "events" VALUES(6,2,'EXECUTION_COMPLETED','{"paid":3}',NULL,4294967297,1,NULL,NULL,'key-e62a33a57551','4a2508bad1f19bf720198aa541a0df627e85a34f03ab0df241a2ff108fc06382',NULL,1798520796462,NULL);
+INSERT INTO "events" VALUES(7,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-65503fcc6b9d","input":null,"parent":{"namespace":"conformance","execution_id":"dump-e3edcc7d5b62","incarnation":"9114376173370790898","key":"open"},"cancel":false}',NULL,0,1,NULL,NULL,NULL,NULL,NULL,1798520796428,NULL);
+INSERT INTO "events" VALUES(8,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-65503fcc6b9d","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-7a5b5f6f59f0','ede8c6241f25b5d229ef19d95fcb448de5615b72ceaccafd26ec895a3baa1648',NULL,1798520796489,NULL);
+INSERT INTO "events" VALUES(8,2,'EXECUTION_SUSPENDED','{"waits":[{"id":"mail","message":{"name":"mail","key":null}}],"seen_cancel_seq":null}',NULL,4294967297,1,NULL,NULL,'key-41d448a14610','b877a0146b2c37b13470899d1e9fbe07fde807f605517be4fc322770f3a4e7e8',NULL,1798520796515,NULL);
+INSERT INTO "events" VALUES(8,3,'MESSAGE_CONSUMED','{"message_id":"message-231af7ca64f4","name":"mail","key":null,"payload":{"text":"é\\u0000"},"wait":"mail"}',NULL,4294967298,1,NULL,NULL,NULL,NULL,NULL,1798520796543,NULL);
+INSERT INTO "events" VALUES(8,4,'EXECUTION_RESUMED','{"wait":"mail","keys":null,"by":"send"}',NULL,4294967298,1,NULL,2,NULL,NULL,NULL,1798520796543,NULL);
+INSERT INTO "events" VALUES(9,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-65503fcc6b9d","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-5a4697b42d4e','1be145c82c2bf0f0e3832ddc31aac03878707a164cc7123609687d8c354ba1ea',NULL,1798520796560,NULL);
+INSERT INTO "events" VALUES(9,2,'EXECUTION_SUSPENDED','{"waits":[{"id":"timer","timer":{"wake_at":1798524396586,"delay_ms":null}}],"seen_cancel_seq":null}',NULL,4294967297,1,NULL,NULL,'key-42e51eeeed7c','0ed717cad12bede1503c46ead8999cfd75c08d16c68dd9bad5f2ea0fb7530dba',NULL,1798520796586,NULL);
+INSERT INTO "events" VALUES(9,3,'EXECUTION_CANCEL_REQUESTED','{"by":"request","reason":null}',NULL,4294967297,1,NULL,NULL,NULL,NULL,NULL,1798520796604,NULL);
+INSERT INTO "events" VALUES(9,4,'EXECUTION_RESUMED','{"wait":null,"keys":null,"by":"cancel"}',NULL,4294967298,1,NULL,2,NULL,NULL,NULL,1798520796604,NULL);
+INSERT INTO "events" VALUES(10,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-65503fcc6b9d","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-4c53b99774f6','a46a470868eef8326082741f8b7ad2045235db5765d765b56b3c54844715a409',NULL,1798520796620,NULL);
+INSERT INTO "events" VALUES(10,2,'EXECUTION_COMPLETED','null',NULL,4294967297,1,NULL,NULL,'key-ccd69e619440','d6ebff9381a4c344ae0ae0eb2f234a1b07fd1881a4e99c406176f8b9ac600e18',NULL,1798520796642,NULL);
+INSERT INTO "events" VALUES(11,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-65503fcc6b9d","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-9a73ac5dcdc3','d6612fec11ebceb52f5c34dea285d4fa4d6a2b318614a35e8c13ea1009eb7de0',NULL,1798520796645,NULL);
+INSERT INTO "events" VALUES(11,2,'EXECUTION_FAILED','null',NULL,4294967297,1,NULL,NULL,'key-ad3a6b3d1365','dbcda57819a28be37ab4f43c2376829d02c69bdd34a56c23844be9f29d1a775b',NULL,1798520796665,NULL);
+INSERT INTO "events" VALUES(12,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-65503fcc6b9d","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-9e5236380e88','43bb8fe0c9d5a5e1b5f25275aecd0116d924822a12d326dadf26505ff7e6c2bf',NULL,1798520796668,NULL);
+INSERT INTO "events" VALUES(12,2,'EXECUTION_CANCEL_REQUESTED','{"by":"request","reason":null}',NULL,4294967297,1,NULL,NULL,NULL,NULL,NULL,1798520796686,NULL);
+INSERT INTO "events" VALUES(12,3,'EXECUTION_CANCELLED','{"by":"request","reason":null,"detail":null}',NULL,4294967297,1,NULL,NULL,'key-a0859507ab37','66466423d13bef50213b6a970614aee7c465bc9de96549435b8f639e2b24ef66',NULL,1798520796688,NULL);
+INSERT INTO "events" VALUES(13,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-65503fcc6b9d","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-830b663edf6e','22d3bb0e7a967bb0bfd2f07bef2c0513f14906d4939d34c09e69d1f8423d3f21',NULL,1798520796711,NULL);
+INSERT INTO "events" VALUES(13,2,'EXECUTION_COMPLETED','null',NULL,4294967297,1,NULL,NULL,'key-14f8f021e4a0','01bafa4fa6a63064dcf5665354546d2c82f501f2aae3fe59e184925ce56c073a',NULL,1798520796722,NULL);
+INSERT INTO "events" VALUES(15,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"serial","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'first','ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062',NULL,1798520796772,NULL);
+INSERT INTO "events" VALUES(15,2,'EXECUTION_CANCELLED','{"by":"request","reason":"a later start has replaced it","detail":null}',NULL,0,1,NULL,NULL,NULL,NULL,NULL,1798520796775,NULL);
+INSERT INTO "events" VALUES(16,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"serial","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'replacement','ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062',NULL,1798520796775,NULL);
+INSERT INTO "events" VALUES(17,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-65503fcc6b9d","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-8b8956046ae0','d129c2d015a5de8cf4861198a9ce580429311c50806bd451708c7b18b4d8d752',NULL,1798520796784,NULL);
+INSERT INTO "events" VALUES(17,2,'CHILD_STARTED','{"key":"kept","child":{"namespace":"conformance","execution_id":"dump-0c3403fcad49~cbv6oijrrzok4fyqttwteor4z3m","incarnation":"8931787400707640287"},"workflow":"conformance","attached":false}',NULL,4294967297,1,NULL,NULL,'key-4e0b150c083d','dd22a62304d45e2ed09dcafae0f3fb433fe694c6e64fac92867d04f0aea9c284',NULL,1798520796792,NULL);
+INSERT INTO "events" VALUES(17,3,'EXECUTION_CONTINUED','{"next":{"namespace":"conformance","execution_id":"dump-0c3403fcad49","incarnation":"7448945594893404547"}}',NULL,4294967297,1,NULL,NULL,'key-8c5aef468ca0','83d63570a02ac3df0e70ceadb4c692e0ae1d85b45f4f1b3c402acd4f3e01df42',NULL,1798520796802,NULL);
+INSERT INTO "events" VALUES(18,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-65503fcc6b9d","input":null,"parent":{"namespace":"conformance","execution_id":"dump-0c3403fcad49","incarnation":"7585447336646509726","key":"kept"},"cancel":false}',NULL,0,1,NULL,NULL,NULL,NULL,NULL,1798520796792,NULL);
+INSERT INTO "events" VALUES(19,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-65503fcc6b9d","input":null,"parent":null,"cancel":false}',NULL,4294967297,1,NULL,NULL,'start of the chain key-8b8956046ae0',NULL,NULL,1798520796802,NULL);
+INSERT INTO "events" VALUES(20,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-65503fcc6b9d","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-0dd24080d016','c3dda7d684b7f5c46ef7e1594482ed953c5c1e18282face87faa29706367ec3b',NULL,1798520796811,NULL);
+INSERT INTO "events" VALUES(21,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-65503fcc6b9d","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-a397a906b97d','66c298f491b83f74eeda081abebdea05e3f94d41e99a8e94412ccd19d6471850',NULL,1798520796862,NULL);
+INSERT INTO "events" VALUES(21,2,'EXECUTION_APPROVAL_REQUESTED','{"key":"refund"}',NULL,4294967297,1,NULL,NULL,'key-fbd806071cea','832fc1b14dd6235107e3e736ececb1677c767015699e1b75e2ce7e910459650b',NULL,1798520796888,NULL);
+INSERT INTO "events" VALUES(22,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-65503fcc6b9d","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-43afbc14f2fa','c7f12a4e9cff4e4e84fc26d07444847a3c676e114192e09fd85427fb3629e485',NULL,1798520796868,NULL);
+INSERT INTO "events" VALUES(22,2,'EXECUTION_SUSPENDED','{"waits":[{"id":"timer","timer":{"wake_at":1798520796885,"delay_ms":null}}],"seen_cancel_seq":null}',NULL,4294967297,1,NULL,NULL,'key-fbfcc579223d','7683f233f936830000eb62dea8a289d086bf9ff1f3f725455e1d555ced023d0f',NULL,1798520796885,NULL);
+INSERT INTO "events" VALUES(23,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-65503fcc6b9d","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-19a15de6b4d7','1dece9b4f885ee6100b96d528dd6bedae9617a78960379b2fbd47e3ac7f7458d',NULL,1798520796899,NULL);
+INSERT INTO "events" VALUES(23,2,'EXECUTION_SUSPENDED','{"waits":[{"id":"~budget 050a31a1d584784c7f593167e72013f5 5 wait","timer":{"wake_at":null,"delay_ms":null}}],"seen_cancel_seq":null}',NULL,4294967297,1,NULL,NULL,'key-2c57b582d467','48df96471fa163720a265de8482ea0d541e9d7ab989ac78f48a2b5cfa6e3c3fa',NULL,1798520796961,NULL);
+INSERT INTO "events" VALUES(24,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"q","input":null,"parent":null,"cancel":false,"schedule":{"name":"nightly","time":1798520796000,"offset_s":3600,"zone":"Europe/Berlin","rules":"VFppZjIAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAQAAAAEAAAAAAAAAVFppZjIAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA8AAAABAAAABL/////b6Jh+P////+bDBdg/////5vV2vD/////nNmukP////+dpLWQ/////565kJD/////n4SXkP/////ICXGQ/////8znSxD/////zakXkP/////OokMQ/////8+SNBD/////0IIlEP/////RchYQ/////9G2lgD/////0li+gP/////SoU8Q/////9NjG5D/////1EsjkP/////VOdEg/////9Vn55D/////1ahzAP/////WKbQQ/////9csGhD/////2AmWEP/////ZAsGQ/////9npeBAAAAAAE01EEAAAAAAUM/qQAAAAABUj65AAAAAAFhPckAAAAAAXA82QAAAAABfzvpAAAAAAGOOvkAAAAAAZ06CQAAAAABrDkZAAAAAAG7y9EAAAAAAcrK4QAAAAAB2cnxAAAAAAHoyQEAAAAAAffIEQAAAAACBschAAAAAAIVxjEAAAAAAiTFQQAAAAACM8RRAAAAAAJCw2EAAAAAAlHCcQAAAAACYMGBAAAAAAJwVDkAAAAAAn9TSQAAAAACjlJZAAAAAAKdUWkAAAAAAqxQeQAAAAACu0+JAAAAAALKTpkAAAAAAtlNqQAAAAAC6Ey5AAAAAAL3S8kAAAAAAwZK2QAAAAADFd2RACAQIBAgECAQIBAgECAQMBAgECAQMBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgEAAAyIAAAAABwgAQQAAA4QAAkAACowAQ1MTVQAQ0VTVABDRVQAQ0VNVAAKQ0VULTFDRVNULE0zLjUuMCxNMTAuNS4wLzMK"}}',NULL,0,1,NULL,NULL,NULL,NULL,NULL,1798520796980,NULL);
 CREATE TABLE firings (
     schedule     INTEGER NOT NULL, -- its incarnation
     number       INTEGER NOT NULL,
@@ -187,7 +187,7 @@ CREATE TABLE firings (
     found        TEXT,
     PRIMARY KEY (schedule, number)
 ) STRICT, WITHOUT ROWID;
-INSERT INTO "firings" VALUES(4785325895804300248,1,1798515709000,NULL,1798515709277,'run','started','nightly~run-28138ff461ee',NULL);
+INSERT INTO "firings" VALUES(4979201025792621862,1,1798520796000,NULL,1798520796980,'run','started','nightly~run-dc92cc108ce9',NULL);
 CREATE TABLE grants (
     head  INTEGER NOT NULL,
     token INTEGER NOT NULL,
@@ -196,20 +196,20 @@ CREATE TABLE grants (
     at    INTEGER NOT NULL,
     PRIMARY KEY (head, token)
 ) STRICT, WITHOUT ROWID;
-INSERT INTO "grants" VALUES(5,4294967297,'claim','owner-c9ece62ddabf',1798515708893);
-INSERT INTO "grants" VALUES(6,4294967297,'claim','owner-f6e58d0dd44c',1798515708946);
-INSERT INTO "grants" VALUES(8,4294967297,'claim','owner-4f95ae15cef0',1798515708966);
-INSERT INTO "grants" VALUES(9,4294967297,'claim','owner-74258be45d07',1798515708981);
-INSERT INTO "grants" VALUES(10,4294967297,'claim','owner-5d2d4e07155f',1798515708995);
-INSERT INTO "grants" VALUES(11,4294967297,'claim','owner-d7b666551e5f',1798515709022);
-INSERT INTO "grants" VALUES(12,4294967297,'claim','owner-a15c81e59320',1798515709042);
-INSERT INTO "grants" VALUES(13,4294967297,'claim','owner-7e0b13d79f41',1798515709069);
-INSERT INTO "grants" VALUES(17,4294967297,'claim','owner-c32baa3ba916',1798515709145);
-INSERT INTO "grants" VALUES(20,4294967297,'claim','owner-79ffa32e03a0',1798515709173);
-INSERT INTO "grants" VALUES(20,4294967298,'claim','owner-6783fa9ab660',1798515709181);
-INSERT INTO "grants" VALUES(21,4294967297,'claim','owner-5a29cc268584',1798515709209);
-INSERT INTO "grants" VALUES(22,4294967297,'claim','owner-03d68d741b95',1798515709217);
-INSERT INTO "grants" VALUES(23,4294967297,'claim','owner-94fd1ac4dc5a',1798515709241);
+INSERT INTO "grants" VALUES(5,4294967297,'claim','owner-3d4e31f72fef',1798520796372);
+INSERT INTO "grants" VALUES(6,4294967297,'claim','owner-859b6abfffb1',1798520796458);
+INSERT INTO "grants" VALUES(8,4294967297,'claim','owner-b4b71cc81653',1798520796508);
+INSERT INTO "grants" VALUES(9,4294967297,'claim','owner-d848e857b40f',1798520796581);
+INSERT INTO "grants" VALUES(10,4294967297,'claim','owner-9f421b48bee9',1798520796629);
+INSERT INTO "grants" VALUES(11,4294967297,'claim','owner-fc330a3a6b1c',1798520796655);
+INSERT INTO "grants" VALUES(12,4294967297,'claim','owner-5f200bf08166',1798520796681);
+INSERT INTO "grants" VALUES(13,4294967297,'claim','owner-bc242a872ebc',1798520796715);
+INSERT INTO "grants" VALUES(17,4294967297,'claim','owner-9ed60c408008',1798520796790);
+INSERT INTO "grants" VALUES(20,4294967297,'claim','owner-b887d234e703',1798520796813);
+INSERT INTO "grants" VALUES(20,4294967298,'claim','owner-df97c1972c8a',1798520796828);
+INSERT INTO "grants" VALUES(21,4294967297,'claim','owner-bc663becab97',1798520796866);
+INSERT INTO "grants" VALUES(22,4294967297,'claim','owner-ec775bf4f515',1798520796881);
+INSERT INTO "grants" VALUES(23,4294967297,'claim','owner-258447f06a95',1798520796910);
 CREATE TABLE heads (
     head                INTEGER PRIMARY KEY,
     namespace           TEXT    NOT NULL,
@@ -259,30 +259,30 @@ CREATE TABLE heads (
     delay_ms            INTEGER, rules INTEGER, subject TEXT, postponed_until INTEGER, deletion TEXT, rerun_of TEXT, rerun_as INTEGER, "group" TEXT, priority INTEGER, shares_slot INTEGER, successor INTEGER, inbox_mark TEXT, budgets TEXT, debts TEXT, debt_list TEXT,
     UNIQUE (namespace, execution_id)
 ) STRICT;
-INSERT INTO "heads" VALUES(1,'conformance','dump-c091d859cb42',7135721472398066946,7135721472398066946,1,0,0,NULL,NULL,NULL,'pending',1,NULL,NULL,NULL,NULL,0,'conformance','0','queue-50cf4f3ea85e',NULL,NULL,NULL,NULL,NULL,7135721472398066946,NULL,NULL,NULL,0,NULL,116,1798515708826,1798515708826,NULL,NULL,NULL,NULL,8,NULL,0,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(2,'conformance','dump-fc8dbb7f1c8c',144813684595687770,144813684595687770,1,1,0,NULL,NULL,NULL,'pending',1,NULL,NULL,NULL,NULL,0,'conformance','0',NULL,NULL,1798519308832,NULL,NULL,NULL,144813684595687770,NULL,NULL,NULL,0,NULL,100,1798515708832,1798515708832,NULL,NULL,NULL,NULL,8,NULL,0,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(3,'conformance','lanes-715801cfd996',6227033902286305715,6227033902286305715,1,0,0,NULL,NULL,NULL,'pending',1,NULL,NULL,NULL,NULL,0,'conformance','0','queue-bbb1a31ed0a3',NULL,NULL,NULL,NULL,NULL,6227033902286305715,NULL,NULL,NULL,0,NULL,116,1798515708841,1798515708841,NULL,NULL,NULL,NULL,8,NULL,0,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,'acme',1,NULL,NULL,NULL,NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(4,'conformance','lanes-684f50c6a186',4082716468778815865,4082716468778815865,1,0,0,NULL,NULL,NULL,'pending',1,NULL,NULL,NULL,NULL,0,'conformance','0','queue-bbb1a31ed0a3',NULL,NULL,NULL,NULL,NULL,4082716468778815865,NULL,NULL,NULL,0,NULL,116,1798515708860,1798515708860,NULL,NULL,NULL,NULL,8,NULL,0,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,'globex',NULL,NULL,NULL,NULL,NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(5,'conformance','dump-9f6e680cc5b2',117543204631327481,117543204631327481,1,0,4294967297,'5c88d9ed8343fd17d915e3dd486c91ecc72751872c12f469a55f514a69f4d914',NULL,1798515768893,'parked',5,NULL,5,'[{"id":"open","child":{"key":"open"}},{"id":"mail","message":{"name":"mail","key":"k"}}]',NULL,0,'conformance','0','queue-50cf4f3ea85e',NULL,NULL,NULL,NULL,NULL,117543204631327481,NULL,NULL,NULL,0,NULL,710,1798515708877,1798515708954,NULL,NULL,NULL,NULL,8,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(6,'conformance','dump-9f6e680cc5b2~croocngmcmvl72dbqnlxpecyopo',1996428391184792959,1996428391184792959,1,0,4294967297,NULL,NULL,NULL,'completed',2,NULL,NULL,NULL,NULL,0,'conformance','0','queue-50cf4f3ea85e',NULL,NULL,5,117543204631327481,'done',117543204631327481,NULL,NULL,NULL,0,NULL,232,1798515708928,1798515708950,1798515708950,'completed','fa6e5718bd5d9417beaa3c279f83459c1c26d04df67ecbcdd5a0083389af72ab',NULL,8,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(7,'conformance','dump-9f6e680cc5b2~c3nlucdfrcta5tqu6aehp6npgv4',5941153101521718671,5941153101521718671,1,0,0,NULL,NULL,NULL,'pending',1,NULL,NULL,NULL,NULL,0,'conformance','0','queue-50cf4f3ea85e',NULL,NULL,5,117543204631327481,'open',117543204631327481,NULL,NULL,NULL,0,NULL,222,1798515708936,1798515708936,NULL,NULL,NULL,NULL,8,NULL,0,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(8,'conformance','dump-fb0e2e7ccda9',5574479132113238986,5574479132113238986,1,0,4294967298,NULL,NULL,NULL,'running',4,NULL,NULL,NULL,NULL,0,'conformance','0','queue-50cf4f3ea85e',NULL,NULL,NULL,NULL,NULL,5574479132113238986,NULL,NULL,NULL,0,NULL,347,1798515708961,1798515708973,NULL,NULL,NULL,NULL,8,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(9,'conformance','dump-2ab57a91c38d',7335705251759701648,7335705251759701648,1,0,4294967298,NULL,NULL,NULL,'running',4,NULL,NULL,NULL,NULL,0,'conformance','0','queue-50cf4f3ea85e',NULL,NULL,NULL,NULL,NULL,7335705251759701648,1798515708987,3,1798516308987,0,NULL,284,1798515708977,1798515708987,NULL,NULL,NULL,NULL,8,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(10,'conformance','dump-16ef0d559862',8974133658225322384,8974133658225322384,1,0,4294967297,NULL,NULL,NULL,'completed',2,NULL,NULL,NULL,NULL,0,'conformance','0','queue-50cf4f3ea85e',NULL,NULL,NULL,NULL,NULL,8974133658225322384,NULL,NULL,NULL,0,NULL,120,1798515708991,1798515709002,1798515709002,'completed','74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b',NULL,8,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(11,'conformance','dump-ec76d3102138',8667925092753018672,8667925092753018672,1,0,4294967297,NULL,NULL,NULL,'failed',2,NULL,NULL,NULL,NULL,0,'conformance','0','queue-50cf4f3ea85e',NULL,NULL,NULL,NULL,NULL,8667925092753018672,NULL,NULL,NULL,0,NULL,120,1798515709011,1798515709034,1798515709034,'failed','74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b',NULL,8,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(12,'conformance','dump-310376561dd2',276974950688324839,276974950688324839,1,0,4294967297,NULL,NULL,NULL,'cancelled',3,NULL,NULL,NULL,NULL,0,'conformance','0','queue-50cf4f3ea85e',NULL,NULL,NULL,NULL,NULL,276974950688324839,1798515709050,2,NULL,0,NULL,190,1798515709037,1798515709056,1798515709056,'cancelled','a723364d1fcd892c771c8d912aed4007e60b5995ed3239220993916027c3b112',NULL,8,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(13,'conformance','dump-15fcd5850702',8360963064179799695,8360963064179799695,1,0,4294967297,NULL,NULL,NULL,'completed',2,NULL,NULL,NULL,NULL,0,'conformance','0','queue-50cf4f3ea85e',NULL,NULL,NULL,NULL,NULL,8360963064179799695,NULL,NULL,NULL,0,NULL,120,1798515709061,1798515709078,1798515709078,'completed','74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b',NULL,8,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(14,'conformance','dump-5aea6fe34d43',4689796604259029652,4689796604259029652,1,0,4294967297,NULL,NULL,NULL,'deleted',2,NULL,NULL,NULL,NULL,0,'conformance','0','queue-50cf4f3ea85e',NULL,NULL,NULL,NULL,NULL,4689796604259029652,NULL,NULL,NULL,0,NULL,0,1798515709089,1798515709112,1798515709106,'completed','74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b',NULL,8,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,'a request of a client',NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(15,'conformance','serial~3686968689222650071',3686968689222650071,3686968689222650071,1,0,0,NULL,NULL,NULL,'cancelled',2,NULL,NULL,NULL,NULL,0,'conformance','0','serial',NULL,NULL,NULL,NULL,NULL,3686968689222650071,NULL,NULL,NULL,0,NULL,175,1798515709116,1798515709127,1798515709127,'cancelled','4cfd92ec61b574b658c6e2b96f6b26bb57a57ff7a9a94a1d853e54d15e06f8d9',NULL,8,NULL,0,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,670932982560778416,'',NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(16,'conformance','serial',670932982560778416,670932982560778416,1,0,0,NULL,NULL,NULL,'pending',1,NULL,NULL,NULL,NULL,0,'conformance','0','serial',NULL,NULL,NULL,NULL,NULL,670932982560778416,NULL,NULL,NULL,0,NULL,104,1798515709127,1798515709127,NULL,NULL,NULL,NULL,8,NULL,0,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,'',NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(17,'conformance','dump-e56adeaad007~5800841850356194257',5800841850356194257,5800841850356194257,1,0,4294967297,NULL,NULL,NULL,'continued',3,NULL,NULL,NULL,NULL,0,'conformance','0','queue-50cf4f3ea85e',NULL,NULL,NULL,NULL,NULL,5800841850356194257,NULL,NULL,NULL,0,NULL,414,1798515709137,1798515709161,1798515709161,'continued','2d20bed95b8d037f783262fab5edc45a765c68504ba8eb2f1b4c5137e8a92840',NULL,8,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(18,'conformance','dump-e56adeaad007~cy27rccrqivddozbrmtiwt45dx3',1383370545412788905,1383370545412788905,1,0,0,NULL,NULL,NULL,'pending',1,NULL,NULL,NULL,NULL,0,'conformance','0','queue-50cf4f3ea85e',NULL,NULL,17,5800841850356194257,'kept',5800841850356194257,NULL,NULL,NULL,0,NULL,223,1798515709152,1798515709152,NULL,NULL,NULL,NULL,8,NULL,0,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(19,'conformance','dump-e56adeaad007',9219592573535859150,5800841850356194257,2,0,4294967297,NULL,NULL,NULL,'pending',1,NULL,NULL,NULL,NULL,0,'conformance','0','queue-50cf4f3ea85e',NULL,NULL,NULL,NULL,NULL,5800841850356194257,NULL,NULL,NULL,0,NULL,116,1798515709161,1798515709161,NULL,NULL,NULL,NULL,8,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(20,'conformance','dump-981198d43328',2073452715421550476,2073452715421550476,1,0,4294967298,'b6b66ac77b7f93b86cb1ab99c412af876226260bf4bccffa0e4347ddf3b71a0a','owner-6783fa9ab660',1798515769181,'running',1,NULL,NULL,NULL,NULL,0,'conformance','0','queue-50cf4f3ea85e',NULL,NULL,NULL,NULL,NULL,2073452715421550476,NULL,NULL,NULL,1,NULL,116,1798515709169,1798515709173,NULL,NULL,NULL,NULL,8,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(21,'conformance','dump-eb5f66a087bd',6890943412734506622,6890943412734506622,1,0,4294967297,'ca5ad6e49662ae4bc7ab99e585c80889a42a82c117cefc2206249e403e4513eb','owner-5a29cc268584',1798515769209,'running',2,NULL,NULL,NULL,NULL,0,'conformance','0','queue-50cf4f3ea85e',NULL,NULL,NULL,NULL,NULL,6890943412734506622,NULL,NULL,NULL,0,NULL,132,1798515709204,1798515709209,NULL,NULL,NULL,NULL,8,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(22,'conformance','dump-9fa8c5373376',4302240478661841034,4302240478661841034,1,0,4294967297,NULL,NULL,NULL,'parked',2,NULL,2,'[{"id":"timer","timer":{"wake_at":1798515709220,"delay_ms":null}}]',1798515709220,0,'conformance','0','queue-50cf4f3ea85e',NULL,NULL,NULL,NULL,NULL,4302240478661841034,NULL,NULL,NULL,0,NULL,215,1798515709213,1798515709220,NULL,NULL,NULL,NULL,8,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(23,'conformance','dump-cdbcfd42fe2a',4354977176052809588,4354977176052809588,1,0,4294967297,'7eb5e1485c7dd22fe319cc20aa0803fd0c4918d35084fc8af9244b6a36b2c190',NULL,1798515769241,'parked',2,NULL,2,'[{"id":"~budget f486f4118a94a99dfef0c0547406f39d 5 wait","timer":{"wake_at":null,"delay_ms":null}}]',NULL,0,'conformance','0','queue-50cf4f3ea85e',NULL,NULL,NULL,NULL,NULL,4354977176052809588,NULL,NULL,NULL,0,NULL,248,1798515709237,1798515709257,NULL,NULL,NULL,NULL,8,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,'[{"id":"f486f4118a94a99dfef0c0547406f39d","unit":"usd","amount":"10","name":"budget-359f6a46431b","key":"acme","chain":null,"then":"wait"}]',NULL,NULL);
-INSERT INTO "heads" VALUES(24,'dumped','nightly~run-28138ff461ee',8778147276512619180,8778147276512619180,1,0,0,NULL,NULL,NULL,'pending',1,NULL,NULL,NULL,NULL,0,'conformance','0','q',NULL,NULL,NULL,NULL,NULL,8778147276512619180,NULL,NULL,NULL,0,NULL,1140,1798515709277,1798515709277,NULL,NULL,NULL,NULL,8,NULL,0,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(1,'conformance','dump-218686969a8e',5617793877131259972,5617793877131259972,1,0,0,NULL,NULL,NULL,'pending',1,NULL,NULL,NULL,NULL,0,'conformance','0','queue-65503fcc6b9d',NULL,NULL,NULL,NULL,NULL,5617793877131259972,NULL,NULL,NULL,0,NULL,116,1798520796284,1798520796284,NULL,NULL,NULL,NULL,8,NULL,0,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(2,'conformance','dump-050159c99c09',1574990492884766154,1574990492884766154,1,1,0,NULL,NULL,NULL,'pending',1,NULL,NULL,NULL,NULL,0,'conformance','0',NULL,NULL,1798524396294,NULL,NULL,NULL,1574990492884766154,NULL,NULL,NULL,0,NULL,100,1798520796294,1798520796294,NULL,NULL,NULL,NULL,8,NULL,0,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(3,'conformance','lanes-7fc2b5099987',8004788440827830689,8004788440827830689,1,0,0,NULL,NULL,NULL,'pending',1,NULL,NULL,NULL,NULL,0,'conformance','0','queue-ce268e03363b',NULL,NULL,NULL,NULL,NULL,8004788440827830689,NULL,NULL,NULL,0,NULL,116,1798520796308,1798520796308,NULL,NULL,NULL,NULL,8,NULL,0,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,'acme',1,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(4,'conformance','lanes-4070d977ec60',423772684338742857,423772684338742857,1,0,0,NULL,NULL,NULL,'pending',1,NULL,NULL,NULL,NULL,0,'conformance','0','queue-ce268e03363b',NULL,NULL,NULL,NULL,NULL,423772684338742857,NULL,NULL,NULL,0,NULL,116,1798520796347,1798520796347,NULL,NULL,NULL,NULL,8,NULL,0,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,'globex',NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(5,'conformance','dump-e3edcc7d5b62',9114376173370790898,9114376173370790898,1,0,4294967297,'714cd70b919ecdb41aab15873bf229e15b6c01a7035af28b4bec94176bd3f964',NULL,1798520856372,'parked',5,NULL,5,'[{"id":"open","child":{"key":"open"}},{"id":"mail","message":{"name":"mail","key":"k"}}]',NULL,0,'conformance','0','queue-65503fcc6b9d',NULL,NULL,NULL,NULL,NULL,9114376173370790898,NULL,NULL,NULL,0,NULL,710,1798520796357,1798520796475,NULL,NULL,NULL,NULL,8,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(6,'conformance','dump-e3edcc7d5b62~cpnp7hct2vfeai3y4xeeo7eqxds',9104133909363181678,9104133909363181678,1,0,4294967297,NULL,NULL,NULL,'completed',2,NULL,NULL,NULL,NULL,0,'conformance','0','queue-65503fcc6b9d',NULL,NULL,5,9114376173370790898,'done',9114376173370790898,NULL,NULL,NULL,0,NULL,233,1798520796412,1798520796462,1798520796462,'completed','fa6e5718bd5d9417beaa3c279f83459c1c26d04df67ecbcdd5a0083389af72ab',NULL,8,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(7,'conformance','dump-e3edcc7d5b62~csst7ytzuas5fd4em6av6cqcijz',3957779755859250148,3957779755859250148,1,0,0,NULL,NULL,NULL,'pending',1,NULL,NULL,NULL,NULL,0,'conformance','0','queue-65503fcc6b9d',NULL,NULL,5,9114376173370790898,'open',9114376173370790898,NULL,NULL,NULL,0,NULL,223,1798520796428,1798520796428,NULL,NULL,NULL,NULL,8,NULL,0,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(8,'conformance','dump-7e28b111475b',9003894331452889678,9003894331452889678,1,0,4294967298,NULL,NULL,NULL,'running',4,NULL,NULL,NULL,NULL,0,'conformance','0','queue-65503fcc6b9d',NULL,NULL,NULL,NULL,NULL,9003894331452889678,NULL,NULL,NULL,0,NULL,347,1798520796489,1798520796543,NULL,NULL,NULL,NULL,8,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(9,'conformance','dump-331ecce2b5d6',9135513516395737956,9135513516395737956,1,0,4294967298,NULL,NULL,NULL,'running',4,NULL,NULL,NULL,NULL,0,'conformance','0','queue-65503fcc6b9d',NULL,NULL,NULL,NULL,NULL,9135513516395737956,1798520796604,3,1798521396604,0,NULL,284,1798520796560,1798520796604,NULL,NULL,NULL,NULL,8,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(10,'conformance','dump-898ad6ff43ba',3539073170057360799,3539073170057360799,1,0,4294967297,NULL,NULL,NULL,'completed',2,NULL,NULL,NULL,NULL,0,'conformance','0','queue-65503fcc6b9d',NULL,NULL,NULL,NULL,NULL,3539073170057360799,NULL,NULL,NULL,0,NULL,120,1798520796620,1798520796642,1798520796642,'completed','74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b',NULL,8,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(11,'conformance','dump-d11d3a354950',1394969648628530721,1394969648628530721,1,0,4294967297,NULL,NULL,NULL,'failed',2,NULL,NULL,NULL,NULL,0,'conformance','0','queue-65503fcc6b9d',NULL,NULL,NULL,NULL,NULL,1394969648628530721,NULL,NULL,NULL,0,NULL,120,1798520796645,1798520796665,1798520796665,'failed','74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b',NULL,8,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(12,'conformance','dump-0aac82d6620c',5989183291822187093,5989183291822187093,1,0,4294967297,NULL,NULL,NULL,'cancelled',3,NULL,NULL,NULL,NULL,0,'conformance','0','queue-65503fcc6b9d',NULL,NULL,NULL,NULL,NULL,5989183291822187093,1798520796686,2,NULL,0,NULL,190,1798520796668,1798520796688,1798520796688,'cancelled','a723364d1fcd892c771c8d912aed4007e60b5995ed3239220993916027c3b112',NULL,8,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(13,'conformance','dump-b394a8719cd0',4695302647397657792,4695302647397657792,1,0,4294967297,NULL,NULL,NULL,'completed',2,NULL,NULL,NULL,NULL,0,'conformance','0','queue-65503fcc6b9d',NULL,NULL,NULL,NULL,NULL,4695302647397657792,NULL,NULL,NULL,0,NULL,120,1798520796711,1798520796722,1798520796722,'completed','74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b',NULL,8,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(14,'conformance','dump-89931dff764e',1139590853752625253,1139590853752625253,1,0,4294967297,NULL,NULL,NULL,'deleted',2,NULL,NULL,NULL,NULL,0,'conformance','0','queue-65503fcc6b9d',NULL,NULL,NULL,NULL,NULL,1139590853752625253,NULL,NULL,NULL,0,NULL,0,1798520796732,1798520796763,1798520796757,'completed','74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b',NULL,8,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,'a request of a client',NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(15,'conformance','serial~959269256465344033',959269256465344033,959269256465344033,1,0,0,NULL,NULL,NULL,'cancelled',2,NULL,NULL,NULL,NULL,0,'conformance','0','serial',NULL,NULL,NULL,NULL,NULL,959269256465344033,NULL,NULL,NULL,0,NULL,175,1798520796772,1798520796775,1798520796775,'cancelled','4cfd92ec61b574b658c6e2b96f6b26bb57a57ff7a9a94a1d853e54d15e06f8d9',NULL,8,NULL,0,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,8203957668154067459,'',NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(16,'conformance','serial',8203957668154067459,8203957668154067459,1,0,0,NULL,NULL,NULL,'pending',1,NULL,NULL,NULL,NULL,0,'conformance','0','serial',NULL,NULL,NULL,NULL,NULL,8203957668154067459,NULL,NULL,NULL,0,NULL,104,1798520796775,1798520796775,NULL,NULL,NULL,NULL,8,NULL,0,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,'',NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(17,'conformance','dump-0c3403fcad49~7585447336646509726',7585447336646509726,7585447336646509726,1,0,4294967297,NULL,NULL,NULL,'continued',3,NULL,NULL,NULL,NULL,0,'conformance','0','queue-65503fcc6b9d',NULL,NULL,NULL,NULL,NULL,7585447336646509726,NULL,NULL,NULL,0,NULL,414,1798520796784,1798520796802,1798520796802,'continued','725447de658b79737241dfd92474fa4cd4a420a8cf3e0813d63f3382b50a60f5',NULL,8,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(18,'conformance','dump-0c3403fcad49~cbv6oijrrzok4fyqttwteor4z3m',8931787400707640287,8931787400707640287,1,0,0,NULL,NULL,NULL,'pending',1,NULL,NULL,NULL,NULL,0,'conformance','0','queue-65503fcc6b9d',NULL,NULL,17,7585447336646509726,'kept',7585447336646509726,NULL,NULL,NULL,0,NULL,223,1798520796792,1798520796792,NULL,NULL,NULL,NULL,8,NULL,0,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(19,'conformance','dump-0c3403fcad49',7448945594893404547,7585447336646509726,2,0,4294967297,NULL,NULL,NULL,'pending',1,NULL,NULL,NULL,NULL,0,'conformance','0','queue-65503fcc6b9d',NULL,NULL,NULL,NULL,NULL,7585447336646509726,NULL,NULL,NULL,0,NULL,116,1798520796802,1798520796802,NULL,NULL,NULL,NULL,8,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(20,'conformance','dump-34134d0a4b70',8880874585311702109,8880874585311702109,1,0,4294967298,'184da1f779aba39621f594f25f617b1b409d4a206e2cb0b96095e7acf4d0bd75','owner-df97c1972c8a',1798520856828,'running',1,NULL,NULL,NULL,NULL,0,'conformance','0','queue-65503fcc6b9d',NULL,NULL,NULL,NULL,NULL,8880874585311702109,NULL,NULL,NULL,1,NULL,116,1798520796811,1798520796813,NULL,NULL,NULL,NULL,8,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(21,'conformance','dump-171bc7a88c51',4397072303753073260,4397072303753073260,1,0,4294967297,'45318e405c79a6e478b05b3f2d353ebae7580ca5949958bd5ceecfb78092c0c7','owner-bc663becab97',1798520856866,'running',2,NULL,NULL,NULL,NULL,0,'conformance','0','queue-65503fcc6b9d',NULL,NULL,NULL,NULL,NULL,4397072303753073260,NULL,NULL,NULL,0,NULL,132,1798520796862,1798520796866,NULL,NULL,NULL,NULL,8,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(22,'conformance','dump-458ad7cdf644',8334997427783844140,8334997427783844140,1,0,4294967297,NULL,NULL,NULL,'parked',2,NULL,2,'[{"id":"timer","timer":{"wake_at":1798520796885,"delay_ms":null}}]',1798520796885,0,'conformance','0','queue-65503fcc6b9d',NULL,NULL,NULL,NULL,NULL,8334997427783844140,NULL,NULL,NULL,0,NULL,215,1798520796868,1798520796885,NULL,NULL,NULL,NULL,8,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(23,'conformance','dump-993fff7c8bf6',8339293706603398928,8339293706603398928,1,0,4294967297,'0a614f1ab6634fd0deecb2dd3c7adf05cca9ef0f89e0bfeac03b1a1c60393687',NULL,1798520856910,'parked',2,NULL,2,'[{"id":"~budget 050a31a1d584784c7f593167e72013f5 5 wait","timer":{"wake_at":null,"delay_ms":null}}]',NULL,0,'conformance','0','queue-65503fcc6b9d',NULL,NULL,NULL,NULL,NULL,8339293706603398928,NULL,NULL,NULL,0,NULL,248,1798520796899,1798520796961,NULL,NULL,NULL,NULL,8,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,'[{"id":"050a31a1d584784c7f593167e72013f5","unit":"usd","amount":"10","name":"budget-ae7461fbc33b","key":"acme","chain":null,"then":"wait"}]',NULL,NULL);
+INSERT INTO "heads" VALUES(24,'dumped','nightly~run-dc92cc108ce9',303635685047077663,303635685047077663,1,0,0,NULL,NULL,NULL,'pending',1,NULL,NULL,NULL,NULL,0,'conformance','0','q',NULL,NULL,NULL,NULL,NULL,303635685047077663,NULL,NULL,NULL,0,NULL,1140,1798520796980,1798520796980,NULL,NULL,NULL,NULL,8,NULL,0,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
 CREATE TABLE inbox (
     head            INTEGER NOT NULL,
     message_id      TEXT    NOT NULL,
@@ -297,9 +297,9 @@ CREATE TABLE inbox (
     consumed_at     INTEGER, types TEXT, reply_status TEXT, reply TEXT, reply_types TEXT, next_start TEXT,
     PRIMARY KEY (head, message_id)
 ) STRICT, WITHOUT ROWID;
-INSERT INTO "inbox" VALUES(5,'message-b1fc03bf9e8c',1,'mail','other','{"x":1}',NULL,1798515708958,0,NULL,NULL,'{"x":"Decimal"}',NULL,NULL,NULL,NULL);
-INSERT INTO "inbox" VALUES(8,'message-21e831951407',1,'mail',NULL,'{"text":"é\\u0000"}',NULL,1798515708973,1,3,1798515708973,NULL,NULL,NULL,NULL,NULL);
-INSERT INTO "inbox" VALUES(19,'message-b948f8c79778',1,'mail',NULL,'null',NULL,1798515709157,0,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "inbox" VALUES(5,'message-1e9182f2be26',1,'mail','other','{"x":1}',NULL,1798520796486,0,NULL,NULL,'{"x":"Decimal"}',NULL,NULL,NULL,NULL);
+INSERT INTO "inbox" VALUES(8,'message-231af7ca64f4',1,'mail',NULL,'{"text":"é\\u0000"}',NULL,1798520796543,1,3,1798520796543,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "inbox" VALUES(19,'message-d86bea6faa00',1,'mail',NULL,'null',NULL,1798520796801,0,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
 CREATE TABLE lane_changes (
     id       INTEGER PRIMARY KEY,
     place    TEXT NOT NULL,
@@ -307,7 +307,7 @@ CREATE TABLE lane_changes (
     priority INTEGER NOT NULL, -- the highest of the executions that it may concern
     freed_at INTEGER -- when a slot became free, or a limit changed
 );
-INSERT INTO "lane_changes" VALUES(1,'conformance/queue-bbb1a31ed0a3','globex',0,NULL);
+INSERT INTO "lane_changes" VALUES(1,'conformance/queue-ce268e03363b','globex',0,NULL);
 CREATE TABLE lanes (
     place       TEXT NOT NULL, -- namespace/queue
     "group"     TEXT NOT NULL, -- empty for executions that only have a priority
@@ -322,7 +322,7 @@ CREATE TABLE lanes (
     served      INTEGER NOT NULL, -- executions in this turn
     PRIMARY KEY (place, "group", track)
 );
-INSERT INTO "lanes" VALUES('conformance/queue-bbb1a31ed0a3','acme','8 1 2 conformance@0','conformance@0',8,0,1,1,NULL,1,0);
+INSERT INTO "lanes" VALUES('conformance/queue-ce268e03363b','acme','8 1 2 conformance@0','conformance@0',8,0,1,1,NULL,1,0);
 CREATE TABLE large_values (
     namespace    TEXT NOT NULL,
     digest       TEXT NOT NULL,
@@ -339,7 +339,7 @@ CREATE TABLE leader_leases (
     last_run INTEGER,
     ttl_ms   INTEGER
 ) STRICT, WITHOUT ROWID;
-INSERT INTO "leader_leases" VALUES('dumped','somebody',1,1798515710355,NULL,1000);
+INSERT INTO "leader_leases" VALUES('dumped','somebody',1,1798520798089,NULL,1000);
 CREATE TABLE limits (
     id        INTEGER PRIMARY KEY,
     namespace TEXT NOT NULL,
@@ -352,7 +352,7 @@ CREATE TABLE limits (
     set_by    TEXT,
     set_at    INTEGER NOT NULL
 );
-INSERT INTO "limits" VALUES(1,'conformance','queue-bbb1a31ed0a3','*',NULL,0,NULL,NULL,NULL,1798515708836);
+INSERT INTO "limits" VALUES(1,'conformance','queue-ce268e03363b','*',NULL,0,NULL,NULL,NULL,1798520796306);
 CREATE TABLE metas (
     head    INTEGER PRIMARY KEY,
     version INTEGER NOT NULL,
@@ -376,7 +376,7 @@ CREATE TABLE nodes (
     features TEXT    NOT NULL, -- a JSON array of the feature gates that it knows
     seen_at  INTEGER NOT NULL
 ) STRICT, WITHOUT ROWID;
-INSERT INTO "nodes" VALUES('timers.old','timers','0.1.0','["redrives"]',1798515709355);
+INSERT INTO "nodes" VALUES('timers.old','timers','0.1.0','["redrives"]',1798520797090);
 CREATE TABLE outbox (
     id          INTEGER PRIMARY KEY AUTOINCREMENT, -- never reused, so a late acknowledgement deletes no newer row
     head        INTEGER NOT NULL,
@@ -388,43 +388,43 @@ CREATE TABLE outbox (
     attempts    INTEGER NOT NULL DEFAULT 0,
     dead_at     INTEGER
 ) STRICT;
-INSERT INTO "outbox" VALUES(1,1,'loom.notify-resume.v1','conformance/dump-c091d859cb42','{"namespace":"conformance","execution":"dump-c091d859cb42","incarnation":"7135721472398066946","queue":"queue-50cf4f3ea85e","workflow":"conformance","reason":"started","sequence":1}',NULL,1798515708826,0,NULL);
-INSERT INTO "outbox" VALUES(2,3,'loom.notify-resume.v1','conformance/lanes-715801cfd996','{"namespace":"conformance","execution":"lanes-715801cfd996","incarnation":"6227033902286305715","queue":"queue-bbb1a31ed0a3","workflow":"conformance","reason":"started","sequence":1}',NULL,1798515708841,0,NULL);
-INSERT INTO "outbox" VALUES(3,4,'loom.notify-resume.v1','conformance/lanes-684f50c6a186','{"namespace":"conformance","execution":"lanes-684f50c6a186","incarnation":"4082716468778815865","queue":"queue-bbb1a31ed0a3","workflow":"conformance","reason":"started","sequence":1}',NULL,1798515708860,0,NULL);
-INSERT INTO "outbox" VALUES(4,5,'loom.notify-resume.v1','conformance/dump-9f6e680cc5b2','{"namespace":"conformance","execution":"dump-9f6e680cc5b2","incarnation":"117543204631327481","queue":"queue-50cf4f3ea85e","workflow":"conformance","reason":"started","sequence":1}',NULL,1798515708877,0,NULL);
-INSERT INTO "outbox" VALUES(5,6,'loom.notify-resume.v1','conformance/dump-9f6e680cc5b2~croocngmcmvl72dbqnlxpecyopo','{"namespace":"conformance","execution":"dump-9f6e680cc5b2~croocngmcmvl72dbqnlxpecyopo","incarnation":"1996428391184792959","queue":"queue-50cf4f3ea85e","workflow":"conformance","reason":"started","sequence":1}',NULL,1798515708928,0,NULL);
-INSERT INTO "outbox" VALUES(6,7,'loom.notify-resume.v1','conformance/dump-9f6e680cc5b2~c3nlucdfrcta5tqu6aehp6npgv4','{"namespace":"conformance","execution":"dump-9f6e680cc5b2~c3nlucdfrcta5tqu6aehp6npgv4","incarnation":"5941153101521718671","queue":"queue-50cf4f3ea85e","workflow":"conformance","reason":"started","sequence":1}',NULL,1798515708936,0,NULL);
-INSERT INTO "outbox" VALUES(7,6,'loom.child-done.v1','conformance/dump-9f6e680cc5b2','{"namespace":"conformance","parent":"dump-9f6e680cc5b2","parent_incarnation":"117543204631327481","child_key":"done","child":"dump-9f6e680cc5b2~croocngmcmvl72dbqnlxpecyopo","child_incarnation":"1996428391184792959","status":"completed","sequence":2}',NULL,1798515708950,0,NULL);
-INSERT INTO "outbox" VALUES(8,5,'loom.execution-parked.v1','conformance/dump-9f6e680cc5b2','{"namespace":"conformance","execution":"dump-9f6e680cc5b2","incarnation":"117543204631327481","park_seq":5,"wait_kinds":["child","message"]}',NULL,1798515708954,0,NULL);
-INSERT INTO "outbox" VALUES(9,8,'loom.notify-resume.v1','conformance/dump-fb0e2e7ccda9','{"namespace":"conformance","execution":"dump-fb0e2e7ccda9","incarnation":"5574479132113238986","queue":"queue-50cf4f3ea85e","workflow":"conformance","reason":"started","sequence":1}',NULL,1798515708961,0,NULL);
-INSERT INTO "outbox" VALUES(10,8,'loom.execution-parked.v1','conformance/dump-fb0e2e7ccda9','{"namespace":"conformance","execution":"dump-fb0e2e7ccda9","incarnation":"5574479132113238986","park_seq":2,"wait_kinds":["message"]}',NULL,1798515708970,0,NULL);
-INSERT INTO "outbox" VALUES(11,8,'loom.notify-resume.v1','conformance/dump-fb0e2e7ccda9','{"namespace":"conformance","execution":"dump-fb0e2e7ccda9","incarnation":"5574479132113238986","queue":"queue-50cf4f3ea85e","workflow":"conformance","reason":"send","sequence":4}',NULL,1798515708973,0,NULL);
-INSERT INTO "outbox" VALUES(12,9,'loom.notify-resume.v1','conformance/dump-2ab57a91c38d','{"namespace":"conformance","execution":"dump-2ab57a91c38d","incarnation":"7335705251759701648","queue":"queue-50cf4f3ea85e","workflow":"conformance","reason":"started","sequence":1}',NULL,1798515708977,0,NULL);
-INSERT INTO "outbox" VALUES(13,9,'loom.execution-parked.v1','conformance/dump-2ab57a91c38d','{"namespace":"conformance","execution":"dump-2ab57a91c38d","incarnation":"7335705251759701648","park_seq":2,"wait_kinds":["timer"]}',NULL,1798515708983,0,NULL);
-INSERT INTO "outbox" VALUES(14,9,'loom.execution-parked.v1','conformance/dump-2ab57a91c38d','{"namespace":"conformance","execution":"dump-2ab57a91c38d","incarnation":"7335705251759701648","park_seq":2,"wait_kinds":[]}',NULL,1798515708987,0,NULL);
-INSERT INTO "outbox" VALUES(15,9,'loom.notify-resume.v1','conformance/dump-2ab57a91c38d','{"namespace":"conformance","execution":"dump-2ab57a91c38d","incarnation":"7335705251759701648","queue":"queue-50cf4f3ea85e","workflow":"conformance","reason":"cancel","sequence":4}',NULL,1798515708987,0,NULL);
-INSERT INTO "outbox" VALUES(16,10,'loom.notify-resume.v1','conformance/dump-16ef0d559862','{"namespace":"conformance","execution":"dump-16ef0d559862","incarnation":"8974133658225322384","queue":"queue-50cf4f3ea85e","workflow":"conformance","reason":"started","sequence":1}',NULL,1798515708991,0,NULL);
-INSERT INTO "outbox" VALUES(17,11,'loom.notify-resume.v1','conformance/dump-ec76d3102138','{"namespace":"conformance","execution":"dump-ec76d3102138","incarnation":"8667925092753018672","queue":"queue-50cf4f3ea85e","workflow":"conformance","reason":"started","sequence":1}',NULL,1798515709011,0,NULL);
-INSERT INTO "outbox" VALUES(18,12,'loom.notify-resume.v1','conformance/dump-310376561dd2','{"namespace":"conformance","execution":"dump-310376561dd2","incarnation":"276974950688324839","queue":"queue-50cf4f3ea85e","workflow":"conformance","reason":"started","sequence":1}',NULL,1798515709037,0,NULL);
-INSERT INTO "outbox" VALUES(19,12,'loom.notify-resume.v1','conformance/dump-310376561dd2','{"namespace":"conformance","execution":"dump-310376561dd2","incarnation":"276974950688324839","queue":null,"workflow":"conformance","reason":"cancel","sequence":2}',NULL,1798515709050,0,NULL);
-INSERT INTO "outbox" VALUES(20,13,'loom.notify-resume.v1','conformance/dump-15fcd5850702','{"namespace":"conformance","execution":"dump-15fcd5850702","incarnation":"8360963064179799695","queue":"queue-50cf4f3ea85e","workflow":"conformance","reason":"started","sequence":1}',NULL,1798515709061,0,NULL);
-INSERT INTO "outbox" VALUES(21,14,'loom.notify-resume.v1','conformance/dump-5aea6fe34d43','{"namespace":"conformance","execution":"dump-5aea6fe34d43","incarnation":"4689796604259029652","queue":"queue-50cf4f3ea85e","workflow":"conformance","reason":"started","sequence":1}',NULL,1798515709089,0,NULL);
-INSERT INTO "outbox" VALUES(22,15,'loom.notify-resume.v1','conformance/serial','{"namespace":"conformance","execution":"serial","incarnation":"3686968689222650071","queue":"serial","workflow":"conformance","reason":"started","sequence":1}',NULL,1798515709116,0,NULL);
-INSERT INTO "outbox" VALUES(23,16,'loom.notify-resume.v1','conformance/serial','{"namespace":"conformance","execution":"serial","incarnation":"670932982560778416","queue":"serial","workflow":"conformance","reason":"started","sequence":1}',NULL,1798515709127,0,NULL);
-INSERT INTO "outbox" VALUES(24,17,'loom.notify-resume.v1','conformance/dump-e56adeaad007','{"namespace":"conformance","execution":"dump-e56adeaad007","incarnation":"5800841850356194257","queue":"queue-50cf4f3ea85e","workflow":"conformance","reason":"started","sequence":1}',NULL,1798515709137,0,NULL);
-INSERT INTO "outbox" VALUES(25,18,'loom.notify-resume.v1','conformance/dump-e56adeaad007~cy27rccrqivddozbrmtiwt45dx3','{"namespace":"conformance","execution":"dump-e56adeaad007~cy27rccrqivddozbrmtiwt45dx3","incarnation":"1383370545412788905","queue":"queue-50cf4f3ea85e","workflow":"conformance","reason":"started","sequence":1}',NULL,1798515709152,0,NULL);
-INSERT INTO "outbox" VALUES(26,17,'loom.notify-resume.v1','conformance/dump-e56adeaad007','{"namespace":"conformance","execution":"dump-e56adeaad007","incarnation":"5800841850356194257","queue":null,"workflow":"conformance","reason":"send","sequence":2}',NULL,1798515709157,0,NULL);
-INSERT INTO "outbox" VALUES(27,19,'loom.notify-resume.v1','conformance/dump-e56adeaad007','{"namespace":"conformance","execution":"dump-e56adeaad007","incarnation":"9219592573535859150","queue":"queue-50cf4f3ea85e","workflow":"conformance","reason":"continued","sequence":1}',NULL,1798515709161,0,NULL);
-INSERT INTO "outbox" VALUES(28,20,'loom.notify-resume.v1','conformance/dump-981198d43328','{"namespace":"conformance","execution":"dump-981198d43328","incarnation":"2073452715421550476","queue":"queue-50cf4f3ea85e","workflow":"conformance","reason":"started","sequence":1}',NULL,1798515709169,0,NULL);
-INSERT INTO "outbox" VALUES(29,20,'loom.notify-resume.v1','conformance/dump-981198d43328','{"namespace":"conformance","execution":"dump-981198d43328","incarnation":"2073452715421550476","queue":"queue-50cf4f3ea85e","workflow":"conformance","reason":"released","sequence":1}',NULL,1798515709177,0,NULL);
-INSERT INTO "outbox" VALUES(30,21,'loom.notify-resume.v1','conformance/dump-eb5f66a087bd','{"namespace":"conformance","execution":"dump-eb5f66a087bd","incarnation":"6890943412734506622","queue":"queue-50cf4f3ea85e","workflow":"conformance","reason":"started","sequence":1}',NULL,1798515709204,0,NULL);
-INSERT INTO "outbox" VALUES(31,22,'loom.notify-resume.v1','conformance/dump-9fa8c5373376','{"namespace":"conformance","execution":"dump-9fa8c5373376","incarnation":"4302240478661841034","queue":"queue-50cf4f3ea85e","workflow":"conformance","reason":"started","sequence":1}',NULL,1798515709213,0,NULL);
-INSERT INTO "outbox" VALUES(32,22,'loom.execution-parked.v1','conformance/dump-9fa8c5373376','{"namespace":"conformance","execution":"dump-9fa8c5373376","incarnation":"4302240478661841034","park_seq":2,"wait_kinds":["timer"]}',NULL,1798515709220,0,NULL);
-INSERT INTO "outbox" VALUES(33,23,'loom.notify-resume.v1','conformance/dump-cdbcfd42fe2a','{"namespace":"conformance","execution":"dump-cdbcfd42fe2a","incarnation":"4354977176052809588","queue":"queue-50cf4f3ea85e","workflow":"conformance","reason":"started","sequence":1}',NULL,1798515709237,0,NULL);
-INSERT INTO "outbox" VALUES(34,23,'loom.execution-parked.v1','conformance/dump-cdbcfd42fe2a','{"namespace":"conformance","execution":"dump-cdbcfd42fe2a","incarnation":"4354977176052809588","park_seq":2,"wait_kinds":["timer"]}',NULL,1798515709257,0,NULL);
-INSERT INTO "outbox" VALUES(35,0,'loom.execution-parked.v1','dumped/nightly~schedule','{"namespace":"dumped","execution":"nightly~schedule","incarnation":"0","park_seq":0,"wait_kinds":["schedule"]}',NULL,1798515709269,0,NULL);
-INSERT INTO "outbox" VALUES(36,24,'loom.notify-resume.v1','dumped/nightly~run-28138ff461ee','{"namespace":"dumped","execution":"nightly~run-28138ff461ee","incarnation":"8778147276512619180","queue":"q","workflow":"conformance","reason":"started","sequence":1}',NULL,1798515709277,0,NULL);
-INSERT INTO "outbox" VALUES(37,22,'loom.execution-parked.v1','conformance/dump-9fa8c5373376','{"namespace":"conformance","execution":"dump-9fa8c5373376","incarnation":"4302240478661841034","park_seq":2,"wait_kinds":["timer"]}',NULL,1798515709317,0,NULL);
+INSERT INTO "outbox" VALUES(1,1,'loom.notify-resume.v1','conformance/dump-218686969a8e','{"namespace":"conformance","execution":"dump-218686969a8e","incarnation":"5617793877131259972","queue":"queue-65503fcc6b9d","workflow":"conformance","reason":"started","sequence":1}',NULL,1798520796284,0,NULL);
+INSERT INTO "outbox" VALUES(2,3,'loom.notify-resume.v1','conformance/lanes-7fc2b5099987','{"namespace":"conformance","execution":"lanes-7fc2b5099987","incarnation":"8004788440827830689","queue":"queue-ce268e03363b","workflow":"conformance","reason":"started","sequence":1}',NULL,1798520796308,0,NULL);
+INSERT INTO "outbox" VALUES(3,4,'loom.notify-resume.v1','conformance/lanes-4070d977ec60','{"namespace":"conformance","execution":"lanes-4070d977ec60","incarnation":"423772684338742857","queue":"queue-ce268e03363b","workflow":"conformance","reason":"started","sequence":1}',NULL,1798520796347,0,NULL);
+INSERT INTO "outbox" VALUES(4,5,'loom.notify-resume.v1','conformance/dump-e3edcc7d5b62','{"namespace":"conformance","execution":"dump-e3edcc7d5b62","incarnation":"9114376173370790898","queue":"queue-65503fcc6b9d","workflow":"conformance","reason":"started","sequence":1}',NULL,1798520796357,0,NULL);
+INSERT INTO "outbox" VALUES(5,6,'loom.notify-resume.v1','conformance/dump-e3edcc7d5b62~cpnp7hct2vfeai3y4xeeo7eqxds','{"namespace":"conformance","execution":"dump-e3edcc7d5b62~cpnp7hct2vfeai3y4xeeo7eqxds","incarnation":"9104133909363181678","queue":"queue-65503fcc6b9d","workflow":"conformance","reason":"started","sequence":1}',NULL,1798520796412,0,NULL);
+INSERT INTO "outbox" VALUES(6,7,'loom.notify-resume.v1','conformance/dump-e3edcc7d5b62~csst7ytzuas5fd4em6av6cqcijz','{"namespace":"conformance","execution":"dump-e3edcc7d5b62~csst7ytzuas5fd4em6av6cqcijz","incarnation":"3957779755859250148","queue":"queue-65503fcc6b9d","workflow":"conformance","reason":"started","sequence":1}',NULL,1798520796428,0,NULL);
+INSERT INTO "outbox" VALUES(7,6,'loom.child-done.v1','conformance/dump-e3edcc7d5b62','{"namespace":"conformance","parent":"dump-e3edcc7d5b62","parent_incarnation":"9114376173370790898","child_key":"done","child":"dump-e3edcc7d5b62~cpnp7hct2vfeai3y4xeeo7eqxds","child_incarnation":"9104133909363181678","status":"completed","sequence":2}',NULL,1798520796462,0,NULL);
+INSERT INTO "outbox" VALUES(8,5,'loom.execution-parked.v1','conformance/dump-e3edcc7d5b62','{"namespace":"conformance","execution":"dump-e3edcc7d5b62","incarnation":"9114376173370790898","park_seq":5,"wait_kinds":["child","message"]}',NULL,1798520796475,0,NULL);
+INSERT INTO "outbox" VALUES(9,8,'loom.notify-resume.v1','conformance/dump-7e28b111475b','{"namespace":"conformance","execution":"dump-7e28b111475b","incarnation":"9003894331452889678","queue":"queue-65503fcc6b9d","workflow":"conformance","reason":"started","sequence":1}',NULL,1798520796489,0,NULL);
+INSERT INTO "outbox" VALUES(10,8,'loom.execution-parked.v1','conformance/dump-7e28b111475b','{"namespace":"conformance","execution":"dump-7e28b111475b","incarnation":"9003894331452889678","park_seq":2,"wait_kinds":["message"]}',NULL,1798520796515,0,NULL);
+INSERT INTO "outbox" VALUES(11,8,'loom.notify-resume.v1','conformance/dump-7e28b111475b','{"namespace":"conformance","execution":"dump-7e28b111475b","incarnation":"9003894331452889678","queue":"queue-65503fcc6b9d","workflow":"conformance","reason":"send","sequence":4}',NULL,1798520796543,0,NULL);
+INSERT INTO "outbox" VALUES(12,9,'loom.notify-resume.v1','conformance/dump-331ecce2b5d6','{"namespace":"conformance","execution":"dump-331ecce2b5d6","incarnation":"9135513516395737956","queue":"queue-65503fcc6b9d","workflow":"conformance","reason":"started","sequence":1}',NULL,1798520796560,0,NULL);
+INSERT INTO "outbox" VALUES(13,9,'loom.execution-parked.v1','conformance/dump-331ecce2b5d6','{"namespace":"conformance","execution":"dump-331ecce2b5d6","incarnation":"9135513516395737956","park_seq":2,"wait_kinds":["timer"]}',NULL,1798520796586,0,NULL);
+INSERT INTO "outbox" VALUES(14,9,'loom.execution-parked.v1','conformance/dump-331ecce2b5d6','{"namespace":"conformance","execution":"dump-331ecce2b5d6","incarnation":"9135513516395737956","park_seq":2,"wait_kinds":[]}',NULL,1798520796604,0,NULL);
+INSERT INTO "outbox" VALUES(15,9,'loom.notify-resume.v1','conformance/dump-331ecce2b5d6','{"namespace":"conformance","execution":"dump-331ecce2b5d6","incarnation":"9135513516395737956","queue":"queue-65503fcc6b9d","workflow":"conformance","reason":"cancel","sequence":4}',NULL,1798520796604,0,NULL);
+INSERT INTO "outbox" VALUES(16,10,'loom.notify-resume.v1','conformance/dump-898ad6ff43ba','{"namespace":"conformance","execution":"dump-898ad6ff43ba","incarnation":"3539073170057360799","queue":"queue-65503fcc6b9d","workflow":"conformance","reason":"started","sequence":1}',NULL,1798520796620,0,NULL);
+INSERT INTO "outbox" VALUES(17,11,'loom.notify-resume.v1','conformance/dump-d11d3a354950','{"namespace":"conformance","execution":"dump-d11d3a354950","incarnation":"1394969648628530721","queue":"queue-65503fcc6b9d","workflow":"conformance","reason":"started","sequence":1}',NULL,1798520796645,0,NULL);
+INSERT INTO "outbox" VALUES(18,12,'loom.notify-resume.v1','conformance/dump-0aac82d6620c','{"namespace":"conformance","execution":"dump-0aac82d6620c","incarnation":"5989183291822187093","queue":"queue-65503fcc6b9d","workflow":"conformance","reason":"started","sequence":1}',NULL,1798520796668,0,NULL);
+INSERT INTO "outbox" VALUES(19,12,'loom.notify-resume.v1','conformance/dump-0aac82d6620c','{"namespace":"conformance","execution":"dump-0aac82d6620c","incarnation":"5989183291822187093","queue":null,"workflow":"conformance","reason":"cancel","sequence":2}',NULL,1798520796686,0,NULL);
+INSERT INTO "outbox" VALUES(20,13,'loom.notify-resume.v1','conformance/dump-b394a8719cd0','{"namespace":"conformance","execution":"dump-b394a8719cd0","incarnation":"4695302647397657792","queue":"queue-65503fcc6b9d","workflow":"conformance","reason":"started","sequence":1}',NULL,1798520796711,0,NULL);
+INSERT INTO "outbox" VALUES(21,14,'loom.notify-resume.v1','conformance/dump-89931dff764e','{"namespace":"conformance","execution":"dump-89931dff764e","incarnation":"1139590853752625253","queue":"queue-65503fcc6b9d","workflow":"conformance","reason":"started","sequence":1}',NULL,1798520796732,0,NULL);
+INSERT INTO "outbox" VALUES(22,15,'loom.notify-resume.v1','conformance/serial','{"namespace":"conformance","execution":"serial","incarnation":"959269256465344033","queue":"serial","workflow":"conformance","reason":"started","sequence":1}',NULL,1798520796772,0,NULL);
+INSERT INTO "outbox" VALUES(23,16,'loom.notify-resume.v1','conformance/serial','{"namespace":"conformance","execution":"serial","incarnation":"8203957668154067459","queue":"serial","workflow":"conformance","reason":"started","sequence":1}',NULL,1798520796775,0,NULL);
+INSERT INTO "outbox" VALUES(24,17,'loom.notify-resume.v1','conformance/dump-0c3403fcad49','{"namespace":"conformance","execution":"dump-0c3403fcad49","incarnation":"7585447336646509726","queue":"queue-65503fcc6b9d","workflow":"conformance","reason":"started","sequence":1}',NULL,1798520796784,0,NULL);
+INSERT INTO "outbox" VALUES(25,18,'loom.notify-resume.v1','conformance/dump-0c3403fcad49~cbv6oijrrzok4fyqttwteor4z3m','{"namespace":"conformance","execution":"dump-0c3403fcad49~cbv6oijrrzok4fyqttwteor4z3m","incarnation":"8931787400707640287","queue":"queue-65503fcc6b9d","workflow":"conformance","reason":"started","sequence":1}',NULL,1798520796792,0,NULL);
+INSERT INTO "outbox" VALUES(26,17,'loom.notify-resume.v1','conformance/dump-0c3403fcad49','{"namespace":"conformance","execution":"dump-0c3403fcad49","incarnation":"7585447336646509726","queue":null,"workflow":"conformance","reason":"send","sequence":2}',NULL,1798520796801,0,NULL);
+INSERT INTO "outbox" VALUES(27,19,'loom.notify-resume.v1','conformance/dump-0c3403fcad49','{"namespace":"conformance","execution":"dump-0c3403fcad49","incarnation":"7448945594893404547","queue":"queue-65503fcc6b9d","workflow":"conformance","reason":"continued","sequence":1}',NULL,1798520796802,0,NULL);
+INSERT INTO "outbox" VALUES(28,20,'loom.notify-resume.v1','conformance/dump-34134d0a4b70','{"namespace":"conformance","execution":"dump-34134d0a4b70","incarnation":"8880874585311702109","queue":"queue-65503fcc6b9d","workflow":"conformance","reason":"started","sequence":1}',NULL,1798520796811,0,NULL);
+INSERT INTO "outbox" VALUES(29,20,'loom.notify-resume.v1','conformance/dump-34134d0a4b70','{"namespace":"conformance","execution":"dump-34134d0a4b70","incarnation":"8880874585311702109","queue":"queue-65503fcc6b9d","workflow":"conformance","reason":"released","sequence":1}',NULL,1798520796818,0,NULL);
+INSERT INTO "outbox" VALUES(30,21,'loom.notify-resume.v1','conformance/dump-171bc7a88c51','{"namespace":"conformance","execution":"dump-171bc7a88c51","incarnation":"4397072303753073260","queue":"queue-65503fcc6b9d","workflow":"conformance","reason":"started","sequence":1}',NULL,1798520796862,0,NULL);
+INSERT INTO "outbox" VALUES(31,22,'loom.notify-resume.v1','conformance/dump-458ad7cdf644','{"namespace":"conformance","execution":"dump-458ad7cdf644","incarnation":"8334997427783844140","queue":"queue-65503fcc6b9d","workflow":"conformance","reason":"started","sequence":1}',NULL,1798520796868,0,NULL);
+INSERT INTO "outbox" VALUES(32,22,'loom.execution-parked.v1','conformance/dump-458ad7cdf644','{"namespace":"conformance","execution":"dump-458ad7cdf644","incarnation":"8334997427783844140","park_seq":2,"wait_kinds":["timer"]}',NULL,1798520796885,0,NULL);
+INSERT INTO "outbox" VALUES(33,23,'loom.notify-resume.v1','conformance/dump-993fff7c8bf6','{"namespace":"conformance","execution":"dump-993fff7c8bf6","incarnation":"8339293706603398928","queue":"queue-65503fcc6b9d","workflow":"conformance","reason":"started","sequence":1}',NULL,1798520796899,0,NULL);
+INSERT INTO "outbox" VALUES(34,23,'loom.execution-parked.v1','conformance/dump-993fff7c8bf6','{"namespace":"conformance","execution":"dump-993fff7c8bf6","incarnation":"8339293706603398928","park_seq":2,"wait_kinds":["timer"]}',NULL,1798520796961,0,NULL);
+INSERT INTO "outbox" VALUES(35,0,'loom.execution-parked.v1','dumped/nightly~schedule','{"namespace":"dumped","execution":"nightly~schedule","incarnation":"0","park_seq":0,"wait_kinds":["schedule"]}',NULL,1798520796971,0,NULL);
+INSERT INTO "outbox" VALUES(36,24,'loom.notify-resume.v1','dumped/nightly~run-dc92cc108ce9','{"namespace":"dumped","execution":"nightly~run-dc92cc108ce9","incarnation":"303635685047077663","queue":"q","workflow":"conformance","reason":"started","sequence":1}',NULL,1798520796980,0,NULL);
+INSERT INTO "outbox" VALUES(37,22,'loom.execution-parked.v1','conformance/dump-458ad7cdf644','{"namespace":"conformance","execution":"dump-458ad7cdf644","incarnation":"8334997427783844140","park_seq":2,"wait_kinds":["timer"]}',NULL,1798520797029,0,NULL);
 CREATE TABLE pins (
     head   INTEGER NOT NULL,
     owner  TEXT    NOT NULL,
@@ -443,15 +443,15 @@ CREATE TABLE polls (
     quarantine_seen_at INTEGER, -- when the worker last asked for quarantined executions
     PRIMARY KEY (namespace, queue, workflow, worker)
 ) STRICT, WITHOUT ROWID;
-INSERT INTO "polls" VALUES('conformance','queue-bbb1a31ed0a3','conformance@0','owner-d789d25cf643',1798515708857,NULL,NULL);
-INSERT INTO "polls" VALUES('dumped','q','conformance@0','worker',1798515709201,NULL,NULL);
+INSERT INTO "polls" VALUES('conformance','queue-ce268e03363b','conformance@0','owner-052c44c80d84',1798520796345,NULL,NULL);
+INSERT INTO "polls" VALUES('dumped','q','conformance@0','worker',1798520796861,NULL,NULL);
 CREATE TABLE queues (
     namespace TEXT    NOT NULL,
     name      TEXT    NOT NULL,
     paused    INTEGER NOT NULL DEFAULT 0, paused_at INTEGER, paused_by TEXT, turn INTEGER NOT NULL DEFAULT 0, last_turn INTEGER NOT NULL DEFAULT 0,
     PRIMARY KEY (namespace, name)
 ) STRICT, WITHOUT ROWID;
-INSERT INTO "queues" VALUES('conformance','queue-bbb1a31ed0a3',1,1798515708873,NULL,0,1);
+INSERT INTO "queues" VALUES('conformance','queue-ce268e03363b',1,1798520796352,NULL,0,1);
 CREATE TABLE rates (
     namespace   TEXT NOT NULL,
     rate        TEXT NOT NULL,
@@ -463,7 +463,7 @@ CREATE TABLE rates (
     expires_at  INTEGER NOT NULL, ends_us TEXT, extra_us INTEGER,
     PRIMARY KEY (namespace, rate, key)
 ) STRICT;
-INSERT INTO "rates" VALUES('conformance','rate-dcd04d55e3d9','',1798515709233000,1000000000000000,0,1798515709233,2798515740000,'{}',0);
+INSERT INTO "rates" VALUES('conformance','rate-bffb8a2acd50','',1798520796897000,1000000000000000,0,1798520796897,2798520840000,'{}',0);
 CREATE TABLE refusals (
     head          INTEGER NOT NULL,
     token         INTEGER NOT NULL,
@@ -475,7 +475,7 @@ CREATE TABLE refusals (
     last_at       INTEGER NOT NULL,
     PRIMARY KEY (head, token, surface) -- each refusal gets a new rowid, which orders them
 ) STRICT;
-INSERT INTO "refusals" VALUES(20,4294967297,'events','stale',4294967298,1,1798515709197,1798515709197);
+INSERT INTO "refusals" VALUES(20,4294967297,'events','stale',4294967298,1,1798520796843,1798520796843);
 CREATE TABLE repairs (
     repair     INTEGER PRIMARY KEY,
     head       INTEGER NOT NULL,
@@ -485,7 +485,7 @@ CREATE TABLE repairs (
     old_values TEXT, -- JSON; null for an acceptance
     reason     TEXT  -- of an acceptance
 ) STRICT;
-INSERT INTO "repairs" VALUES(1,22,1798515709317,NULL,'["head-behind: wake_at is 1 in the head, but 1798515709220 by the log"]','{"head":{"wake_at":1},"edges":[]}',NULL);
+INSERT INTO "repairs" VALUES(1,22,1798520797029,NULL,'["head-behind: wake_at is 1 in the head, but 1798520796885 by the log"]','{"head":{"wake_at":1},"edges":[]}',NULL);
 CREATE TABLE reports (
     number INTEGER PRIMARY KEY AUTOINCREMENT,
     head   INTEGER NOT NULL,
@@ -494,7 +494,7 @@ CREATE TABLE reports (
     "values" TEXT  NOT NULL, -- a JSON array
     fence  INTEGER NOT NULL -- the token of the writer
 , reported_at INTEGER) STRICT;
-INSERT INTO "reports" VALUES(1,5,'answer',0,'["The","cat"]',4294967297,1798515708924);
+INSERT INTO "reports" VALUES(1,5,'answer',0,'["The","cat"]',4294967297,1798520796410);
 CREATE TABLE reservations (
     namespace   TEXT NOT NULL,
     budget_id   TEXT NOT NULL,
@@ -504,7 +504,7 @@ CREATE TABLE reservations (
     amount      TEXT NOT NULL,
     PRIMARY KEY (incarnation, token, reservation, budget_id)
 ) STRICT;
-INSERT INTO "reservations" VALUES('conformance','f486f4118a94a99dfef0c0547406f39d',4354977176052809588,4294967297,0,'7.5');
+INSERT INTO "reservations" VALUES('conformance','050a31a1d584784c7f593167e72013f5',8339293706603398928,4294967297,0,'7.5');
 CREATE TABLE schedules (
     namespace         TEXT NOT NULL,
     name              TEXT NOT NULL,
@@ -542,7 +542,7 @@ CREATE TABLE schedules (
     types             TEXT, start_within_ms INTEGER, next_offset_s INTEGER, yielded_id TEXT, overlapped_ids TEXT,
     PRIMARY KEY (namespace, name)
 ) STRICT;
-INSERT INTO "schedules" VALUES('dumped','nightly',4785325895804300248,3,'0 3 * * *','Europe/Berlin',NULL,0,'skip','latest','{"workflow":"conformance","queue":"q","recreate":false}',1798515709269,NULL,1,'so that it stays as it is',NULL,NULL,NULL,1798515709289,NULL,1,'nightly~run-28138ff461ee',0,NULL,0,NULL,NULL,NULL,NULL,0,NULL,NULL,'null',NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "schedules" VALUES('dumped','nightly',4979201025792621862,3,'0 3 * * *','Europe/Berlin',NULL,0,'skip','latest','{"workflow":"conformance","queue":"q","recreate":false}',1798520796971,NULL,1,'so that it stays as it is',NULL,NULL,NULL,1798520796985,NULL,1,'nightly~run-dc92cc108ce9',0,NULL,0,NULL,NULL,NULL,NULL,0,NULL,NULL,'null',NULL,NULL,NULL,NULL,NULL);
 CREATE TABLE seen_keys (
     namespace    TEXT NOT NULL,
     execution_id TEXT NOT NULL,
@@ -553,9 +553,9 @@ CREATE TABLE seen_keys (
     seen_at      INTEGER NOT NULL,
     PRIMARY KEY (namespace, execution_id, key)
 ) STRICT;
-INSERT INTO "seen_keys" VALUES('conformance','serial','call first',3686968689222650071,'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062','{"execution":{"namespace":"conformance","execution_id":"serial","incarnation":"3686968689222650071"},"chain":"3686968689222650071","token":"0","status":"pending","created":true}',1798515709116);
-INSERT INTO "seen_keys" VALUES('conformance','serial','chain 3686968689222650071',3686968689222650071,NULL,NULL,1798515709127);
-INSERT INTO "seen_keys" VALUES('conformance','serial','call replacement',670932982560778416,'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062','{"execution":{"namespace":"conformance","execution_id":"serial","incarnation":"670932982560778416"},"chain":"670932982560778416","token":"0","status":"pending","created":true}',1798515709127);
+INSERT INTO "seen_keys" VALUES('conformance','serial','call first',959269256465344033,'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062','{"execution":{"namespace":"conformance","execution_id":"serial","incarnation":"959269256465344033"},"chain":"959269256465344033","token":"0","status":"pending","created":true}',1798520796772);
+INSERT INTO "seen_keys" VALUES('conformance','serial','chain 959269256465344033',959269256465344033,NULL,NULL,1798520796775);
+INSERT INTO "seen_keys" VALUES('conformance','serial','call replacement',8203957668154067459,'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062','{"execution":{"namespace":"conformance","execution_id":"serial","incarnation":"8203957668154067459"},"chain":"8203957668154067459","token":"0","status":"pending","created":true}',1798520796775);
 CREATE TABLE store (
     only     INTEGER PRIMARY KEY CHECK (only = 1),
     epoch    INTEGER NOT NULL,
@@ -573,49 +573,51 @@ CREATE TABLE tallies (
     total_ms  INTEGER NOT NULL,
     PRIMARY KEY (width, namespace, workflow, at, measure, least_ms)
 ) STRICT, WITHOUT ROWID;
-INSERT INTO "tallies" VALUES(60000,'','',1798515660000,'cancelled',0,2,0);
-INSERT INTO "tallies" VALUES(60000,'','',1798515660000,'completed',0,4,67);
-INSERT INTO "tallies" VALUES(60000,'','',1798515660000,'failed',0,1,0);
-INSERT INTO "tallies" VALUES(60000,'','',1798515660000,'started',0,23,0);
-INSERT INTO "tallies" VALUES(60000,'','',1798515660000,'waiting',0,10,0);
-INSERT INTO "tallies" VALUES(60000,'conformance','',1798515660000,'cancelled',0,2,0);
-INSERT INTO "tallies" VALUES(60000,'conformance','',1798515660000,'completed',0,4,67);
-INSERT INTO "tallies" VALUES(60000,'conformance','',1798515660000,'failed',0,1,0);
-INSERT INTO "tallies" VALUES(60000,'conformance','',1798515660000,'started',0,22,0);
-INSERT INTO "tallies" VALUES(60000,'conformance','',1798515660000,'waiting',0,9,0);
-INSERT INTO "tallies" VALUES(60000,'conformance','conformance',1798515660000,'cancelled',0,2,0);
-INSERT INTO "tallies" VALUES(60000,'conformance','conformance',1798515660000,'completed',10,3,45);
-INSERT INTO "tallies" VALUES(60000,'conformance','conformance',1798515660000,'completed',20,1,22);
-INSERT INTO "tallies" VALUES(60000,'conformance','conformance',1798515660000,'failed',0,1,0);
-INSERT INTO "tallies" VALUES(60000,'conformance','conformance',1798515660000,'started',0,22,0);
-INSERT INTO "tallies" VALUES(60000,'dumped','',1798515660000,'started',0,1,0);
-INSERT INTO "tallies" VALUES(60000,'dumped','',1798515660000,'waiting',0,1,0);
-INSERT INTO "tallies" VALUES(60000,'dumped','conformance',1798515660000,'started',0,1,0);
-INSERT INTO "tallies" VALUES(1800000,'','',1798515000000,'cancelled',0,2,0);
-INSERT INTO "tallies" VALUES(1800000,'','',1798515000000,'completed',0,4,67);
-INSERT INTO "tallies" VALUES(1800000,'','',1798515000000,'failed',0,1,0);
-INSERT INTO "tallies" VALUES(1800000,'','',1798515000000,'started',0,23,0);
-INSERT INTO "tallies" VALUES(1800000,'','',1798515000000,'waiting',0,10,0);
-INSERT INTO "tallies" VALUES(1800000,'conformance','',1798515000000,'cancelled',0,2,0);
-INSERT INTO "tallies" VALUES(1800000,'conformance','',1798515000000,'completed',0,4,67);
-INSERT INTO "tallies" VALUES(1800000,'conformance','',1798515000000,'failed',0,1,0);
-INSERT INTO "tallies" VALUES(1800000,'conformance','',1798515000000,'started',0,22,0);
-INSERT INTO "tallies" VALUES(1800000,'conformance','',1798515000000,'waiting',0,9,0);
-INSERT INTO "tallies" VALUES(1800000,'conformance','conformance',1798515000000,'cancelled',0,2,0);
-INSERT INTO "tallies" VALUES(1800000,'conformance','conformance',1798515000000,'completed',10,3,45);
-INSERT INTO "tallies" VALUES(1800000,'conformance','conformance',1798515000000,'completed',20,1,22);
-INSERT INTO "tallies" VALUES(1800000,'conformance','conformance',1798515000000,'failed',0,1,0);
-INSERT INTO "tallies" VALUES(1800000,'conformance','conformance',1798515000000,'started',0,22,0);
-INSERT INTO "tallies" VALUES(1800000,'dumped','',1798515000000,'started',0,1,0);
-INSERT INTO "tallies" VALUES(1800000,'dumped','',1798515000000,'waiting',0,1,0);
-INSERT INTO "tallies" VALUES(1800000,'dumped','conformance',1798515000000,'started',0,1,0);
+INSERT INTO "tallies" VALUES(60000,'','',1798520760000,'cancelled',0,2,0);
+INSERT INTO "tallies" VALUES(60000,'','',1798520760000,'completed',0,4,108);
+INSERT INTO "tallies" VALUES(60000,'','',1798520760000,'failed',0,1,0);
+INSERT INTO "tallies" VALUES(60000,'','',1798520760000,'started',0,23,0);
+INSERT INTO "tallies" VALUES(60000,'','',1798520760000,'waiting',0,10,0);
+INSERT INTO "tallies" VALUES(60000,'conformance','',1798520760000,'cancelled',0,2,0);
+INSERT INTO "tallies" VALUES(60000,'conformance','',1798520760000,'completed',0,4,108);
+INSERT INTO "tallies" VALUES(60000,'conformance','',1798520760000,'failed',0,1,0);
+INSERT INTO "tallies" VALUES(60000,'conformance','',1798520760000,'started',0,22,0);
+INSERT INTO "tallies" VALUES(60000,'conformance','',1798520760000,'waiting',0,9,0);
+INSERT INTO "tallies" VALUES(60000,'conformance','conformance',1798520760000,'cancelled',0,2,0);
+INSERT INTO "tallies" VALUES(60000,'conformance','conformance',1798520760000,'completed',10,1,11);
+INSERT INTO "tallies" VALUES(60000,'conformance','conformance',1798520760000,'completed',20,2,47);
+INSERT INTO "tallies" VALUES(60000,'conformance','conformance',1798520760000,'completed',50,1,50);
+INSERT INTO "tallies" VALUES(60000,'conformance','conformance',1798520760000,'failed',0,1,0);
+INSERT INTO "tallies" VALUES(60000,'conformance','conformance',1798520760000,'started',0,22,0);
+INSERT INTO "tallies" VALUES(60000,'dumped','',1798520760000,'started',0,1,0);
+INSERT INTO "tallies" VALUES(60000,'dumped','',1798520760000,'waiting',0,1,0);
+INSERT INTO "tallies" VALUES(60000,'dumped','conformance',1798520760000,'started',0,1,0);
+INSERT INTO "tallies" VALUES(1800000,'','',1798520400000,'cancelled',0,2,0);
+INSERT INTO "tallies" VALUES(1800000,'','',1798520400000,'completed',0,4,108);
+INSERT INTO "tallies" VALUES(1800000,'','',1798520400000,'failed',0,1,0);
+INSERT INTO "tallies" VALUES(1800000,'','',1798520400000,'started',0,23,0);
+INSERT INTO "tallies" VALUES(1800000,'','',1798520400000,'waiting',0,10,0);
+INSERT INTO "tallies" VALUES(1800000,'conformance','',1798520400000,'cancelled',0,2,0);
+INSERT INTO "tallies" VALUES(1800000,'conformance','',1798520400000,'completed',0,4,108);
+INSERT INTO "tallies" VALUES(1800000,'conformance','',1798520400000,'failed',0,1,0);
+INSERT INTO "tallies" VALUES(1800000,'conformance','',1798520400000,'started',0,22,0);
+INSERT INTO "tallies" VALUES(1800000,'conformance','',1798520400000,'waiting',0,9,0);
+INSERT INTO "tallies" VALUES(1800000,'conformance','conformance',1798520400000,'cancelled',0,2,0);
+INSERT INTO "tallies" VALUES(1800000,'conformance','conformance',1798520400000,'completed',10,1,11);
+INSERT INTO "tallies" VALUES(1800000,'conformance','conformance',1798520400000,'completed',20,2,47);
+INSERT INTO "tallies" VALUES(1800000,'conformance','conformance',1798520400000,'completed',50,1,50);
+INSERT INTO "tallies" VALUES(1800000,'conformance','conformance',1798520400000,'failed',0,1,0);
+INSERT INTO "tallies" VALUES(1800000,'conformance','conformance',1798520400000,'started',0,22,0);
+INSERT INTO "tallies" VALUES(1800000,'dumped','',1798520400000,'started',0,1,0);
+INSERT INTO "tallies" VALUES(1800000,'dumped','',1798520400000,'waiting',0,1,0);
+INSERT INTO "tallies" VALUES(1800000,'dumped','conformance',1798520400000,'started',0,1,0);
 CREATE TABLE tally_cursor (
     one           INTEGER PRIMARY KEY CHECK (one = 1),
     counted_until INTEGER NOT NULL,
     backlogs      TEXT   NOT NULL, -- JSON: by namespace, at that time
     round         TEXT   NOT NULL -- the id of the round that wrote this row
 ) STRICT;
-INSERT INTO "tally_cursor" VALUES(1,1798515709346,'{"conformance": 9, "dumped": 1, "": 10}','ec319fe9a3e8ac34');
+INSERT INTO "tally_cursor" VALUES(1,1798520797081,'{"conformance": 9, "dumped": 1, "": 10}','7680e4660e76b2bd');
 CREATE TABLE troubles (
     head        INTEGER PRIMARY KEY,
     incarnation INTEGER NOT NULL,
@@ -628,7 +630,7 @@ CREATE TABLE troubles (
     is_child    INTEGER,
     origin      TEXT -- JSON
 ) STRICT;
-INSERT INTO "troubles" VALUES(11,8667925092753018672,0,'conformance','f05de1efbe7cca16','conformance','failed',1798515709034,0,'{"error": "failed", "message": "", "place": "", "source": "", "through": []}');
+INSERT INTO "troubles" VALUES(11,1394969648628530721,0,'conformance','f05de1efbe7cca16','conformance','failed',1798520796665,0,'{"error": "failed", "message": "", "place": "", "source": "", "through": []}');
 CREATE TABLE value_uses (
     head      INTEGER NOT NULL,
     namespace TEXT NOT NULL,
@@ -644,8 +646,8 @@ CREATE TABLE versions (
     first_seen_at INTEGER NOT NULL,
     PRIMARY KEY (namespace, queue, workflow, code_version)
 ) STRICT;
-INSERT INTO "versions" VALUES('conformance','queue-bbb1a31ed0a3','conformance','0',1798515708857);
-INSERT INTO "versions" VALUES('dumped','q','conformance','0',1798515709201);
+INSERT INTO "versions" VALUES('conformance','queue-ce268e03363b','conformance','0',1798520796345);
+INSERT INTO "versions" VALUES('dumped','q','conformance','0',1798520796861);
 CREATE INDEX heads_listed ON heads (namespace, head);
 CREATE INDEX heads_by_status ON heads (namespace, status);
 CREATE INDEX heads_runnable ON heads (namespace, queue, status_at, head)
