@@ -129,6 +129,8 @@ class Operator:
 
     async def _is_still_right(self, id: str, step: str) -> bool:
         """Return whether to keep the old result of a step. The operator looks up payments and parcels in the books."""
+        if step == "reserve" and name_order(id) in self._ledger.settled:  # the operator has run its undo by hand
+            return False
         subject = (await anext(self._world.client.events(id))).payload["input"][0]  # as `loom show` prints it
         name = subject["name"] if isinstance(subject, dict) else f"order {subject}"
         sales = [sale for sale in self._ledger.list_sales() if f"{sale},".startswith(f"{name},")]
