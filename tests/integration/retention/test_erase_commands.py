@@ -50,7 +50,12 @@ async def test_only_yes_erases_and_the_receipt_can_be_read_later(shell, store):
 
     assert (preview.exit, erased.exit) == (0, 8)
     assert "would erase 1 execution" in " ".join(preview.out.split())
-    for words in ("reason ticket 4411", "by dpo", "erased 1 execution", "held pinned it is pinned by legal: case 7"):
+    for words in (
+        "reason ticket 4411",
+        "by dpo",
+        "erased 1 execution",
+        "held pinned the execution is pinned by legal: case 7",
+    ):
         assert words in " ".join(erased.out.split())
     (listed,) = (await shell("erasures", "--subject", "ada", "--json")).document["items"]
     assert (await shell("erasures", listed["id"])).out == erased.out

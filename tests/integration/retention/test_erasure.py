@@ -127,7 +127,7 @@ async def test_a_pinned_execution_goes_when_its_pin_does(site):
     async with site.harness.check_unchanged(pinned):
         receipt = await site.advance(await site.request(force=True), 22)
     assert (receipt.state, receipt.executions, receipt.large_values) == ("waiting", 0, 0)
-    assert receipt.remnants[0].why == "it is pinned by legal: case 7"
+    assert receipt.remnants[0].why == "the execution is pinned by legal: case 7"
     assert (await site.catalogue.erasures.read_open(1))[0].pause_ms == 600_000
     await site.store.ask(c.RemovePin(**pinned.seen, owner="legal"))
 

@@ -44,7 +44,7 @@ async def test_a_stranded_execution_is_reported_everywhere_until_it_is_repaired(
 
     repaired = await shell("audit", "--repair")
 
-    assert (repaired.exit, repaired.out) == (0, f"a {STRANDED} [repaired: it is parked now]\n")
+    assert (repaired.exit, repaired.out) == (0, f"a {STRANDED} [repaired: the execution is parked now]\n")
     assert (await check_audit(shell.store, Commands())).verdict == "ok"
     again = (await shell("audit", "a", "--repair", "--json")).document
     assert (again["consistent"], again["repaired"]) == (True, [])

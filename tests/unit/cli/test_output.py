@@ -59,7 +59,7 @@ def test_with_json_results_and_errors_are_one_document_each() -> None:
         "code": "stale",
         "detail": "too late",
         "exit": 1,
-        "next": "loom ownership x   # shows who owns it now",
+        "next": "loom ownership x   # shows the execution's current owner",
         "current_token": "7",
         "execution_id": "x",
     }

@@ -94,10 +94,10 @@ def test_why_names_the_time_limit_of_a_wait_for_a_message() -> None:
 
     assert "it is terminated in 1m00s" in answers[0].next
     assert "cancel-requested" in [reason.code for reason in answers[0].reasons]
-    assert "it is cancelled at " in answers[1].next
+    assert "or is cancelled at " in answers[1].next
     assert answers[2].next == "Nothing happens until the message is sent."
     harness.clock.advance(60_001)
-    assert harness.do(c.ReadWhy(**cancelled.at)).next.startswith("The supervisor should terminate it")
+    assert harness.do(c.ReadWhy(**cancelled.at)).next.startswith("The supervisor should terminate the")
 
 
 def test_why_warns_from_half_a_full_log_until_the_end() -> None:

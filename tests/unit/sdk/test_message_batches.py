@@ -361,7 +361,7 @@ async def test_why_the_timeline_and_the_audit_know_a_batch(env):
 
     why = await env.client.why("w")
     assert why.sentence == 'w collects a batch of up to 5 messages "click".'
-    assert why.next == "It continues when the batch is full, or when its timer fires in 28s."
+    assert why.next == "The execution continues when the batch is full, or when its timer fires in 28s."
     assert await env.client.audit("w") == ()
     await execution.result()
     timeline = Timeline()

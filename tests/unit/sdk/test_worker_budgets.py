@@ -100,10 +100,10 @@ async def test_a_tree_stops_at_its_budget_and_goes_on_after_a_raise(env):
 
     assert (len(BOUGHT), state.spent, state.reserved, state.waiting) == (8, "8", "0", 4)
     assert "has a step that needs 3 usd from the budget of job, which has 8 of 10 spent." in why.sentence
-    assert why.next.startswith("The budget isn't spent, but has no room for this reservation.")
+    assert why.next.startswith("The budget isn't spent, but has less left than the step reserves.")
 
     await raise_to(env, 8)
-    assert (await env.client.why("job")).next == "The budget is used up. The step waits until you raise it."
+    assert (await env.client.why("job")).next == "The budget is used up. The step waits until you raise the budget."
 
     await raise_to(env, 14)
     await execution.result()

@@ -880,7 +880,7 @@ def test_why_counts_the_time_that_is_left_after_a_hold():
             await asyncio.sleep(14 * 6 + 20)
             return (await read_why(env)).next
 
-    assert re.match(r"It was cancelled: it is terminated in (39|40)", run_virtually(scenario))
+    assert re.match(r"The execution was cancelled: it is terminated in (39|40)", run_virtually(scenario))
 
 
 # --- mutants

@@ -102,7 +102,7 @@ async def test_why_and_the_needs_name_the_rate_and_the_time(env):
     why, needs = await env.client.why("held"), await env.memory.ask(c.ListNeeds())
 
     assert why.sentence.startswith('held has a step that the rate "api" holds for another 59m')
-    turn = why.next.removeprefix("Its turn comes at ").removesuffix(".")
+    turn = why.next.removeprefix("The step's turn comes at ").removesuffix(".")
     assert needs.others.endswith(f'The rate "api" holds 1 execution, until {turn}.')
     assert not needs.items
 

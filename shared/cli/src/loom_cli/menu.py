@@ -40,8 +40,8 @@ MENU = {
         "trace": "list the OpenTelemetry traces of an execution",
     },
     "Control what starts when": {
-        "schedule": "start a workflow at regular times, and show what became of them",
-        "queues": "list the queues and their waiting executions, or pause one",
+        "schedule": "start a workflow at regular times, and show the scheduled runs",
+        "queues": "list the queues and their waiting executions, or pause a queue",
         "limit": "list or set how many executions of a group may run",
         "budget": "list budgets, or change how much steps may spend",
         "outbox": "start workflows from your own database's transactions",
@@ -53,7 +53,7 @@ MENU = {
         "archive": "list an ID's archived executions, or write one as JSON lines",
         "delete": "delete the event log of an execution that has ended",
         "erase": "erase a subject or an execution for good",
-        "erasures": "list erasures, or print the receipt of one",
+        "erasures": "list erasures, or print an erasure's receipt",
         "receipts": "keep the table for steps in your own database's transactions",
     },
     "Operate an installation": {
@@ -61,7 +61,7 @@ MENU = {
         "key": "create, list or remove API keys",
         "migrate": "create or upgrade Loom's tables in a Postgres database",
         "features": "list running services and feature gates, or turn a gate on or off",
-        "audit": "compare heads with their event logs, and repair them",
+        "audit": "check executions against their event logs, and repair differences",
         "restore": "make a restored database safe to use",
         "shard": "spread namespaces over several Postgres servers",
         "topics": "check or create the Kafka topics",

@@ -11,7 +11,7 @@ def erasures_take_all_and_no_more(trial: Trial) -> Iterator[str]:
     """An erasure deletes each run of its subject or names it, terminates none without `force`, and deletes no other."""
     for receipt in trial.reports.erasures:
         named = {each.name for each in receipt.remnants}
-        may_wait = any(each.kind == "delayed" or each.why.startswith("it has failed") for each in receipt.remnants)
+        may_wait = any(each.kind == "delayed" or "has failed since" in each.why for each in receipt.remnants)
         if receipt.state != "done" and not may_wait:
             yield f"the erasure of {receipt.subject} is still {receipt.state}: {receipt.remnants}"
         for run in trial.ledger.runs.values():

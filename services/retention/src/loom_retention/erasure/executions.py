@@ -120,7 +120,7 @@ def choose_stop(item: c.Erasable, erasure: Erasure) -> c.Cancel | c.Terminate | 
 async def _stop(round: Round, item: c.Erasable) -> Remnant:
     id = item.head.execution_id
     if (call := choose_stop(item, round.erasure)) is None:
-        why = f"it is {item.head.display_status}, and may still clean up: see `loom why`, or erase with --force"
+        why = f"the run is {item.head.display_status} and may still clean up: see `loom why`, or erase with --force"
         return Remnant(kind="open", name=id, why=why)
     try:
         await round.store.ask(call)
@@ -128,8 +128,8 @@ async def _stop(round: Round, item: c.Erasable) -> Remnant:
         pass  # it has ended or continued meanwhile, as the next round will see
     except LoomError as error:
         await check_store(round.store)
-        return Remnant(kind="failed", name=id, why=f"it can't be stopped: {error}")
-    return Remnant(kind="open", name=id, why="it was just stopped")
+        return Remnant(kind="failed", name=id, why=f"the execution can't be stopped: {error}")
+    return Remnant(kind="open", name=id, why="the execution was just stopped")
 
 
 async def _erase(round: Round, heads: Sequence[Head]) -> int:
@@ -144,7 +144,9 @@ async def _erase(round: Round, heads: Sequence[Head]) -> int:
         if half := len(heads) // 2:
             return await _erase(round, heads[:half]) + await _erase(round, heads[half:])
         log.exception("the erasure %s can't delete %s", round.erasure.id, heads[0].ref)
-        round.remnants.add(Remnant(kind="failed", name=heads[0].execution_id, why=f"it can't be deleted: {error}"))
+        round.remnants.add(
+            Remnant(kind="failed", name=heads[0].execution_id, why=f"the execution can't be deleted: {error}")
+        )
         return 0
     ids = {head.incarnation: head.execution_id for head in heads}
     round.remnants.add(*(Remnant(kind="needed", name=ids[each.incarnation], why=each.why) for each in kept))

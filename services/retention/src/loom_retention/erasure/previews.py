@@ -18,7 +18,7 @@ from loom_retention.erasure.rounds import read_pages
 from loom_retention.erasure.search import search_archive
 
 SEARCH_S = 10
-UNSEARCHED = "the preview has only searched a part of it, so the erasure may find more copies"
+UNSEARCHED = "the preview has only searched a part of the archive, so the erasure may find more copies"
 
 
 async def preview(
@@ -52,7 +52,9 @@ def _describe_open(item: c.Erasable, erasure: Erasure) -> Remnant:
     fate = "be terminated, without its cleanup" if erasure.force else "be cancelled, and clean up first"
     if erasure.force and item.head.debts:
         fate += f", and lose {format_left(item.head.debts)}"
-    return Remnant(kind="open", name=item.head.execution_id, why=f"it is {item.head.display_status}, and would {fate}")
+    return Remnant(
+        kind="open", name=item.head.execution_id, why=f"the execution is {item.head.display_status}, and would {fate}"
+    )
 
 
 async def _search_briefly(archive: Bucket | None, index: CopyIndex, erasure: Erasure, remnants: Remnants) -> None:

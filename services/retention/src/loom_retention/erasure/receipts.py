@@ -28,9 +28,9 @@ BEYOND_REACH = (
 )
 
 _HOLDS = {
-    "message": "it has received a message from an erased execution",
-    "result": "it may have the result of an erased execution, and the input if that was its child",
-    "log": "it is a fork, with a copy of an erased log",
+    "message": "the execution has received a message from an erased execution",
+    "result": "the event log may have the result of an erased execution, and the input of an erased child",
+    "log": "the execution is a fork, with a copy of an erased log",
 }
 
 
@@ -62,7 +62,7 @@ class Remnants:
 def describe_kept(item: c.Erasable, erasure: Erasure) -> Remnant | None:
     """Return why an ended execution can't be erased yet, or None."""
     if item.pin is not None:
-        return Remnant(kind="pinned", name=item.head.execution_id, why=f"it is pinned by {item.pin}")
+        return Remnant(kind="pinned", name=item.head.execution_id, why=f"the execution is pinned by {item.pin}")
     if item.head.ended and not erasure.force and (why := why_owing(item.head)):
         return Remnant(kind="needed", name=item.head.execution_id, why=f"{why}; or erase again with --force")
     return None if item.needed is None else Remnant(kind="needed", name=item.head.execution_id, why=item.needed)
@@ -78,13 +78,13 @@ def describe_failure(head: Head, erasure: Erasure) -> Remnant | None:
     """Return a remnant if the execution has failed since the request. Only its log can finish a failed cleanup."""
     if erasure.force or head.status is not Status.FAILED or not head.is_rerunnable:
         return None
-    why = "it has failed since the request, perhaps in its cleanup: rerun it, or erase again"
+    why = "the execution has failed since the request, perhaps in its cleanup: rerun it, or erase again"
     return Remnant(kind="failed", name=head.execution_id, why=why) if head.status_at > erasure.requested_at else None
 
 
 def describe_later(execution_id: str) -> Remnant:
     """Return the remnant for an execution that the erasure doesn't cover."""
-    return Remnant(kind="later", name=execution_id, why="it was started after the request")
+    return Remnant(kind="later", name=execution_id, why="the execution was started after the request")
 
 
 def describe_unfinished(other: Erasure, erasure: Erasure) -> Remnant | None:

@@ -47,7 +47,7 @@ async def _why_kept(kept: c.KeptValue, name: ObjectName, index: CopyIndex | None
         case "used":
             return "shared", "an execution or a schedule that remains has the same large value"
         case "stored-again":
-            return "delayed", "it was stored a second time, perhaps for somebody else: it goes a day after that"
+            return "delayed", "the value was stored again, perhaps for somebody else, and is deleted a day after that"
         case "archived-object" if index is None or not await index.is_object_free(name.namespace, name.digest):
             return "shared", "another archived execution may refer to the same object"
     return None
@@ -56,7 +56,7 @@ async def _why_kept(kept: c.KeptValue, name: ObjectName, index: CopyIndex | None
 async def _delete_object(bucket: Bucket | None, name: ObjectName) -> tuple[RemnantKind, str] | None:
     """Return why the object couldn't be deleted, or None."""
     if bucket is None:
-        return "failed", "it is in a bucket: set LOOM_LARGE_VALUES for retention, too"
+        return "failed", "the value is in a bucket: set LOOM_LARGE_VALUES for retention, too"
     try:
         await bucket.delete(name.path)
     except BucketUnavailable as error:

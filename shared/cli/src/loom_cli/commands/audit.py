@@ -29,9 +29,11 @@ _ROW = re.compile("row:([0-9]{1,18})")
 
 def _declare(parser: ArgumentParser) -> None:
     parser.add_argument("execution", metavar="ID", nargs="?", type=filled_text, help="execution ID (default: all)")
-    parser.add_argument("--full", action="store_true", help="read all events again, to find those that were changed")
+    parser.add_argument("--full", action="store_true", help="read all events again, to find changed events")
     action = parser.add_mutually_exclusive_group()
-    action.add_argument("--repair", action="store_true", help="rewrite heads and edges from their event logs")
+    action.add_argument(
+        "--repair", action="store_true", help="rebuild the stored state of executions from their event logs"
+    )
     action.add_argument("--accept", metavar="REASON", type=filled_text, help="close the suspect findings of ID")
     parser.add_argument(
         "--most", type=_count, default=REPAIRS_MAX, metavar="N", help=f"stop after N repairs (default: {REPAIRS_MAX})"
@@ -147,8 +149,8 @@ async def _repair(
     except (ExecutionGone, NotFound) as error:
         return seen, "gone", f"nothing written: {error.detail}"
     remarks = {
-        "repaired": f"repaired: it is {result.status} now",
-        "consistent": "nothing written: it has become consistent",
+        "repaired": f"repaired: the execution is {result.status} now",
+        "consistent": "nothing written: the execution has become consistent",
         "leased": f"skipped: live lease for another {show_duration(result.lease_ms or 0)}",
         "unchecked": "nothing written: its log has an event of a newer server",
     }
@@ -190,7 +192,7 @@ def _print_summary(summary: Summary, args: Namespace, output: Output) -> None:
         output.hint(output.commands.format("audit", *filter(None, [args.execution]), repair=True))
     if suspect := next((finding for finding in summary.findings if finding.code == c.SUSPECT), None):
         commands = output.commands.within(suspect.execution.namespace) if suspect.execution else output.commands
-        why = "a suspect is never repaired; correct its cause, or accept it"
+        why = "a suspect is never repaired; correct the cause, or accept the finding"
         output.hint(commands.format("audit", suspect.name, accept="REASON"), why)
 
 
@@ -216,7 +218,7 @@ def _format_findings(count: int) -> str:
 
 DETAILS = """
 The command prints a line for each finding, and exits with code 0 only if none is left. Without an ID, --namespace and
-`LOOM_NAMESPACE`, it audits all namespaces. The API key needs the scope `operate`.
+`LOOM_NAMESPACE`, the command audits all namespaces. The API key needs the scope `operate`.
 
     loom audit order-17 --repair
     loom audit order-17 --accept "restored without its last events"

@@ -19,7 +19,7 @@ def _declare_filter(parser: ArgumentParser) -> None:
     parser.add_argument("--name", type=filled_text, help="name of a shared budget, such as tenant")
     parser.add_argument("--key", type=filled_text, help="key of a shared budget, such as acme")
     parser.add_argument("--unit", type=filled_text, help="unit, such as usd")
-    parser.add_argument("--budget-id", type=filled_text, help="id of a budget, as `loom why` prints it")
+    parser.add_argument("--budget-id", type=filled_text, help="id of a budget, from `loom why`")
 
 
 def _declare_set(parser: ArgumentParser) -> None:
@@ -50,7 +50,7 @@ def _tabulate(states: Iterable[c.BudgetState]) -> TableBlock:
 
 
 _SET = """
-Your amount wins over that in the code. Waiting steps continue if they then fit.
+Your amount overrides the amount in the code. Waiting steps continue if the new amount is enough.
 
     loom budget set report-7 --amount 20
     loom budget set --name tenant --key acme --amount 500

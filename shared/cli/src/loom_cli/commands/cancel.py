@@ -29,10 +29,10 @@ def _declare(parser: ArgumentParser) -> None:
     add = parser.add_argument
     add("execution", metavar="ID", nargs="?", help="execution ID")
     declare_reason(parser)
-    add("--deadline", type=duration, metavar="DURATION", help="end its cleanup after this time (default: 10m)")
+    add("--deadline", type=duration, metavar="DURATION", help="time limit for the workflow's cleanup (default: 10m)")
     declare_chain(parser)
     declare_filters(parser, OPEN)
-    add("-y", "--yes", action="store_true", help="cancel the matches of the filters; without this, only preview them")
+    add("-y", "--yes", action="store_true", help="cancel the matches of the filters (default: only preview)")
     add("--plan", type=filled_text, metavar="FILE", help="write the previewed executions to this file")
     add("--apply", type=filled_text, metavar="FILE", help="cancel exactly the executions in this file")
     declare_server(parser)
@@ -134,6 +134,6 @@ DETAILS = """
 The workflow function gets a `CancelledError`. An execution that no worker has claimed yet is cancelled immediately.
 
 Instead of an ID, pass the filters of `loom list`. You get a preview of the matches that haven't ended. --yes searches
-again and cancels them. To cancel exactly what you saw, use --plan and then --apply.
+again and cancels the matches. To cancel exactly what you saw, use --plan and then --apply.
 """
 COMMAND = Command("cancel", _declare, _cancel, details=DETAILS)

@@ -140,9 +140,9 @@ def _row(row: Row) -> dict[str, object]:
 
 
 DETAILS = """
-The tests check that an event store keeps Loom's guarantees. They take minutes, because they wait for real timeouts.
-Cases that can't run over a URL are listed and counted separately. With access control, you need a key with all scopes.
-The exit code is 1 if a case or row fails.
+The tests check that an event store keeps Loom's guarantees. The tests take minutes, because they wait for real
+timeouts. Cases that can't run over a URL are listed and counted separately. With access control, you need a key with
+all scopes. The exit code is 1 if a case or row fails.
 
 The supervisor and timers would interfere, so the command refuses to start if they are active. Run an event store on its
 own:

@@ -62,8 +62,8 @@ def _row(letter: StoredDeadLetter) -> tuple[str, ...]:
 
 
 DETAILS = """
-Dead letters are messages whose handler failed five times, or that Loom doesn't recognise. No execution waits for them,
-because the services' sweeps find the same work. The command uses the same Kafka settings as `loom topics`.
+Dead letters are messages whose handler failed five times, or that Loom doesn't recognise. No execution waits for a dead
+letter, because the services' sweeps find the same work. The command uses the same Kafka settings as `loom topics`.
 """
 _REPLAY = "publish each dead letter once to the topic that it came from"
 ACTS = (

@@ -21,7 +21,7 @@ from loom_cli.frame.inputs import read_word
 
 def _declare(parser: ArgumentParser) -> None:
     declare_execution(parser)
-    parser.add_argument("key", metavar="KEY", help="key of the approval, as loom approvals lists it")
+    parser.add_argument("key", metavar="KEY", help="key of the approval, from loom approvals")
     parser.add_argument("decision", metavar="DECISION", help="the decision, as JSON or text, such as true or false")
     parser.add_argument(
         "--as", dest="name", type=filled_text, metavar="NAME", help="your name, if the server has no API keys"

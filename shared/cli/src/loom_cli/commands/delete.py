@@ -15,8 +15,8 @@ from loom_cli.frame.command import Command, Session
 
 def _declare(parser: ArgumentParser) -> None:
     declare_execution(parser)
-    parser.add_argument("--archived", action="store_true", help="only if its whole event log is archived")
-    parser.add_argument("--dry-run", action="store_true", help="only check whether it can be deleted")
+    parser.add_argument("--archived", action="store_true", help="only if the whole event log is archived")
+    parser.add_argument("--dry-run", action="store_true", help="only check whether the execution can be deleted")
     declare_incarnation(parser)
 
 
@@ -31,7 +31,7 @@ async def _delete(args: Namespace, session: Session) -> Exit:
     async with session.connect(args.url) as server:
         erased = await server.store.ask(call)
     session.output.value(erased, "can be deleted" if args.dry_run else "deleted")
-    session.output.note(f"its final status was {erased.final_status}; Loom keeps the ID and the status")
+    session.output.note(f"the final status was {erased.final_status}; Loom keeps the ID and the status")
     return Exit.COMPLETED
 
 

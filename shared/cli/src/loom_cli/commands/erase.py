@@ -22,8 +22,8 @@ def _declare(parser: ArgumentParser) -> None:
     add("--subject", type=filled_text, help="erase the executions and schedules of this subject")
     add("--reason", type=filled_text, metavar="TEXT", help="reason for the receipt, such as the number of a ticket")
     add("--force", action="store_true", help="terminate open executions, without their cleanup, and drop owed undos")
-    add("-y", "--yes", action="store_true", help="erase for good; without this, only preview the receipt")
-    add("--wait", type=duration, default="1m", metavar="DURATION", help="longest wait for the end (default: 1m)")
+    add("-y", "--yes", action="store_true", help="erase for good (default: only preview the receipt)")
+    add("--wait", type=duration, default="1m", metavar="DURATION", help="time to wait for the erasure (default: 1m)")
     declare_server(parser)
 
 
@@ -46,9 +46,11 @@ async def _erase(store: EventStore, args: Namespace, output: Output) -> Exit:
 
 
 DETAILS = """
-Open executions are cancelled and clean up first. Then they are deleted, with their large values and their copies in the
-archive. Pinned executions go when their pins do. The receipt lists what remains, and why.
+Open executions are cancelled and clean up first. Then the executions are deleted, with their large values and their
+copies in the archive. A pinned execution is only erased when its last pin has ended. The receipt lists what remains,
+and why.
 
-Retention does the work, and continues when the command has ended. The exit code is only 0 if the erasure is done.
+The retention service does the work, and continues when the command has ended. The exit code is only 0 if the erasure is
+done.
 """
 COMMAND = Command("erase", _declare, with_store(_erase), details=DETAILS)

@@ -37,7 +37,7 @@ async def _show(store: EventStore, args: Namespace, output: Output) -> Exit:
 def print_receipt(receipt: Erasure, output: Output) -> Exit:
     """Print a receipt or a preview, and what to do next."""
     remnants = [TableBlock(("remains", "kind", "why"), tuple(_list_remnants(receipt)))] if receipt.remnants else []
-    debts = [TableBlock(("debts that go with them",), tuple(zip(receipt.debts)))] if receipt.debts else []
+    debts = [TableBlock(("debts that are erased too",), tuple(zip(receipt.debts)))] if receipt.debts else []
     beyond = TableBlock(("beyond reach",), tuple((text,) for text in receipt.beyond_reach))
     output.result(receipt, FieldsBlock(_list_fields(receipt)), *debts, *remnants, beyond)
     if "unreadable" in receipt.remaining:

@@ -48,7 +48,7 @@ def read_token(text: str) -> Token:
 
 
 DETAILS = """
-Use this if the worker hangs. Loom rejects anything that it still writes, and another worker can continue immediately.
-The command prints the new token.
+Use this if the worker hangs. Loom rejects anything that the worker still writes, and another worker can continue
+immediately. The command prints the new token.
 """
 COMMAND = Command("evict", _declare, _evict, details=DETAILS)

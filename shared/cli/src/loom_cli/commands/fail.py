@@ -38,5 +38,5 @@ async def _fail(args: Namespace, session: Session) -> Exit:
         return report_ended(session, args.execution, await server.store.ask(call))
 
 
-DETAILS = "Use this if it can't continue, even with fixed code. This runs no undos, but `loom undo` does."
+DETAILS = "Use this if even fixed code can't continue the execution. No undo runs until you run `loom undo`."
 COMMAND = Command("fail", _declare, _fail, details=DETAILS)

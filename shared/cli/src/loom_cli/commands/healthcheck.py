@@ -48,7 +48,7 @@ def service_url(service: str, environ: os._Environ[str] | dict[str, str]) -> str
 
 
 DETAILS = """
-Use it as the health check of a container. The port is `LOOM_PORT`, or the service's default. The exit code is 0 or 1,
-and the reason is on stderr.
+Use the command as the health check of a container. The port is `LOOM_PORT`, or the service's default. The exit code is
+0 or 1, and the reason is on stderr.
 """
 COMMAND = Command("healthcheck", _declare, _healthcheck, details=DETAILS)

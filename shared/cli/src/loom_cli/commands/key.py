@@ -50,7 +50,7 @@ def _declare_create(parser: ArgumentParser) -> None:
 
 
 def _declare_remove(parser: ArgumentParser) -> None:
-    parser.add_argument("name", metavar="ID", help="ID of the key, as `loom key list` prints it")
+    parser.add_argument("name", metavar="ID", help="ID of the key, from `loom key list`")
 
 
 def allowance(text: str) -> Allowance:

@@ -29,9 +29,9 @@ def _declare_group(parser: ArgumentParser) -> None:
 def _declare_set(parser: ArgumentParser) -> None:
     _declare_group(parser)
     parser.add_argument("--running", type=int, metavar="N", help="how many executions may have a worker at once")
-    parser.add_argument("--open", type=int, metavar="N", help="how many may have begun and not ended, parked ones too")
+    parser.add_argument("--open", type=int, metavar="N", help="how many executions may have begun and not ended")
     parser.add_argument(
-        "--weight", type=int, metavar="N", help="how many executions it gets in each round (default: 1)"
+        "--weight", type=int, metavar="N", help="how many executions the group gets per round (default: 1)"
     )
 
 
@@ -83,11 +83,11 @@ def _tabulate(limits: Iterable[c.GroupLimit]) -> TableBlock:
 
 
 _SET = """
-Numbers that you leave out stay as they are. Your limits win over those that code declares.
+Numbers that you leave out stay as they are. Your limits override the limits that code declares.
 
     loom limit set default '*' --running 5
 """
-_LIST = Act("list", "list the limits, also those that code declares", _declare_list, with_store(_list))
+_LIST = Act("list", "list the limits, including the limits that code declares", _declare_list, with_store(_list))
 ACTS = (
     _LIST,
     Act("set", "set the limits of a group", _declare_set, with_store(_set), details=_SET),

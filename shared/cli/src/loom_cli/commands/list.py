@@ -42,11 +42,11 @@ def declare_filters(parser: ArgumentParser, names: Collection[str]) -> None:
     parser.add_argument("--prefix", help="only IDs that start with this text")
     parser.add_argument("--tag", action="append", help="only executions with this tag; repeatable")
     parser.add_argument("--group", help="only executions of this group")
-    parser.add_argument("--since", metavar="TIME", help="only those started since then: 2h, or 2026-03-10T14:00 in UTC")
-    parser.add_argument("--until", metavar="TIME", help="only those started before then")
+    parser.add_argument("--since", metavar="TIME", help="only executions started since: 2h, or 2026-03-10T14:00 in UTC")
+    parser.add_argument("--until", metavar="TIME", help="only executions started before this time")
     parser.add_argument("--roots", action="store_true", help="leave out children")
     parser.add_argument("--parent", metavar="ID", help="only the children that this execution has started")
-    parser.add_argument("--cause", metavar="ID", help="only the failures of this group, as the console names it")
+    parser.add_argument("--cause", metavar="ID", help="only failures with this cause; the console shows the ID")
 
 
 async def _list(args: Namespace, session: Session) -> Exit:
@@ -143,7 +143,7 @@ def format_lifetime(head: Head) -> str:
 
 
 DETAILS = """
---counts includes runnable executions in `running`, and blocked ones in `parked`. A run that a rerun has replaced isn't
-counted, and --status doesn't list it.
+--counts includes runnable executions in `running`, and blocked executions in `parked`. A run that a rerun has replaced
+is neither counted nor listed by --status.
 """
 COMMAND = Command("list", _declare, _list, details=DETAILS)

@@ -97,7 +97,7 @@ async def _migrate(args: Namespace, session: Session) -> int:
 DETAILS = """
 This also updates Loom's functions, permissions and the settings of the services' role. Connect as the owner of the
 database, and not through a connection pooler. You can run several migrations at the same time. The services never
-migrate, but check that it was done.
+migrate, but check that the database is migrated.
 
 An upgrade prints its progress on stderr. The server's `statement_timeout` doesn't apply. After an interruption, the
 next run keeps the migrations and indexes that were finished.

@@ -51,7 +51,7 @@ def _show(need: c.Need, now: Instant, commands: Commands) -> Iterator[Block]:
 
 
 DETAILS = """
-The list is that of the console's first page: failed and blocked executions by error and line, steps that keep failing,
+The console's first page has the same list: failed and blocked executions by error and line, steps that keep failing,
 timeouts, owed undos, doubts, missed messages, open approvals, missing workers and findings of the audit.
 Each entry ends with the commands to run next.
 """

@@ -15,7 +15,7 @@ from loom_cli.frame.command import Command, Session
 
 def _declare(parser: ArgumentParser) -> None:
     declare_execution(parser)
-    parser.add_argument("note", metavar="TEXT", nargs="?", help="text of the note; leave it out to remove the note")
+    parser.add_argument("note", metavar="TEXT", nargs="?", help="text of the note; omit to remove the note")
     declare_incarnation(parser)
 
 
@@ -29,5 +29,7 @@ async def _note(args: Namespace, session: Session) -> Exit:
     return Exit.COMPLETED
 
 
-DETAILS = "`loom show` prints the note. It is kept when the execution continues as new, and deleted with the event log."
+DETAILS = (
+    "`loom show` prints the note. The note is kept when the execution continues as new, and deleted with the event log."
+)
 COMMAND = Command("note", _declare, _note, details=DETAILS)

@@ -74,7 +74,7 @@ def _format_refusal(row: RefusalRow) -> str:
     return f"{refused}, last {show_instant(row.last_at)}"
 
 
-DETAILS = "There is a row for each token, with its owner, when and how it was granted, and what was written with it."
+DETAILS = "There is a row for each token, with the owner, the time and kind of the grant, and the owner's writes."
 COMMAND = Command(
     "ownership",
     declare_execution,

@@ -35,7 +35,7 @@ def declare_owner(parser: ArgumentParser) -> None:
 def _declare(parser: ArgumentParser) -> None:
     declare_owner(parser)
     parser.add_argument(
-        "--reason", type=filled_text, default="no reason given", metavar="TEXT", help="why it must be kept"
+        "--reason", type=filled_text, default="no reason given", metavar="TEXT", help="why the execution must be kept"
     )
     parser.add_argument(
         "--for", dest="ttl_ms", type=read_span, metavar="TIME", help="how long the pin lasts (default: until unpinned)"

@@ -207,7 +207,7 @@ Without --workflow and --default, this is the policy of the namespace. The comma
 deletes.
 """
 _SWEEP = """
-A sweep covers all namespaces of the shard at --url. The exit code is 1 if it couldn't archive or delete an
+A sweep covers all namespaces of the shard at --url. The exit code is 1 if the sweep couldn't archive or delete an
 execution.
 """
 _LIST = Act("list", "list the policies", _declare_list, with_store(_list), ignores=("--default", "--dry-run"))

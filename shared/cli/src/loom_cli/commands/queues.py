@@ -91,7 +91,8 @@ def _age(now: Instant, since: Instant | None) -> str:
 
 _LIST = """
 The list has all namespaces. `waiting` counts the executions that wait for a worker, with the age of the oldest and the
-reason. `limited` counts those that wait for a limit or a pause. The command also warns if hints aren't being published.
+reason. `limited` counts the executions that wait for a limit or a pause. The command also warns if hints aren't being
+published.
 """
 ACTS = (
     Act("list", "list the queues and their waiting executions", declare_nothing, _list, details=_LIST),

@@ -43,13 +43,13 @@ async def _finish(args: Namespace, session: Session) -> Exit:
 
 
 _FINISH = """
-Run it after you restore a dump, a copy or a point in time, before you start the services. You don't need it after
-promoting a standby. Other workers can then take over executions without waiting. The command records the reason and who
-ran it in `event_store.restores`.
+Run the command after you restore a dump, a copy or a point in time, before you start the services. You don't need the
+command after promoting a standby. Other workers can then take over executions without waiting. The command records the
+reason and who ran it in `event_store.restores`.
 
-It also asks the other shards. If one claims a namespace of this database, or can't be asked, the exit code is 1: don't
-start the services. It reads the databases in LOOM_SHARD_DB_URLS directly, so their services may be stopped. Only the
-database in `--database` gets a new epoch.
+The command also asks the other shards. If a shard claims a namespace of this database, or can't be asked, the exit code
+is 1: don't start the services. The command reads the databases in LOOM_SHARD_DB_URLS directly, so their services may be
+stopped. Only the database in `--database` gets a new epoch.
 """
 ACTS = (Act("finish", "lock out workers from before the restore", _declare_finish, _finish, details=_FINISH),)
 COMMAND = Command("restore", declare_nothing, acts=ACTS)

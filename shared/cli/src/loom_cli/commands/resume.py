@@ -32,11 +32,11 @@ def _declare(parser: ArgumentParser) -> None:
     parser.add_argument("execution", metavar="ID", nargs="?", help="execution ID")
     parser.add_argument("--blocked", action="store_true", help="resume all blocked executions instead")
     parser.add_argument("--workflow", help="with --blocked: only executions of this workflow")
-    parser.add_argument("--dry-run", action="store_true", help="with --blocked: only list them, with their reasons")
+    parser.add_argument("--dry-run", action="store_true", help="with --blocked: only list the executions and reasons")
     parser.add_argument(
         "--rate", type=read_rate, default=10.0, metavar="N", help="with --blocked: executions per second (default: 10)"
     )
-    parser.add_argument("--park", type=int, metavar="SEQ", help="only if it is parked at this event")
+    parser.add_argument("--park", type=int, metavar="SEQ", help="only if the execution is parked at this event")
     parser.add_argument(
         "--wait", metavar="WAIT", help="the wait to answer (default: the operator's wait, if there is one)"
     )
@@ -100,9 +100,11 @@ async def _resume_one(args: Namespace, session: Session) -> Exit:
         call = add_verdict(call, park.waits, results, args.fail)
         resumed = await server.store.ask(call)
     if call.verdict is None and (step := locate_unsettled(park.waits)):
-        session.output.warn(f"the step {step} has `once`, so it stays blocked: pass --result, --fail or --repeat")
+        session.output.warn(
+            f"the step {step} has `once`, so the execution stays blocked: pass --result, --fail or --repeat"
+        )
     session.output.value(resumed, f"event {resumed.resumed_seq}")
-    session.output.note(f"runnable; the next free worker continues it (token {resumed.token.display})")
+    session.output.note(f"runnable; the next free worker continues the execution (token {resumed.token.display})")
     return Exit.COMPLETED
 
 
@@ -114,7 +116,7 @@ def plan_resume(park: c.OpenPark, park_seq: int | None, wait: str | None) -> c.R
     """
     ids = {"execution_id": park.execution.execution_id, "incarnation": park.execution.incarnation}
     if park.unknown_tail:
-        raise ResumeContended("a newer server answered this park: upgrade this one, or use loom terminate", **ids)
+        raise ResumeContended("a newer server answered this park: upgrade this server, or use loom terminate", **ids)
     if park.park_seq is None:
         raise NotParked(f"the execution is {park.status}, not parked", **ids)
     if park_seq not in (None, park.park_seq):
@@ -192,19 +194,19 @@ async def _try_resume(store: EventStore, head: Head, args: Namespace) -> str:
 
 
 DETAILS = """
-The next worker that claims it runs the workflow function again, with that worker's code. If the execution leaves this
-park in the meantime, the command fails instead of resuming a later one.
+The next worker that claims the execution runs the workflow function again, with that worker's code. If the execution
+has moved on in the meantime, the command fails instead of ending a later wait.
 
-For a quarantined execution, the command lifts the quarantine, so that ordinary workers run it again.
+For a quarantined execution, the command lifts the quarantine, so that ordinary workers run the execution again.
 
 After you have deployed a fix, resume all blocked executions of a workflow:
 
     loom resume --blocked --workflow order
 
 A rerun blocks before it would repeat a step or child that has completed. Answer with --keep or --repeat. With
---blocked, these only resume the executions that ask about such a name.
+--blocked, both options only resume the executions that are blocked at the named step or child.
 
-A step with `once` blocks if it may have had its effect. Check that, and pass the step's id to --result, --fail or
---repeat. --blocked leaves these executions alone.
+A step with `once` blocks if it may have had its effect. Check whether the effect happened, and pass the step's id to
+--result, --fail or --repeat. --blocked doesn't resume an execution that waits for this answer.
 """
 COMMAND = Command("resume", _declare, _resume, details=DETAILS)

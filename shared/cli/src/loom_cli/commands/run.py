@@ -57,7 +57,7 @@ def _declare(parser: ArgumentParser) -> None:
     parser.add_argument(
         "target",
         metavar="TARGET",
-        help="file, module or package, such as hello.py; for one workflow or step of it, hello.py:hello",
+        help="file, module or package, such as hello.py; for one workflow or step, hello.py:hello",
     )
     parser.add_argument(
         "args", metavar="ARG", nargs="*", default=[], help="further targets; with --start: arguments, as JSON or text"
@@ -93,14 +93,14 @@ def _declare(parser: ArgumentParser) -> None:
         type=int,
         default=DEFAULT_WARM.bytes_max >> 20,
         metavar="N",
-        help="memory for them, in MiB (default: 128)",
+        help="MiB for parked workflows (default: 128)",
     )
     parser.add_argument(
         "--warm-for",
         type=duration,
         default=DEFAULT_WARM.age_ms,
         metavar="DURATION",
-        help="time to keep each of them (default: 10m)",
+        help="time to keep a parked workflow in memory (default: 10m)",
     )
     parser.add_argument("--name", help="worker name; after a crash, a restart with the same name doesn't wait")
     parser.add_argument(
@@ -376,19 +376,20 @@ def list_parameters(workflow: AnyWorkflow) -> tuple[str, ...] | None:
 
 
 DETAILS = """
-If the server isn't there yet, the worker waits for it. It doesn't notice changed files, so restart it, or use `loom dev
-FILE`. It logs to stderr, and records of workflows and steps have the execution's ID.
+If the server isn't there yet, the worker waits. After you change a file, restart the worker, or use `loom dev FILE`.
+The worker logs to stderr, and records of workflows and steps have the execution's ID.
 
 After SIGTERM or SIGINT, the worker claims no more work and waits for running steps. Steps that take longer than --drain
 are interrupted, and another worker runs them again.
 
-If a worker crashes, others take over when its leases expire. If something restarts it on the same machine, give it a
---name, so that it continues immediately. Two running workers can't have the same name. The worker keeps what it needs
-for this in `~/.local/state/loom` (or in `XDG_STATE_HOME`), readable only by you.
+If a worker crashes, others take over when its leases expire. A worker with a --name that restarts on the same machine
+continues its executions immediately. Two running workers can't have the same name. A named worker keeps its state in
+`~/.local/state/loom` (or in `XDG_STATE_HOME`), readable only by you.
 
-The worker also runs the steps whose `queue` is its --queue. With --start, it runs those of all queues.
+The worker also runs the steps whose `queue` is its --queue. With --start, the worker runs the steps of all queues.
 
-To serve several namespaces, put commas between them: `--namespace orders-0,orders-1`. They share the --concurrency.
+To serve several namespaces, put commas between them: `--namespace orders-0,orders-1`. The namespaces share the
+--concurrency.
 
 With the URL of a Postgres database, the worker also runs the services of an embedded Loom.
 

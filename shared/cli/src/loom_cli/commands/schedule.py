@@ -43,10 +43,10 @@ def _declare_set(parser: ArgumentParser) -> None:
     add("--cron", metavar="EXPR", help="cron expression, such as '0 6 * * MON-FRI'")
     add("--zone", type=filled_text, help="time zone of --cron, such as Europe/Berlin (default: UTC)")
     add("--every", type=duration, metavar="DURATION", help="interval, instead of --cron")
-    add("--spread", type=duration, metavar="DURATION", help="delay each start by a fixed part of this")
+    add("--spread", type=duration, metavar="DURATION", help="delay each start by a fixed offset up to this")
     add("--overlap", choices=get_args(c.Overlap), help="what to do if the last execution still runs (default: skip)")
-    add("--catch-up", choices=get_args(c.CatchUp), help="which missed times start (default: latest)")
-    add("--start-within", type=duration, metavar="DURATION", help="drop a time that has no worker after this time")
+    add("--catch-up", choices=get_args(c.CatchUp), help="which missed runs start (default: latest)")
+    add("--start-within", type=duration, metavar="DURATION", help="skip a run that gets no worker within this time")
     add("--queue", type=filled_text, help="queue of the executions (default: default)")
     add("--timeout", type=duration, metavar="DURATION", help="cancel each execution after this time")
     add("--subject", type=filled_text, help="whose data the executions hold")
@@ -234,7 +234,13 @@ ACTS = (
     ),
     _LIST,
     Act("show", "show a schedule with its next and last times", _declare_show, with_store(_show), ignores=_CODEC),
-    Act("pause", "let a schedule's times pass without a start", _declare_pause, with_store(_pause), ignores=_CODEC),
+    Act(
+        "pause",
+        "skip a schedule's runs until you resume the schedule",
+        _declare_pause,
+        with_store(_pause),
+        ignores=_CODEC,
+    ),
     Act("resume", "end the pause of a schedule", _declare_name, with_store(_resume), ignores=_CODEC),
     Act("run", "start a schedule's workflow now", _declare_run, with_store(_run)),
     Act("backfill", "start executions for past times", _declare_backfill, with_store(_backfill), ignores=_CODEC),

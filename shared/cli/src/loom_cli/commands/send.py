@@ -47,13 +47,15 @@ def _declare(parser: ArgumentParser) -> None:
         "--arg-file", action="append", metavar="FILE", help="with --start: JSON file with a further argument"
     )
     parser.add_argument(
-        "--if-exists", choices=("again",), help="with --start: also start a new run if the last one has ended"
+        "--if-exists", choices=("again",), help="with --start: also start a new run if the last run has ended"
     )
     parser.add_argument("--queue", default="default", help="with --start: queue (default: default)")
     parser.add_argument("--subject", type=filled_text, help="with --start: whose data the execution holds")
     parser.add_argument("--group", type=filled_text, help="with --start: group of the execution, such as a tenant")
     parser.add_argument("--priority", type=int, metavar="N", help="with --start: priority from -100 to 100")
-    parser.add_argument("--tag", action="append", type=filled_text, help="with --start: tag to find it by; repeatable")
+    parser.add_argument(
+        "--tag", action="append", type=filled_text, help="with --start: tag of the execution; repeatable"
+    )
     declare_codec(parser)
 
 
@@ -112,8 +114,8 @@ async def _plan_start(args: Namespace, given: Packed, values: Values) -> c.Start
 
 
 DETAILS = """
-The command prints the message's ID. If the execution is waiting for the message, it resumes. Otherwise the message
-stays in its inbox until the workflow reads it. With --start, the start and the delivery are one transaction.
-With --if-exists again, a message that a completed run hasn't read starts the next run.
+The command prints the message's ID. An execution that waits for the message resumes. Otherwise the message stays in the
+inbox until the workflow reads it. With --start, the start and the delivery are one transaction. With
+`--if-exists again`, a message that a completed run hasn't read starts the next run.
 """
 COMMAND = Command("send", _declare, _send, details=DETAILS)

@@ -63,11 +63,11 @@ async def _serve(session: Session, cls: type[Settings], serve: Callable[[Setting
 
 DETAILS = """
 All settings come from environment variables. If some are invalid, the command lists all of them and exits with code 2.
-After SIGTERM or SIGINT it finishes the requests that it has accepted, and exits with code 0.
+After SIGTERM or SIGINT the service finishes the accepted requests, and exits with code 0.
 """
 _AS_EVENT_STORE = "The command reads its settings and stops as `loom event-store` does."
-_NEEDS_STORE = f"{_AS_EVENT_STORE} It needs the event store at `LOOM_EVENT_STORE_URL`."
-_NEEDS_BOTH = f"{_NEEDS_STORE} It needs timers at `LOOM_TIMERS_URL`."
+_NEEDS_STORE = f"{_AS_EVENT_STORE} The service needs the event store at `LOOM_EVENT_STORE_URL`."
+_NEEDS_BOTH = f"{_NEEDS_STORE} The supervisor also needs the timers service at `LOOM_TIMERS_URL`."
 _ALL = (
     Command("event-store", declare_nothing, _event_store, details=DETAILS, service=None),
     Command("supervisor", declare_nothing, _supervisor, details=_NEEDS_BOTH, service=None),

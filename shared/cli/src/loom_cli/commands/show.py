@@ -45,7 +45,7 @@ def _declare(parser: ArgumentParser) -> None:
     parser.add_argument("--last", type=int, default=100, metavar="N", help="show the newest N events (default: 100)")
     parser.add_argument("--all", action="store_true", help="show all steps, children, events and texts")
     parser.add_argument(
-        "--conversation", action="store_true", help="show only the conversation of agents, also of those in children"
+        "--conversation", action="store_true", help="show only the conversation of agents, including children"
     )
 
 

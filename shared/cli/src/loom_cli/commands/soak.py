@@ -113,12 +113,12 @@ def _print(output: Output, findings: Findings) -> None:
 
 DETAILS = """
 The processes claim the same execution with leases of 250 ms, let them expire, and then try every kind of write with
-their old credentials. The event store must refuse all of them. Afterwards the command compares the store's contents
-with everything that it accepted.
+their old credentials. The event store must refuse every stale write. Afterwards the command compares the store's
+contents with all accepted writes.
 
-You can run it beside all other services. It takes some minutes, and then terminates its executions in the namespace
-`conformance`. For each surface it prints how many writes were accepted, and how many were refused as stale. The exit
-code is 1 if it finds a violation, or if the server was too slow for enough writes.
+You can run the command beside all other services. The command takes some minutes, and then terminates its executions in
+the namespace `conformance`. For each kind of write, the command prints how many writes were accepted, and how many were
+refused as stale. The exit code is 1 if there is a violation, or if the server was too slow for enough writes.
 
 A Postgres database must have been prepared with `loom migrate`. An SQLite file is created if it doesn't exist.
 """

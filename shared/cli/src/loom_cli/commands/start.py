@@ -35,7 +35,7 @@ def _declare(parser: ArgumentParser) -> None:
     parser.add_argument("workflow", metavar="WORKFLOW", help="name or name@version (default: the newest version)")
     declare_input(parser)
     parser.add_argument("--id", type=filled_text, help="execution ID (default: workflow name and a random suffix)")
-    parser.add_argument("--queue", default="default", help="queue of the workers that may run it (default: default)")
+    parser.add_argument("--queue", default="default", help="queue of the execution's workers (default: default)")
     parser.add_argument(
         "--if-exists",
         choices=("raise", "return", "again", "replace"),
@@ -48,13 +48,13 @@ def _declare(parser: ArgumentParser) -> None:
         "--debounce", type=duration, metavar="DURATION", help="begin this long after the last start with this ID"
     )
     parser.add_argument(
-        "--debounce-max", type=duration, metavar="DURATION", help="begin at most this long after the first such start"
+        "--debounce-max", type=duration, metavar="DURATION", help="begin at most this long after the first start"
     )
     parser.add_argument("--timeout", type=duration, metavar="DURATION", help="request cancellation after this time")
-    parser.add_argument("--subject", type=filled_text, help="whose data it holds, such as a customer")
+    parser.add_argument("--subject", type=filled_text, help="whose data the execution holds, such as a customer")
     parser.add_argument("--group", type=filled_text, help="group in flow control, such as a tenant")
-    parser.add_argument("--priority", type=int, metavar="N", help="-100 to 100; a higher one runs first (default: 0)")
-    parser.add_argument("--tag", action="append", type=filled_text, help="tag to find it by; repeatable")
+    parser.add_argument("--priority", type=int, metavar="N", help="-100 to 100; higher runs first (default: 0)")
+    parser.add_argument("--tag", action="append", type=filled_text, help="tag of the execution; repeatable")
     parser.add_argument("-w", "--wait", action="store_true", help="wait for the execution to end and print its result")
     declare_codec(parser)
     declare_server(parser)
@@ -119,12 +119,16 @@ def make_id(workflow: str) -> ExecutionId:
 DETAILS = """
 The command prints the execution's ID.
 
-If the ID is taken, --if-exists raise fails, and return takes that execution. again starts a new run if the last one has
-ended, and otherwise takes the open one. replace cancels the open one, and the new run begins after its cleanup.
+If the ID is taken, --if-exists chooses what happens:
 
-With --debounce, raise becomes again. Many starts in a row then lead to one run, with the arguments of the last.
+- `raise` fails.
+- `return` uses the existing execution.
+- `again` starts a new run if the last run has ended, and otherwise uses the open run.
+- `replace` cancels the open run. The new run begins after the old run's cleanup.
 
---timeout limits the execution, not the time that --wait waits. An execution that exceeds it is cancelled, and --wait
-exits with code 4. To limit the time you wait, use `loom result ID --timeout`.
+With --debounce, `raise` acts as `again`. Many starts in a row then lead to one run, with the last start's arguments.
+
+--timeout limits the execution, not the time that --wait waits. An execution that exceeds the timeout is cancelled, and
+--wait exits with code 4. To limit the time you wait, use `loom result ID --timeout`.
 """
 COMMAND = Command("start", _declare, _start, details=DETAILS)

@@ -39,15 +39,15 @@ def report_ended(session: Session, execution_id: str, ended: c.Ended) -> Exit:
     session.output.value(ended, ended.status)
     session.output.note(
         f"ended at event {ended.seq}; "
-        f"late writes from its previous worker will be rejected (token {ended.token.display})"
+        f"late writes from the previous worker will be rejected (token {ended.token.display})"
     )
     if ended.debts:
         session.output.warn(f"{execution_id} leaves {format_left(ended.debts)}")
         session.output.hint(
-            session.output.commands.format("needs"), "lists them until `loom undo` runs or dismisses them"
+            session.output.commands.format("needs"), "lists the debts until `loom undo` runs or dismisses them"
         )
     return Exit.COMPLETED
 
 
-DETAILS = "Loom rejects anything that its worker still writes. Its undos stay owed, until `loom undo` runs them."
+DETAILS = "Loom rejects further writes of the execution's worker. The undos stay owed until you run `loom undo`."
 COMMAND = Command("terminate", _declare, _terminate, details=DETAILS)

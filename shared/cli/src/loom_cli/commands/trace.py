@@ -147,10 +147,10 @@ def traces_table(traces: Iterable[Trace]) -> TableBlock:
 
 
 DETAILS = """
-The list has the segments and events of each trace, and the traces that it links to. Look up the IDs in your tracing
+The list has the segments and events of each trace, and the linked traces. Look up the IDs in your tracing
 tool. There are no traces until services and workers run with `OTEL_EXPORTER_OTLP_ENDPOINT`.
 
-A segment lasts from a start or resume to the next park or end. If it begins more than a minute after its park or its
-cause, it has a trace of its own.
+A segment lasts from a start or resume to the next park or end. A segment that begins more than a minute after its park
+or its cause gets a separate trace.
 """
 COMMAND = Command("trace", declare_execution, _show, details=DETAILS)

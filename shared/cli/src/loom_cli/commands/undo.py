@@ -16,8 +16,8 @@ from loom_cli.frame.output import FieldsBlock, TableBlock
 
 def _declare(parser: ArgumentParser) -> None:
     add = parser.add_argument
-    add("-y", "--yes", action="store_true", help="run the undos; without this, only preview them")
-    add("--force", action="store_true", help="run them although a later run has taken the ID")
+    add("-y", "--yes", action="store_true", help="run the undos (default: only preview)")
+    add("--force", action="store_true", help="run the undos although a later run has taken the ID")
     add("--dismiss", type=filled_text, metavar="REASON", help="run nothing, and record that you have settled the debts")
     declare_debts(parser)
 
@@ -54,8 +54,9 @@ async def _undo(args: Namespace, session: Session) -> Exit:
 
 DETAILS = """The execution must have ended or be blocked. Without --yes you get a preview.
 
-A new run replays the event log, and runs only the owed undos, with their old idempotency keys. It needs a worker.
+A new run replays the event log, and runs only the owed undos, with their old idempotency keys. The new run needs a
+worker.
 
-With an ID, --dismiss acts at once. Without one, it needs --step, --error and --yes, and covers these doubts in all
-executions."""
+With an ID, --dismiss acts at once. Without an ID, --dismiss needs --step, --error and --yes, and covers the matching
+doubts in all executions."""
 COMMAND = Command("undo", _declare, _undo, details=DETAILS)

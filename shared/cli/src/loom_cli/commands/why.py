@@ -53,7 +53,7 @@ async def _why(args: Namespace, session: Session) -> Exit:
 
 
 def _print_purged(execution: str, purged: RetentionState, session: Session) -> Exit:
-    sentence = f"{execution} was deleted by retention, and only the archive still knows it"
+    sentence = f"{execution} was deleted by retention, and only the archive still has a copy"
     document: dict[str, object] = {
         "sentence": sentence,
         "next": None,
@@ -131,7 +131,7 @@ def _rows(cause: Cause) -> Iterator[tuple[str, str, str, str]]:
     reasons += [("timers", format_timer(row)) for row in cause.timers]
     if not cause.timers_known:
         reasons.append(("timers", "the timers service can't be reached, so this list may be incomplete"))
-    for code, text in reasons or [("-", "nothing is blocking it")]:
+    for code, text in reasons or [("-", "nothing is blocking the execution")]:
         yield name, status, code, text
         name, status = "", ""
 
@@ -181,18 +181,19 @@ async def _read_archive(
     store: EventStore, namespace: NamespaceName, execution: ExecutionId, incarnation: Incarnation | None
 ) -> RetentionState:
     manifest = await locate_manifest(store, namespace, execution, incarnation)
-    place = "none: it was deleted without a copy" if manifest is None else manifest.location or manifest.file
+    place = "none: the execution was deleted without a copy" if manifest is None else manifest.location or manifest.file
     return RetentionState(archive=manifest, fields=(("archive", place),))
 
 
 DETAILS = """
-The first line names the cause, which may be in a child, and the second what happens next. If a command ends the wait,
-it follows. The table lists all reasons: waits, children, owner, missing workers, and timers with their next attempt.
+The first line names the cause, which may be in a child, and the second what happens next. If a command can end the
+wait, that command is printed next. The table lists all reasons: waits, children, owner, missing workers, and timers
+with their next attempt.
 
-For an execution that has ended, the line `kept` shows until when it is kept. For a deleted one, the first line names
-what deleted it, and the line `archive` shows where its copy is.
+For an execution that has ended, the line `kept` shows how long Loom keeps the execution. For a deleted execution, the
+first line names the cause of the deletion, and the line `archive` shows where the copy is.
 
-The command asks timers at `LOOM_TIMERS_URL`, or else at the server's URL, which is right for `loom dev`. The table
-reports if timers can't be reached.
+The command asks the timers service at `LOOM_TIMERS_URL`, or else at the server's URL, which is right for `loom dev`.
+The table reports if the timers service can't be reached.
 """
 COMMAND = Command("why", declare_execution, _why, details=DETAILS)

@@ -62,19 +62,19 @@ def advise(error: e.LoomError, url: str | None = None, commands: Commands | None
         case e.Deleted() if "recreate" in error.detail.removeprefix(execution):  # of a start
             return "pass --recreate to loom start to use the ID again"
         case e.Deleted():
-            return f"{commands.format('why', execution)}   # shows what deleted it, and whether the archive has it"
+            return f"{commands.format('why', execution)}   # shows why the execution was deleted, and any archived copy"
         case e.AlreadyExists():
             return (
                 "pass another --id, or --if-exists return to get the existing execution; "
                 "to start an ended one again, run loom delete and then pass --recreate"
             )
         case e.NotParked():
-            return f"{commands.format('why', execution)}   # shows what it is doing instead"
+            return f"{commands.format('why', execution)}   # shows what the execution is doing"
         case e.CredentialRequired():
-            why = "only its worker can write to it; use loom cancel, terminate or fail instead"
+            why = "only the execution's worker can write events; use loom cancel, terminate or fail instead"
             return f"{commands.format('show', execution)}   # {why}"
         case e.Superseded():
-            return f"{commands.format('ownership', execution)}   # shows who owns it now"
+            return f"{commands.format('ownership', execution)}   # shows the execution's current owner"
         case e.IllegalTransition():
             return commands.format("show", execution)
         case e.Contended():

@@ -213,20 +213,22 @@ def _ignore() -> None:
 
 DETAILS = """
 You need no Docker, Kafka or database: the event store, supervisor, timers and retention keep their data in SQLite files
-in one folder. Only one process can use a folder at a time, and the file `lock` in it names that process. Stop it with
-Ctrl-C or SIGTERM. After a SIGKILL its workers end within a second, and nothing that was acknowledged is lost.
+in one folder. Only one process can use a folder at a time, and the folder's file `lock` names that process. Stop
+`loom dev` with Ctrl-C or SIGTERM. After a SIGKILL the workers end within a second, and nothing that was acknowledged is
+lost.
 
 Each TARGET runs in a worker process of its own:
 
-- When you change a file or a module that it imports, or add a file to a package, only its worker restarts. Open
-  executions continue at once with the new code. A step that takes longer than a second is interrupted and runs again.
-- If the file has an error, the command prints it, and starts the worker after your next change.
-- If a worker crashes, it starts again after a second.
+- When you change a target or a module that the target imports, or add a file to a package, only that target's worker
+  restarts. Open executions continue at once with the new code. A step that takes longer than a second is interrupted
+  and runs again.
+- If the file has an error, the command prints the error, and starts the worker after your next change.
+- A crashed worker starts again after a second.
 
-The services read their settings from the environment, such as `LOOM_KEEP_COMPLETED`. They require API keys only if
-`LOOM_ACCESS_KEYS` is set. Then set `LOOM_API_KEY` for the workers.
+The services read their settings from the environment, such as `LOOM_KEEP_COMPLETED`. The services require API keys only
+if `LOOM_ACCESS_KEYS` is set. Then set `LOOM_API_KEY` for the workers.
 
 With --postgres, the command migrates that database first, and the services connect as its owner. Only one process can
-serve it.
+serve the database.
 """
 COMMAND = Command("dev", _declare, _dev, service=None, details=DETAILS)

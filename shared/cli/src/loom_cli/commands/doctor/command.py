@@ -105,8 +105,8 @@ def findings_table(findings: Sequence[Finding]) -> TableBlock:
 
 
 DETAILS = """
-Run it after an installation, an upgrade or a restore, or if executions make no progress. It changes nothing. Each check
-is `ok`, `warning`, `wrong` or `not checked`. With shards, run it for each.
+Run the command after an installation, an upgrade or a restore, or if executions make no progress. The command changes
+nothing. Each check is `ok`, `warning`, `wrong` or `not checked`. With shards, check each shard.
 
 - Always: the event store's clock, epoch, surfaces and features, the running services and their versions, the leader
   leases, retention times under a minute in `LOOM_KEEP_*`, whether each workflow with runnable executions has a worker,
@@ -116,16 +116,16 @@ is `ok`, `warning`, `wrong` or `not checked`. With shards, run it for each.
   settings of the services' role. Also whether another shard claims one of this database's namespaces.
 - With `LOOM_KAFKA_BOOTSTRAP`: the Kafka topics.
 - With `OTEL_EXPORTER_OTLP_ENDPOINT`: whether the trace collector accepts an export.
-- With `LOOM_ACCESS_KEYS` or `LOOM_ACCESS_JWKS`: whether they can be read and have usable keys.
+- With `LOOM_ACCESS_KEYS` or `LOOM_ACCESS_JWKS`: whether these sources can be read and have usable keys.
 - If the event store is on another machine or behind a proxy: the limits on bodies and time. This sends 16 MiB and takes
   10 seconds.
 
 The command can't see the settings of running services. If you changed `LOOM_DB_POOLER`, `LOOM_KEEP_*`, `LOOM_SWEEP_MS`,
-`LOOM_AUDIT_EVENTS_PER_S` or `LOOM_RETENTION_EVERY_MS` for them, set the same values here. Without `LOOM_KEEP_*`, the
-retention times are `not checked`, but `loom policy list` prints them. A leader lease is overdue after three of its
-intervals and 30 seconds.
+`LOOM_AUDIT_EVENTS_PER_S` or `LOOM_RETENTION_EVERY_MS` for the services, set the same values here. Without
+`LOOM_KEEP_*`, the retention times are `not checked`, but `loom policy list` prints the times. A leader lease is overdue
+after three of its intervals and 30 seconds.
 
-The exit code is 1 if something is wrong, but not for a warning. It is 7 if the event store can't be reached. The
-database, the brokers and the collector are checked even then.
+The exit code is 1 if something is wrong, but not for a warning. The exit code is 7 if the event store can't be reached.
+The database, the brokers and the collector are checked even then.
 """
 COMMAND = Command("doctor", _declare, _doctor, details=DETAILS)

@@ -36,28 +36,28 @@ _FOR_PLANNING = {
 def _declare(parser: ArgumentParser) -> None:
     add = parser.add_argument
     add("execution", metavar="ID", nargs="?", help="execution ID")
-    add("-y", "--yes", action="store_true", help="apply the rerun; without this, only preview it")
+    add("-y", "--yes", action="store_true", help="apply the rerun (default: only preview)")
     add(
         "--from",
         dest="start_at",
         type=filled_text,
         metavar="STEP",
-        help="step, wait, child or event from which on all runs again",
+        help="restart point: a step, wait, child or event; all later work runs again",
     )
     add("--as", dest="new_id", type=filled_text, metavar="NEW_ID", help="fork under this ID, and leave the original")
     add("--result", action="append", type=read_result, metavar="STEP=JSON", help="replace a step's result; repeatable")
-    add("--undone", action="append", type=filled_text, metavar="STEP", help="repeat a refunded step; repeatable")
+    add("--undone", action="append", type=filled_text, metavar="STEP", help="reversed step to run again; repeatable")
     add("--new-keys", action="store_true", help="give new idempotency keys to the steps that run again")
     declare_answers(parser)
-    add("--code", action="append", metavar="FILE", help="your workflows, to keep more without asking; repeatable")
+    add("--code", action="append", metavar="FILE", help="workflow code, to find results to keep; repeatable")
     add("--with-children", action="store_true", help="rerun failed children first, also with --from or --code")
     add("--with-parent", action="store_true", help="rerun the child's parents too, with their other failed children")
     add("--failed", action="store_true", help="rerun all failed executions instead of one")
     add("--workflow", type=filled_text, help="with --failed: only executions of this workflow")
-    add("--since", type=duration, metavar="DURATION", help="with --failed: only those that failed within this time")
+    add("--since", type=duration, metavar="DURATION", help="with --failed: only failures within this time")
     add("--plan", type=filled_text, metavar="FILE", help="write the previewed reruns to this file")
-    add("--apply", type=filled_text, metavar="FILE", help="apply the reruns in this file, or the rest of them")
-    add("--rate", type=read_rate, default=10.0, metavar="N", help="for many: reruns per second (default: 10)")
+    add("--apply", type=filled_text, metavar="FILE", help="apply the remaining reruns in this file")
+    add("--rate", type=read_rate, default=10.0, metavar="N", help="maximum reruns per second (default: 10)")
     declare_codec(parser)
     declare_server(parser)
 

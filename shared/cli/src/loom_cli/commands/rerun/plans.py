@@ -83,7 +83,7 @@ async def rerun_failed(planner: Planner, args: Namespace, output: Output) -> Exi
             output.note(f"{heading}: {sentence}")
         return max(await apply_many(planner.store, families, args.rate, output), exit)
     output.result({"reruns": families}, FieldsBlock(dangers), _tabulate(families))
-    output.note(f"this is a preview of {len(planned)} reruns, and nothing has changed; add --yes to apply them")
+    output.note(f"this is a preview of {len(planned)} reruns, and nothing has changed; add --yes to apply the reruns")
     return exit
 
 
@@ -91,7 +91,7 @@ async def _plan_next(planner: Planner, head: Head, planned: set[str]) -> Family:
     """Return the reruns for this execution, or none if the plan has it as a relative. Raises Invalid or Refused."""
     family = [] if head.execution_id in planned else await planner.plan(head.execution_id, Wish())
     if twice := planned.intersection(each.call.execution_id for each in family):
-        raise Invalid(f"the plan already reruns its relative {min(twice)}: rerun it afterwards")
+        raise Invalid(f"the plan already reruns its relative {min(twice)}: rerun this execution afterwards")
     return family
 
 

@@ -108,7 +108,7 @@ def _declare_place(parser: ArgumentParser) -> None:
     add = parser.add_argument
     _declare_namespaces(parser, "namespaces that have no data yet")
     add("--to", required=True, type=_shard_name, metavar="SHARD", help="existing shard; required")
-    add("--settle", action="store_true", help="if another shard claims the namespace, too, make that one give it up")
+    add("--settle", action="store_true", help="if another shard claims the namespace, too, remove that shard's claim")
 
 
 async def _place(args: Namespace, session: Session) -> Exit:
@@ -177,23 +177,26 @@ async def _split(args: Namespace, session: Session) -> Exit:
     return Exit.COMPLETED
 
 
-_LIST = "One database is enough. With several, the exit code is 1 if two of them claim the same namespace."
+_LIST = "One database is enough. With several, the exit code is 1 if two shards claim the same namespace."
 _PLACE = """
-Place a namespace before its first worker starts. To move one that has data, split it off.
+Place a namespace before its first worker starts. To move a namespace that has data, use `loom shard split`.
 
     loom shard place orders-7 --to east
 """
 _SPLIT = """
-First start a physical standby of the namespaces' shard, and the services on it with `LOOM_SHARD` set to the new name.
+First start a physical standby of the namespaces' shard, and the services on the standby with `LOOM_SHARD` set to the
+new name.
 
     loom shard split orders --to east --url http://loom-east:7300 --main-url http://loom:7300 --standby postgresql://east/loom
 
-The command first checks both event stores, with the key in `LOOM_API_KEY`. It promotes the standby if its role may.
-Otherwise it asks you to, and waits. Calls for the namespaces wait until then. After any crash, repeat the same command.
+The command first checks both event stores, with the key in `LOOM_API_KEY`. The command promotes the standby if the
+database role may do so. Otherwise the command asks you to promote the standby, and waits. Calls for the namespaces wait
+until then. After any crash, repeat the same command.
 """
 _CLEAN = """
-After `place --settle`, the shard that gave a namespace up still has its rows, and no erasure reaches them. This deletes
-them for good, including all that this shard has written since its restore. A split cleans up by itself.
+After `place --settle`, the shard that gave a namespace up still has the namespace's rows, which no erasure reaches. The
+command deletes the rows for good, including all that this shard has written since its restore. A split cleans up by
+itself.
 """
 ACTS = (
     Act("list", "list the shards and their namespaces", declare_nothing, _list, details=_LIST),

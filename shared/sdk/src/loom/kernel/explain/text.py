@@ -75,7 +75,7 @@ def format_reason(head: Head, reason: Reason, now: Instant) -> str:
         case "never-read":
             return format_never_read(reason.count or 0, reason.detail)
         case "for-next-run":
-            return f"keeps {reason.count} of them for its next start or rerun"
+            return f"keeps {reason.count} of the unread messages for its next start or rerun"
         case "replacement":
             return f"has waited {past} for the end of the run of {chain_id(head.ref)} that it replaces"
         case "replaced":
@@ -96,7 +96,7 @@ def format_reason(head: Head, reason: Reason, now: Instant) -> str:
             return f"has no attempt left for the step {reason.key}: {reason.detail}"
         case "hung":
             silence = f"{reason.key} has neither reported nor saved a checkpoint for {past}"
-            return f"has a hung step: {silence}, and its thread keeps a place in the worker {reason.owner}"
+            return f"has a hung step: {silence}, and the step's thread keeps a place in the worker {reason.owner}"
         case "retrying":
             return f"keeps failing at its step {reason.key}, {reason.count} times in {past}: {reason.detail}"
         case "retry":
@@ -105,7 +105,7 @@ def format_reason(head: Head, reason: Reason, now: Instant) -> str:
             age = "" if reason.since is None else f" {show_duration(max(0, now - reason.since))} ago"
             return f"got the last report of its step {reason.key}{age}: {reason.detail}"
         case "unknown-tail":
-            return "has an event from a newer server that this one doesn't know"
+            return "has an event from a newer server that this server can't read"
         case "circle":
             return f"can never continue, because these executions wait for each other: {reason.detail}"
         case "no-worker" if reason.count:
@@ -143,7 +143,7 @@ def format_reason(head: Head, reason: Reason, now: Instant) -> str:
         case "lease-expired":
             return f"lost its worker {reason.owner}, whose lease expired {past} ago"
         case "unfenced":
-            return "was started without a queue, so no worker can take it: the program that started it has to run it"
+            return "was started without a queue, so no worker can take it: only the starting program can run it"
         case "cancel-requested":
             steps = f", and cleans up when its running steps have ended: {reason.detail}" if reason.detail else ""
             return f"got a cancel request {past} ago{steps}"
@@ -211,48 +211,51 @@ def format_next(head: Head, reason: Reason, now: Instant, parents: Sequence[Head
         case "blocked" if head.undos_ahead:
             return "Remove the cause and resume the execution. To give up instead, run its undos, after a preview."
         case "blocked" if head.cancel_seq is not None:
-            return "It was cancelled, but can't clean up while it is blocked. Resume, fail or terminate it."
+            return "The execution was cancelled, but can't clean up while blocked. Resume, fail or terminate it."
         case "blocked":
             return "The execution stays blocked until you resume, cancel, fail or terminate it."
         case "message" if head.wake_at is not None and head.wake_at > now:
             left, cause = show_duration(head.wake_at - now), "batch is full" if reason.total else "message is sent"
-            return f"It continues when the {cause}, or when its timer fires in {left}."
+            return f"The execution continues when the {cause}, or when its timer fires in {left}."
         case "message" if head.cancel_deadline is not None and head.cancel_deadline <= now:
-            return "The supervisor should terminate it, because it was cancelled. Check that the service is running."
+            return "The supervisor should terminate the cancelled execution. Check that the supervisor is running."
         case "message" if head.cancel_deadline is not None:
             left = show_duration(head.cancel_deadline - now)
             end = "its undos begin" if head.undos_ahead else "it is terminated"
-            return f"It was cancelled: {end} in {left}, unless the message is sent and it ends before."
+            return f"The execution was cancelled: {end} in {left}, unless the message lets the workflow end before."
         case "message" if head.deadline_at is not None and head.cancel_seq is None:
-            return f"It continues when the message is sent. If not, it is cancelled at {show_second(head.deadline_at)}."
+            return (
+                f"The execution continues when the message is sent, or is cancelled at {show_second(head.deadline_at)}."
+            )
         case "message" if times:
             at, parent = min(times)
-            return f"It continues when the message is sent. A timer of {parent} fires in {show_duration(at - now)}."
+            left = show_duration(at - now)
+            return f"The execution continues when the message is sent. A timer of {parent} fires in {left}."
         case "message":
             return "Nothing happens until the message is sent."
         case "approval" if reason.until is not None:
             left = show_duration(reason.until - now)
-            return f"It continues when somebody decides, or when the approval times out in {left}."
+            return f"The execution continues when somebody decides, or when the approval times out in {left}."
         case "approval":
-            return "It waits until somebody decides."
+            return "The execution waits until somebody decides."
         case "timer":
-            return f"Its timer fires at {show_second(reason.until or now)}."
+            return f"The timer fires at {show_second(reason.until or now)}."
         case "rate":
-            return f"Its turn comes at {show_second(reason.until or now)}."
+            return f"The step's turn comes at {show_second(reason.until or now)}."
         case "budget" if not is_spent(reason.detail or ""):
-            return "The budget isn't spent, but has no room for this reservation. The step waits until you raise it."
+            return "The budget isn't spent, but has less left than the step reserves. Raise the budget to go on."
         case "budget":
-            return "The budget is used up. The step waits until you raise it."
+            return "The budget is used up. The step waits until you raise the budget."
         case "budget-held":
-            return "The step begins when running steps have left enough of their reservations."
+            return "Running steps have reserved the budget. The step begins when enough of the budget is free again."
         case "timer-overdue":
-            return "The timers service should resume it. Check that the service is running."
+            return "The timers service should resume the execution. Check that the service is running."
         case "satisfied":
-            return "The supervisor resumes it within seconds."
+            return "The supervisor resumes the execution within seconds."
         case "finding" if (reason.detail or "").startswith(SUSPECT):
-            return "Loom won't repair it, and keeps it until you correct it or accept the finding."
+            return "Loom won't repair or delete the execution. Correct the cause, or accept the finding."
         case "finding":
-            return "Repair it from its event log. Until then it isn't deleted."
+            return "Repair the execution from its event log. Until then, the execution isn't deleted."
         case "failed" if head.is_rerunnable and reason.after:
             return (
                 f"The workflow ran {reason.after} after its failure. {IF_REVERSED} "
@@ -261,28 +264,32 @@ def format_next(head: Head, reason: Reason, now: Instant, parents: Sequence[Head
         case "failed" if head.is_rerunnable:
             return "You can rerun the execution from the step that failed. The command shows a preview first."
         case "failed" if head.successor is not None and head.queue is not None:
-            return f"A later run has the id {chain_id(head.ref)}. To finish this one, fork it under a new id."
+            return f"A later run has the id {chain_id(head.ref)}. To finish the failed run, fork it under a new id."
         case "cancelled" if head.has_timed_out and head.is_rerunnable:
             ran = f" The workflow then ran {reason.after}. {IF_REVERSED}"
             return f"The execution has timed out.{ran if reason.after else ''} You can rerun it, after a preview."
         case "retrying":
-            wakes = f" It wakes in {show_duration(head.wake_at - now)}." if head.wake_at and head.wake_at > now else ""
+            wakes = (
+                f" The execution wakes in {show_duration(head.wake_at - now)}."
+                if head.wake_at and head.wake_at > now
+                else ""
+            )
             return AFTER_RETRIES + wakes
         case "replacement":
-            return f"It begins when {chain_id(head.ref)} has ended."
+            return f"The new run begins when the current run of {chain_id(head.ref)} has ended."
         case "hung":
-            return f"Its next attempt needs another place. If the thread doesn't return, restart {reason.owner}."
+            return f"The next attempt needs another place. If the thread doesn't return, restart {reason.owner}."
         case "unknown-tail":
             return "Upgrade this server."
         case "circle":
-            return "None of them can continue by itself. Cancel one."
+            return "These executions are deadlocked. Cancel one of the executions."
         case "no-worker" if reason.count:
             return f"Upgrade Loom in the workers of {head.workflow_key} on the queue {head.queue}."
         case "no-worker" if read_route(head.parent_key):
             return (
                 f"Start a worker that has the step {head.workflow.removeprefix(WORKFLOW_PREFIX)} on the queue "
                 f"{head.queue}. If a deploy has taken the step from this queue, you can also terminate "
-                f"{head.execution_id}. The step then runs where the code says."
+                f"{head.execution_id}. The step then runs on the queue that the new code names."
             )
         case "no-worker" if reason.detail == head.workflow:
             return f"A worker polls for {head.workflow} without a version: make it poll for {head.workflow_key}."
@@ -290,30 +297,30 @@ def format_next(head: Head, reason: Reason, now: Instant, parents: Sequence[Head
             known = f" Workers on this queue know: {reason.detail}." if reason.detail else ""
             return f"Start a worker that knows {head.workflow_key} on the queue {head.queue}.{known}"
         case "workers-full":
-            return "The next free worker takes it. Start more workers if that takes too long."
+            return "The next free worker takes the execution. Start more workers if that takes too long."
         case "paused":
-            return "No worker gets it until you resume the queue."
+            return "No worker gets the execution until you resume the queue."
         case "running-limit" | "open-limit" if reason.total == 0:
-            return "No worker gets it until you raise the limit."
+            return "No worker gets the execution until you raise the limit."
         case "running-limit":
             return "A slot becomes free when an execution of the group parks or ends, or when you raise the limit."
         case "open-limit":
             return "A slot becomes free when an execution of the group ends, or when you raise the limit."
         case "no-queue":
-            return "Claim it by its ID, or start it again on a queue."
+            return "Claim the execution by its ID, or start the workflow again on a queue."
         case "quarantined" if not reason.pollers:
             return (
-                f"Start a worker that takes quarantined executions of {head.workflow_key}, or terminate it. "
-                "If it hasn't killed its workers, resume it, which lifts the quarantine."
+                f"Start a worker that takes quarantined executions of {head.workflow_key}, or terminate the execution. "
+                "If the execution didn't cause the crashes, resume it to lift the quarantine."
             )
         case "quarantined" if reason.until is not None and reason.until > now:
-            return f"A worker tries it alone in {show_duration(reason.until - now)}."
+            return f"A worker tries the execution alone in {show_duration(reason.until - now)}."
         case "quarantined":
-            return "The next free worker tries it alone."
+            return "The next free worker tries the execution alone."
         case "debounced":
-            return "A further start may move the beginning. The run gets the arguments of the last one."
+            return "A further start may delay the run. The run gets the arguments of the last start."
         case "runnable" | "not-before":
-            return "The next free worker takes it."
+            return "The next free worker takes the execution."
         case "owned":
             return f"If {reason.owner} dies, another worker takes over."
     return ""
@@ -322,7 +329,7 @@ def format_next(head: Head, reason: Reason, now: Instant, parents: Sequence[Head
 def advise_on_debts(cause: Cause) -> Iterator[str]:
     """Yield what to do about the execution's listed debts."""
     if cause.head.undos_left:
-        when = "" if cause.head.ended else " when it has ended"
+        when = "" if cause.head.ended else " when the execution has ended"
         yield f"Run the owed undos{when}, or settle them by hand and dismiss them."
     yield from (reason.detail or "" for reason in cause.reasons if reason.code == "doubt")
 

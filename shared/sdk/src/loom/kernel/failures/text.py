@@ -65,7 +65,7 @@ def format_children(groups: Sequence[FailureGroup]) -> str:
 
 def format_cut(causes: int) -> str:
     """Say that the list lacks some causes of failure."""
-    return f"There are more than these {causes} causes of failure. The console's page of a workflow lists its own."
+    return f"There are more than these {causes} causes of failure. The console lists the causes of each workflow."
 
 
 def format_holds(holds: Iterable[Reason], *, more: bool) -> list[str]:
@@ -105,7 +105,7 @@ def format_need(head: Head, reason: Reason, *, count: int, more: bool) -> str:
             return f"{number} of {head.workflow_key} {'has' if one else 'have'} no worker on the queue {head.queue}"
         case "quarantined":
             quarantined = f"{number} of {head.workflow_key} {'is' if one else 'are'} quarantined"
-            return f"{quarantined}, and no worker on the queue {head.queue} takes such executions"
+            return f"{quarantined}, and no worker on the queue {head.queue} takes quarantined executions"
         case _:
             return f"{number} should have woken up by now: check the timers service"
 

@@ -47,7 +47,7 @@ def advise_on(doubt: Debt) -> str:
     if doubt.error == SET_ASIDE:
         return "Have the message sent again, or fix the type and resume the execution. Then dismiss the debt."
     if doubt.state == DebtState.ABANDONED:
-        return "Check what became of the step, and dismiss it."
+        return "Check whether the step had its effect, and dismiss the debt."
     advice = "Look up the step's key in its service, settle the matter, and dismiss the doubt."
     if doubt.state != DebtState.DOUBT:
         return f"{advice} Or let `loom undo` reverse the step."
@@ -74,9 +74,9 @@ def why_owing(head: Head) -> str | None:
 def format_unlisted(head: Head) -> str:
     """Explain why there is nothing to dismiss."""
     if head.undos_left or head.doubts:
-        return f"no debt of {head.execution_id} has this step and error: `loom debts` lists them"
+        return f"no debt of {head.execution_id} has this step and error: `loom debts` lists the debts"
     if head.undos_ahead:
-        return f"{head.execution_id} is {head.display_status}, so its worker still has its undos: terminate it first"
+        return f"{head.execution_id} is {head.display_status}, so a worker may still run its undos: terminate it first"
     return f"{head.execution_id} has no debts to dismiss"
 
 
