@@ -19,6 +19,7 @@ from tests.fixtures.sdk.rerun_shop import (
     quote,
     read_ledger,
     run_during_outage,
+    subscription,
     tour,
     trip,
 )
@@ -208,6 +209,21 @@ async def test_undone_repeats_only_the_items_that_were_refunded(env, shell):
     assert [read_ledger(item) for item in ("local", "abroad", "local late")] == [["charge", "ship"], again, again]
 
 
+@in_shop(s=(subscription,), b=(basket,))
+async def test_undone_warns_of_more_charges_than_refunds(env, shell):
+    """The warning has the id that repeats only the refunded charge."""
+    warning = " ".join(list_lines(await shell("rerun", "s", "--undone", "charge")))
+    assert "The name charge repeats 3 calls, but fewer calls may have been reversed" in warning
+    assert "or 0/charge/2." in warning
+    assert "fewer" not in (await shell("rerun", "s", "--undone", "0/charge/2")).out
+    assert "fewer" not in (await shell("rerun", "b", "--undone", "charge")).out
+
+    await shell("rerun", "s", "--undone", "0/charge/2", "--yes")
+
+    await env.client.result("s")
+    assert [read_ledger(item) for item in ("local 1", "local 2")] == [["charge", "ship"]] * 2
+
+
 @in_shop(b=(basket, "collect"))
 async def test_a_completed_run_warns_of_its_refund_too(env, shell):
     """Its rerun would ship for free as well."""
@@ -246,6 +262,12 @@ MUTANTS = {
         "_count_shared",
         lambda *_: 0,
         test_undone_repeats_only_the_items_that_were_refunded,
+    ),
+    "cleanups aren't counted": (
+        rules,
+        "explain_wide_names",
+        lambda *_: (),
+        test_undone_warns_of_more_charges_than_refunds,
     ),
     "children aren't read": (
         rules,

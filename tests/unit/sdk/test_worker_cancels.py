@@ -227,6 +227,30 @@ def test_grandchildren_end_first():
     assert ledger == ["a ended", "child cleaned up", "refunded"]
 
 
+def test_a_timeout_ends_a_cleanup_that_polls():
+    """Each wake restarts the cancel deadline, so the manual advises the timeout."""
+
+    @loom.step
+    async def refund(what: str) -> None:
+        ledger.append("refunded")
+
+    @loom.workflow
+    async def parent(ctx: loom.Context) -> None:
+        try:
+            await note.options(undo=refund)("paid")
+            await ctx.sleep(1000)
+        except asyncio.CancelledError:
+            with suppress(TimeoutError):
+                async with ctx.timeout(600):
+                    while True:
+                        await note("polled")
+                        await ctx.sleep(500)
+            raise
+
+    assert play(parent, cancel={}).status == "cancelled"
+    assert ledger == ["paid", "polled", "polled", "refunded"]
+
+
 def test_the_deadline_of_the_execution_cancels_its_children_too():
     outcome = play(with_refund(in_gather), timeout=10)
 

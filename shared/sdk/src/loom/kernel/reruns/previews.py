@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import Any
@@ -16,7 +17,7 @@ from loom.kernel.model.parks import Edge
 from loom.kernel.reruns.copies import Selection
 from loom.kernel.reruns.cuts import list_later
 from loom.kernel.reruns.effects import Effects
-from loom.kernel.reruns.entries import KEYED, Entry
+from loom.kernel.reruns.entries import KEYED, NAMES_SHOWN, Entry
 from loom.kernel.reruns.relatives import Relatives
 from loom.kernel.reruns.shelving import Shelving
 from loom.kernel.reruns.undos import list_undone
@@ -129,6 +130,23 @@ def list_after_failure(
         }
     later = {effect.begun or effect.start for effect in list_later(head, log, effects)}
     return tuple(effect for entry, effect in _list_effects(log, children) if entry in later and not effect.is_undone)
+
+
+def explain_wide_names(head: Head, log: Sequence[Entry], names: Sequence[str], named: Collection[str]) -> Iterator[str]:
+    """Warn of each name that repeats more calls than there were cleanups. `named`: the calls that the names mean.
+
+    This is no refusal, because one cleanup may have reversed several calls.
+    """
+    effects = Effects(log)
+    counts = Counter(effect.start.name for effect in effects.all)
+    cleanups = min((counts[effect.start.name] for effect in list_later(head, log, effects)), default=1)
+    for name in names:
+        calls = [effect.command for effect in effects.all if effect.start.name == name and effect.command in named]
+        if len(calls) > cleanups:
+            yield (
+                f"the name {name} repeats {len(calls):,} calls, but fewer calls may have been reversed. "
+                f"To repeat only some calls, name their ids as undone, such as {' or '.join(calls[-NAMES_SHOWN:])}"
+            )
 
 
 def list_undone_steps(log: Sequence[Entry], failure: int) -> tuple[PastEffect, ...]:

@@ -35,6 +35,7 @@ from loom.kernel.reruns.previews import (
     SUPERSEDED,
     UNREACHED,
     explain_served,
+    explain_wide_names,
     list_after_failure,
     sort_effects,
     why_handled,
@@ -320,6 +321,8 @@ def _preview_undos(plan: _Plan, forks: tuple[ExecutionId, ...]) -> c.RerunPrevie
 
 
 def _list_notes(plan: _Plan) -> Iterator[str]:
+    if plan.call.undone:
+        yield from explain_wide_names(plan.old, plan.log, plan.call.undone, plan.debts.undone)
     for step in sorted(
         find_replaced(plan.log, plan.call.results).keys() - plan.selection.number(K.STEP_COMPLETED, "command")
     ):
