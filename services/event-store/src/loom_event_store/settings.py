@@ -23,13 +23,11 @@ class EventStoreSettings(DatabaseServiceSettings):
 
     port: Port = 7300
     retention_url: ServiceUrl | None = None
-    """URL of retention, to which the event store forwards calls about policies and archives. An event store on port
-    7300 defaults to `http://127.0.0.1:7303`.
-    """
+    """URL of the retention service, to which the event store forwards calls about policies and archives. An event store
+    on port 7300 defaults to `http://127.0.0.1:7303`."""
     trace_url: ServiceUrl | None = None
     """Address of Jaeger in your browser, for the console's links to traces. For another viewer, the address of a trace
-    with `{trace_id}` in it.
-    """
+    with the placeholder `{trace_id}`."""
     webhooks: Annotated[Sequence[Webhook], PlainValidator(read_webhooks)] = field(default=(), repr=False)
     """The [webhooks](webhooks.md) that may start workflows without a key, as TOML."""
     kafka: KafkaSettings = field(default_factory=KafkaSettings)

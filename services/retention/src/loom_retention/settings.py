@@ -20,7 +20,8 @@ class RetentionSettings(DatabaseServiceSettings):
     archive: Location | None = None
     """Folder or `s3://BUCKET/PREFIX` of the archive. If unset, executions are deleted without a copy."""
     large_values: Location | None = None
-    """Folder or `s3://BUCKET/PREFIX` of values over 16 MiB, as for clients and workers. If unset, none is deleted."""
+    """Folder or `s3://BUCKET/PREFIX` of values over 16 MiB, as for clients and workers. If unset, retention deletes no
+    values from the folder or bucket."""
     s3: S3Settings = field(default_factory=S3Settings)
     keep: RetentionPolicy = field(default_factory=RetentionPolicy)
     retention_every_ms: Milliseconds = 3_600_000

@@ -25,11 +25,12 @@ class SupervisorSettings(ServiceSettings):
     event_store_url: ServiceUrl = "http://127.0.0.1:7300"
     """URL of the event store."""
     timers_url: ServiceUrl = "http://127.0.0.1:7302"
-    """URL of timers, which retry contended resumes later."""
+    """URL of the timers service. If an execution can't be resumed at the moment, that service retries later."""
     sweep_ms: Milliseconds = EVERY_MS
-    """How often to scan for work whose hint was lost."""
+    """How often to scan for work whose notification was lost."""
     audit_events_per_s: Annotated[int, Field(ge=0)] = AUDIT_EVENTS_PER_S
-    """Budget of the continuous audit, in events per second. 0 turns it off."""
+    """Events per second that the background audit may read to check executions against their event logs. 0 turns the
+    audit off."""
     db_url: DatabaseUrl | None = field(default=None, repr=False)
     db_pooler: Pooler = "session"
     kafka: KafkaSettings = field(default_factory=KafkaSettings)

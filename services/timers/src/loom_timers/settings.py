@@ -18,10 +18,10 @@ class TimersSettings(DatabaseServiceSettings):
     port: Port = 7302
     event_store_url: ServiceUrl = "http://127.0.0.1:7300"
     redrivers: tuple[ServiceUrl, ...] = ()
-    """Supervisor URLs for retrying contended resumes, tried in order. If unset, this process leaves those retries to
-    others.
-    """
+    """URLs of supervisors, tried in order, for retrying an execution that couldn't be resumed at first. If unset, this
+    process leaves the retries to other processes of the timers service."""
     poll_ms: Milliseconds = 5_000
-    """How often to look for timers of other processes, and for changed schedules. Known ones fire on time."""
+    """How often to look for timers of other processes, and for changed schedules. Timers that this process has already
+    seen fire on time."""
     sweep_ms: Milliseconds = EVERY_MS
     kafka: KafkaSettings = field(default_factory=KafkaSettings)

@@ -130,7 +130,7 @@ SUITES: tuple[Suite, ...] = (
 
 
 def list_cases(suite: str | None = None) -> tuple[Case, ...]:
-    """Return all cases in order, or those of one suite. Raises ValueError if there is no such suite."""
+    """Return all cases in order, or only the cases of `suite`. Raises ValueError for an unknown suite."""
     chosen = [each for each in SUITES if suite in (None, each.name)]
     if not chosen:
         raise ValueError(f"no suite {suite}: {', '.join(each.name for each in SUITES)}")

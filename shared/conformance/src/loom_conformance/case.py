@@ -17,7 +17,8 @@ Run = Callable[[Harness], Awaitable[None]]
 class Case:
     """One promise of the contract. `id` is stable, `<suite>/<case>`; `title` says what must stay true.
 
-    `run` returns if the promise holds. It raises `Broken` if not, and `NotReachable` if the subject lacks something.
+    `run` returns if the promise holds. `run` raises `Broken` if not, and `NotReachable` if the store under test lacks
+    something that the case needs.
     """
 
     id: str
@@ -27,7 +28,10 @@ class Case:
 
 @dataclass(frozen=True, slots=True)
 class Outcome:
-    """Result of one case. `why` is None if it passed. `reachable` is False if the subject lacks what the case needs."""
+    """The result of a case.
+
+    `why` is None if the case passed. `reachable` is False if the store under test lacks what the case needs.
+    """
 
     case: Case
     why: str | None = None
@@ -46,12 +50,12 @@ class Suite:
     cases: list[Case] = field(default_factory=list)
 
     def case(self, run: Run) -> Run:
-        """Register a function as a case: its name becomes the id, its docstring the title."""
+        """Register a function as a case. The function's name becomes the id, and the docstring becomes the title."""
         self.add(run.__name__.replace("_", "-"), " ".join((inspect.getdoc(run) or "").split()), run)
         return run
 
     def add(self, name: str, title: str, run: Run) -> None:
-        """Add a generated case. Raises ValueError if it has no title, or if its id exists already."""
+        """Add a generated case. Raises ValueError if the title is empty, or if the id exists already."""
         case = Case(f"{self.name}/{name}", title, run)
         if not title or any(known.id == case.id for known in self.cases):
             raise ValueError(f"{case.id} has no title, or exists already")
@@ -89,7 +93,7 @@ class Report:
 
 
 async def run_case(case: Case, subject: Subject) -> Outcome:
-    """Run one case and return its outcome. An exception of the case becomes a failed outcome."""
+    """Run a case and return the outcome. An exception of the case becomes a failed outcome."""
     try:
         await case.run(Harness(subject, case.id))
     except NotReachable as missing:

@@ -20,7 +20,7 @@ class NotReachable(Exception):
 class Subject:
     """An event store under test. Only `name` and `store` are required; without the others some cases are not reachable.
 
-    - `clock`: the store's own clock, if it can be moved. Without one, cases really wait.
+    - `clock`: the store's own clock, if tests can move that clock. Without `clock`, cases really wait.
     - `hook`: the store's test hook.
     - `timers`: a timer store that reads the same clock.
     - `reopen`: closes the store and opens the same data again, as after a restart.

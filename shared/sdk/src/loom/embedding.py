@@ -58,7 +58,7 @@ def embedded(
     - `namespace`, `codec`: used by both the client and the worker
     - `large_values`: a folder or `s3://BUCKET/PREFIX` for values over 16 MiB, by default `LOOM_LARGE_VALUES`
     - `migrate`: upgrade a Postgres database of an earlier version. Missing tables are always created
-    - `connections`: the size of the pool for Postgres. One more connection listens for notifications
+    - `connections`: the size of the pool for Postgres, at least 2. One more connection listens for notifications
     - `serve`: an address for the console and the REST API, such as `127.0.0.1:7300`
     - `outbox`: relay the rows of `loom.Outbox`, on one more connection. Pass True if the outbox's table is in `data`,
       and otherwise the URL of the table's database
@@ -103,7 +103,7 @@ def _locate(large_values: str | os.PathLike[str] | None) -> str | None:
 
 
 class Embedded:
-    """Loom in this process, as `loom.embedded` returns it. Open it with `async with`, `with` or `start`.
+    """The engine that `loom.embedded` returns. Open the engine with `async with`, `with` or `start`.
 
         engine = loom.embedded("postgresql://app@db/shop", [order])
         engine.start()
@@ -137,7 +137,7 @@ class Embedded:
 
     @property
     def app(self) -> Callable[..., Awaitable[None]]:
-        """The console and the REST API as an ASGI application, which needs keys: `app.mount("/loom", engine.app)`."""
+        """The console and the REST API as an ASGI application, with API keys: `app.mount("/loom", engine.app)`."""
         return self._respond
 
     def start(self) -> None:

@@ -32,7 +32,7 @@ PREFIXED_ROUTE = "the path has a prefix before Loom's own: let the proxy remove 
 class LoomError(Exception):
     """An error response of a store or a service.
 
-    `extensions` has the ids involved. They are fields of the problem document.
+    `extensions` has the ids involved. Over REST, the ids are fields of the error's JSON body.
     """
 
     code: ClassVar[str]
@@ -172,7 +172,7 @@ class Superseded(LoomError):
 
     @property
     def current_token(self) -> int | None:
-        """The execution's current fence token, or None if the store did not report it."""
+        """The execution's current fence token, or None if the store reported no token."""
         token = self.extensions.get("current_token")
         return None if token is None else int(token)
 
@@ -236,11 +236,11 @@ class WorkflowError(Exception):
 
 
 class Fatal(WorkflowError):
-    """Raise this in a step to fail it without further attempts."""
+    """An error that fails a step without further attempts: `raise loom.Fatal("unknown account")`."""
 
 
 class RetryAfter(WorkflowError):
-    """Raise this in a step to set the time of its next attempt: `raise RetryAfter(headers.get("Retry-After"))`.
+    """Raise this in a step to set the time of the next attempt: `raise RetryAfter(headers.get("Retry-After"))`.
 
     `when` is seconds, a timedelta, a datetime, or the text of the header. If `when` is missing, unreadable or past, the
     retry policy chooses the pause. The attempt counts as failed. If the step has a rate, the other steps with the same
@@ -260,7 +260,7 @@ class RetryAfter(WorkflowError):
 
 
 class MessageTimeout(WorkflowError):
-    """`ctx.receive`, `ctx.request` or `ctx.approval` reached its timeout first."""
+    """`ctx.receive`, `ctx.request` or `ctx.approval` timed out before a message or decision arrived."""
 
 
 class _Failed(WorkflowError):
@@ -301,19 +301,25 @@ class StepFailed(_Failed):
 
 
 class BudgetUsedUp(StepFailed):
-    """A step didn't begin, because a budget with `then="raise"` has too little left for its reservation."""
+    """A step didn't begin, because a budget with `then="raise"` has too little left for the step's `reserve`."""
 
 
 class ChildFailed(_Failed):
-    """A child ended without completing. `type_name` is `failed`, `cancelled`, `removed` or the exception's."""
+    """A child ended without completing.
+
+    `type_name` is the class name of the child's exception, or else `failed`, `cancelled` or `removed`.
+    """
 
 
 class ExecutionFailed(_Failed):
-    """The execution ended without a result. `type_name` is `cancelled`, `continued`, `failed` or the exception's."""
+    """The execution ended without a result.
+
+    `type_name` is the class name of the workflow's exception, or else `cancelled`, `continued` or `failed`.
+    """
 
 
 class ReplyTimeout(TimeoutError):
-    """`ask` reached its timeout. If `withdrawn` is true, the workflow will never see the request.
+    """`ask` timed out. If `withdrawn` is true, the workflow will never see the request.
 
     Otherwise the workflow may still reply. Ask again with `message_id` as the `id` to get that reply.
     """
@@ -325,11 +331,13 @@ class ReplyTimeout(TimeoutError):
 
 
 class LoopRunning(RuntimeError):
-    """`loom.wait` was called in async code, whose event loop it would block. Use `await` there."""
+    """`loom.wait` was called in async code, and would block the event loop. Use `await` there."""
 
 
 class UnsupportedValue(TypeError, ValueError):
-    """A value can't arrive with its type and data. Blocks the execution, unless a client's call raises it.
+    """Serializing a value would change the value's type or lose data.
+
+    In a worker, this error blocks the execution. A client raises the error to the caller.
 
     `path` has the keys that lead to the part in question, and `reason` ends with the remedy.
     """
@@ -394,13 +402,16 @@ class NonDeterminism(_Located):
 
 
 class OwnershipLost(Exception):
-    """The worker no longer owns the execution, so it has stopped the workflow function. Nothing was raised in it."""
+    """The worker no longer owns the execution, and has stopped the workflow function.
+
+    The workflow function never sees this error. A step can get the error from `Checkpoint.put`.
+    """
 
 
 class Continuation(BaseException):
     """Ends a workflow function that calls `ctx.continue_as_new`, and holds the input of the next run.
 
-    If the function catches it, the function continues.
+    Don't catch this exception. If you do, the current run goes on and no new run starts.
     """
 
     def __init__(self, input: str, workflow: str | None, version: str | None, types: str | None = None) -> None:

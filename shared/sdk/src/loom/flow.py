@@ -19,11 +19,11 @@ class Limit:
 
     - `group`: the group, as in `options(group=...)`. The default, `*`, gives each group these limits
     - `running`: how many of the group's executions may have a worker at once
-    - `open`: how many may have begun and not ended, including parked executions. Children in their parent's group don't
-      count
+    - `open`: how many of the group's executions may have begun and not ended, including parked executions. Children in
+      their parent's group don't count
     - `weight`: how many executions the group gets in each turn, by default 1
 
-    Raises TypeError or ValueError if a value is invalid, or if there is no number.
+    Raises TypeError or ValueError if a value is invalid, or if you pass none of `running`, `open` and `weight`.
     """
 
     group: str = EVERY_GROUP

@@ -15,7 +15,7 @@ class Failure:
 
     `kind` is `attempt` if an attempt at a step has raised `error`, whether or not the execution goes on. Otherwise the
     execution has `failed`, is `blocked` or has `timed-out`. `step`: the name of the step that has raised the error.
-    `attempt`: the number of the attempt, with that kind.
+    `attempt`: the number of the failed attempt, if `kind` is `attempt`.
     """
 
     kind: Literal["attempt", "failed", "blocked", "timed-out"]

@@ -107,7 +107,7 @@ def lenient_dataclass(cls: type[_T]) -> type[_T]:
 
 @strict_dataclass
 class ExecutionRef:
-    """A reference to one incarnation of an execution id. Store this when you refer to an execution."""
+    """A reference to a single run. Store the whole reference, because a later run may have the same `execution_id`."""
 
     namespace: Namespace
     execution_id: ExecutionId

@@ -72,9 +72,11 @@ def declare_table(metadata: Any) -> None:
 async def prune(pool: Pool, client: Client, *, older_than: Duration = KEEP, dry_run: bool = False) -> Pruned:
     """Delete the receipts that no rerun can need: `await loom.receipts.prune(pool, client)`.
 
-    A run's receipts go if the run was deleted, has continued as new, or has lost the id to a new start. The run's
-    newest receipt must also be older than `older_than`, in seconds or as a timedelta. Only the client's namespace is
-    pruned. `pool` is a pool of asyncpg. With other drivers, run `loom receipts prune`. `dry_run` only counts.
+    A receipt is the row in your database in which a step with `transaction` has stored the result. A run's receipts are
+    deleted if the run was deleted, has continued as new, or has lost the id to a new start. The run's newest receipt
+    must also be older than `older_than`, in seconds or as a timedelta. The default is 7 days. Only the client's
+    namespace is pruned. `pool` is a pool of asyncpg. With other drivers, run `loom receipts prune`. `dry_run` only
+    counts.
     """
     deleted = kept = 0
     after: tuple[str, int] = ("", 0)

@@ -22,9 +22,9 @@ from loom_conformance.soak.writes import WRITES
 from loom_conformance.subject import Subject
 
 LONG = Quorum(accepted=50, refused=50, takeovers=100)
-"""The quorum of a full soak."""
+"""The numbers of writes and takeovers that a full soak test must reach."""
 SHORT = Quorum(accepted=5, refused=5, takeovers=10)
-"""The quorum of a quick soak."""
+"""The numbers of writes and takeovers that a quick soak test must reach."""
 LIMIT_S = 1800.0
 
 
@@ -38,7 +38,8 @@ async def run_soak(
 ) -> Findings:
     """Run a soak with this number of writers: `findings = await run_soak(partial(open_mine, "file"), writers=5)`.
 
-    It ends when the quorum is met, at the first violation, or after `limit_s`. `show` gets the progress as a text.
+    The soak ends when the quorum is met, at the first violation, or after `limit_s`. `show` gets the progress as a
+    text.
     """
     findings = Findings(writers=writers, quorum=quorum)
     async with open_store() as store:

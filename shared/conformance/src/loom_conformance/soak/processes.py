@@ -19,7 +19,7 @@ from loom_conformance.soak.writer import Ground, Writer
 from loom_conformance.subject import Subject
 
 OpenStore = Callable[[], AbstractAsyncContextManager[EventStore]]
-"""Opens the store. Each process calls it, so it must be picklable: a module's function, or a `partial` of one."""
+"""A function that opens the store in each process. Must be picklable, like a module's function or a `partial`."""
 
 POLL_S = 0.1
 STOP_S = 30.0

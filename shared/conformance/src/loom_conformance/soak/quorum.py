@@ -12,7 +12,11 @@ from loom_conformance.soak.observations import CLAIM, RECREATE, Observation
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Quorum:
-    """The minimum of writes that were accepted and refused as stale on each surface, and of takeovers."""
+    """The counts that a soak test must reach.
+
+    `accepted` and `refused` count the accepted and the stale writes, for each kind of write. `takeovers` counts the
+    changes of owner.
+    """
 
     accepted: int
     refused: int

@@ -40,7 +40,7 @@ class LoomMiddleware(Marker):
 
 
 def in_workflow(tool: BaseTool) -> BaseTool:
-    """Return a copy of the tool that is part of the workflow, and no step: `tools=[in_workflow(research)]`.
+    """Return a copy of the tool that runs as workflow code, not as a step: `tools=[in_workflow(research)]`.
 
     The tool may change the run's context, wait, and run other agents. The tool runs again in each replay, must be
     async, and needs steps for effects. As a decorator, `in_workflow` goes above `@tool`.

@@ -31,15 +31,15 @@ T = TypeVar("T")
 
 
 class LoomRunner:
-    """Runs an agent like the SDK's `Runner`, and records what it does in a workflow function.
+    """Runs an agent like the SDK's `Runner`, and records what the agent does in a workflow function.
 
         @loom.workflow
         async def travel(ctx: loom.Context, wish: str) -> str:
             return (await LoomRunner().run(agent, wish)).final_output
 
     Each request to a model, each call of a tool or an MCP server, and each access to the session is a step. A tool with
-    `needs_approval` waits for a decision under its name. With `approvals=False`, the run returns its `interruptions`
-    instead, as it does outside a workflow. `loom.agents.AgentOptions` lists the other options.
+    `needs_approval` waits for a decision under the tool's name. With `approvals=False`, the run returns `interruptions`
+    instead, as outside a workflow. `loom.agents.AgentOptions` lists the other options.
 
     On a version of the framework that fails Loom's self-check, executions block unless you pass `allow_untested=True`.
     """
@@ -97,7 +97,7 @@ class LoomRunner:
 
 
 def in_workflow(tool: T) -> T:
-    """Return a copy of the tool that is part of the workflow, and no step: `tools=[in_workflow(add_stop)]`.
+    """Return a copy of the tool that runs as workflow code, not as a step: `tools=[in_workflow(add_stop)]`.
 
     The tool may change the run's context, wait, and run other agents. The tool runs again in each replay, must be
     async, and needs steps for effects. As a decorator, `in_workflow` goes above `@function_tool`.
@@ -118,8 +118,8 @@ class LoomModelProvider(ModelProvider):
         async def travel(ctx: loom.Context, wish: str) -> str:
             return (await Runner.run(agent, wish, run_config=config)).final_output
 
-    Set the `model` of each agent to a name. Requests to a model object aren't recorded, because the SDK doesn't ask a
-    provider for it. `provider`: returns the model for a name. By default it is the SDK's own provider.
+    Set the `model` of each agent to a name. Requests to a model object aren't recorded, because the SDK only asks a
+    provider to resolve names. `provider`: returns the model for a name. The default is the SDK's own provider.
     """
 
     def __init__(self, provider: ModelProvider | None = None) -> None:

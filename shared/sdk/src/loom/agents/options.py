@@ -23,7 +23,7 @@ class ToolOptions(TypedDict, total=False):
 class AgentOptions(TypedDict, total=False):
     """The keyword arguments of every adapter: `LoomDurability(stream=True, transcript=True)`.
 
-    - `stream`: report the model's text while it is written, for readers with `client.follow`
+    - `stream`: report the model's text piece by piece, for readers with `client.follow`
     - `transcript`: record the prompts, too, for the console and `loom show`
     - `approvers`, `approval_timeout`: the `by` and `timeout` of a tool's approval. A timeout denies the call
     - `prices`: a `Price` for each name of a model. Other models have the prices of genai-prices

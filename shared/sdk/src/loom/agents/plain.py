@@ -27,7 +27,7 @@ class PlainAgent:
 
         agent = PlainAgent(AsyncAnthropic(), name="travel", tools=[check_weather], needs_approval=[book_train])
 
-    - `name`: the agent's name, with which the names of its requests begin
+    - `name`: the agent's name, the prefix for the step names of model requests
     - `tools`: functions or steps that the model may call by their names. A step keeps its options
     - `needs_approval`: further tools, which first wait for a person's decision
 
@@ -57,8 +57,8 @@ class PlainAgent:
     async def ask(self, *, model: str, **request: Any) -> Any:
         """Return the model's response: `response = await agent.ask(model="gpt-5.5", input=items, tools=schemas)`.
 
-        Arguments and result are those of the client's `create`. With OpenAI, `messages` chooses chat completions, and
-        `input` responses. Raises StepFailed if the last attempt has failed.
+        The arguments and the result are the same as for the client's `create`. With OpenAI, pass `messages` for the
+        Chat Completions API, or `input` for the Responses API. Raises StepFailed if the last attempt has failed.
         """
         if request.pop("stream", False):
             raise TypeError("ask returns the whole response: pass stream=True to PlainAgent to report its pieces")

@@ -20,8 +20,8 @@ from loom.misuse import misuse
 class Price:
     """The price of a million tokens: `prices={"my-model": Price(input=0.5, output=2)}`.
 
-    `cache_read` and `cache_write` are for input that the provider reads from its cache or writes to it. Both default to
-    `input`. Raises ValueError for a price that is negative or isn't a number.
+    `cache_read` and `cache_write` are for input that the provider reads from or writes to the prompt cache. Both
+    default to `input`. Raises ValueError for a price that is negative or isn't a number.
     """
 
     input: float | Decimal

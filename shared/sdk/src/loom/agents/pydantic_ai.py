@@ -57,9 +57,9 @@ class LoomDurability(BaseDurabilityCapability[AgentDepsT]):
         async def travel(ctx: loom.Context, wish: str) -> str:
             return (await agent.run(wish)).output
 
-    Each model request and each tool call is a step. Only its response is recorded. If a tool needs approval, the
-    workflow adds an event `approval_requested` with the call's `key`, `tool` and `args`, and waits for a message
-    `approval` with that key: true, false, or `{"deny": "a reason for the model"}`.
+    Each model request and each tool call is a step. By default, Loom records the response and not the prompt. If a tool
+    needs approval, the workflow adds an event `approval_requested` with the call's `key`, `tool` and `args`, and waits
+    for a message `approval` with that key: true, false, or `{"deny": "a reason for the model"}`.
 
     A tool that is a step can't change the data in `deps`, because a replay would lose the change. That blocks the
     execution. The tool's additions to `usage` are recorded.
@@ -70,7 +70,7 @@ class LoomDurability(BaseDurabilityCapability[AgentDepsT]):
       `approvers` and `approval_timeout` each imply `approvals`
     - the other options are those of `AgentOptions`
 
-    PydanticAI raises its UserError if the agent has no name, or if you pass further tools to a single run.
+    Pydantic AI raises UserError if the agent has no name, or if you pass further tools to a single run.
     """
 
     engine_spec = DurabilityEngineSpec(

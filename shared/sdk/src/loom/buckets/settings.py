@@ -31,7 +31,7 @@ class S3Settings:
     """The way to the buckets of the archive and of large values."""
 
     endpoint: ServiceUrl | None = None
-    """URL of the server with the buckets of the archive and of large values. If unset, it is Amazon's."""
+    """URL of the server with the buckets of the archive and of large values. If unset, Loom uses Amazon S3."""
     region: str | None = None
     """Region of the bucket. If unset, `AWS_REGION` applies."""
     access_key_id: str | None = None

@@ -42,7 +42,7 @@ class OpenApproval:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class DecidedApproval(OpenApproval):
-    """An approval with the decision that counts, as a plain JSON value. `Client.decide` returns it."""
+    """The result of `Client.decide`: an approval with the accepted `decision`, as a plain JSON value."""
 
     decision: Any
     decided_by: str | None

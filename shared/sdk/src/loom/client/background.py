@@ -19,14 +19,14 @@ _loop: asyncio.AbstractEventLoop | None = None
 
 
 def wait(awaitable: Awaitable[T]) -> T:
-    """Wait for a call of the client where you can't use `await`, and return its result.
+    """Wait for a call of the client where you can't use `await`, and return the result.
 
         client = loom.Client("http://127.0.0.1:7300")
         execution = loom.wait(client.start(order, cart))
         receipt = loom.wait(execution.result(timeout=30))
 
-    All threads may call this and share a client. Their calls run on one event loop, on a thread that lives as long as
-    the process. A forked process gets a loop of its own. KeyboardInterrupt cancels the call. Under gevent, other
+    All threads may call `loom.wait` and share a client. The calls run on one event loop, on a thread that lives as long
+    as the process. A forked process gets a separate loop. KeyboardInterrupt cancels the call. Under gevent, other
     greenlets run during the wait.
 
     Raises the errors of the call, LoopRunning in async code, and TypeError if `awaitable` can't be awaited.

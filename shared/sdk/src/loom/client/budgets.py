@@ -19,11 +19,11 @@ CANDIDATES_SHOWN = 5
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Balance:
-    """The state of a budget: `balance.amount - balance.spent` is left of its `unit`.
+    """The state of a budget: `balance.amount - balance.spent` is left, measured in `unit`.
 
     A shared budget has a `name`, and a `key` unless that is confidential. Any other budget has the `execution_id` of
-    the declaring execution. Running steps have `reserved` a part of what is left. `waiting` counts parked executions,
-    to 1000.
+    the declaring execution. Running steps have `reserved` a part of what is left. `waiting` counts the executions that
+    are parked on the budget, up to 1,000.
     """
 
     name: str | None
@@ -67,11 +67,13 @@ class BudgetMethods:
         key: str | int | UUID | None = None,
         unit: str | None = None,
     ) -> Balance:
-        """Give a budget a new total, and wake the steps that then fit: `await client.set_budget("report", amount=20)`.
+        """Give a budget a new total: `await client.set_budget("report", amount=20)`.
+
+        Steps that wait for the budget continue if the new total covers their reservation.
 
         Name the execution that has declared the budget, or the `name` and `key` of a shared budget. Your amount
-        overrides the code's amount, until you pass None. You need the scope `operate`. Raises NotFound, or Invalid if
-        several budgets fit.
+        overrides the code's amount, until you pass None. You need the scope `operate`. Raises NotFound if no budget
+        matches, and Invalid if several budgets match.
         """
         text = None if amount is None else parse_amount(_spell(amount))
         return _make_balance(await BudgetFilter(self.namespace, id, name, key, unit).override(self.store, text))

@@ -35,7 +35,7 @@ _NARROWING = ("workflow", "id_prefix", "tags", "group", "started_since", "starte
 
 @lenient_dataclass
 class CancelMatch:
-    """An execution in a `CancelPreview`, with the `status` that it had then."""
+    """An execution in a `CancelPreview`, with the `status` at the time of the preview."""
 
     execution_id: ExecutionId
     chain: Chain
@@ -74,13 +74,13 @@ class CancelPreview:
 
     @property
     def matches(self) -> tuple[CancelMatch, ...]:
-        """The executions, each with its `execution_id`, `workflow` and `status`."""
+        """The executions, each with `execution_id`, `workflow` and `status`."""
         return self._plan.cancels
 
     async def apply(self, *, reason: str | None = None, deadline: Duration | None = None) -> CancelReport:
-        """Cancel these executions and no others: `report = await preview.apply(reason="account closed")`.
+        """Cancel only the previewed executions: `report = await preview.apply(reason="account closed")`.
 
-        The arguments are those of `Client.cancel`. After an error, such as an outage, you can call it again.
+        The arguments work as in `Client.cancel`. After an outage or another error, you can call `apply` again.
         """
         return await apply_cancels(self._store, self._plan, reason, ms_of(deadline))
 

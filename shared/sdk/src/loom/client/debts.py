@@ -29,6 +29,8 @@ class DebtMethods:
     ) -> list[c.Debt]:
         """Return the owed undos and doubts of one run, or of the namespace: `await client.debts("order-17")`.
 
+        A doubt is a step whose outcome Loom doesn't know, for example a charge that timed out.
+
         `step`: only the debts of the step with this name or id. `error`: only the doubts with this type of error.
 
         The list leaves out the undos that an open execution may still run. `client.why` names a failing undo.
@@ -38,10 +40,10 @@ class DebtMethods:
     async def dismiss(
         self, execution_id: str | None = None, *, reason: str, step: str | None = None, error: str | None = None
     ) -> list[c.Debt]:
-        """Record that you have settled debts, and return them: `await client.dismiss("order-17", reason="refunded")`.
+        """Record that you have settled debts by hand: `await client.dismiss("order-17", reason="refunded")`.
 
-        Without an id, pass `step` and `error` to dismiss the matching doubts in all executions. You need the scope
-        `operate`. Raises IllegalTransition if the named run has no such debt.
+        The result lists the dismissed debts. Without an id, pass `step` and `error` to dismiss the matching doubts in
+        all executions. You need the scope `operate`. Raises IllegalTransition if the named run has no matching debt.
         """
         return await dismiss_debts(self.store, self._choose_debts(execution_id, step, error), reason)
 

@@ -41,7 +41,8 @@ class ErasureMethods:
         Open executions are cancelled and clean up first. `force` terminates without a cleanup. `dry_run` only returns a
         preview.
 
-        Return the receipt after at most `wait`. Unless its `state` is `done`, the erasure goes on without you.
+        The call returns a receipt after at most `wait`, in seconds or as a timedelta. If the receipt's `state` is
+        `running` or `waiting`, the erasure continues in the background. Check the progress with `client.erasure`.
         """
         if not isinstance(subject, str | None):
             raise TypeError(f"the subject must be a text, not {subject!r}: convert it with str()")

@@ -76,7 +76,7 @@ UNCHOSEN: str = _Unchosen("default")
 class Outcome:
     """The end of an execution. `payload` is the result, the failure, or the payload of EXECUTION_CANCELLED.
 
-    `payload` is plain JSON. `types` has the notes from which `Client.result` restores the types of a result.
+    `payload` is plain JSON. `types` has the type information from which `Client.result` restores the types of a result.
     """
 
     status: Status
@@ -108,11 +108,15 @@ class Client(ScheduleMethods, QueueMethods, BudgetMethods, DebtMethods, ErasureM
         print(await execution.result())
     ```
 
-    `store`: the URL of an event store, or a store object. Without `store`, the client reads `LOOM_URL` and
-    `LOOM_NAMESPACE`, as the commands do. Otherwise the default `namespace` is `default`. `codec`: the codec of your
-    workers.
-    `large_values`: their folder or `s3://BUCKET/PREFIX` for values over 16 MiB, by default `LOOM_LARGE_VALUES`.
-    Methods that take an id use the execution that has the id now.
+    - `store`: the URL of an event store, or a store object. Without `store`, the client reads `LOOM_URL` and
+      `LOOM_NAMESPACE`, as the commands do
+    - `namespace`: the namespace of all calls. If you pass `store`, the client ignores `LOOM_NAMESPACE`
+    - `codec`: the same codec that your workers use
+    - `large_values`: the workers' folder or `s3://BUCKET/PREFIX` for values over 16 MiB, by default `LOOM_LARGE_VALUES`
+
+    An id can be reused, and a method with an id acts on the execution that has the id now. To rule out a later
+    execution, pass the `chain` or `incarnation` of an `Execution`. An incarnation is the number of a single run. A
+    chain is the number that the runs of an execution share across `continue_as_new`.
     """
 
     def __init__(
@@ -149,21 +153,21 @@ class Client(ScheduleMethods, QueueMethods, BudgetMethods, DebtMethods, ErasureM
     @overload
     async def start(self, workflow: str, /, *args: Any, **kwargs: Any) -> Execution[Any]: ...
     async def start(self, workflow: Any, /, *args: Any, **kwargs: Any) -> Execution[Any]:
-        """Start an execution and return it: `await client.start(order, cart)`.
+        """Start an execution and return a handle: `execution = await client.start(order, cart)`.
 
-        `workflow` is the decorated function, or its name as `name` or `name@version`. For options, write
+        `workflow` is the decorated function, or a string of the form `name` or `name@version`. For options, write
         `order.options(id="order-17")`. If you only have the name, get a workflow with options from `loom.workflow_ref`.
 
         Raises AlreadyExists if the id is taken, and Deleted if the execution with this id was deleted. The options
-        `if_exists` and `recreate` change that. Raises UnsupportedValue if an argument wouldn't arrive with its type and
-        data.
+        `if_exists` and `recreate` change that. Raises UnsupportedValue if serializing an argument would change the
+        argument's type or lose data.
         """
         ref = as_ref(workflow)
         started = await self.store.ask(await self._outgoing.build_start(ref, args, kwargs))
         return Execution(client=self, started=started, result_type=ref.result_type)
 
     async def run_schedule(self, name: str, *, force: bool = False) -> Execution[Any]:
-        """Start a schedule's workflow now, also if it is paused: `execution = await client.run_schedule("report")`.
+        """Start a schedule's workflow now, even during a pause: `execution = await client.run_schedule("report")`.
 
         Raises IllegalTransition if the previous execution hasn't ended, unless the schedule allows overlaps or you set
         `force`.
@@ -189,8 +193,8 @@ class Client(ScheduleMethods, QueueMethods, BudgetMethods, DebtMethods, ErasureM
 
         `start`: the workflow to start if no execution has this id, with the arguments `args`. The workflow may have the
         options `queue`, `delay`, `timeout`, `recreate`, `subject`, `group`, `priority` and `tags`. Start and message
-        are one transaction, so no message is lost if several senders are first. Raises NotFound if there is no
-        execution and no `start`, and Deleted if the execution was deleted and `recreate` isn't set.
+        are one transaction, so no message is lost if several senders race to start the execution. Raises NotFound if
+        there is no execution and no `start`, and Deleted if the execution was deleted and `recreate` isn't set.
 
         With the option `if_exists="again"`, the message also starts a new run if the last run has ended, or completes
         without reading the message.
@@ -282,7 +286,7 @@ class Client(ScheduleMethods, QueueMethods, BudgetMethods, DebtMethods, ErasureM
         You decide under the name of your API key or token. Without access control, `decided_by` is your name.
 
         Raises NotFound if the workflow hasn't asked yet, Forbidden if you may not decide, Invalid if the decision
-        doesn't fit its type, and AlreadyDecided if somebody else or the timeout was first.
+        doesn't fit the approval's type, and AlreadyDecided if somebody else or the timeout was first.
         """
         packed = pack_decision(decision)
         call = c.Decide(
@@ -307,9 +311,13 @@ class Client(ScheduleMethods, QueueMethods, BudgetMethods, DebtMethods, ErasureM
     ) -> c.CancelRequested:
         """Ask the execution to stop. The workflow function gets a CancelledError and can clean up.
 
+        ```python
+        await client.cancel("order-17", reason="out of stock")
+        ```
+
         If the cleanup takes longer than `deadline`, by default 10 minutes, Loom stops the workflow function. The undos
-        still run. The time stands still while the execution has no worker, is blocked, or waits for a rate or for
-        cancelled children.
+        still run. The deadline's clock is paused while the execution has no worker, is blocked, or waits for a rate or
+        for cancelled children.
         """
         call = c.Cancel(
             namespace=self.namespace,
@@ -324,7 +332,11 @@ class Client(ScheduleMethods, QueueMethods, BudgetMethods, DebtMethods, ErasureM
     async def terminate(
         self, execution_id: str, *, reason: str | None = None, incarnation: SeenIncarnation = ANY
     ) -> c.Ended:
-        """End the execution immediately. The workflow function can't clean up, and its undos stay owed."""
+        """End the execution immediately: `await client.terminate("order-17", reason="stuck")`.
+
+        The workflow function can't clean up, and no undo runs. `client.debts` lists the undos that are still owed, and
+        `client.undo` runs them.
+        """
         call = c.Terminate(
             namespace=self.namespace,
             execution_id=ExecutionId(execution_id),
@@ -335,7 +347,10 @@ class Client(ScheduleMethods, QueueMethods, BudgetMethods, DebtMethods, ErasureM
         return await self.store.ask(call)
 
     async def fail(self, execution_id: str, failure: Any = None, *, incarnation: SeenIncarnation = ANY) -> c.Ended:
-        """End the execution as failed, as an operator. `failure`: its payload, any JSON value."""
+        """End the execution as failed, as an operator: `await client.fail("order-17", {"reason": "fraud"})`.
+
+        `failure` is any JSON value, which Loom records as the execution's failure.
+        """
         call = c.Fail(
             namespace=self.namespace,
             execution_id=ExecutionId(execution_id),
@@ -356,7 +371,12 @@ class Client(ScheduleMethods, QueueMethods, BudgetMethods, DebtMethods, ErasureM
     ) -> c.Resumed:
         """Resume a parked or blocked execution, as an operator. A blocked workflow function tries again.
 
-        `keep` and `repeat` answer the question of a rerun, as in `rerun`: `await client.resume("x", keep=["refund"])`.
+        ```python
+        await client.resume("order-17")
+        ```
+
+        A rerun may block before repeating a step that had completed. `client.resume("order-17", keep=["refund"])` then
+        uses the old result of `refund`, and `repeat=["refund"]` runs the step again.
 
         For a blocked step with `once`, pass a single answer with the step's id. `results={"0/sms/0": "SM17"}` supplies
         the result, `fail="0/sms/0"` declares that the step had no effect, and `repeat=["0/sms/0"]` runs the step again.
@@ -401,23 +421,28 @@ class Client(ScheduleMethods, QueueMethods, BudgetMethods, DebtMethods, ErasureM
     ) -> c.RerunResult:
         """Run a failed, cancelled, blocked or completed execution again: `await client.rerun("order-17")`.
 
+        If `charge` had completed and `ship` then failed, the new run keeps the result of `charge` and runs `ship`
+        again.
+
         The new run keeps the outcomes that can't depend on the failure, and reruns failed children from their own logs.
-        Before any other step or child that had completed, the new run blocks and asks you. `start_at` chooses the
-        restart point, and everything from there on runs again. The result's `preview` lists what is kept, runs again
-        and will ask. With `dry_run` you only get the preview.
+        Before repeating any other step or child that had completed, the new run blocks until you choose `keep` or
+        `repeat` with `resume`. `start_at` chooses the restart point, and everything from there on runs again. The
+        result's `preview` lists which steps are kept, which run again, and which will need your choice. With `dry_run`
+        you only get the preview.
 
         - `keep`, `repeat`: answers in advance. `keep=["mail"]` uses the old outcome of the step or child `mail`, and
           `repeat=["mail"]` runs `mail` again
         - `undone`: the names or ids of steps that a refund of your own has reversed. With `undone=["charge"]`, the new
           run charges again, with a new idempotency key
         - `results`: values in place of the recorded results, by the names or ids of their steps
-        - `new_id`: fork the execution under this id, and leave the original as it is
+        - `new_id`: fork the execution under this id, and leave the original unchanged
         - `new_keys`: give new idempotency keys to the steps that run again
         - `code`: a `loom.reruns.DryReplay` of your workflows, to keep later results that don't depend on the failure
         - `with_children`: rerun failed children first, also with `start_at`, which otherwise starts children anew
         - `with_parent`: rerun the parents of this child too. You get the result for the topmost parent
 
-        Raises IllegalTransition if the execution is still in progress, and Invalid if its log has no such step.
+        Raises IllegalTransition if the execution is still in progress, and Invalid if you name a step that isn't in the
+        event log.
         """
         packed = {step: self._converter.pack(value, f"the result of {step}") for step, value in (results or {}).items()}
         planner = Planner(
@@ -439,11 +464,11 @@ class Client(ScheduleMethods, QueueMethods, BudgetMethods, DebtMethods, ErasureM
     async def undo(self, execution_id: str, *, force: bool = False, dry_run: bool = False) -> c.RerunResult:
         """Run the undos that an ended or blocked execution owes: `await client.undo("order-17")`.
 
-        A new run replays the event log, runs these undos with their old idempotency keys, and ends as cancelled. The
+        A new run replays the event log, runs the owed undos with their old idempotency keys, and ends as cancelled. The
         result names that run as `execution`, and lists the steps in `preview.undos`. With `dry_run` nothing changes.
 
-        Raises IllegalTransition if the execution is in progress or owes nothing, and without `force` if a later run
-        has taken its id.
+        Raises IllegalTransition if the execution is in progress or owes nothing, and without `force` if a later run has
+        taken the id.
         """
         planned = await plan_undos(self.store, self.namespace, execution_id, force=force)
         return planned.result if dry_run else await apply_plan(self.store, [planned])
@@ -459,7 +484,11 @@ class Client(ScheduleMethods, QueueMethods, BudgetMethods, DebtMethods, ErasureM
     async def result(
         self, execution_id: str, *, timeout: Duration | None = None, type: Any = Any, chain: SeenChain = ANY
     ) -> Any:
-        """Wait for the execution to end, and return its result, converted to `type`.
+        """Wait for the execution to end, and return the result, converted to `type`.
+
+        ```python
+        receipt = await client.result("order-17", type=Receipt, timeout=30)
+        ```
 
         After `continue_as_new`, the call waits for the last run. Raises ExecutionFailed if the execution failed or was
         cancelled, and TimeoutError after `timeout`. Raises NotFound, Deleted or Gone if the id is unknown, was deleted,
@@ -481,7 +510,10 @@ class Client(ScheduleMethods, QueueMethods, BudgetMethods, DebtMethods, ErasureM
         )
 
     async def outcome(self, execution_id: str, *, timeout: Duration | None = None, chain: SeenChain = ANY) -> Outcome:
-        """Wait for the execution to end, and return how it ended. Raises the errors of `result` but ExecutionFailed."""
+        """Wait for the execution to end, and return the final status and payload: `await client.outcome("order-17")`.
+
+        A failed or cancelled execution doesn't raise ExecutionFailed here. The other errors are as for `result`.
+        """
         seconds = None if timeout is None else ms_left(timeout) / 1000
         async with asyncio.timeout(seconds):
             patient = None if timeout is None else PatientStore(self.store)
@@ -492,7 +524,10 @@ class Client(ScheduleMethods, QueueMethods, BudgetMethods, DebtMethods, ErasureM
             return Outcome(status=status, payload=end.payload.parse(), seq=end.seq, types=end.types)
 
     async def get(self, execution_id: str) -> Head:
-        """Return the execution's status and other fields, even after a deletion. Raises NotFound for an unknown id."""
+        """Return the execution's current state: `(await client.get("order-17")).display_status`.
+
+        A deleted execution has the status `deleted`. Raises NotFound for an unknown id.
+        """
         return await self.store.ask(c.ReadHead(namespace=self.namespace, execution_id=ExecutionId(execution_id)))
 
     @overload
@@ -500,19 +535,20 @@ class Client(ScheduleMethods, QueueMethods, BudgetMethods, DebtMethods, ErasureM
     @overload
     async def status(self, execution_id: str, *, type: Any = Any) -> Any: ...
     async def status(self, execution_id: str, *, type: Any = Any) -> Any:
-        """Return the latest status that the workflow has set with `ctx.set_status`, or None if it has set none."""
+        """Return the value of the workflow's latest `ctx.set_status`, or None: `await client.status("order-17")`."""
         call = c.ReadMeta(namespace=self.namespace, execution_id=ExecutionId(execution_id))
         status = read_status((await self.store.ask(call)).meta)
         return None if status is None else self._converter.unpack(status, None, type, f"the status of {execution_id}")
 
     async def why(self, execution_id: str) -> c.Why:
-        """Explain what the execution is waiting for, down to its children."""
+        """Explain what the execution and its children wait for: `(await client.why("order-17")).sentence`."""
         return await self.store.ask(c.ReadWhy(namespace=self.namespace, execution_id=ExecutionId(execution_id)))
 
     async def audit(self, execution_id: str | None = None, *, full: bool = False) -> tuple[c.AuditFinding, ...]:
-        """Compare heads with their event logs, and return the open findings: `findings = await client.audit()`.
+        """Check the stored state of executions against their event logs: `findings = await client.audit()`.
 
-        Without an id, this audits the whole namespace. `full`: read the logs again, which finds changed events.
+        The result lists the differences that haven't been repaired. Without an id, the call audits the whole namespace.
+        `full` also reads the events that an earlier audit has checked, and so finds events that were changed since.
         """
         if execution_id is not None:
             return (await audit_one(self.store, self.namespace, ExecutionId(execution_id), full=full)).findings
@@ -520,7 +556,7 @@ class Client(ScheduleMethods, QueueMethods, BudgetMethods, DebtMethods, ErasureM
         return tuple([finding async for page in pages for finding in page.findings])
 
     async def repair(self, execution_id: str, *, incarnation: SeenIncarnation = ANY) -> c.Repaired:
-        """Correct the execution's head from its event log: `repaired = await client.repair("order-17")`.
+        """Correct the execution's stored state from the event log: `repaired = await client.repair("order-17")`.
 
         The result's `outcome` is `repaired`, or says why nothing was changed, such as `leased` or `suspect`.
         """
@@ -535,10 +571,10 @@ class Client(ScheduleMethods, QueueMethods, BudgetMethods, DebtMethods, ErasureM
                 show("".join(update.values))
 
         Each update has all values that the step has reported so far. If another worker takes over, the values begin
-        anew. The last update of a step has its recorded `result`. After a lost connection the updates continue without
+        anew. The last update of a step has the recorded `result`. After a lost connection the updates continue without
         a gap.
 
-        - `from_seq`: leave out the steps of the newest run whose end is an earlier event
+        - `from_seq`: the number of an event in the newest run. Steps that ended before this event are left out
         - `all_runs`: begin with the first run that is kept, and miss no step when the workflow continues as new.
           Otherwise you begin with the newest run, and switch as soon as there is a newer run
         - `wait_for_start`: wait if no execution has this id yet, instead of raising NotFound
@@ -558,7 +594,7 @@ class Client(ScheduleMethods, QueueMethods, BudgetMethods, DebtMethods, ErasureM
                 yield update
 
     async def events(self, execution_id: str, *, from_seq: int = 1, all_runs: bool = False) -> AsyncIterator[LogEvent]:
-        """Yield the events of the log from `from_seq` to the newest one.
+        """Yield the events of the log from `from_seq` to the newest event.
 
             async for event in client.events("order-17"):
                 print(event.seq, event.kind, event.payload)
@@ -597,9 +633,9 @@ class Client(ScheduleMethods, QueueMethods, BudgetMethods, DebtMethods, ErasureM
     ) -> AsyncIterator[Head]:
         """Yield executions, newest first, at most `limit`: `client.list(since=timedelta(hours=1))`.
 
-        `since` and `until` limit the time of the start. Each is a date with a time zone, or says how long ago. `roots`
-        leaves out children, and `parent` lists only the children that the run with this id has started. `cause` is the
-        id of a group of failures.
+        `since` and `until` limit the time of the start. Pass a datetime with a time zone, or a timedelta that counts
+        back from now. `roots` leaves out children, and `parent` lists only the children that the run with this id has
+        started. `cause` is the id of a group of failures.
         """
         call = await self._build_list(workflow, id_prefix, group, tags, since, until, roots, parent)
         call = replace(call, statuses=None if statuses is None else tuple(Status(status) for status in statuses))
@@ -625,7 +661,7 @@ class Client(ScheduleMethods, QueueMethods, BudgetMethods, DebtMethods, ErasureM
             preview = await client.preview_cancel(tags=["customer:7"])
             report = await preview.apply(reason="account closed")
 
-        Raises Invalid if a filter is empty, or if there is none besides `roots`.
+        Raises Invalid if a filter is empty, or if you pass no filter besides `roots`.
         """
         call = await self._build_list(
             workflow, id_prefix, group, () if tags is None else tags, since, until, roots, parent
@@ -659,7 +695,7 @@ class Client(ScheduleMethods, QueueMethods, BudgetMethods, DebtMethods, ErasureM
 
 
 class Execution(Generic[R]):
-    """An execution that `Client.start` returned.
+    """The handle that `Client.start` returns. `created` is False if the start has found an existing execution.
 
     The handle follows the execution through `continue_as_new`, but never reaches a later execution with the same id.
     After a new start with `if_exists`, the handle still refers to the old execution. After any other reuse of the id,

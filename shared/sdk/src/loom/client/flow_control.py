@@ -39,7 +39,7 @@ class QueueMethods:
         await self._control(c.PauseQueue(namespace=self.namespace, queue=queue))
 
     async def resume_queue(self, queue: str) -> None:
-        """End the pause of a queue, if it has one: `await client.resume_queue("default")`."""
+        """Let workers claim the executions of a paused queue again: `await client.resume_queue("default")`."""
         await self._control(c.ResumeQueue(namespace=self.namespace, queue=queue))
 
     async def _control(self, call: c.Call[Any]) -> None:

@@ -16,9 +16,9 @@ _ENDS = (EventKind.STEP_COMPLETED, EventKind.STEP_FAILED)
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class StepUpdate:
-    """The state of one step. `values`: everything that its current attempt has reported, in order.
+    """The state of one step. `values`: everything that the current attempt has reported, in order.
 
-    When its end is recorded, `ended` is true, and `result` is the step's result, or None if it failed.
+    When the step's end is recorded, `ended` is true and `result` has the result. A failed step has the result None.
 
     `run` counts the runs from 1. The names in `step` begin anew after `continue_as_new`, so keep updates apart by `id`.
     """

@@ -54,10 +54,13 @@ class Schedule:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Firing:
-    """The fate of a scheduled `time`. `outcome` is `started`, `skipped`, `missed` or `exists`, and `text` says why.
+    """The record of a scheduled run that was due at `time`.
 
-    `execution_id`: the execution of this time, if it has one. `status`: its status now. `skipped_for`: the execution
-    that hadn't ended when this time was skipped.
+    `outcome` is `started`, `skipped`, `missed` or `exists`, and `text` has the reason in words.
+
+    - `execution_id`: the id of the execution for this due time, or None
+    - `status`: the current status of that execution
+    - `skipped_for`: the earlier execution that was still open, if Loom skipped the run for that reason
     """
 
     time: datetime
@@ -139,16 +142,21 @@ class ScheduleMethods:
         return await self._show(replace(call, start_within_ms=when.start_within_ms))
 
     async def get_schedule(self, name: str) -> Schedule:
-        """Return a schedule with its next five times: `(await client.get_schedule("report")).upcoming`."""
+        """Return a schedule with the next five due times: `(await client.get_schedule("report")).upcoming`."""
         return await self._show(c.ReadSchedule(namespace=self.namespace, name=name))
 
     async def schedules(self, *, prefix: str | None = None) -> AsyncIterator[Schedule]:
-        """Yield the schedules by name, each with its next time: `async for each in client.schedules()`."""
+        """Yield the schedules by name, each with the next due time: `async for each in client.schedules()`."""
         async for shown in list_schedules(self.store, c.ListSchedules(namespace=self.namespace, prefix=prefix or None)):
             yield Schedule.of(shown)
 
     async def firings(self, name: str) -> AsyncIterator[Firing]:
-        """Yield what became of the last 1,000 times, newest first: `async for each in client.firings("report")`."""
+        """Yield whether each of the last 1,000 scheduled runs was started, skipped or missed, newest first.
+
+        ```python
+        outcomes = [firing.outcome async for firing in client.firings("report")]
+        ```
+        """
         call = c.ListFirings(namespace=self.namespace, name=name, limit=100)
         while True:
             page = await ask_about_schedules(self.store, call)
@@ -159,26 +167,31 @@ class ScheduleMethods:
             call = replace(call, cursor=page.cursor)
 
     async def pause_schedule(self, name: str, *, reason: str | None = None) -> Schedule:
-        """Let a schedule's times pass without a start: `await client.pause_schedule("report")`."""
+        """Start no scheduled runs until you resume the schedule: `await client.pause_schedule("report")`."""
         return await self._show(c.PauseSchedule(namespace=self.namespace, name=name, reason=reason))
 
     async def resume_schedule(self, name: str) -> Schedule:
-        """Continue with the first time from now on: `await client.resume_schedule("report")`."""
+        """End a schedule's pause: `await client.resume_schedule("report")`.
+
+        The schedule continues with the next due time. Runs that were due during the pause don't start.
+        """
         return await self._show(c.ResumeSchedule(namespace=self.namespace, name=name))
 
     async def backfill(self, name: str, since: date | str, until: date | str, *, at_once: bool = False) -> Schedule:
-        """Start the past times that have no execution: `await client.backfill("report", "2027-01-01", "2027-01-31")`.
+        """Make up for a schedule's runs in the past: `await client.backfill("report", "2027-01-01", "2027-01-31")`.
 
-        Both ends are included. They are dates, datetimes or texts in ISO 8601. Without an offset they are in the
-        schedule's zone. The executions have the lowest priority. They run one after the other, unless you set `at_once`
-        or the schedule allows overlaps. The call returns before they start.
+        Loom starts an execution for each due time from `since` to `until` that has no execution yet, including both
+        ends. Pass dates, datetimes or texts in ISO 8601. A value without an offset is in the schedule's zone.
+
+        The executions have the lowest priority, and run in sequence unless you set `at_once` or the schedule allows
+        overlaps. The call returns before the executions start.
         """
         first, last = (end if isinstance(end, str) else end.isoformat() for end in (since, until))
         call = c.BackfillSchedule(namespace=self.namespace, name=name, since=first, until=last, at_once=at_once)
         return await self._show(call)
 
     async def stop_backfill(self, name: str) -> Schedule:
-        """Start no further times of a backfill: `await client.stop_backfill("report")`."""
+        """Start no further runs of a backfill: `await client.stop_backfill("report")`."""
         return await self._show(c.StopBackfill(namespace=self.namespace, name=name))
 
     async def delete_schedule(self, name: str) -> bool:

@@ -23,7 +23,7 @@ Scope = Literal["run", "chain"]
 
 
 class StartOptions(TypedDict, total=False):
-    """The options of `WorkflowRef.options`, which explains them."""
+    """The keyword arguments of `order.options(id="order-17")`. `WorkflowRef.options` explains each option."""
 
     id: str
     key: str
@@ -44,7 +44,7 @@ class StartOptions(TypedDict, total=False):
 
 
 class WorkflowRef(Generic[P, R]):
-    """A workflow's name and version, the type of its result, and options for its start.
+    """A workflow's name and version, with the result's type and the start options.
 
     Without a `version`, an execution gets the newest version of the workflow's workers.
     """
@@ -64,7 +64,7 @@ class WorkflowRef(Generic[P, R]):
         return self._result_type
 
     def options(self, **options: Unpack[StartOptions]) -> Self:
-        """Return the same workflow with options for its start.
+        """Return the same workflow with start options.
 
             await client.start(order.options(id="order-17", delay=60), cart)
             await ctx.start_child(quote.options(key="quote"), item)
@@ -72,7 +72,7 @@ class WorkflowRef(Generic[P, R]):
         - `queue`: where workers look for the execution. A child's default is the parent's queue
         - `delay`, `timeout`: how long to wait before the execution begins, and how long the execution may take, in
           seconds or a timedelta
-        - `key`: a second start with the same key returns the first execution
+        - `key`: an idempotency key for the start. A second start with the same key returns the first execution
         - `group`: the execution's group, for example a tenant. The groups of a queue take turns, and may have limits
         - `priority`: from -100 to 100, by default 0. Higher priorities go first. Children inherit group and priority
         - `tags`: texts by which you can list and cancel the execution, such as `["customer:7"]`
@@ -82,19 +82,19 @@ class WorkflowRef(Generic[P, R]):
         - `id`: the execution's id, by default random
         - `if_exists`: what to do if an execution of this workflow has the id. `raise`, the default, raises
           AlreadyExists. `return` returns that execution. `again` returns an open run, and otherwise starts a new run.
-          `replace` cancels an open run, and starts a new run after the cleanup. The `start` of a message accepts
-          `again`
+          `replace` cancels an open run, and starts a new run after the cleanup. `again` also works in
+          `client.send(..., start=...)`
         - `debounce`: merge the starts of an `id`. With `debounce=30`, a single run begins 30 seconds after the last
           start, with the last arguments. Starts during that run are merged into the next run. `debounce_max`: the
           longest wait after the first start
-        - `recreate`: reuse the id of a deleted execution. The `start` of a message accepts this option, too
-        - `subject`: whose data the execution holds, for example a customer. Children inherit the subject, by which a
-          `KeyedCodec` chooses the key
+        - `recreate`: reuse the id of a deleted execution. This option also works in `client.send(..., start=...)`
+        - `subject`: whose data the execution holds, for example a customer. Children inherit the subject. A
+          `KeyedCodec` chooses the encryption key by the subject
 
         Only for children:
 
         - `on_parent_close`: whether to `cancel` (the default), `terminate` or `abandon` a child that still runs when
-          its parent ends
+          the parent ends
         - `scope`: when `on_parent_close` applies. With `chain`, the default, the child survives the parent's
           `continue_as_new`. With `run`, the end of the run that started the child counts as the parent's end
         - `label`: a text beside the child's name in the parent's timeline

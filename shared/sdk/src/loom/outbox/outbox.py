@@ -28,7 +28,7 @@ logger = logging.getLogger(__name__)
 
 
 class Outbox:
-    """Starts a workflow or sends a message exactly if your own Postgres transaction commits.
+    """Starts a workflow or sends a message if and only if your own Postgres transaction commits.
 
     ```python
     outbox = loom.Outbox(client, strict=True)
@@ -38,8 +38,9 @@ class Outbox:
         await outbox.start(connection, ship.options(id="order-17"), 17)
     ```
 
-    The call is a row in the table that `loom outbox sql` creates, until a relay delivers the row. `client`, by default
-    `Client()`, has the server, the namespace and the codec.
+    `start` and `send` insert a row into a table of your database, whose definition `loom outbox sql` prints. After the
+    commit, a relay delivers the row to Loom. `client`, by default `Client()`, has the server, the namespace and the
+    codec.
 
     `connection` is a connection of asyncpg, psycopg, psycopg2 or Django, or a session or connection of SQLAlchemy.
     Await the call if the connection is async, and otherwise don't.
@@ -72,7 +73,7 @@ class Outbox:
     @overload
     def start(self, connection: object, workflow: str, /, *args: Any, **kwargs: Any) -> str: ...
     def start(self, connection: object, workflow: Any, /, *args: Any, **kwargs: Any) -> Awaitable[str] | str:
-        """Start an execution after the commit, and return its id: `await outbox.start(connection, ship, 17)`.
+        """Start an execution after the commit, and return the id: `await outbox.start(connection, ship, 17)`.
 
         The other arguments work as in `Client.start`. Raises Invalid and UnsupportedValue for a start that no store
         would accept, and TypeError for a pool, an engine or a connection of an unknown driver.
@@ -133,7 +134,7 @@ class Outbox:
         )
 
     async def relay(self, pool: Pool) -> None:
-        """Deliver the committed calls of this namespace until you cancel it: `asyncio.create_task(outbox.relay(pool))`.
+        """Deliver the committed calls of this namespace until cancelled: `asyncio.create_task(outbox.relay(pool))`.
 
         `pool` is a pool of asyncpg. With other drivers, run `loom outbox relay`. Any number of relays may run. Failures
         of the database or of Loom are logged, and the relay tries again.

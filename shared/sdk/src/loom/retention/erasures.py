@@ -16,10 +16,12 @@ AWAITED: frozenset[str] = frozenset({"open", "needed", "pinned", "delayed", "fai
 
 @lenient_dataclass
 class Remnant:
-    """Something that an erasure hasn't deleted. `name`: its id, digest or path. `why`: the reason, as a sentence.
+    """Something that an erasure hasn't deleted.
 
-    `kind`: the erasure waits for what is `open`, `needed`, `pinned`, `delayed` or has `failed`. It leaves what is
-    `later`, `shared`, `declared` or `unreadable`.
+    `name`: the item's id, digest or path. `why`: the reason, as a sentence.
+
+    `kind`: the erasure waits for items that are `open`, `needed`, `pinned`, `delayed` or `failed`. The erasure doesn't
+    delete items that are `later`, `shared`, `declared` or `unreadable`.
     """
 
     kind: RemnantKind
@@ -29,22 +31,26 @@ class Remnant:
 
 @lenient_dataclass
 class Erasure:
-    """The receipt of an erasure: what went, and what remains and why. In a preview: what would.
+    """The receipt of an erasure: what was deleted, what remains and why. A preview shows the expected receipt.
 
-    `id`: the erasure's id, empty in a preview. `subject`: the erased subject. `execution_id`: or else the erased id.
-    `root`: the `root` of that id's head. `reason`: why it was requested. `force`: open executions are terminated.
-    `requested_by`: the name of the API key. `requested_at`: executions that were started later stay. `is_repeat`: the
-    database was restored, and the counts are those of the repetition.
+    `id`: the erasure's id, empty in a preview. `subject`: the erased subject. `execution_id`: the erased execution, if
+    the request named no subject. `root`: the `root` of that execution's head. `reason`: why the erasure was requested.
+    `force`: whether open executions are terminated. `requested_by`: the name of the API key. `requested_at`: the time
+    of the request. Executions that were started later aren't erased. `is_repeat`: whether Loom repeated the erasure
+    after a restore of the database. The counts then describe the repetition.
 
-    `state`: `preview`, `running`, `waiting` for some of its remnants, or `done`. `done_at`: when it was done.
+    `state`: `preview`, `running`, `waiting` for data that can't be deleted yet, or `done`. `done_at`: when the erasure
+    finished.
 
-    `executions`: how many were erased in the event store. `archived`: how many copies were erased in the archive.
-    `large_values`: how many were erased, also in a bucket. `schedules`: how many were deleted.
+    `executions`: how many executions were erased in the event store. `archived`: how many copies were erased in the
+    archive. `large_values`: how many large values were erased, also in a bucket. `schedules`: how many schedules were
+    deleted.
 
-    `remaining`: the number of remnants of each kind. `remnants`: up to 100 of each kind. `beyond_reach`: what no
-    erasure deletes or lists.
+    `remaining`: the number of remnants of each kind. `remnants`: the items that weren't deleted, up to 100 of each
+    kind. `beyond_reach`: what no erasure deletes or lists.
 
-    `debt_count`: the number of doubts and owed undos that went with their executions. `debts`: up to 100 of them.
+    `debt_count`: the number of doubts and owed undos that were erased with their executions. `debts`: up to 100 of the
+    erased debts.
     """
 
     id: str

@@ -15,14 +15,15 @@ A = TypeVar("A")
 
 
 class EventStore(Protocol):
-    """A store of executions and their event logs. All of its calls are classes in `loom.kernel.calls`.
+    """A store of executions and their event logs. Each call to the store is a class in `loom.kernel.calls`.
 
-    A call that changes something runs in one transaction, and only if what its caller saw is still current (law 4). The
-    kernel has the rules (`loom.kernel.decide`), and the conformance tests check that every implementation follows them.
+    A call that changes something runs in one transaction, and only if the state that the caller saw is still current
+    (law 4). The kernel has the rules (`loom.kernel.decide`), and the conformance tests check that every implementation
+    follows the rules.
     """
 
     async def ask(self, call: Call[A]) -> A:
-        """Make a call and return its answer: `started = await store.ask(Start(..))`. Raises a LoomError if it fails."""
+        """Make a call and return the response: `started = await store.ask(Start(..))`. A failure raises LoomError."""
 
 
 class SharedStore(ABC):

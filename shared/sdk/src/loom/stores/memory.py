@@ -700,7 +700,7 @@ class Rows(BudgetRows, RateRows, SeenKeyRows, ScheduleRows, ErasureRows, Failure
 class MemoryEventStore:
     """An event store in memory, with `Outbox` and `TestHook`.
 
-    `rng` generates the incarnations. Pass a seeded one to make a run repeatable.
+    `rng` generates the incarnations. Pass a seeded generator to make a run repeatable.
     """
 
     def __init__(self, clock: Clock | None = None, *, limits: Limits | None = None, rng: Random | None = None) -> None:

@@ -55,7 +55,8 @@ class Crash:
 class Report:
     """The result of `explore`: `print(report)`.
 
-    `expected`: the end without a crash. `crashes`: those that were tried, out of `places`.
+    `expected`: the end without a crash. `crashes`: the crashes that were tried. `places`: the number of possible crash
+    points.
     """
 
     workflow: str

@@ -34,7 +34,7 @@ def explore(
     at: str | None = None,
     check: bool = True,
 ) -> Report:
-    """Crash a workflow before and after each of its writes, and compare the outcomes: `explore(order, "17")`.
+    """Crash a workflow before and after each write to the store, and compare the outcomes: `explore(order, "17")`.
 
     - `args`, `kwargs`: the workflow's arguments. The execution's id is the workflow's name
     - `workflows`: the children and the steps with a queue, which are crashed, too

@@ -22,7 +22,7 @@ _LOOP = pytest.StashKey[SharedLoop]()
 
 @pytest.fixture
 def local_loom() -> Loom:
-    """A complete Loom for one test. Write the test as an async function. It runs on virtual time."""
+    """A complete Loom for one test. Write the test as an async function, which runs on virtual time."""
     return Loom()
 
 

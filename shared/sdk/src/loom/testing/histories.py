@@ -37,9 +37,10 @@ def replay(path: str | os.PathLike[str], *workflows: Workflow[..., Any], codec: 
 
     Record the log with `loom show ID --all --json > order.json`. No step runs. `codec`: the codec of your workers.
 
-    Raises NonDeterminism, with the difference, if the code no longer matches the event log. Raises the workflow's own
-    exception if it is a bug that the event log doesn't have. In both cases a worker would block the execution. Raises
-    ValueError if the file isn't a complete event log, or if none of the `workflows` has its name and version.
+    Raises NonDeterminism, with the difference, if the code no longer matches the event log. If the replay of an open
+    execution ends with a bug, for example a TypeError, the call raises that exception. In both cases a worker would
+    block the execution. Raises ValueError if the file isn't a complete event log, or if none of the `workflows` has the
+    recorded name and version.
     """
     history = _read(Path(path))
     workflow = register(workflows).get(history.head.workflow_key)

@@ -80,14 +80,14 @@ class Loom:
         store: Client | EventStore | None = None,
         **options: Any,
     ) -> Worker:
-        """Start a worker for these workflows: `env.work(order, invoice)`. It runs until `stop`.
+        """Start a worker that runs until `stop`: `env.work(order, invoice)`.
 
         Also pass the steps that have a queue. Each of the steps' queues gets a further worker, and all the workers stop
         together.
 
         `crash_at`: the worker crashes just before a write. `crash_at=3` means the third write, and
         `crash_at="STEP_COMPLETED"` the first event of that kind. After the lease expires, the execution continues.
-        `options` are those of `loom.Worker`.
+        `options` are passed to `loom.Worker`.
         """
         client = store if isinstance(store, Client) else self.client
         store = store.store if isinstance(store, Client) else store or self.memory
@@ -110,7 +110,7 @@ class Loom:
     async def stop(self, worker: Worker) -> None:
         """Stop a worker as a deploy does: running steps finish, and other workers continue the executions.
 
-        Raises NonDeterminism if the worker has kept a workflow warm whose event log can't be replayed.
+        Raises NonDeterminism if the worker has cached a parked workflow whose event log can't be replayed.
         """
         for each in (worker, *self._beside.pop(worker)):
             await self._stop(each)
@@ -123,9 +123,9 @@ class Loom:
         await worker.cache.check_rest()
 
     async def until(self, execution_id: str, *statuses: str) -> Head:
-        """Wait until the execution has one of these statuses, and return its head: `await env.until("o", "parked")`.
+        """Wait until the execution has any of the `statuses`, and return the state: `await env.until("o", "parked")`.
 
-        The statuses are those of `loom list`. Raises Deadlock if the execution can never continue.
+        Use the statuses that `loom list` shows. Raises Deadlock if the execution can never continue.
         """
         while True:
             for task in self._workers.values():

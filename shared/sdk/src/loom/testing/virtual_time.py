@@ -25,7 +25,7 @@ class Deadlock(AssertionError):
 
 
 def run_virtually(work: Callable[..., Coroutine[Any, Any, T]]) -> T:
-    """Run an async function on virtual time, and return its result: `run_virtually(scenario)`.
+    """Run an async function on virtual time, and return the result: `run_virtually(scenario)`.
 
     Sleeps and timeouts take no time. While a thread works or a connection is in use, time passes as usual. Raises
     Deadlock if the function waits for something that can never happen.

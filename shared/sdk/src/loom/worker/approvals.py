@@ -24,7 +24,7 @@ R_co = TypeVar("R_co", covariant=True)
 
 @dataclass(frozen=True, slots=True)
 class Decided(Generic[R_co]):
-    """A decision, and the name of the key or token that made it: `await ctx.approval("pay", type=Decided[bool])`."""
+    """A decision with the name of the deciding API key or token: `await ctx.approval("pay", type=Decided[bool])`."""
 
     value: R_co
     by: str | None

@@ -52,17 +52,17 @@ class Checkpoint:
         self._loop = None if store is None else asyncio.get_running_loop()
 
     async def get(self) -> bytes | None:
-        """Return what an attempt has saved last, or None."""
+        """Return the bytes that were saved last, or None if no attempt has saved any: `await checkpoint.get()`."""
         stored = await self._on_own_loop(self._store.read_checkpoint(self.ref))
         if self._calls is None and self._store.keeps_nested_calls:
             self._calls = NestedCalls()
         return stored if self._calls is None else self._calls.take_from(stored)
 
     async def put(self, data: bytes) -> None:
-        """Save up to 16 MiB, and replace what was saved before.
+        """Save up to 16 MiB, in place of the previous checkpoint: `await checkpoint.put(model.dump())`.
 
-        Raises OwnershipLost if another worker or a later attempt has taken over. That continues from an earlier
-        checkpoint, so stop then.
+        Raises OwnershipLost if another worker or a later attempt has taken over. Let the error end your step, because
+        the newer attempt is already continuing from an earlier checkpoint.
         """
         if self._is_closed:
             raise OwnershipLost("a later attempt at this step has begun, so this one can't save checkpoints any more")
@@ -74,7 +74,7 @@ class Checkpoint:
         self._beat()
 
     def close(self) -> None:
-        """Refuse all further saves, for the worker."""
+        """Make all further calls of `put` raise OwnershipLost. The worker calls this method, so your steps needn't."""
         self._is_closed = True
 
     def _beat(self) -> None:

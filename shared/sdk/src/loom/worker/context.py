@@ -55,7 +55,7 @@ T = TypeVar("T")
 
 
 class Context:
-    """The first argument of every workflow function. Use it for everything that must survive a crash.
+    """The first argument of every workflow function. Use the context for everything that must survive a crash.
 
     Most calls return a future, which you can await, gather or cancel. The call takes effect even if you never await the
     future. Loom records the results, so a replay gets the same results.
@@ -82,7 +82,10 @@ class Context:
 
     @property
     def execution(self) -> ExecutionRef:
-        """The namespace, id and incarnation of this run: `ctx.execution.namespace`."""
+        """The namespace, id and incarnation of this run: `ctx.execution.namespace`.
+
+        The incarnation is a number that distinguishes this run from other runs with the same id.
+        """
         return self._state.execution
 
     @property
@@ -92,7 +95,7 @@ class Context:
 
     @property
     def scheduled_at(self) -> datetime | None:
-        """The time for which a schedule has started this execution, however late it runs. None without a schedule.
+        """The time at which this scheduled execution was due, even after a late start. None without a schedule.
 
         The time is in the schedule's zone, so `ctx.scheduled_at.date()` is the local day, and
         `ctx.scheduled_at - timedelta(days=1)` is the same local time on the day before.
@@ -114,8 +117,8 @@ class Context:
     def step(self, name: str, function: Any, /, *args: Any, **kwargs: Any) -> asyncio.Future[Any]:
         """Run a function without @loom.step as a step of this name: `await ctx.step("pack", lambda: pack(parcel))`.
 
-        Without an annotation, `type` names the result's type: `await ctx.step("load", lambda: load(7), type=Order)`.
-        A function that has a parameter of this name gets the argument instead.
+        Without an annotation, `type` names the result's type: `await ctx.step("load", lambda: load(7), type=Order)`. If
+        the function has a parameter called `type`, Loom passes the argument to the function instead.
 
         A function with @loom.step is called directly: `await charge(order)`. Raises TypeError if an argument can't be
         serialized to JSON.
@@ -130,6 +133,8 @@ class Context:
                 async with ctx.saga():
                     await charge.options(undo=refund)(month)
                     await deliver(month)
+
+        If `deliver` fails in March, Loom refunds March only. January and February stay paid.
 
         If a failure or a cancel leaves the block, Loom ends the block's steps, tasks and children, and runs the block's
         undos. Then the exception goes on. After a normal end the steps are final, unless the block is inside another
@@ -148,8 +153,10 @@ class Context:
     ) -> None:
         """Limit what steps spend from now on, also in new children and in later runs: `ctx.budget(5, "usd")`.
 
-        Steps take part with their option `reserve`. With a `name`, all executions share the budget that name the same
-        `key` and `unit`: `ctx.budget(50, "usd", name="tenant", key=tenant)`. A further call changes the amount or the
+        A step declares the most that an attempt may cost with `@loom.step(reserve={"usd": 0.05})`.
+
+        `ctx.budget(50, "usd", name="tenant", key=tenant)` makes a shared budget. All executions that pass the same
+        `name`, `key` and `unit` spend from the same 50 dollars. Calling `ctx.budget` again changes the amount or the
         key, and never resets what was spent.
 
         `then`: whether a step waits for an operator if the budget is used up, or raises BudgetUsedUp. Cleanups always
@@ -226,8 +233,8 @@ class Context:
             clicks = await ctx.receive_many("click", most=500, within=10, type=Click)
 
         You get the batch when `most` messages are there, or `within` seconds after the oldest message has arrived.
-        Until then the messages stay unread, so a cancel, a `ctx.timeout` or `continue_as_new` loses none. `key` and
-        `type` work as in `receive`. Raises ValueError unless `most` is 1 to 10,000.
+        Until then the messages stay unread, so a cancel, a `ctx.timeout` or `continue_as_new` loses no message. `key`
+        and `type` work as in `receive`. Raises ValueError unless `most` is 1 to 10,000.
         """
         wait, called = describe_batch(name, most, within, key, type), f"batch {name}"
         if not self._commands.loop.is_detached:
@@ -295,8 +302,8 @@ class Context:
                 await refund(order)
 
         `show` is any JSON value that helps people decide. `type` is the decision's type. `by` lists the names of the
-        API keys or tokens that may decide, by default all with the scope `decide`. Neither `show` nor the decision goes
-        through the codec.
+        API keys or tokens that may decide, by default every key or token with the scope `decide`. Neither `show` nor
+        the decision goes through the codec.
 
         Raises MessageTimeout after `timeout`. The store accepts either one decision or the timeout, never both.
         """
@@ -353,8 +360,8 @@ class Context:
 
             await ctx.send("till-3", "paid", 1250)
 
-        The message arrives once, even if this worker crashes and the call is repeated. Set an `id` if others may send
-        the same message too: the receiver gets each id once. Awaiting the future raises StepFailed if the receiver
+        The message arrives once, even if this worker crashes and the call is repeated. Set an `id` if other senders may
+        send the same message too: the receiver gets each id once. Awaiting the future raises StepFailed if the receiver
         doesn't exist, has ended, or has a full inbox.
 
         `start`: the workflow to start with `args` if no execution has this id, as in `Client.send`. The default queue
@@ -469,7 +476,7 @@ class Context:
     @overload
     async def run_child(self, workflow: str, /, *args: Any, **kwargs: Any) -> Any: ...
     async def run_child(self, workflow: Any, /, *args: Any, **kwargs: Any) -> Any:
-        """Start a child and wait for its result: `price = await ctx.run_child(quote, item)`.
+        """Start a child and wait for the result: `price = await ctx.run_child(quote, item)`.
 
         The arguments work as in `start_child`. Raises ChildFailed if the child can't be started or doesn't complete.
         """
@@ -617,8 +624,9 @@ class Context:
         others. The first call with a name decides until the run ends. `loom replay` reports when you can remove the old
         branch.
 
-        `ran` repairs a change that was deployed without a patch: `ctx.patched("fraud-check", ran=check)` is also True
-        for an execution that has begun this step or child here.
+        Suppose that you deployed the new step `check` without a patch, and some executions have already begun that
+        step. `ctx.patched("fraud-check", ran=check)` returns True for those executions, too. `ran` accepts a step, a
+        child workflow or a name.
         """
         branch, patches = self._commands.branch(), self._state.patches
         if ran is not None:
@@ -628,7 +636,7 @@ class Context:
     def unchecked(self) -> AbstractContextManager[None]:
         """Allow calls that Loom would report as mistakes: `with ctx.unchecked(): started = time.monotonic()`.
 
-        The block still runs again in each replay, so its results must not decide which steps run.
+        The block still runs again in each replay, so values from the block must not decide which steps run.
         """
         return leave_unchecked()
 

@@ -38,16 +38,17 @@ class Rate:
         async def send_mail(user: User, text: str) -> None: ...
 
     - `name`: all steps of a namespace with this name share the rate
-    - `count`: how many attempts may begin within `per`. They are evenly spaced, so there are no bursts
+    - `count`: how many attempts may begin within `per`. The attempts are evenly spaced, so there are no bursts
     - `per`: the period, in seconds or as a timedelta
-    - `key`: a function that returns the key of a call. Each key has the whole rate for itself. `lambda shop: shop` gets
-      the step's argument `shop`. If the names don't match the step's parameters, the function gets all arguments. Only
-      a digest of the key leaves the worker
+    - `key`: a function that gives each shop, user or domain a separate rate. `lambda shop: shop` gets the step's
+      argument `shop`, and each shop may then begin `count` attempts. If the names don't match the step's parameters,
+      the function gets all arguments. Only a digest of the key leaves the worker
     - `cost`: how much of `count` an attempt uses, for example in tokens. Pass a number, or a function that gets
       arguments as `key` does. A cost below 1 counts as 1. A cost above `count` fails the step at once, as a bug
 
     Raises ValueError for an unprintable `name`, a `count` below 1, a `per` that isn't positive or a `cost` outside 0 to
-    `count`, and TypeError if `key` or `cost` is no plain function or number.
+    `count`, and TypeError if `key` or `cost` has the wrong type. Both accept a sync function, and `cost` also accepts a
+    number.
     """
 
     name: str

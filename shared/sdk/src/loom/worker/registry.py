@@ -31,7 +31,9 @@ logger = logging.getLogger("loom.worker.registry")
 
 
 class Workflow(WorkflowRef[P, R]):
-    """An async function with a name and a version, made by @loom.workflow. Tests can call it like the function itself.
+    """An async function with a name and a version, made by @loom.workflow.
+
+    Tests can call a workflow like the undecorated function.
 
     Workers claim only executions with exactly their `name@version`. If you change the code and the version, running
     executions stay with workers that still have the old version.
@@ -75,7 +77,7 @@ class Workflow(WorkflowRef[P, R]):
 
     @functools.cached_property
     def result_type(self) -> Any:
-        """The function's return annotation, or Any without one."""
+        """The function's return annotation, or Any if the function has no annotation."""
         return read_result_type(self.function)
 
     def arrange_input(self, args: Sequence[Any], kwargs: dict[str, Any]) -> list[Any] | dict[str, Any]:
@@ -166,7 +168,8 @@ def workflow(
     - `retry`: the default policy for the workflow's steps, such as `loom.Retry(duration=3600)`. None means a single
       attempt. Without `retry`, the worker's policy applies: by default five attempts, which end within three seconds
     - `schedule`: when to start the workflow, such as `loom.Cron("0 6 * * *")` or `loom.Every(900)`
-    - `limits`: limits of the groups in the workers' queue, such as `[loom.flow.Limit(running=2)]`
+    - `limits`: how many executions of each group (say, a tenant) may run at once in the workers' queue:
+      `[loom.flow.Limit(running=2)]`
     - `constraints`: whether arguments must meet the constraints in the annotations, such as `PositiveInt`. If you omit
       the option, Loom doesn't enforce constraints, and the worker warns
     - `strict`: block the execution before a mistake does harm, such as an HTTP call outside a step or a missing

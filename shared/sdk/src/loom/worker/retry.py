@@ -86,7 +86,7 @@ class Retry:
         return self._is_spent(attempt, error, failing_ms) or self._is_final(error)
 
     def blocks_after(self, attempt: int, error: BaseException, failing_ms: int = 0) -> bool:
-        """Return whether an operator must decide after this attempt. The arguments are those of `is_over`."""
+        """Return whether an operator must decide after this attempt. The arguments work as in `is_over`."""
         return self.then == "block" and self._is_spent(attempt, error, failing_ms) and not self._is_final(error)
 
     def _is_spent(self, attempt: int, error: BaseException, failing_ms: int) -> bool:
@@ -104,12 +104,19 @@ class Retry:
         return isinstance(error, (Fatal, *self.non_retryable))
 
     def pause_ms(self, attempt: int, rng: Random, failing_ms: int = 0) -> int:
-        """Return the delay after attempt number `attempt` (from 1), in milliseconds. It ends with the `duration`."""
+        """Return the delay after attempt number `attempt` (from 1), in milliseconds.
+
+        The delay is shortened to the time that is left of `duration`.
+        """
         ceiling_s = self._ceiling_s(attempt)
         return round(min(1000 * (rng.uniform(0, ceiling_s) if self.jitter else ceiling_s), self._left_ms(failing_ms)))
 
     def fit_pause_ms(self, asked_ms: int, failing_ms: int) -> int:
-        """Return the delay that a step has asked for. It ends with the `duration`, and can't fill the event log."""
+        """Return the delay to use when a step has asked for `asked_ms` with `RetryAfter`, in milliseconds.
+
+        The delay is shortened to the time that is left of `duration`. A very short delay is lengthened if the attempts
+        would otherwise fill the event log.
+        """
         may_fill_log = self.duration is not None and self._attempts_max > _EXPECTED_MAX
         least_ms = self._left_ms(0) / _EXPECTED_MAX if may_fill_log else 0
         return round(min(max(asked_ms, least_ms), self._left_ms(failing_ms)))

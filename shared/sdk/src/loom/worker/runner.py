@@ -94,8 +94,8 @@ class Worker:
     - `queue`, `namespace`: where the worker looks for executions. A list of namespaces shares the `concurrency`
     - `ttl_ms`: the length of a lease, after which another worker takes over from a dead worker. Make the lease longer
       than your database's failover
-    - `concurrency`: how many steps run at a time. The worker claims an execution only while a place is free. Executions
-      that only wait don't count
+    - `concurrency`: how many steps run at a time. The worker claims an execution only while there is capacity for
+      another step. Executions that only wait don't count
     - `drain_ms`: how long `stop` waits for running steps
     - `poll_wait_ms`: how long one poll waits for work
     - `idle_ms`: the average pause between polls if the store responds at once without work
@@ -104,8 +104,8 @@ class Worker:
       `LOOM_LARGE_VALUES`
     - `retry`: the policy that applies if neither the step nor the workflow sets `retry`. None means one attempt. The
       default is five attempts, which end within three seconds
-    - `warm`: the limits for parked workflows that stay in memory, see `loom.worker.warm.Warm`. None keeps none, so that
-      each wake replays the event log
+    - `warm`: the limits for parked workflows that stay in memory, see `loom.worker.warm.Warm`. None turns this cache
+      off, so the worker replays the event log each time an execution wakes
 
     Raises ValueError for invalid options, a duplicate workflow or none at all, and for a `namespace` or `codec` that
     contradicts the client's.
@@ -171,7 +171,7 @@ class Worker:
 
     @property
     def why_unready(self) -> str | None:
-        """The reason why the worker can't claim work now, or None if it can. Use it for a readiness check."""
+        """The reason why the worker can't claim work now, for a readiness check. None means ready."""
         return self._why_unready
 
     def stop(self) -> None:

@@ -40,7 +40,7 @@ _UNCHANGED: Any = object()
 
 
 class Step(Generic[P, R, T]):
-    """A function with side effects, made by @loom.step. Every caller awaits it: `receipt = await charge(order)`.
+    """A function with side effects, made by @loom.step. Always await the call: `receipt = await charge(order)`.
 
     - In a workflow function the call is recorded: once the result is in the event log, the function never runs again.
       The step starts even if you never await the result. The `await` raises StepFailed when the last attempt has
@@ -109,12 +109,12 @@ class Step(Generic[P, R, T]):
 
     @property
     def defined(self) -> Step[..., Any, Any]:
-        """The step as @loom.step has made it, without the changes of `options`."""
+        """The original step from @loom.step, without the changes of `options`."""
         return self._defined or self
 
     @property
     def result_type(self) -> Any:
-        """The function's return annotation, or Any without one."""
+        """The function's return annotation, or Any if the function has no annotation."""
         return read_result_type(self.plain)
 
     def options(
@@ -317,8 +317,9 @@ def step(
     - `heartbeat`: how long an attempt may go on without a report or a checkpoint. A silent attempt fails, as after a
       timeout
     - `rate`: how many attempts may begin within a period, across all workers, see `loom.Rate`
-    - `reserve`: the most that an attempt uses of its budgets, such as `{"usd": 0.05}`, or a function that computes this
-      from some of the arguments before each attempt. See `ctx.budget` and `ThisStep.spend`
+    - `reserve`: the most that an attempt may cost, for example `{"usd": 0.05}`. Loom reserves this amount from the
+      execution's budgets before each attempt. You can also pass a function that computes the amount from some of the
+      step's arguments. See `ctx.budget` and `ThisStep.spend`
     - `label`: a text beside the step's name in the timeline, or a function that makes the text from some of the
       arguments: `lambda order: order.id`. Changing a label never blocks an execution. A worker with a codec doesn't
       call the function
@@ -329,8 +330,8 @@ def step(
     - `transaction`: a pool or an engine of your Postgres, or a function that returns either. The step gets a connection
       as the first argument, which callers leave out. Writes through that connection commit with the step's result, and
       so happen exactly once
-    - `once`: never begin the function a second time unasked, for a service without idempotency keys. After a crash, or
-      an error that is not in `raises` or `non_retryable` and isn't `Fatal`, the execution blocks until an operator
+    - `once`: never repeat the function automatically. Use `once` for a service without idempotency keys. After a crash,
+      or an error that is not in `raises` or `non_retryable` and isn't `Fatal`, the execution blocks until an operator
       decides
     - `raises`: expected errors that show that the step had no effect, such as `[CardDeclined]`. Loom doesn't retry, and
       the workflow can write `except CardDeclined` or `except loom.StepFailed`

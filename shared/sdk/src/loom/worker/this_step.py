@@ -37,7 +37,7 @@ class ThisStep:
       service that the step calls, so that a repeated request has no second effect
     - `fence`: the fence token, which grows each time another worker takes over. Store the token with the step's writes
       to your own database. Reject writes with a smaller token, which come from a worker that has lost the execution
-    - `checkpoint`: bytes that the step saves for its next attempt, see `Checkpoint`
+    - `checkpoint`: bytes that the step saves for the next attempt, see `Checkpoint`
     - `deadline`: the time in UTC at which the step's timeout ends the attempt, or None without a timeout
     """
 
@@ -77,9 +77,9 @@ class ThisStep:
             for word in model.stream(prompt):
                 loom.this_step().report(word)
 
-        Readers get all values so far, until the step's result is recorded. `replace` drops the earlier values. Readers
-        of a new attempt begin anew. The call returns at once, and works in threads, too. A report counts as a
-        `heartbeat`.
+        Readers get all values so far, until the step's result is recorded. `replace` drops the earlier values. A new
+        attempt starts with an empty list of values. The call returns at once, and works in threads, too. A report
+        counts as a `heartbeat`.
         """
         if self._pulse is not None:
             self._pulse.beat()
@@ -88,8 +88,10 @@ class ThisStep:
     def spend(self, /, **amounts: Amount) -> None:
         """Report what this attempt has used, by unit: `loom.this_step().spend(usd=0.012, tokens=840)`.
 
-        Reports add up, and replace the reservation when the attempt ends. A unit without any report costs its whole
-        reservation. Units without a budget are ignored. Raises ValueError for an amount that is no number from 0.
+        If the step has reserved 0.05 usd and reports 0.012, the budget is charged 0.012 when the attempt ends. Several
+        calls add up. If the step reports nothing for a unit, the budget is charged the whole reservation. A cancelled
+        or timed-out attempt costs at least the reservation. Units without a budget are ignored. Raises ValueError for
+        an amount that is negative or isn't a number.
         """
         report = read_amounts(amounts, f"the spending of step {self.name}")
         if self._spending is not None:

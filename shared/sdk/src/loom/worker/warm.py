@@ -12,9 +12,10 @@ class Warm:
         loom.Worker(url, [chat], warm=Warm(executions_max=10_000, bytes_max=1 << 30))
 
     - `executions_max`: how many workflows the worker keeps. The workflow that parked first leaves first
-    - `bytes_max`: their size together, estimated from their events. Data that a workflow computes doesn't count
+    - `bytes_max`: the total size of the cached workflows, estimated from their events. Data that a workflow computes
+      doesn't count
     - `age_ms`: how long a workflow stays after a park. None: until the cache is full
-    - `events_min`: shorter event logs are replayed each time, so that code which can't be replayed shows early
+    - `events_min`: a workflow with fewer events isn't cached and always replays, so that you notice replay bugs early
 
     Raises ValueError if a number is negative.
     """

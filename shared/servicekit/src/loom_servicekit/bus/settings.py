@@ -44,39 +44,39 @@ class KafkaSettings:
     username: str | None = None
     """User name for SASL."""
     password: str | None = field(default=None, repr=False)
-    """Password for SASL. It is never logged."""
+    """Password for SASL. Loom never logs the password."""
     ca_file: FilePath | None = None
-    """Certificate of the authority that signed the brokers'. If unset, the system's authorities are trusted. Host names
-    are verified.
-    """
+    """Certificate of the authority that signed the brokers' certificates. If unset, the system's authorities are
+    trusted. Host names are verified."""
     cert_file: FilePath | None = None
-    """Client certificate, followed by those of any intermediate authorities."""
+    """Client certificate, followed by the certificates of any intermediate authorities."""
     key_file: FilePath | None = None
     """Private key of the client certificate. If unset, the key must be in the certificate's file."""
     key_password: str | None = field(default=None, repr=False)
-    """Password of the private key, if it is encrypted. It is never logged."""
+    """Password of an encrypted private key. Loom never logs the password."""
     cluster: str = "loom"
-    """Name of this installation in the source of its messages."""
+    """Name of this Loom installation, which appears in the `source` of each message."""
     topic_prefix: Prefix = ""
     """Prefix of all topics and groups, for several installations on the same brokers."""
     session_ms: Milliseconds = 20_000
-    """Time without a heartbeat after which a consumer's partitions go to another one."""
+    """Time without a heartbeat after which a consumer's partitions go to another consumer."""
     poll_max_ms: Milliseconds = 60_000
     """Time without a poll after which a consumer counts as dead."""
     rebalance_ms: Milliseconds = 30_000
     """How long a rebalance waits for the members of the group."""
     drain_ms: Milliseconds = 10_000
-    """How long a consumer finishes its work before it gives up partitions. Must be shorter than a rebalance."""
+    """How long a consumer may finish messages in progress before giving up partitions. Must be shorter than
+    `LOOM_KAFKA_REBALANCE_MS`."""
     in_flight_max: int = 100
-    """Messages in progress after which a consumer stops fetching. So that it can finish them in time, use at most 4
-    x `LOOM_KAFKA_DRAIN_MS` / the time of a slow handler.
-    """
+    """Messages in progress after which a consumer stops fetching. So that the consumer can finish the messages during a
+    rebalance, use at most 4 x `LOOM_KAFKA_DRAIN_MS` / the time of a slow handler."""
     request_ms: Milliseconds = 60_000
-    """Time after which a producer gives up a message. Must be longer than the relay's 30 seconds."""
+    """Time after which a producer gives up a message. Must be longer than the 30 seconds for which the event store
+    waits for a message to be acknowledged."""
     idempotent: bool = True
     """Whether the brokers store a retried message once."""
     linger_ms: Annotated[int, Field(ge=0)] = 0
-    """How long a message waits for others, to share a request."""
+    """How long a message waits for further messages, to share a request."""
 
     def __post_init__(self) -> None:
         if faults := self._faults():

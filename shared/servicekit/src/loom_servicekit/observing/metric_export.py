@@ -37,9 +37,9 @@ class MetricsSettings:
     """The address of this process's metrics."""
 
     host: str = "127.0.0.1"
-    """Address of the port for Prometheus. The port has no access control: let only Prometheus reach it."""
+    """Address of the port for Prometheus. There is no access control, so let only Prometheus reach the port."""
     port: Port | None = None
-    """Port for Prometheus. 0 picks a free one. If unset, the process serves no metrics."""
+    """Port for Prometheus. 0 picks a free port. If unset, the process serves no metrics."""
 
 
 def metrics_settings(environ: Mapping[str, str]) -> MetricsSettings:

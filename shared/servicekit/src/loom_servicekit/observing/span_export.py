@@ -43,10 +43,9 @@ class TracingSettings:
 
     ratio: float = 0.1
     """Share of traces to record. The first span decides for the whole trace. `loom dev`, the demo and commands record
-    all of theirs. Use the same value for all services and workers.
-    """
+    all of their traces. Use the same value for all services and workers."""
     continue_ms: int = CONTINUE_MS
-    """Time after which an execution that resumes starts a new trace, with links to the previous one."""
+    """Time after which an execution that resumes starts a new trace, with links to the previous trace."""
 
     def __post_init__(self) -> None:
         if not 0 <= self.ratio <= 1:

@@ -24,8 +24,8 @@ class ServiceSettings:
     port: Port
     """Port to listen on."""
     shard: str = MAIN
-    """Name of the shard that this service belongs to. It refuses the services of other shards. An event store also
-    refuses all calls while its database has another name."""
+    """Name of the shard that this service belongs to. The service refuses to work with services of other shards. An
+    event store also refuses all calls while the database belongs to a shard with another name."""
     dev: bool = False
     """1 turns access control off, on loopback only."""
     access: AccessSettings = field(default_factory=AccessSettings)
@@ -44,9 +44,8 @@ class DatabaseServiceSettings(ServiceSettings):
     """The settings of a service that has a database."""
 
     db_url: DatabaseUrl | None = field(default=None, repr=False)
-    """URL of the Postgres database, for the services' role. If unset, the service uses SQLite files in `LOOM_DATA`.
-    The supervisor stores nothing, and only listens there for hints if it has no Kafka.
-    """
+    """URL of the Postgres database, for the services' role. If unset, the service uses SQLite files in `LOOM_DATA`. The
+    supervisor stores nothing, and only uses the database to listen for notifications when Kafka isn't configured."""
     db_pooler: Pooler = "session"
     """Mode of the pooler that the URL points to, `session` or `transaction`. Without a pooler, leave the default."""
     data: Path = DEFAULT_DATA

@@ -13,7 +13,7 @@ from typing import Protocol
 
 
 class Codec(Protocol):
-    """Converts the data of workflows before it leaves the process, for example to encrypt or compress it.
+    """Converts the data of workflows on the way to and from the store, for example by encryption or compression.
 
     ```python
     class Compressed:
@@ -25,7 +25,7 @@ class Codec(Protocol):
     ```
 
     A codec covers inputs, results, messages, emitted events, reports, checkpoints and the `details` of errors. Names,
-    statuses and the messages of errors are not converted, because operators need them.
+    statuses and the messages of errors are not converted, because operators need to read that text.
 
     Pass the same codec to all workers and clients. Values that were written without a codec stay readable.
 

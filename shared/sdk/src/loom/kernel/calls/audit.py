@@ -27,15 +27,17 @@ AuditVerdict = Literal["consistent", "inconsistent", "unfinished", "unchecked"]
 
 @lenient_dataclass
 class AuditFinding:
-    """A difference between the rows of an execution.
+    """An inconsistency in an execution's stored data, for example between the status and the event log.
 
-    `code`: its class: `head-behind`, `stranded`, `token-behind`, `edge-behind`, `lane-missing` or `suspect`. A repair
-    closes all but the last.
+    `code`: the kind of inconsistency: `head-behind`, `stranded`, `token-behind`, `edge-behind`, `lane-missing` or
+    `suspect`. A repair corrects every kind except `suspect`.
 
-    `evidence`: the difference, in words. `found_at`: when an audit first found it. `execution`: the
-    execution, or null for events without a head. `row`: the number of its rows in the database, if its head is missing
-    or can't be read. `dangling_steps`: up to 100 steps that have begun in its log and haven't ended. `open_waits`: the
-    ids of up to 100 waits of the park that is open in its log.
+    - `evidence`: the inconsistency, in words
+    - `found_at`: when an audit first found the inconsistency
+    - `execution`: the execution, or null for events whose head (the record of the execution's state) is missing
+    - `row`: the execution's row id in the database, if the head is missing or can't be read
+    - `dangling_steps`: up to 100 steps that have begun and haven't ended, according to the event log
+    - `open_waits`: the ids of up to 100 waits on which the execution is parked, according to the event log
     """
 
     code: str
@@ -48,7 +50,7 @@ class AuditFinding:
 
     @property
     def name(self) -> str:
-        """The name under which `loom audit` accepts it: the execution's id, or else such as `row:17`."""
+        """The name to pass to `loom audit`: the execution's id, or else a row id like `row:17`."""
         return self.execution.execution_id if self.execution and self.row is None else f"row:{self.row}"
 
 
@@ -213,8 +215,8 @@ class Repaired:
     """The result of a repair.
 
     `outcome`: `repaired`, or why nothing was changed: `consistent`, `leased`, `suspect`, `unchecked`, or `unfinished`
-    if the log is too long for one call, so ask again. `findings`: those of the audit inside the repair. `status`: the
-    execution's status afterwards. `lease_ms`: with `leased`, how long the lease lasts unless it is renewed.
+    if the log is too long for one call, so ask again. `findings`: the inconsistencies that the repair's audit found.
+    `status`: the execution's status afterwards. `lease_ms`: with `leased`, how long the lease lasts without a renewal.
     """
 
     execution: ExecutionRef

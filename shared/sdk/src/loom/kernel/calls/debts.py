@@ -16,13 +16,18 @@ from loom.kernel.calls.call import Call, Query
 
 @lenient_dataclass
 class Debt:
-    """An undo that no worker runs unasked, or a step whose effect somebody has to check.
+    """An undo that only runs if an operator asks, or a step whose effect somebody has to check.
 
-    `execution`: the run that has the debt. `step`: the id of the step's call. `name`: the step's name. `undo`: the
-    undo's name. `key`: the step's idempotency key. `state`: the name of the debt's count in the head's `debts`. `text`:
-    the debt in words. `error`: null for a due undo. Otherwise the type of the last attempt's error, `interrupted`,
-    `unreceived` or `abandoned`. With `cut-off` the debt is about a cleanup, and with `set-aside` about the message
-    `name`.
+    - `execution`: the run that has the debt
+    - `step`: the id of the step's call
+    - `name`: the step's name
+    - `undo`: the undo's name
+    - `key`: the step's idempotency key
+    - `state`: the kind of debt, as a field name of `DebtCounts`, for example `owed`
+    - `text`: the debt in words
+    - `error`: null for a due undo. Otherwise the type of the last attempt's error, `interrupted`, `unreceived` or
+      `abandoned`. With `cut-off`, the debt is a cleanup that Loom stopped. With `set-aside`, the debt is the message
+      `name`, which the workflow set aside
     """
 
     execution: ExecutionRef

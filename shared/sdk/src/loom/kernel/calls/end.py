@@ -26,7 +26,11 @@ OpenStatus = Literal["pending", "running", "runnable", "parked", "blocked"]
 
 @lenient_dataclass
 class CancelRequested:
-    """A cancel request. `cancel_seq`: its event. It is null if the execution had never run, and so ended at once."""
+    """The response to a cancel request.
+
+    `cancel_seq`: the number of the request's event in the event log. Null if the execution had never run, and so ended
+    at once.
+    """
 
     execution: ExecutionRef
     status: Status
@@ -58,7 +62,7 @@ class Cancel(Call[CancelRequested]):
 
 @lenient_dataclass
 class Ended:
-    """The end of an execution by an operator. `debts`: those that stay open, or null if there are none."""
+    """The end of an execution by an operator. `debts`: the debts that stay open, or null if there are none."""
 
     seq: Sequence
     status: Status

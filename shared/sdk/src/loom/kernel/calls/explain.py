@@ -64,16 +64,20 @@ class Writes:
 class Reason:
     """One reason why an execution does not progress. The `code` is stable, and decides which other fields are set.
 
-    `text` is the reason in words, without its subject: "sleeps for another 3m04s". `execution` is the child that the
-    execution waits for. With `no-worker`, `count` is the number of workers that are too old for its replay rules.
-    With `blocked`, `key` is the name that a rerun asks about.
-    `after`: the steps that a failed or cancelled run began after its failure or its cancel request.
-    With `message`, `total` is the size of a batch that has begun to fill.
-    With `report`, `retry` and `hung`, `key` is a step. `since` is its last report, or sign of life.
-    With `retrying`, `key` is a step that has failed `count` times, and `since` its first failure.
-    With `failed-children`, `count` is their number, and `total` is null if there are more.
+    `text` is the reason in words, to follow the execution's id: "sleeps for another 3m04s". `execution` is the child
+    that the execution waits for. `after`: the steps that a failed or cancelled run began after the failure or the
+    cancel request.
 
-    `unsettled`: the step with `once` for which a blocked execution needs a verdict.
+    Other fields depend on the code:
+
+    - With `no-worker`, `count` is the number of workers whose version of Loom is too old for the execution.
+    - With `blocked`, `key` is the step or child that a rerun needs you to keep or repeat.
+    - With `message`, `total` is the size of a batch that has begun to fill.
+    - With `report`, `retry` and `hung`, `key` is a step, and `since` is the step's last report or sign of life.
+    - With `retrying`, `key` is a step that has failed `count` times, and `since` is the time of the first failure.
+    - With `failed-children`, `count` is the number of failed children. If Loom stopped counting, `total` is null.
+
+    `unsettled`: the step with `once` whose outcome an operator must supply before the blocked execution can continue.
     """
 
     code: str
@@ -94,7 +98,7 @@ class Reason:
 
 @lenient_dataclass
 class Cause:
-    """A child that the execution waits for, and what it waits for itself. Direct children have the `depth` 1."""
+    """A child that the execution waits for, with the child's own `reasons`. Direct children have the `depth` 1."""
 
     depth: int
     head: Head
@@ -105,8 +109,9 @@ class Cause:
 class Why:
     """The reasons why an execution does not progress.
 
-    `causes`: the children that it waits for, each after its parent. `culprit`: the execution that holds up the others.
-    `sentence` explains this in words. `next` says how the culprit continues, or what you have to do.
+    `causes`: the children and further descendants that the execution waits for, parents first. `culprit`: the execution
+    that holds up the others. `sentence` explains this in words. `next` says how the culprit continues, or what you have
+    to do.
     """
 
     now: Instant
@@ -119,7 +124,7 @@ class Why:
 
     @property
     def explained(self) -> tuple[Cause, ...]:
-        """The execution asked about, at depth 0, and the causes below it."""
+        """The execution asked about, at depth 0, followed by the `causes`."""
         return Cause(depth=0, head=self.head, reasons=self.reasons), *self.causes
 
 

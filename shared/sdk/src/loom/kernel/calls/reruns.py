@@ -20,16 +20,15 @@ from loom.kernel.model.raw_json import RawJson
 
 @lenient_dataclass
 class PastEffect:
-    """Something that the old run did or began.
+    """A step, child, message or other effect of the old run, as the preview of a rerun lists it.
 
     `id`: the step's id, the child's key, or the name of anything else. `type`: `step`, `child`, `send`, `emit`,
-    `message`, `reply` or `approval`. `status`: `completed`, `failed`, `cancelled` or `unfinished`.
-    `keeps_key`: the step runs again with the old idempotency key, unless the arguments have changed.
-    `is_rerun`: the child goes on from its own log. `name`: the name for `keep_names` and `repeat_names`.
-    `label`: the label in the timeline. `is_undone`: the step's undo has run, or the call lists the step in `undone`, so
-    the step runs again with a new key.
-    `child`: the id of the child that has had the effect, or null for the old run itself.
-    `is_replaced`: the step gets a result from `results`. `undo`: the name of the undo that is to run.
+    `message`, `reply` or `approval`. `status`: `completed`, `failed`, `cancelled` or `unfinished`. `keeps_key`: the
+    step runs again with the old idempotency key, unless the arguments have changed. `is_rerun`: the child is rerun,
+    too, and keeps finished work. `name`: the name for `keep_names` and `repeat_names`. `label`: the label in the
+    timeline. `is_undone`: the step's undo has run, or the call lists the step in `undone`, so the step runs again with
+    a new key. `child`: the id of the child that has had the effect, or null for the old run itself. `is_replaced`: the
+    step gets a result from `results`. `undo`: the name of the undo that is to run.
     """
 
     id: str
@@ -49,18 +48,23 @@ class PastEffect:
 class RerunPreview:
     """The consequences of a rerun.
 
-    `summary`: all that matters in sentences, the dangerous things first. `start`: where the new run starts, in words.
-    `kept`: the effects that the new run takes over. `again`: the effects that the new run is meant to run again.
-    `behind`: all other effects after the restart point, which nothing undoes.
-    `asks`: the effects in `behind` before which the new run blocks. `twice`: the completed effects in `again` and
-    `behind` that happen again if the workflow gets there. `after_failure`: the steps, sends and children that the old
-    run began after its failure or its cancel request, such as a refund.
-    `undone`: the steps that were undone, also those of `children`. They run again, unless they get a result.
-    `children`: the children that have failed or were cancelled, and go on from their own logs.
-    `notes`: further consequences, in words. `unread`: the messages that wait in the new run's inbox.
-    `forks`: the old run's forks that have completed or are in progress, and so may do the same work.
-    `handled`: why a rerun of many skips this execution. The parent or a fork has dealt with the failure.
-    `undos`: with `undo`, the steps that the new run undoes. Unfinished steps first run again, to get their results.
+    - `summary`: the consequences in sentences, with the dangers first
+    - `start`: where the new run starts, in words
+    - `kept`: the effects whose recorded outcomes the new run reuses
+    - `again`: the effects that the new run is meant to run again
+    - `behind`: all other effects after the restart point, which nothing undoes
+    - `asks`: the effects in `behind` before which the new run blocks, until you choose to keep or repeat the effect
+    - `twice`: the completed effects in `again` and `behind` that happen again if the workflow gets there
+    - `after_failure`: the steps, sends and children that the old run began after the failure or the cancel request, for
+      example a refund
+    - `undone`: the steps that were undone, including steps of `children`. An undone step runs again, unless you supply
+      a result
+    - `children`: the children that have failed or were cancelled, and go on from their own logs
+    - `notes`: further consequences, in words
+    - `unread`: the messages that wait in the new run's inbox
+    - `forks`: the old run's forks that have completed or are in progress, and so may do the same work
+    - `handled`: why a bulk rerun skips this execution. The parent or a fork has dealt with the failure
+    - `undos`: with `undo`, the steps that the new run undoes. Unfinished steps first run again, to get their results
     """
 
     summary: tuple[str, ...] = ()
@@ -82,11 +86,11 @@ class RerunPreview:
 
 @lenient_dataclass
 class RerunResult:
-    """A rerun, or with `dry_run` its `preview`.
+    """The result of a rerun. With `dry_run`, no run has started, and `preview` shows what would happen.
 
     `of`: the old run, under its current id. `last_seq`: the old run's last event before the call. `cut`: the restart
     point, which is the first event that isn't simply copied. `start_at`: the step, wait or child at which the new run
-    starts, if there is one. `execution` and `chain` are those of the new run, and null in a dry run.
+    starts, or null. `execution` and `chain` identify the new run, and are null in a dry run.
     """
 
     of: ExecutionRef

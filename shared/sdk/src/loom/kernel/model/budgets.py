@@ -22,13 +22,13 @@ ID_PATTERN = "[0-9a-f]{32}"
 
 @strict_dataclass
 class Budget:
-    """A budget that applies to an execution, and to the children that it starts.
+    """A budget that applies to an execution, and to the execution's children.
 
-    `id`: executions of a namespace share a budget if its id is the same. `amount`: how much of the `unit` their steps
-    may use, as the code has declared it. `then`: what a step does if the budget is used up.
+    `id`: executions of a namespace share the budget that has this id. `amount`: how much of the `unit` their steps may
+    use, as declared in the code. `then`: what a step does if the budget is used up.
 
-    A shared budget has a `name`, and a `key` unless that is confidential. The budget of a tree has the `chain` that
-    has declared it instead, and is deleted with the last execution of the tree.
+    A shared budget has a `name`, and a `key` unless that is confidential. Any other budget has the `chain` of the
+    declaring execution instead, and is deleted once that execution and all descendants are deleted.
     """
 
     id: str

@@ -67,10 +67,10 @@ Book = dict[str, DebtChange]
 class DebtCounts:
     """The number of an execution's open debts in each state.
 
-    `begun`: steps with an undo that have no end. `owed`: steps that a failure or a cancel must undo. `stranded`: due
-    undos that the code can't rebuild. `doubt`: steps whose outcome is unknown. `unreceived`: steps whose result the
-    workflow never received. `abandoned`: steps without an undo whose end Loom didn't wait for, cleanups that were
-    cut off, and messages that were set aside.
+    `begun`: steps that have an undo, and have begun but not ended. `owed`: steps that a failure or a cancel must undo.
+    `stranded`: due undos that the code can't rebuild. `doubt`: steps whose outcome is unknown. `unreceived`: steps
+    whose result the workflow never received. `abandoned`: steps without an undo whose end Loom didn't wait for,
+    cleanups that were cut off, and messages that were set aside.
     """
 
     begun: int = 0

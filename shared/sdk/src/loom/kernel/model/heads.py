@@ -56,7 +56,7 @@ DebtList = Literal["owed", "doubts", "cut"]
 
 @lenient_dataclass
 class Head:
-    """The current state of an execution. Each execution has one head, and every write is checked against it (law 1).
+    """The current state of an execution. Loom checks every write against this record, called the head (law 1).
 
     `display_status` is the `status` for people. An execution is `runnable` while waiting for a worker, and `blocked`
     while waiting for an operator. `subject`: whose data the execution holds.
@@ -157,12 +157,15 @@ class Head:
 
     @property
     def keeps_debts(self) -> bool:
-        """Whether the event log records debts. Under older rules, only a worker tracks debts."""
+        """Whether the event log records debts.
+
+        False for a run under the replay rules of an older Loom, where only the worker tracks debts.
+        """
         return rules_of(self.replay_rules).keeps_debts
 
     @property
     def has_timed_out(self) -> bool:
-        """Whether the execution's `timeout` had passed at the cancel request, or else at the cancelled end."""
+        """Whether the execution was cancelled at or after the end of its `timeout`."""
         cancelled_at = self.cancel_requested_at or (self.ended_at if self.status is Status.CANCELLED else None)
         return self.deadline_at is not None and cancelled_at is not None and self.deadline_at <= cancelled_at
 
@@ -173,24 +176,29 @@ class Head:
 
     @property
     def undos_ahead(self) -> int:
-        """The number of undos that its worker may have to run after a failure or a cancel."""
+        """The number of undos that the worker may have to run after a failure or a cancel."""
         return self.debts.begun + self.debts.owed if self.debts and not self.ended else 0
 
     @property
     def undos_left(self) -> int:
-        """The number of due undos that no worker will run unless an operator asks for it."""
+        """The number of due undos that no worker will run unless an operator calls `client.undo`."""
         return self.debts.stranded + (self.debts.owed if self.ended else 0) if self.debts else 0
 
     @property
     def doubts(self) -> int:
-        """The number of other debts that only an operator can settle. They hold up no deletion."""
+        """The number of other debts that only an operator can settle. Doubts don't delay a deletion."""
         if self.debts is None:
             return 0
         return self.debts.doubt + self.debts.unreceived + self.debts.abandoned + (self.debts.begun if self.ended else 0)
 
     @property
     def debt_list(self) -> DebtList | None:
-        """The most urgent list that it belongs to. Databases index this, because the counts change with each step."""
+        """The execution's most urgent kind of debt, or None.
+
+        `owed`: undos wait for an operator. `cut`: the workflow function must stop, and undos are still to run.
+        `doubts`: an operator has to check an outcome. Databases index this value, because the counts change with each
+        step.
+        """
         if self.undos_left:
             return "owed"
         return "cut" if self.undos_ahead and self.is_cut else "doubts" if self.doubts else None
@@ -218,7 +226,7 @@ class Head:
 
     @property
     def display_status(self) -> str:
-        """The status for people: `runnable` if it runs without an owner, `blocked` if it is parked on an operator."""
+        """The `status`, but `runnable` while waiting for a worker and `blocked` while waiting for an operator."""
         if self.status is Status.RUNNING and self.owner is None and not self.unfenced:
             return "runnable"
         if self.status is Status.PARKED and any(isinstance(wait, OperatorWait) for wait in self.waits):
@@ -226,7 +234,7 @@ class Head:
         return self.status.value
 
     def has_status(self, names: Collection[str]) -> bool:
-        """Return whether the `status` or the `display_status` is one of these."""
+        """Return whether the `status` or the `display_status` is in `names`: `head.has_status(["blocked"])`."""
         return self.status.value in names or self.display_status in names
 
     def holds_lease(self, now: Instant) -> bool:
