@@ -2,6 +2,7 @@
 # ruff: noqa: D103 - workflows and steps are named by what they do
 
 import asyncio
+from datetime import UTC, datetime
 
 import pytest
 
@@ -314,3 +315,33 @@ async def test_one_patch_repairs_executions_from_before_and_after_a_bad_deploy(e
 
     for execution, calls in ((older, before), (newer, after)):
         assert await execution.result() == [await each for each in calls()]
+
+
+@scene
+async def test_time_of_a_bad_deploy_repairs_a_second_call_of_the_same_step(env):
+    """docs/deploying.md: the time at the changed line counts, not that of the start or the resume."""
+
+    def make(choose):
+        @loom.workflow
+        async def order(ctx):
+            await ctx.receive("first")
+            done = [await work("fee")] if choose(ctx) else []
+            done.append(await work("price"))
+            await ctx.receive("second")
+            return done
+
+        return order
+
+    good, bad, fixed = make(lambda _: False), make(lambda _: True), make(lambda ctx: ctx.now() > deployed_at)
+    older, newer = [await env.client.start(good.options(id=id)) for id in ("older", "newer")]
+    head = await advance(env, good, "older", "first")
+    deployed_at = datetime.fromtimestamp(head.status_at / 1000 + 30, UTC)
+    await asyncio.sleep(60)
+    await advance(env, bad, "newer", "first")
+    assert (await advance(env, bad, "older", "second")).display_status == "blocked"
+
+    env.work(fixed)
+    await resume(env, "older")
+    await newer.send("second")
+
+    assert (await older.result(), await newer.result()) == (["price"], ["fee", "price"])
