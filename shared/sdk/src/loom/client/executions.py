@@ -381,8 +381,8 @@ class Client(ScheduleMethods, QueueMethods, BudgetMethods, DebtMethods, ErasureM
         For a blocked step with `once`, pass a single answer with the step's id. `results={"0/sms/0": "SM17"}` supplies
         the result, `fail="0/sms/0"` declares that the step had no effect, and `repeat=["0/sms/0"]` runs the step again.
 
-        For a quarantined execution, this lifts the quarantine. Raises NotParked if the execution is neither parked,
-        blocked nor quarantined.
+        A resume doesn't shorten a `ctx.sleep`. For a quarantined execution, a resume lifts the quarantine. Raises
+        NotParked if the execution is neither parked, blocked nor quarantined.
         """
         namespace, name = self.namespace, ExecutionId(execution_id)
         park = await self.store.ask(c.ReadPark(namespace=namespace, execution_id=name))
@@ -636,6 +636,9 @@ class Client(ScheduleMethods, QueueMethods, BudgetMethods, DebtMethods, ErasureM
         `since` and `until` limit the time of the start. Pass a datetime with a time zone, or a timedelta that counts
         back from now. `roots` leaves out children, and `parent` lists only the children that the run with this id has
         started. `cause` is the id of a group of failures.
+
+        `statuses` accepts the values of `Status`, and raises ValueError for `blocked` and `runnable`. To find blocked
+        executions, pass `statuses=["parked"]` and check each `display_status`.
         """
         call = await self._build_list(workflow, id_prefix, group, tags, since, until, roots, parent)
         call = replace(call, statuses=None if statuses is None else tuple(Status(status) for status in statuses))

@@ -56,7 +56,8 @@ class Schedule:
 class Firing:
     """The record of a scheduled run that was due at `time`.
 
-    `outcome` is `started`, `skipped`, `missed` or `exists`, and `text` has the reason in words.
+    `outcome` is `started`, `skipped`, `missed` or `exists`, and `text` has the reason in words. Several missed runs in
+    a row can share a record.
 
     - `execution_id`: the id of the execution for this due time, or None
     - `status`: the current status of that execution
@@ -151,7 +152,7 @@ class ScheduleMethods:
             yield Schedule.of(shown)
 
     async def firings(self, name: str) -> AsyncIterator[Firing]:
-        """Yield whether each of the last 1,000 scheduled runs was started, skipped or missed, newest first.
+        """Yield the last 1,000 records of a schedule's started, skipped and missed runs, newest first.
 
         ```python
         outcomes = [firing.outcome async for firing in client.firings("report")]

@@ -571,7 +571,8 @@ class Context:
 
         `function` is a step, a workflow, a workflow's name, or an async function that calls several steps or children.
         `loom why` shows how many items are finished. You may change `limit` while executions are open. If the items
-        wouldn't all fit into the event log, the execution blocks before the first item.
+        wouldn't all fit into the event log, the execution blocks before the first item, or once the first items show
+        how many events an item needs.
 
         With `on_error="raise"` the first failure is raised at once. No further item begins, and running steps are
         cancelled. Children keep running, as after `gather`. With `collect` exceptions take the place of results,
