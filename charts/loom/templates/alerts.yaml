@@ -64,7 +64,9 @@ spec:
             summary: Executions whose children have ended are not resumed.
             runbook_url: {{ .runbooks }}#loomparkedsatisfied
         - alert: LoomTimerLagHigh
-          expr: max(loom_timer_oldest_due_seconds{namespace=~"{{ $in }}"}) > {{ .timerSeconds }}
+          expr: >-
+            max(loom_timer_oldest_due_seconds{namespace=~"{{ $in }}"}) > {{ .timerSeconds }}
+            or absent(loom_timer_oldest_due_seconds{namespace=~"{{ $in }}"})
           for: 5m
           labels: {severity: page, namespace: {{ $.Release.Namespace }}}
           annotations:

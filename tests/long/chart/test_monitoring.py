@@ -72,6 +72,7 @@ FAULTS = (
     ("LoomParkedSatisfied", "loom_parked_satisfied_oldest_seconds{}", "301x30"),
     ("LoomParkedSatisfied", "loom_redrive_exhausted_total{}", "3x15 4x15"),
     ("LoomTimerLagHigh", "loom_timer_oldest_due_seconds{}", "31x30"),
+    ("LoomTimerLagHigh", "loom_timer_oldest_due_seconds{}", "_x30"),
     ("LoomSchedulesLate", "loom_schedule_oldest_due_seconds{}", "31x30"),
     ("LoomOutboxStalled", "loom_outbox_oldest_seconds{}", "61x30"),
     ("LoomSnapshotOld", "loom_db_oldest_snapshot_transactions{}", "10001x30"),
