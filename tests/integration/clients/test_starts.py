@@ -17,7 +17,7 @@ from loom.kernel.model.raw_json import RawJson
 from loom.kernel.model.store_limits import Limits
 from loom.stores.memory import MemoryEventStore
 from tests.fixtures.front_door import open_door, url_of
-from tests.fixtures.served_store import echo, write_key
+from tests.fixtures.served_store import echo, serve_store, write_key
 
 WAIT = {"wait": "30s"}
 
@@ -224,6 +224,15 @@ async def test_values_come_back_as_they_were_sent(http, value):
 
     assert response.json().keys() == {"id", "status", "result"}
     assert response.json()["result"] == value
+
+
+async def test_a_raised_limit_of_values_is_enough_for_a_larger_value():
+    """The limit of a request's body follows that setting."""
+    limits = Limits(value_bytes=20 << 20)
+    async with serve_store(MemoryEventStore(limits=limits), limits=limits) as server, loom.Client(server.url) as client:
+        await client.start(echo.options(id="a"))
+
+        assert (await client.send("a", "text", "x" * (17 << 20))).inbox_seq == 1
 
 
 async def test_a_result_in_a_bucket_is_a_reference_with_its_object(tmp_path):

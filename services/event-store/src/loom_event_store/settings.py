@@ -37,5 +37,5 @@ class EventStoreSettings(DatabaseServiceSettings):
 
     @property
     def body_bytes(self) -> int:
-        """The size limit of one request body, which is JSON or a transcript."""
-        return max(self.limits.json_bytes, self.limits.transcript_bytes)
+        """The size limit of one request body, which is JSON, a transcript or a value."""
+        return max(self.limits.json_bytes, self.limits.transcript_bytes, self.limits.value_bytes)
