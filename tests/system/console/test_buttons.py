@@ -341,7 +341,7 @@ async def test_a_group_leaves_out_children_whose_parent_would_not_get_the_outcom
     sheet = await ask_group(desk.ada, "rerun", status="failed", scope="all")
 
     assert [shlex.split(line)[2] for line in sheet.commands] == ["parent"]
-    assert "its parent parent has gone on without it" in sheet.text
+    assert "the parent parent has gone on without this child" in sheet.text
 
 
 async def test_a_group_needs_a_status(desk):

@@ -70,14 +70,14 @@ async def test_child_that_its_parent_has_started_anew_is_left_out_of_many(shell)
     child = await parent.start_child("k")
     await child.end(FAILED, FAILURE)
     await parent.end(FAILED, FAILURE)
-    assert "rerun without it" not in (await shell("rerun", child.ref.execution_id)).out
+    assert "rerun without this child" not in (await shell("rerun", child.ref.execution_id)).out
     await shell("rerun", "parent", "--from", "k", "--yes")
 
     result = await shell("rerun", "--failed", "--yes")
 
     assert (result.exit, (await child.head()).link) == (0, 1)
-    assert "is left out: its parent was rerun without it" in result.err
-    assert "rerun without it" in (await shell("rerun", child.ref.execution_id)).out
+    assert "is left out: the parent was rerun without this child" in result.err
+    assert "rerun without this child" in (await shell("rerun", child.ref.execution_id)).out
 
 
 async def test_why_names_the_error_and_the_command_and_show_links_both_runs(shell):
@@ -113,7 +113,7 @@ async def test_children_that_their_parent_has_dealt_with_are_left_out_of_many(sh
     result = await shell("rerun", "--failed", "--yes")
 
     assert [key for key, child in children.items() if (await child.head()).link == 2] == ["abandoned"]
-    assert (result.exit, result.err.count("is left out: its parent parent has gone on without it")) == (0, 4)
+    assert (result.exit, result.err.count("is left out: the parent parent has gone on without this child")) == (0, 4)
 
 
 async def test_plan_with_handled_children_is_noticed(shell, monkeypatch):

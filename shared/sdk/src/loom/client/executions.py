@@ -22,7 +22,7 @@ from loom.client.event_logs import await_end, read_between
 from loom.client.event_store import HttpEventStore
 from loom.client.flow_control import QueueMethods
 from loom.client.following import Follower, StepUpdate
-from loom.client.lists import list_heads, locate_moment
+from loom.client.lists import list_heads, locate_moment, read_statuses
 from loom.client.once import add_verdict
 from loom.client.outages import PatientStore
 from loom.client.outgoing import Outgoing
@@ -641,7 +641,7 @@ class Client(ScheduleMethods, QueueMethods, BudgetMethods, DebtMethods, ErasureM
         executions, pass `statuses=["parked"]` and check each `display_status`.
         """
         call = await self._build_list(workflow, id_prefix, group, tags, since, until, roots, parent)
-        call = replace(call, statuses=None if statuses is None else tuple(Status(status) for status in statuses))
+        call = replace(call, statuses=None if statuses is None else read_statuses(statuses))
         async for head in list_heads(self.store, call, cause, limit):
             yield head
 

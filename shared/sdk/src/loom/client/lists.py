@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import AsyncIterator
+from collections.abc import AsyncIterator, Iterable
 from dataclasses import replace
 from datetime import datetime, timedelta
 
@@ -17,6 +17,17 @@ from loom.stores.event_store import EventStore
 PAGE = 100
 STORED = {status.value: status for status in Status} | {"runnable": Status.RUNNING, "blocked": Status.PARKED}
 """The status to search for, by each one that is displayed."""
+
+
+def read_statuses(given: Iterable[Status | str]) -> tuple[Status, ...]:
+    """Return the stored statuses with these names. A text is one name. Raises ValueError for any other name."""
+    names = [given] if isinstance(given, str) else list(given)
+    for name in names:
+        if name not in STORED:
+            raise ValueError(f"{name!r} isn't a status: choose among {', '.join(Status)}")
+        if name != STORED[name]:
+            raise ValueError(f"{name!r} isn't stored: list '{STORED[name]}', and check each head's `display_status`")
+    return tuple(map(Status, names))
 
 
 async def read_page(store: EventStore, call: c.ListExecutions, cause: str | None) -> c.Executions:

@@ -22,7 +22,7 @@ from loom.kernel.store.view import View
 
 DEPTH_MAX = 5  # generations
 
-UNCHECKED = "it has too many failed children to check them all for steps after their failure: preview them alone"
+UNCHECKED = "too many children have failed to check every child for cleanups: preview each child's rerun alone"
 """The note about children whose logs weren't read."""
 
 

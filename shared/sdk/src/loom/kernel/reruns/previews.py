@@ -30,13 +30,13 @@ UNREACHED = (
 )
 """The end of the note, or the error, about such a step."""
 
-SUPERSEDED = "its parent was rerun without it or was deleted, so another child may have done its work"
+SUPERSEDED = "the parent was rerun without this child or was deleted, so another child may have done the work"
 """The note about a child that no parent has any more."""
 
 
 def explain_served(parent: str) -> str:
     """Return the note about a parent that has taken the old outcome, or has ended."""
-    return f"its parent {parent} no longer waits for it, and won't get the new outcome"
+    return f"the parent {parent} no longer waits for this child, and won't get the new outcome"
 
 
 def why_handled(head: Head, relatives: Relatives) -> str | None:
@@ -46,7 +46,7 @@ def why_handled(head: Head, relatives: Relatives) -> str | None:
     if relatives.is_superseded:
         return SUPERSEDED
     edges = (edge for edge in (*relatives.served, *relatives.waiting) if not _is_left_alone(edge))
-    return next((f"its parent {chain_id(edge.parent)} has gone on without it" for edge in edges), None)
+    return next((f"the parent {chain_id(edge.parent)} has gone on without this child" for edge in edges), None)
 
 
 def _is_left_alone(edge: Edge) -> bool:

@@ -100,7 +100,7 @@ def rerun(view: View, call: c.Rerun, tx: TxContext, *, is_for_heir: bool = False
     _check_rerunnable(old, call, tx)
     if call.new_id is None and not call.undo and (waiting := locate_replacement(view, old)):
         raise IllegalTransition(
-            f"{waiting.execution_id} waits to replace {old.execution_id}, so that can't be rerun: resume "
+            f"{waiting.execution_id} waits to replace {old.execution_id}, so a rerun isn't possible: resume "
             f"{old.execution_id}, or terminate it and then fork it with `--as NEW_ID`, or cancel the waiting run "
             "to drop its start",
             execution_id=old.execution_id,
