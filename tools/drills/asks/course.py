@@ -21,11 +21,13 @@ from tools.drills.asks import worker
 from tools.drills.asks.worker import LEASE_MS, race, tally
 from tools.drills.faults import Faults, running_faults
 from tools.drills.findings import Findings
+from tools.drills.waiting import wait_for
 
 TALLIES, CALLERS = 5, 10
 KILLS_EVERY = 125  # asks
 TIMEOUT_S, SPREAD_S = 2.0, 0.1  # of a race; its deciders come within this time before or after the timeout
 RACES_AT_ONCE = 5
+PATIENCE_S = 180
 FROZEN_S = 2 * LEASE_MS / 1000  # so that the worker loses its executions
 REPLY_SURFACES = ("events", "park")  # a reply travels in an append, or with the park that follows it
 NEEDED = ("workers killed", "late writes refused", "races won by a decider", "races won by the timeout")
@@ -43,6 +45,7 @@ async def _run(faults: Faults, asks: int, races: int, findings: Findings) -> Non
     thawing = asyncio.create_task(faults.thaw_forever(FROZEN_S))
     async with loom.Client(faults.stack.url) as client:
         replies = await _ask_all(client, faults, asks)
+        assert await wait_for(lambda: _are_parked(client), PATIENCE_S), "a tally doesn't come to rest"
         await _check_replies(client, replies, findings)
         await _race_all(faults.stack, client, races, findings)
     thawing.cancel()
@@ -66,8 +69,13 @@ async def _ask(client: loom.Client, number: int) -> Any:
     while True:
         with suppress(Contended):
             return await client.ask(
-                f"tally-{number % TALLIES}", "count", number, id=f"m{number}", start=tally, timeout=180
+                f"tally-{number % TALLIES}", "count", number, id=f"m{number}", start=tally, timeout=PATIENCE_S
             )
+
+
+async def _are_parked(client: loom.Client) -> bool:
+    """A tally may continue as new after its last reply, which renames a run that a list has returned."""
+    return len([head async for head in client.list(workflow="tally", statuses=["parked"])]) == TALLIES
 
 
 async def _check_replies(client: loom.Client, replies: dict[int, Any], findings: Findings) -> None:

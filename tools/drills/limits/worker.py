@@ -10,6 +10,7 @@ import time
 from pathlib import Path
 
 import loom
+from loom.worker.isolation.trial import is_trial
 from tools.drills.holds import is_held
 from tools.drills.waiting import wait_for
 
@@ -17,6 +18,8 @@ CONCURRENCY = 40
 STEP_S = 0.15
 RATE = 100
 SIDE_FILE, HOLD = "side", "steps.hold"
+IS_QUARANTINED = is_trial()
+"""After two kills, an execution runs in a separate process. If held there, it would keep its slot from all workers."""
 
 
 def _write(*words: object) -> None:
@@ -25,7 +28,7 @@ def _write(*words: object) -> None:
 
 
 async def _wait_while_held() -> None:
-    await wait_for(lambda: not is_held(Path(sys.argv[2], HOLD)))
+    await wait_for(lambda: IS_QUARANTINED or not is_held(Path(sys.argv[2], HOLD)))
 
 
 @loom.step

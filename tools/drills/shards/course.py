@@ -7,13 +7,16 @@ import os
 import sys
 import time
 from asyncio.subprocess import PIPE, STDOUT
-from contextlib import AsyncExitStack
+from contextlib import AsyncExitStack, suppress
+
+import asyncpg
 
 from loom.client.event_store import HttpEventStore
 from loom_event_store.postgres.store import PostgresEventStore
 from loom_servicekit.background.retries import poll
 from loom_servicekit.database.migrations import APPLICATION
 from tests.fixtures.postgres import await_port
+from tests.fixtures.stack import Stack
 from tools.drills.shards.ground import Ground
 from tools.drills.shards.halting import STEP
 from tools.drills.shards.load import Load
@@ -123,7 +126,14 @@ class Round:
             case "servers":
                 await asyncio.gather(*(asyncio.to_thread(stack.restart_postgres) for stack in (main, east)))
             case "unfenced" if step == 1:
-                await main.postgres.execute("DROP FUNCTION event_store.guard_placement CASCADE", main.database)
+                await _drop_fence(main)
+
+
+async def _drop_fence(shard: Stack) -> None:
+    """Drop the triggers of all tables. This locks the tables in another order than the load does."""
+    while True:
+        with suppress(asyncpg.DeadlockDetectedError):
+            return await shard.postgres.execute("DROP FUNCTION event_store.guard_placement CASCADE", shard.database)
 
 
 async def _wait_for_orders(*loads: Load) -> None:
