@@ -260,7 +260,7 @@ async def test_only_the_settings_choose_what_starts():
 
 async def test_deliveries_only_hold_memory_for_what_has_arrived():
     """Senders who announce a body take nothing from others, and those who send one get a limit."""
-    small = {"LOOM_LIMITS_TRANSCRIPT_BYTES": "4000000", "LOOM_BODIES_BYTES": "4000000"}
+    small = dict.fromkeys(("LOOM_LIMITS_TRANSCRIPT_BYTES", "LOOM_LIMITS_VALUE_BYTES", "LOOM_BODIES_BYTES"), "4000000")
     door, sent, go_on = Door(**small), asyncio.Queue(), asyncio.Event()
 
     async def send_slowly(size):
