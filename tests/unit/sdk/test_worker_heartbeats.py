@@ -232,7 +232,7 @@ async def test_why_and_the_needs_name_a_hung_thread_until_its_step_has_ended(env
 
         place = f"thread keeps a place in the worker {worker.owner}"
         assert why.sentence.startswith("w has a hung step: 0/train/0 has neither reported nor saved a check")
-        assert why.sentence.endswith(f"its {place}.")
+        assert why.sentence.endswith(f"the step's {place}.")
         assert needs == (
             [f"1 execution has a hung step, whose {place}: restart that worker"],
             "No other executions are in progress.",
