@@ -32,7 +32,8 @@ spec:
 {{- define "loom.ingressLimits" -}}
 {{- $own := default dict (get .Values.components "event-store").settings }}
 {{- $append := get $own "LOOM_LIMITS_APPEND_BYTES" | default 2097152 | add 1048576 }}
-{{- $bytes := max $append (get $own "LOOM_LIMITS_TRANSCRIPT_BYTES" | default 16777216) }}
+{{- $value := get $own "LOOM_LIMITS_VALUE_BYTES" | default 16777216 }}
+{{- $bytes := max $append $value (get $own "LOOM_LIMITS_TRANSCRIPT_BYTES" | default 16777216) }}
 {{- $size := printf "%dm" (div (add $bytes 1048575) 1048576) }}
 nginx.ingress.kubernetes.io/proxy-body-size: {{ $size }}
 nginx.ingress.kubernetes.io/proxy-read-timeout: "75"

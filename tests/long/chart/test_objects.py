@@ -120,7 +120,9 @@ def test_a_new_chart_version_with_the_same_image_renames_the_jobs(tmp_path: Path
     assert not before & after
 
 
-@pytest.mark.parametrize("limits", [{}, {"transcript_bytes": 40_000_000}, {"append_bytes": "33554432"}])
+@pytest.mark.parametrize(
+    "limits", [{}, {"transcript_bytes": 40_000_000}, {"value_bytes": 40_000_000}, {"append_bytes": "33554432"}]
+)
 def test_ingress_passes_the_largest_request_of_the_event_store(limits: dict[str, Any]) -> None:
     """By default nginx refuses a body over 1 MiB. The user's own annotations win."""
     variables = {f"LOOM_LIMITS_{name.upper()}": value for name, value in limits.items()}
