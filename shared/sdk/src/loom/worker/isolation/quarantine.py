@@ -48,6 +48,7 @@ class Quarantine:
                     await self._pause()
                 else:
                     trials.create_task(self.try_alone(claimed))
+                    await asyncio.sleep(0)  # the trial must count before the next poll, or that claims one too many
 
     async def _claim(self, call: c.ClaimRunnable) -> c.Claimed | None:
         try:
