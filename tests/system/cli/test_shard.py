@@ -85,8 +85,8 @@ class Site:
 
 @pytest.fixture(scope="module")
 def primary():
-    """Start a small server, which is quick to copy."""
-    with initialised_folder() as template, started_postgres(template) as server:
+    """Start a small server, which is quick to copy. A copy must not remove the WAL that a slow standby still needs."""
+    with initialised_folder() as template, started_postgres(template, FAST | {"wal_keep_size": "256MB"}) as server:
         asyncio.run(server.execute("CREATE ROLE keeper LOGIN CREATEROLE"))
         yield server
 
