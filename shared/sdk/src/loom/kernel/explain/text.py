@@ -262,7 +262,7 @@ def format_next(head: Head, reason: Reason, now: Instant, parents: Sequence[Head
                 "Otherwise rerun from the failure. Both commands show a preview first."
             )
         case "failed" if head.is_rerunnable:
-            return "You can rerun the execution from the step that failed. The command shows a preview first."
+            return "You can rerun the execution from the failure. The command shows a preview first."
         case "failed" if head.successor is not None and head.queue is not None:
             return f"A later run has the id {chain_id(head.ref)}. To finish the failed run, fork it under a new id."
         case "cancelled" if head.has_timed_out and head.is_rerunnable:
