@@ -186,6 +186,22 @@ async def test_mutant_of_the_guard_is_caught(opened, check):
         await scene.owner.execute(FUNCTIONS)
 
 
+async def test_claim_by_id_is_dated_after_the_end_that_frees_its_slot(opened):
+    """The claim waits for the queue's lock, and the group's only owner lets go meanwhile. The wait costs no lease."""
+    scene = Scene(*opened)
+    await scene.limit(running=1)
+    first, second = [await scene.start(group="a") for _ in range(2)]
+    await first.claim()
+
+    async with scene.uncommitted("SELECT event_store.lock_queue($1)", f"{scene.namespace}/{scene.queue}"):
+        late = await scene.until_blocked(second.claim())
+        await first.release()
+        freed_at = await scene.owner.fetchval("SELECT event_store.instant()")
+    claimed = await late
+
+    assert claimed.lease_until - claimed.ttl_ms >= freed_at
+
+
 @pytest.mark.parametrize("holds", ["limit", "pause"])
 async def test_hand_over_skips_a_queue_with_lanes_or_a_pause(opened, holds):
     """It leaves the poll alone, and doesn't wait for the queue's lock."""

@@ -43,6 +43,9 @@ from loom_servicekit.database.postgres import Connection
 LOCK_ROUNDS_MAX = 5
 """How often a call takes its locks before it fails with Busy, because others changed its rows during each wait."""
 
+_COUNTS_OF_SLOTS = ("rooms", "running_holders")
+"""A claim reads the clock after these statements. Otherwise its lease would begin before its slot became free."""
+
 Heads = Mapping[Name, Head | None]
 Decide = Callable[[StoreView, TxContext], Change | Refusal]
 
@@ -257,6 +260,8 @@ async def _decide(
             return decider(view, contexts.make_context())
         except Unread as question:
             await view.answer(question, statements)
+            if question.statement in _COUNTS_OF_SLOTS:
+                await contexts.read(statements)
         except Unnumbered:
             await contexts.read_new_heads(statements)
         except Unlocked as missing:
