@@ -32,6 +32,11 @@ INEXPRESSIBLE_RULES = (
         r"/(workflows|send|ask)/\S+: (start\.)?(delay|timeout|debounce|debounce_max)_ms: must be 0 to",
     ),
     InexpressibleRule(
+        "a `start_within` of less than a second",
+        "a pattern can't add up the parts of a duration",
+        r"^PUT \S+/schedules/\S+: start_within must be at least",
+    ),
+    InexpressibleRule(
         "a debounced start with options that contradict it",
         "OpenAPI can't relate the parameters of a query",
         r": (a debounced start (needs|can't have)|debounce_max only limits)",
@@ -119,6 +124,11 @@ INEXPRESSIBLE_RULES = (
         r"(?s)/rerun: (no step .* (has run|ran before the failure)|the event log has no step)",
     ),
     InexpressibleRule(
+        "a kept child that isn't in the parent's event log",
+        "the document can't know what is stored",
+        r"(?s)/children\S*: event \d+ has no item .* with the child",
+    ),
+    InexpressibleRule(
         "an execution attached to itself",
         "the parent is in the path, and the child is in the body",
         r"can't wait for itself",
@@ -129,9 +139,9 @@ INEXPRESSIBLE_RULES = (
         r"the `digest` should be the SHA-256 of the body",
     ),
     InexpressibleRule(
-        "a transcript without a credential or an incarnation",
+        "a transcript or a deletion without a credential or an incarnation",
         "one is in a header, the other in the query",
-        r"/transcripts/\S+: send a credential, or the incarnation that you saw",
+        r"(/transcripts/\S+|^DELETE \S+/executions/\S+): send a credential, or the incarnation that you saw",
     ),
 )
 

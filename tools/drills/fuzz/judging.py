@@ -41,7 +41,12 @@ def judge_forbidden(case: Case[Any], answer: Response, tally: Tally) -> None:
 def _query_is_allowed_in_a_url(case: Case[Any]) -> bool:
     """Does the URL no longer show what was forbidden? It has no empty lists, and one text equals a list of one."""
     lists = {each.name for each in case.operation.query if each.definition["schema"].get("type") == "array"}
-    return any(value == [] or (name in lists and isinstance(value, str)) for name, value in (case.query or {}).items())
+    query = case.query or {}
+    return any(_is_empty(value) or (name in lists and isinstance(value, str)) for name, value in query.items())
+
+
+def _is_empty(value: object) -> bool:
+    return isinstance(value, list) and all(each in ([], {}, None) for each in value)
 
 
 def _judge(case: Case[Any], answer: Response, tally: Tally) -> None:

@@ -104,6 +104,10 @@ def _group_rule(limits: Limits) -> Rule:
     return {"properties": {"members": {"uniqueItems": True}}}
 
 
+def _schedule_rule(limits: Limits) -> Rule:
+    return {"properties": {"start_within_ms": {"minimum": c.START_WITHIN_MIN_MS}}}
+
+
 def _timer_rule(limits: Limits) -> Rule:
     """Require either a time or a delay."""
     instant = {"required": ["wake_at"], "properties": {"wake_at": {"type": "integer"}, "delay_ms": NULL}}
@@ -123,6 +127,8 @@ _RULES: Mapping[type, Callable[[Limits], Rule]] = {
     c.DescribeWorkflows: lambda limits: {"properties": {"items": {"maxItems": c.DESCRIPTIONS_MAX}}},
     c.SetLimit: lambda limits: {"anyOf": [_require(**{name: "integer"}) for name in ("running", "open", "weight")]},
     c.DeclareSchedules: lambda limits: {"properties": {"items": {"maxItems": c.DECLARATIONS_MAX}}},
+    c.SetSchedule: _schedule_rule,
+    c.DeclaredSchedule: _schedule_rule,
     c.ReadNews: _news_rule,
     c.RenewBatch: _renewal_rule,
     c.Claim: _claim_rule,
