@@ -17,7 +17,7 @@ from tools.drills.simulation.programs import Child, Saga, Sleep, Step
 from tools.drills.simulation.shrinking import format_story, shrink
 from tools.drills.simulation.stories import Cancel, Deploy, Start, Story
 
-SEEDS = sorted({*range(40), 421, 636, 1486, 1689, 1833, *(mutant.seed for mutant in MUTANTS.values())})
+SEEDS = sorted({*range(40), 421, 636, 1486, 1689, 1833, 2153, *(mutant.seed for mutant in MUTANTS.values())})
 ERRANDS = (Errand(after=3), Errand())  # their calls set the times of the worker's renewals
 PRINT_LOGS = """
 from tools.drills.simulation.drawing import draw_story

@@ -23,14 +23,13 @@ def cleanups_run(trial: Trial) -> Iterator[str]:
 def cleanups_come_last(trial: Trial) -> Iterator[str]:
     """No work of a block has its effect after the cleanup or the substitute for that block has begun."""
     begun: list[Attempt] = []
-    undone = _list_undone(trial.ledger)  # a step in doubt is repeated just for its undo
     for entry in trial.ledger.entries:
         match entry:
             case Reran():
                 begun = [cleanup for cleanup in begun if cleanup.effect[0] != entry.new.family]
             case Attempt(cleans=str()):
                 begun.append(entry)
-            case Applied(attempt=Attempt(cleans=None, undoes=None) as work) if work.receipt not in undone:
+            case Applied(attempt=Attempt(cleans=None, undoes=None) as work) if begun and not _is_for_undo(trial, work):
                 for cleanup in begun:
                     if _is_undone_by(work, cleanup) and not _may_go_on(trial.ledger, work, cleanup):
                         yield f"{work.name} {work.what} had its effect after {cleanup.name} {cleanup.what}"
@@ -83,6 +82,14 @@ LAWS = (cleanups_run, cleanups_come_last, undos_run_in_reverse, debts_are_paid_o
 def _list_undone(ledger: Ledger) -> set[str | None]:
     """Return the receipts whose undo has had its effect."""
     return {each.attempt.undoes for each in ledger.select(Applied)}
+
+
+def _is_for_undo(trial: Trial, work: Attempt) -> bool:
+    """Return whether the effect was undone, or is the listed repeat of a step in doubt whose undo was due."""
+    ledger = trial.ledger
+    is_repeat = any(each.key == work.key and each.at < work.at for each in ledger.select(Attempt))
+    is_due = work.undo is not None and not all(_is_final(run, work.what) for run in ledger.list_runs(work.execution_id))
+    return work.receipt in _list_undone(ledger) or (is_repeat and is_due and work.key in trial.reports.listed)
 
 
 def _may_be_deleted(trial: Trial, work: Attempt) -> bool:
