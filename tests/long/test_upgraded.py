@@ -4,6 +4,8 @@ from pathlib import Path
 import pytest
 import pytest_asyncio
 
+from loom.kernel.calls import SwitchFeature
+from loom.kernel.model.gates import FEATURES, NODE_LIVE_MS
 from loom_conformance import Case, Subject
 from loom_conformance.pytest_plugin import assert_passes, each_case
 from tests.compatibility.dumps.keeping import POSTGRES, SQLITE
@@ -14,10 +16,13 @@ DUMPS = [*sorted(POSTGRES.glob("*.sql")), *sorted(SQLITE.glob("event-store.*.sql
 
 @pytest_asyncio.fixture(scope="module", loop_scope="module", params=DUMPS, ids=lambda dump: dump.stem)
 async def subject(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[Subject]:
-    """A store of an earlier release, upgraded, with its old rows."""
+    """A store of an earlier release, with its old rows, upgraded to the last step: all feature gates are on."""
     dump: Path = request.param
     made = upgraded_postgres(dump) if dump.parent == POSTGRES else upgraded_sqlite(dump, tmp_path_factory.mktemp("old"))
     async with made as opened:
+        await opened.pass_time(NODE_LIVE_MS)  # the dump lists a service of its release as running
+        for name in FEATURES:
+            await opened.store.ask(SwitchFeature(name=name, on=True))
         yield opened
 
 
