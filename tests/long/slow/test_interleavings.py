@@ -27,6 +27,8 @@ from tools.drills.interleavings.sets import SETS, Sets
 
 MOST = 30
 """Interleavings of a meeting here, those with the fewest switches first."""
+MEETINGS = {("rerun", "request_permit"): 2}
+"""The pairs whose first meeting shows only one outcome within MOST interleavings."""
 HERE = (
     "append",
     "append_batch",
@@ -63,7 +65,7 @@ async def test_racing_calls_have_the_outcome_of_a_serial_order(
     interleaving_server: Server, pair: tuple[str, str]
 ) -> None:
     """I9, I10, I16, I19, I41: in every interleaving the invariants hold, and there is no deadlock."""
-    report = await report_pair(interleaving_server, pair, most=MOST, meetings=1)
+    report = await report_pair(interleaving_server, pair, most=MOST, meetings=MEETINGS.get(pair, 1))
 
     assert report.violations == []
 
@@ -146,8 +148,10 @@ def test_every_sql_function_has_marks_between_its_statements() -> None:
     unmarked = [name for name, text in FUNCTIONS.items() if "event_store.mark()" not in add_marks(text)]
 
     assert unmarked == [
+        "debts_v1",
         "edges_v1",
         "fence",
+        "for_7cbf6e46",
         "locks",
         "moment_v1",
         "payloads",

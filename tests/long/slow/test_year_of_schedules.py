@@ -27,7 +27,8 @@ def test_each_time_of_a_year_runs_once_and_on_time(zone):
     @loom.workflow
     async def note(ctx: loom.Context, expression: str) -> None:
         assert timedelta(0) <= ctx.now() - ctx.scheduled_at < timedelta(seconds=1)
-        await ctx.step("note", lambda: asyncio.sleep(0, ran[expression].append(ctx.scheduled_at)))
+        at = ctx.scheduled_at.astimezone(UTC)  # in Python, a time of a repeated hour equals no time of another zone
+        await ctx.step("note", lambda: asyncio.sleep(0, ran[expression].append(at)))
 
     async def scenario():
         async with Loom() as env:

@@ -11,15 +11,11 @@ from loom.kernel import calls as c
 from loom.kernel.model.gates import FEATURES, REPLAY_8
 from loom.stores.memory import MemoryEventStore
 from loom.testing import run_virtually
+from loom.testing.virtual_time import LoopClock
 from loom.worker.leases import outages
 from tests.fixtures.mutants.rewriting import rewrite
 
 OUTAGE_S = 11
-
-
-class LoopClock:
-    def now(self):
-        return round(asyncio.get_running_loop().time() * 1000)
 
 
 class Lossy(MemoryEventStore):
