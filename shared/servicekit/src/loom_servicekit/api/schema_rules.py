@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping
+from dataclasses import fields
 from typing import Any, get_args
 
 from loom.kernel import calls as c
@@ -10,6 +11,7 @@ from loom.kernel.model.events import EventKind, NewEvent
 from loom.kernel.model.parks import Group, OperatorWait, Timer, Wait
 from loom.kernel.model.records import NewMeta
 from loom.kernel.model.store_limits import TOGETHER_MAX, Limits
+from loom.kernel.reruns.undo_runs import OF_RERUNS
 from loom.retention.erasures import Erase
 
 Rule = dict[str, Any]
@@ -104,6 +106,14 @@ def _group_rule(limits: Limits) -> Rule:
     return {"properties": {"members": {"uniqueItems": True}}}
 
 
+def _rerun_rule(limits: Limits) -> Rule:
+    """Allow `force` only with `undo`, and the options of a rerun only without."""
+    defaults = {field.name: {"const": [] if field.default == () else field.default} for field in fields(c.Rerun)}
+    rerun = {name: defaults[name] for name in ("undo", "force")}
+    undo = {"undo": {"const": True}, **{name: defaults[name] for name in OF_RERUNS}}
+    return {"anyOf": [{"properties": rerun}, {"required": ["undo"], "properties": undo}]}
+
+
 def _schedule_rule(limits: Limits) -> Rule:
     return {"properties": {"start_within_ms": {"minimum": c.START_WITHIN_MIN_MS}}}
 
@@ -129,6 +139,7 @@ _RULES: Mapping[type, Callable[[Limits], Rule]] = {
     c.DeclareSchedules: lambda limits: {"properties": {"items": {"maxItems": c.DECLARATIONS_MAX}}},
     c.SetSchedule: _schedule_rule,
     c.DeclaredSchedule: _schedule_rule,
+    c.Rerun: _rerun_rule,
     c.ReadNews: _news_rule,
     c.RenewBatch: _renewal_rule,
     c.Claim: _claim_rule,

@@ -26,7 +26,7 @@ from loom.kernel.store.digests import chain_id, undo_id
 SUCCEEDED = (Status.COMPLETED, Status.CONTINUED)
 
 _DUE = (S.BEGUN, S.OWED, S.STRANDED, S.UNRECEIVED)
-_OF_RERUNS = (
+OF_RERUNS = (
     "start_at",
     "new_id",
     "results",
@@ -44,7 +44,7 @@ _NOT_COPIED = (K.EXECUTION_CANCEL_REQUESTED, K.EXECUTION_DEBOUNCED, "")  # the l
 def choose_id(call: c.Rerun, old: Head | None) -> c.Rerun:
     """Return the call with an id of its own, if a successor or a result keeps the old one. Raises Invalid."""
     for field in fields(call):
-        if field.name in _OF_RERUNS and getattr(call, field.name) != field.default:
+        if field.name in OF_RERUNS and getattr(call, field.name) != field.default:
             raise Invalid(f"`undo` only runs the owed undos, so it can't have `{field.name}`: leave one of them out")
     if old is None or old.rerun_as is not None or not (old.is_renamed or old.status in SUCCEEDED):
         return call
