@@ -77,6 +77,24 @@ def test_every_example_fits_its_schema(document):
     assert len([*list_examples(document["paths"])]) > 2 * len(read_examples())
 
 
+@pytest.mark.parametrize(
+    ("options", "is_allowed"),
+    [
+        ({"keep_children": True}, True),
+        ({"undo": True, "force": True, "keep": []}, True),
+        ({"force": True}, False),
+        ({"undo": True, "keep_children": True}, False),
+    ],
+)
+def test_the_schema_of_a_rerun_knows_the_options_of_an_undo(document, options, is_allowed):
+    """The store refuses the same combinations."""
+    (path,) = (each for name, each in document["paths"].items() if name.endswith("/rerun"))
+    schema = path["post"]["requestBody"]["content"]["application/json"]["schema"]
+    validator = Draft202012Validator({**schema, "components": document["components"]})
+
+    assert validator.is_valid({"incarnation": "*", **options}) == is_allowed
+
+
 def test_every_member_has_a_description(document):
     """`loom_servicekit/api/descriptions.py` says where to write one."""
     members = [*list_members(document)]
