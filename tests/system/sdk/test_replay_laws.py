@@ -11,7 +11,7 @@ from dataclasses import replace
 from functools import partial
 
 import pytest
-from hypothesis import Phase, given, settings
+from hypothesis import Phase, example, given, settings
 from hypothesis import strategies as st
 
 from loom.kernel.model.events import Event
@@ -113,6 +113,11 @@ def test_workflow_has_the_same_result_after_a_crash_at_any_write(program: list[O
 
 
 OLD = (REDRIVES, REPLAY_2)
+LATE_RACE = [  # after a cancel, the last branch begins a race in the turn in which the function returns
+    [("timed child", 3), ("child", "b"), ("call", "b")],
+    [("call", "a"), ("failing",)],
+    [("gather", 4), ("wait", 2), ("wait", 3)],
+]
 
 
 def check_others_at_every_write(program: list[Op], features: tuple[str, ...]) -> None:
@@ -127,6 +132,7 @@ def check_others_at_every_write(program: list[Op], features: tuple[str, ...]) ->
 
 @LAWS
 @given(programs)
+@example([("as_completed", LATE_RACE), ("ours", 4), ("sleep", 46)])
 def test_foreign_events_at_any_position_do_not_change_the_replay(program: list[Op]):
     """Loop rule 2: a workflow sees a cancel request where its owner recorded having seen it."""
     check_others_at_every_write(program, FEATURES)
