@@ -5,7 +5,6 @@ from __future__ import annotations
 import asyncio
 import contextvars
 import math
-import sys
 from collections import defaultdict
 from collections.abc import Callable
 from contextlib import suppress
@@ -49,7 +48,7 @@ from loom.worker.commands.conversations import OPEN_CALLS
 from loom.worker.commands.fingerprints import Fingerprint
 from loom.worker.commands.maps import Maps
 from loom.worker.commands.snapshots import Snapshot
-from loom.worker.event_loop.call_sites import CallSite
+from loom.worker.event_loop.call_sites import CallSite, locate_handled
 from loom.worker.event_loop.interest import WatchedFuture, is_loser
 from loom.worker.event_loop.loop import WorkflowLoop
 from loom.worker.event_loop.tasks import WorkflowFuture, WorkflowTask
@@ -614,7 +613,7 @@ class Commands:
             command = Command(check_id(f"{branch}/{name}/{nth}"), branch, request, "", future)
             if compared is not None:
                 self._add_digest(command, compared)
-            if (handled := sys.exception()) is not None:
+            if (handled := locate_handled()) is not None:
                 command.handled_bug, command.is_of_handler = locate_bug(handled), True
                 self.loop.check_raised(handled)
             if self.loop.watcher:

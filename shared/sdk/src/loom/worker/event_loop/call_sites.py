@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import ast
+import asyncio
 import inspect
 import sys
 from functools import lru_cache
@@ -25,7 +26,7 @@ class CallSite(NamedTuple):
         while frame is not None and frame.f_globals.get("__name__") != "asyncio.events":
             lines.append((frame.f_code, frame.f_lineno))
             frame = frame.f_back
-        return cls(lines, sys.exception() is not None, creator)
+        return cls(lines, locate_handled() is not None, creator)
 
     def is_of_cleanup(self) -> bool:
         """Return whether it or a creator is in an `except` or `finally` clause, or leaves an `async with` block.
@@ -38,6 +39,16 @@ class CallSite(NamedTuple):
                 return True
             site = site.creator
         return False
+
+
+def locate_handled() -> BaseException | None:
+    """Return the exception whose `except` or `finally` clause the running task is in, or None.
+
+    A whole worker may run in such a clause, as in `except ImportError: asyncio.run(main())`. That exception doesn't
+    count, or every step would be a cleanup.
+    """
+    handled = sys.exception()
+    return None if handled is None or handled is getattr(asyncio._get_running_loop(), "outer_error", None) else handled
 
 
 @lru_cache(maxsize=4096)

@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 import asyncio
-import sys
 from collections.abc import Callable, Generator, Iterable
 from typing import Any
 
 from loom.worker.event_loop.blocks import list_reached
+from loom.worker.event_loop.call_sites import locate_handled
 from loom.worker.event_loop.tasks import Interest, WorkflowFuture
 
 _OF_AS_COMPLETED = ("as_completed.", "_AsCompletedIterator.")  # the owners of its callbacks, before and since 3.13
@@ -40,7 +40,7 @@ def note_shield(inner: asyncio.Future[Any], outer: asyncio.Future[Any], is_timin
     members = [each for each in list_reached(inner) if isinstance(each, Interest)]
     for member in members:
         member.is_shielded, member.has_lost = True, False
-    if sys.exception() is None:
+    if locate_handled() is None:
         outer.add_done_callback(lambda _: note_race(members if is_timing_out() else ()))
 
 

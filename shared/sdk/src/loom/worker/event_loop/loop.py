@@ -95,6 +95,7 @@ class WorkflowLoop(_Abstract):  # type: ignore[misc]
     def __init__(self) -> None:
         self.failed: list[WorkflowFuture | WorkflowTask] = []  # the function may not have read their errors
         self.poison: NotReplaySafe | None = None
+        self.outer_error = sys.exception()  # of an `except` clause around the worker, for `locate_handled`
         self.is_detached = False
         self.is_replaying = False  # an earlier owner has run the same code, and has logged its lines
         self.shielded: set[str] = set()  # the branches that `asyncio.shield` has got
