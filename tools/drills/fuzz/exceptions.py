@@ -97,6 +97,11 @@ INEXPRESSIBLE_RULES = (
         r"this version knows no feature",
     ),
     InexpressibleRule(
+        "a decision whose `types` is a string without JSON in it",
+        "JSON Schema doesn't check the content of a string",
+        r"/approvals/\S+: an approval and its decision must be JSON",
+    ),
+    InexpressibleRule(
         "a decision without a body",
         "the routes for clients describe every body as optional",
         r"the body is empty: send the decision",

@@ -39,10 +39,10 @@ def judge_forbidden(case: Case[Any], answer: Response, tally: Tally) -> None:
 
 
 def _query_is_allowed_in_a_url(case: Case[Any]) -> bool:
-    """Does the URL no longer show what was forbidden? It has no empty lists, and one text equals a list of one."""
+    """Does the URL no longer show what was forbidden? It has no empty lists, and one value equals a list of one."""
     lists = {each.name for each in case.operation.query if each.definition["schema"].get("type") == "array"}
     query = case.query or {}
-    return any(_is_empty(value) or (name in lists and isinstance(value, str)) for name, value in query.items())
+    return any(_is_empty(value) or (name in lists and not isinstance(value, list)) for name, value in query.items())
 
 
 def _is_empty(value: object) -> bool:
