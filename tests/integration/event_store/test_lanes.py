@@ -20,11 +20,12 @@ from loom.stores.memory import MemoryEventStore
 from loom_conformance import Subject
 from loom_conformance.checks import attempt
 from loom_conformance.flow import place, poll
-from loom_conformance.harness import WORKFLOW, Harness, mint, mint_grant_secret
+from loom_conformance.harness import SHORT_LEASE_MS, WORKFLOW, Harness, mint, mint_grant_secret
 from loom_conformance.waits import message
 from loom_event_store.polls.long_polls import LongPolls
 from loom_event_store.postgres.schema import SCHEMA
 from loom_event_store.postgres.store import PostgresEventStore
+from loom_event_store.postgres.view import PostgresView
 from loom_event_store.sqlite.store import SqliteEventStore
 from loom_servicekit.bus.in_process import InProcessBus
 from tests.fixtures.event_stores import migrated_database
@@ -200,6 +201,28 @@ async def test_claim_by_id_is_dated_after_the_end_that_frees_its_slot(opened):
     claimed = await late
 
     assert claimed.lease_until - claimed.ttl_ms >= freed_at
+
+
+async def test_takeover_by_id_is_dated_after_the_end_that_frees_its_slot(opened, monkeypatch):
+    """The limit was lowered, so a takeover needs the other owner's slot. That owner lets go just before the count."""
+    scene, answer, freed_at = Scene(*opened), PostgresView.answer, []
+    await scene.limit(running=2)
+    other, lost = [await scene.start(group="a") for _ in range(2)]
+    await other.claim()
+    await lost.claim(SHORT_LEASE_MS)
+    await scene.limit(running=1)
+    await scene.pass_time(SHORT_LEASE_MS)
+
+    async def answer_after_release(view, question, statements):
+        if question.statement == "running_holders":
+            await other.release()
+            freed_at.append(await scene.owner.fetchval("SELECT event_store.instant()"))
+        await answer(view, question, statements)
+
+    monkeypatch.setattr(PostgresView, "answer", answer_after_release)
+    claimed = await lost.claim()
+
+    assert claimed.lease_until - claimed.ttl_ms >= freed_at[0]
 
 
 @pytest.mark.parametrize("holds", ["limit", "pause"])

@@ -95,6 +95,16 @@ def test_the_schema_of_a_rerun_knows_the_options_of_an_undo(document, options, i
     assert validator.is_valid({"incarnation": "*", **options}) == is_allowed
 
 
+@pytest.mark.parametrize("name", ["SetSchedule", "DeclaredSchedule"])
+def test_the_schema_of_a_schedule_knows_the_shortest_time_to_start(document, name):
+    """The store refuses less than a second."""
+    validator = Draft202012Validator({"$ref": f"#/components/schemas/{name}", "components": document["components"]})
+
+    refused = [ms for ms in (999, 1000, None) for error in validator.iter_errors({"start_within_ms": ms}) if error.path]
+
+    assert refused == [999]
+
+
 def test_every_member_has_a_description(document):
     """`loom_servicekit/api/descriptions.py` says where to write one."""
     members = [*list_members(document)]

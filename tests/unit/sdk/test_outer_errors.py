@@ -7,6 +7,7 @@ import pytest
 
 import loom
 from loom.testing import Loom, run_virtually
+from loom.worker.event_loop.loop import WorkflowLoop
 
 
 async def unawaited(ctx, charge):
@@ -30,7 +31,7 @@ async def cleanup(ctx, charge):
         await unawaited(ctx, charge)
 
 
-async def count_attempts(action):
+async def count_attempts(action, **options):
     """Return the attempts at a step that still runs when its workflow fails."""
     attempts = []
 
@@ -46,8 +47,8 @@ async def count_attempts(action):
         raise loom.Fatal("sold out")
 
     async with Loom() as env:
-        env.work(order)
-        with pytest.raises(loom.ExecutionFailed):
+        env.work(order, **options)
+        with pytest.raises(loom.ExecutionFailed, match="sold out"):
             await (await env.client.start(order)).result()
     return len(attempts)
 
@@ -61,3 +62,23 @@ def test_only_the_workflows_own_clause_makes_a_step_a_cleanup(action, attempts):
         raise ImportError
     except ImportError:
         assert run_virtually(lambda: count_attempts(action)) == attempts
+
+
+@pytest.mark.parametrize(("action", "repeats"), [(unawaited, 1), (timed_out, 0)])
+@pytest.mark.parametrize(("crash_at", "attempts"), [(3, 1), (4, 2), (5, 3)])
+def test_log_of_a_worker_that_took_the_step_for_a_cleanup_finishes(action, repeats, crash_at, attempts, monkeypatch):
+    """The first owner counts the outer clause, as released workers do.
+
+    The next owner only repeats the attempt whose result the crash has lost, and nothing for the loser of a race.
+    """
+
+    def create_as_released(loop):
+        monkeypatch.undo()
+        loop.__init__()
+        loop.outer_error = None
+
+    monkeypatch.setattr(WorkflowLoop, "__init__", create_as_released)
+    try:
+        raise ImportError
+    except ImportError:
+        assert run_virtually(lambda: count_attempts(action, crash_at=crash_at)) == attempts + repeats
