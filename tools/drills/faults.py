@@ -13,6 +13,8 @@ from tests.fixtures.stack import Stack, running_stack
 from tools.drills.waiting import LOOK_S
 from tools.drills.workers import Worker, running_workers
 
+REPLICAS = {"event-store": 2, "timers": 1}
+
 
 class Faults:
     """The faults of a stack and its workers. Each is added to `counts`."""
@@ -43,10 +45,12 @@ class Faults:
 
 
 @contextmanager
-def running_faults(folder: Path, program: str, counts: Counter[str], *, with_kafka: bool) -> Iterator[Faults]:
+def running_faults(
+    folder: Path, program: str, counts: Counter[str], *, with_kafka: bool, **environ: str
+) -> Iterator[Faults]:
     """Run the stack and two workers of this program, whose only argument is the stack's URL."""
     with (
-        running_stack(replicas={"event-store": 2, "timers": 1}, with_kafka=with_kafka, folder=folder) as stack,
+        running_stack(replicas=REPLICAS, with_kafka=with_kafka, environ=environ, folder=folder) as stack,
         running_workers(folder, program, [stack.url], [stack.url]) as workers,
     ):
         yield Faults(stack, workers, counts)

@@ -37,4 +37,4 @@ async def mailbox(ctx: loom.Context, has_continued: bool = False) -> None:
 
 
 if __name__ == "__main__":
-    asyncio.run(loom.Worker(sys.argv[1], [mailbox], ttl_ms=LEASE_MS).run())
+    asyncio.run(loom.Worker(sys.argv[1], [mailbox], ttl_ms=LEASE_MS).run(owns_process=True))

@@ -30,13 +30,14 @@ RACES_AT_ONCE = 5
 PATIENCE_S = 180
 FROZEN_S = 2 * LEASE_MS / 1000  # so that the worker loses its executions
 REPLY_SURFACES = ("events", "park")  # a reply travels in an append, or with the park that follows it
+SETTINGS = {"LOOM_LIMITS_CLAIMS_WITHOUT_PROGRESS": "1000"}  # no quarantine: nobody would thaw the process of a trial
 NEEDED = ("workers killed", "late writes refused", "races won by a decider", "races won by the timeout")
 
 
 def run_course(folder: Path, asks: int, races: int, without_kafka: bool) -> Findings:
     """Run both parts on one stack."""
     findings = Findings(NEEDED)
-    with running_faults(folder, worker.__name__, findings.counts, with_kafka=not without_kafka) as faults:
+    with running_faults(folder, worker.__name__, findings.counts, with_kafka=not without_kafka, **SETTINGS) as faults:
         asyncio.run(_run(faults, asks, races, findings))
     return findings
 
