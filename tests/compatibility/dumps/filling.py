@@ -35,7 +35,7 @@ UNREACHED = ("INSERT INTO {at}namespaces (name, limits, paused) VALUES ('dumped'
 
 PLANNED_SPLIT = """
 INSERT INTO event_store.shards VALUES ('main', 'http://127.0.0.1:7300', true);
-INSERT INTO event_store.placements VALUES ('*', 'main');
+INSERT INTO event_store.placements VALUES ('dumped', 'main');
 INSERT INTO event_store.splits (shard, id, source, namespaces, stage) VALUES ('b', '1', 'main', '{dumped}', 'planned');
 """
 """Rows that only `loom shard` writes, which would need a second server."""

@@ -91,7 +91,8 @@ def pg_dump(server: Postgres, database: str) -> str:
 
 async def restore_postgres(server: Postgres, dump: Path) -> str:
     """Restore the dump into a new database. Returns its name."""
-    text = _read(dump)
+    # An earlier `PLANNED_SPLIT` placed the namespace `*`, which no release can write.
+    text = _read(dump).replace("('*', 'main')", "('dumped', 'main')")
     name = await server.create_database()
     await server.execute(text, name)
     return name
