@@ -102,17 +102,17 @@ async def test_free_partitions_are_counted_by_asking_the_coordinator(settings: K
     """A member without partitions is healthy while others own all of them."""
     group, topics = f"{settings.topic_prefix}g", [settings.topic_prefix + TOPIC]
 
-    async def free() -> int:
+    async def free(group: str) -> int:
         async with admin_of(settings, "test") as admin:
             return await count_free(admin, group, topics)
 
-    assert await free() == 24
     consumer = consumer_of(settings, "test", group)
     consumer.subscribe(topics=topics)
-    await consumer.start()
-    assert await free() == 0
+    await consumer.start()  # first, because a new broker has no coordinator yet
+    assert await free(f"{group}-unknown") == 24
+    assert await free(group) == 0
     await close_consumer(consumer)
-    assert await free() == 24
+    assert await free(group) == 24
 
 
 def _as_sent(record: ConsumerRecord) -> tuple[Any, ...]:
