@@ -104,6 +104,7 @@ async def test_renewals_stop_when_the_loop_is_blocked_for_half_a_lease():
     """Other workers can then take over the remaining executions. Once the loop is free again, the worker continues."""
     store = Twins()
     renewed: list[int] = []
+    lease_s = 2  # the watchdog counts ticks of an eighth of a lease, and a busy machine stretches short ticks
 
     @loom.workflow
     async def block_worker(ctx: loom.Context) -> None:
@@ -112,9 +113,9 @@ async def test_renewals_stop_when_the_loop_is_blocked_for_half_a_lease():
     async def block() -> None:
         """Block the worker's loop until no renewal has come for two leases, but only the first time."""
         if not renewed:
-            renewed.append(next(count for count in range(20) if not store.renewals.acquire(timeout=0.8)))
+            renewed.append(next(count for count in range(20) if not store.renewals.acquire(timeout=2 * lease_s)))
 
-    worker = Worker(store, [block_worker], ttl_ms=400, idle_ms=1)
+    worker = Worker(store, [block_worker], ttl_ms=1000 * lease_s, idle_ms=1)
     running = asyncio.create_task(worker.run())
     execution = await loom.Client(store).start(block_worker)
 
