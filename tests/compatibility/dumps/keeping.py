@@ -40,6 +40,7 @@ RELEASED = {
     "e5541ca": ("event_store.9-timers.1-retention.1", "event-store.4", "timers.1", "retention.1"),
     "9ba96c1": ("event_store.25-timers.1-retention.2", "event-store.17", "timers.1", "retention.2"),
     "7cbf6e4": ("event_store.33-timers.1-retention.4", "event-store.24", "timers.1", "retention.4"),
+    "d31bbab": ("event_store.41-timers.1-retention.4", "event-store.28", "timers.1", "retention.4"),
 }
 """The dumps of each release, by its commit. Those of the first have the schemas to which its bridges lead."""
 
