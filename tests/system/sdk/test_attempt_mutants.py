@@ -13,8 +13,8 @@ from loom.worker.runner import Worker
 from loom.worker.step_calls.pulse import Pulse
 from loom.worker.step_calls.reporter import Reporter
 from tests.fixtures.mutants.mutant import no_op
-from tests.unit.sdk import test_worker_heartbeats as beats
-from tests.unit.sdk import test_worker_retry_after as pauses
+from tests.unit.sdk.worker.attempts import test_heartbeats as beats
+from tests.unit.sdk.worker.attempts import test_retry_after as pauses
 
 
 async def do_nothing(*_):

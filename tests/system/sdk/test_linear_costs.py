@@ -13,8 +13,8 @@ from loom.worker.run.warm_cache import WarmCache
 from loom.worker.warm import Warm
 from tests.fixtures.doubles.store_stub import StoreStub
 from tests.fixtures.sdk.virtually import virtually
-from tests.unit.sdk.test_worker_fan_out import run
-from tests.unit.sdk.test_worker_warm import begun, chat, say, start
+from tests.unit.sdk.worker.commands.test_fan_out import run
+from tests.unit.sdk.worker.run.test_warm import begun, chat, say, start
 from tools.bench.warm.workflows import FAN_OUTS
 
 

@@ -16,9 +16,9 @@ from loom.worker.commands.snapshots import Snapshot
 from loom.worker.replay import defaults
 from loom.worker.replay import instance as replay
 from tests.fixtures.sdk.values import Reversed
-from tests.unit.sdk import test_step_arguments as copies
-from tests.unit.sdk import test_values_arrive as a
-from tests.unit.sdk import test_values_replay as r
+from tests.unit.sdk.client.values import test_values_arrive as a
+from tests.unit.sdk.client.values import test_values_replay as r
+from tests.unit.sdk.worker.commands import test_step_arguments as copies
 
 arrives = a.test_a_value_of_the_declared_type_arrives_unchanged
 arrives_plainly = a.test_standard_types_arrive_without_an_annotation

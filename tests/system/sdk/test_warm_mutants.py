@@ -9,8 +9,8 @@ from loom.worker.run import warm_cache
 from tests.fixtures.mutants.mutant import always_false, always_true, no_op
 from tests.system.sdk import test_replay_laws as laws
 from tests.unit.sdk import test_subjects as subjects
-from tests.unit.sdk import test_worker_fan_out as fan_out
-from tests.unit.sdk import test_worker_warm as warm
+from tests.unit.sdk.worker.commands import test_fan_out as fan_out
+from tests.unit.sdk.worker.run import test_warm as warm
 
 TWO_WAITS = [("gather", [[("sleep", 60), ("sleep", 60)], [("child", "a"), ("sleep", 10)]])]
 

@@ -32,15 +32,15 @@ from loom.worker.step_calls.places import Seat
 from tests.fixtures.sdk.programs import Op, play
 from tests.system.sdk import test_replay_laws as laws
 from tests.system.sdk import test_worker_watchdog as watchdog
-from tests.unit.sdk import test_step_calls as calls
-from tests.unit.sdk import test_worker_bugs as blocks
-from tests.unit.sdk import test_worker_claims as claims
-from tests.unit.sdk import test_worker_endings as endings
-from tests.unit.sdk import test_worker_missed_messages as missed
-from tests.unit.sdk import test_worker_places as places
-from tests.unit.sdk import test_worker_renewals as renewals
-from tests.unit.sdk import test_worker_steps as steps
-from tests.unit.sdk import test_worker_waits as waits
+from tests.unit.sdk.worker import test_claims as claims
+from tests.unit.sdk.worker.commands import test_bugs as blocks
+from tests.unit.sdk.worker.leases import test_renewals as renewals
+from tests.unit.sdk.worker.run import test_endings as endings
+from tests.unit.sdk.worker.run import test_missed_messages as missed
+from tests.unit.sdk.worker.run import test_steps as steps
+from tests.unit.sdk.worker.run import test_waits as waits
+from tests.unit.sdk.worker.step_calls import test_places as places
+from tests.unit.sdk.worker.step_calls import test_step_calls as calls
 
 RACE: list[Op] = [("gather", [[("step", "a"), ("step", "b")], [("step", "a")], [("step", "b"), ("step", "a")]])]
 

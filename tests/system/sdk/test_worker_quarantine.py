@@ -24,8 +24,8 @@ from loom.stores.event_store import EventStore
 from loom.worker.runner import Worker
 from tests.fixtures.cli.processes import loom_dev
 from tests.fixtures.doubles.store_stub import StoreStub
-from tests.unit.sdk.test_worker_of_a_client import Reversed
-from tests.unit.sdk.test_worker_renewals import Twins
+from tests.unit.sdk.worker.leases.test_renewals import Twins
+from tests.unit.sdk.worker.test_worker_of_a_client import Reversed
 
 PROGRAM = '''
 import asyncio, os, signal, sys, time

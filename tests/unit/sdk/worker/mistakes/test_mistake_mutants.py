@@ -16,10 +16,10 @@ from loom.worker.replay.unawaited import report_unawaited
 from loom.worker.run.exits import Exits
 from loom.worker.step_options import declared_errors
 from tests.fixtures.mutants.rewriting import rewrite_in_place
-from tests.unit.sdk import test_declared_errors as declared
-from tests.unit.sdk import test_mistakes as m
-from tests.unit.sdk import test_worker_patches as repairs
-from tests.unit.sdk.test_mistakes import pytestmark, world  # noqa: F401 - pytest finds them here
+from tests.unit.sdk.worker.commands import test_patches as repairs
+from tests.unit.sdk.worker.mistakes import test_mistakes as m
+from tests.unit.sdk.worker.mistakes.test_mistakes import pytestmark, world  # noqa: F401 - pytest finds them here
+from tests.unit.sdk.worker.step_options import test_declared_errors as declared
 
 
 def right(name):

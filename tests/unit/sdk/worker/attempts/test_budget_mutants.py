@@ -10,7 +10,7 @@ from loom.worker.event_log.owned_log import OwnedLog
 from loom.worker.event_loop import call_sites
 from loom.worker.step_calls.spending import Spending
 from tests.fixtures.mutants.mutant import always_false, no_op
-from tests.unit.sdk import test_worker_budgets as checks
+from tests.unit.sdk.worker.attempts import test_budgets as checks
 
 COUNT_COST = Spending.count_cost
 CLEANUP = checks.test_a_cleanup_waits_instead_of_raising

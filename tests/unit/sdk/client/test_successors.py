@@ -12,7 +12,7 @@ from loom.kernel.calls import Reason
 from loom.kernel.text.commands import Commands
 from loom.worker.attempts.attempts import Attempts
 from tests.fixtures.sdk.virtually import virtually
-from tests.unit.sdk.test_worker_missed_messages import watch
+from tests.unit.sdk.worker.run.test_missed_messages import watch
 
 DONE = []
 

@@ -658,7 +658,7 @@ def test_partials_and_callable_objects_have_the_annotation_of_their_function():
 CHECKERS = """
 from typing import TYPE_CHECKING
 import loom
-from tests.unit.sdk.test_values_arrive import Card
+from tests.unit.sdk.client.values.test_values_arrive import Card
 
 if TYPE_CHECKING:
     from collections.abc import Sequence

@@ -8,7 +8,7 @@ from loom.worker.event_log.conversations import _Members
 from loom_cli.frame.conversations import format_conversation
 from tests.fixtures.mutants.rewriting import rewrite_in_place
 from tests.unit.cli import test_show_conversations as shown
-from tests.unit.sdk import test_recorded_conversations as recorded
+from tests.unit.sdk.worker.event_log import test_recorded_conversations as recorded
 
 MUTANTS = {
     "an answer bypasses the codec": (

@@ -7,7 +7,7 @@ import pytest
 
 import loom
 from loom.testing import Loom, run_virtually
-from tests.unit.sdk.test_worker_values import Compressed, everything_in
+from tests.unit.sdk.client.values.test_worker_values import Compressed, everything_in
 
 SECRET = "4111 1111 1111 1111"
 
