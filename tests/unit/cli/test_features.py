@@ -50,6 +50,7 @@ async def test_features_with_a_missing_or_unknown_name_exits_with_2(shell: Shell
 async def test_features_on_names_the_older_workers_that_still_poll(shell):
     """One has stopped, and one is new enough."""
     await shell("features", "off", "replay-8")
+    await shell("features", "off", "replay-9")
     await shell.store.ask(c.Start(namespace="shop", execution_id="a", batch_id="a", workflow="other", queue="q"))
     for owner, replay, pause_ms in (("stopped", 7, 60_000), ("old", 7, 0), ("new", 8, 0)):
         poll = {"workflows": ("w@0",), "max": 1, "grant_secret": "0" * 32, "owner": owner, "replay": replay}

@@ -10,7 +10,7 @@ from contextlib import asynccontextmanager
 
 from loom.errors import FleetBehind, Invalid
 from loom.kernel import calls as c
-from loom.kernel.model.gates import FEATURES, REDRIVES, REPLAY_4, REPLAY_5, REPLAY_6, REPLAY_7, REPLAY_8
+from loom.kernel.model.gates import FEATURES, REDRIVES, REPLAY_4, REPLAY_5, REPLAY_6, REPLAY_7, REPLAY_8, REPLAY_9
 from loom.kernel.model.heads import Node
 from loom_conformance.case import Suite
 from loom_conformance.checks import check, check_equal, check_refused
@@ -45,7 +45,8 @@ async def _nodes(harness: Harness, instance: str) -> list[Node]:
 @SUITE.case
 async def a_new_log_gets_the_newest_rules_whose_gates_are_on(harness: Harness) -> None:
     """I56: the seventh set relies on the events of the fifth and sixth number. A child and a next run follow suit."""
-    for gate, rules in ((REPLAY_8, 7), (REPLAY_7, 4), (REPLAY_6, 4), (REPLAY_5, 4), (REPLAY_4, 3), (REDRIVES, 8)):
+    without = {REPLAY_9: 8, REPLAY_8: 7, REPLAY_7: 4, REPLAY_6: 4, REPLAY_5: 4, REPLAY_4: 3, REDRIVES: 9}
+    for gate, rules in without.items():
         async with harness.gate_off(gate):
             first = await harness.start_owned()
             logs = [await first.head(), await (await first.start_child("kid")).head()]

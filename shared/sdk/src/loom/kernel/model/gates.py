@@ -26,6 +26,9 @@ REPLAY_7 = "replay-7"
 REPLAY_8 = "replay-8"
 """New executions use the eighth set of replay rules. Older event stores wouldn't count their debts."""
 
+REPLAY_9 = "replay-9"
+"""New executions use the ninth set of replay rules, which older workers don't know."""
+
 POLICIES = "workflow-policies"
 """Policies of workflows, and a stored default. An older retention service doesn't know them."""
 
@@ -49,6 +52,7 @@ FEATURES: tuple[str, ...] = tuple(
             REPLAY_6,
             REPLAY_7,
             REPLAY_8,
+            REPLAY_9,
             POLICIES,
             FLOW_CONTROL,
             SCHEDULES,
@@ -62,7 +66,7 @@ FEATURES: tuple[str, ...] = tuple(
 def replay_of(features: tuple[str, ...]) -> int:
     """Return the number of the `ReplayRules` for a new log while these features are on."""
     if {REPLAY_4, REPLAY_5, REPLAY_6, REPLAY_7}.issubset(features):
-        return 8 if REPLAY_8 in features else 7
+        return 7 if REPLAY_8 not in features else 9 if REPLAY_9 in features else 8
     if REPLAY_4 in features:
         return 4
     if REPLAY_3 in features:
