@@ -25,8 +25,8 @@ from loom_servicekit.bus.port import MessageBus, PublishResult
 from loom_servicekit.bus.settings import KafkaSettings
 from loom_servicekit.bus.topics import TOPICS
 from tests.fixtures.bus.ground import PARKED, envelopes, read_all, running_bus, settings_of
-from tests.fixtures.bus.waiting import until
 from tests.fixtures.kafka import Kafka, Node, fresh_prefix, open_admin, started_kafka
+from tests.fixtures.waiting import until
 
 REQUEST_MS = 4_000
 

@@ -1,4 +1,5 @@
 import ast
+import re
 from collections.abc import Iterator
 
 from tests.repo.tree import read_texts
@@ -19,6 +20,38 @@ def _list_names(tree: ast.AST) -> Iterator[tuple[str, int]]:
                 yield name, line
             case ast.ImportFrom(names=aliases, lineno=line):
                 yield from ((alias.name, line) for alias in aliases)
+
+
+def list_imported_tests(source: str) -> list[int]:
+    """Return the lines that import a test file, or something from one."""
+    imports = [node for node in ast.walk(ast.parse(source)) if isinstance(node, ast.Import | ast.ImportFrom)]
+    return [node.lineno for node in imports if re.search(r"(\btests\b|^from \.).*\btest_", ast.unparse(node))]
+
+
+def test_only_mutants_import_test_files() -> None:
+    """Move what tests share to `tests/fixtures`. A file of mutants imports the tests that must fail."""
+    files = [(path, text) for path, text in read_texts(".py") if not re.search(r"/test_\w*mutants\.py$", path)]
+
+    assert {path: lines for path, text in files if "test_" in text and (lines := list_imported_tests(text))} == {}
+
+
+def test_import_of_a_test_file_is_detected() -> None:
+    """Every form of an import is detected, but no module of a library."""
+    for line in (
+        "import tests.test_a",
+        "from tests.test_a import b",
+        "from tests import b, test_a",
+        "from . import test_a",
+    ):
+        assert list_imported_tests(line) == [1]
+    assert list_imported_tests("from aiohttp.test_utils import TestServer") == []
+
+
+def test_until_is_defined_once() -> None:
+    """Import `until` instead of writing another one."""
+    defining = [path for path, text in read_texts(".py") if re.search(r"def until\((?!self|cls)", text)]
+
+    assert [path for path in defining if path.startswith("tests/")] == ["tests/fixtures/waiting.py"]
 
 
 def test_no_test_is_disabled() -> None:

@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import AsyncIterator
 from pathlib import Path
 
-import asyncpg
 import pytest
 
 from loom.ids import Namespace
@@ -14,7 +13,7 @@ from loom_embedded.schemas import SCHEMAS
 from loom_event_store.postgres.store import PostgresEventStore
 from loom_servicekit.database.migrations import APPLICATION, FileChanged, migrate, migrations_of
 from tests.compatibility.dumps.keeping import POSTGRES, UNUSED, list_empty_tables, name_postgres_dump, restored_database
-from tests.fixtures.postgres import Postgres
+from tests.fixtures.postgres import Postgres, fetch
 
 DUMPS = sorted(POSTGRES.glob("*.sql"))
 
@@ -31,15 +30,6 @@ async def name(postgres: Postgres, dump: Path) -> AsyncIterator[str]:
     """A database as that release left it."""
     async with restored_database(postgres, dump) as name:
         yield name
-
-
-async def fetch(url: str, query: str) -> list[tuple[object, ...]]:
-    """Return the rows of a query."""
-    connection = await asyncpg.connect(url)
-    try:
-        return [tuple(row) for row in await connection.fetch(query)]
-    finally:
-        await connection.close()
 
 
 async def test_dump_has_rows_in_every_table(postgres: Postgres, name: str, dump: Path) -> None:

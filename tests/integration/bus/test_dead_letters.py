@@ -2,28 +2,19 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
-from functools import partial
 from typing import Any
 
 import pytest
-from aiokafka import AIOKafkaConsumer, TopicPartition
 from aiokafka.structs import ConsumerRecord
 
 from loom_servicekit.bus.kafka.admin import admin_of
-from loom_servicekit.bus.kafka.dead_letters import DeadLetterQueue, DeadLetters
+from loom_servicekit.bus.kafka.dead_letters import DeadLetterQueue
 from loom_servicekit.bus.kafka.groups import count_free
 from loom_servicekit.bus.kafka.member import close_consumer, consumer_of
-from loom_servicekit.bus.kafka.producer import Producer, producer_of
-from loom_servicekit.bus.kafka.records import record_of
 from loom_servicekit.bus.kafka.topics import create_topics
-from loom_servicekit.bus.port import PublishResult
 from loom_servicekit.bus.settings import KafkaSettings
+from tests.fixtures.bus.dead_letters import TOPIC, publish, read, write_dead_letters
 from tests.fixtures.kafka import Kafka, fresh_prefix
-from tests.unit.servicekit.test_bus import make_hint
-from tests.unit.servicekit.test_records import envelope
-
-TOPIC = "loom.execution-parked.v1"
 
 
 @pytest.fixture
@@ -32,40 +23,6 @@ async def settings(kafka: Kafka) -> KafkaSettings:
     settings = KafkaSettings(bootstrap=tuple(kafka.bootstrap.split(",")), topic_prefix=fresh_prefix(), linger_ms=0)
     await create_topics(settings, replication=1)
     return settings
-
-
-async def publish(settings: KafkaSettings, *ids: str) -> None:
-    """Publish a hint for each of these executions."""
-    producer = Producer(partial(producer_of, settings, "event-store"))
-    sent = [record_of(envelope(make_hint(id)), cluster="c", prefix=settings.topic_prefix) for id in ids]
-    assert set(await producer.send(sent, within_s=30)) == {PublishResult.ACKNOWLEDGED}
-    await producer.close()
-
-
-async def read(settings: KafkaSettings) -> list[ConsumerRecord]:
-    """Return every record of the hints' topic."""
-    consumer: AIOKafkaConsumer = consumer_of(settings, "test", None)
-    await consumer.start()
-    try:
-        partitions = [TopicPartition(settings.topic_prefix + TOPIC, number) for number in range(24)]
-        consumer.assign(partitions)
-        await consumer.seek_to_beginning()
-        ends = await consumer.end_offsets(partitions)
-        found: list[ConsumerRecord] = []
-        while len(found) < sum(ends.values()):
-            for records in (await consumer.getmany(timeout_ms=200)).values():
-                found += records
-        return found
-    finally:
-        await close_consumer(consumer)
-
-
-async def write_dead_letters(settings: KafkaSettings, records: Sequence[ConsumerRecord], error: Exception) -> None:
-    """Write dead letters for the records, as a consumer does that gives up on them."""
-    dead_letters = DeadLetters(settings, "timers")
-    for record in records:
-        await dead_letters.keep(record, group="loom-timers", error=error, attempts=5)
-    await dead_letters.close()
 
 
 async def test_a_duplicate_dead_letter_is_listed_and_replayed_once(settings: KafkaSettings) -> None:

@@ -26,8 +26,8 @@ from tests.fixtures.bus.ground import (
     read_group,
     running_bus,
 )
-from tests.fixtures.bus.waiting import until
 from tests.fixtures.kafka import Kafka
+from tests.fixtures.waiting import until
 
 GROUP = "lanes"
 POLL_MAX_MS = 2_000

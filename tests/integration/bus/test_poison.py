@@ -23,8 +23,8 @@ from tests.fixtures.bus.ground import (
     read_committed,
     running_bus,
 )
-from tests.fixtures.bus.waiting import until
 from tests.fixtures.kafka import Kafka
+from tests.fixtures.waiting import until
 
 GROUP = "poisoned"
 KEY = b"shop/poison"

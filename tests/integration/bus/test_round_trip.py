@@ -14,9 +14,9 @@ from loom.kernel.model.hints import ChildDone, Envelope, ExecutionParked, Hint, 
 from loom.tracing import CONTINUE_MS
 from loom_servicekit.bus.port import MessageBus, PublishResult
 from tests.fixtures.bus.ground import CREATED_AT, TRACEPARENT, make_hint, open_topics, read_all, read_group, running_bus
-from tests.fixtures.bus.waiting import until
 from tests.fixtures.kafka import Kafka
 from tests.fixtures.spans import record_spans, trace_id
+from tests.fixtures.waiting import until
 
 BIG = Incarnation(2**63 - 1)
 CHILD_DONE = ChildDone(

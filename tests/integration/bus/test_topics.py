@@ -19,9 +19,9 @@ from loom_servicekit.bus.opening import open_bus
 from loom_servicekit.bus.port import PublishResult
 from loom_servicekit.bus.topics import TOPICS
 from tests.fixtures.bus.ground import PARKED, envelopes, open_topics, read_all, running_bus, settings_of
-from tests.fixtures.bus.waiting import until
 from tests.fixtures.kafka import Kafka, fresh_prefix
 from tests.fixtures.ports import keepable_ports
+from tests.fixtures.waiting import until
 
 AT_ONCE_S = 10.0
 """Limit for quick failures. Without its topic a consumer's `start()` blocks for 40 s, a producer's send for 60 s."""

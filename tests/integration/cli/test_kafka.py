@@ -9,9 +9,9 @@ import pytest
 from loom_servicekit.bus.kafka.topics import create_topics
 from loom_servicekit.bus.settings import KafkaSettings
 from loom_servicekit.bus.topics import DEAD_LETTERS
+from tests.fixtures.bus.dead_letters import publish, read, write_dead_letters
 from tests.fixtures.cli.shell import Shell
 from tests.fixtures.kafka import Kafka, fresh_prefix
-from tests.integration.bus.test_dead_letters import publish, read, write_dead_letters
 
 
 @pytest.mark.parametrize("words", [("topics", "check"), ("topics", "create"), ("dead-letters", "list")])

@@ -11,8 +11,8 @@ import pytest
 from loom_cli.frame.command import connect
 from loom_cli.running import run
 from loom_servicekit.http.problems import respond_to_unrouted
+from tests.fixtures.certificates import write_self_signed_certificate
 from tests.fixtures.cli.processes import loom
-from tests.integration.sdk.test_transport import write_self_signed_certificate
 
 
 @asynccontextmanager

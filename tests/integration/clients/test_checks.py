@@ -12,8 +12,8 @@ from loom.kernel import calls as c
 from loom.stores.memory import MemoryEventStore
 from loom_cli.frame.command import connect
 from loom_cli.running import run
-from tests.fixtures.bus.waiting import until
 from tests.fixtures.front_door import open_door, url_of
+from tests.fixtures.waiting import until
 
 
 @loom.workflow

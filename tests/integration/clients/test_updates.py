@@ -24,10 +24,10 @@ from loom_conformance.reruns import FAILED, completed, failed, make_rerun, start
 from loom_conformance.waits import message
 from loom_event_store.clients import capacity
 from loom_event_store.clients.updates import connection, feed, reader
-from tests.fixtures.bus.waiting import until
 from tests.fixtures.front_door import open_door, url_of
 from tests.fixtures.served_store import serve_store
 from tests.fixtures.updates import open_updates, read_until, read_updates
+from tests.fixtures.waiting import until
 
 
 class WatchedStore(MemoryEventStore):

@@ -9,9 +9,9 @@ from loom.errors import Busy
 from loom.kernel import calls as c
 from loom.stores.memory import MemoryEventStore
 from loom_servicekit.http.memory_budget import MemoryBudget
-from tests.fixtures.bus.waiting import until
 from tests.fixtures.front_door import open_door
 from tests.fixtures.served_store import echo, serve_store
+from tests.fixtures.waiting import until
 
 AT = {"namespace": "default", "execution_id": "a"}
 

@@ -16,12 +16,12 @@ from loom_servicekit.database import migrations
 from loom_servicekit.database import postgres as pools
 from loom_servicekit.database.migrations import APPLICATION
 from tests.compatibility.dumps.keeping import restored_database
-from tests.fixtures.bus.waiting import until
 from tests.fixtures.cli.processes import loom as run_loom
 from tests.fixtures.embedded import PATIENCE_S, WORKFLOWS, empty_database, hello, query, throw_party
 from tests.fixtures.event_stores import migrated_database
 from tests.fixtures.paths import ROOT
 from tests.fixtures.pgbouncer import running_pgbouncer
+from tests.fixtures.waiting import until
 
 EARLIER = ROOT / "tests/compatibility/dumps/postgres/event_store.25-timers.1-retention.2.sql"
 STORED_SETTINGS = """

@@ -19,9 +19,9 @@ from loom.retention.sweeps import SweepNow
 from loom.worker.runner import WrongLease
 from loom_event_store.polls.long_polls import LongPolls
 from loom_event_store.storage.store import SqlEventStore
-from tests.fixtures.bus.waiting import until
 from tests.fixtures.embedded import PATIENCE_S, WORKFLOWS, hello, party, throw_party
 from tests.fixtures.postgres import free_port
+from tests.fixtures.waiting import until
 
 
 def list_threads():

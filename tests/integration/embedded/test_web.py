@@ -14,11 +14,11 @@ import loom
 from loom.client.event_store import HttpEventStore
 from loom_cli.__main__ import main
 from loom_embedded.web import remove_prefix
-from tests.fixtures.bus.waiting import until
 from tests.fixtures.console_forms import write_keys
 from tests.fixtures.doubles.over_httpx import OverHttpx
 from tests.fixtures.embedded import PATIENCE_S, WORKFLOWS, empty_database, hello, party, query, throw_party
 from tests.fixtures.postgres import free_port
+from tests.fixtures.waiting import until
 
 
 @pytest.fixture

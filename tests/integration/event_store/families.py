@@ -18,6 +18,7 @@ from loom_conformance import Subject
 from loom_conformance.harness import Harness
 from loom_conformance.waits import child, group, message
 from loom_event_store.storage.store import SqlEventStore
+from tests.fixtures.stores import memory_subject
 
 KEYS = ("a", "b")
 PARKS: dict[str, Wait] = {
@@ -199,3 +200,9 @@ async def explore(begin: Callable[[], Awaitable[Family]], events: Way = EVENTS) 
                 if happened:
                     played[-1].append(event)
             way = graph.way_to_untried(state, events)
+
+
+async def begin_in_memory(sweeper: type[MemorySweeper] = MemorySweeper) -> Family:
+    """Create a family on a store in memory of its own."""
+    subject = memory_subject()
+    return await Family(subject, sweeper(subject.store)).begin()  # type: ignore[arg-type]

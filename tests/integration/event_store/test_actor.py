@@ -11,7 +11,7 @@ from loom import acting
 from loom.ids import ANY, ExecutionId, Namespace, Sequence
 from loom.kernel import calls as c
 from loom.kernel.model.parks import Message, MessageWait, Timer, TimerWait
-from tests.integration.event_store.test_never_a_fault import open_store
+from tests.fixtures.store_kinds import open_store
 
 ID: dict[str, Any] = {"namespace": Namespace("orders"), "execution_id": ExecutionId("o-1")}
 

@@ -9,9 +9,8 @@ from loom.kernel import calls as c
 from loom_conformance.expiring import NEVER
 from loom_conformance.harness import Harness
 from loom_conformance.large_values import read_value, store_value
-from tests.fixtures.event_stores import migrated_database
+from tests.fixtures.event_stores import migrated_database, until_blocked
 from tests.fixtures.stores import on_postgres
-from tests.integration.event_store.test_races import until_blocked
 
 
 @pytest.fixture

@@ -8,16 +8,14 @@ from typing import Any
 
 import httpx
 import pytest
-from starlette.types import Message
 
 from loom.client.event_store import HttpEventStore
-from loom.ids import ExecutionId, GrantSecret, Incarnation, Namespace, Sequence
+from loom.ids import ExecutionId, Incarnation, Sequence
 from loom.kernel import calls as c
 from loom.kernel.model.events import NewEvent
 from loom.kernel.model.hints import NotifyResume
 from loom.stores.memory import MemoryEventStore
 from loom_event_store.app import build_service
-from loom_event_store.polls.long_polls import LongPolls
 from loom_event_store.settings import EventStoreSettings
 from loom_servicekit.bus.in_process import InProcessBus
 from loom_servicekit.bus.port import OnGap, ignore_gap
@@ -25,74 +23,7 @@ from loom_servicekit.http.bodies import SMALL_BYTES, SMALL_PART
 from loom_servicekit.process.app import create_app
 from tests.fixtures.doubles.buses import FaultyBus
 from tests.fixtures.doubles.over_httpx import OverHttpx
-
-SHOP, ORDER, QUEUE = Namespace("shop"), ExecutionId("ord-1"), "q"
-NEVER_S = 3600.0
-LONG_MS = 60_000
-
-
-class WatchedStore(MemoryEventStore):
-    """A store in memory that counts the queries of polls."""
-
-    def __init__(self) -> None:
-        super().__init__()
-        self.looks = 0
-        self.looked = asyncio.Condition()
-
-    async def ask(self, call: Any) -> Any:
-        """Make the call and count it if it is a poll's."""
-        found = await super().ask(call)
-        if isinstance(call, c.ClaimRunnable | c.ReadEvents):
-            async with self.looked:
-                self.looks += 1
-                self.looked.notify_all()
-        return found
-
-    async def wait_for_looks(self, times: int) -> None:
-        """Wait until polls have queried the store this many times."""
-        async with self.looked:
-            await self.looked.wait_for(lambda: self.looks >= times)
-
-
-class Caller:
-    """The client's end of a request."""
-
-    def __init__(self) -> None:
-        self.gone = asyncio.Event()
-
-    def hang_up(self) -> None:
-        """Close the connection."""
-        self.gone.set()
-
-    async def receive(self) -> Message:
-        """Return a disconnect once the client hangs up."""
-        await self.gone.wait()
-        return {"type": "http.disconnect"}
-
-
-@asynccontextmanager
-async def run_polls(
-    look_again_s: float = NEVER_S, bus: FaultyBus | None = None
-) -> AsyncIterator[tuple[LongPolls, WatchedStore, FaultyBus]]:
-    """Run long-polls over a store in memory."""
-    store, bus = WatchedStore(), bus or FaultyBus()
-    polls = LongPolls(store, bus, look_again_s=look_again_s)
-    await polls.start()
-    yield polls, store, bus
-    await polls.stop()
-
-
-def claims(wait_ms: int = LONG_MS, queue: str = QUEUE, grant_secret: str = "n") -> c.ClaimRunnable:
-    """Return a worker's poll."""
-    return c.ClaimRunnable(
-        namespace=SHOP,
-        queue=queue,
-        workflows=("w@0",),
-        max=1,
-        grant_secret=GrantSecret(f"{grant_secret:_>22}"),
-        owner="worker",
-        wait_ms=wait_ms,
-    )
+from tests.fixtures.polls import LONG_MS, ORDER, QUEUE, SHOP, Caller, WatchedStore, claims, run_polls
 
 
 async def start(store: MemoryEventStore, queue: str | None = QUEUE) -> c.Started:

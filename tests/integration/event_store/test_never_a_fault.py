@@ -1,8 +1,6 @@
 from __future__ import annotations
 
 import json
-from collections.abc import AsyncIterator
-from contextlib import asynccontextmanager
 from pathlib import Path as File
 from random import Random
 from typing import Any
@@ -12,16 +10,13 @@ import httpx
 import pytest
 
 from loom.kernel import calls as c
-from loom.stores.memory import MemoryEventStore
 from loom.wire.members import fields_of, list_names
 from loom.wire.paths import PATHS, Path
 from loom_event_store.app import OwnStore, build_service
-from loom_event_store.postgres.store import PostgresEventStore
 from loom_event_store.settings import EventStoreSettings
-from loom_event_store.sqlite.store import SqliteEventStore
 from loom_servicekit.bus.in_process import InProcessBus
 from loom_servicekit.process.app import create_app
-from tests.fixtures.event_stores import migrated_database
+from tests.fixtures.store_kinds import open_store
 
 ROUNDS = 1_500
 WEIGHTS = [10 if path.call in (c.Start, c.Claim) else 1 for path in PATHS]  # so that other calls find an execution
@@ -94,23 +89,6 @@ def request_of(rng: Random, path: Path, client: httpx.AsyncClient) -> httpx.Requ
     }
     query = urlencode({name: text.encode("utf-8", "surrogatepass") for name, text in texts.items()})
     return client.build_request(path.method, f"{url}?{query}")
-
-
-@asynccontextmanager
-async def open_store(body: str, folder: File, rng: Random, request: pytest.FixtureRequest) -> AsyncIterator[OwnStore]:
-    """Create a store of this kind and close it at the end."""
-    match body:
-        case "memory":
-            yield MemoryEventStore(rng=rng)
-        case "sqlite":
-            file = SqliteEventStore.open(folder / "x.db", rng=rng)
-            yield file
-            file.close()
-        case _:
-            async with migrated_database(request.getfixturevalue("postgres")) as database:
-                store = await PostgresEventStore.open(database.application, rng=rng, size=2)
-                yield store
-                await store.close()
 
 
 @pytest.mark.exhaustive(every=2)

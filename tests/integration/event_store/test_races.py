@@ -21,7 +21,7 @@ from loom.kernel.model.parks import Timer, TimerWait
 from loom.kernel.store.digests import grant_hash
 from loom_event_store.postgres.store import PostgresEventStore
 from loom_servicekit.database.migrations import APPLICATION
-from tests.fixtures.event_stores import EventStoreDatabase, migrated_database
+from tests.fixtures.event_stores import EventStoreDatabase, migrated_database, until_blocked
 from tests.fixtures.pgbouncer import running_pgbouncer
 from tests.fixtures.postgres import Postgres
 
@@ -82,16 +82,6 @@ async def two_sessions(url: str) -> AsyncIterator[tuple[asyncpg.Connection, asyn
     finally:
         await first.close()
         await second.close()
-
-
-async def until_blocked(database: EventStoreDatabase, sessions: int = 1) -> None:
-    """Wait until this many sessions wait for a lock."""
-    watcher = await asyncpg.connect(database.owner)
-    waiting = "SELECT count(*) FROM pg_stat_activity WHERE cardinality(pg_blocking_pids(pid)) > 0"
-    async with asyncio.timeout(5):
-        while await watcher.fetchval(waiting) < sessions:  # noqa: ASYNC110 - what changes is elsewhere
-            await asyncio.sleep(0.01)
-    await watcher.close()
 
 
 async def run_behind(database: EventStoreDatabase, first: asyncpg.Connection, held: str, waiting: Any) -> Any:

@@ -16,8 +16,7 @@ from loom.stores.memory import Rows
 from loom_conformance import Subject
 from loom_conformance.harness import Harness
 from loom_conformance.waits import child, group
-from tests.fixtures.stores import memory_subject
-from tests.integration.event_store.families import EVENTS, Family, LostWakeUp, MemorySweeper, explore
+from tests.integration.event_store.families import EVENTS, LostWakeUp, MemorySweeper, begin_in_memory, explore
 
 PAGE = 5
 
@@ -70,12 +69,6 @@ async def test_a_page_of_the_sweep_reads_a_limited_number_of_children(
 
 
 # --- no order of events loses a wake-up -------------------------------------------------------------------------------
-
-
-async def begin_in_memory(sweeper: type[MemorySweeper] = MemorySweeper) -> Family:
-    """Create a family on a store in memory of its own."""
-    subject = memory_subject()
-    return await Family(subject, sweeper(subject.store)).begin()  # type: ignore[arg-type]
 
 
 @pytest.mark.exhaustive

@@ -10,9 +10,8 @@ from loom.ids import Instant
 from loom.kernel.schedules import holders
 from loom_conformance.harness import Harness
 from loom_conformance.schedules import Minutely
-from tests.fixtures.event_stores import migrated_database
+from tests.fixtures.event_stores import migrated_database, until_blocked
 from tests.fixtures.stores import on_postgres
-from tests.integration.event_store.test_races import until_blocked
 
 
 @pytest.fixture

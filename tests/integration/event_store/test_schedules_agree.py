@@ -9,7 +9,7 @@ from loom.kernel.schedules.firing_plans import plan_firing
 from loom.stores.memory import MemoryEventStore
 from loom_conformance.checks import attempt
 from loom_event_store.sqlite.store import SqliteEventStore
-from tests.integration.event_store.test_sqlite_agrees import OF_SCHEDULES
+from tests.fixtures.agreement import OF_SCHEDULES
 
 
 def draw_call(random, rows, step):

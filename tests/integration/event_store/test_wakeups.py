@@ -15,7 +15,7 @@ from loom_event_store.polls.end_hints import EndHints
 from loom_event_store.polls.relay import Relay
 from loom_event_store.polls.wakeups import NotifyingStore, Wakeups
 from tests.fixtures.doubles.buses import FaultyBus
-from tests.integration.event_store.test_longpolls import ORDER, QUEUE, SHOP, Caller, claims, run_polls
+from tests.fixtures.polls import ORDER, QUEUE, SHOP, Caller, claims, run_polls
 
 NAMED: dict[str, Any] = {"namespace": SHOP, "execution_id": ORDER}
 START = c.Start(**NAMED, batch_id="s", workflow="w", queue=QUEUE)

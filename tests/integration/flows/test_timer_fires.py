@@ -12,7 +12,7 @@ from loom.kernel.model.hints import ExecutionParked
 from loom.stores.memory import MemoryEventStore
 from loom.stores.timer_store import MemoryTimerStore, Retire
 from loom_timers.firing import NotDueYet, Obsolete, TimerDispatcher
-from tests.fixtures.cluster import Cluster, Owner, on_message, on_timer, until
+from tests.fixtures.cluster import Cluster, Owner, on_message, on_timer, timer_at
 
 
 async def start_sleeper(cluster: Cluster, delay_ms: int = 1_000) -> None:
@@ -143,12 +143,12 @@ async def test_two_parks_with_the_same_deadline_both_fire(cluster: Cluster) -> N
     """I33: a row belongs to its park, not to a timestamp, so deleting the first does not lose the second."""
     deadline = cluster.clock.now() + 1_000
     owner = await cluster.start_execution("sleeper")
-    await owner.park(until(deadline))
+    await owner.park(timer_at(deadline))
     await cluster.deliver()
     cluster.clock.advance(1_000)
     await cluster.fire()
     again = await cluster.claim("sleeper")
-    await again.park(until(deadline))
+    await again.park(timer_at(deadline))
     await cluster.deliver()
 
     await cluster.fire()

@@ -36,9 +36,8 @@ from tests.fixtures.archives import add_archive, make_archive
 from tests.fixtures.cli.shell import Shell
 from tests.fixtures.doubles.store_stub import fail_times
 from tests.fixtures.paths import ROOT
-from tests.fixtures.served_store import write_key
+from tests.fixtures.served_store import serve_event_store, write_key
 from tests.fixtures.serving import serve_app
-from tests.integration.retention.test_forwarding import serve_event_store
 
 CODEC = ("--codec", f"{__name__}:Compressed")
 

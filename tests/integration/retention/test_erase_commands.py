@@ -15,8 +15,8 @@ from loom_servicekit.access.settings import AccessSettings
 from loom_servicekit.process.app import create_app
 from tests.fixtures.cli.shell import Shell
 from tests.fixtures.console_forms import write_keys
+from tests.fixtures.served_store import serve_event_store
 from tests.fixtures.serving import serve_app
-from tests.integration.retention.test_forwarding import serve_event_store
 
 
 class RealShell(Shell):

@@ -1,7 +1,6 @@
 """The event store forwards retention's calls, with the key of their caller."""
 
 import asyncio
-from contextlib import contextmanager
 
 import httpx
 import pytest
@@ -9,25 +8,14 @@ import pytest
 from loom.client.event_store import HttpEventStore
 from loom.errors import Invalid, StoreUnavailable
 from loom.retention.policies import OwnPolicy, ReadPolicies, WritePolicy
-from loom_event_store.app import build_service as build_event_store
-from loom_event_store.settings import EventStoreSettings
 from loom_retention.app import build_service
 from loom_retention.settings import RetentionSettings
 from loom_servicekit.access.gate import open_gate
 from loom_servicekit.access.settings import AccessSettings
-from loom_servicekit.bus.in_process import InProcessBus
 from loom_servicekit.process.app import create_app
 from tests.fixtures.postgres import free_port
-from tests.fixtures.served_store import write_key
+from tests.fixtures.served_store import serve_event_store, write_key
 from tests.fixtures.serving import serve_app
-
-
-@contextmanager
-def serve_event_store(store, retention_url):
-    """Yield the URL of an event store that checks no keys."""
-    settings = EventStoreSettings(dev=True, retention_url=retention_url)
-    with serve_app(create_app([build_event_store(settings, store=store, bus=InProcessBus())])) as url:
-        yield url
 
 
 @pytest.fixture

@@ -22,7 +22,7 @@ from loom_servicekit.bus.in_process import InProcessBus
 from loom_servicekit.database.tables import Elsewhere, is_elsewhere
 from tests.fixtures.doubles.webhooks import WEBHOOKS, sign
 from tests.fixtures.event_stores import migrated_database
-from tests.fixtures.routing import PlacedStore, run_shards, serve_shard
+from tests.fixtures.routing import PlacedStore, run_shards, serve_shard, start
 from tests.fixtures.served_store import echo, run_worker, wait_in_every_way, write_key
 from tests.fixtures.shards import open_statements
 
@@ -33,11 +33,6 @@ READ = c.ReadHead(namespace="default", execution_id="a")
 CLAIM = c.ClaimRunnable(
     namespace="default", queue="default", workflows=("echo@0",), max=1, grant_secret="s" * 32, owner="w", wait_ms=10_000
 )
-
-
-def start(id="a", namespace="default"):
-    """Return the start of an execution that `CLAIM` gets."""
-    return c.Start(namespace=namespace, execution_id=id, batch_id=id, workflow="echo", queue="default")
 
 
 async def list_ids(shard):

@@ -10,8 +10,7 @@ from loom.errors import FleetBehind, StoreUnavailable
 from loom.kernel import calls as c
 from loom_event_store.placements import Placements
 from loom_event_store.routing.all_shards import ask_all
-from tests.fixtures.routing import run_shards, serve_shard
-from tests.integration.routing.test_forwarding import start
+from tests.fixtures.routing import run_shards, serve_shard, start
 
 
 @pytest.fixture

@@ -41,6 +41,7 @@ from loom.worker.this_step import as_this_step, enter_call
 from tests.fixtures.documents import list_blocks
 from tests.fixtures.mutants.patches import patch_function
 from tests.fixtures.served_store import run_worker
+from tests.fixtures.waiting import until
 
 TABLES = "CREATE TABLE entries (id serial PRIMARY KEY, text text); CREATE TABLE accounts (name text, cents integer)"
 INSERT = "INSERT INTO entries (text) VALUES ('x') RETURNING id"
@@ -114,7 +115,7 @@ class Bank:
     async def rows(self):
         return [row["id"] for row in await self.pool.fetch("SELECT id FROM entries ORDER BY id")]
 
-    async def until(self, *statuses, id="e"):
+    async def until_status(self, *statuses, id="e"):
         await until(lambda: self.has_status(id, statuses))
 
     async def has_status(self, id, statuses):
@@ -122,7 +123,7 @@ class Bank:
 
     async def outcome(self, id="e"):
         """Return the result, or the reason for another end."""
-        await self.until("completed", "failed", "cancelled", "blocked", id=id)
+        await self.until_status("completed", "failed", "cancelled", "blocked", id=id)
         head = await self.client.get(id)
         if head.display_status == "blocked":
             return f"blocked: {head.waits[0].operator.reason}"
@@ -173,11 +174,6 @@ class Bank:
     def make_engine(self, create=sqlalchemy.create_engine, driver="psycopg", **options):
         url = self.url.replace("postgresql:", f"postgresql+{driver}:")
         return create(url, poolclass=sqlalchemy.NullPool, **options)
-
-
-async def until(holds):
-    while not (await held if asyncio.iscoroutine(held := holds()) else held):  # noqa: ASYNC110 - nothing tells of it
-        await asyncio.sleep(0.005)
 
 
 def call_once(step):
@@ -685,7 +681,7 @@ async def test_a_step_in_a_pause_is_closed_when_the_workflow_ends(bank):
 
     await bank.client.start(leave.options(id="e"))
     async with bank.work(leave):
-        await bank.until("parked")
+        await bank.until_status("parked")
         await bank.client.send("e", "stop")
         await bank.outcome()
 
@@ -699,7 +695,7 @@ async def test_a_database_that_is_down_blocks_only_a_step_in_doubt(bank, monkeyp
     bank.is_down = True
     await bank.client.start(patient.options(id="sure"))
     async with bank.work(patient):
-        await bank.until("parked", id="sure")
+        await bank.until_status("parked", id="sure")
         await bank.client.cancel("sure")
         assert (await bank.outcome("sure")).startswith("cancelled")
 

@@ -4,22 +4,16 @@ import asyncio
 import ssl
 from collections.abc import AsyncIterator, Awaitable, Callable
 from contextlib import asynccontextmanager
-from datetime import UTC, datetime, timedelta
-from ipaddress import ip_address
 from pathlib import Path
 
 import pytest
-from cryptography import x509
-from cryptography.hazmat.primitives import hashes
-from cryptography.hazmat.primitives.asymmetric import ec
-from cryptography.hazmat.primitives.serialization import Encoding, NoEncryption, PrivateFormat
-from cryptography.x509.oid import NameOID
 
 from loom.client.http.batching import BatchingTransport
 from loom.client.http.connection import HttpClient
 from loom.client.http.pool import Connections
 from loom.client.http.transport import HungUp, NoResponse, Request, Response, Unreachable
 from loom.errors import Invalid, StoreUnavailable
+from tests.fixtures.certificates import write_self_signed_certificate
 from tests.fixtures.ports import keepable_ports
 
 OK = b"HTTP/1.1 200 OK\r\ncontent-length: 2\r\n\r\n{}"
@@ -169,18 +163,3 @@ async def test_transport_sends_nothing_to_a_server_with_an_untrusted_certificate
         url = f"https://127.0.0.1:{server.sockets[0].getsockname()[1]}/"
         with pytest.raises(Unreachable, match="certificate verify failed"):
             await connections.send(Request(method="GET", url=url, timeout_s=10))
-
-
-def write_self_signed_certificate(file: Path) -> Path:
-    """Write a key and a self-signed certificate for 127.0.0.1 to the file, and return it."""
-    key = ec.generate_private_key(ec.SECP256R1())
-    name = x509.Name([x509.NameAttribute(NameOID.COMMON_NAME, "127.0.0.1")])
-    now = datetime.now(UTC)
-    certificate = (
-        x509.CertificateBuilder(name, name, key.public_key(), x509.random_serial_number(), now, now + timedelta(days=1))
-        .add_extension(x509.SubjectAlternativeName([x509.IPAddress(ip_address("127.0.0.1"))]), critical=False)
-        .sign(key, hashes.SHA256())
-    )
-    text = key.private_bytes(Encoding.PEM, PrivateFormat.PKCS8, NoEncryption())
-    file.write_bytes(text + certificate.public_bytes(Encoding.PEM))
-    return file

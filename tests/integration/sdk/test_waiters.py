@@ -16,6 +16,7 @@ from loom.kernel import calls as c
 from loom.stores.memory import MemoryEventStore
 from loom_event_store.api import results, routes
 from tests.fixtures.served_store import serve_store, write_key
+from tests.fixtures.waiting import until
 
 PROMPT_S = 5  # half the time after which a poll asks again by itself
 
@@ -32,13 +33,6 @@ class Store(MemoryEventStore):
         if isinstance(call, c.ReadEvents) and call.incarnation != "*":
             self.awaited.add(call.execution_id)
         return await super().ask(call)
-
-
-async def until(condition):
-    """Wait until the function returns something true."""
-    async with asyncio.timeout(20):
-        while not condition():  # noqa: ASYNC110
-            await asyncio.sleep(0.005)
 
 
 @pytest.fixture

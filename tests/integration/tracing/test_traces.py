@@ -75,7 +75,7 @@ async def run_worker(cluster: Cluster, *workflows: Workflow[..., Any]) -> AsyncI
         await running
 
 
-async def until(cluster: Cluster, holds: Callable[[], Awaitable[bool]]) -> None:
+async def deliver_until(cluster: Cluster, holds: Callable[[], Awaitable[bool]]) -> None:
     """Deliver hints and fire timers until `holds()` is true."""
     async with asyncio.timeout(30):
         while not await holds():
@@ -111,9 +111,9 @@ async def run_parent(cluster: Cluster, sleep_s: int) -> None:
     """Run the parent from start to end. The clock moves only during its sleep."""
     async with run_worker(cluster, parent, child):
         await start(cluster, parent, sleep_s)
-        await until(cluster, waits_for_a_timer(cluster))
+        await deliver_until(cluster, waits_for_a_timer(cluster))
         cluster.clock.advance(sleep_s * 1000)
-        await until(cluster, is_shown(cluster, "parent", "completed"))
+        await deliver_until(cluster, is_shown(cluster, "parent", "completed"))
 
 
 def list_segments(spans: Spans, workflow: str) -> list[Any]:
@@ -163,12 +163,12 @@ async def test_after_a_slow_child_a_new_trace_links_to_park_and_cause(spans: Spa
     """The child's end still belongs to the old trace."""
     await start(cluster, parent, 5)
     async with run_worker(cluster, parent):
-        await until(cluster, is_shown(cluster, "parent", "parked"))
+        await deliver_until(cluster, is_shown(cluster, "parent", "parked"))
     cluster.clock.advance(CONTINUE_MS + 1)
     async with run_worker(cluster, child):
-        await until(cluster, is_shown(cluster, "parent", "runnable"))
+        await deliver_until(cluster, is_shown(cluster, "parent", "runnable"))
     async with run_worker(cluster, parent):
-        await until(cluster, waits_for_a_timer(cluster))
+        await deliver_until(cluster, waits_for_a_timer(cluster))
 
     first, second = list_segments(spans, "parent")
     (late,) = list_segments(spans, "child")
@@ -197,9 +197,9 @@ async def test_a_replay_creates_no_spans_for_recorded_steps(spans: Spans, cluste
         await frozen.wait()
         cluster.clock.advance(LEASE_MS + 1)
         async with run_worker(cluster, run_two_steps):
-            await until(cluster, is_shown(cluster, "order", "completed"))
+            await deliver_until(cluster, is_shown(cluster, "order", "completed"))
             thawed.set()
-            await until(cluster, lambda: _is(len(list_segments(spans, "run_two_steps")) == 2))
+            await deliver_until(cluster, lambda: _is(len(list_segments(spans, "run_two_steps")) == 2))
 
     assert len(spans.find_all("step work")) == 1
     assert len(spans.find_all("step freeze")) == 2
@@ -226,7 +226,7 @@ async def test_a_long_segment_is_split_into_several_traces(
 
     await start(cluster, busy, id="order")
     async with run_worker(cluster, busy):
-        await until(cluster, is_shown(cluster, "order", "completed"))
+        await deliver_until(cluster, is_shown(cluster, "order", "completed"))
 
     parts = list_segments(spans, "busy")
     assert len(parts) >= 2
@@ -275,7 +275,7 @@ async def measure_longest_trace(spans: Spans, cluster: Cluster, workflow: Workfl
     STORE.set(cluster.store)
     async with run_worker(cluster, workflow):
         await start(cluster, workflow, 19, id="first")
-        await until(cluster, lambda: _is(len(list_segments(spans, workflow.name)) == 20))
+        await deliver_until(cluster, lambda: _is(len(list_segments(spans, workflow.name)) == 20))
     return max(len(found) for found in spans.traces.values())
 
 
@@ -314,7 +314,7 @@ async def test_each_run_of_a_chain_has_a_trace_that_links_to_the_previous_one(sp
 
     await start(cluster, count_down, 1, id="order")
     async with run_worker(cluster, count_down):
-        await until(cluster, is_shown(cluster, "order", "completed"))
+        await deliver_until(cluster, is_shown(cluster, "order", "completed"))
 
     first, second = list_segments(spans, "count_down")
     assert (second.parent, read_links(second)) == (None, {"cause": trace_id(first)})
@@ -326,9 +326,9 @@ async def test_an_execution_resumed_by_a_sweep_continues_the_sweeps_trace(spans:
     cluster.bus.lost = (ChildDone, ExecutionParked)
     await start(cluster, parent, 5)
     async with run_worker(cluster, parent, child):
-        await until(cluster, lambda: _is(len(list_segments(spans, "child")) == 1))
+        await deliver_until(cluster, lambda: _is(len(list_segments(spans, "child")) == 1))
         await cluster.sweep()
-        await until(cluster, lambda: _is(len(list_segments(spans, "parent")) == 2))
+        await deliver_until(cluster, lambda: _is(len(list_segments(spans, "parent")) == 2))
 
     swept = spans.one("sweep")
     first, second = list_segments(spans, "parent")
@@ -345,12 +345,12 @@ async def test_retries_of_a_contended_resume_stay_in_one_trace(spans: Spans, clu
     cluster.store.overrides["resume"] = contended
     await start(cluster, parent, 5)
     async with run_worker(cluster, parent):  # the park's hint comes first, or it would be a second try
-        await until(cluster, lambda: _is(bool(spans.find_all("park"))))
+        await deliver_until(cluster, lambda: _is(bool(spans.find_all("park"))))
     await cluster.deliver()
     async with run_worker(cluster, parent, child):
-        await until(cluster, lambda: _is(bool(spans.find_all("resume"))))
+        await deliver_until(cluster, lambda: _is(bool(spans.find_all("resume"))))
         cluster.clock.advance(1_000)
-        await until(cluster, lambda: _is(len(list_segments(spans, "parent")) == 2))
+        await deliver_until(cluster, lambda: _is(len(list_segments(spans, "parent")) == 2))
 
     tried, won = sorted(spans.find_all("resume"), key=lambda span: span.start_time)
     assert [event.name for event in tried.events] == ["contended"]
@@ -368,9 +368,9 @@ async def test_an_unsampled_execution_is_sampled_by_no_service(spans: Spans, clu
     with start_unsampled_trace():
         await start(cluster, parent, 5)
     async with run_worker(cluster, parent, child):
-        await until(cluster, waits_for_a_timer(cluster))
+        await deliver_until(cluster, waits_for_a_timer(cluster))
         cluster.clock.advance(5_000)
-        await until(cluster, is_shown(cluster, "parent", "completed"))
+        await deliver_until(cluster, is_shown(cluster, "parent", "completed"))
 
     assert spans.all == ()
     assert {event.traceparent is None for event in await cluster.events("parent")} == {False}
@@ -393,7 +393,7 @@ async def test_a_worker_that_loses_its_grant_before_reading_the_log_links_to_the
     }
     async with run_worker(cluster, parent):
         await reads.wait()
-        await until(cluster, lambda: _is(bool(list_segments(spans, "parent"))))
+        await deliver_until(cluster, lambda: _is(bool(list_segments(spans, "parent"))))
 
     lost = list_segments(spans, "parent")[0]
     assert lost.attributes["loom.outcome"] == "lost"
@@ -415,7 +415,7 @@ async def test_spans_contain_no_payloads(spans: Spans, cluster: Cluster) -> None
 
     await start(cluster, order, secret, id="order")
     async with run_worker(cluster, order):
-        await until(cluster, is_shown(cluster, "order", "failed"))
+        await deliver_until(cluster, is_shown(cluster, "order", "failed"))
 
     failed = spans.one("step charge")
     assert (failed.status.status_code, failed.attributes["error.type"]) == (StatusCode.ERROR, "ValueError")

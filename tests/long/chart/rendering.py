@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import re
 import subprocess
 from collections.abc import Iterator, Mapping, Sequence
@@ -12,12 +13,14 @@ from typing import Any
 import yaml
 
 from tests.fixtures.go_programs import binary
+from tests.fixtures.kubernetes_schemas import LOCATIONS, schemas
 from tools.generate.chart_docs import CHARTS
 
 LOOM, LOOM_DEV = CHARTS / "loom", CHARTS / "loom-dev"
 SCENARIOS = tuple((chart, values) for chart in (LOOM, LOOM_DEV) for values in sorted(chart.glob("ci/*.yaml")))
 
 Object = Mapping[str, Any]
+LEAST = {"image": "shop:1", "target": "shop.orders"}
 
 
 class NotRendered(Exception):
@@ -77,3 +80,35 @@ def pods_of(objects: Sequence[Object]) -> dict[str, Object]:
 def containers_of(pod: Object) -> list[Object]:
     """List a pod's containers, those that initialise it included."""
     return [*pod["spec"].get("initContainers", ()), *pod["spec"]["containers"]]
+
+
+def conform(manifest: str, minor: str) -> tuple[int, str]:
+    """Run kubeconform, for which an unknown kind and an unknown field are errors."""
+    words = ["-strict", "-kubernetes-version", f"{minor}.0"]
+    words += [word for location in LOCATIONS for word in ("-schema-location", f"{schemas()}/{location}")]
+    done = subprocess.run(
+        [binary("kubeconform"), *words, "-"], input=manifest, capture_output=True, text=True, check=False
+    )
+    return done.returncode, done.stdout + done.stderr
+
+
+def environ_of(pod: Object, objects: tuple[Object, ...]) -> dict[str, str]:
+    """Return the environment of a pod's container, its ConfigMaps' included."""
+    (container,) = pod["spec"]["containers"]
+    maps = {each["metadata"]["name"]: each["data"] for each in of_kind(objects, "ConfigMap")}
+    environ: dict[str, str] = {}
+    for source in container.get("envFrom", ()):
+        environ |= maps[source["configMapRef"]["name"]] if "configMapRef" in source else {}
+    return environ | {each["name"]: each["value"] for each in container.get("env", ()) if "value" in each}
+
+
+def list_mounted_secrets(pod: Object) -> Iterator[tuple[str, str]]:
+    """List the Secrets that a pod mounts, with the file that each becomes."""
+    for volume in pod["spec"].get("volumes", ()):
+        for source in volume.get("projected", {}).get("sources", ()):
+            yield from ((source["secret"]["name"], item["path"]) for item in source["secret"]["items"])
+
+
+def with_worker(*options, **values):
+    """Render a release with the worker `orders`."""
+    return render(LOOM, scenario("dev"), "--set-json", f"workers.orders={json.dumps(LEAST | values)}", *options)

@@ -12,9 +12,7 @@ from loom.wire.codec import url_of
 from loom.wire.members import fields_of
 from loom.wire.paths import PATHS
 from tests.fixtures.kubernetes_schemas import MINORS
-from tests.long.chart.rendering import NotRendered, of_kind
-from tests.long.chart.test_manifests import conform
-from tests.long.chart.test_workers import with_worker
+from tests.long.chart.rendering import NotRendered, conform, of_kind, with_worker
 
 ON = {"enabled": True}
 

@@ -2,28 +2,16 @@
 
 from __future__ import annotations
 
-import subprocess
 from pathlib import Path
 
 import pytest
 
-from tests.fixtures.go_programs import binary
-from tests.fixtures.kubernetes_schemas import LOCATIONS, MINORS, schemas
-from tests.long.chart.rendering import LOOM, SCENARIOS, NotRendered, helm, render, scenario, template
+from tests.fixtures.kubernetes_schemas import MINORS
+from tests.long.chart.rendering import LOOM, SCENARIOS, NotRendered, conform, helm, render, scenario, template
 
 each_scenario = pytest.mark.parametrize(
     ("chart", "values"), SCENARIOS, ids=[f"{chart.name}-{values.stem}" for chart, values in SCENARIOS]
 )
-
-
-def conform(manifest: str, minor: str) -> tuple[int, str]:
-    """Run kubeconform, for which an unknown kind and an unknown field are errors."""
-    words = ["-strict", "-kubernetes-version", f"{minor}.0"]
-    words += [word for location in LOCATIONS for word in ("-schema-location", f"{schemas()}/{location}")]
-    done = subprocess.run(
-        [binary("kubeconform"), *words, "-"], input=manifest, capture_output=True, text=True, check=False
-    )
-    return done.returncode, done.stdout + done.stderr
 
 
 @each_scenario

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Iterator
 from copy import deepcopy
 from pathlib import Path
 from typing import Any
@@ -20,6 +19,8 @@ from tests.long.chart.rendering import (
     SCENARIOS,
     Object,
     containers_of,
+    environ_of,
+    list_mounted_secrets,
     of_kind,
     pods_of,
     render,
@@ -39,23 +40,6 @@ def role_of(pod: Object) -> str:
     """Return which component, Job or test a pod belongs to."""
     role: str = pod["metadata"]["labels"]["app.kubernetes.io/component"]
     return role
-
-
-def environ_of(pod: Object, objects: tuple[Object, ...]) -> dict[str, str]:
-    """Return the environment of a pod's container, its ConfigMaps' included."""
-    (container,) = pod["spec"]["containers"]
-    maps = {each["metadata"]["name"]: each["data"] for each in of_kind(objects, "ConfigMap")}
-    environ: dict[str, str] = {}
-    for source in container.get("envFrom", ()):
-        environ |= maps[source["configMapRef"]["name"]] if "configMapRef" in source else {}
-    return environ | {each["name"]: each["value"] for each in container.get("env", ()) if "value" in each}
-
-
-def list_mounted_secrets(pod: Object) -> Iterator[tuple[str, str]]:
-    """List the Secrets that a pod mounts, with the file that each becomes."""
-    for volume in pod["spec"].get("volumes", ()):
-        for source in volume.get("projected", {}).get("sources", ()):
-            yield from ((source["secret"]["name"], item["path"]) for item in source["secret"]["items"])
 
 
 @pytest.mark.parametrize(

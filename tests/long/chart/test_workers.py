@@ -8,16 +8,19 @@ from argparse import ArgumentParser
 import pytest
 
 from loom_cli.commands import load_commands
-from tests.long.chart.rendering import LOOM, NotRendered, of_kind, pods_of, render, scenario
-from tests.long.chart.test_pods import environ_of, list_mounted_secrets
+from tests.long.chart.rendering import (
+    LEAST,
+    LOOM,
+    NotRendered,
+    environ_of,
+    list_mounted_secrets,
+    of_kind,
+    pods_of,
+    render,
+    scenario,
+    with_worker,
+)
 from tests.long.chart.traffic import is_allowed, labels_by_role
-
-LEAST = {"image": "shop:1", "target": "shop.orders"}
-
-
-def with_worker(*options, **values):
-    """Render a release with the worker `orders`."""
-    return render(LOOM, scenario("dev"), "--set-json", f"workers.orders={json.dumps(LEAST | values)}", *options)
 
 
 def worker_of(objects):

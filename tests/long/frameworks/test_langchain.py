@@ -12,10 +12,8 @@ import pytest
 from langchain.agents import AgentState, create_agent, middleware
 from langchain.agents.structured_output import ProviderStrategy, ToolStrategy
 from langchain.tools import ToolRuntime, tool
-from langchain_anthropic import ChatAnthropic
 from langchain_core.documents import Document
 from langchain_core.messages import ToolMessage
-from langchain_openai import ChatOpenAI
 from langgraph.checkpoint.memory import InMemorySaver
 from langgraph.config import get_stream_writer
 from langgraph.graph import START, MessagesState, StateGraph
@@ -23,26 +21,16 @@ from langgraph.types import Command, interrupt
 from pydantic import BaseModel
 
 import loom
-from loom.agents.langchain import LoomMiddleware, in_workflow
+from loom.agents.langchain import in_workflow
 from loom.worker.context import current_context
 from tests.fixtures.doubles.mock_provider import Call, Fail, Say, in_turn
 from tests.fixtures.sdk.agent_runs import start_agent, until_end
 from tests.fixtures.sdk.virtually import virtually
-from tests.long.agents.table import ANTHROPIC_MODEL, OPENAI_MODEL
+from tests.long.agents.table import OPENAI_MODEL
+from tests.long.frameworks.langchain_programs import HELLO, MODELS, ask, make
 from tests.long.frameworks.stage import ATTEMPTS
 
 MAIL = Call("mail", {"to": "ada"})
-HELLO = {"messages": [{"role": "user", "content": "hello"}]}
-MODELS = {
-    "chat": lambda: ChatOpenAI(model=OPENAI_MODEL, max_tokens=200, use_responses_api=False),
-    "responses": lambda: ChatOpenAI(model=OPENAI_MODEL, max_tokens=200, use_responses_api=True),
-    "anthropic": lambda: ChatAnthropic(model=ANTHROPIC_MODEL, max_tokens=200),
-}
-
-
-def make(*tools, model="chat", beside=(), options=None, **arguments):
-    """Return an agent with Loom's middleware after the others."""
-    return create_agent(MODELS[model](), tools, middleware=[*beside, LoomMiddleware(**options or {})], **arguments)
 
 
 def make_mail(stage):
@@ -55,15 +43,6 @@ def make_mail(stage):
         return f"mailed {to}"
 
     return mail
-
-
-def ask(agent, **arguments):
-    """Return a program that returns the agent's answer."""
-
-    async def program():
-        return str((await agent.ainvoke(HELLO, **arguments))["messages"][-1].text)
-
-    return program
 
 
 def outline(state):

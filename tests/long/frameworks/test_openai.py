@@ -13,7 +13,7 @@ from unittest.mock import AsyncMock, Mock, NonCallableMock
 
 import agents
 import pytest
-from agents import Agent, ModelSettings, RunConfig, RunContextWrapper, Runner, SQLiteSession, function_tool, handoff
+from agents import ModelSettings, RunConfig, RunContextWrapper, Runner, SQLiteSession, function_tool, handoff
 from agents.mcp import MCPServerStdio
 from agents.sandbox import SandboxAgent
 from openai import AsyncOpenAI
@@ -25,15 +25,11 @@ from loom.agents.openai_seams import sessions
 from loom.worker.context import current_context
 from tests.fixtures.doubles.mock_provider import Call, Fail, Say, in_turn
 from tests.long.agents.table import OPENAI_MODEL
+from tests.long.frameworks.openai_programs import ask, make, run
 from tests.long.frameworks.stage import ATTEMPTS
 
 MAIL = Call("mail", {"to": "ada"})
 FAILED = "An error occurred while running the tool."
-
-
-def make(name="clerk", **options):
-    """Return an agent whose instructions are its name."""
-    return Agent(name=name, **{"instructions": name, "model": OPENAI_MODEL, **options})
 
 
 def make_mail(stage, **options):
@@ -50,32 +46,6 @@ def make_mail(stage, **options):
 def by_agent(**scripts):
     """Return a script that follows another one for each agent."""
     return lambda asked: scripts[asked.instructions](asked)
-
-
-async def run(agent, prompt="hello", *, streamed=False, options=None, **arguments):
-    """Use `LoomRunner` in a workflow. Elsewhere use the SDK alone, and approve every call."""
-    runner = LoomRunner(**options or {}) if current_context() else Runner
-    if streamed:
-        result = runner.run_streamed(agent, prompt, **arguments)
-        async for _ in result.stream_events():
-            pass
-    else:
-        result = await runner.run(agent, prompt, **arguments)
-    if not result.interruptions:
-        return result
-    state = result.to_state()
-    for call in result.interruptions:
-        state.approve(call)
-    return await run(agent, state, streamed=streamed, options=options, **arguments)
-
-
-def ask(agent, **arguments):
-    """Return a program that returns the agent's answer."""
-
-    async def program():
-        return (await run(agent, **arguments)).final_output
-
-    return program
 
 
 class Price(BaseModel):

@@ -4,8 +4,8 @@ import pytest
 
 from loom.agents import langchain_seams, openai_seams
 from loom.agents.versions import why_check_fails
-from tests.long.frameworks import test_langchain as langchain
-from tests.long.frameworks import test_openai as openai
+from tests.long.frameworks import langchain_programs as langchain
+from tests.long.frameworks import openai_programs as openai
 
 BYPASS = "import loom.agents.{}; from {} import {} as owner; owner.{name} = owner.{name}.__wrapped__"
 ADD_TASK = """

@@ -7,8 +7,8 @@ import loom
 from loom.kernel import calls as c
 from loom.kernel.model.gates import FEATURES, NODE_LIVE_MS
 from tests.fixtures.cli import processes
+from tests.fixtures.old_workers import run_old_worker, until_status
 from tests.fixtures.served_store import run_worker
-from tests.long.slow.test_raised_replay import run_old_worker, until
 from tools.drills.upgrade.releases import extract_release
 
 PROGRAM = """
@@ -38,7 +38,7 @@ async def test_old_workers_leave_a_patched_log_alone_and_finish_a_moved_one(tmp_
         async with loom.Client(old["url"]) as client:
             for id in ("patched", "moved"):
                 await client.start(order.options(id=id))
-                await until(client, id, "parked")
+                await until_status(client, id, "parked")
         checked = processes.loom("replay", "patched.py", "--url", old["url"], cwd=tmp_path)
         refused = processes.loom("replay", "second.py", "--move", "--url", old["url"], cwd=tmp_path)
 
@@ -49,7 +49,7 @@ async def test_old_workers_leave_a_patched_log_alone_and_finish_a_moved_one(tmp_
                 await client.store.ask(c.SwitchFeature(name=name, on=True))
             async with run_worker(new["url"], [order]):
                 await client.send("patched", "go")
-                await until(client, "patched", "parked")
+                await until_status(client, "patched", "parked")
             await client.send("patched", "end")
             before = await client.get("patched")
             for file in ("second.py", "orders.py"):

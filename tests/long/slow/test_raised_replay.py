@@ -2,9 +2,6 @@
 
 import asyncio
 import runpy
-import subprocess
-import sys
-from contextlib import contextmanager
 
 import pytest
 
@@ -12,7 +9,8 @@ import loom
 from loom.errors import Invalid
 from loom.kernel import calls as c
 from loom.kernel.model.gates import FEATURES, NODE_LIVE_MS
-from tests.fixtures.cli.processes import environ, loom_dev
+from tests.fixtures.cli.processes import loom_dev
+from tests.fixtures.old_workers import run_old_worker, until_status
 from tests.fixtures.served_store import run_worker
 from tools.drills.upgrade.releases import extract_release
 
@@ -36,24 +34,6 @@ async def order(ctx: loom.Context) -> list:
 """
 
 
-@contextmanager
-def run_old_worker(release, folder, url):
-    """Run a worker of the release during the block."""
-    words = [sys.executable, "-m", "loom_cli", "run", "orders.py", "--url", url]
-    with subprocess.Popen(words, cwd=folder, env=environ(PYTHONPATH=release.python_path)) as process:
-        try:
-            yield
-        finally:
-            process.terminate()
-
-
-async def until(client, id, status):
-    """Wait until the execution has this status."""
-    async with asyncio.timeout(120):
-        while (await client.get(id)).display_status != status:  # noqa: ASYNC110 - another process changes it
-            await asyncio.sleep(0.1)
-
-
 async def test_an_old_log_keeps_its_rules_and_old_workers_leave_it_alone(tmp_path):
     """I56: the same worker still finishes a log of its own, and a new one finishes the other."""
     release = extract_release("e5541ca", tmp_path / "release")
@@ -63,7 +43,7 @@ async def test_an_old_log_keeps_its_rules_and_old_workers_leave_it_alone(tmp_pat
         async with loom.Client(old["url"]) as client:
             for id in ("raised", "plain"):
                 await client.start(order.options(id=id))
-                await until(client, id, "parked")
+                await until_status(client, id, "parked")
             rules = (await client.get("raised")).replay
             with pytest.raises(Invalid, match="too old to return a reply"):
                 await client.ask("plain", "total")
@@ -76,7 +56,7 @@ async def test_an_old_log_keeps_its_rules_and_old_workers_leave_it_alone(tmp_pat
             async with run_worker(new["url"], [order]):
                 await client.send("raised", "go", "asks")
                 assert await client.ask("raised", "total", timeout=60) == 900
-                await until(client, "raised", "parked")
+                await until_status(client, "raised", "parked")
             await client.decide("raised", "ship", True)
             decided = await client.get("raised")
 

@@ -10,59 +10,21 @@ from typing import Any
 import pytest
 
 from loom import metrics
-from loom.clock import ManualClock
 from loom.errors import ResumeContended, StoreUnavailable
 from loom.ids import Sequence
 from loom.kernel import calls as c
-from loom.kernel.model.hints import ChildDone, Envelope, ExecutionParked, Hint
+from loom.kernel.model.hints import ChildDone, ExecutionParked
 from loom.kernel.model.raw_json import RawJson
-from loom.stores.memory import MemoryEventStore
-from loom.stores.timer_store import REDRIVE, WAKE, MemoryTimerStore
+from loom.stores.timer_store import REDRIVE, WAKE
 from loom_event_store.polls.relay import LEADER_TTL_MS, Relay
 from loom_servicekit.bus.consumer import Consumer
-from loom_servicekit.bus.port import MessageBus, PublishResult
-from loom_servicekit.bus.settings import KafkaSettings
 from loom_servicekit.bus.topics import DEAD_LETTERS
-from tests.fixtures.bus.ground import CREATED_AT, open_topics, read_all, read_lag, rewind, running_bus
-from tests.fixtures.bus.waiting import PATIENCE_S, until
-from tests.fixtures.cluster import Cluster, Owner, on_child, on_timer
+from tests.fixtures.bus.cluster import READ, KafkaCluster, park_parent_on_child
+from tests.fixtures.bus.ground import open_topics, read_all, read_lag, rewind, running_bus
+from tests.fixtures.cluster import Owner, on_child, on_timer
 from tests.fixtures.doubles.store_stub import fail_times
 from tests.fixtures.kafka import Kafka
-
-READ = {"loom-supervisor": (ChildDone.TOPIC, ExecutionParked.TOPIC), "loom-timers": (ExecutionParked.TOPIC,)}
-
-
-class KafkaCluster(Cluster):
-    """All services over stores in memory, with hints over Kafka. Time moves only when a test advances it."""
-
-    def __init__(self, settings: KafkaSettings, bus: MessageBus) -> None:
-        clock = ManualClock()
-        super().__init__(MemoryEventStore(clock), MemoryTimerStore(clock), clock, bus=bus)
-        self.settings = settings
-
-    async def publish_hints(self, *hints: Hint) -> None:
-        """Publish hints without the outbox."""
-        sent = [Envelope(hint=hint, created_at=CREATED_AT) for hint in hints]
-        assert set(await self.bus.publish(sent, within_s=30)) == {PublishResult.ACKNOWLEDGED}
-
-    async def deliver(self) -> None:
-        """Relay the outbox until every group has committed everything and no new hints are written."""
-        async with asyncio.timeout(PATIENCE_S):
-            while await self.body.read_outbox(0, 1):
-                await self.relay.step()
-                await self.wait_until_committed()
-
-    async def wait_until_committed(self) -> None:
-        """Wait until every group has committed every hint."""
-        for group, topics in READ.items():
-            await until(lambda group=group, topics=topics: self._is_behind(group, topics))
-
-    async def _is_behind(self, group: str, topics: tuple[str, ...]) -> bool:
-        return await read_lag(self.settings, group, *topics) == 0
-
-    async def count_published(self, kind: type[Hint]) -> int:
-        """Return how many hints of this kind are in its topic."""
-        return len(await read_all(self.settings, kind.TOPIC))
+from tests.fixtures.waiting import until
 
 
 @asynccontextmanager
@@ -82,14 +44,6 @@ async def cluster(kafka: Kafka) -> AsyncIterator[KafkaCluster]:
     """Run the services with topics of their own."""
     async with open_cluster(kafka) as cluster:
         yield cluster
-
-
-async def park_parent_on_child(cluster: KafkaCluster, id: str = "parent") -> tuple[Owner, Any]:
-    """Start a parent and park it on its running child."""
-    parent = await cluster.start_execution(id)
-    child = await parent.start_child("a")
-    await parent.park(on_child("a"))
-    return parent, child
 
 
 async def is_runnable(cluster: KafkaCluster, id: str = "parent") -> bool:

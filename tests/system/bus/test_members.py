@@ -14,8 +14,8 @@ from loom_servicekit.bus.settings import KafkaSettings
 from tests.fixtures.bus.ground import PARKED, envelopes, open_topics, read_committed, read_group, running_bus, to_fields
 from tests.fixtures.bus.member import GROUP, MemberOptions
 from tests.fixtures.bus.members import MemberProcess, MemberProcesses
-from tests.fixtures.bus.waiting import until
 from tests.fixtures.kafka import Kafka
+from tests.fixtures.waiting import until
 
 SESSION_MS = 3_000
 POLL_MAX_MS = 2_000

@@ -26,10 +26,10 @@ from loom_servicekit.bus.in_process import InProcessBus
 from loom_servicekit.bus.port import MessageBus
 from loom_servicekit.process.app import create_app
 from tests.fixtures.bus.ground import open_topics, read_all, running_bus, settings_of
-from tests.fixtures.bus.waiting import until
 from tests.fixtures.doubles.over_httpx import OverHttpx
 from tests.fixtures.kafka import Kafka
 from tests.fixtures.ports import keepable_ports
+from tests.fixtures.waiting import until
 
 NAMESPACE = Namespace("shop")
 PUBLISH_S = 4.0

@@ -16,9 +16,9 @@ from loom_servicekit.bus.kafka.bus import KafkaBus
 from loom_servicekit.bus.kafka.producer import Producer
 from loom_servicekit.bus.port import MessageBus, PublishResult
 from tests.fixtures.bus.ground import PARKED, envelopes, open_topics, read_all, running_bus, settings_of
-from tests.fixtures.bus.waiting import until
 from tests.fixtures.kafka import Kafka, started_kafka
 from tests.fixtures.proxy import Proxy, running_proxy
+from tests.fixtures.waiting import until
 
 CLOSED_S = 10.0
 

@@ -17,11 +17,11 @@ from loom_servicekit.bus.kafka.topics import TopicsCheck, check_topics, create_t
 from loom_servicekit.bus.port import PublishResult
 from loom_servicekit.bus.settings import KafkaSettings
 from tests.fixtures.bus.ground import envelopes, make_hint, running_bus, settings_of
-from tests.fixtures.bus.waiting import until
 from tests.fixtures.kafka import fresh_prefix, lay_out
 from tests.fixtures.kafka_secured import DESCRIBE, GUEST, PASSWORD, USERNAME, secured_kafka
 from tests.fixtures.ports import keepable_ports
 from tests.fixtures.replicas import Replica
+from tests.fixtures.waiting import until
 
 SCRAM = {"listener": "scram", "security": "sasl_ssl", "username": USERNAME, "password": PASSWORD, "ca_file": "ca.crt"}
 MUTUAL = {

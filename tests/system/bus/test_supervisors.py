@@ -19,11 +19,11 @@ from loom_event_store.settings import EventStoreSettings
 from loom_servicekit.bus.settings import KafkaSettings
 from loom_servicekit.process.app import create_app
 from loom_servicekit.process.server import server
+from tests.fixtures.bus.cluster import READ, KafkaCluster, park_parent_on_child
 from tests.fixtures.bus.ground import open_topics, read_group, read_lag, running_bus
-from tests.fixtures.bus.waiting import LOOK_S, until
 from tests.fixtures.kafka import Kafka
 from tests.fixtures.ports import keepable_ports
-from tests.system.bus.test_effects import READ, KafkaCluster, park_parent_on_child
+from tests.fixtures.waiting import LOOK_S, until
 
 GROUP = "loom-supervisor"
 PARENTS = 60

@@ -9,10 +9,10 @@ import pytest
 from playwright.async_api import async_playwright
 
 from loom_servicekit.process.app import create_app
-from tests.fixtures.bus.waiting import until
 from tests.fixtures.cli.processes import environ, loom_dev
 from tests.fixtures.paths import ROOT
 from tests.fixtures.serving import serve_app
+from tests.fixtures.waiting import until
 
 DOCUMENTED_URL = "http://127.0.0.1:7300"
 

@@ -5,10 +5,8 @@ import socket
 import sqlite3
 import subprocess
 import sys
-import time
 import urllib.request
 from argparse import Namespace
-from collections.abc import Callable
 from pathlib import Path
 
 import pytest
@@ -16,6 +14,7 @@ import pytest
 from loom_cli.commands.dev.command import _announce, _listen
 from loom_cli.frame.output import Output
 from tests.fixtures.cli.processes import PATIENCE_S, loom, loom_dev
+from tests.fixtures.waiting import block_until
 
 
 def read(url: str) -> bytes:
@@ -23,14 +22,6 @@ def read(url: str) -> bytes:
     with urllib.request.urlopen(url, timeout=PATIENCE_S) as answer:
         body: bytes = answer.read()
         return body
-
-
-def until(holds: Callable[[], bool], patience_s: float) -> None:
-    """Wait until `holds()` is true."""
-    ends_at = time.monotonic() + patience_s
-    while not holds():
-        assert time.monotonic() < ends_at, f"not within {patience_s} s"
-        time.sleep(0.05)
 
 
 @pytest.mark.usefixtures("cold_starts")
@@ -186,11 +177,11 @@ def test_loom_dev_takes_over_leader_leases_at_once_after_sigkill(tmp_path: Path)
         return {name: json.loads(read(f"{url}/v1/leader-leases/{name}"))["term"] for name in names}
 
     with loom_dev(tmp_path) as (_, announced):
-        until(lambda: all(terms(announced["url"]).values()), PATIENCE_S)
+        block_until(lambda: all(terms(announced["url"]).values()), within_s=PATIENCE_S)
         before = terms(announced["url"])
 
     with loom_dev(tmp_path) as (_, announced):
-        until(lambda: all(term > before[name] for name, term in terms(announced["url"]).items()), 10)
+        block_until(lambda: all(term > before[name] for name, term in terms(announced["url"]).items()), within_s=10)
 
 
 def test_loom_dev_sends_responses_without_delay() -> None:

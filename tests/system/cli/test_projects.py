@@ -9,10 +9,9 @@ from importlib.metadata import version
 import pytest
 
 import loom as sdk
-from tests.fixtures.cli.processes import PATIENCE_S, environ, loom, loom_dev
+from tests.fixtures.cli.processes import PATIENCE_S, environ, loom, loom_dev, run_worker
 from tests.fixtures.cli.projects import flow, write_files
-from tests.system.cli.test_work import run_worker
-from tests.system.sdk.test_worker_quarantine import quarantine
+from tests.fixtures.sdk.quarantine import quarantine
 
 pytestmark = pytest.mark.usefixtures("cold_starts")
 

@@ -2,7 +2,6 @@ import json
 import signal
 import subprocess
 from collections.abc import Iterator
-from contextlib import contextmanager
 from pathlib import Path
 from time import monotonic, sleep
 from typing import Any
@@ -10,7 +9,7 @@ from typing import Any
 import pytest
 
 from tests.fixtures import forking
-from tests.fixtures.cli.processes import LOOM, PATIENCE_S, environ, loom, loom_dev
+from tests.fixtures.cli.processes import LOOM, PATIENCE_S, environ, loom, loom_dev, run_worker
 from tests.fixtures.cli.shell import Shell
 from tests.fixtures.ports import keepable_ports
 
@@ -148,19 +147,6 @@ def test_run_waits_for_a_server_that_starts_later(workflow_server: tuple[Path, s
             result = loom("start", "hello", "Ada", "--wait", cwd=folder, LOOM_URL=url)
 
     assert result.stdout == '"Hello, Ada!"\n'
-
-
-@contextmanager
-def run_worker(folder: Path, *words: str, **variables: str) -> Iterator[subprocess.Popen[str]]:
-    """Run `loom run` and kill it at the end."""
-    environment = environ(XDG_STATE_HOME=str(folder / "state"), **variables)
-    with forking.Popen(
-        [*LOOM, "run", *words], cwd=folder, env=environment, stderr=subprocess.PIPE, text=True
-    ) as process:
-        try:
-            yield process
-        finally:
-            process.kill()
 
 
 def await_line(process: subprocess.Popen[str], text: str) -> None:

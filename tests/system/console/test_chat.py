@@ -8,11 +8,11 @@ import pytest
 from playwright.async_api import expect
 
 from tests.fixtures import forking
-from tests.fixtures.bus.waiting import until
 from tests.fixtures.cli.processes import LOOM, environ, loom_dev
 from tests.fixtures.paths import ROOT
 from tests.fixtures.ports import keepable_ports
 from tests.fixtures.served_store import write_key
+from tests.fixtures.waiting import until
 
 CHAT = ROOT / "examples" / "chat.py"
 PATIENCE_MS = 60_000

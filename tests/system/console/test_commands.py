@@ -6,7 +6,7 @@ from html import unescape
 
 from loom.kernel.model.parks import Message, MessageWait
 from tests.fixtures.cli.shell import Shell
-from tests.system.console.test_pages import address, read
+from tests.fixtures.console_texts import address, read
 
 
 async def test_a_suggested_send_reaches_this_server_and_resumes_the_execution(harness, http):

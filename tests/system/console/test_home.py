@@ -20,8 +20,8 @@ from loom_servicekit.access.keys import new_key
 from loom_servicekit.access.settings import AccessSettings
 from loom_servicekit.bus.in_process import InProcessBus
 from loom_servicekit.process.app import create_app
+from tests.fixtures.console_texts import HOSTILE, read, words
 from tests.fixtures.stores import sqlite
-from tests.system.console.test_pages import HOSTILE, read, words
 
 
 @pytest.fixture

@@ -11,8 +11,8 @@ import loom
 from loom.kernel import calls as c
 from loom.testing.sweeps import sweep
 from tests.fixtures.cli.shell import Shell
+from tests.fixtures.console_texts import read, words
 from tests.fixtures.kernel.drivers import StoreHarness
-from tests.system.console.test_pages import read, words
 
 LIST = "/console/executions/shop"
 

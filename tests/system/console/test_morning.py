@@ -7,7 +7,6 @@ from types import SimpleNamespace
 from typing import Literal
 
 import pytest
-from axe_playwright_python.async_playwright import Axe
 from fastapi import APIRouter
 from playwright.async_api import expect
 from starlette.responses import HTMLResponse
@@ -20,17 +19,16 @@ from loom_event_store.console import listing
 from loom_servicekit.access.gate import needs
 from loom_servicekit.process.app import create_app
 from loom_servicekit.service import Service
-from tests.fixtures.bus.waiting import until
+from tests.fixtures.console_checks import WITHIN_MS, check_page, press, tab_to
 from tests.fixtures.console_forms import write_keys
 from tests.fixtures.console_server import run_server, serve_console
 from tests.fixtures.kernel.drivers import StoreHarness
 from tests.fixtures.nginx import PREFIXED, running_nginx
 from tests.fixtures.served_store import run_worker, serve_store
+from tests.fixtures.waiting import until
 
 HOSTILE = "<img src=x onerror=\"document.title='taken over'\">"
 ORDERS = ("order-1", "order-2", "order-3")
-TABS_MAX = 120
-WITHIN_MS = 30_000
 WORLD = SimpleNamespace(is_down=True, charged=[])
 
 
@@ -112,23 +110,6 @@ async def shop(tmp_path, page):
     expect.set_options(timeout=None)
 
 
-async def tab_to(page, target):
-    """Press Tab until the element has the focus."""
-    element = await target.element_handle()
-    for _ in range(TABS_MAX):
-        if await element.evaluate("element => element === document.activeElement"):
-            return
-        await page.keyboard.press("Tab")
-    pytest.fail(f"the keyboard doesn't reach {target}")
-
-
-async def press(page, role, name):
-    """Reach a link or button by keyboard, press Enter, and wait for the next page."""
-    await tab_to(page, page.get_by_role(role, name=name, exact=True).first)
-    async with page.expect_navigation():
-        await page.keyboard.press("Enter")
-
-
 async def type_into(page, label, text):
     """Reach a field by keyboard, and type."""
     await tab_to(page, page.get_by_label(label, exact=True))
@@ -140,18 +121,6 @@ async def log_in(page, url, key):
     await page.goto(f"{url}/console")
     await page.get_by_label("Key").fill(key)
     await press(page, "button", "Log in")
-
-
-async def check_page(page):
-    """Check the open page with axe, in light and wide, then in dark at the width of a phone."""
-    for scheme, width in (("dark", 375), ("light", 1280)):
-        await page.emulate_media(color_scheme=scheme)
-        await page.set_viewport_size({"width": width, "height": 800})
-        found = (await Axe().run(page)).response["violations"]
-        assert [
-            (each["id"], each["nodes"][0]["html"]) for each in found if each["impact"] in ("serious", "critical")
-        ] == []
-        assert await page.evaluate("document.documentElement.scrollWidth") <= width
 
 
 async def read_all(store):

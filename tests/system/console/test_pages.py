@@ -11,6 +11,7 @@ from loom.errors import Stale
 from loom.ids import Namespace
 from loom.kernel import calls as c
 from tests.fixtures.cli.shell import Shell
+from tests.fixtures.console_texts import HOSTILE, address, read, words
 from tests.fixtures.kernel.drivers import (
     LEASE_MS,
     ExecutionDriver,
@@ -22,25 +23,6 @@ from tests.fixtures.kernel.drivers import (
     operator,
 )
 from tests.fixtures.kernel.reasons import EXAMPLES
-
-HOSTILE = "<script>alert(1)</script>\"'>&"
-
-
-def address(driver: ExecutionDriver) -> str:
-    """Return the address of an execution's page."""
-    return f"console/executions/{driver.ref.namespace}/{driver.ref.execution_id}"
-
-
-async def read(http: httpx.AsyncClient, path: str, status: int = 200) -> str:
-    """Return the page at this path."""
-    answer = await http.get(path)
-    assert answer.status_code == status, answer.text
-    return answer.text
-
-
-def words(page: str) -> str:
-    """Return the visible text of a page."""
-    return unescape(re.sub(r"<[^>]*>", "", page))
 
 
 @pytest.mark.parametrize("code", EXAMPLES)
@@ -190,7 +172,7 @@ async def test_console_pages_load_nothing_from_other_hosts(http: httpx.AsyncClie
     assert addresses
     assert [address for address in addresses if not re.match(r"assets/|console|docs|openapi", address)] == []
     assert answer.headers["content-security-policy"].startswith("default-src 'none'; style-src 'self'")
-    for asset in [unescape(address) for address in addresses if address.startswith("assets/")]:
+    for asset in [unescape(target) for target in addresses if target.startswith("assets/")]:
         assert (await http.get(asset)).is_success
 
 

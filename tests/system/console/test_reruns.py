@@ -10,6 +10,7 @@ from loom.kernel import calls as c
 from loom.stores.memory import MemoryEventStore
 from loom.testing import Loom, run_virtually
 from loom_event_store.console.actions import reruns
+from tests.fixtures.console_checks import WITHIN_MS, check_page, press
 from tests.fixtures.console_forms import browse, make_app, open_sheet
 from tests.fixtures.sdk.rerun_shop import (
     WORKFLOWS,
@@ -23,7 +24,6 @@ from tests.fixtures.sdk.rerun_shop import (
     trip,
 )
 from tests.fixtures.served_store import run_worker, serve_store
-from tests.system.console.test_morning import WITHIN_MS, check_page, press
 
 ACTIONS = "/console/actions/default"
 

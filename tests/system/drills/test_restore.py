@@ -11,9 +11,8 @@ from loom_cli.commands.doctor.checks.settings import DoctorSettings
 from loom_embedded.schemas import SCHEMAS
 from loom_servicekit.database.migrations import APPLICATION, MigrationFailed, migrate
 from tests.compatibility.dumps.keeping import POSTGRES
-from tests.compatibility.dumps.test_postgres_upgrades import fetch
 from tests.fixtures.documents import list_blocks
-from tests.fixtures.postgres import initialised_folder, locate, started_postgres
+from tests.fixtures.postgres import fetch, initialised_folder, locate, started_postgres
 from tools.drills.failover.manual import RESTORE, finish_restore, restore_dump, run_shell
 
 OWNER = "loom_owner"

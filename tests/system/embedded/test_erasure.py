@@ -21,6 +21,7 @@ from tests.fixtures.embedded import PATIENCE_S
 from tests.fixtures.erasures import find, read_database, read_folder
 from tests.fixtures.event_stores import migrated_database
 from tests.fixtures.postgres import free_port
+from tests.fixtures.waiting import until
 
 MARKERS = {"ada": "AdaLovelace", "bo": "BoDiddley"}
 LARGE, HUGE = 300_000, 500_000  # characters of a large value, and of one for the bucket
@@ -88,20 +89,12 @@ async def account(ctx: loom.Context, text: str, is_first: bool = True) -> None:
         await refund(await ctx.run_child(echo, text))
 
 
-async def wait_for(read):
-    """Return the first result of `read` that isn't empty."""
-    async with asyncio.timeout(PATIENCE_S):
-        while not (found := await read()):  # noqa: ASYNC110
-            await asyncio.sleep(0.05)
-    return found
-
-
 async def spread_marker(client, subject):
     """Leave an open account, a failed run with its rerun and fork, runs in a row, a transcript and a schedule."""
     text, ask = MARKERS[subject], client.store.ask
     at, own = {"namespace": "default", "execution_id": subject}, {"subject": subject, "tags": [text]}
     opened = await client.start(account.options(id=subject, group=text, **own), text)
-    approval = await wait_for(lambda: anext(client.approvals(subject), None))
+    approval = await until(lambda: anext(client.approvals(subject), None))
     await opened.decide(approval.key, text)
     for name in ("note", "unread"):
         await opened.send(name, text, key=text)

@@ -16,7 +16,6 @@ import loom
 from loom_embedded.stand_by import MARK
 from loom_event_store.polls.relay import ALERT_S
 from loom_servicekit.database.postgres import Database
-from tests.fixtures.bus.waiting import until
 from tests.fixtures.cli.processes import LOOM, PATIENCE_S, environ
 from tests.fixtures.cli.processes import loom as run_loom
 from tests.fixtures.console_forms import write_keys
@@ -25,7 +24,8 @@ from tests.fixtures.embedded import WORKFLOWS, empty_database, party, query, rea
 from tests.fixtures.paths import ROOT
 from tests.fixtures.postgres import free_port
 from tests.fixtures.stack import migrate, running_stack
-from tests.system.stack.test_without_kafka import NEVER_MS, wait_for_first_sweeps
+from tests.fixtures.sweeping import NEVER_MS, wait_for_first_sweeps
+from tests.fixtures.waiting import until
 from tools.drills.release.rolling_restart import FRAMEWORKS, restart_under_load
 
 FORKS = """

@@ -8,7 +8,7 @@ import pytest
 
 from loom_event_store.sqlite.statements import STATEMENTS
 from loom_servicekit.database.tables import Statement
-from tests.integration.event_store.test_sqlite_agrees import SCRIPTS, why_differs
+from tests.fixtures.agreement import SCRIPTS, why_differs
 
 
 def _to_positional(text: str, statement: Statement) -> str:

@@ -10,8 +10,7 @@ from loom.kernel import calls as c
 from loom_conformance import Subject
 from loom_conformance.harness import LEASE_MS, Harness, mint_budget
 from loom_event_store.postgres.store import PostgresEventStore
-from tests.fixtures.event_stores import migrated_database
-from tests.integration.event_store.test_races import until_blocked
+from tests.fixtures.event_stores import migrated_database, until_blocked
 from tools.drills.interleavings.mutants import MUTANTS, NoBudgetLock
 from tools.drills.interleavings.plays import explore, run_server
 

@@ -22,9 +22,8 @@ from loom_event_store.postgres.store import PostgresEventStore
 from loom_event_store.sqlite import store as sqlite_store
 from loom_event_store.sqlite import writes
 from loom_event_store.sqlite.store import SqliteEventStore
-from tests.fixtures.event_stores import EventStoreDatabase, migrated_database
+from tests.fixtures.event_stores import EventStoreDatabase, migrated_database, until_blocked
 from tests.fixtures.postgres import Postgres
-from tests.integration.event_store.test_races import until_blocked
 
 OWNED_MS = 1_000  # enough for a slow machine to reach the change
 

@@ -3,8 +3,7 @@
 import pytest
 
 from loom_conformance import Subject
-from tests.integration.event_store.families import EVENTS, Family, SqlSweeper, explore
-from tests.integration.event_store.test_satisfied_sweeps import begin_in_memory
+from tests.integration.event_store.families import EVENTS, Family, SqlSweeper, begin_in_memory, explore
 
 FEWER_PARKS = tuple(event for event in EVENTS if event not in ("waits for a", "waits for a message"))
 """For the databases: with these, every rule of the flag still matters."""

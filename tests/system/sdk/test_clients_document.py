@@ -8,21 +8,10 @@ import loom
 from loom import errors
 from tests.fixtures import forking
 from tests.fixtures.cli.processes import PATIENCE_S, environ, loom_dev
+from tests.fixtures.documents import RUN, URL
 from tests.fixtures.paths import ROOT
 
 DOCUMENT = (ROOT / "docs" / "clients.md").read_text("utf-8")
-URL = "http://127.0.0.1:7300"
-
-RUN = """
-import ast, asyncio, inspect, sys
-names = {"__name__": "__main__"}
-with asyncio.Runner() as runner:
-    for block in sys.stdin.read().split("\\0"):
-        code = eval(compile(block, "<block>", "exec", ast.PyCF_ALLOW_TOP_LEVEL_AWAIT), names)
-        if inspect.iscoroutine(code):
-            runner.run(code)
-"""
-"""Runs blocks in one namespace. Those with `await` run in an event loop, as in a notebook."""
 
 
 def test_blocks_of_the_clients_document_run(tmp_path: Path) -> None:

@@ -12,9 +12,9 @@ from loom.wire.codec import decode_answer
 from loom.worker.run.warm_cache import WarmCache
 from loom.worker.warm import Warm
 from tests.fixtures.doubles.store_stub import StoreStub
+from tests.fixtures.sdk.chat import begun, chat, say, start
+from tests.fixtures.sdk.fan_out import run
 from tests.fixtures.sdk.virtually import virtually
-from tests.unit.sdk.worker.commands.test_fan_out import run
-from tests.unit.sdk.worker.run.test_warm import begun, chat, say, start
 from tools.bench.warm.workflows import FAN_OUTS
 
 

@@ -5,7 +5,7 @@ import re
 import pytest
 
 from tests.fixtures.paths import ROOT
-from tests.system.sdk.test_testing import run_pytest
+from tests.fixtures.sdk.user_tests import run_pytest
 
 CONFTEST = 'pytest_plugins = ["loom.testing.fixtures"]'
 LIBRARIES = """

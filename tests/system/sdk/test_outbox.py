@@ -20,6 +20,7 @@ from tests.fixtures.cli.processes import LOOM, environ
 from tests.fixtures.pgbouncer import running_pgbouncer
 from tests.fixtures.postgres import FAST, initialised_folder, started_postgres
 from tests.fixtures.proxy import running_proxy
+from tests.fixtures.sdk.django_settings import describe_database
 from tests.fixtures.served_store import run_worker, serve_store
 from tools.drills.failover.standby import Pair, fetch, streaming_standby
 
@@ -65,13 +66,6 @@ with transaction.atomic(using="shop"):
     loom.Outbox().start(connection, loom.workflow_ref("ship").options(id="logged"))
     transaction.set_rollback(True, using="shop")
 """
-
-
-def describe_database(url):
-    """Return Django's settings for the URL."""
-    at = urlsplit(url)
-    database = {"ENGINE": "django.db.backends.postgresql", "NAME": at.path[1:], "USER": at.username}
-    return database | {"PASSWORD": at.password, "HOST": at.hostname, "PORT": at.port}
 
 
 class KillingStore(MemoryEventStore):

@@ -11,7 +11,7 @@ from dataclasses import replace
 from functools import partial
 
 import pytest
-from hypothesis import Phase, example, given, settings
+from hypothesis import example, given, settings
 from hypothesis import strategies as st
 
 from loom.kernel.model.events import Event
@@ -19,6 +19,7 @@ from loom.kernel.model.gates import FEATURES, REDRIVES, REPLAY_2
 from loom.testing import run_virtually
 from loom.worker.replay import child_waits
 from tests.fixtures.sdk.programs import (
+    LAWS,
     Effects,
     Op,
     Recording,
@@ -28,9 +29,6 @@ from tests.fixtures.sdk.programs import (
     play,
     programs,
 )
-
-PROGRAMS = int(os.environ.get("LOOM_TEST_PROGRAMS", "6"))
-LAWS = settings(max_examples=PROGRAMS, derandomize=True, deadline=None, database=None, phases=[Phase.generate])
 
 
 @pytest.fixture(autouse=True)

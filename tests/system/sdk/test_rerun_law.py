@@ -16,8 +16,15 @@ from loom.worker.event_log.owned_log import in_callback
 from loom.worker.replay import child_waits
 from loom.worker.warm import Warm
 from tests.fixtures.audits import assert_consistent
-from tests.fixtures.sdk.programs import Effects, Recording, check_same_replay, count_messages, make_workflows, programs
-from tests.system.sdk.test_replay_laws import LAWS
+from tests.fixtures.sdk.programs import (
+    LAWS,
+    Effects,
+    Recording,
+    check_same_replay,
+    count_messages,
+    make_workflows,
+    programs,
+)
 
 
 @pytest.fixture(autouse=True)

@@ -6,8 +6,8 @@ from pathlib import Path
 
 from tests.fixtures import forking
 from tests.fixtures.cli.processes import PATIENCE_S, environ, loom_dev
+from tests.fixtures.documents import RUN, URL
 from tests.fixtures.paths import ROOT
-from tests.system.sdk.test_clients_document import RUN, URL
 
 DOCUMENT = (ROOT / "docs" / "one-at-a-time.md").read_text("utf-8")
 

@@ -6,10 +6,8 @@ from __future__ import annotations
 import asyncio
 import io
 import json
-import os
 import re
 import socket
-import subprocess
 import sys
 import threading
 import zlib
@@ -27,6 +25,7 @@ from loom.testing.virtual_time import LoopClock
 from loom_cli.frame.command import Server
 from loom_cli.running import run as run_command
 from tests.fixtures.paths import ROOT
+from tests.fixtures.sdk.user_tests import run_pytest
 
 PAGE = ROOT / "docs" / "testing.md"
 YEAR_S = 365 * 24 * 3600
@@ -73,14 +72,6 @@ def write_page(folder: Path) -> None:
     """Write each Python block of the page to the file that its first line names."""
     for name, text in re.findall(r"```python\n# (\S+)\n(.*?)```", PAGE.read_text("utf-8"), re.DOTALL):
         (folder / name).write_text(text)
-
-
-def run_pytest(folder: Path, *words: str) -> tuple[int, str]:
-    """Return the exit code and output of pytest in a folder of its own, without the plugins installed here."""
-    environ = {**os.environ, "PYTEST_DISABLE_PLUGIN_AUTOLOAD": "1"}
-    words = (sys.executable, "-m", "pytest", "-q", "-p", "no:cacheprovider", "--rootdir", str(folder), *words)
-    done = subprocess.run(words, cwd=folder, capture_output=True, text=True, check=False, timeout=120, env=environ)
-    return done.returncode, done.stdout + done.stderr
 
 
 def test_every_python_block_of_the_page_runs(tmp_path: Path):

@@ -13,8 +13,8 @@ from loom.receipts import CREATE, prune
 from loom.stores.memory import MemoryEventStore
 from tests.fixtures.cli.processes import environ
 from tests.fixtures.pgbouncer import running_pgbouncer
+from tests.fixtures.sdk.django_settings import describe_database
 from tests.fixtures.served_store import run_worker
-from tests.system.sdk.test_outbox import describe_database
 
 ENTRIES = "CREATE TABLE entries (id serial PRIMARY KEY)"
 

@@ -1,31 +1,28 @@
 """A suspected crash looper runs alone in a child process whose exit is reported. The worker survives it."""
 
 import asyncio
-import os
 import re
 import signal
 import subprocess
 import sys
 from collections.abc import Iterator
 from contextlib import contextmanager
+from functools import partial
 from pathlib import Path
 from time import monotonic, sleep
-from typing import Any
 
 import pytest
 
 import loom
-from loom.errors import Contended
-from loom.ids import ExecutionId, GrantSecret, Namespace
 from loom.kernel import calls as c
-from loom.kernel.model.heads import Head
 from loom.kernel.model.parks import OperatorWait
-from loom.stores.event_store import EventStore
 from loom.worker.runner import Worker
 from tests.fixtures.cli.processes import loom_dev
 from tests.fixtures.doubles.store_stub import StoreStub
-from tests.unit.sdk.worker.leases.test_renewals import Twins
-from tests.unit.sdk.worker.test_worker_of_a_client import Reversed
+from tests.fixtures.doubles.twins import Twins
+from tests.fixtures.sdk.codecs import Reversed
+from tests.fixtures.sdk.quarantine import quarantine, read_head
+from tests.fixtures.waiting import until
 
 PROGRAM = '''
 import asyncio, os, signal, sys, time
@@ -122,55 +119,12 @@ def run_worker(url: str, folder: Path, *words: str) -> Iterator[subprocess.Popen
             sys.stderr.write((folder / "log").read_text())  # shown if the test fails
 
 
-async def lose_owners(store: EventStore, id: str) -> None:
-    """Let the leases of two owners in a row expire. The execution is quarantined from then on."""
-    lost = 0
-    while lost < 2:
-        head = await read_head(store, id)
-        claim = c.Claim(
-            namespace=Namespace("default"),
-            execution_id=ExecutionId(id),
-            incarnation=head.incarnation,
-            token=head.token,
-            grant_secret=GrantSecret(os.urandom(16).hex()),
-            owner="lost",
-            ttl_ms=250,
-        )
-        try:
-            await store.ask(claim)
-            lost += 1
-        except Contended:
-            await asyncio.sleep(0.05)
-
-
-async def read_head(store: EventStore, id: str) -> Head:
-    """Return the execution's head."""
-    return await store.ask(c.ReadHead(namespace=Namespace("default"), execution_id=ExecutionId(id)))
-
-
-async def until(store: EventStore, id: str, holds: Any) -> Head:
-    """Return the head as soon as `holds(head)` is true."""
-    async with asyncio.timeout(60):
-        while True:
-            head = await read_head(store, id)
-            if holds(head):
-                return head
-            await asyncio.sleep(0.05)
-
-
 def await_file(path: Path) -> None:
     """Wait until the file exists."""
     deadline = monotonic() + 60
     while not path.exists():
         assert monotonic() < deadline, path
         sleep(0.05)
-
-
-async def quarantine(client: loom.Client, folder: Path, workflow: str, *args: Any) -> str:
-    """Start an execution for the worker in that folder, which does not run yet, and quarantine it."""
-    execution = await client.start(loom.workflow_ref(workflow).options(queue=folder.name), *args)
-    await lose_owners(client.store, execution.id)
-    return execution.id
 
 
 @pytest.mark.parametrize(
@@ -192,7 +146,7 @@ async def test_a_quarantined_execution_that_kills_its_process_spares_the_worker(
         with run_worker(url, tmp_path) as worker:
             neighbour = await client.start(loom.workflow_ref("run_step").options(queue=tmp_path.name), "linger")
 
-            head = await until(client.store, suspect, lambda head: head.failures)
+            head = await until(partial(read_head, client.store, suspect), lambda head: head.failures)
             (tmp_path / "enough").touch()
 
             assert head.failure is not None
@@ -210,7 +164,9 @@ async def test_a_step_that_kills_two_workers_is_blocked_despite_progress(url: st
             with run_worker(url, tmp_path) as worker:
                 assert await asyncio.to_thread(worker.wait, 60) == -signal.SIGKILL
         with run_worker(url, tmp_path) as worker:
-            head = await until(client.store, culprit.id, lambda head: head.display_status == "blocked")
+            head = await until(
+                partial(read_head, client.store, culprit.id), lambda head: head.display_status == "blocked"
+            )
 
             assert worker.poll() is None
         (wait,) = head.waits
@@ -258,7 +214,9 @@ async def test_an_isolated_process_that_fails_to_start_is_not_counted(url: str, 
     async with loom.Client(url) as client:
         suspect = await quarantine(client, tmp_path, "run_step", "work")
         with run_worker(url, tmp_path, "once"):
-            head = await until(client.store, suspect, lambda head: head.owner is None and head.token.counter == 3)
+            head = await until(
+                partial(read_head, client.store, suspect), lambda head: head.owner is None and head.token.counter == 3
+            )
 
         assert (head.failures, head.claims_without_progress) == (0, 2)
         assert (head.not_before or 0) > head.status_at + 50_000

@@ -13,12 +13,12 @@ import pytest
 import loom
 from loom.worker.runner import Worker
 from tests.fixtures import forking
-from tests.unit.sdk.worker.leases.test_renewals import Twins
+from tests.fixtures.doubles.twins import Twins
 
 WORKER = """
 import asyncio, re, sqlite3, sys, time
 import loom
-from tests.unit.sdk.worker.leases.test_renewals import Twins
+from tests.fixtures.doubles.twins import Twins
 
 def interruptible():
     time.sleep(3600)
@@ -129,7 +129,7 @@ TWO_NAMESPACES = """
 import asyncio, time
 import loom
 from loom.kernel import calls as c
-from tests.unit.sdk.worker.leases.test_renewals import Twins
+from tests.fixtures.doubles.twins import Twins
 
 class Store(Twins):
     async def ask(self, call):

@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-import asyncio
-from collections.abc import AsyncIterator, Awaitable, Callable
+from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 
 import asyncpg
@@ -17,16 +16,8 @@ from loom_conformance import Subject
 from loom_conformance.harness import Execution, Harness
 from loom_conformance.waits import child as child_wait
 from tests.fixtures.stack import Stack
+from tests.fixtures.waiting import until
 from tests.system.stack.offsets import read_lag
-
-PATIENCE_S = 60
-
-
-async def until(holds: Callable[[], Awaitable[bool]]) -> None:
-    """Wait until `holds()` is true. Raises TimeoutError after PATIENCE_S."""
-    async with asyncio.timeout(PATIENCE_S):
-        while not await holds():  # noqa: ASYNC110 - other processes can't set an event
-            await asyncio.sleep(0.1)
 
 
 async def park_parent_on_child(store: HttpEventStore) -> tuple[Execution, Execution]:

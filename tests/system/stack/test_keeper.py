@@ -8,14 +8,14 @@ import shutil
 import signal
 import subprocess
 import sys
-import time
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
 import pytest
 
 from tests.fixtures.paths import ROOT
+from tests.fixtures.waiting import block_until
 from tools.stack_keeper import STATE, read_start_ticks, read_state
 from tools.stack_keeper import up as up_in
 
@@ -48,14 +48,6 @@ def state_of(folder: Path) -> dict[str, Any]:
     return state
 
 
-def until(holds: Callable[[], bool]) -> None:
-    """Wait until `holds()` is true."""
-    deadline = time.monotonic() + PATIENCE_S
-    while not holds():
-        assert time.monotonic() < deadline
-        time.sleep(0.05)
-
-
 def lives(pid: int) -> bool:
     """Does a process with this id exist that is not a zombie?"""
     try:
@@ -68,7 +60,7 @@ def test_make_up_restarts_dead_replicas_and_make_down_stops_everything(started_s
     """A second `make up` reports that the stack runs already."""
     before = state_of(started_stack)["replicas"]["timers-2"]["pid"]
     os.kill(before, signal.SIGKILL)
-    until(lambda: state_of(started_stack)["replicas"]["timers-2"]["pid"] != before)
+    block_until(lambda: state_of(started_stack)["replicas"]["timers-2"]["pid"] != before)
     state = state_of(started_stack)
     again = keeper("up", started_stack)
 

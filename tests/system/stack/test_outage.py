@@ -7,9 +7,9 @@ import pytest
 
 import loom
 from loom.errors import StoreUnavailable
-from tests.fixtures.bus.waiting import until
 from tests.fixtures.embedded import WORKFLOWS, hello
 from tests.fixtures.stack import running_stack
+from tests.fixtures.waiting import until
 
 
 @pytest.fixture(scope="module")

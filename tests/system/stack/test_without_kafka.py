@@ -16,12 +16,10 @@ from loom.client.event_store import HttpEventStore
 from loom.ids import Namespace
 from loom.kernel import calls as c
 from tests.fixtures.stack import Stack, running_stack
-from tests.fixtures.sweeping import count_found_by_sweeps
+from tests.fixtures.sweeping import NEVER_MS, count_found_by_sweeps, wait_for_first_sweeps
 
 PARENTS, CHILDREN = 50, 5
 WITHIN_S = 60.0
-NEVER_MS = str(3_600_000)
-"""Interval between sweeps. The first one runs at startup, when there is no work yet."""
 
 
 @loom.workflow(name="quiet.child")
@@ -91,14 +89,6 @@ async def count_overlooked_parents(store: HttpEventStore) -> int:
     return len((await store.ask(c.ListDue(kind="satisfied"))).items) + len(
         (await store.ask(c.ListDue(kind="overdue"))).items
     )
-
-
-async def wait_for_first_sweeps(stack: Stack) -> None:
-    """Wait until the sweeps have their leases. One that began before the event store tries again much later."""
-    async with HttpEventStore(stack.url) as store:
-        for name in ("supervisor.satisfied", "timers.overdue"):
-            while not (await store.ask(c.ReadLeaderLease(name=name))).term:  # noqa: ASYNC110
-                await asyncio.sleep(0.2)
 
 
 @pytest.mark.parametrize("without_kafka", [{"LOOM_SWEEP_MS": NEVER_MS}], indirect=True, ids=["and without sweeps"])

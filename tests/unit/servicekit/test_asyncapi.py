@@ -10,8 +10,8 @@ import yaml
 from loom_servicekit.bus.asyncapi import document, text
 from loom_servicekit.bus.kafka.records import Record, record_of
 from loom_servicekit.bus.topics import TOPICS
+from tests.fixtures.bus.hints import HINTS, envelope
 from tests.fixtures.paths import ROOT
-from tests.unit.servicekit.test_records import HINTS, envelope
 
 KEPT = ROOT / "docs" / "asyncapi.yaml"
 

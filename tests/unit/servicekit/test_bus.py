@@ -1,6 +1,5 @@
 import asyncio
 from collections.abc import AsyncIterator
-from typing import Any
 
 import pytest
 
@@ -14,74 +13,13 @@ from loom.errors import (
     ResumeContended,
     StoreUnavailable,
 )
-from loom.ids import ExecutionId, Incarnation, Namespace, Sequence
-from loom.kernel.model.hints import ChildDone, ExecutionParked, Hint, NotifyResume
+from loom.kernel.model.hints import ChildDone, ExecutionParked, NotifyResume
 from loom_servicekit.bus.consumer import Consumer
 from loom_servicekit.bus.key_queues import ATTEMPTS_MAX
+from tests.fixtures.bus.hints import FakeHandler, child_done, make_hint
 from tests.fixtures.doubles.buses import FaultyBus
 
 EVERY = (ChildDone, ExecutionParked, NotifyResume)
-
-
-def make_hint(id: str = "a", park_seq: int = 1, incarnation: int = 1) -> ExecutionParked:
-    """Return a hint. `park_seq` distinguishes hints of the same execution."""
-    return ExecutionParked(
-        namespace=Namespace("shop"),
-        execution=ExecutionId(id),
-        incarnation=Incarnation(incarnation),
-        park_seq=Sequence(park_seq),
-        wait_kinds=("timer",),
-    )
-
-
-def child_done(parent: str = "a", key: str = "k", incarnation: int = 1) -> ChildDone:
-    """Return a hint that is addressed to the parent."""
-    return ChildDone(
-        namespace=Namespace("shop"),
-        parent=ExecutionId(parent),
-        parent_incarnation=Incarnation(incarnation),
-        child_key=key,
-        child=ExecutionId("c"),
-        child_incarnation=Incarnation(2),
-        status="completed",
-        sequence=Sequence(2),
-    )
-
-
-class FakeHandler:
-    """A handler that keeps the hints it gets. Each call waits until `open` is set.
-
-    The first calls raise `errors`.
-    """
-
-    def __init__(self, *errors: Exception) -> None:
-        self.received: list[Hint] = []
-        self.done: list[Any] = []
-        self.errors = list(errors)
-        self.open = asyncio.Event()
-        self.open.set()
-        self.running = 0
-        self.most_at_once = 0
-        self._changed = asyncio.Condition()
-
-    async def wait_for_hints(self, taken: int) -> None:
-        """Wait until `taken` hints were handled."""
-        async with self._changed:
-            await self._changed.wait_for(lambda: len(self.received) >= taken)
-
-    async def handle(self, hint: Hint) -> None:
-        async with self._changed:
-            self.received.append(hint)
-            self._changed.notify_all()
-        self.running += 1
-        self.most_at_once = max(self.most_at_once, self.running)
-        try:
-            await self.open.wait()
-        finally:
-            self.running -= 1
-        if self.errors:
-            raise self.errors.pop(0)
-        self.done.append(hint)
 
 
 @pytest.fixture

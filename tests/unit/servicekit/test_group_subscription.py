@@ -12,7 +12,8 @@ from loom_servicekit.bus.kafka import consumer
 from loom_servicekit.bus.kafka.consumer import GroupSubscription
 from loom_servicekit.bus.kafka.watchdog import REBUILDS_MAX, ConsumerHealth
 from loom_servicekit.bus.settings import KafkaSettings
-from tests.unit.servicekit.test_bus import FakeHandler
+from tests.fixtures.bus.hints import FakeHandler
+from tests.fixtures.waiting import until
 
 WELL = ConsumerHealth(now=1_000.0, polled_at=1_000.0)
 DEAD = ConsumerHealth(now=1_000.0, polled_at=1_000.0, coordination_ended=True)
@@ -95,18 +96,14 @@ async def groups(monkeypatch: pytest.MonkeyPatch) -> AsyncIterator[list[Group]]:
         await group.stop()
 
 
-async def until(group: Group, made: int) -> None:
+async def until_made(group: Group, made: int) -> None:
     """Wait until `made` members were created."""
-    async with asyncio.timeout(10):
-        while group.at < made:  # noqa: ASYNC110 - another task changes it
-            await asyncio.sleep(0)
+    await until(lambda: group.at >= made, within_s=10, every_s=0)
 
 
 async def until_joined(group: Group) -> None:
     """Wait until a member has joined."""
-    async with asyncio.timeout(10):
-        while group._member is None:  # noqa: ASYNC110 - another task changes it
-            await asyncio.sleep(0)
+    await until(lambda: group._member is not None, within_s=10, every_s=0)
 
 
 @pytest.mark.parametrize(
@@ -119,7 +116,7 @@ async def test_a_member_that_fails_to_start_is_closed_and_replaced(groups: list[
     groups.append(group)
     assert group.why_unready() == "g: not in its group yet"
 
-    await until(group, 2)
+    await until_made(group, 2)
     assert group.why_unready() is None
     await until_joined(group)
 
@@ -142,7 +139,7 @@ async def test_a_member_that_cannot_be_created_is_replaced(groups: list[Group]) 
     group = FailsToCreateMember(well)
     groups.append(group)
 
-    await until(group, 2)
+    await until_made(group, 2)
     await until_joined(group)
 
     assert well.started
@@ -161,7 +158,7 @@ async def test_a_member_whose_health_check_fails_is_replaced(groups: list[Group]
     group = Group(opaque, well)
     groups.append(group)
 
-    await until(group, 2)
+    await until_made(group, 2)
     await until_joined(group)
 
     assert (opaque.closed, well.started) == ([False], True)
@@ -174,9 +171,9 @@ async def test_unhealthy_members_are_replaced_and_finally_end_the_process(
     group = Group(FakeMember(DEAD))
     groups.append(group)
 
-    await until(group, REBUILDS_MAX + 1)
+    await until_made(group, REBUILDS_MAX + 1)
     assert group.ended == []
-    await until(group, REBUILDS_MAX + 2)
+    await until_made(group, REBUILDS_MAX + 2)
 
     assert len(group.ended) >= 1
     assert "coordination" in group.ended[0]
@@ -186,7 +183,7 @@ async def test_healthy_consumer_is_not_rebuilt(groups: list[Group]) -> None:
     """Negative control for the replacement of members. It drains when the subscription stops."""
     member = FakeMember(WELL)
     group = Group(member)
-    await until(group, 1)
+    await until_made(group, 1)
     for _ in range(100):
         await asyncio.sleep(0)
 
@@ -200,7 +197,7 @@ async def test_no_member_starts_while_a_topic_is_missing(groups: list[Group], ca
     member, check = FakeMember(), FakeTopicCheck()
     group = Group(member, check=check)
     groups.append(group)
-    await until(group, 3)
+    await until_made(group, 3)
     assert not member.started
     assert (caplog.text.count("missing topics: t"), group.why_unready()) == (1, None)
 
@@ -214,7 +211,7 @@ async def test_stopping_does_not_wait_for_a_member_that_is_still_starting() -> N
     """A broker that hangs must not keep the process alive."""
     member = FakeMember(blocked=True)
     group = Group(member)
-    await until(group, 1)
+    await until_made(group, 1)
 
     await asyncio.wait_for(group.stop(), 5)
 

@@ -22,7 +22,7 @@ from loom_servicekit.bus.kafka.records import Record, record_of
 from loom_servicekit.bus.kafka.topics import _create, _new
 from loom_servicekit.bus.settings import KafkaSettings
 from loom_servicekit.bus.topics import DEAD_LETTERS, TOPICS
-from tests.unit.servicekit.test_records import envelope, make_hint
+from tests.fixtures.bus.hints import envelope, make_hint
 
 DIED: dict[str, Any] = {"group": "g", "error": ValueError(), "attempts": 5}
 AS_THEY_ARE = {

@@ -15,7 +15,7 @@ from loom.ids import Instant
 from loom.kernel.model.hints import Envelope, ExecutionParked, Hint
 from loom_servicekit.bus.key_queues import ATTEMPTS_MAX, ContractViolation, KeyQueues
 from loom_servicekit.bus.topics import addressee
-from tests.unit.servicekit.test_bus import FakeHandler, make_hint
+from tests.fixtures.bus.hints import FakeHandler, make_hint
 
 
 class FakeDelivery:

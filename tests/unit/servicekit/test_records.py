@@ -9,31 +9,14 @@ from typing import Any, get_args
 
 import pytest
 
-from loom.ids import ExecutionId, Incarnation, Instant, Namespace, Sequence
-from loom.kernel.model.hints import ChildDone, Envelope, Hint, NotifyResume
+from loom.ids import Incarnation, Instant
+from loom.kernel.model.hints import ChildDone, Hint
 from loom_servicekit.bus.kafka.records import MESSAGES, envelope_of, id_of, record_of
 from loom_servicekit.bus.key_queues import ContractViolation
 from loom_servicekit.bus.topics import TOPICS, DeadLetter
-from tests.unit.servicekit.test_bus import child_done, make_hint
+from tests.fixtures.bus.hints import HINTS, child_done, envelope, make_hint
 
-TRACE = "00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01"
-AT = Instant(1_700_000_000_123)
-NOTIFIED = NotifyResume(
-    namespace=Namespace("shop"),
-    execution=ExecutionId("a"),
-    incarnation=Incarnation(3),
-    queue="default",
-    workflow="order",
-    reason="timer",
-    sequence=Sequence(9),
-)
-HINTS: dict[str, Hint] = {"child-done": child_done(), "execution-parked": make_hint(), "notify-resume": NOTIFIED}
 GOLDEN = Path(__file__).parent / "messages"
-
-
-def envelope(hint: Hint, traceparent: str | None = TRACE) -> Envelope:
-    """Return the hint in an envelope that was created in the past."""
-    return Envelope(hint=hint, created_at=AT, traceparent=traceparent)
 
 
 def form(hint: Hint) -> dict[str, Any]:

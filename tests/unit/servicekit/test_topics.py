@@ -2,7 +2,7 @@ from typing import get_args
 
 from loom.kernel.model.hints import Hint
 from loom_servicekit.bus.topics import TOPICS, DeadLetter, addressee
-from tests.unit.servicekit.test_bus import child_done, make_hint
+from tests.fixtures.bus.hints import child_done, make_hint
 
 
 def test_every_message_class_has_its_own_topic() -> None:

@@ -30,10 +30,10 @@ from loom_event_store.webhooks.signatures import PROVIDERS
 from loom_servicekit.access.gate import ANYWHERE, COOKIE, SCOPES
 from loom_servicekit.access.judge import Allowance, Caller
 from loom_servicekit.access.keys import new_key
-from tests.fixtures.bus.waiting import until
 from tests.fixtures.doubles.webhooks import WEBHOOKS, list_forgeries, sign
 from tests.fixtures.ports import keepable_ports
 from tests.fixtures.replicas import ROLES, Replica
+from tests.fixtures.waiting import until
 from tools.drills.access.examples import FOREIGN, OWN, calls_of, example
 from tools.drills.access.identity import AUDIENCE, ISSUER, WRONG, jwks
 from tools.drills.findings import Findings

@@ -11,9 +11,9 @@ from pathlib import Path
 
 import httpx
 
-from tests.fixtures.bus.waiting import until
 from tests.fixtures.documents import list_blocks
 from tests.fixtures.postgres import Postgres, free_port
+from tests.fixtures.waiting import until
 from tools.drills.release.quick_start import Broken
 
 PROCESSES = 4

@@ -12,7 +12,7 @@ from loom.kernel import calls as c
 from loom.kernel.model.gates import REPLAY_7
 from loom.kernel.schedules import rules, zones
 from loom.kernel.schedules.cron import Calendar
-from tests.unit.sdk.client.test_schedules import DAY_S, run_in_loom
+from tests.fixtures.sdk.scenes import DAY_S, run_in_loom
 
 ZONE = "Africa/Casablanca"
 HOUR_S = 3600

@@ -12,11 +12,9 @@ import pytest
 import loom
 from loom.errors import NO_ROUTE, Invalid, NotFound
 from loom.kernel import calls as c
-from loom.testing import Loom, run_virtually
 from tests.fixtures.doubles.store_stub import StoreStub
 from tests.fixtures.paths import ROOT
-
-DAY_S = 24 * 3600
+from tests.fixtures.sdk.scenes import DAY_S, run_in_loom
 
 
 class Compressed:
@@ -38,16 +36,6 @@ async def stamp(ctx: loom.Context, depth: int = 0) -> list[str]:
         ctx.continue_as_new(1)
     below = await (await ctx.start_child(stamp, 2)) if depth == 1 else []
     return [str(ctx.scheduled_at), *below]
-
-
-def run_in_loom(scenario, **options):
-    """Run `scenario(env)` on virtual time."""
-
-    async def run():
-        async with Loom(**options) as env:
-            return await scenario(env)
-
-    return run_virtually(run)
 
 
 def test_the_test_in_the_manual_passes():

@@ -11,8 +11,9 @@ from loom.errors import ExecutionFailed, IllegalTransition
 from loom.kernel.calls import Reason
 from loom.kernel.text.commands import Commands
 from loom.worker.attempts.attempts import Attempts
+from tests.fixtures.sdk.missed_messages import watch
 from tests.fixtures.sdk.virtually import virtually
-from tests.unit.sdk.worker.run.test_missed_messages import watch
+from tests.fixtures.waiting import until
 
 DONE = []
 
@@ -101,10 +102,6 @@ async def test_a_successor_does_not_overtake_a_thread(env, first, timeout, secon
     @loom.workflow
     async def write(ctx: loom.Context, is_old: bool = False) -> None:
         await (write_slowly() if is_old else do("new"))
-
-    async def until(holds):
-        while not holds():  # noqa: ASYNC110 - a thread changes it
-            await asyncio.sleep(0.01)
 
     env.work(write)
     await env.client.start(write.options(id="w", **first), True)

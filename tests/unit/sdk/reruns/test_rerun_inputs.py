@@ -8,7 +8,7 @@ import loom
 from loom.client import requests
 from loom.errors import AlreadyDecided, NotFound, Unanswered
 from loom.worker.approvals import Approvals
-from tests.unit.sdk.reruns.test_reruns import call, fail, scenario, world
+from tests.fixtures.sdk.reruns import call, fail, scenario, world
 
 
 @loom.step

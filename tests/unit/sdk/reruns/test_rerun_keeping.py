@@ -17,7 +17,8 @@ from loom.worker.commands.commands import Command
 from loom.worker.replay.instance import WorkflowInstance
 from loom.worker.replay.shelves import Shelf
 from loom.worker.run.keeping import Keeper
-from tests.unit.sdk.reruns.test_reruns import ONCE, Compressed, call, download, fail, ids, order, scenario, world
+from tests.fixtures.sdk.codecs import Compressed
+from tests.fixtures.sdk.reruns import ONCE, call, download, fail, ids, order, scenario, world
 
 code = {}  # what a deploy has changed
 

@@ -2,8 +2,6 @@
 
 import asyncio
 import uuid
-import zlib
-from collections import Counter
 from dataclasses import dataclass, field, replace
 from datetime import timedelta
 from decimal import Decimal
@@ -16,93 +14,16 @@ from loom.client.values.storage import Values
 from loom.errors import ExecutionFailed, IllegalTransition, Invalid
 from loom.kernel import calls as c
 from loom.reruns import DryReplay
-from loom.testing import Loom, run_virtually
-
-ONCE = loom.Retry(max_attempts=1)
-
-
-class World:
-    """The outside: `down` has the calls that fail, `calls` each call with its idempotency key."""
-
-    def __init__(self):
-        self.down, self.calls = set(), []
-
-    def call(self, name):
-        self.calls.append((name, loom.this_step().idempotency_key))
-        if name in self.down:
-            raise ConnectionError(f"{name} is down")
-        return name
-
-    def keys(self, name):
-        return [key for called, key in self.calls if called == name]
-
-    @property
-    def twice(self):
-        return sorted(name for name, count in Counter(name for name, _ in self.calls).items() if count > 1)
-
-
-world = World()
-
-
-def scenario(*workflows, down=(), **options):
-    """Run the test with a worker, and check that every run audits clean afterwards."""
-
-    def decorate(test):
-        async def main():
-            world.__init__()
-            world.down.update(down)
-            async with Loom(**options) as env:
-                env.work(*workflows)
-                await test(env, env.client)
-                assert await env.client.audit(full=True) == ()
-
-        return lambda: run_virtually(main)
-
-    return decorate
-
-
-async def fail(env, workflow, *args, status="failed"):
-    """Start the execution x, wait for this status, and end the outage."""
-    await env.client.start(workflow.options(id="x"), *args)
-    await env.until("x", status)
-    world.down.clear()
-
-
-def ids(effects):
-    """Return the ids of effects."""
-    return [effect.id for effect in effects]
-
-
-@loom.step(retry=ONCE)
-async def call(name: str, seconds: float = 0) -> str:
-    """Call the outside."""
-    await asyncio.sleep(seconds)
-    return world.call(name)
-
-
-@loom.step(retry=ONCE)
-async def charge(order: str) -> Decimal:
-    """Return a value with a type."""
-    world.call("charge")
-    return Decimal("9.50")
-
-
-@loom.step(retry=loom.Retry(max_attempts=2))
-async def ship(order: str, paid: Decimal) -> str:
-    """Show the type of the argument."""
-    return f"{world.call('ship')} {paid!r}"
-
-
-@loom.workflow
-async def order(ctx):
-    """Refund if the shipping fails. The ticket must be the same in a rerun."""
-    ticket = f"{ctx.execution_id} {ctx.uuid()}"
-    paid = await charge(ticket)
-    try:
-        return await ship(ticket, paid)
-    except loom.StepFailed:
-        await call("refund")
-        raise
+from tests.fixtures.sdk.codecs import Compressed
+from tests.fixtures.sdk.reruns import (
+    call,
+    download,
+    fail,
+    ids,
+    order,
+    scenario,
+    world,
+)
 
 
 @scenario(order, down=["ship"])
@@ -481,16 +402,6 @@ async def test_blocked_run_gives_its_running_child_and_its_waiters_to_the_new_on
     assert world.twice == []
     with pytest.raises(ExecutionFailed, match="it was rerun"):
         await client.result(rerun.of.execution_id)
-
-
-class Compressed:
-    encode, decode = staticmethod(zlib.compress), staticmethod(zlib.decompress)
-
-
-@loom.step
-async def download() -> str:
-    """Return a large value."""
-    return "".join(uuid.uuid4().hex for _ in range(20_000))
 
 
 @loom.workflow

@@ -7,16 +7,9 @@ import pytest
 
 import loom
 from loom.testing import Loom, run_virtually
-from tests.unit.sdk.client.values.test_worker_values import Compressed, everything_in
+from tests.fixtures.sdk.codecs import Compressed, Reversed, everything_in
 
 SECRET = "4111 1111 1111 1111"
-
-
-class Reversed:
-    def encode(self, data: bytes) -> bytes:
-        return data[::-1]
-
-    decode = encode
 
 
 @loom.workflow

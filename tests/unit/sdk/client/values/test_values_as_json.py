@@ -9,7 +9,7 @@ from pydantic import BaseModel, BeforeValidator, PlainSerializer, RootModel, fie
 
 import loom
 from loom.client.values.plain import make_plain
-from tests.unit.sdk.client.test_schedules import run_in_loom
+from tests.fixtures.sdk.scenes import run_in_loom
 
 
 class Tag(BaseModel, frozen=True):

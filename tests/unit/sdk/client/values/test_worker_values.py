@@ -1,29 +1,16 @@
 """Large values and codecs: everything that a workflow takes, passes on and returns can have up to 16 MiB."""
 # ruff: noqa: D103 - workflows and steps are named by what they do
 
-import zlib
 from typing import Any
 
 import pytest
 
 import loom
-from loom.stores.memory import MemoryEventStore
 from loom.testing import Loom, run_virtually
+from tests.fixtures.sdk.codecs import Compressed, everything_in
 
 MIB = 1 << 20
 SECRET = "canary-of-a-value"
-
-
-class Compressed:
-    """A codec that compresses."""
-
-    def encode(self, data: bytes) -> bytes:
-        """Return the compressed bytes."""
-        return zlib.compress(data)
-
-    def decode(self, data: bytes) -> bytes:
-        """Return the original bytes."""
-        return zlib.decompress(data)
 
 
 @loom.step
@@ -167,14 +154,3 @@ def test_a_client_without_the_codec_gets_an_error_that_names_it():
                 await env.client.result(started.id, timeout=100)
 
     run_virtually(scenario)
-
-
-def everything_in(store: MemoryEventStore) -> str:
-    """Return all payloads and large values."""
-    rows = store.rows
-    payloads = [event.payload for log in rows.log.values() for event in log]
-    messages = [message.payload for inbox in rows.inboxes.values() for message in inbox.values()]
-    outcomes = [edge.outcome or "" for edge in rows.edges.values()]
-    return "\n".join(
-        [*payloads, *messages, *outcomes, *(value.data.decode("latin-1") for value in rows.large_values.values())]
-    )

@@ -15,31 +15,15 @@ from loom.testing import Loom
 from loom.testing.histories import replay_events
 from loom.worker.event_log.owned_log import in_callback
 from loom.worker.warm import Warm
+from tests.fixtures.sdk.fan_out import Rejected, picky, run
 from tests.fixtures.sdk.virtually import virtually
 from tools.bench.warm.workflows import FAN_OUTS, nap
 
 WARM_OR_NOT = pytest.mark.parametrize("warm", [Warm(age_ms=None), None], ids=["warm", "replayed"])
 
 
-class Rejected(Exception):
-    """A failure that is no bug."""
-
-
-@loom.workflow
-async def picky(ctx: loom.Context, seconds: int) -> int:
-    await ctx.sleep(seconds)
-    if seconds % 7 == 0:
-        raise Rejected(f"not {seconds}")
-    return seconds
-
-
 async def start_all(ctx: loom.Context, workflow, count: int) -> list:
     return await asyncio.gather(*(ctx.start_child(workflow, seconds) for seconds in range(1, count + 1)))
-
-
-async def run(env: Loom, workflow, *args, **options):
-    env.work(workflow, nap, picky, **options)
-    return await (await env.client.start(workflow.options(id="parent"), *args)).result()
 
 
 async def read_why(env: Loom) -> c.Why:

@@ -9,11 +9,11 @@ import loom
 from loom.errors import Busy, Invalid, Stale
 from loom.ids import Credential, ExecutionId, GrantSecret, Incarnation, Instant, Namespace, Token
 from loom.kernel import calls as c
-from loom.stores.memory import MemoryEventStore
 from loom.testing import run_virtually
 from loom.worker.leases.lease import Lease
 from loom.worker.leases.renewals import LeaseRenewer
 from loom.worker.runner import Worker
+from tests.fixtures.doubles.twins import Twins
 
 
 class Listener:
@@ -143,25 +143,6 @@ def test_a_refused_renewal_reports_the_loss_once():
 
     assert [type(report) for report in listener.reports] == [Stale]
     assert len(store.asked) == 1
-
-
-class Twins(MemoryEventStore):
-    """A store in memory that can be opened twice, as over HTTP. Both see the same rows."""
-
-    def __init__(self) -> None:
-        super().__init__()
-        self.renewed_on: list[int] = []
-        self.renewals = threading.Semaphore(0)
-
-    def clone(self) -> "Twins":
-        return self
-
-    async def ask(self, call: Any) -> Any:
-        answer = await super().ask(call)
-        if isinstance(call, c.Renew):
-            self.renewed_on.append(threading.get_ident())
-            self.renewals.release()
-        return answer
 
 
 async def test_a_step_that_blocks_the_loop_does_not_lose_the_lease():

@@ -2,38 +2,14 @@
 # ruff: noqa: D103 - workflows and steps are named by what they do
 
 import asyncio
-import logging
-from collections import Counter
-from contextlib import contextmanager
-from logging.handlers import BufferingHandler
 
 import pytest
 
 import loom
-from loom import metrics
 from loom.errors import StoreUnavailable, Unanswered
 from loom.kernel import calls as c
+from tests.fixtures.sdk.missed_messages import watch
 from tests.fixtures.sdk.virtually import virtually
-
-
-@contextmanager
-def watch():
-    """Yield a list and a counter, which afterwards have the workers' warnings and the growth of their metric."""
-    handler, logger, before = (
-        BufferingHandler(1_000),
-        logging.getLogger("loom.worker.run"),
-        metrics.WORKER_MISSED.series(),
-    )
-    lines, counts = [], Counter()
-    logger.addHandler(handler)
-    try:
-        yield lines, counts
-    finally:
-        logger.removeHandler(handler)
-    lines += [
-        record.getMessage().partition(" ended ")[2] for record in handler.buffer if " ended " in record.getMessage()
-    ]
-    counts += Counter(metrics.WORKER_MISSED.series()) - Counter(before)
 
 
 @loom.step

@@ -3,7 +3,6 @@
 
 import asyncio
 import gc
-from collections import Counter
 from dataclasses import replace
 
 import pytest
@@ -19,13 +18,11 @@ from loom.worker.event_log.gates import REFRESH_S
 from loom.worker.run.run import Run
 from loom.worker.warm import Warm
 from tests.fixtures.doubles.store_stub import StoreStub
+from tests.fixtures.sdk.chat import answer, begun, chat, closed, converse, say, start
 from tests.fixtures.sdk.virtually import virtually
 from tests.fixtures.spans import record_spans
 
 ALWAYS = Warm(events_min=0, age_ms=None)
-
-begun = Counter()  # by version: how often the function has run from its beginning
-closed = []
 
 
 @pytest.fixture(autouse=True)
@@ -34,42 +31,9 @@ def _forget_counts():
     closed.clear()
 
 
-@loom.step
-async def answer(text: str) -> str:
-    return text.upper()
-
-
-async def converse(ctx: loom.Context, version: str) -> list[str]:
-    begun[version] += 1
-    heard = []
-    try:
-        while (text := await ctx.receive("say")) != "bye":
-            heard.append(await answer(text))
-    except GeneratorExit:
-        closed.append(ctx.execution_id)
-        await answer("this must not run")
-    return heard
-
-
-@loom.workflow
-async def chat(ctx: loom.Context) -> list[str]:
-    return await converse(ctx, "0")
-
-
 @loom.workflow(name="chat", version="1")
 async def new_chat(ctx: loom.Context) -> list[str]:
     return await converse(ctx, "1")
-
-
-async def start(env: Loom, id: str = "chat", workflow=chat):
-    await env.client.start(workflow.options(id=id))
-    await env.until(id, "parked")
-
-
-async def say(env: Loom, text: str, id: str = "chat", times: int = 1):
-    for _ in range(times):
-        await env.client.send(id, "say", text)
-        await env.until(id, "parked", "completed", "blocked")
 
 
 @pytest.mark.parametrize(("warm", "features"), [(None, FEATURES), (Warm(), FEATURES), (ALWAYS, (REDRIVES, REPLAY_2))])
