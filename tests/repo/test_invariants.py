@@ -25,3 +25,12 @@ def test_invariant_without_a_test_is_detected() -> None:
 
     assert list_untested(stale) == ["I7"]
     assert list_cited("I32..I34, I9 and AI5") == {"I32", "I33", "I34", "I9"}
+
+
+def test_empty_cell_is_filled_and_malformed_row_is_detected() -> None:
+    """No row escapes the check by its form."""
+    document = "| I7 | Empty cell. | |\n| I8 | No cell. |\n|I9|No spaces.||"
+    cited = {number: {"suite `legality`"} for number in ("I7", "I8", "I9")}
+
+    assert list_untested(document) == ["I7", "I8", "I9"]
+    assert list_untested(update_document(document, cited)) == ["I8", "I9"]

@@ -11,7 +11,8 @@ from tests.fixtures.paths import ROOT
 DOCUMENT = ROOT / "docs" / "invariants.md"
 CONFORMANCE = "shared/conformance/src/loom_conformance/"
 
-_ROW = re.compile(r"^\| (I\d+) \| (.*) \| (.*) \|$")
+_ROW = re.compile(r"^\| (I\d+) \| (.*) \| ?([^|]*) \|$")
+_NUMBER = re.compile(r"^\W*(I\d+)\W*\|", re.MULTILINE)
 _CITED = re.compile(r"\bI(\d+)\b(?:\.\.I(\d+)\b)?")
 
 Citations = Mapping[str, set[str]]
@@ -56,9 +57,10 @@ def _places(places: Iterable[str]) -> str:
 
 
 def list_untested(document: str) -> list[str]:
-    """Return the invariants that no test or case cites."""
+    """Return the invariants that no test or case cites. A malformed row counts, too, because it gets no citations."""
     rows = (_ROW.match(line) for line in document.split("\n"))
-    return [row[1] for row in rows if row is not None and row[3] == "nothing"]
+    tested = {row[1] for row in rows if row is not None and row[3] not in ("", "nothing")}
+    return [number for number in _NUMBER.findall(document) if number not in tested]
 
 
 if __name__ == "__main__":

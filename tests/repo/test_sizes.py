@@ -1,0 +1,90 @@
+"""Source files and functions stay short enough to read. Tests don't count."""
+
+import ast
+
+from tests.repo.tree import read_texts
+
+FILE_LINES_MAX = 700
+FUNCTION_LINES_MAX = 100
+
+OVERSIZED = {
+    "services/event-store/src/loom_event_store/sqlite/writes.py::_apply_one": 114,
+    "shared/conformance/src/loom_conformance/chains.py": 756,
+    "shared/conformance/src/loom_conformance/children.py": 788,
+    "shared/conformance/src/loom_conformance/ownership.py": 1375,
+    "shared/conformance/src/loom_conformance/resume.py": 1072,
+    "shared/sdk/src/loom/client/executions.py": 783,
+    "shared/sdk/src/loom/kernel/explain/text.py::format_reason": 131,
+    "shared/sdk/src/loom/kernel/explain/text.py::format_next": 132,
+    "shared/sdk/src/loom/stores/memory.py": 856,
+    "shared/sdk/src/loom/stores/memory.py::Rows::apply": 101,
+    "shared/sdk/src/loom/worker/commands/commands.py": 711,
+    "shared/sdk/src/loom/worker/context.py": 729,
+    "shared/sdk/src/loom/worker/event_log/owned_log.py": 705,
+    "shared/sdk/src/loom/worker/replay/instance.py": 981,
+    "tools/drills/fuzz/calls.py": 812,
+    "tools/drills/interleavings/offers.py": 778,
+}
+"""The lines of files and functions that are older than the limits. Never add an entry or raise a number."""
+
+
+def measure_oversized(path, text):
+    """Yield name and lines of the file and of each of its functions, if they are over their limit."""
+    lines = text.count("\n")
+    if lines > FILE_LINES_MAX:
+        yield path, lines
+    if lines > FUNCTION_LINES_MAX:
+        yield from _measure_functions(ast.parse(text), path)
+
+
+def _measure_functions(parent, prefix):
+    for node in ast.iter_child_nodes(parent):
+        is_function = isinstance(node, ast.FunctionDef | ast.AsyncFunctionDef)
+        name = f"{prefix}::{node.name}" if is_function or isinstance(node, ast.ClassDef) else prefix
+        if is_function and (lines := node.end_lineno - node.lineno + 1) > FUNCTION_LINES_MAX:
+            yield name, lines
+        if not isinstance(node, ast.expr):
+            yield from _measure_functions(node, name)
+
+
+def list_faults(found, allowed):
+    """Yield a message for each size that differs from its entry. An entry follows a shrink, so nothing grows back."""
+    for name in sorted(found.keys() | allowed.keys()):
+        limit = allowed.get(name, FUNCTION_LINES_MAX if "::" in name else FILE_LINES_MAX)
+        if name not in found:
+            yield f"{name} is no longer oversized: remove its entry from OVERSIZED"
+        elif found[name] > limit:
+            yield f"{name} has {found[name]} lines, but may have {limit}: move a part out"
+        elif found[name] < limit:
+            yield f"{name} has shrunk: lower its entry in OVERSIZED to {found[name]}"
+
+
+def test_no_file_or_function_outgrows_its_limit():
+    """All Python outside `tests` counts, with docstrings and blank lines."""
+    sources = [(path, text) for path, text in read_texts(".py") if not path.startswith("tests/")]
+    found = dict(size for path, text in sources for size in measure_oversized(path, text))
+
+    faults = list(list_faults(found, OVERSIZED))
+
+    assert not faults, "\n".join(faults)
+
+
+def test_one_line_too_many_is_detected():
+    """The limits themselves are allowed."""
+    longest = "\n" * 599 + "class A:\n async def run():\n" + "  pass\n" * 99
+
+    assert dict(measure_oversized("a.py", longest)) == {}
+    assert dict(measure_oversized("a.py", longest + "  pass\n")) == {"a.py": 701, "a.py::A::run": 101}
+
+
+def test_oversized_code_may_only_shrink():
+    """Each message names the fix."""
+    found = {"grown": 801, "new": 701, "new::run": 101, "same": 800, "shrunk": 799}
+
+    assert list(list_faults(found, dict.fromkeys(["gone", "grown", "same", "shrunk"], 800))) == [
+        "gone is no longer oversized: remove its entry from OVERSIZED",
+        "grown has 801 lines, but may have 800: move a part out",
+        "new has 701 lines, but may have 700: move a part out",
+        "new::run has 101 lines, but may have 100: move a part out",
+        "shrunk has shrunk: lower its entry in OVERSIZED to 799",
+    ]
