@@ -15,6 +15,7 @@ from loom_event_store.console import routes as console
 from loom_event_store.console.actions import routes as actions
 from loom_event_store.console.links import PAGES
 from loom_event_store.monitoring.backlogs import BacklogWatch
+from loom_event_store.monitoring.pending_gates import GateReminder
 from loom_event_store.monitoring.stats_loop import StatsLoop
 from loom_event_store.polls.end_hints import EndHints
 from loom_event_store.polls.long_polls import LongPolls
@@ -85,6 +86,7 @@ def build_service(
             *shards.defer(
                 relay,
                 Heartbeats(store, "event-store", owner, requires_store=False),
+                GateReminder(store),
                 BacklogWatch(store, owner),
                 stats_loop,
             ),

@@ -11,6 +11,7 @@ class Options:
 
     `creates` and `migrates`: what it may do to the schemas of a Postgres database. `connections`: the size of its pool.
     `address`: the host and port on which it serves the console and REST. `large_values`: in place of LOOM_LARGE_VALUES.
+    `workers`: how many it runs. `is_mounted`: the application may serve the console and REST itself.
     """
 
     leads: bool
@@ -19,3 +20,5 @@ class Options:
     migrates: bool = False
     address: tuple[str, int] | None = None
     large_values: str | None = None
+    workers: int = 0
+    is_mounted: bool = False

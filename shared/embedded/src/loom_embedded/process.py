@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import math
 import os
 from collections.abc import AsyncIterator, Mapping, Sequence
 from contextlib import AbstractAsyncContextManager, AsyncExitStack, asynccontextmanager
@@ -37,7 +38,10 @@ def open_data(data: str | Path, options: Options) -> Cluster:
     environ = dict(os.environ)
     if options.large_values is not None:
         environ |= {VARIABLE: options.large_values, f"{VARIABLE}_FILE": ""}
-    return _open_folder(data, environ) if isinstance(data, Path) else open_shared_cluster(data, environ, options)
+    if not isinstance(data, Path):
+        return open_shared_cluster(data, environ, options)
+    is_reachable = options.address is not None or options.is_mounted
+    return _open_folder(data, environ, options.workers if is_reachable else math.inf)
 
 
 @asynccontextmanager
@@ -54,10 +58,12 @@ async def run_services(cluster: Cluster, address: tuple[str, int] | None) -> Asy
 
 
 @asynccontextmanager
-async def _open_folder(folder: Path, environ: Mapping[str, str]) -> AsyncIterator[Sequence[Service]]:
+async def _open_folder(
+    folder: Path, environ: Mapping[str, str], own_workers: float
+) -> AsyncIterator[Sequence[Service]]:
     try:
         with hold_folder(folder, f"loom.embedded, process {os.getpid()}"):
-            async with open_cluster(folder, environ, get_args(ServiceName)) as services:
+            async with open_cluster(folder, environ, get_args(ServiceName), own_workers=own_workers) as services:
                 yield services
     except FolderHeld as held:
         raise StoreUnavailable(

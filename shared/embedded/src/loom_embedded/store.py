@@ -32,6 +32,7 @@ class EmbeddedStore(SharedStore):
         self._thread = LoopThread[Process](
             "loom-services", lambda: run_services(open_cluster(), address), uvloop.new_event_loop
         )
+        self.is_mounted = False
         self.timers = _Timers(self)
         self._claims: set[asyncio.Event] | None = set()  # each poll for claims ends when its event is set
 
@@ -41,7 +42,8 @@ class EmbeddedStore(SharedStore):
         chosen = Options(**options)
         if isinstance(data, str):
             check_url(data)
-        return cls(lambda: open_data(data, chosen), chosen.address)
+        store: Self = cls(lambda: open_data(data, replace(chosen, is_mounted=store.is_mounted)), chosen.address)
+        return store
 
     async def __aenter__(self) -> Self:
         """Start the services. Raises StoreUnavailable if the data can't be used, and ValueError for a wrong setting."""

@@ -76,7 +76,8 @@ def embedded(
     if isinstance(data, str) and data.startswith(("http://", "https://")):
         services = _Elsewhere(data)
     else:
-        chosen = {"leads": bool(workflows), "migrates": migrate, "connections": connections}
+        workers = sum(bool(work) for work, _ in split_by_queue(workflows, options))
+        chosen = {"leads": bool(workflows), "workers": workers, "migrates": migrate, "connections": connections}
         address = None if serve is None else _read_address(serve)
         services = _load("store").EmbeddedStore.on(
             read_data(data), **chosen, address=address, large_values=_locate(large_values)
@@ -138,6 +139,7 @@ class Embedded:
     @property
     def app(self) -> Callable[..., Awaitable[None]]:
         """The console and the REST API as an ASGI application, with API keys: `app.mount("/loom", engine.app)`."""
+        self._services.is_mounted = True
         return self._respond
 
     def start(self) -> None:
@@ -193,6 +195,8 @@ class Embedded:
 class _Services(EventStore, Protocol):
     """The services, as `loom_embedded.store.EmbeddedStore` offers them."""
 
+    is_mounted: bool
+
     async def __aenter__(self) -> object: ...
 
     async def __aexit__(self, *exc: object) -> None: ...
@@ -204,6 +208,8 @@ class _Services(EventStore, Protocol):
 
 class _Elsewhere(HttpEventStore):
     """Services that run on their own."""
+
+    is_mounted = False
 
     async def end_claims(self) -> None:
         """Do nothing: a poll that is cut off could lose what it has claimed."""

@@ -10,7 +10,7 @@ from htpy import Element, Node, a, code, div, li, p, span, strong, ul
 from loom.ids import ExecutionRef, Instant
 from loom.kernel import calls as c
 from loom.kernel.failures.queries import make_need
-from loom.kernel.failures.text import advise, format_count
+from loom.kernel.failures.text import GATE_ADVICE, advise, format_count
 from loom_event_store.console.buttons import ANSWER, DISMISS, RERUN, RESUME, SET_BUDGET, UNDO, Buttons
 from loom_event_store.console.links import (
     APPROVALS,
@@ -41,6 +41,22 @@ def show_needs(visit: Visit, needs: Iterable[c.Need], now: Instant) -> Element:
 def show_failures(visit: Visit, groups: Iterable[c.FailureGroup], now: Instant) -> Element:
     """Return the same list for groups of failures."""
     return show_needs(visit, map(make_need, groups), now)
+
+
+def show_gates(visit: Visit, gates: Iterable[c.PendingGate]) -> Element:
+    """Return the same list for the feature gates that an upgrade has left off."""
+    return ul(".needs")[[_show_gate(visit, gate) for gate in gates]]
+
+
+def _show_gate(visit: Visit, gate: c.PendingGate) -> Element:
+    return li(".tone-wanted", id=f"need-{gate.name}")[
+        show_icon("wanted"),
+        div[
+            p[span(".need-title")[gate.text[:1].upper() + gate.text[1:]]],
+            p(".quiet")[GATE_ADVICE],
+            div(".need-facts.quiet")[show_lines(gate.name, visit.commands.format_for_gate(gate.name))],
+        ],
+    ]
 
 
 def _show_need(visit: Visit, need: c.Need, now: Instant) -> Element:

@@ -15,7 +15,7 @@ from loom.kernel.failures.text import PARTIAL, format_count, format_headline
 from loom.kernel.text.shards import format_missing
 from loom.wire.scopes import Scope
 from loom_event_store.console import charts
-from loom_event_store.console.attention import show_failures, show_needs
+from loom_event_store.console.attention import show_failures, show_gates, show_needs
 from loom_event_store.console.links import HOME
 from loom_event_store.console.navigation import NEAR_MAX, read_namespaces
 from loom_event_store.console.shards import ask_anywhere, get_router
@@ -35,6 +35,7 @@ _SECTIONS = {
     "failed": "Failed",
     "timed": "Timed out",
     "retrying": "Steps that keep failing",
+    "returned": "Steps that outlast their workflow",
     "messages": "Messages behind an ended run",
     "approval": "Approvals",
     "schedule": "Schedules",
@@ -56,7 +57,8 @@ async def make_home(visit: Visit) -> Page:
     found = await asyncio.gather(*(_read_needs(visit, call) for call in calls[:NEAR_MAX]))
     missing = sorted({shard for each in found for shard in each.missing_shards})
     items = tuple(need for each in found for need in each.items)
-    title = "Not all shards respond" if missing else format_headline(items)
+    gates = list({gate.name: gate for each in found for gate in each.gates}.values())
+    title = "Not all shards respond" if missing else format_headline([*items, *gates])
     now = max((each.now for each in found), default=Instant(0))
     folded = [group for each in found for group in each.other_failures]
     others = [each.others for each in found]
@@ -67,8 +69,8 @@ async def make_home(visit: Visit) -> Page:
         bool(missing) and p(role="alert")[format_missing(missing)],
         len(calls) > NEAR_MAX and p[f"This page covers your first {NEAR_MAX} namespaces. Choose one to see another."],
         any(each.is_partial for each in found) and p(".quiet")[PARTIAL],
-        _show_sections(visit, items, now),
-        not (items or folded or missing) and show_card(None, show_empty("All is well", _ADVICE, icon="good")),
+        _show_sections(visit, items, gates, now),
+        not (items or gates or folded or missing) and show_card(None, show_empty("All is well", _ADVICE, icon="good")),
         _show_other_failures(visit, folded, now),
         await _show_charts(visit, [ALL] if namespaces is None else namespaces[:NEAR_MAX], now),
     )
@@ -92,7 +94,7 @@ async def _choose_namespaces(visit: Visit) -> Sequence[Namespace] | None:
     return None if visit.allows(Scope.READ, EVERYWHERE) else await read_namespaces(visit)
 
 
-def _show_sections(visit: Visit, needs: Sequence[c.Need], now: Instant) -> Node:
+def _show_sections(visit: Visit, needs: Sequence[c.Need], gates: Sequence[c.PendingGate], now: Instant) -> Node:
     def section_of(need: c.Need) -> str:
         return word if (word := need.code.partition("-")[0]) in _SECTIONS else ""
 
@@ -101,6 +103,8 @@ def _show_sections(visit: Visit, needs: Sequence[c.Need], now: Instant) -> Node:
         section(id=f"needs-{word}")[h2[_SECTIONS[word]], show_needs(visit, some, now)]
         for word, some in groupby(ordered, key=section_of)
     ]
+    if gates:
+        sections.append(section("#needs-gates")[h2["Unfinished upgrade"], show_gates(visit, gates)])
     return sections and div("#needs.card")[sections]
 
 

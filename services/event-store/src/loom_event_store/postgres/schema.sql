@@ -66,6 +66,7 @@ CREATE TABLE event_store.heads (
     budgets             text, -- JSON; null if none applies
     debts               text, -- JSON; null if none is open
     debt_list           text, -- `Head.debt_list`; only the kernel changes what it follows from
+    skips_unawaited     boolean, -- true if the run has begun without the gate `unawaited-steps`, else null
     UNIQUE (namespace, execution_id),
     CHECK (status IN ('pending', 'running', 'parked', 'completed', 'failed', 'cancelled', 'continued', 'deleted')),
     CHECK (park_seq <= last_seq)
@@ -299,6 +300,7 @@ CREATE TABLE event_store.blobs (
 );
 
 CREATE INDEX blobs_failing ON event_store.blobs (head) WHERE ref = 'loom/failing';
+CREATE INDEX blobs_unawaited ON event_store.blobs (head) WHERE ref = 'loom/unawaited';
 CREATE INDEX blobs_hung ON event_store.blobs (head) WHERE ref = 'loom/hung';
 
 -- Values that are too large for an event. They are kept as long as an execution uses them.
@@ -525,7 +527,8 @@ CREATE TABLE event_store.store (
     -- the server on which the epoch was set; the first two are null if it hides them
     system_identifier bigint,
     timeline          bigint,
-    server_started_at timestamptz
+    server_started_at timestamptz,
+    kept_off text[] NOT NULL DEFAULT '{}' -- the gates that are off on purpose
 );
 
 CREATE TABLE event_store.namespaces (

@@ -13,7 +13,7 @@ from loom.kernel.model.store_limits import Limits
 from loom.kernel.store.change import TxContext
 from loom.tracing import current, current_length
 from loom_event_store.postgres.statements import Statements, return_row
-from loom_event_store.storage.rows import id_from
+from loom_event_store.storage.rows import id_from, names_in
 
 
 class Unnumbered(Exception):
@@ -54,7 +54,7 @@ class ContextSource:
     async def read(self, statements: Statements) -> None:
         """Read the clock, the store's epoch and the features that are on. Read again after a wait, which takes time."""
         row: Any = await statements.first("clock", return_row)
-        self.now, self.epoch, self.features = Instant(row["now"]), row["epoch"], tuple(row["features"])
+        self.now, self.epoch, self.features = Instant(row["now"]), row["epoch"], names_in(row["features"])
 
     async def read_new_heads(self, statements: Statements) -> None:
         """Reserve a row id for a head that the decision creates.

@@ -119,8 +119,8 @@ def _encode_write(write: JsonWrite) -> _Form:
             return _row("forget_nodes", {"since": since})
         case k.ForgetTombstones():
             return _row("forget_tombstones", rows.plain_row(write))
-        case k.WriteFeatures(features=features):
-            return _row("features", {"features": features})
+        case k.WriteFeatures(features=features, kept_off=kept_off):
+            return _row("features", {"features": features, "kept_off": kept_off})
         case _:
             assert_never(write)
 

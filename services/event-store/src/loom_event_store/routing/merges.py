@@ -55,6 +55,7 @@ def _merge_needs(answers: Answers[c.Needs]) -> c.Needs:
         others=" ".join(f"Shard {shard}: {each.others}" for shard, each in answers.by_shard.items()),
         other_failures=answers.collect(lambda each: each.other_failures, lambda group: group.namespace),
         is_partial=any(each.is_partial for each in answers.all),
+        gates=tuple({gate.name: gate for each in answers.all for gate in each.gates}.values()),
     )
 
 

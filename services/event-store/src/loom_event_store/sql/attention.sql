@@ -2,7 +2,7 @@
 
 -- name: failing_notes (postgres)
 -- only the notes of the :searched oldest executions are read, in all namespaces
-SELECT heads.*, (SELECT bytes FROM own.blobs WHERE head = heads.head AND ref = 'loom/failing') AS failing_note
+SELECT heads.*, (SELECT bytes FROM own.blobs WHERE head = heads.head AND ref = 'loom/failing') AS step_note
   FROM own.heads WHERE head IN (
     SELECT head FROM (
         SELECT head FROM own.blobs WHERE ref = 'loom/failing' AND head > 0 ORDER BY head LIMIT :searched
@@ -13,10 +13,32 @@ SELECT heads.*, (SELECT bytes FROM own.blobs WHERE head = heads.head AND ref = '
 
 -- name: failing_notes (sqlite)
 -- without INDEXED BY, SQLite reads the keys of all blobs
-SELECT heads.*, (SELECT bytes FROM blobs WHERE head = heads.head AND ref = 'loom/failing') AS failing_note
+SELECT heads.*, (SELECT bytes FROM blobs WHERE head = heads.head AND ref = 'loom/failing') AS step_note
   FROM heads WHERE head IN (
     SELECT head FROM (
         SELECT head FROM blobs INDEXED BY blobs_failing WHERE ref = 'loom/failing' AND head > 0
+         ORDER BY head LIMIT :searched
+    ) AS found
+     WHERE (SELECT ended_at IS NULL AND namespace BETWEEN :first AND :last FROM heads WHERE head = found.head)
+     LIMIT :limit
+) ORDER BY head;
+
+-- name: unawaited_notes (postgres)
+-- as `failing_notes`; a partial index only serves a statement that spells out its name
+SELECT heads.*, (SELECT bytes FROM own.blobs WHERE head = heads.head AND ref = 'loom/unawaited') AS step_note
+  FROM own.heads WHERE head IN (
+    SELECT head FROM (
+        SELECT head FROM own.blobs WHERE ref = 'loom/unawaited' AND head > 0 ORDER BY head LIMIT :searched
+    ) AS found
+     WHERE (SELECT ended_at IS NULL AND namespace BETWEEN :first AND :last FROM own.heads WHERE head = found.head)
+     LIMIT :limit
+) ORDER BY head;
+
+-- name: unawaited_notes (sqlite)
+SELECT heads.*, (SELECT bytes FROM blobs WHERE head = heads.head AND ref = 'loom/unawaited') AS step_note
+  FROM heads WHERE head IN (
+    SELECT head FROM (
+        SELECT head FROM blobs INDEXED BY blobs_unawaited WHERE ref = 'loom/unawaited' AND head > 0
          ORDER BY head LIMIT :searched
     ) AS found
      WHERE (SELECT ended_at IS NULL AND namespace BETWEEN :first AND :last FROM heads WHERE head = found.head)

@@ -8,7 +8,7 @@ SELECT * FROM own.nodes;
 
 -- name: clock (postgres)
 -- the store's clock, its epoch, and the feature gates that are on
-SELECT own.instant() AS now, own.epoch() AS epoch, features FROM own.store;
+SELECT own.instant() AS now, own.epoch() AS epoch, own.gates_on(features, kept_off) AS features FROM own.store;
 
 -- name: generation (sqlite)
 SELECT epoch, features FROM store;
@@ -17,13 +17,14 @@ SELECT epoch, features FROM store;
 SELECT own.instant();
 
 -- name: store (postgres)
-SELECT own.epoch() AS epoch, features,
+SELECT own.epoch() AS epoch, own.gates_on(features, kept_off) AS features, kept_off,
        (SELECT max(number) FROM loom.migrations WHERE schema = 'event_store') AS schema_version,
        'postgres' AS database
   FROM own.store;
 
 -- name: store (sqlite)
-SELECT epoch, features, (SELECT user_version FROM pragma_user_version) AS schema_version, 'sqlite' AS database
+SELECT epoch, features, kept_off, (SELECT user_version FROM pragma_user_version) AS schema_version,
+       'sqlite' AS database
 FROM store;
 
 -- name: lock_store (postgres)
@@ -48,7 +49,7 @@ INSERT INTO own.leader_leases AS there (name, term) VALUES (:name, 0)
 ON CONFLICT (name) DO UPDATE SET term = there.term;
 
 -- name: write_features (sqlite)
-UPDATE store SET features = :features;
+UPDATE store SET features = :features, kept_off = :kept_off;
 
 -- name: write_leader_lease (sqlite)
 INSERT INTO leader_leases (

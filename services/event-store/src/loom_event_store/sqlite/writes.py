@@ -137,8 +137,8 @@ def _apply_one(statements: Statements, write: AnyWrite) -> None:
             statements.run("forget_nodes", since=since)
         case k.ForgetTombstones():
             statements.run("forget_tombstones", **rows.plain_row(write))
-        case k.WriteFeatures(features=features):
-            statements.run("write_features", features=json.dumps(features))
+        case k.WriteFeatures(features=features, kept_off=kept_off):
+            statements.run("write_features", features=json.dumps(features), kept_off=json.dumps(kept_off))
         case _:
             assert_never(write)
 

@@ -11,6 +11,7 @@ from loom.kernel.explain.origins import EVENTS_SEARCHED, FAILURES_READ
 from loom.kernel.failures.rows import InProgress, Trouble, TroubleGroup, is_troubled
 from loom.kernel.model.events import Event
 from loom.kernel.model.heads import Head, Status
+from loom.kernel.store import failing_steps, unawaited_steps
 from loom_event_store.storage import rows
 from loom_event_store.storage.audit import SqlAuditView
 from loom_event_store.storage.rows import Parameters, Row
@@ -54,9 +55,10 @@ class SqlFailureView(SqlAuditView):
         found = self._all("troubled_among", rows.head_from, heads=json.dumps(heads))
         return {head.row_id for head in found if is_troubled(head)}
 
-    def failing_notes(self, namespace: Namespace | None, limit: int) -> tuple[tuple[Head, bytes], ...]:
+    def live_notes(self, ref: str, namespace: Namespace | None, limit: int) -> tuple[tuple[Head, bytes], ...]:
         wanted = {**range_of(namespace), "searched": HEADS_SEARCHED, "limit": limit}
-        return self._all("failing_notes", lambda row: (rows.head_from(row), bytes(row["failing_note"])), **wanted)
+        statement = {failing_steps.REF: "failing_notes", unawaited_steps.REF: "unawaited_notes"}[ref]
+        return self._all(statement, lambda row: (rows.head_from(row), bytes(row["step_note"])), **wanted)
 
     def ended_before_messages(self, namespace: Namespace | None, limit: int) -> tuple[Head, ...]:
         wanted = {**range_of(namespace), "searched": HEADS_SEARCHED, "limit": limit}

@@ -84,6 +84,7 @@ head_from = _make_reader(
     unfenced=bool,
     unknown_tail=bool,
     shares_slot=bool,
+    skips_unawaited=bool,
     waits=waits_in,
     budgets=_budgets_in,
     debts=lambda text: DebtCounts(**json.loads(text)),
@@ -296,6 +297,11 @@ def node_from(row: Row) -> Node:
     values = {name: row[name] for name in _columns(Node)}
     features = values["features"]
     return Node(**{**values, "features": tuple(json.loads(features) if isinstance(features, str) else features)})
+
+
+def names_in(column: str | list[str]) -> tuple[str, ...]:
+    """Read a set of names, in order. SQLite has no arrays, so it stores JSON."""
+    return tuple(sorted(json.loads(column) if isinstance(column, str) else column))
 
 
 def plain_row(instance: Any) -> Parameters:

@@ -441,8 +441,10 @@ def _writes_from(row: Row) -> c.Writes:
 
 
 def _store_from(row: Row) -> StoreRow:
-    features = row["features"]
-    known = json.loads(features) if isinstance(features, str) else features
     return StoreRow(
-        epoch=row["epoch"], schema_version=row["schema_version"], features=tuple(known), database=row["database"]
+        epoch=row["epoch"],
+        schema_version=row["schema_version"],
+        features=rows.names_in(row["features"]),
+        kept_off=rows.names_in(row["kept_off"]),
+        database=row["database"],
     )

@@ -65,10 +65,11 @@ def _row(node: Node, now: int) -> tuple[str, ...]:
 
 DETAILS = """
 Without an act, the command lists the services and gates. A feature gate protects data that older versions of Loom would
-damage. All gates are on in a new database. After an upgrade, turn on the new gates yourself.
+damage. All gates are on in a new database. After an upgrade, turn on the new gates yourself. If you embed Loom, pass
+the URL of your Postgres database as --url.
 """
 _ON = "This fails with `fleet-behind` if a service that was active in the last 30 seconds doesn't support the feature."
-_OFF = "You can always turn a gate off. Work that needs the feature then waits."
+_OFF = "You can always turn a gate off. Work that needs the feature then waits. Loom no longer warns of the gate."
 ACTS = (
     Act("on", "turn a feature gate on", _declare_gate, with_store(_switch), details=_ON),
     Act("off", "turn a feature gate off", _declare_gate, with_store(_switch), details=_OFF),

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 
 from loom.ids import Instant
 from loom.kernel import calls as c
-from loom.kernel.failures.text import PARTIAL, advise, format_headline
+from loom.kernel.failures.text import GATE_ADVICE, PARTIAL, advise, format_headline
 from loom.kernel.text.commands import Commands
 from loom.kernel.text.shards import format_missing
 from loom.kernel.text.times import show_duration
@@ -27,8 +27,10 @@ async def _list(args: Namespace, session: Session) -> Exit:
     call = c.ListNeeds(partial=args.partial) if args.all_namespaces else c.ListNamespaceNeeds(namespace=args.namespace)
     async with session.connect(args.url) as server:
         found = await server.store.ask(call)
-    blocks = (block for need in found.items for block in _show(need, found.now, session.output.commands))
-    session.output.result(found, TextBlock(f"{format_headline(found.items)}. {found.others}"), *blocks)
+    commands = session.output.commands
+    blocks = [block for need in found.items for block in _show(need, found.now, commands)]
+    blocks += (block for gate in found.gates for block in _show_gate(gate, commands))
+    session.output.result(found, TextBlock(f"{format_headline([*found.items, *found.gates])}. {found.others}"), *blocks)
     if found.missing_shards:
         session.output.warn(format_missing(found.missing_shards))
     if found.is_partial:
@@ -50,9 +52,14 @@ def _show(need: c.Need, now: Instant, commands: Commands) -> Iterator[Block]:
     yield from (TextBlock(f"  {line}") for line in commands.list_for_need(need))
 
 
+def _show_gate(gate: c.PendingGate, commands: Commands) -> Iterator[Block]:
+    yield FieldsBlock((("gate-off", gate.text), ("next", GATE_ADVICE)))
+    yield TextBlock(f"  {commands.format_for_gate(gate.name)}")
+
+
 DETAILS = """
 The console's first page has the same list: failed and blocked executions by error and line, steps that keep failing,
-timeouts, owed undos, doubts, missed messages, open approvals, missing workers and findings of the audit.
-Each entry ends with the commands to run next.
+timeouts, owed undos, doubts, missed messages, open approvals, missing workers, findings of the audit, and feature gates
+that are still off after an upgrade. Each entry ends with the commands to run next.
 """
 COMMAND = Command("needs", _declare, _list, details=DETAILS)

@@ -37,7 +37,7 @@ from loom.kernel.rules.park import append_stamped
 from loom.kernel.rules.polls import claim_runnable, free, list_still_held, list_unspared, place_in_queue
 from loom.kernel.rules.sweeps import Looked, Unmet
 from loom.kernel.schedules.rows import RemoveSchedule, WriteSchedule
-from loom.kernel.store import failing_steps, hung_steps
+from loom.kernel.store import hung_steps
 from loom.kernel.store.budgets import ForgetBudgets, WriteBudget
 from loom.kernel.store.change import (
     ROWS_KEPT,
@@ -126,6 +126,7 @@ class Rows(BudgetRows, RateRows, SeenKeyRows, ScheduleRows, ErasureRows, Failure
         self.leader_leases: dict[str, LeaderLease] = {}
         self.nodes: dict[str, Node] = {}
         self.features_on: tuple[str, ...] = FEATURES
+        self.kept_off: tuple[str, ...] = ()
         self.polls: dict[tuple[Namespace, str, str, bool, str], tuple[Instant, int | None]] = {}
         self.versions: dict[tuple[Namespace, str, str, str], Instant] = {}  # when the first worker polled for it
         self.descriptions: dict[tuple[Namespace, str, str, str], c.WorkflowDescription] = {}
@@ -284,9 +285,9 @@ class Rows(BudgetRows, RateRows, SeenKeyRows, ScheduleRows, ErasureRows, Failure
         current = ((head, note.data) for head, note in notes if note and hung_steps.is_current(note.fence, head))
         return tuple(islice(current, limit))
 
-    def failing_notes(self, namespace: Namespace | None, limit: int) -> tuple[tuple[Head, bytes], ...]:
+    def live_notes(self, ref: str, namespace: Namespace | None, limit: int) -> tuple[tuple[Head, bytes], ...]:
         heads = (head for head in self.heads.values() if namespace in (None, head.namespace) and not head.ended)
-        notes = ((head, self.transcript_bytes(head.row_id, failing_steps.REF)) for head in heads)
+        notes = ((head, self.transcript_bytes(head.row_id, ref)) for head in heads)
         return tuple(islice(((head, note) for head, note in notes if note is not None), limit))
 
     def ended_before_messages(self, namespace: Namespace | None, limit: int) -> tuple[Head, ...]:
@@ -331,7 +332,7 @@ class Rows(BudgetRows, RateRows, SeenKeyRows, ScheduleRows, ErasureRows, Failure
         return tuple(sorted(self.nodes.values(), key=lambda node: (node.role, node.instance)))
 
     def store(self) -> StoreRow:
-        return StoreRow(epoch=self.epoch, schema_version=1, features=self.features_on)
+        return StoreRow(epoch=self.epoch, schema_version=1, features=self.features_on, kept_off=self.kept_off)
 
     def events(self, head: int, from_seq: Sequence, limit: int) -> tuple[Event, ...]:
         start = max(from_seq - 1, 0)
@@ -610,8 +611,8 @@ class Rows(BudgetRows, RateRows, SeenKeyRows, ScheduleRows, ErasureRows, Failure
                 for head in [each for each in self.heads.values() if each.status is Status.DELETED]:
                     if head.status_at < before:
                         self._forget(head)
-            case WriteFeatures(features):
-                self.features_on = features
+            case WriteFeatures(features, kept_off):
+                self.features_on, self.kept_off = features, kept_off
             case _:
                 assert_never(write)
 

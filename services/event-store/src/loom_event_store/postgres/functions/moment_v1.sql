@@ -10,6 +10,13 @@ LANGUAGE sql IMMUTABLE AS $$
     SELECT (greatest(epoch, token >> 32) << 32) | ((token & 4294967295) + 1)
 $$;
 
+-- Return the gates that are on. The column `features` never has `unawaited-steps`, because services of 0.4.0 would
+-- become unready. That gate is on unless it is kept off.
+CREATE OR REPLACE FUNCTION event_store.gates_on(features text[], kept_off text[]) RETURNS text[]
+LANGUAGE sql IMMUTABLE AS $$
+    SELECT CASE WHEN 'unawaited-steps' = ANY (kept_off) THEN features ELSE features || '{unawaited-steps}' END
+$$;
+
 -- Return the set of replay rules for a new log.
 CREATE OR REPLACE FUNCTION event_store.replay_rules() RETURNS integer
 LANGUAGE plpgsql VOLATILE AS $$

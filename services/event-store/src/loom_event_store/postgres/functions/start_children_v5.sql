@@ -85,7 +85,7 @@ BEGIN
             namespace, execution_id, incarnation, chain, link, unfenced, token, status, last_seq, unknown_tail,
             workflow, code_version, queue, not_before, deadline_at, parent_head, parent_incarnation, parent_key, root,
             claims_without_progress, log_bytes, created_at, status_at, traceparent, replay, delay_ms, subject,
-            "group", priority, shares_slot, lease_ms, budgets
+            "group", priority, shares_slot, lease_ms, budgets, skips_unawaited
         ) SELECT
             parent.namespace, id, incarnation, incarnation, 1, own_queue IS NULL, 0, 'pending', 1, false,
             workflow, code_version, own_queue, now + delay_ms, now + timeout_ms, parent.head, parent.incarnation, key,
@@ -93,7 +93,7 @@ BEGIN
             coalesce("group", parent."group"), nullif(coalesce(priority, parent.priority), 0),
             nullif(is_beside AND on_parent_close <> 'abandon', false), -- the open slot, as in `place_child`
             CASE WHEN is_beside AND on_parent_close = 'abandon' AND coalesce(delay_ms, 0) = 0 THEN parent.lease_ms END,
-            parent.budgets
+            parent.budgets, (SELECT true FROM store WHERE 'unawaited-steps' = ANY (kept_off))
           FROM children
         RETURNING h, head, incarnation
     ), logged AS (

@@ -28,11 +28,12 @@ BEGIN
         INSERT INTO heads AS h (
             namespace, execution_id, incarnation, chain, link, unfenced, token, status, last_seq, unknown_tail,
             workflow, code_version, queue, not_before, deadline_at, root, claims_without_progress, log_bytes,
-            created_at, status_at, traceparent, replay, delay_ms, subject, "group", priority
+            created_at, status_at, traceparent, replay, delay_ms, subject, "group", priority, skips_unawaited
         ) SELECT
             namespace, execution_id, incarnation, incarnation, 1, queue IS NULL, 0, 'pending', 1, false,
             workflow, code_version, queue, now + delay_ms, now + timeout_ms, incarnation, 0, size_of(payload, types),
-            now, now, traceparent, rules, delay_ms, subject, "group", nullif(priority, 0)
+            now, now, traceparent, rules, delay_ms, subject, "group", nullif(priority, 0),
+            (SELECT true FROM store WHERE 'unawaited-steps' = ANY (kept_off))
           FROM unnest(p_calls) AS given
          WHERE (SELECT head FROM heads WHERE namespace = given.namespace AND execution_id = given.execution_id) IS NULL
            AND (subject IS NULL OR (SELECT 'replay-5' = ANY (features) FROM store))

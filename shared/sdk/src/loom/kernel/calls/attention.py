@@ -41,12 +41,20 @@ class Need:
 
 
 @lenient_dataclass
+class PendingGate:
+    """A feature gate that is still off after an upgrade. `name`: the gate. `text`: what is at risk meanwhile."""
+
+    name: str
+    text: str
+
+
+@lenient_dataclass
 class Needs:
     """Executions that need action. `others` is a sentence about those that continue by themselves.
 
     `other_failures`: the groups that need no action, because they are children whose parents got the error, or because
     their latest failure is more than three days old. `is_partial`: the store is still finding the causes of some
-    failures, which are missing. Ask again.
+    failures, which are missing. Ask again. `gates`: the feature gates that you still have to turn on.
     """
 
     now: Instant
@@ -55,6 +63,7 @@ class Needs:
     other_failures: tuple[FailureGroup, ...] = ()
     is_partial: bool = False
     missing_shards: tuple[str, ...] = ()
+    gates: tuple[PendingGate, ...] = ()
 
 
 @strict_dataclass

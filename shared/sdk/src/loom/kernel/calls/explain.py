@@ -75,6 +75,7 @@ class Reason:
     - With `message`, `total` is the size of a batch that has begun to fill.
     - With `report`, `retry` and `hung`, `key` is a step, and `since` is the step's last report or sign of life.
     - With `retrying`, `key` is a step that has failed `count` times, and `since` is the time of the first failure.
+    - With `returned`, the workflow function has returned at `since`, and the run waits for the step `key`.
     - With `failed-children`, `count` is the number of failed children. If Loom stopped counting, `total` is null.
 
     `unsettled`: the step with `once` whose outcome an operator must supply before the blocked execution can continue.

@@ -64,6 +64,7 @@ class StoreInfo:
     """The store's API version, epoch, feature gates and limits, and the running processes of all services.
 
     `now`: the store's clock when it responded. `database`: `postgres` or `sqlite`. Older stores send neither.
+    `kept_off`: the gates that are off on purpose, so that Loom neither turns them on nor warns of them.
     """
 
     port_version: int
@@ -74,6 +75,7 @@ class StoreInfo:
     fleet: tuple[Node, ...] = ()
     now: Instant | None = None
     database: str | None = None
+    kept_off: tuple[str, ...] = ()
 
 
 @strict_dataclass

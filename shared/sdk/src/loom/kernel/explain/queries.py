@@ -32,7 +32,7 @@ from loom.kernel.rules.earlier_runs import locate_replacement
 from loom.kernel.rules.fence import require_found
 from loom.kernel.rules.flow_control import why_limited
 from loom.kernel.rules.reads import read_ownership
-from loom.kernel.store import blocked_steps, failing_steps, hung_steps, map_progress
+from loom.kernel.store import blocked_steps, failing_steps, hung_steps, map_progress, unawaited_steps
 from loom.kernel.text.events import format_event, list_running_steps, shorten
 
 POLL_SEEN_MS = 60_000  # a worker that polled this recently counts as polling
@@ -137,6 +137,8 @@ def _explain_steps(view: OriginView, head: Head, events: tuple[Event, ...], now:
     yield from hung
     if failing := failing_steps.read_reason(view.transcript_bytes(head.row_id, failing_steps.REF), head):
         yield failing
+    if returned := unawaited_steps.read_reason(view.transcript_bytes(head.row_id, unawaited_steps.REF), head):
+        yield returned
     if not events and head.wake_at is not None:
         events = view.last_events(head.row_id, RETRY_EVENTS_READ)
     if not hung and (retry := locate_retry(events, head, now)):

@@ -22,6 +22,10 @@ from loom.kernel.text.times import show_duration, show_second
 
 MESSAGES_SHOWN = 20
 AFTER_RETRIES = "Each attempt may repeat the step's effect. Remove the cause, or cancel the execution."
+AFTER_RETURN = (
+    "The workflow hasn't awaited the step. If the step never ends by itself, cancel the step before the workflow "
+    "returns, and deploy that change. The execution then ends with its result."
+)
 IF_REVERSED = "If this work has reversed a step, name that step as undone."
 AFTER_MISMATCH = (
     "The code doesn't fit the event log, so a resume alone blocks again. Put the change under ctx.patched, with "
@@ -99,6 +103,8 @@ def format_reason(head: Head, reason: Reason, now: Instant) -> str:
             return f"has a hung step: {silence}, and the step's thread keeps a place in the worker {reason.owner}"
         case "retrying":
             return f"keeps failing at its step {reason.key}, {reason.count} times in {past}: {reason.detail}"
+        case "returned":
+            return f"has returned, and waits for {name_in(reason.key or '')}"
         case "retry":
             return f"waits to retry its step {reason.key}, after attempt {reason.count}: {reason.detail}"
         case "report":
@@ -275,6 +281,8 @@ def format_next(head: Head, reason: Reason, now: Instant, parents: Sequence[Head
                 else ""
             )
             return AFTER_RETRIES + wakes
+        case "returned":
+            return AFTER_RETURN
         case "replacement":
             return f"The new run begins when the current run of {chain_id(head.ref)} has ended."
         case "hung":
@@ -372,7 +380,7 @@ def _format_beside(way: Sequence[Cause], reason: Reason) -> str:
     beside += [
         (cause, each) for cause in way for each in cause.reasons if each.code in ("will-block", "refused-decision")
     ]
-    holds = ("budget", "budget-held", "rate", "debounced", "retrying")
+    holds = ("budget", "budget-held", "rate", "debounced", "retrying", "returned")
     beside += [(way[-1], each) for each in way[-1].reasons if each.code in holds and each is not reason]
     said = {("retry", each.key) for each in way[-1].reasons if each.code == "retrying"}
     of_steps = (each for each in way[-1].reasons if each.code in ("worker-failed", "retry", "report"))

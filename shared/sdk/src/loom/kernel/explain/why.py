@@ -53,6 +53,7 @@ BY_URGENCY = (
     "running-limit",
     "open-limit",
     "retrying",
+    "returned",
     "satisfied",
     "replacement",
     "debounced",

@@ -26,13 +26,14 @@ from loom.kernel.failures.text import (
 )
 from loom.kernel.model.approvals import Approval
 from loom.kernel.model.budget_waits import list_demands
+from loom.kernel.model.gates import describe_risk, list_pending
 from loom.kernel.model.heads import Head, Status
 from loom.kernel.model.parks import TimerWait
 from loom.kernel.model.store_limits import Limits
 from loom.kernel.reruns.entries import name_in
 from loom.kernel.schedules.queries import list_schedule_needs
 from loom.kernel.schedules.rows import ScheduleView
-from loom.kernel.store import failing_steps, hung_steps
+from loom.kernel.store import failing_steps, hung_steps, unawaited_steps
 from loom.kernel.store.flow_control import QueueRef, Waiter
 from loom.kernel.store.rates import list_holds
 
@@ -43,10 +44,11 @@ QUEUES_MAX = 50
 PAUSED_SEARCHED = 1_000  # in all namespaces
 GROUPS_MAX = 50  # of failures, and of all other needs
 GRACE_MS = 10_000  # a timer that should have fired longer ago than this is overdue
+RETURNED_MS = 600_000  # a step that outlasts its workflow function by this time may never end
 FAILURE_NEEDS_MS = 3 * 24 * 3600 * 1000
 """A group of failures is a need for this long after its latest one, which covers a weekend. Blocks don't expire."""
 
-_BY_WORKFLOW = ("approval", "no-worker", "quarantined", "retrying", "messages-waiting")
+_BY_WORKFLOW = ("approval", "no-worker", "quarantined", "retrying", "returned", "messages-waiting")
 
 
 class AttentionView(FailureView, AuditView, ScheduleView, Protocol):
@@ -95,8 +97,16 @@ def list_needs(
         others=" ".join((format_others(_count_others(view, namespace, now, seen, items)), *notes)),
         other_failures=tuple(group for group in failures.items if not _is_need(group, now)),
         is_partial=failures.is_partial,
+        gates=_list_gates(view),
     )
     return add_sorted(view, namespace, needs)
+
+
+def _list_gates(view: AttentionView) -> tuple[c.PendingGate, ...]:
+    store = view.store()
+    return tuple(
+        c.PendingGate(name=name, text=describe_risk(name)) for name in list_pending(store.features, store.kept_off)
+    )
 
 
 def _group_all(view: AttentionView, namespace: Namespace | None, now: Instant) -> tuple[list[list[c.Need]], set[int]]:
@@ -109,6 +119,7 @@ def _group_all(view: AttentionView, namespace: Namespace | None, now: Instant) -
         _find_without_budget,
         _find_without_decision,
         _find_before_messages,
+        _find_returned,
     )
     kinds = [view.once(_find, finder, namespace, now) for finder in finders]
     seen: set[int] = set()
@@ -205,6 +216,8 @@ def _need_of(head: Head, reason: c.Reason) -> tuple[str, ...]:
             return head.namespace, reason.key or ""
         case "retrying":  # the messages of one error often differ in their ids
             return head.namespace, head.workflow, name_in(reason.key or ""), (reason.detail or "").partition(": ")[0]
+        case "returned":
+            return head.namespace, head.workflow, name_in(reason.key or "")
         case "messages-waiting":
             return head.namespace, head.workflow
         case "hung":
@@ -245,8 +258,15 @@ def _find_hung(view: AttentionView, namespace: Namespace | None, now: Instant) -
 
 
 def _find_failing(view: AttentionView, namespace: Namespace | None, now: Instant) -> Iterator[NeedyExecution]:
-    for head, note in view.failing_notes(namespace, LOOKED_MAX):
+    for head, note in view.live_notes(failing_steps.REF, namespace, LOOKED_MAX):
         if reason := failing_steps.read_reason(note, head):
+            yield NeedyExecution.of(head, reason)
+
+
+def _find_returned(view: AttentionView, namespace: Namespace | None, now: Instant) -> Iterator[NeedyExecution]:
+    for head, note in view.live_notes(unawaited_steps.REF, namespace, LOOKED_MAX):
+        reason = unawaited_steps.read_reason(note, head)
+        if reason and now - (reason.since or now) >= RETURNED_MS and not is_troubled(head):
             yield NeedyExecution.of(head, reason)
 
 

@@ -93,8 +93,8 @@ class FailureView(OriginView, Protocol):
     def troubled_among(self, heads: tuple[int, ...]) -> set[int]:
         """Return those of these row ids whose heads are troubled."""
 
-    def failing_notes(self, namespace: Namespace | None, limit: int) -> tuple[tuple[Head, bytes], ...]:
-        """Return up to `limit` live heads with a note about a step that keeps failing, and that note."""
+    def live_notes(self, ref: str, namespace: Namespace | None, limit: int) -> tuple[tuple[Head, bytes], ...]:
+        """Return up to `limit` live heads with their note of `failing_steps` or `unawaited_steps`."""
 
     def ended_before_messages(self, namespace: Namespace | None, limit: int) -> tuple[Head, ...]:
         """Return up to `limit` ended heads with messages for a next run, which neither a rerun nor a successor has."""

@@ -6,9 +6,9 @@ from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
 
 from loom.ids import Instant
-from loom.kernel.calls import FailureGroup, Need, Origin, QueueState, Reason
+from loom.kernel.calls import FailureGroup, Need, Origin, PendingGate, QueueState, Reason
 from loom.kernel.explain.origins import format_origin
-from loom.kernel.explain.text import AFTER_MISMATCH, AFTER_RETRIES, format_outdated
+from loom.kernel.explain.text import AFTER_MISMATCH, AFTER_RETRIES, AFTER_RETURN, format_outdated
 from loom.kernel.model.heads import Head
 from loom.kernel.reruns.entries import name_in
 from loom.kernel.text.commands import needs_new_code
@@ -16,6 +16,8 @@ from loom.kernel.text.debts import advise_on
 from loom.kernel.text.times import show_second
 
 PARTIAL = "Loom is still finding the causes of some failures, so these numbers may grow."
+
+GATE_ADVICE = "Upgrade all services and workers, and then turn the gate on. To do without the gate, turn it off."
 
 RATES_SHOWN = 5
 WORKFLOWS_SHOWN = 3
@@ -29,6 +31,7 @@ _IN_PROGRESS = {
 }
 _ADVICE = {
     "retrying": AFTER_RETRIES,
+    "returned": AFTER_RETURN,
     "messages-waiting": "A start, a further message or a rerun passes the messages on. Deleting the run drops them.",
 }
 
@@ -40,7 +43,7 @@ def advise(need: Need) -> str | None:
     return advise_on(need.debt) if need.debt else _ADVICE.get(need.code)
 
 
-def format_headline(needs: tuple[Need, ...]) -> str:
+def format_headline(needs: Sequence[Need | PendingGate]) -> str:
     """Count the needs, each of which takes one action however many executions it has."""
     if not needs:
         return "Nothing needs you"
@@ -96,6 +99,9 @@ def format_need(head: Head, reason: Reason, *, count: int, more: bool) -> str:
         case "retrying":
             step = f"the step {name_in(reason.key or '')} ({'' if one else 'the oldest '}{reason.count} times)"
             return f"{number} of {head.workflow} keep{'s' if one else ''} failing at {step}: {reason.detail}"
+        case "returned":
+            waits = "has returned, and waits" if one else "have returned, and wait"
+            return f"{number} of {head.workflow} {waits} for {name_in(reason.key or '')}"
         case "messages-waiting":
             ended = f"{number} of {head.workflow} {'has' if one else 'have'} ended"
             return f"{ended} with unread messages, which wait for the next run of the id"

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from collections.abc import Collection
+
 REDRIVES = "redrives"
 """Delayed retries of contended resumes, stored as timers. An older timers service would treat them as normal timers."""
 
@@ -29,6 +31,12 @@ REPLAY_8 = "replay-8"
 REPLAY_9 = "replay-9"
 """New executions use the ninth set of replay rules, which older workers don't know."""
 
+UNAWAITED_STEPS = "unawaited-steps"
+"""New runs wait for the steps that their function has never awaited. A program of 0.3.0 may have an endless one.
+
+This gate protects programs, not data. So it may be on beside services that don't know it, and they never see its name.
+"""
+
 POLICIES = "workflow-policies"
 """Policies of workflows, and a stored default. An older retention service doesn't know them."""
 
@@ -41,26 +49,35 @@ SCHEDULES = "schedules"
 SHARDS = "shards"
 """A database can be split. An older event store would answer reads from the rows that a split leaves behind."""
 
-FEATURES: tuple[str, ...] = tuple(
-    sorted(
-        (
-            REDRIVES,
-            REPLAY_2,
-            REPLAY_3,
-            REPLAY_4,
-            REPLAY_5,
-            REPLAY_6,
-            REPLAY_7,
-            REPLAY_8,
-            REPLAY_9,
-            POLICIES,
-            FLOW_CONTROL,
-            SCHEDULES,
-            SHARDS,
-        )
-    )
-)
-"""All gates that this version knows. In a new database they are on. An upgrade turns none on."""
+RISKS = {
+    REDRIVES: "the supervisor must retry contended resumes itself",
+    REPLAY_2: "the runs of a chain share their children",
+    REPLAY_3: "workers make more calls than they need",
+    REPLAY_4: "values of new executions may come back changed, such as a Decimal as a str",
+    REPLAY_5: "approvals, requests and patches block their executions, and reruns are refused",
+    REPLAY_6: "a step with a rate blocks its execution",
+    REPLAY_7: "a cancel can drop the cleanups of new executions",
+    REPLAY_8: "a cancel deadline or a deploy can drop an undo of a new execution, such as a refund, without a trace",
+    REPLAY_9: "a deploy can change the meaning of a new execution's arguments and enums",
+    POLICIES: "retention policies of workflows can't be set",
+    FLOW_CONTROL: "groups, priorities and limits are refused",
+    SCHEDULES: "schedules can't be set",
+    SHARDS: "the database can't be split",
+}
+"""The gates that end an upgrade, each with the consequence of leaving it off."""
+
+FEATURES: tuple[str, ...] = tuple(sorted((*RISKS, UNAWAITED_STEPS)))
+"""All gates that this version knows. In a new database they are on. No migration turns one on."""
+
+
+def list_pending(features: Collection[str], kept_off: Collection[str]) -> tuple[str, ...]:
+    """Return the gates that an upgrade has left off, and on which no operator has decided."""
+    return tuple(name for name in RISKS if name not in features and name not in kept_off)
+
+
+def describe_risk(name: str) -> str:
+    """Return a sentence about a pending gate."""
+    return f"the feature gate {name} is still off, so {RISKS[name]}"
 
 
 def replay_of(features: tuple[str, ...]) -> int:

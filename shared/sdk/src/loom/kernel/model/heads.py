@@ -66,6 +66,7 @@ class Head:
     `successor`: the later execution that has taken the id, or that waits for this run's end.
     `group`: the group whose turns and limits the execution shares. `priority`: the priority, or null for 0.
     `budgets`: the budgets that apply to the steps. `debts`: the open debts, or null if there are none.
+    `skips_unawaited`: true if the run has begun while the gate `unawaited-steps` was off.
     """
 
     JSON_PROPERTIES = ("display_status",)
@@ -121,6 +122,7 @@ class Head:
     successor: Incarnation | None = None
     budgets: tuple[Budget, ...] = ()
     debts: DebtCounts | None = None
+    skips_unawaited: bool | None = None  # never False
     # Hidden fields never leave the store.
     row_id: int = field(default=0, metadata={"hidden": True})  # the surrogate key
     lease_ms: int | None = field(default=None, metadata={"hidden": True})  # the length of the last lease

@@ -373,6 +373,7 @@ def _make_head(old: Head, call: c.Rerun, tx: TxContext) -> Head:
         priority=old.priority,
         replay=replay,
         rules=old.replay_rules if old.replay_rules < replay else None,
+        skips_unawaited=old.skips_unawaited,
         traceparent=tx.traceparent,
         created_at=now,
         status_at=now,

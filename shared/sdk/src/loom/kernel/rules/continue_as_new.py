@@ -9,7 +9,7 @@ from loom.ids import ANY, Instant, Sequence
 from loom.kernel import calls as c
 from loom.kernel.model import payloads
 from loom.kernel.model.events import Event, EventKind, read_next, read_start
-from loom.kernel.model.gates import replay_of
+from loom.kernel.model.gates import UNAWAITED_STEPS, replay_of
 from loom.kernel.model.heads import Head, Status
 from loom.kernel.model.legality import check_legal
 from loom.kernel.model.parks import Edge
@@ -93,6 +93,7 @@ def _next_link(view: View, call: c.ContinueAsNew, tx: TxContext, head: Head) -> 
         created_at=tx.now,
         status_at=tx.now,
         replay=replay_of(tx.features),
+        skips_unawaited=UNAWAITED_STEPS not in tx.features or None,
         rules=None,
         debts=None,
         cancel_seq=None if request is None else Sequence(1),

@@ -45,7 +45,7 @@ from loom.kernel.rules.outcomes import STOPPED, release_edges
 from loom.kernel.rules.resume import reopen
 from loom.kernel.rules.sizes import check_result
 from loom.kernel.rules.successors import follow_end, lock_replacement
-from loom.kernel.store import failing_steps
+from loom.kernel.store import failing_steps, unawaited_steps
 from loom.kernel.store.change import Change, RemoveRows, RemoveTranscript, TxContext
 from loom.kernel.store.digests import digest_of, digest_of_text
 from loom.kernel.store.view import View
@@ -342,7 +342,8 @@ def _end_by_operator(
     if isinstance(call, c.Terminate) and call.cancel_seq is not None:
         record_cut_off(changes)
     changes.with_idempotency_key(call.batch_id, digest_of(call))
-    changes.write(RemoveTranscript(head.row_id, failing_steps.REF))  # or old notes would crowd out those of live runs
+    for ref in (failing_steps.REF, unawaited_steps.REF):  # or old notes would crowd out those of live runs
+        changes.write(RemoveTranscript(head.row_id, ref))
     changes.write(*(remember_stop(call, head, tx) if call.incarnation == ANY else ()))
     changes.hint_owner("end")
     changes.bump()

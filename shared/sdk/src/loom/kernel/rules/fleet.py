@@ -8,7 +8,7 @@ from loom.errors import FleetBehind, Invalid, LeaseHeld, UnchangedMismatch
 from loom.ids import Instant
 from loom.kernel import calls as c
 from loom.kernel.model.clock_jumps import limit_to_length
-from loom.kernel.model.gates import FEATURES, NODE_KEPT_MS, NODE_LIVE_MS
+from loom.kernel.model.gates import FEATURES, NODE_KEPT_MS, NODE_LIVE_MS, UNAWAITED_STEPS
 from loom.kernel.model.heads import LeaderLease, Node
 from loom.kernel.store.change import (
     Change,
@@ -36,7 +36,8 @@ def heartbeat(view: View, call: c.Heartbeat, tx: TxContext) -> Change:
     node = Node(instance=call.instance, role=call.role, version=call.version, features=call.features, seen_at=tx.now)
     forgotten = ForgetNodes(Instant(tx.now - NODE_KEPT_MS)), ForgetRates(tx.now, 1_000)
     keys = ForgetSeenKeys(Instant(tx.now - KEPT_MS), 5_000)
-    return Change((*forgotten, keys, *list_purges(tx, 100), WriteNode(node)), c.Features(features=tx.features))
+    shown = tuple(name for name in tx.features if name != UNAWAITED_STEPS or name in call.features)
+    return Change((*forgotten, keys, *list_purges(tx, 100), WriteNode(node)), c.Features(features=shown))
 
 
 def list_purges(tx: TxContext, tombstones: int) -> tuple[ForgetTombstones, ForgetValues]:
@@ -46,14 +47,14 @@ def list_purges(tx: TxContext, tombstones: int) -> tuple[ForgetTombstones, Forge
 
 
 def switch_feature(view: View, call: c.SwitchFeature, tx: TxContext) -> Change:
-    """Turn a feature gate on or off (I56). Raises as `check_known` if it can't be turned on."""
-    before = tx.features
+    """Turn a feature gate on, or off for good (I56). Raises as `check_known` if it can't be turned on."""
     if call.on:
         check_known(view, call.name, tx)
-    others = {name for name in before if name != call.name}
-    after = tuple(sorted(others | {call.name} if call.on else others))
-    writes = () if after == tuple(sorted(before)) else (WriteFeatures(after),)
-    return Change(writes, c.Features(features=after))
+    before = on, off = set(tx.features), set(view.store().kept_off)
+    name = {call.name}.intersection((*FEATURES, *on))
+    after = (on | name, off - name) if call.on else (on - name, off | name)
+    write = WriteFeatures(*(tuple(sorted(names)) for names in after))
+    return Change(() if after == before else (write,), c.Features(features=write.features))
 
 
 def check_known(view: View, name: str, tx: TxContext) -> None:

@@ -140,6 +140,7 @@ def read_store(view: View, call: c.ReadStore, limits: Limits) -> c.StoreInfo:
         epoch=store.epoch,
         schema_version=store.schema_version,
         features=store.features,
+        kept_off=store.kept_off,
         limits=limits,
         fleet=view.fleet(),
         now=view.now(),

@@ -12,7 +12,7 @@ from loom.kernel import calls as c
 from loom.kernel.model import debounce, payloads
 from loom.kernel.model.budgets import inherit_budgets
 from loom.kernel.model.events import Event, EventKind, TraceLength
-from loom.kernel.model.gates import REPLAY_5, replay_of
+from loom.kernel.model.gates import REPLAY_5, UNAWAITED_STEPS, replay_of
 from loom.kernel.model.heads import Head, Status
 from loom.kernel.model.raw_json import encode
 from loom.kernel.model.replay_rules import ReplayFor
@@ -169,6 +169,7 @@ def open_head(
         created_at=now,
         status_at=now,
         replay=replay_of(tx.features),
+        skips_unawaited=UNAWAITED_STEPS not in tx.features or None,
         inbox_mark=existing.inbox_mark if existing and existing.deletion == ERASED else None,  # for its seen keys
     )
     if parent is not None and isinstance(call, c.StartChild):

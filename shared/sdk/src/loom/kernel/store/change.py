@@ -330,9 +330,10 @@ class ForgetTombstones(Write):
 
 @dataclass(frozen=True, slots=True)
 class WriteFeatures(Write):
-    """Turn on these feature gates and turn off all others."""
+    """Turn on these feature gates and turn off all others. Only an operator may turn on those in `kept_off`."""
 
     features: tuple[str, ...]
+    kept_off: tuple[str, ...]
 
 
 @dataclass(slots=True)

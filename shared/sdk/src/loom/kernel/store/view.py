@@ -49,6 +49,7 @@ class StoreRow:
     epoch: int
     schema_version: int
     features: tuple[str, ...]
+    kept_off: tuple[str, ...] = ()  # the gates that only an operator may turn on
     database: str | None = None  # `postgres` or `sqlite`
 
 

@@ -96,6 +96,10 @@ class Commands:
         verbs = {"schedule-ahead": "resume", "schedule-undeclared": "delete"}
         return self.format(f"schedule {verbs.get(code, 'show')}", name)
 
+    def format_for_gate(self, name: str) -> str:
+        """Return the command that turns a feature gate on."""
+        return replace(self, namespace=None).format("features on", name)
+
     def list_for_need(self, need: Need) -> tuple[str, ...]:
         """Return the commands that explain and answer the need of the execution that has waited longest."""
         commands = self.within(need.namespace)

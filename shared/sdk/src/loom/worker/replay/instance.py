@@ -132,6 +132,7 @@ class WorkflowInstance:
         self._earlier_calls: EarlierCalls | None = None
         self._leftovers = Leftovers(self.state)
         self._result: Packed | None = None
+        self.ended_seq = 0  # of the event after which the function has returned or raised
         self.done = False  # the function has ended, and so have the children that it cancels and its tasks' cleanups
         self._asked_at: Instant | None = None  # when the open park began, if it is a question
         self._workflow = workflow
@@ -274,6 +275,7 @@ class WorkflowInstance:
         if self.state.sagas.failed or self.unwindings.cleaning:
             self.unwindings.advance_blocks()
         if self._has_ended and not self.done and not self.cancels.delays_end:
+            self.ended_seq = self.ended_seq or self.state.patches.seq
             self.done = self._wind_down()
             if self.state.sagas.failed:  # in the tasks that were just cancelled
                 self.unwindings.advance_blocks()

@@ -128,11 +128,13 @@ class Exits:
 
     async def park_for_budgets(self, steps: list[Command]) -> RunResult:
         """Park the execution, whose function has ended, until the budget of one of these steps has room."""
+        await self._steps.unawaited_note.write()
         await self._log.park([wait for step in steps for wait in step.waits], self._log.cancel_seq)
         return RunResult.PARKED
 
     async def park_for_queues(self) -> RunResult:
         """Park the execution, whose function has ended, for its steps on other queues. They may lack a worker."""
+        await self._steps.unawaited_note.write()
         self._steps.keep_only_routed()
         await self._waits.park(self._steps.list_for_park())
         return RunResult.PARKED
@@ -234,6 +236,7 @@ class Exits:
         """Write the last event. The child of a routed step ends as its step has."""
         if self._instance.failing_steps:
             await self._steps.failing_note.delete()
+        await self._steps.unawaited_note.delete()
         if end.continuation is not None:
             return await self._continue(end.continuation)
         step_end = self._instance.step_end

@@ -102,3 +102,8 @@ def choose_column(step: Command, cause: Cause) -> Cause:
     if step.is_spared:
         return Cause.RETURN
     return Cause.RACE if is_loser(step.future) or (step.has_undo and cause.is_failure) else cause
+
+
+def is_always_awaited(step: Command) -> bool:
+    """Return whether a step keeps the fate AWAIT without the gate `unawaited-steps`. Others get their old fate."""
+    return step.has_undo or step.is_undo or step.is_once or step.future.is_shielded

@@ -29,7 +29,8 @@ from loom.worker.run.owned_execution import OwnedExecution
 from loom.worker.run.phases import AwaitingQueues, Draining, End, Stop
 from loom.worker.run.routed_steps import Router
 from loom.worker.run.step_ends import StepEnds
-from loom.worker.run.step_states import FATES, OLD_FATES, Cause, Fate, StepState, choose_column
+from loom.worker.run.step_states import FATES, OLD_FATES, Cause, Fate, StepState, choose_column, is_always_awaited
+from loom.worker.run.unawaited_note import UnawaitedNote
 from loom.worker.run.waits import Waits
 from loom.worker.step_calls.places import Seat
 from loom.worker.steps import retry_of
@@ -52,6 +53,7 @@ class Steps:
     def __init__(self, owned: OwnedExecution, seat: Seat, ends: StepEnds, waits: Waits) -> None:
         log, instance, runtime, head, now = owned.log, owned.instance, owned.runtime, owned.head, owned.now
         retry = choose_retry(owned.workflow.retry, runtime.retry)
+        self._owned = owned
         self._log = log
         self._failure_hooks = owned.failure_hooks
         self._instance = instance
@@ -60,6 +62,7 @@ class Steps:
         self._retry = retry
         self._rescued = runtime.rescued
         self._fates = FATES if instance.rules.ends_in_order else OLD_FATES
+        self._awaits_all = owned.workflow.strict or not head.skips_unawaited
         self._cause: Cause | None = None  # once `sort_out` has it
         self._seat = seat
         self._ends = ends
@@ -110,6 +113,8 @@ class Steps:
         cause = Cause.CANCEL if is_cancelled and cause is not Cause.STOP else cause
         column = choose_column(step, cause) if is_ordered else cause
         fate = self._fates[self.state_of(step), column]
+        if fate is Fate.AWAIT and not (self._awaits_all or is_always_awaited(step)):
+            fate = OLD_FATES[self.state_of(step), cause]
         if fate is Fate.AWAIT_CLEANUP:
             return Fate.AWAIT if step.must_wait() else Fate.DROP
         return fate
@@ -335,7 +340,7 @@ class Steps:
         for step in steps:
             step.future.has_lost = is_loser(step.future)
             step.is_awaited = self.fate_of(step, cause) is Fate.AWAIT
-            if not (step.is_awaited or cause.is_failure or step.future.has_lost):
+            if instance.was_cancelled and not (step.is_awaited or cause.is_failure or step.future.has_lost):
                 instance.unwindings.dropped.append(step)
         instance.unwindings.awaited = [step for step in steps if step.is_awaited]
         waits = [each for each in commands if isinstance(each.request, WAITS)]
@@ -493,17 +498,25 @@ class Steps:
 
         return FailingNote(self._log, self._instance)
 
+    @cached_property
+    def unawaited_note(self) -> UnawaitedNote:
+        """The note about a step that outlasts the function. Only use it after the function's end."""
+        return UnawaitedNote(self._owned)
+
     async def note_waits(self) -> float:
         """Write the notes about waits and steps if they are due. Return the seconds until the next is."""
         if self._instance.failing_steps:
             await self.failing_note.write()
         waits = chain(self._pauses.list_last_held(), self._budgets.list_first(), self._waits)
-        return min(await self._waits.note.write_if_due(waits), await self._blocked_note.write_if_due())
+        due_s = min(await self._waits.note.write_if_due(waits), await self._blocked_note.write_if_due())
+        return min(due_s, await self.unawaited_note.write_if_due()) if self._instance.ended_seq else due_s
 
     async def note_blocked(self) -> None:
-        """Write the notes about blocked and failing steps now, because the execution parks."""
+        """Write the notes about steps now, because the execution parks."""
         if self._instance.failing_steps:
             await self.failing_note.write()
+        if self._instance.ended_seq:
+            await self.unawaited_note.write()
         await self._blocked_note.write()
 
 

@@ -9,7 +9,7 @@ from typing import get_args
 from loom.clock import Clock
 from loom.ids import Instant
 from loom.kernel import calls as c
-from loom.kernel.model.gates import FEATURES, NODE_LIVE_MS, REPLAY_4
+from loom.kernel.model.gates import FEATURES, NODE_LIVE_MS, RISKS
 from loom.kernel.model.heads import LeaderLease, Node
 from loom.kernel.text.commands import Commands
 from loom.kernel.text.times import show_duration, show_instant
@@ -25,7 +25,6 @@ RELAY_MS = 10_000  # how often the relay reports a run
 BACKLOGS_MS = 60_000
 LATE_ROUNDS = 3
 LATE_MS = 30_000  # another process takes over a dead holder's leader lease within this time
-WHILE_OFF = {REPLAY_4: "off, so values of new executions may come back changed, such as a Decimal as a str"}
 
 
 async def check_store(store: EventStore, settings: DoctorSettings, clock: Clock, commands: Commands) -> list[Finding]:
@@ -95,9 +94,11 @@ def _check_features(info: c.StoreInfo, commands: Commands) -> Iterator[Finding]:
             yield wrong(check, "on, but this version doesn't know it", "use the newer version of Loom")
         elif name in info.features:
             yield ok(check, "on")
+        elif name not in RISKS:
+            yield ok(check, "off, which suits programs of 0.3.0")
         else:
             fix = f"after upgrading all services and workers, run `{commands.format('features', 'on', name)}`"
-            yield wrong(check, WHILE_OFF.get(name, "off"), fix)
+            yield wrong(check, f"off, so {RISKS[name]}", fix)
 
 
 def _check_fleet(fleet: Sequence[Node], now: Instant) -> Iterator[Finding]:
