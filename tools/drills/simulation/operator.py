@@ -17,11 +17,13 @@ from loom.client.approvals import OpenApproval
 from loom.errors import Invalid, LoomError, Refused, Shredded
 from loom.flow import Limit
 from loom.kernel import calls as c
+from loom.kernel.model.command_ids import (
+    name_in,
+)
 from loom.kernel.model.events import EventKind
 from loom.kernel.model.gates import FEATURES, REPLAY_7
 from loom.kernel.model.heads import LIVE, Status
 from loom.kernel.model.questions import is_about_key, locate_question
-from loom.kernel.reruns.entries import name_in
 from loom.retention.erasures import Erase
 from loom_cli.frame.command import Server
 from loom_cli.running import run as run_command

@@ -10,7 +10,17 @@ from contextlib import asynccontextmanager
 
 from loom.errors import FleetBehind, Invalid
 from loom.kernel import calls as c
-from loom.kernel.model.gates import FEATURES, REDRIVES, REPLAY_4, REPLAY_5, REPLAY_6, REPLAY_7, REPLAY_8, REPLAY_9
+from loom.kernel.model.gates import (
+    FEATURES,
+    REDRIVES,
+    REPLAY_4,
+    REPLAY_5,
+    REPLAY_6,
+    REPLAY_7,
+    REPLAY_8,
+    REPLAY_9,
+    UNAWAITED_STEPS,
+)
 from loom.kernel.model.heads import Node
 from loom_conformance.case import Suite
 from loom_conformance.checks import check, check_equal, check_refused
@@ -53,6 +63,27 @@ async def a_new_log_gets_the_newest_rules_whose_gates_are_on(harness: Harness) -
             logs.append(await (await first.continue_as_new()).head())
 
         check_equal([(head.replay, head.replay_rules) for head in logs], [(rules, rules)] * 3)
+
+
+@SUITE.case
+async def a_run_records_whether_it_waits_for_unawaited_steps(harness: Harness) -> None:
+    """A child and a next run follow the gate, and not their parent or predecessor."""
+    async with harness.gate_off(UNAWAITED_STEPS):
+        first = await harness.start_owned()
+        without = [first, await first.start_child("early"), await (await harness.start_owned()).continue_as_new()]
+    check_equal([(await each.head()).skips_unawaited for each in without], [True] * 3)
+
+    later = [await harness.start(), await first.start_child("late"), await first.continue_as_new()]
+    check_equal([(await each.head()).skips_unawaited for each in later], [None] * 3)
+
+
+@SUITE.case
+async def a_gate_that_an_operator_turns_off_is_kept_off(harness: Harness) -> None:
+    """Such a gate needs no attention."""
+    async with harness.gate_off(REPLAY_9):
+        check_equal((await harness.store.ask(c.ReadStore())).kept_off, (REPLAY_9,))
+        check_equal((await harness.store.ask(c.ListNamespaceNeeds(namespace=harness.namespace))).gates, ())
+    check_equal((await harness.store.ask(c.ReadStore())).kept_off, ())
 
 
 @SUITE.case

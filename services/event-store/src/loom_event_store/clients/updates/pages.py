@@ -2,21 +2,22 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator
 from dataclasses import replace
 
 from loom.client.following import identify_step
 from loom.client.runs import Cursor, Page
 from loom.client.values.failures import read_failure
+from loom.kernel.model.command_ids import (
+    is_command_id,
+    name_in,
+)
 from loom.kernel.model.events import Event, EventKind, kind_of, split_payload
 from loom.kernel.model.heads import ENDED
 from loom.kernel.model.pages import size_of_event, size_of_report
 from loom.kernel.model.raw_json import encode
 from loom.kernel.model.records import StepReport
 from loom_event_store.clients.updates import messages as m
-
-_COMMAND = re.compile(r"[^/]*/(.+)/[0-9]+")
 
 
 def trim_page(page: Page) -> Page:
@@ -88,5 +89,5 @@ def _describe_report(report: StepReport, run: int) -> m.ReportMessage:
 
 
 def _name_of(command: str) -> str:
-    """Return the name in the id of a command, which the SDK writes as `branch/name/index`."""
-    return found[1] if (found := _COMMAND.fullmatch(command)) else command
+    """Return the name in the id of a command. Another engine's id stays whole."""
+    return name_in(command) if is_command_id(command) else command

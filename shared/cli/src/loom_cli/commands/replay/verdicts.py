@@ -2,12 +2,15 @@
 
 from __future__ import annotations
 
-import re
 from dataclasses import dataclass, field, replace
 from enum import StrEnum
 from typing import Any
 
 from loom.errors import NonDeterminism, NotReplaySafe, UnsupportedValue
+from loom.kernel.model.command_ids import (
+    branch_in_label,
+    name_in,
+)
 from loom.kernel.model.debounce import merge_starts
 from loom.kernel.model.events import Event
 from loom.kernel.model.heads import Head, Status
@@ -20,7 +23,6 @@ from loom.worker.replay.instance import WorkflowInstance
 from loom_cli.commands.replay.frames import Frames, Scope, SourceLine, locate_error, shorten_path
 
 DETAIL_CHARS_MAX = 400
-_BRANCH = re.compile(r" (\d+(?:\.\d+)*)/")
 
 
 class Result(StrEnum):
@@ -96,8 +98,7 @@ def _decide(
 ) -> Verdict:
     raised = instance.outcome if instance.done and isinstance(instance.outcome, Exception) else None
     if isinstance(error, NonDeterminism) and raised is None:
-        branch = _BRANCH.search(error.expected)
-        return Verdict(result=Result.DIFFERS, detail=str(error), place=frames.locate(branch[1] if branch else "0"))
+        return Verdict(result=Result.DIFFERS, detail=str(error), place=frames.locate(branch_in_label(error.expected)))
     if isinstance(error, NonDeterminism) and raised is not None:
         return _blame(Result.DIFFERS, locate_bug(raised) or raised, frames)
     if bug := error or (locate_bug(raised) if workflow.on_bug == "block" and not head.ended else None):
@@ -114,5 +115,5 @@ def _list_starts(instance: WorkflowInstance) -> tuple[str, ...]:
     """Return the kinds and names of the commands with effects that the log doesn't have, such as `step notify`."""
     new = (command for command in instance.take_new_commands() if not command.is_logged)
     effects = (command for command in new if isinstance(command.request, LoggedRequest | Emit))
-    names = ((command.request.TYPE, command.id.split("/", 1)[1].rpartition("/")[0]) for command in effects)
+    names = ((command.request.TYPE, name_in(command.id)) for command in effects)
     return tuple(dict.fromkeys(name if name.startswith(f"{kind} ") else f"{kind} {name}" for kind, name in names))

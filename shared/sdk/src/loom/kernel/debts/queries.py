@@ -8,13 +8,16 @@ from typing import get_args
 
 from loom.ids import ANY, Namespace
 from loom.kernel import calls as c
+from loom.kernel.model.command_ids import (
+    name_in,
+)
 from loom.kernel.model.debts import CUT_OFF, LISTED, SET_ASIDE, DebtState, fold_debts, read_changes
 from loom.kernel.model.events import Event, EventKind
 from loom.kernel.model.heads import DebtList, Head, Status
 from loom.kernel.model.payloads import DebtChange
 from loom.kernel.model.store_limits import Limits
 from loom.kernel.reruns.copies import read_key
-from loom.kernel.reruns.entries import Entry, name_in
+from loom.kernel.reruns.entries import Entry
 from loom.kernel.retention.rules import fit_logs
 from loom.kernel.rules.fence import require_live
 from loom.kernel.store.view import View

@@ -9,12 +9,14 @@ from typing import Any
 
 from loom.kernel.calls import Reason
 from loom.kernel.debts.queries import read_debts
+from loom.kernel.model.command_ids import (
+    name_in,
+)
 from loom.kernel.model.debts import Book, DebtState, fold_debts
 from loom.kernel.model.events import Event
 from loom.kernel.model.events import EventKind as K
 from loom.kernel.model.heads import Head, Status
 from loom.kernel.model.parks import is_for_cancelled
-from loom.kernel.reruns.entries import name_in
 from loom.kernel.reruns.undo_runs import why_not_undoable
 from loom.kernel.store.view import View
 from loom.kernel.text.commands import Commands

@@ -152,7 +152,7 @@ def _read_block(wait: OperatorWait) -> Origin:
     reason = format_block(wait.operator)
     if found := _BLOCK.fullmatch(reason):
         name, error, *frame, message = found.groups("")
-        if wait.operator.actual and (placed := _PLACE_AT_END.fullmatch(message)):
+        if wait.operator.expected and (placed := _PLACE_AT_END.fullmatch(message)):
             message, *frame = placed.groups("")
         return _make_origin(error, message, tuple(frame) if frame[0] else None, (name,) if name else ())
     return _make_origin("", reason, None, ())

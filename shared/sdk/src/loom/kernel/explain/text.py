@@ -8,11 +8,13 @@ from itertools import pairwise
 from loom.ids import Instant
 from loom.kernel.calls import SUSPECT, Cause, Reason
 from loom.kernel.debts.reasons import CODES as OF_DEBTS
+from loom.kernel.model.command_ids import (
+    name_in,
+)
 from loom.kernel.model.heads import Head, Status
 from loom.kernel.model.questions import is_about_key
 from loom.kernel.model.routed_steps import WORKFLOW_PREFIX, read_route
 from loom.kernel.model.times import LAST
-from loom.kernel.reruns.entries import name_in
 from loom.kernel.store.digests import chain_id
 from loom.kernel.text.budgets import is_spent
 from loom.kernel.text.commands import needs_new_code

@@ -26,11 +26,13 @@ from loom.kernel.failures.text import (
 )
 from loom.kernel.model.approvals import Approval
 from loom.kernel.model.budget_waits import list_demands
+from loom.kernel.model.command_ids import (
+    name_in,
+)
 from loom.kernel.model.gates import describe_risk, list_pending
 from loom.kernel.model.heads import Head, Status
 from loom.kernel.model.parks import TimerWait
 from loom.kernel.model.store_limits import Limits
-from loom.kernel.reruns.entries import name_in
 from loom.kernel.schedules.queries import list_schedule_needs
 from loom.kernel.schedules.rows import ScheduleView
 from loom.kernel.store import failing_steps, hung_steps, unawaited_steps

@@ -63,6 +63,7 @@ class Operator:
     """A decision by an operator. Until then the execution is blocked, for this `reason`.
 
     If the code no longer matches the log: `at` is the place, `expected` what the log has, `actual` what the code did.
+    Without `expected`, Loom's workers put a code for the kind of block into `actual`.
     """
 
     reason: str

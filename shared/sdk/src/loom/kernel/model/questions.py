@@ -5,19 +5,20 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable
 
 from loom.errors import Invalid
+from loom.kernel.model.blocks import BlockCode, read_code
+from loom.kernel.model.command_ids import (
+    name_in,
+)
 from loom.kernel.model.parks import OperatorWait, Wait
 
 WAIT_ID = "question"
 """The id of the operator's wait. Its `at` is the id of the command that the run has reached."""
 
-KEEP_KEY = "use the old idempotency key"
-"""The meaning of `--keep` for a step that has no outcome."""
-
 
 def locate_question(waits: Iterable[Wait]) -> str | None:
     """Return the name of the step or child about which a blocked rerun asks, or None."""
     asked = next((wait.operator.at for wait in waits if isinstance(wait, OperatorWait) and wait.id == WAIT_ID), None)
-    return asked and asked.partition("/")[2].rpartition("/")[0]
+    return asked and name_in(asked)
 
 
 def describe_question(waits: Iterable[Wait]) -> str | None:
@@ -30,7 +31,8 @@ def describe_question(waits: Iterable[Wait]) -> str | None:
 
 def is_about_key(waits: Iterable[Wait]) -> bool:
     """Return whether a blocked rerun asks about the key of a step, and not about an outcome."""
-    return any(isinstance(wait, OperatorWait) and KEEP_KEY in wait.operator.reason for wait in waits)
+    codes = (read_code(wait.operator) for wait in waits if isinstance(wait, OperatorWait))
+    return any(code in (BlockCode.KEY, BlockCode.KEY_OF_OTHER_CALL) for code in codes)
 
 
 def check_answers(keep: Collection[str], repeat: Collection[str]) -> None:

@@ -7,13 +7,16 @@ from collections.abc import Collection, Sequence
 from typing import Any
 
 from loom.kernel.model import payloads as p
+from loom.kernel.model.blocks import BlockCode, read_code
+from loom.kernel.model.command_ids import (
+    branch_in,
+)
 from loom.kernel.model.events import EventKind as K
 from loom.kernel.model.heads import Head, Status
 from loom.kernel.model.parks import OperatorWait
 from loom.kernel.reruns.effects import Effects
-from loom.kernel.reruns.entries import SAGA, Entry, branch_in
+from loom.kernel.reruns.entries import SAGA, Entry
 from loom.kernel.reruns.undos import locate_first_undo
-from loom.kernel.store.blocked_steps import REPEATED
 
 _RAISED = re.compile(r"^[ |]*(?:loom\.errors\.)?(StepFailed|ChildFailed|MessageTimeout|TimeoutError)\b", re.MULTILINE)
 
@@ -71,7 +74,7 @@ def _name_class(end: Entry) -> str:
 def _list_causes_of_block(head: Head, ends: list[Entry]) -> list[Entry]:
     """Older workers don't name the cause, but say whether the log has the bug."""
     operator = next((wait.operator for wait in head.waits if isinstance(wait, OperatorWait)), None)
-    if operator is None or REPEATED not in operator.reason:
+    if operator is None or read_code(operator) != BlockCode.LOGGED_ERROR:
         return []
     if operator.at:
         return _list_named(ends, [operator.at])

@@ -15,12 +15,15 @@ from loom.errors import Invalid
 from loom.kernel.calls import NewResult
 from loom.kernel.model import payloads as p
 from loom.kernel.model.approvals import DECISION
+from loom.kernel.model.command_ids import (
+    name_in,
+)
 from loom.kernel.model.events import Event
 from loom.kernel.model.events import EventKind as K
 from loom.kernel.model.heads import Head
 from loom.kernel.model.raw_json import RawJson, encode, split_members
 from loom.kernel.model.replay_rules import ReplayFor
-from loom.kernel.reruns.entries import KEYED, SLEEP, Entry, name_in
+from loom.kernel.reruns.entries import KEYED, SLEEP, Entry
 from loom.kernel.rules.idempotency import pass_on_start_key
 from loom.kernel.store.digests import chain_id
 

@@ -9,6 +9,9 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 
+from loom.kernel.model.command_ids import (
+    name_in,
+)
 from loom.kernel.model.debts import OPEN, Book, enter_changes, fold_debts, make_change, read_changes
 from loom.kernel.model.debts import DebtState as S
 from loom.kernel.model.events import Event
@@ -17,7 +20,7 @@ from loom.kernel.model.heads import Head
 from loom.kernel.model.payloads import DebtChange
 from loom.kernel.model.raw_json import encode, split_members
 from loom.kernel.reruns.copies import Selection, read_key
-from loom.kernel.reruns.entries import Entry, name_in
+from loom.kernel.reruns.entries import Entry
 
 _TAKEN = " has taken over"
 _INHERITED: dict[str, S] = {S.STRANDED: S.OWED, S.UNRECEIVED: S.OWED, S.DOUBT: S.BEGUN}

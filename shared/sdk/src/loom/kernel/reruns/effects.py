@@ -7,8 +7,13 @@ from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 
 from loom.kernel.model import payloads as p
+from loom.kernel.model.command_ids import (
+    branch_in,
+    name_in,
+    series_of,
+)
 from loom.kernel.model.events import EventKind as K
-from loom.kernel.reruns.entries import KEYED, Entry, branch_in, name_in
+from loom.kernel.reruns.entries import KEYED, Entry
 
 
 @dataclass(slots=True, eq=False)
@@ -90,8 +95,8 @@ class Effects:
             during = [effect for effect in effects if running in self._maps[effect.start.seq]]
             items = {} if running in outer else _split_by_task(during, branch_in(command))
             if not items and (running not in outer or running.name == name_in(command)):
-                place = command.rpartition("/")[0]
-                items = {each.command: [each] for each in during if each.command.rpartition("/")[0] == place}
+                series = series_of(command)
+                items = {each.command: [each] for each in during if series_of(each.command) == series}
             if len(items) > 1:
                 return running, items
         return None, {}

@@ -9,6 +9,10 @@ from typing import Any, TypeVar, cast
 
 from loom.errors import IllegalTransition
 from loom.kernel.model import payloads as p
+from loom.kernel.model.command_ids import (
+    command_of,
+    name_in,
+)
 from loom.kernel.model.debounce import merge_starts
 from loom.kernel.model.events import Event
 from loom.kernel.model.events import EventKind as K
@@ -124,8 +128,7 @@ def read_entries(events: Iterable[Event]) -> list[Entry]:
             entry.command, entry.type = step["command"], step["type"]
             steps.add(entry.command if entry.type != SLEEP else None)
         elif event.kind == K.MESSAGE_CONSUMED and (wait := entry.read(p.MessageConsumed)["wait"]) is not None:
-            place, slash, index = wait.rpartition("/")
-            entry.command, entry.type = place + slash + index.partition("#")[0], "message"
+            entry.command, entry.type = command_of(wait), "message"
         elif event.kind in (K.CHILD_STARTED, K.CHILD_OUTCOME):
             route = read_route(key := entry.read(p.OfChild)["key"])
             entry.child, entry.routed = (None, route.command) if route else (key, None)
@@ -135,16 +138,6 @@ def read_entries(events: Iterable[Event]) -> list[Entry]:
                 entry.command, entry.type = resumed["wait"], SLEEP
         entries.append(entry)
     return entries
-
-
-def name_in(command: str) -> str:
-    """Return the name in the id of a command. Return any other text as it is."""
-    return command.partition("/")[2].rpartition("/")[0] or command
-
-
-def branch_in(command: str) -> str:
-    """Return the branch in the id of a command."""
-    return command.partition("/")[0]
 
 
 def _is_timer(resumed: p.ExecutionResumed) -> bool:

@@ -12,6 +12,9 @@ from typing import Any
 
 from loom.kernel import calls as c
 from loom.kernel.model import payloads as p
+from loom.kernel.model.command_ids import (
+    branch_in,
+)
 from loom.kernel.model.conversations import ANSWER
 from loom.kernel.model.events import EventKind as K
 from loom.kernel.model.heads import Head
@@ -19,7 +22,7 @@ from loom.kernel.model.raw_json import split_members
 from loom.kernel.reruns import copies
 from loom.kernel.reruns.cuts import Cut, guards
 from loom.kernel.reruns.effects import Effect, Effects
-from loom.kernel.reruns.entries import KEYED, Entry, branch_in
+from loom.kernel.reruns.entries import KEYED, Entry
 from loom.kernel.reruns.failed_children import can_go_on, is_rerun_in_place
 from loom.kernel.reruns.relatives import Child
 from loom.kernel.reruns.routed_steps import Result

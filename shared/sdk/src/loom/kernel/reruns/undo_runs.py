@@ -12,6 +12,9 @@ from dataclasses import fields, replace
 from loom.errors import IllegalTransition, Invalid
 from loom.kernel import calls as c
 from loom.kernel.model import payloads as p
+from loom.kernel.model.command_ids import (
+    name_in,
+)
 from loom.kernel.model.debts import Book
 from loom.kernel.model.debts import DebtState as S
 from loom.kernel.model.events import TERMINAL_KINDS
@@ -19,7 +22,7 @@ from loom.kernel.model.events import EventKind as K
 from loom.kernel.model.heads import Head, Status
 from loom.kernel.model.raw_json import encode
 from loom.kernel.reruns.copies import Selection
-from loom.kernel.reruns.entries import Entry, name_in
+from loom.kernel.reruns.entries import Entry
 from loom.kernel.rules.change_builder import ChangeBuilder
 from loom.kernel.store.digests import chain_id, undo_id
 

@@ -11,9 +11,9 @@ from dataclasses import replace
 
 from loom.ids import Instant
 from loom.kernel.model.backoff import ceiling_ms
+from loom.kernel.model.blocks import BlockCode, make_block
 from loom.kernel.model.clock_jumps import limit_to_length
 from loom.kernel.model.heads import Head, Status
-from loom.kernel.model.parks import Operator
 from loom.kernel.model.store_limits import Limits
 from loom.kernel.rules.change_builder import ChangeBuilder
 from loom.kernel.rules.park import block
@@ -84,7 +84,7 @@ def record_failure(changes: ChangeBuilder, failure: str) -> None:
     """Record why the owner could not run the execution. Block it once the limit of failures in a row is reached."""
     failures = changes.head.failures + 1
     if failures >= changes.tx.limits.reported_failures:
-        block(changes, Operator(reason=failure))
+        block(changes, make_block(BlockCode.ERROR, failure))
     else:
         since = _quarantined_since(changes.head, changes.tx.now, changes.tx.limits)
         changes.update_head(failures=failures, failure=failure, quarantined_at=since)

@@ -13,9 +13,6 @@ from loom.kernel.model.raw_json import RawJson, encode
 REF = "loom/blocked"
 """The name of the transcript with the note. It decides nothing, and only counts under the token that it names."""
 
-REPEATED = "A resume can't help, because the event log has this error or the workflow's reaction to it"
-"""The end of the reason of such a block. A rerun recognises it, also in the logs of older workers."""
-
 STEPS_MAX = 1_000  # in a note
 
 

@@ -204,6 +204,10 @@ class Attempts:
         """True while the function of an attempt that has ended still runs."""
         return any(not running.has_left for running in self.outlived)
 
+    def is_running(self, step: Command) -> bool:
+        """Return whether a step with this id has an attempt that hasn't ended."""
+        return step.id in self._running
+
     def launch(self, command: Command, turn: Turn | None = None) -> RunningAttempt:
         """Start the next attempt at a step. Its STEP_STARTED must be in the log."""
         assert isinstance(command.request, RunStep)

@@ -22,6 +22,10 @@ from loom.errors import KeyReused, UnsupportedValue
 from loom.ids import Credential, ExecutionId, Instant, Sequence, Token
 from loom.kernel import calls as c
 from loom.kernel.model.budget_waits import Demand
+from loom.kernel.model.command_ids import (
+    FIRST_BRANCH,
+    make_command_id,
+)
 from loom.kernel.model.events import NewEvent
 from loom.kernel.model.parks import (
     REQUEST_MARK,
@@ -411,7 +415,6 @@ AtBug = Literal["retry", "block", "fail"]
 """The reaction to a bug in a step: its retry policy, or under `strict` at once the workflow's `on_bug`."""
 
 NAME_CHARS_MAX = 200
-FIRST_BRANCH = "0"
 ID_CHARS_MAX = 255  # the limit of all stores for the id of a wait
 RUN_CHARS_MAX = 15  # reserved for `@<run>` at the end of a child's key
 
@@ -553,12 +556,6 @@ class Command:
         return ()
 
 
-def command_of(wait_id: str) -> str:
-    """Return the id of the command that has this wait. It ends before the `#` that `Command.name_wait` may add."""
-    place, slash, index = wait_id.rpartition("/")
-    return place + slash + index.partition("#")[0]
-
-
 class Commands:
     """All commands of a workflow function. Only the running function adds to them."""
 
@@ -610,7 +607,7 @@ class Commands:
             branch = self.branch()
             nth = self._counts[branch, name]
             self._counts[branch, name] += 1
-            command = Command(check_id(f"{branch}/{name}/{nth}"), branch, request, "", future)
+            command = Command(check_id(make_command_id(branch, name, nth)), branch, request, "", future)
             if compared is not None:
                 self._add_digest(command, compared)
             if (handled := locate_handled()) is not None:
@@ -675,7 +672,7 @@ class Commands:
     def peek_id(self, name: str) -> str:
         """Return the id that the running task's next command with this name will get."""
         branch = self.branch()
-        return f"{branch}/{name}/{self._counts[branch, name]}"
+        return make_command_id(branch, name, self._counts[branch, name])
 
     def describe_latest(self, branch: str) -> str:
         """Describe the latest command of a branch, for error messages."""

@@ -5,7 +5,8 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import Protocol
 
-from loom.kernel.model import payloads as p
+from loom.kernel.model.blocks import BlockCode, read_code
+from loom.kernel.model.parks import Operator
 from loom.worker.event_loop.mapping import Progress
 
 _EVENTS = {"step": 2, "send": 2, "emit": 2, "announce": 2, "child": 3, "attach": 3, "await": 0, "gather": 0, "sleep": 0}
@@ -18,6 +19,10 @@ _PARKING = ("child", "attach", "routed")
 
 class MapTooLarge(Exception):
     """The event log has no room for the items of a map. Users see this name in the reason for the block."""
+
+    def __init__(self, map: str, problem: str) -> None:
+        super().__init__(f"{map} {problem}")
+        self.map = map
 
 
 class Logged(Protocol):
@@ -56,11 +61,10 @@ class Room:
         self._uses.pop(progress, None)
         self._changed.pop(progress, None)
 
-    def apply_park(self, payload: p.ExecutionSuspended) -> None:
-        """Note a block for a map in a replay. Somebody has resumed the execution since."""
-        reason = payload["waits"][0].get("operator", {}).get("reason", "") if self._uses else ""
-        for progress, use in self._uses.items() if reason.startswith(MapTooLarge.__name__) else ():
-            use.is_allowed |= _name(progress) in reason
+    def apply_block(self, block: Operator) -> None:
+        """Note a block in a replay. Somebody has resumed the execution since. Old blocks name their map in the text."""
+        for progress, use in self._uses.items() if read_code(block) == BlockCode.MAP_TOO_LARGE else ():
+            use.is_allowed |= _name(progress) in (block.at or block.reason)
 
     def locate_overfull(self, left: int, *, is_new_only: bool) -> MapTooLarge | None:
         """Return the error for a map that needs more than `left` events. `is_new_only`: spare those that have begun."""
@@ -79,9 +83,10 @@ def _judge(progress: Progress, use: _Use, left: int) -> MapTooLarge | None:
         return None
     state = "no item has begun" if is_new else f"{progress.done:,} have finished"
     return MapTooLarge(
-        f"{_name(progress)} needs about {likely:,} more events, but the event log has room for {left:,}, and {state}: "
+        _name(progress),
+        f"needs about {likely:,} more events, but the event log has room for {left:,}, and {state}: "
         "change the code, so that each of several children maps a part"
-        + ("" if is_certain else ". If you only resume the execution, the map goes on and may fail halfway")
+        + ("" if is_certain else ". If you only resume the execution, the map goes on and may fail halfway"),
     )
 
 

@@ -9,6 +9,9 @@ from itertools import islice
 from typing import Any
 
 from loom.kernel.model import payloads as p
+from loom.kernel.model.command_ids import (
+    branch_in,
+)
 from loom.kernel.model.events import Event, EventKind
 from loom.kernel.store.map_progress import EVENTS_READ, TYPE
 from loom.worker.commands.map_room import Logged, Room
@@ -97,7 +100,7 @@ class Maps:
 
     def widen(self, command_id: str) -> bool:
         """Begin another item of the map that may make this command of the log. Return False if there is none."""
-        progress = next(self._iterate_around(command_id.partition("/")[0]), None)
+        progress = next(self._iterate_around(branch_in(command_id)), None)
         if progress is None or progress.limit >= progress.total or progress.begun == progress.total:
             return False
         progress.widen()

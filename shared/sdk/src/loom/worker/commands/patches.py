@@ -5,6 +5,9 @@ from __future__ import annotations
 from collections.abc import Container, Iterable, Iterator, Sequence
 
 from loom.kernel.model import payloads as p
+from loom.kernel.model.command_ids import (
+    name_in,
+)
 from loom.kernel.model.events import TERMINAL_KINDS, Event, EventKind
 from loom.kernel.model.routed_steps import PATCH
 
@@ -100,7 +103,7 @@ def _name_next_calls(events: Iterable[Event], branch: str, made: Container[str])
         payload = event.payload.parse()
         id = payload.get("command") or payload.get("wait") or ""
         if id.startswith((f"{branch}/", f"{branch}.")) and id not in made:
-            yield id.split("/", 1)[1].rpartition("/")[0]
+            yield name_in(id)
             if event.kind != EventKind.STEP_STARTED:
                 return
 

@@ -8,10 +8,13 @@ from contextlib import asynccontextmanager
 from contextvars import ContextVar
 from dataclasses import dataclass, field, replace
 
+from loom.kernel.model.command_ids import (
+    FIRST_BRANCH,
+)
 from loom.kernel.model.gates import REPLAY_8
 from loom.misuse import misuse
 from loom.worker.commands.bugs import locate_bug
-from loom.worker.commands.commands import FIRST_BRANCH, Command, Commands, EndSaga
+from loom.worker.commands.commands import Command, Commands, EndSaga
 from loom.worker.commands.outcomes import continuation_in
 from loom.worker.event_loop import waiting
 from loom.worker.event_loop.blocks import Block

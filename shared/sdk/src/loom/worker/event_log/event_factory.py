@@ -9,6 +9,9 @@ from loom.client.values.failures import describe, describe_exception
 from loom.errors import BudgetUsedUp, StepFailed
 from loom.ids import Instant, Sequence
 from loom.kernel.model import payloads as p
+from loom.kernel.model.command_ids import (
+    FIRST_BRANCH,
+)
 from loom.kernel.model.debts import add_changes
 from loom.kernel.model.events import EventKind as K
 from loom.kernel.model.events import NewEvent
@@ -17,7 +20,7 @@ from loom.kernel.store import map_progress, shelves
 from loom.kernel.text.events import make_line
 from loom.worker.attempts.budgets import NoRoom
 from loom.worker.commands.bugs import is_bug
-from loom.worker.commands.commands import FIRST_BRANCH, BeginChild, ChildRequest, Command, Emit, Request, RunStep
+from loom.worker.commands.commands import BeginChild, ChildRequest, Command, Emit, Request, RunStep
 from loom.worker.replay import defaults
 from loom.worker.step_options.labels import make_label
 

@@ -3,12 +3,11 @@
 from __future__ import annotations
 
 import asyncio
-import re
 from collections.abc import Collection
 from contextlib import suppress
 from functools import partial
 from itertools import chain
-from typing import Any, NamedTuple
+from typing import Any, NamedTuple, cast
 
 from loom.client.values.converter import Arguments, Packed, choose_converter, split_input
 from loom.client.values.failures import RAISED_BY_USERS, read_failure
@@ -24,11 +23,18 @@ from loom.errors import (
 from loom.ids import ExecutionRef, Instant, Sequence, Token
 from loom.kernel.model import budget_waits, questions
 from loom.kernel.model import payloads as p
+from loom.kernel.model.blocks import BlockCode, read_code
+from loom.kernel.model.command_ids import (
+    branch_in,
+    branch_in_label,
+    command_of,
+    name_in,
+)
 from loom.kernel.model.debts import DebtState, read_changes
 from loom.kernel.model.events import Event, EventKind
 from loom.kernel.model.heads import Head
 from loom.kernel.model.late_starts import is_too_late
-from loom.kernel.model.parks import WITHIN_MARK
+from loom.kernel.model.parks import WITHIN_MARK, OperatorWait, wait_from
 from loom.kernel.model.raw_json import RawJson
 from loom.kernel.model.replay_rules import rules_of
 from loom.kernel.model.routed_steps import KEY_PREFIX, read_route
@@ -51,7 +57,6 @@ from loom.worker.commands.commands import (
     RunStep,
     Sleep,
     StopRequest,
-    command_of,
 )
 from loom.worker.commands.debts import Debts
 from loom.worker.commands.outcomes import continuation_in
@@ -74,7 +79,7 @@ from loom.worker.replay.once import EarlierCalls
 from loom.worker.replay.receipts import OpenReceipts
 from loom.worker.replay.routed_steps import RoutedSteps
 from loom.worker.replay.shelves import Shelf
-from loom.worker.replay.unawaited import UnawaitedFailure, report_unawaited
+from loom.worker.replay.unawaited import report_unawaited
 from loom.worker.replay.unwindings import Unwinding, Unwindings
 from loom.worker.step_calls.variables import isolate_decimals
 from loom.worker.step_options.declared_errors import restore_declared
@@ -132,7 +137,7 @@ class WorkflowInstance:
         self._earlier_calls: EarlierCalls | None = None
         self._leftovers = Leftovers(self.state)
         self._result: Packed | None = None
-        self.ended_seq = 0  # of the event after which the function has returned or raised
+        self.ended_under: Token | None = None  # the first owner that can have seen the function return or raise
         self.done = False  # the function has ended, and so have the children that it cancels and its tasks' cleanups
         self._asked_at: Instant | None = None  # when the open park began, if it is a question
         self._workflow = workflow
@@ -214,11 +219,12 @@ class WorkflowInstance:
                 self.run()
         except (NonDeterminism, NotReplaySafe, UnsupportedValue) as error:
             if isinstance(error, NonDeterminism):
-                branch = _BRANCH.search(error.expected)
-                error._at(self.loop.locate_branch(branch[1] if branch else "0"))
+                error._at(self.loop.locate_branch(branch_in_label(error.expected)))
             if not self.debts.is_undo_run or event.seq > self._copied:
                 raise
             self.unwindings.difference = self.unwindings.difference or _describe_difference(error)
+        if self.ended_under is None and self._has_ended:
+            self.ended_under = event.fence.next(self._claimed.token.epoch) if event.kernel else event.fence
         if type(payload) is dict and "debts" in payload:
             self.debts.apply_changes(read_changes(event))
         self.old_undos.is_idle = self.loop.is_timing_out = False
@@ -275,7 +281,6 @@ class WorkflowInstance:
         if self.state.sagas.failed or self.unwindings.cleaning:
             self.unwindings.advance_blocks()
         if self._has_ended and not self.done and not self.cancels.delays_end:
-            self.ended_seq = self.ended_seq or self.state.patches.seq
             self.done = self._wind_down()
             if self.state.sagas.failed:  # in the tasks that were just cancelled
                 self.unwindings.advance_blocks()
@@ -573,9 +578,9 @@ class WorkflowInstance:
         failure, is_bug = read_failure(payload["failure"]), payload.get("bug", False)
         of_step = BudgetUsedUp if failure[0] == BudgetUsedUp.__name__ else StepFailed
         cls = ChildFailed if isinstance(command.request, ChildRequest) else of_step
-        command.failure = cls(_name_in(command.id), *failure, is_bug=is_bug)
+        command.failure = cls(name_in(command.id), *failure, is_bug=is_bug)
         if "classes" in payload["failure"] and isinstance(command.request, RunStep):
-            plain, raises = StepFailed(_name_in(command.id), *failure), command.request.step.raises
+            plain, raises = StepFailed(name_in(command.id), *failure), command.request.step.raises
             command.failure = restore_declared(plain, payload["failure"], raises)
         self._fulfil(command, command.failure)
 
@@ -595,7 +600,7 @@ class WorkflowInstance:
         elif isinstance(command.request, ChildRequest):
             self._fulfil_child(command, command.request, payload["result"])
         elif isinstance(command.request, RunStep) and not command.future.done() and not self.loop.is_detached:
-            name = _name_in(command.id)
+            name = name_in(command.id)
             receiver = _Receiver(
                 command.id, f"the result of step {name}", command.request.result_type, StepFailed, name
             )
@@ -627,7 +632,7 @@ class WorkflowInstance:
     def _copy_result(self, step: Command, event: Event, payload: p.StepCompleted) -> Any:
         """Return the undo's own copy of the result. One that doesn't fit its type must be undone all the same."""
         assert isinstance(step.request, RunStep)
-        name, form = _name_in(step.id), payload.get("result")
+        name, form = name_in(step.id), payload.get("result")
         receiver = _Receiver(step.id, f"the result of step {name}", step.request.result_type, StepFailed, name)
         if isinstance(result := self._decode(form, event, receiver), StepFailed):
             result = self._decode(form, event, receiver._replace(annotation=Any))
@@ -757,7 +762,8 @@ class WorkflowInstance:
 
     def _compare_park(self, event: Event, payload: p.ExecutionSuspended) -> None:
         self._parked = True
-        self.state.maps.room.apply_park(payload)
+        for block in (wait_from(each) for each in payload["waits"] if "operator" in each):
+            self._apply_block(event, cast(OperatorWait, block))
         self.blocked_steps.apply_park(payload)
         if self.receipts.steps:
             self.receipts.apply_park(event, payload)
@@ -767,14 +773,8 @@ class WorkflowInstance:
         if event.seq <= self._copied:  # its timers and marks were those of another run
             return
         for wait in payload["waits"]:
-            if wait["id"] == questions.WAIT_ID and "operator" in wait:
-                self._asked_at = event.recorded_at
-                self.shelf.apply_question(wait["operator"]["at"], wait["operator"]["reason"])
             if wait["id"] in WAIT_IDS:
                 self._compare_marks(event, payload.get("begun", ()), payload.get("ceased", ()))
-            if "operator" in wait:
-                self.routed.apply_block()
-                self._may_block_at_end &= not wait["operator"]["reason"].startswith(UnawaitedFailure.__name__)
             if "operator" in wait or wait["id"] in WAIT_IDS or wait["id"].startswith(_SHARED_WAITS):
                 continue
             command = self._locate(command_of(wait["id"]), None, event)
@@ -787,6 +787,15 @@ class WorkflowInstance:
                 command.wake_at = Instant(wait["timer"]["wake_at"])
             elif isinstance(command.request, AwaitGroup):
                 self.child_waits.doubt(command.request.keys)
+
+    def _apply_block(self, event: Event, wait: OperatorWait) -> None:
+        self.state.maps.room.apply_block(wait.operator)
+        if event.seq > self._copied:
+            self.routed.apply_block()
+            self._may_block_at_end &= read_code(wait.operator) != BlockCode.UNAWAITED_FAILURE
+            if wait.id == questions.WAIT_ID:
+                self._asked_at = event.recorded_at
+                self.shelf.apply_question(wait.operator)
 
     def _compare_marks(self, event: Event, begun: Collection[str], ceased: Collection[str]) -> None:
         for key in begun:
@@ -824,7 +833,7 @@ class WorkflowInstance:
         self._asked_at = None
         self.shelf.apply_answers(payload)
         for command in self.commands.by_id.values():
-            if command.open and command.wake_at is not None and _name_in(command.id) != "sleep":
+            if command.open and command.wake_at is not None and name_in(command.id) != "sleep":
                 command.wake_at = Instant(command.wake_at + max(0, waited_ms))
 
     def _reset_lost_owners(self, event: Event) -> None:
@@ -871,7 +880,7 @@ class WorkflowInstance:
         """Return the command with this id. Raises NonDeterminism if there is none, or its type differs."""
         command = self.commands.by_id.get(id)
         if command is None:
-            expected, actual = f"{type_name or 'wait'} {id}", self.commands.describe_latest(id.split("/", 1)[0])
+            expected, actual = f"{type_name or 'wait'} {id}", self.commands.describe_latest(branch_in(id))
             if (command := self._widen_maps_for(id)) is None:
                 raise NonDeterminism(expected, actual, _at(event))
         if type_name is not None and type_name != command.request.TYPE:
@@ -886,7 +895,7 @@ class WorkflowInstance:
         return self.commands.by_id.get(id)
 
     def _describe_latest_for(self, key: str) -> str:
-        return self.commands.describe_latest(key.split("/", 1)[0])
+        return self.commands.describe_latest(branch_in(key))
 
     def _fulfil(self, command: Command, result: Any | BaseException) -> None:
         """Set the result of a command's future, unless the workflow has cancelled it (loop rule 5)."""
@@ -903,7 +912,6 @@ class WorkflowInstance:
             command.future.set_result(result)
 
 
-_BRANCH = re.compile(r" (\d+(?:\.\d+)*)/")  # in the id of a command
 _SHARED_WAITS = (rates.WAIT_PREFIX, budget_waits.WAIT_PREFIX, KEY_PREFIX)  # prefixes of ids that name no command
 _NO_COMMANDS = (defaults.TYPE, map_progress.TYPE)  # types of STEP_COMPLETED that end no command
 _WITH_PROGRESS = (EventKind.STEP_STARTED, EventKind.STEP_COMPLETED)
@@ -969,10 +977,6 @@ def _failure_of(started: ChildRequest, payload: p.ChildOutcome) -> ChildFailed:
         return ChildFailed(started.workflow, *read_failure(payload["outcome"]))
     outcome = payload["outcome"] or {}
     return ChildFailed(started.workflow, payload["status"], str(outcome.get("reason") or ""), outcome)
-
-
-def _name_in(id: str) -> str:
-    return id.split("/", 1)[1].rpartition("/")[0]
 
 
 def _form_of(wait: Any) -> str:

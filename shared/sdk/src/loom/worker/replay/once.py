@@ -5,7 +5,9 @@ from __future__ import annotations
 from collections import Counter
 
 from loom.kernel.model import payloads as p
-from loom.kernel.reruns.entries import name_in
+from loom.kernel.model.command_ids import (
+    name_in,
+)
 
 
 class EarlierCalls:

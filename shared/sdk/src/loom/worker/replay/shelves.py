@@ -9,9 +9,12 @@ from typing import Any
 
 from loom.ids import Sequence
 from loom.kernel.model import payloads as p
+from loom.kernel.model.blocks import BlockCode, read_code
+from loom.kernel.model.command_ids import (
+    name_in,
+)
 from loom.kernel.model.events import Event
-from loom.kernel.model.questions import KEEP_KEY
-from loom.kernel.reruns.entries import name_in
+from loom.kernel.model.parks import Operator
 from loom.kernel.store.digests import digest_of_text
 from loom.kernel.store.shelves import Item, read_items
 from loom.worker.commands.commands import BeginChild, Command, RunStep, SendMessage
@@ -30,13 +33,16 @@ OTHER_PLACE = "has completed in the old run with the same arguments, but in anot
 class Question(Exception):
     """The run has reached a command about which an operator must decide. The workflow function never sees this."""
 
-    def __init__(self, command: Command, problem: str, *, is_about_key: bool = False) -> None:
+    def __init__(self, command: Command, problem: str, code: BlockCode) -> None:
         flag = shlex.quote(name_in(command.id))
-        keep, repeat = (KEEP_KEY, "get a new one") if is_about_key else ("use the old outcome", "run it again")
+        is_about_key = code in (BlockCode.KEY, BlockCode.KEY_OF_OTHER_CALL)
+        keep, repeat = ("idempotency key", "get a new one") if is_about_key else ("outcome", "run it again")
         super().__init__(
-            f"{command.label} {problem}: resume with --keep {flag} to {keep}, or with --repeat {flag} to {repeat}"
+            f"{command.label} {problem}: resume with --keep {flag} to use the old {keep}, "
+            f"or with --repeat {flag} to {repeat}"
         )
         self.command = command.id
+        self.code = code
 
 
 class Shelf:
@@ -102,10 +108,10 @@ class Shelf:
         """Note an EXECUTION_PATCHED. One of this run may have moved the calls."""
         self._is_patched = self._is_used
 
-    def apply_question(self, command: str, reason: str) -> None:
+    def apply_question(self, question: Operator) -> None:
         """Note a park with a question."""
-        if OTHER_ARGUMENTS in reason:
-            self._warned.add(name_in(command))
+        if read_code(question) in (BlockCode.OUTCOME_OF_OTHER_CALL, BlockCode.KEY_OF_OTHER_CALL):
+            self._warned.add(name_in(question.at or ""))
 
     def apply_answers(self, payload: p.Answers) -> None:
         """Note the answers of a rerun or a resume. A later one replaces an earlier one."""
@@ -180,7 +186,7 @@ class Shelf:
         keeps = self._keeps.get(name)
         if keeps is None or (keeps and not alike and name not in self._warned):
             problems = [NEW_KEY] * (not alike) + [SETTLED] * (key in self._settled)
-            raise Question(command, ", and ".join(problems), is_about_key=True)
+            raise Question(command, ", and ".join(problems), BlockCode.KEY if alike else BlockCode.KEY_OF_OTHER_CALL)
         return id if keeps else None
 
     def _ask(self, command: Command, item: Item | None, problem: str | None) -> None:
@@ -188,7 +194,9 @@ class Shelf:
         keeps = problem is None or self._keeps.get(name_in(command.id))
         if keeps is None:
             problem = SETTLED if item and item.is_settled else problem
-            raise Question(command, UNDO_BEGUN if item and item.is_undoing else problem or "")
+            problem = UNDO_BEGUN if item and item.is_undoing else problem or ""
+            code = BlockCode.OUTCOME_OF_OTHER_CALL if problem is OTHER_ARGUMENTS else BlockCode.OUTCOME
+            raise Question(command, problem, code)
         if keeps and item is not None:
             self._use(command, item)
 
@@ -196,7 +204,7 @@ class Shelf:
         """Among several calls, or in an agent, the outcome may be another's. Only a warned operator can keep it."""
         may_be_other = _is_of_agent(command) or self._counts[item.name] > 1
         if self._keeps.get(item.name) and may_be_other and item.name not in self._warned:
-            raise Question(command, OTHER_ARGUMENTS)
+            raise Question(command, OTHER_ARGUMENTS, BlockCode.OUTCOME_OF_OTHER_CALL)
         self._ask(command, item, OTHER_ARGUMENTS)
 
     def repeats(self, command: Command) -> bool:

@@ -11,8 +11,13 @@ from collections.abc import Collection, Iterable
 from dataclasses import dataclass, field, replace
 
 from loom.kernel.model import payloads as p
+from loom.kernel.model.command_ids import (
+    FIRST_BRANCH,
+    branch_in,
+    make_command_id,
+)
 from loom.kernel.model.parks import CANCELLED_CHILDREN
-from loom.worker.commands.commands import FIRST_BRANCH, WAITS, AwaitGroup, Command, Request, RunStep, Sleep
+from loom.worker.commands.commands import WAITS, AwaitGroup, Command, Request, RunStep, Sleep
 from loom.worker.commands.debts import Debt
 from loom.worker.commands.sagas import Saga
 from loom.worker.event_loop.tasks import WorkflowFuture
@@ -165,7 +170,7 @@ class Unwindings:
         """Add the command that undoes this step. `id`: the one in the log, if an earlier owner has begun the undo."""
         assert debt.undo is not None
         self.end_repeats(unwinding)
-        id = id or f"{_branch_of(unwinding)}/undo {debt.undo.step.name}/{self.count_undo()}"
+        id = id or make_command_id(_branch_of(unwinding), f"undo {debt.undo.step.name}", self.count_undo())
         undo = self._add(id, replace(debt.undo, saga=unwinding.end.id if unwinding.end else None))
         undo.key, undo.is_cleanup = f"{debt.key}/undo", True
         unwinding.work.append(undo)
@@ -184,7 +189,7 @@ class Unwindings:
             unwinding.is_over = True
 
     def _add(self, id: str, request: Request) -> Command:
-        command = Command(id, id.partition("/")[0], request, "", self._make_future())
+        command = Command(id, branch_in(id), request, "", self._make_future())
         self._commands.add(command)
         return command
 
@@ -194,7 +199,7 @@ class Unwindings:
         return future
 
     def _make_id(self, unwinding: Unwinding, name: str) -> str:
-        return f"{_branch_of(unwinding)}/{name}/{self._count(name)}"
+        return make_command_id(_branch_of(unwinding), name, self._count(name))
 
     def _count(self, name: str) -> int:
         self._counts[name] = self._counts.get(name, -1) + 1

@@ -16,16 +16,19 @@ from loom.errors import Continuation, LimitReached, NonDeterminism, NotReplaySaf
 from loom.ids import Sequence
 from loom.kernel import calls as c
 from loom.kernel.model import late_starts, once, questions
+from loom.kernel.model.blocks import BlockCode, make_block
 from loom.kernel.model.events import EventKind, NewEvent
 from loom.kernel.model.parks import Operator, OperatorWait
 from loom.kernel.model.raw_json import NULL, RawJson
-from loom.kernel.store.blocked_steps import REPEATED
 from loom.kernel.text.events import format_block
 from loom.worker.commands.bugs import explain_error, locate_bug, outline_error
 from loom.worker.commands.commands import Command
+from loom.worker.commands.map_room import MapTooLarge
 from loom.worker.commands.outcomes import continuation_in, decide_terminal, failed_event
 from loom.worker.event_log.owned_log import in_callback
 from loom.worker.replay.shelves import Question
+from loom.worker.replay.unawaited import UnawaitedFailure
+from loom.worker.run import invariants
 from loom.worker.run.owned_execution import OwnedExecution
 from loom.worker.run.phases import End, Stop
 from loom.worker.run.routed_steps import pass_on_end
@@ -41,6 +44,8 @@ DEADLINE_DELAY_MS = 60_000  # before an execution without any time can be claime
 SUSPECT_AFTER = 2  # owners in a row that died during the same step: then it runs in a process of its own
 BLOCKED_AFTER = 5  # owners in a row that died during the same step, with a known cause: then the execution is blocked
 REASON_CHARS_MAX = 1_000
+REPEATED = "A resume can't help, because the event log has this error or the workflow's reaction to it"
+"""Event stores of 0.4.0 and earlier recognise such a block by these words."""
 
 logger = logging.getLogger("loom.worker.run")
 
@@ -108,13 +113,14 @@ class Exits:
 
     async def park(self) -> RunResult:
         """Park the execution, whose function waits. Block it if only an operator can end that."""
+        invariants.check_park(self._instance, has_attempts=self._steps.are_attempted)
         await self._steps.note_blocked()
         instance, cache = self._instance, self._owned.runtime.cache
         if instance.blocked_steps and (unsettled := instance.blocked_steps.locate_unsettled()):
             return await self._block_for_verdict(*unsettled)
         if instance.blocked_steps and not self._steps.are_pausing and not instance.child_waits.started:
             reason, outline = instance.blocked_steps.explain(instance.loop)
-            operator, (_, error) = Operator(reason=_sanitize(reason)), next(iter(instance.blocked_steps))
+            operator, (_, error) = make_block(BlockCode.ERROR, _sanitize(reason)), next(iter(instance.blocked_steps))
             return await self._ask_operator(operator, error, outline, instance.seen_cancel_seq)
         if not self._waits.are_open and not self._steps.are_pausing:
             at = f" at {place.describe()}" if (place := instance.loop.locate_branch("0")) else ""
@@ -168,22 +174,36 @@ class Exits:
         """
         await self._detach()
         details = {name: _sanitize(text) for name, text in members.items()}
-        operator = Operator(reason=_sanitize(reason), **details)
+        operator = replace(make_block(BlockCode.ERROR, _sanitize(reason)), **details)
         error = error or RuntimeError(reason)
         return await self._ask_operator(operator, error, format_block(operator), self._log.cancel_seq)
 
     async def _block_for(self, error: BaseException) -> RunResult:
         """Park until an operator decides. The next owner repeats the steps that have failed since the error."""
-        advice = f". {REPEATED}" if self._instance.repeats(error) else ""
-        cause = next(iter(self._instance.list_causes(error) or ()), None) if advice else None
+        code, at = self._classify(error)
+        advice = f". {REPEATED}" if code is BlockCode.LOGGED_ERROR else ""
         definition = self._instance.findings.own.locate_definition()
-        operator = Operator(reason=_sanitize(explain_error(error, definition) + advice), at=cause)
+        operator = make_block(code, _sanitize(explain_error(error, definition) + advice), at and _sanitize(at))
         outline = operator.reason if isinstance(error, NotReplaySafe) else outline_error(error, definition)
         return await self._ask_operator(operator, error, outline, self._log.cancel_seq)
 
+    def _classify(self, error: BaseException) -> tuple[BlockCode, str | None]:
+        """Return the code and the `at` of the block for an error."""
+        if isinstance(error, MapTooLarge):
+            return BlockCode.MAP_TOO_LARGE, error.map
+        if self._instance.repeats(error):
+            return BlockCode.LOGGED_ERROR, next(iter(self._instance.list_causes(error) or ()), None)
+        return BlockCode.UNAWAITED_FAILURE if isinstance(error, UnawaitedFailure) else BlockCode.ERROR, None
+
+    async def block_for_invariant(self, error: invariants.BrokenInvariant) -> RunResult:
+        """Park until an operator decides, whatever `on_bug` says. The next owner rebuilds all state from the log."""
+        await self._detach()
+        operator = make_block(BlockCode.INVARIANT, _sanitize(f"{type(error).__name__}: {error}"))
+        return await self._ask_operator(operator, error, operator.reason, self._log.cancel_seq)
+
     async def _block_to_ask(self, question: Question) -> RunResult:
         """Park until an operator says whether to keep or to repeat a command."""
-        operator = Operator(reason=_sanitize(str(question)), at=question.command)
+        operator = make_block(question.code, _sanitize(str(question)), question.command)
         return await self._ask_operator(operator, question, operator.reason, self._log.cancel_seq, questions.WAIT_ID)
 
     async def _block_for_verdict(self, step: Command, error: StepFailed) -> RunResult:
@@ -191,7 +211,7 @@ class Exits:
         advice = "It has once=True, so check its effect, and resume with --result, --fail or --repeat"
         place = self._instance.loop.locate_branch(step.branch)
         reason = f"{explain_error(error, place)[: REASON_CHARS_MAX // 2]}. {advice}"
-        operator = Operator(reason=_sanitize(reason), at=step.id)
+        operator = make_block(BlockCode.VERDICT, _sanitize(reason), step.id)
         return await self._ask_operator(
             operator, error, outline_error(error), self._instance.seen_cancel_seq, once.WAIT_ID
         )
@@ -234,6 +254,7 @@ class Exits:
 
     async def end(self, end: End) -> RunResult:
         """Write the last event. The child of a routed step ends as its step has."""
+        invariants.check_end(self._instance, has_failed=end.cause.is_failure)
         if self._instance.failing_steps:
             await self._steps.failing_note.delete()
         await self._steps.unawaited_note.delete()
@@ -315,6 +336,8 @@ class Exits:
         """
         if isinstance(stop.obstacle, Question):
             return await self._block_to_ask(stop.obstacle)
+        if isinstance(stop.obstacle, invariants.BrokenInvariant):
+            return await self.block_for_invariant(stop.obstacle)
         if stop.obstacle is not None:
             return await self._block_for(stop.obstacle)
         if (end := self._instance.step_end) is not None and end.kind == EventKind.STEP_COMPLETED:

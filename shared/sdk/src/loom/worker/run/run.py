@@ -31,6 +31,7 @@ from loom.worker.run import keeping, once
 from loom.worker.run.announcing import Announcer
 from loom.worker.run.cancelled_steps import WAIT_MAX_MS
 from loom.worker.run.exits import Exits, RunResult
+from loom.worker.run.invariants import BrokenInvariant
 from loom.worker.run.missed_messages import report_unanswered, report_unread
 from loom.worker.run.other_executions import OtherExecutions
 from loom.worker.run.owned_execution import OwnedExecution
@@ -134,10 +135,16 @@ class Run:
                 return await self._advance(await self._exits.refuse_replay(error))
             except (StepFailed, UnsupportedValue, InDoubt, Question) as error:
                 return await self._advance(Stop(error))
+            except BrokenInvariant as error:
+                logger.exception("%s has met a broken invariant", self._log.credential)
+                return await self._advance(Stop(error))
             except StoreUnavailable:  # of the bucket; the steps that have ended meanwhile must still be recorded
                 if not self._stopping.is_set():
                     raise
                 return await self._advance(Stop())
+        except BrokenInvariant as error:  # while the running steps were recorded
+            logger.exception("%s has met a broken invariant", self._log.credential)
+            return await self._exits.block_for_invariant(error)
         except EventRejected as error:
             return await self._advance(await self._exits.fail(blame_arguments(error.__cause__ or error)))
         except TooLarge as error:  # of a value, perhaps only for a proxy

@@ -26,6 +26,7 @@ from loom.worker.event_log import event_factory
 from loom.worker.event_log.conversations import describe_end
 from loom.worker.event_log.owned_log import EventRejected, OwnedLog
 from loom.worker.replay.instance import WorkflowInstance
+from loom.worker.run import invariants
 from loom.worker.run.receipts import Receipts
 from loom.worker.run.rescued_results import Rescued, Start
 from loom.worker.run.runtime import WorkerRuntime
@@ -136,6 +137,7 @@ class StepEnds:
         the failure (loop rule 13). That also holds for a declared error whose handler has a bug, since the fix may be
         in the step.
         """
+        invariants.check_result(command)
         await self._log.record(event)
         if command.failure is None or not self._instance.done:
             return True

@@ -20,7 +20,7 @@ from loom.worker.event_log import event_factory
 from loom.worker.event_log.owned_log import in_callback
 from loom.worker.event_loop.interest import is_loser
 from loom.worker.retry import choose_retry
-from loom.worker.run import once
+from loom.worker.run import invariants, once
 from loom.worker.run.blocked_note import BlockedNote
 from loom.worker.run.budgets import Budgets
 from loom.worker.run.cancelled_steps import CancelledSteps
@@ -188,6 +188,8 @@ class Steps:
                 await self.catch_up()
                 if self._log.has_short_lease:
                     await self._log.extend_lease()
+                is_running, has_unwritten = self._attempts.is_running(step), self._log.has_unwritten
+                invariants.check_attempt(self._instance, step, has_unwritten=has_unwritten, is_running=is_running)
                 turn = self._ends.receipts.begin_attempt(step) if step.request.step.has_transaction else None
                 self._attempted[step] = self._attempts.launch(step, turn)
 
@@ -509,13 +511,13 @@ class Steps:
             await self.failing_note.write()
         waits = chain(self._pauses.list_last_held(), self._budgets.list_first(), self._waits)
         due_s = min(await self._waits.note.write_if_due(waits), await self._blocked_note.write_if_due())
-        return min(due_s, await self.unawaited_note.write_if_due()) if self._instance.ended_seq else due_s
+        return min(due_s, await self.unawaited_note.write_if_due()) if self._instance.ended_under else due_s
 
     async def note_blocked(self) -> None:
         """Write the notes about steps now, because the execution parks."""
         if self._instance.failing_steps:
             await self.failing_note.write()
-        if self._instance.ended_seq:
+        if self._instance.ended_under:
             await self.unawaited_note.write()
         await self._blocked_note.write()
 

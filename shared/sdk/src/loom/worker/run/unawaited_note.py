@@ -46,8 +46,8 @@ class UnawaitedNote:
 
     async def delete(self) -> None:
         """Delete the note, if this owner or an earlier one may have written it."""
-        own, ended_seq = self._own, self._owned.instance.ended_seq
-        if self._noted or (0 < ended_seq < self._owned.head.last_seq and self._has_returned()):
+        own, first = self._own, self._owned.instance.ended_under
+        if self._noted or (first is not None and first < own.token and self._has_returned()):
             await self._ask(
                 c.DeleteTranscript(namespace=own.namespace, execution_id=own.execution_id, credential=own, ref=REF)
             )

@@ -22,6 +22,7 @@ from loom.worker.commands.debts import Debt
 from loom.worker.event_log import event_factory
 from loom.worker.event_log.owned_log import in_callback
 from loom.worker.replay.unwindings import Unwinding
+from loom.worker.run import invariants
 from loom.worker.run.other_executions import OtherExecutions
 from loom.worker.run.owned_execution import OwnedExecution
 from loom.worker.run.step_states import Cause
@@ -155,6 +156,7 @@ class Unwinder:
         for debt in doubts:
             is_worth_asking = debt.step.has_undo and not debt.was_asked and not self._is_untried(debt)
             if is_worth_asking and self._steps.can_repeat(debt.step, until):
+                invariants.check_repeat(self._instance, debt)
                 repeats.append(debt.step.id)
             else:
                 await self._close(debt)
@@ -165,6 +167,7 @@ class Unwinder:
         return self._debts.is_untried(debt, self._log.credential.token, self._owned.now())
 
     async def _close(self, debt: Debt) -> None:
+        invariants.check_result(debt.step)
         end = event_factory.step_cancelled(debt.step, "cancel", self._owned.now())
         await self._log.record(event_factory.add_to_end(end, {"in_doubt": not self._is_untried(debt)}))
 
@@ -176,6 +179,7 @@ class Unwinder:
     # Undos, and what is left.
 
     def _undo(self, unwinding: Unwinding, debt: Debt) -> None:
+        invariants.check_undo(self._instance, unwinding, debt)
         if debt.undo is None:
             self._debts.report(debt.step.id, DebtState.STRANDED, NO_UNDO)
         else:

@@ -11,10 +11,12 @@ from loom.kernel.explain.conversations.entries import CODED, Call, Content, Entr
 from loom.kernel.explain.conversations.totals import NOTHING, UNMEASURED, Totals, read_usages
 from loom.kernel.explain.timeline.fold import TEXT_MAX, Form
 from loom.kernel.model import payloads
+from loom.kernel.model.command_ids import (
+    branch_in,
+)
 from loom.kernel.model.conversations import ANSWER, INPUT, PART, UNDER, USAGE
 from loom.kernel.model.events import Event
 from loom.kernel.model.events import EventKind as K
-from loom.kernel.reruns.entries import branch_in
 from loom.kernel.text.events import format_failure, make_line, shorten
 
 CHARS_KEPT = 8_000  # of each text or value

@@ -13,10 +13,16 @@ from loom.kernel.model import parks as p
 from loom.kernel.model import payloads
 from loom.kernel.model.approvals import DECISION
 from loom.kernel.model.budget_waits import demand_of
+from loom.kernel.model.command_ids import (
+    FIRST_BRANCH,
+    branch_in,
+    command_of,
+    is_command_id,
+    name_in,
+)
 from loom.kernel.model.events import TERMINAL_KINDS, Event, kind_of
 from loom.kernel.model.events import EventKind as K
 from loom.kernel.model.routed_steps import read_route
-from loom.kernel.reruns.entries import name_in
 from loom.kernel.store.rates import rate_of
 from loom.kernel.text.events import format_block, format_event, format_failure, format_value, shorten
 
@@ -168,8 +174,8 @@ class Timeline:
                 self._begin_timer(event, wait.id, timer.wake_at)
                 return "wait", wait.id
             case p.MessageWait(message=message) if message.name != DECISION:
-                command = _command_of(wait.id)
-                name = name_in(command) if command.count("/") > 1 else message.name
+                command = command_of(wait.id)
+                name = name_in(command) if is_command_id(command) else message.name
                 row = _make_row(event, "message", name, command, label=_cut(message.key or ""), state="waiting")
                 self._begin_once(("wait", command), row)
                 return "wait", command
@@ -227,7 +233,7 @@ class Timeline:
     def _receive(self, event: Event, form: payloads.MessageConsumed) -> None:
         if form["name"] == DECISION:
             return
-        command, text = _command_of(form["wait"] or ""), format_value(form["payload"])
+        command, text = command_of(form["wait"] or ""), format_value(form["payload"])
         key = "wait", command or str(event.seq)
         self._begin_once(key, _make_row(event, "message", form["name"], command))
         self._end(key, event, "completed", name=_cut(form["name"]), label=_cut(form["key"] or ""), text=_cut(text))
@@ -354,13 +360,13 @@ _APPLY: dict[str, Callable[[Timeline, Event, Any], None]] = {
 
 def make_child(key: str, execution_id: str, workflow: str | None, began_at: int) -> Row:
     """Return the row of a running child. A key that the workflow has chosen is its label."""
-    is_made = key.startswith(("0/", "0.")) and key.count("/") > 1
+    is_made = is_command_id(key)
     return Row(
         seqs=(),
         kind="child",
         name=_cut(workflow or name_in(key)),
         label="" if is_made or not workflow else _cut(key),
-        branch=key.partition("/")[0] if is_made else "0",
+        branch=branch_in(key) if is_made else FIRST_BRANCH,
         state="running",
         began_at=began_at,
         child=execution_id,
@@ -389,7 +395,7 @@ def _make_step(event: Event, form: Form, label: str = "") -> Row:
 
 
 def _make_row(event: Event, kind: Kind, name: str, command: str = "", state: State = "completed", **more: Any) -> Row:
-    branch = command.partition("/")[0] if command.startswith("0.") else "0"
+    branch = branch_in(command) if is_command_id(command) else FIRST_BRANCH
     at = event.recorded_at
     return Row(seqs=(event.seq,), kind=kind, name=_cut(name), branch=_cut(branch), state=state, began_at=at, **more)
 
@@ -412,11 +418,6 @@ def _end_pause(row: Row, at: int) -> Row:
 
 def _is_timeout(row: Row) -> bool:
     return row.kind == "timer" and row.name.rpartition("~")[2] == TIMEOUT
-
-
-def _command_of(wait: str) -> str:
-    place, slash, index = wait.rpartition("/")
-    return place + slash + index.partition("#")[0]
 
 
 def _by(event: Event, verb: str = "") -> str:

@@ -1,0 +1,55 @@
+"""The codes of blocks. Decisions read these, because a block's reason is for people and may quote a user's text.
+
+A code is stored in `Operator.actual`, which a block without `expected` has no other use for. Released clients and
+stores would reject a new member.
+"""
+
+from __future__ import annotations
+
+from enum import StrEnum
+
+from loom.kernel.model.parks import Operator
+
+
+class BlockCode(StrEnum):
+    """The kind of a block."""
+
+    MISMATCH = "mismatch"  # the code doesn't fit the log; such a block has `expected`
+    ERROR = "error"  # a resume repeats what has failed
+    LOGGED_ERROR = "logged-error"  # only a rerun helps; `at` may be the command that has failed
+    MAP_TOO_LARGE = "map-too-large"  # `at` describes the map
+    UNAWAITED_FAILURE = "unawaited-failure"
+    VERDICT = "verdict"  # `at` is the step with `once`
+    INVARIANT = "invariant"  # the worker has found a fault in Loom itself
+
+    # The questions of a rerun about the command `at`: whether to keep its old outcome, or its old idempotency key.
+    OUTCOME = "outcome"
+    OUTCOME_OF_OTHER_CALL = "outcome-of-other-call"  # the old run had other arguments
+    KEY = "key"
+    KEY_OF_OTHER_CALL = "key-of-other-call"
+
+
+def make_block(code: BlockCode, reason: str, at: str | None = None) -> Operator:
+    """Return a block with a code."""
+    return Operator(reason=reason, actual=code.value, at=at)
+
+
+def read_code(block: Operator) -> str:
+    """Return the code of a block, which may be unknown to this version."""
+    if block.expected is not None:
+        return BlockCode.MISMATCH
+    return block.actual or _search_code(block.reason)
+
+
+def _search_code(reason: str) -> BlockCode:
+    """Recognise a block of 0.4.0 or earlier by the words of those releases. Never change these texts."""
+    has_other_arguments = "has other arguments than in the old run" in reason
+    if reason.startswith("MapTooLarge"):
+        return BlockCode.MAP_TOO_LARGE
+    if reason.startswith("UnawaitedFailure"):
+        return BlockCode.UNAWAITED_FAILURE
+    if "A resume can't help, because the event log has this error" in reason:
+        return BlockCode.LOGGED_ERROR
+    if "use the old idempotency key" in reason:
+        return BlockCode.KEY_OF_OTHER_CALL if has_other_arguments else BlockCode.KEY
+    return BlockCode.OUTCOME_OF_OTHER_CALL if has_other_arguments else BlockCode.ERROR

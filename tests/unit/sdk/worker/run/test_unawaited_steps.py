@@ -1,0 +1,156 @@
+"""The gate `unawaited-steps`, and what Loom shows while a run that has returned waits for a step."""
+# ruff: noqa: D103 - workflows and steps are named by what they do
+
+import asyncio
+
+import pytest
+
+import loom
+from loom.kernel import calls as c
+from loom.kernel.model.gates import FEATURES, UNAWAITED_STEPS
+from loom.worker.run.steps import Steps
+from tests.fixtures.mutants.rewriting import rewrite
+from tests.fixtures.sdk.bank import HOUR, MINUTE, End, charge, deploy, do, pay, play
+
+OFF = tuple(each for each in FEATURES if each != UNAWAITED_STEPS)
+
+
+@loom.step
+async def keep_lock() -> None:
+    await asyncio.sleep(2 * HOUR)
+
+
+async def locked(ctx):
+    keep_lock()
+    await do("work")
+
+
+async def locked_and_continued(ctx, is_first: bool = True):
+    await locked(ctx)
+    if is_first:
+        await ctx.continue_as_new(False)
+
+
+async def locked_in_a_handler(ctx):
+    try:
+        raise ConnectionError
+    except ConnectionError:
+        await locked(ctx)
+
+
+@pytest.mark.parametrize("order", [locked, locked_and_continued, locked_in_a_handler])
+def test_without_the_gate_an_endless_step_holds_up_no_run(order):
+    end = play(order, features=OFF)
+
+    assert (end.status, end.debts, end.seconds < 2 * MINUTE) == ("completed", {}, True)
+
+
+def test_without_the_gate_an_unawaited_step_gets_no_retry():
+    async def order(ctx):
+        do("mail")
+        await do("work")
+
+    assert play(order, features=OFF, down={"mail": 30}) == End("completed", ["work"])
+
+
+CALLS = {
+    "undo": lambda: pay(answer_s=HOUR),
+    "once": lambda: charge.options(once=True, retry=None)(answer_s=HOUR),
+    "shield": lambda: asyncio.shield(charge(answer_s=HOUR)),
+}
+
+
+@pytest.mark.parametrize("call", CALLS)
+def test_without_the_gate_some_steps_are_awaited_all_the_same(call):
+    async def order(ctx):
+        CALLS[call]()
+        await locked(ctx)
+
+    assert HOUR <= play(order, features=OFF).seconds < HOUR + 2 * MINUTE
+
+
+def test_without_the_gate_a_strict_workflow_waits():
+    @loom.workflow(strict=True)
+    async def strict(ctx):
+        lock = keep_lock()
+        await do("work")
+        return lock.done()
+
+    async def order(ctx):
+        await ctx.run_child(strict)
+
+    assert play(order, strict, features=OFF).seconds >= 2 * HOUR
+
+
+@pytest.mark.parametrize("was_on", [True, False])
+def test_a_run_keeps_the_choice_that_it_began_with(was_on):
+    async def script(env):
+        await env.memory.ask(c.SwitchFeature(name=UNAWAITED_STEPS, on=not was_on))
+
+    assert (play(locked, script=script, features=FEATURES if was_on else OFF).seconds > HOUR) == was_on
+
+
+async def list_needs(env):
+    return [need.text for need in (await env.memory.ask(c.ListNeeds())).items if need.code == "returned"]
+
+
+async def list_notes(env):
+    return (await env.memory.ask(c.ListTranscripts(namespace="default", execution_id="w"))).items
+
+
+def test_why_names_the_wait_and_its_advice_ends_it():
+    """The ten minutes outlast a change of the worker."""
+
+    async def fixed(ctx):
+        lock = keep_lock()
+        await do("work")
+        lock.cancel()
+
+    async def script(env):
+        await asyncio.sleep(5)
+        assert (await env.client.why("w")).sentence.startswith("w has returned, and waits for keep_lock.")
+        await asyncio.sleep(8 * MINUTE)
+        await deploy(env, locked)
+        assert await list_needs(env) == []
+        await asyncio.sleep(3 * MINUTE)
+        assert await list_needs(env) == ["1 execution of order has returned, and waits for keep_lock"]
+        await deploy(env, fixed)
+        await asyncio.sleep(MINUTE)
+        assert ((await env.client.get("w")).status, await list_notes(env)) == ("completed", ())
+
+    assert play(locked, script=script) == End("completed", ["work"])
+
+
+@pytest.mark.parametrize("options", [{}, {"warm": None}], ids=["warm", "cold"])
+def test_a_parked_wait_is_named_too(options):
+    async def order(ctx):
+        do("mail")
+
+    async def script(env):
+        await asyncio.sleep(11.5 * MINUTE)
+        assert "w has returned, and waits for do." in (await env.client.why("w")).sentence
+        assert await list_needs(env) == ["1 execution of order has returned, and waits for do"]
+        await env.until("w", "completed")
+        assert await list_notes(env) == ()
+
+    assert play(order, script=script, down={"mail": 15 * MINUTE}, **options) == End("completed", ["mail"])
+
+
+@pytest.mark.parametrize(
+    ("method", "old", "new", "test", "argument"),
+    [
+        ("fate_of", "self._awaits_all", "True", test_without_the_gate_an_endless_step_holds_up_no_run, locked),
+        ("fate_of", "self._awaits_all", "False", test_a_run_keeps_the_choice_that_it_began_with, True),
+        (
+            "fate_of",
+            "is_always_awaited(step)",
+            "False",
+            test_without_the_gate_some_steps_are_awaited_all_the_same,
+            "once",
+        ),
+        ("sort_out", "instance.was_cancelled", "True", test_without_the_gate_an_endless_step_holds_up_no_run, locked),
+    ],
+)
+def test_each_guard_is_needed(method, old, new, test, argument):
+    with rewrite(Steps, method, old, new), pytest.raises(AssertionError):
+        test(argument)
