@@ -8,13 +8,13 @@ from contextlib import closing
 from pathlib import Path
 
 import pytest
-from tests.fixtures.waiting import until
 
 import loom
 from loom.kernel import calls as c
 from loom.kernel.model.gates import FEATURES
 from tests.compatibility.dumps.keeping import restore_sqlite, restored_database
 from tests.fixtures.shards import fetch, run_loom
+from tests.fixtures.waiting import until
 
 DUMPS = Path(__file__).with_name("dumps")
 SQLITE = {"0.2.0": 17, "0.3.0": 24, "0.4.0": 28}
@@ -56,13 +56,13 @@ async def test_an_upgraded_folder_refunds_past_the_cancel_deadline(tmp_path, cap
             raise ConnectionError
         ledger.append("refund")
 
-    @loom.step(undo=refund)
+    @loom.step
     async def charge() -> None:
         ledger.append("charge")
 
     @loom.workflow
     async def order(ctx):
-        await charge()
+        await charge.options(undo=refund)()
         await ctx.receive("never")
 
     async def is_over():

@@ -26,6 +26,7 @@ def test_only_an_old_block_is_recognised_by_its_words(reason):
 
 @pytest.mark.parametrize("name", ["charge", "GET /orders/1", "#1/#2", "/"])
 def test_a_name_may_contain_the_separators_of_an_id(name):
+    """Users choose the names of steps and messages."""
     id = ids.make_command_id("0.12", name, 3)
 
     assert (ids.branch_in(id), ids.name_in(id), ids.command_of(f"{id}#1")) == ("0.12", name, id)

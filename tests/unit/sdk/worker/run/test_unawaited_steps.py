@@ -17,7 +17,7 @@ OFF = tuple(each for each in FEATURES if each != UNAWAITED_STEPS)
 
 @loom.step
 async def keep_lock() -> None:
-    await asyncio.sleep(2 * HOUR)
+    await asyncio.sleep(HOUR / 2)
 
 
 async def locked(ctx):
@@ -54,9 +54,9 @@ def test_without_the_gate_an_unawaited_step_gets_no_retry():
 
 
 CALLS = {
-    "undo": lambda: pay(answer_s=HOUR),
-    "once": lambda: charge.options(once=True, retry=None)(answer_s=HOUR),
-    "shield": lambda: asyncio.shield(charge(answer_s=HOUR)),
+    "undo": lambda: pay(answer_s=5 * MINUTE),
+    "once": lambda: loom.step(once=True)(charge.plain)(answer_s=5 * MINUTE),
+    "shield": lambda: asyncio.shield(charge(answer_s=5 * MINUTE)),
 }
 
 
@@ -66,7 +66,7 @@ def test_without_the_gate_some_steps_are_awaited_all_the_same(call):
         CALLS[call]()
         await locked(ctx)
 
-    assert HOUR <= play(order, features=OFF).seconds < HOUR + 2 * MINUTE
+    assert 5 * MINUTE <= play(order, features=OFF).seconds < 7 * MINUTE
 
 
 def test_without_the_gate_a_strict_workflow_waits():
@@ -79,7 +79,7 @@ def test_without_the_gate_a_strict_workflow_waits():
     async def order(ctx):
         await ctx.run_child(strict)
 
-    assert play(order, strict, features=OFF).seconds >= 2 * HOUR
+    assert play(order, strict, features=OFF).seconds >= HOUR / 2
 
 
 @pytest.mark.parametrize("was_on", [True, False])
@@ -87,7 +87,7 @@ def test_a_run_keeps_the_choice_that_it_began_with(was_on):
     async def script(env):
         await env.memory.ask(c.SwitchFeature(name=UNAWAITED_STEPS, on=not was_on))
 
-    assert (play(locked, script=script, features=FEATURES if was_on else OFF).seconds > HOUR) == was_on
+    assert (play(locked, script=script, features=FEATURES if was_on else OFF).seconds >= HOUR / 2) == was_on
 
 
 async def list_needs(env):

@@ -12,6 +12,7 @@ from loom.errors import Invalid, Refused
 from loom.ids import Instant
 from loom.kernel import calls as c
 from loom.kernel.model import payloads as p
+from loom.kernel.model.blocks import BlockCode
 from loom.kernel.model.raw_json import encode
 from loom.kernel.store.digests import chain_id
 from loom.kernel.store.shelves import Item
@@ -84,7 +85,7 @@ class Keeper:
             assert isinstance(command.request, BeginChild)
             await self._others.begin_child(command, command.request)
         else:
-            raise Question(command, f"can't be kept ({error})")
+            raise Question(command, f"can't be kept ({error})", BlockCode.OUTCOME)
 
     def _give_up(self, item: Item) -> None:
         self._shelf.stopped.pop(item.id, None)
