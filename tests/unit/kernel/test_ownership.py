@@ -21,7 +21,6 @@ from tests.fixtures.kernel.drivers import (
     check_refused,
     event,
     message,
-    operator,
     run,
     timer,
 )
@@ -251,7 +250,9 @@ def test_third_reported_failure_blocks_the_execution():
 
     head = driver.head
     assert (head.display_status, head.grant_hash, head.lease_until) == ("blocked", None, None)
-    assert head.waits == (operator("the step render ended its process: signal 3", id="blocked"),)
+    assert [(wait.id, wait.operator.reason) for wait in head.waits] == [
+        ("blocked", "the step render ended its process: signal 3")
+    ]
 
 
 def test_reported_failure_counts_and_keeps_its_delay():

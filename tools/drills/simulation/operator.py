@@ -17,9 +17,7 @@ from loom.client.approvals import OpenApproval
 from loom.errors import Invalid, LoomError, Refused, Shredded
 from loom.flow import Limit
 from loom.kernel import calls as c
-from loom.kernel.model.command_ids import (
-    name_in,
-)
+from loom.kernel.model.command_ids import name_in
 from loom.kernel.model.events import EventKind
 from loom.kernel.model.gates import FEATURES, REPLAY_7
 from loom.kernel.model.heads import LIVE, Status

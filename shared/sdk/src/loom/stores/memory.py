@@ -285,11 +285,6 @@ class Rows(BudgetRows, RateRows, SeenKeyRows, ScheduleRows, ErasureRows, Failure
         current = ((head, note.data) for head, note in notes if note and hung_steps.is_current(note.fence, head))
         return tuple(islice(current, limit))
 
-    def live_notes(self, ref: str, namespace: Namespace | None, limit: int) -> tuple[tuple[Head, bytes], ...]:
-        heads = (head for head in self.heads.values() if namespace in (None, head.namespace) and not head.ended)
-        notes = ((head, self.transcript_bytes(head.row_id, ref)) for head in heads)
-        return tuple(islice(((head, note) for head, note in notes if note is not None), limit))
-
     def ended_before_messages(self, namespace: Namespace | None, limit: int) -> tuple[Head, ...]:
         heads = (head for head in self.heads.values() if namespace in (None, head.namespace) and head.ended)
         last = (head for head in heads if head.rerun_as is None and head.successor is None)

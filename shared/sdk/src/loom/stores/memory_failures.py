@@ -29,6 +29,11 @@ class FailureRows(LaneRows, AuditRows):
         searched = {head: reversed(self.log[head][-EVENTS_SEARCHED:]) for head in heads}
         return {head: list(islice(filter(_may_be_failure, log), FAILURES_READ)) for head, log in searched.items()}
 
+    def live_notes(self, ref: str, namespace: Namespace | None, limit: int) -> tuple[tuple[Head, bytes], ...]:
+        heads = (head for head in self.heads.values() if namespace in (None, head.namespace) and not head.ended)
+        notes = ((head, cast(FailureView, self).transcript_bytes(head.row_id, ref)) for head in heads)
+        return tuple(islice(((head, note) for head, note in notes if note is not None), limit))
+
     def debt_events(self, heads: tuple[int, ...]) -> dict[int, list[Event]]:
         return {head: [event for event in self.log[head] if event.payload.startswith(PREFIX)] for head in heads}
 

@@ -234,7 +234,7 @@ MUTANTS = {
         lambda *_: None,
         lambda: test_a_map_that_cannot_fit_blocks_before_its_first_item(form="step", count=100),
     ),
-    "a resume changes nothing": (Room, "apply_park", lambda *_: None, test_a_resume_overrules_an_estimate),
+    "a resume changes nothing": (Room, "apply_block", lambda *_: None, test_a_resume_overrules_an_estimate),
 }
 
 

@@ -8,10 +8,7 @@ from dataclasses import replace
 from loom.client.following import identify_step
 from loom.client.runs import Cursor, Page
 from loom.client.values.failures import read_failure
-from loom.kernel.model.command_ids import (
-    is_command_id,
-    name_in,
-)
+from loom.kernel.model.command_ids import is_command_id, name_in
 from loom.kernel.model.events import Event, EventKind, kind_of, split_payload
 from loom.kernel.model.heads import ENDED
 from loom.kernel.model.pages import size_of_event, size_of_report

@@ -7,10 +7,7 @@ from enum import StrEnum
 from typing import Any
 
 from loom.errors import NonDeterminism, NotReplaySafe, UnsupportedValue
-from loom.kernel.model.command_ids import (
-    branch_in_label,
-    name_in,
-)
+from loom.kernel.model.command_ids import branch_in_label, name_in
 from loom.kernel.model.debounce import merge_starts
 from loom.kernel.model.events import Event
 from loom.kernel.model.heads import Head, Status

@@ -8,9 +8,7 @@ from typing import get_args
 
 from loom.ids import ANY, Namespace
 from loom.kernel import calls as c
-from loom.kernel.model.command_ids import (
-    name_in,
-)
+from loom.kernel.model.command_ids import name_in
 from loom.kernel.model.debts import CUT_OFF, LISTED, SET_ASIDE, DebtState, fold_debts, read_changes
 from loom.kernel.model.events import Event, EventKind
 from loom.kernel.model.heads import DebtList, Head, Status

@@ -9,9 +9,7 @@ from typing import Any
 
 from loom.kernel.calls import Reason
 from loom.kernel.debts.queries import read_debts
-from loom.kernel.model.command_ids import (
-    name_in,
-)
+from loom.kernel.model.command_ids import name_in
 from loom.kernel.model.debts import Book, DebtState, fold_debts
 from loom.kernel.model.events import Event
 from loom.kernel.model.events import EventKind as K

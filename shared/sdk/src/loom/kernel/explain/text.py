@@ -8,9 +8,7 @@ from itertools import pairwise
 from loom.ids import Instant
 from loom.kernel.calls import SUSPECT, Cause, Reason
 from loom.kernel.debts.reasons import CODES as OF_DEBTS
-from loom.kernel.model.command_ids import (
-    name_in,
-)
+from loom.kernel.model.command_ids import name_in
 from loom.kernel.model.heads import Head, Status
 from loom.kernel.model.questions import is_about_key
 from loom.kernel.model.routed_steps import WORKFLOW_PREFIX, read_route
@@ -36,6 +34,20 @@ AFTER_MISMATCH = (
 )
 LEFT_AT_END = ("never-read", "for-next-run", "unanswered")
 """Codes of the reasons for messages that an execution has left at its end."""
+
+_NEXT = {
+    "budget-held": "Running steps have reserved the budget. The step begins when enough of the budget is free again.",
+    "timer-overdue": "The timers service should resume the execution. Check that the service is running.",
+    "satisfied": "The supervisor resumes the execution within seconds.",
+    "returned": AFTER_RETURN,
+    "unknown-tail": "Upgrade this server.",
+    "circle": "These executions are deadlocked. Cancel one of the executions.",
+    "workers-full": "The next free worker takes the execution. Start more workers if that takes too long.",
+    "paused": "No worker gets the execution until you resume the queue.",
+    "no-queue": "Claim the execution by its ID, or start the workflow again on a queue.",
+    "debounced": "A further start may delay the run. The run gets the arguments of the last start.",
+}
+"""The advice that only depends on the code."""
 
 
 def format_reason(head: Head, reason: Reason, now: Instant) -> str:
@@ -94,24 +106,8 @@ def format_reason(head: Head, reason: Reason, now: Instant) -> str:
             return f"has made no progress since this report: {reason.detail}"
         case "refused-decision":
             return f'asks again as "{reason.key}", because it has refused a decision: {reason.detail}'
-        case "will-block":
-            steps = "its step" if reason.count == 1 else f"{reason.count} steps have no attempt left. The first is"
-            failed = f"{reason.key} has no attempt left" if reason.count == 1 else reason.key
-            return f"will block when nothing else is left to run, because {steps} {failed}: {reason.detail}"
-        case "blocked-step":
-            return f"has no attempt left for the step {reason.key}: {reason.detail}"
-        case "hung":
-            silence = f"{reason.key} has neither reported nor saved a checkpoint for {past}"
-            return f"has a hung step: {silence}, and the step's thread keeps a place in the worker {reason.owner}"
-        case "retrying":
-            return f"keeps failing at its step {reason.key}, {reason.count} times in {past}: {reason.detail}"
-        case "returned":
-            return f"has returned, and waits for {name_in(reason.key or '')}"
-        case "retry":
-            return f"waits to retry its step {reason.key}, after attempt {reason.count}: {reason.detail}"
-        case "report":
-            age = "" if reason.since is None else f" {show_duration(max(0, now - reason.since))} ago"
-            return f"got the last report of its step {reason.key}{age}: {reason.detail}"
+        case "will-block" | "blocked-step" | "hung" | "retrying" | "returned" | "retry" | "report":
+            return _format_step(reason, now)
         case "unknown-tail":
             return "has an event from a newer server that this server can't read"
         case "circle":
@@ -171,6 +167,29 @@ def format_reason(head: Head, reason: Reason, now: Instant) -> str:
         case ended:
             rerun = "" if head.rerun_as is None else f", and was rerun as {chain_id(head.ref)}"
             return f"{_format_end(ended)} {past} ago{rerun}" + (f": {reason.detail}" if reason.detail else "")
+
+
+def _format_step(reason: Reason, now: Instant) -> str:
+    past = show_duration(now - (reason.since or now))
+    match reason.code:
+        case "will-block":
+            steps = "its step" if reason.count == 1 else f"{reason.count} steps have no attempt left. The first is"
+            failed = f"{reason.key} has no attempt left" if reason.count == 1 else reason.key
+            return f"will block when nothing else is left to run, because {steps} {failed}: {reason.detail}"
+        case "blocked-step":
+            return f"has no attempt left for the step {reason.key}: {reason.detail}"
+        case "hung":
+            silence = f"{reason.key} has neither reported nor saved a checkpoint for {past}"
+            return f"has a hung step: {silence}, and the step's thread keeps a place in the worker {reason.owner}"
+        case "retrying":
+            return f"keeps failing at its step {reason.key}, {reason.count} times in {past}: {reason.detail}"
+        case "returned":
+            return f"has returned, and waits for {name_in(reason.key or '')}"
+        case "retry":
+            return f"waits to retry its step {reason.key}, after attempt {reason.count}: {reason.detail}"
+        case _:
+            age = "" if reason.since is None else f" {show_duration(max(0, now - reason.since))} ago"
+            return f"got the last report of its step {reason.key}{age}: {reason.detail}"
 
 
 def _format_pollers(workers: int) -> str:
@@ -254,12 +273,6 @@ def format_next(head: Head, reason: Reason, now: Instant, parents: Sequence[Head
             return "The budget isn't spent, but has less left than the step reserves. Raise the budget to go on."
         case "budget":
             return "The budget is used up. The step waits until you raise the budget."
-        case "budget-held":
-            return "Running steps have reserved the budget. The step begins when enough of the budget is free again."
-        case "timer-overdue":
-            return "The timers service should resume the execution. Check that the service is running."
-        case "satisfied":
-            return "The supervisor resumes the execution within seconds."
         case "finding" if (reason.detail or "").startswith(SUSPECT):
             return "Loom won't repair or delete the execution. Correct the cause, or accept the finding."
         case "finding":
@@ -283,16 +296,10 @@ def format_next(head: Head, reason: Reason, now: Instant, parents: Sequence[Head
                 else ""
             )
             return AFTER_RETRIES + wakes
-        case "returned":
-            return AFTER_RETURN
         case "replacement":
             return f"The new run begins when the current run of {chain_id(head.ref)} has ended."
         case "hung":
             return f"The next attempt needs another place. If the thread doesn't return, restart {reason.owner}."
-        case "unknown-tail":
-            return "Upgrade this server."
-        case "circle":
-            return "These executions are deadlocked. Cancel one of the executions."
         case "no-worker" if reason.count:
             return f"Upgrade Loom in the workers of {head.workflow_key} on the queue {head.queue}."
         case "no-worker" if read_route(head.parent_key):
@@ -306,18 +313,12 @@ def format_next(head: Head, reason: Reason, now: Instant, parents: Sequence[Head
         case "no-worker":
             known = f" Workers on this queue know: {reason.detail}." if reason.detail else ""
             return f"Start a worker that knows {head.workflow_key} on the queue {head.queue}.{known}"
-        case "workers-full":
-            return "The next free worker takes the execution. Start more workers if that takes too long."
-        case "paused":
-            return "No worker gets the execution until you resume the queue."
         case "running-limit" | "open-limit" if reason.total == 0:
             return "No worker gets the execution until you raise the limit."
         case "running-limit":
             return "A slot becomes free when an execution of the group parks or ends, or when you raise the limit."
         case "open-limit":
             return "A slot becomes free when an execution of the group ends, or when you raise the limit."
-        case "no-queue":
-            return "Claim the execution by its ID, or start the workflow again on a queue."
         case "quarantined" if not reason.pollers:
             return (
                 f"Start a worker that takes quarantined executions of {head.workflow_key}, or terminate the execution. "
@@ -327,13 +328,11 @@ def format_next(head: Head, reason: Reason, now: Instant, parents: Sequence[Head
             return f"A worker tries the execution alone in {show_duration(reason.until - now)}."
         case "quarantined":
             return "The next free worker tries the execution alone."
-        case "debounced":
-            return "A further start may delay the run. The run gets the arguments of the last start."
         case "runnable" | "not-before":
             return "The next free worker takes the execution."
         case "owned":
             return f"If {reason.owner} dies, another worker takes over."
-    return ""
+    return _NEXT.get(reason.code, "")
 
 
 def advise_on_debts(cause: Cause) -> Iterator[str]:

@@ -26,9 +26,7 @@ from loom.kernel.failures.text import (
 )
 from loom.kernel.model.approvals import Approval
 from loom.kernel.model.budget_waits import list_demands
-from loom.kernel.model.command_ids import (
-    name_in,
-)
+from loom.kernel.model.command_ids import name_in
 from loom.kernel.model.gates import describe_risk, list_pending
 from loom.kernel.model.heads import Head, Status
 from loom.kernel.model.parks import TimerWait

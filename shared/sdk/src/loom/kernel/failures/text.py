@@ -9,9 +9,7 @@ from loom.ids import Instant
 from loom.kernel.calls import FailureGroup, Need, Origin, PendingGate, QueueState, Reason
 from loom.kernel.explain.origins import format_origin
 from loom.kernel.explain.text import AFTER_MISMATCH, AFTER_RETRIES, AFTER_RETURN, format_outdated
-from loom.kernel.model.command_ids import (
-    name_in,
-)
+from loom.kernel.model.command_ids import name_in
 from loom.kernel.model.heads import Head
 from loom.kernel.text.commands import needs_new_code
 from loom.kernel.text.debts import advise_on

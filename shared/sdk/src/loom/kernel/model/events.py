@@ -194,3 +194,28 @@ def read_next(continued: Event) -> ExecutionRef:
 def split_payload(event: Event) -> payloads.Texts:
     """Return the members of a payload as they were written. Missing members are null."""
     return cast("payloads.Texts", split_members(event.payload))
+
+
+PARSED_KINDS = frozenset(
+    {
+        EventKind.EXECUTION_STARTED,
+        EventKind.ANNOTATED,
+        EventKind.STEP_STARTED,
+        EventKind.STEP_RETRIED,
+        EventKind.EXECUTION_STEP_DELAYED,
+        EventKind.EXECUTION_STEP_BEGUN,
+        EventKind.STEP_COMPLETED,
+        EventKind.STEP_FAILED,
+        EventKind.CANCEL_HEARD,
+        EventKind.MESSAGE_CONSUMED,
+        EventKind.MESSAGE_SET_ASIDE,
+        EventKind.CHILD_STARTED,
+        EventKind.CHILD_OUTCOME,
+        EventKind.EXECUTION_SUSPENDED,
+        EventKind.EXECUTION_RESUMED,
+        EventKind.EXECUTION_RERUN,
+        EventKind.EXECUTION_DEBTS_CHANGED,
+        EventKind.EXECUTION_UNWINDING,
+    }
+)
+"""Kinds whose payload a replay parses. The worker or the store wrote it, unlike that of an application's event."""

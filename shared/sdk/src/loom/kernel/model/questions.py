@@ -6,9 +6,7 @@ from collections.abc import Collection, Iterable
 
 from loom.errors import Invalid
 from loom.kernel.model.blocks import BlockCode, read_code
-from loom.kernel.model.command_ids import (
-    name_in,
-)
+from loom.kernel.model.command_ids import name_in
 from loom.kernel.model.parks import OperatorWait, Wait
 
 WAIT_ID = "question"

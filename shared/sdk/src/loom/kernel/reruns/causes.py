@@ -8,9 +8,7 @@ from typing import Any
 
 from loom.kernel.model import payloads as p
 from loom.kernel.model.blocks import BlockCode, read_code
-from loom.kernel.model.command_ids import (
-    branch_in,
-)
+from loom.kernel.model.command_ids import branch_in
 from loom.kernel.model.events import EventKind as K
 from loom.kernel.model.heads import Head, Status
 from loom.kernel.model.parks import OperatorWait

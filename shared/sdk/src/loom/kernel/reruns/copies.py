@@ -15,9 +15,7 @@ from loom.errors import Invalid
 from loom.kernel.calls import NewResult
 from loom.kernel.model import payloads as p
 from loom.kernel.model.approvals import DECISION
-from loom.kernel.model.command_ids import (
-    name_in,
-)
+from loom.kernel.model.command_ids import name_in
 from loom.kernel.model.events import Event
 from loom.kernel.model.events import EventKind as K
 from loom.kernel.model.heads import Head

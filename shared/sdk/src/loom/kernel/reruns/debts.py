@@ -9,9 +9,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 
-from loom.kernel.model.command_ids import (
-    name_in,
-)
+from loom.kernel.model.command_ids import name_in
 from loom.kernel.model.debts import OPEN, Book, enter_changes, fold_debts, make_change, read_changes
 from loom.kernel.model.debts import DebtState as S
 from loom.kernel.model.events import Event

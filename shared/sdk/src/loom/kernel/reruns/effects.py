@@ -7,11 +7,7 @@ from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 
 from loom.kernel.model import payloads as p
-from loom.kernel.model.command_ids import (
-    branch_in,
-    name_in,
-    series_of,
-)
+from loom.kernel.model.command_ids import branch_in, name_in, series_of
 from loom.kernel.model.events import EventKind as K
 from loom.kernel.reruns.entries import KEYED, Entry
 

@@ -9,10 +9,7 @@ from typing import Any, TypeVar, cast
 
 from loom.errors import IllegalTransition
 from loom.kernel.model import payloads as p
-from loom.kernel.model.command_ids import (
-    command_of,
-    name_in,
-)
+from loom.kernel.model.command_ids import command_of, name_in
 from loom.kernel.model.debounce import merge_starts
 from loom.kernel.model.events import Event
 from loom.kernel.model.events import EventKind as K

@@ -12,9 +12,7 @@ from typing import Any
 
 from loom.kernel import calls as c
 from loom.kernel.model import payloads as p
-from loom.kernel.model.command_ids import (
-    branch_in,
-)
+from loom.kernel.model.command_ids import branch_in
 from loom.kernel.model.conversations import ANSWER
 from loom.kernel.model.events import EventKind as K
 from loom.kernel.model.heads import Head

@@ -8,9 +8,7 @@ from dataclasses import replace
 from typing import NamedTuple
 
 from loom.kernel import calls as c
-from loom.kernel.model.command_ids import (
-    name_in,
-)
+from loom.kernel.model.command_ids import name_in
 from loom.kernel.model.heads import Head, Status
 from loom.kernel.reruns.entries import KEYED
 from loom.kernel.text.events import shorten

@@ -12,9 +12,7 @@ from dataclasses import fields, replace
 from loom.errors import IllegalTransition, Invalid
 from loom.kernel import calls as c
 from loom.kernel.model import payloads as p
-from loom.kernel.model.command_ids import (
-    name_in,
-)
+from loom.kernel.model.command_ids import name_in
 from loom.kernel.model.debts import Book
 from loom.kernel.model.debts import DebtState as S
 from loom.kernel.model.events import TERMINAL_KINDS

@@ -10,9 +10,7 @@ from math import inf
 
 from loom.errors import IllegalTransition, Invalid
 from loom.kernel.model import payloads as p
-from loom.kernel.model.command_ids import (
-    branch_in,
-)
+from loom.kernel.model.command_ids import branch_in
 from loom.kernel.model.events import EventKind as K
 from loom.kernel.model.heads import Head
 from loom.kernel.reruns.effects import Effect, Effects

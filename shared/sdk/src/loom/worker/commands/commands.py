@@ -22,10 +22,7 @@ from loom.errors import KeyReused, UnsupportedValue
 from loom.ids import Credential, ExecutionId, Instant, Sequence, Token
 from loom.kernel import calls as c
 from loom.kernel.model.budget_waits import Demand
-from loom.kernel.model.command_ids import (
-    FIRST_BRANCH,
-    make_command_id,
-)
+from loom.kernel.model.command_ids import FIRST_BRANCH, make_command_id
 from loom.kernel.model.events import NewEvent
 from loom.kernel.model.parks import (
     REQUEST_MARK,

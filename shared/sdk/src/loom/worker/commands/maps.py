@@ -9,9 +9,7 @@ from itertools import islice
 from typing import Any
 
 from loom.kernel.model import payloads as p
-from loom.kernel.model.command_ids import (
-    branch_in,
-)
+from loom.kernel.model.command_ids import branch_in
 from loom.kernel.model.events import Event, EventKind
 from loom.kernel.store.map_progress import EVENTS_READ, TYPE
 from loom.worker.commands.map_room import Logged, Room

@@ -5,9 +5,7 @@ from __future__ import annotations
 from collections.abc import Container, Iterable, Iterator, Sequence
 
 from loom.kernel.model import payloads as p
-from loom.kernel.model.command_ids import (
-    name_in,
-)
+from loom.kernel.model.command_ids import name_in
 from loom.kernel.model.events import TERMINAL_KINDS, Event, EventKind
 from loom.kernel.model.routed_steps import PATCH
 

@@ -8,9 +8,7 @@ from contextlib import asynccontextmanager
 from contextvars import ContextVar
 from dataclasses import dataclass, field, replace
 
-from loom.kernel.model.command_ids import (
-    FIRST_BRANCH,
-)
+from loom.kernel.model.command_ids import FIRST_BRANCH
 from loom.kernel.model.gates import REPLAY_8
 from loom.misuse import misuse
 from loom.worker.commands.bugs import locate_bug

@@ -9,9 +9,7 @@ from loom.client.values.failures import describe, describe_exception
 from loom.errors import BudgetUsedUp, StepFailed
 from loom.ids import Instant, Sequence
 from loom.kernel.model import payloads as p
-from loom.kernel.model.command_ids import (
-    FIRST_BRANCH,
-)
+from loom.kernel.model.command_ids import FIRST_BRANCH
 from loom.kernel.model.debts import add_changes
 from loom.kernel.model.events import EventKind as K
 from loom.kernel.model.events import NewEvent

@@ -24,14 +24,9 @@ from loom.ids import ExecutionRef, Instant, Sequence, Token
 from loom.kernel.model import budget_waits, questions
 from loom.kernel.model import payloads as p
 from loom.kernel.model.blocks import BlockCode, read_code
-from loom.kernel.model.command_ids import (
-    branch_in,
-    branch_in_label,
-    command_of,
-    name_in,
-)
+from loom.kernel.model.command_ids import branch_in, branch_in_label, command_of, name_in
 from loom.kernel.model.debts import DebtState, read_changes
-from loom.kernel.model.events import Event, EventKind
+from loom.kernel.model.events import PARSED_KINDS, Event, EventKind
 from loom.kernel.model.heads import Head
 from loom.kernel.model.late_starts import is_too_late
 from loom.kernel.model.parks import WITHIN_MARK, OperatorWait, wait_from
@@ -409,7 +404,7 @@ class WorkflowInstance:
     def _parse(self, event: Event) -> Any:
         if event.kind in (EventKind.EXECUTION_STARTED, EventKind.MESSAGE_CONSUMED):
             return self.converter.parse(event.payload)
-        return event.payload.parse() if event.kind in _PARSED else None
+        return event.payload.parse() if event.kind in PARSED_KINDS else None
 
     def _begin(self, event: Event, payload: p.ExecutionStarted) -> None:
         self.state.advance_time(event.recorded_at)
@@ -915,29 +910,6 @@ class WorkflowInstance:
 _SHARED_WAITS = (rates.WAIT_PREFIX, budget_waits.WAIT_PREFIX, KEY_PREFIX)  # prefixes of ids that name no command
 _NO_COMMANDS = (defaults.TYPE, map_progress.TYPE)  # types of STEP_COMPLETED that end no command
 _WITH_PROGRESS = (EventKind.STEP_STARTED, EventKind.STEP_COMPLETED)
-_PARSED = frozenset(
-    {
-        EventKind.EXECUTION_STARTED,
-        EventKind.ANNOTATED,
-        EventKind.STEP_STARTED,
-        EventKind.STEP_RETRIED,
-        EventKind.EXECUTION_STEP_DELAYED,
-        EventKind.EXECUTION_STEP_BEGUN,
-        EventKind.STEP_COMPLETED,
-        EventKind.STEP_FAILED,
-        EventKind.CANCEL_HEARD,
-        EventKind.MESSAGE_CONSUMED,
-        EventKind.MESSAGE_SET_ASIDE,
-        EventKind.CHILD_STARTED,
-        EventKind.CHILD_OUTCOME,
-        EventKind.EXECUTION_SUSPENDED,
-        EventKind.EXECUTION_RESUMED,
-        EventKind.EXECUTION_RERUN,
-        EventKind.EXECUTION_DEBTS_CHANGED,
-        EventKind.EXECUTION_UNWINDING,
-    }
-)
-"""Kinds whose payload is parsed. The worker or the store wrote it. Payloads of the application's events never are."""
 
 
 class _Receiver(NamedTuple):

@@ -11,9 +11,7 @@ from collections.abc import Callable
 from datetime import datetime
 from typing import Any
 
-from loom.kernel.model.command_ids import (
-    FIRST_BRANCH,
-)
+from loom.kernel.model.command_ids import FIRST_BRANCH
 from loom.worker.commands.commands import Command, Commands, RunStep
 from loom.worker.commands.debts import EVENTS_OF_CHILD, EVENTS_PER_STEP
 

@@ -5,9 +5,7 @@ from __future__ import annotations
 from collections import Counter
 
 from loom.kernel.model import payloads as p
-from loom.kernel.model.command_ids import (
-    name_in,
-)
+from loom.kernel.model.command_ids import name_in
 
 
 class EarlierCalls:

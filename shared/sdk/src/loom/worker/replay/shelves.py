@@ -10,9 +10,7 @@ from typing import Any
 from loom.ids import Sequence
 from loom.kernel.model import payloads as p
 from loom.kernel.model.blocks import BlockCode, read_code
-from loom.kernel.model.command_ids import (
-    name_in,
-)
+from loom.kernel.model.command_ids import name_in
 from loom.kernel.model.events import Event
 from loom.kernel.model.parks import Operator
 from loom.kernel.store.digests import digest_of_text

@@ -11,11 +11,7 @@ from collections.abc import Collection, Iterable
 from dataclasses import dataclass, field, replace
 
 from loom.kernel.model import payloads as p
-from loom.kernel.model.command_ids import (
-    FIRST_BRANCH,
-    branch_in,
-    make_command_id,
-)
+from loom.kernel.model.command_ids import FIRST_BRANCH, branch_in, make_command_id
 from loom.kernel.model.parks import CANCELLED_CHILDREN
 from loom.worker.commands.commands import WAITS, AwaitGroup, Command, Request, RunStep, Sleep
 from loom.worker.commands.debts import Debt

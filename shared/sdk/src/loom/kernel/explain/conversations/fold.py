@@ -11,9 +11,7 @@ from loom.kernel.explain.conversations.entries import CODED, Call, Content, Entr
 from loom.kernel.explain.conversations.totals import NOTHING, UNMEASURED, Totals, read_usages
 from loom.kernel.explain.timeline.fold import TEXT_MAX, Form
 from loom.kernel.model import payloads
-from loom.kernel.model.command_ids import (
-    branch_in,
-)
+from loom.kernel.model.command_ids import branch_in
 from loom.kernel.model.conversations import ANSWER, INPUT, PART, UNDER, USAGE
 from loom.kernel.model.events import Event
 from loom.kernel.model.events import EventKind as K

@@ -13,13 +13,7 @@ from loom.kernel.model import parks as p
 from loom.kernel.model import payloads
 from loom.kernel.model.approvals import DECISION
 from loom.kernel.model.budget_waits import demand_of
-from loom.kernel.model.command_ids import (
-    FIRST_BRANCH,
-    branch_in,
-    command_of,
-    is_command_id,
-    name_in,
-)
+from loom.kernel.model.command_ids import FIRST_BRANCH, branch_in, command_of, is_command_id, name_in
 from loom.kernel.model.events import TERMINAL_KINDS, Event, kind_of
 from loom.kernel.model.events import EventKind as K
 from loom.kernel.model.routed_steps import read_route
