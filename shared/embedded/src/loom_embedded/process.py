@@ -16,7 +16,6 @@ from loom_embedded.calls import Calls
 from loom_embedded.cluster import open_cluster
 from loom_embedded.folder import FolderHeld, hold_folder
 from loom_embedded.options import Options
-from loom_embedded.shared_cluster import open_shared_cluster
 from loom_embedded.web import Web
 from loom_servicekit.bus.topics import ServiceName
 from loom_servicekit.database.sqlite import UnknownFile
@@ -39,6 +38,8 @@ def open_data(data: str | Path, options: Options) -> Cluster:
     if options.large_values is not None:
         environ |= {VARIABLE: options.large_values, f"{VARIABLE}_FILE": ""}
     if not isinstance(data, Path):
+        from loom_embedded.shared_cluster import open_shared_cluster  # with the driver, which files don't need
+
         return open_shared_cluster(data, environ, options)
     is_reachable = options.address is not None or options.is_mounted
     return _open_folder(data, environ, options.workers if is_reachable else math.inf)

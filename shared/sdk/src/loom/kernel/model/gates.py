@@ -34,7 +34,7 @@ REPLAY_9 = "replay-9"
 UNAWAITED_STEPS = "unawaited-steps"
 """New runs wait for the steps that their function has never awaited. A program of 0.3.0 may have an endless one.
 
-This gate protects programs, not data. So it may be on beside services that don't know it, and they never see its name.
+This gate protects programs, not data. So it may be on beside services of 0.4.0, which never see its name.
 """
 
 POLICIES = "workflow-policies"

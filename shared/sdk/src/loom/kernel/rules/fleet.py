@@ -8,7 +8,7 @@ from loom.errors import FleetBehind, Invalid, LeaseHeld, UnchangedMismatch
 from loom.ids import Instant
 from loom.kernel import calls as c
 from loom.kernel.model.clock_jumps import limit_to_length
-from loom.kernel.model.gates import FEATURES, NODE_KEPT_MS, NODE_LIVE_MS, UNAWAITED_STEPS
+from loom.kernel.model.gates import FEATURES, NODE_KEPT_MS, NODE_LIVE_MS, REPLAY_8, UNAWAITED_STEPS
 from loom.kernel.model.heads import LeaderLease, Node
 from loom.kernel.store.change import (
     Change,
@@ -36,7 +36,8 @@ def heartbeat(view: View, call: c.Heartbeat, tx: TxContext) -> Change:
     node = Node(instance=call.instance, role=call.role, version=call.version, features=call.features, seen_at=tx.now)
     forgotten = ForgetNodes(Instant(tx.now - NODE_KEPT_MS)), ForgetRates(tx.now, 1_000)
     keys = ForgetSeenKeys(Instant(tx.now - KEPT_MS), 5_000)
-    shown = tuple(name for name in tx.features if name != UNAWAITED_STEPS or name in call.features)
+    is_one_gate = REPLAY_8 in call.features and UNAWAITED_STEPS not in call.features  # for 0.4.0, which must stay ready
+    shown = tuple(name for name in tx.features if name != UNAWAITED_STEPS or not is_one_gate)
     return Change((*forgotten, keys, *list_purges(tx, 100), WriteNode(node)), c.Features(features=shown))
 
 

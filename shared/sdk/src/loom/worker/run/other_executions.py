@@ -11,7 +11,6 @@ from loom.client.values.converter import Packed
 from loom.errors import Invalid, KeyReused, NotFound, Refused, Shredded
 from loom.ids import ExecutionId
 from loom.kernel import calls as c
-from loom.kernel.explain.why import is_stuck
 from loom.kernel.model import payloads as p
 from loom.kernel.model.events import EventKind, NewEvent, read_start
 from loom.kernel.model.heads import Head
@@ -160,6 +159,8 @@ class OtherExecutions:
             return None
 
     async def _are_stuck(self, ids: tuple[str, ...]) -> bool:
+        from loom.kernel.explain.why import is_stuck
+
         for id in ids:
             try:
                 why = await self._log.ask(c.ReadWhy(namespace=self._own.namespace, execution_id=ExecutionId(id)))
