@@ -31,8 +31,8 @@ from tests.fixtures.postgres import Postgres, free_port
 from tests.fixtures.shards import fetch, run_loom
 from tools.drills.upgrade.releases import extract_all
 
-SCENES = ("scene", "scene-features", "scene-effects")
-"""Each of the first three releases has added one."""
+SCENES = ("scene", "scene-features", "scene-effects", "scene-debts")
+"""Each recorded release has added one."""
 FIRST, *LATER = RECORDS
 """The first record is older than the scene of features, and its store doesn't know its server."""
 SAME_SERVER = """
@@ -154,6 +154,18 @@ async def test_lost_reservations_and_receipts_are_noticed(data: Data) -> None:
 
     assert {line.split(":")[0] for line in changed} == {"/v1/namespaces/scene-effects/budgets"}
     assert [line.split(": ")[1] for line in unfinished] == ["receipt", "the effects of receipt"]
+
+
+@each_store(LATER[2], stores=["sqlite"])
+async def test_lost_debts_are_noticed(data: Data) -> None:
+    """Negative control: a head that has lost its count of debts is no longer listed."""
+    with closing(sqlite3.connect(data.folder / ".loom/event-store.db")) as connection, connection:
+        connection.execute("UPDATE heads SET debts = NULL WHERE execution_id = 'owed'")
+
+    changed, unfinished = await data.upgrade("scene-debts")
+
+    assert "/v1/namespaces/scene-debts/debts" in {line.split(":")[0] for line in changed}
+    assert "the debts of owed" in [line.split(": ")[1] for line in unfinished]
 
 
 @pytest.mark.parametrize("record", LATER[1:], ids=lambda record: record.name)

@@ -1,7 +1,7 @@
 """The scenes of a release. Each has a namespace of its own, and runs on a thread of its own, because it blocks.
 
-The first one has executions in every state. `features` has the features that came with 0.2.0, and `effects` those of
-0.3.0, so their modules can't be imported with the code of earlier releases.
+The first one has executions in every state. `features` has the features that came with 0.2.0, `effects` those of
+0.3.0 and `debts` those of 0.4.0, so their modules can't be imported with the code of earlier releases.
 """
 
 from __future__ import annotations
@@ -17,13 +17,13 @@ from typing import Any
 import loom
 from tests.compatibility.scene.place import Place
 
-LATER = {"features": "Cron", "effects": "embedded"}
-"""The folders of the later scenes, which also end their namespaces, each with a name of `loom` that is as old."""
+LATER = {"features": (loom, "Cron"), "effects": (loom, "embedded"), "debts": (loom.Context, "saga")}
+"""The folders of the later scenes, which also end their namespaces, each with a public name that is as old."""
 
 
 def stage(place: Place, soon_s: float) -> None:
     """Stage the scenes that the imported Loom can have. Their timers are due `soon_s` from now."""
-    places = _list_places(place, [scene for scene, name in LATER.items() if hasattr(loom, name)])
+    places = _list_places(place, [scene for scene, name in LATER.items() if hasattr(*name)])
     _run_all(_import(each, "staging").stage(each, soon_s) for each in places)
 
 

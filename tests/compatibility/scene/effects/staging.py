@@ -6,7 +6,6 @@ its story in the ledger.
 
 from __future__ import annotations
 
-import asyncio
 import subprocess
 import sys
 from typing import Any
@@ -16,8 +15,8 @@ import asyncpg
 import loom
 from tests.compatibility.scene.comparing import read_responses
 from tests.compatibility.scene.effects import workflows as w
-from tests.compatibility.scene.effects.ledger import BUCKET, create_ledger, read_effects, running_worker
-from tests.compatibility.scene.place import FOREVER, LOOK_S, PATIENCE_S, Place, wait_for
+from tests.compatibility.scene.effects.ledger import BUCKET, create_ledger, running_worker, see_effect
+from tests.compatibility.scene.place import FOREVER, Place, wait_for
 
 SUBJECT = "customer-17"
 
@@ -65,7 +64,7 @@ class _Staging:
         A reservation counts as spent when its lease expires, so the worker's lease must last for decades.
         """
         await self._start("has-reservation", w.buys, [["tea", 3, 2], ["stuck", 5, 1]], queue=w.GPU)
-        await self._see_effect("has-reservation", "stuck before")
+        await see_effect(self._place, "has-reservation", "stuck before")
         await self._start("needs-reservation", w.buys, [["cake", 6, 4]], queue=w.GPU)
         self._place.see("needs-reservation", "parked")
         path = self._place.path_of("has-reservation", "ownership")
@@ -80,7 +79,7 @@ class _Staging:
         await self._start("undo-running", w.books, ["hotel", "stuck", "car"], False)
         await self._start("undo-blocked", w.books, ["hotel", "refused", "car"], False)
         self._place.see("undo-registered", "parked")
-        await self._see_effect("undo-running", "undo (stuck before) before")
+        await see_effect(self._place, "undo-running", "undo (stuck before) before")
         self._place.see("undo-blocked", "blocked")
 
     async def cancel(self) -> str:
@@ -90,7 +89,7 @@ class _Staging:
         (child,) = [head.execution_id async for head in self._client.list(workflow=w.cleans_up_late.name)]
         self._place.see(child, "parked")
         await self._client.cancel("cancelling", reason="not needed", deadline=w.FAR_S)
-        await self._see_effect("cancelling", "child begins cleanup before")
+        await see_effect(self._place, "cancelling", "child begins cleanup before")
         for id in ("cancelling", child):
             assert self._place.see(id, "parked")["cancel_requested_at"]
         return child
@@ -119,13 +118,13 @@ class _Staging:
     async def route(self) -> None:
         """Leave a step running on another queue."""
         await self._start("routed", w.trains)
-        await self._see_effect("routed", "train before")
+        await see_effect(self._place, "routed", "train before")
         self._place.see("routed", "parked")
 
     async def commit(self) -> None:
         """Leave a step whose transaction has committed."""
         await self._start("receipt", w.pays)
-        await self._see_effect("receipt", "debit before")
+        await see_effect(self._place, "receipt", "debit before")
 
     async def fill_bucket(self) -> None:
         """Park an execution whose log refers to an object."""
@@ -151,8 +150,3 @@ class _Staging:
 
     async def _start(self, id: str, workflow: Any, *args: Any, **options: Any) -> None:
         await self._client.start(workflow.options(id=id, **options), id, *args)
-
-    async def _see_effect(self, story: str, effect: str) -> None:
-        async with asyncio.timeout(PATIENCE_S):
-            while effect not in (await read_effects(self._place))[story]:  # noqa: ASYNC110 - another process has no event
-                await asyncio.sleep(LOOK_S)
