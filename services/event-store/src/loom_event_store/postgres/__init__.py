@@ -2,6 +2,7 @@
 
 - `store.py` chooses the way of each call.
 - `functions/` has the SQL functions. `calls.py`, `appends.py`, `claims.py` and `hand_overs.py` call them.
+- `coverage.py` lists the members of calls that each function covers.
 - `kernel_decisions.py` locks the heads for the kernel, which reads through `view.py`. `writes.py` encodes its change.
 - `epochs.py` fences the workers from before a failover, and `canary.py` checks that only one of two writers wins.
 - `migrations/` makes the tables, and `schema.sql` shows the result. `loom migrate` also replaces all functions each

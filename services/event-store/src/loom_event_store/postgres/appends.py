@@ -19,6 +19,7 @@ from loom.kernel.rules.append import encode_outcomes, is_next_position
 from loom.kernel.rules.sizes import size_of
 from loom.kernel.store.digests import digest_of, digest_of_text
 from loom.tracing import current
+from loom_event_store.postgres import coverage
 from loom_event_store.postgres.calls import FunctionCall, fits, identify_writer, read_pending_work
 from loom_event_store.storage.rows import Row, event_from
 
@@ -29,17 +30,18 @@ _ENDS: dict[str, Status] = {EventKind.EXECUTION_COMPLETED: Status.COMPLETED, Eve
 
 def prepare_append(call: c.Append, limits: Limits) -> FunctionCall[c.Appended] | None:
     """Return the function for an append, or None if only the kernel can decide it."""
-    if not _has_only_events(call) or len(call.events) > limits.append_events:
+    has_writer = call.credential is not None or call.incarnation is not None
+    if not has_writer or not fits(call) or not 0 < len(call.events) <= limits.append_events:
         return None
     read = _appended_from
     match call.events[0].kind:
-        case EventKind.MESSAGE_CONSUMED if call.ttl_ms is None:
+        case EventKind.MESSAGE_CONSUMED if coverage.CONSUMPTION.covers(call):
             statement, parameters = "make_consumptions", _describe_message(*call.events)
-        case EventKind.CHILD_OUTCOME if call.ttl_ms is None:
+        case EventKind.CHILD_OUTCOME if coverage.OUTCOMES.covers(call):
             statement, parameters, read = "make_outcomes", _describe_outcomes(call.events), _taken_from
         case _:
             statement = "make_quiet_ends" if call.quiet else "make_appends"
-            parameters = _describe_work(call.events, limits)
+            parameters = _describe_work(call.events, limits) if coverage.WORK.covers(call) else None
     if parameters is None:
         return None
     if call.ttl_ms is not None:
@@ -55,14 +57,6 @@ def prepare_append(call: c.Append, limits: Limits) -> FunctionCall[c.Appended] |
         traceparent=current(),
     )
     return FunctionCall(statement, parameters, read, True, (), parameters.get("bytes", 0))
-
-
-def _has_only_events(call: c.Append) -> bool:
-    if not call.events or call.settlements or not fits(call) or (call.credential is None and call.incarnation is None):
-        return False
-    return not (
-        call.ignore_outcomes or call.set_meta or call.transcripts or call.delete_transcripts or call.end_reports
-    )
 
 
 def _describe_work(events: tuple[NewEvent, ...], limits: Limits) -> dict[str, Any] | None:
@@ -105,16 +99,12 @@ def _tally(changes: list[DebtChange]) -> list[int]:
 
 
 def _describe_message(event: NewEvent, *others: NewEvent) -> dict[str, Any] | None:
-    return {"message_id": event.message_id, "wait": event.wait} if not others and _is_bare(event) else None
+    return {"message_id": event.message_id, "wait": event.wait} if not others else None
 
 
 def _describe_outcomes(events: tuple[NewEvent, ...]) -> dict[str, Any] | None:
-    waits = {each.child_key: each.wait for each in events if each.kind == EventKind.CHILD_OUTCOME and _is_bare(each)}
+    waits = {each.child_key: each.wait for each in events if each.kind == EventKind.CHILD_OUTCOME}
     return {"keys": list(waits), "waits": list(waits.values())} if len(waits) == len(events) else None
-
-
-def _is_bare(event: NewEvent) -> bool:
-    return event.payload == "null" and event.types is None and event.position is None
 
 
 def _appended_from(row: Row) -> c.Appended:

@@ -38,6 +38,7 @@ from loom.kernel.rules.start import encode_trace_length
 from loom.kernel.rules.tags import encode_tags
 from loom.kernel.store.digests import child_id, digest_of, digest_of_input, grant_hash
 from loom.tracing import current, current_length
+from loom_event_store.postgres import coverage
 from loom_event_store.postgres.statements import Statements
 from loom_event_store.postgres.tx_context import Incarnations
 from loom_event_store.storage import rows
@@ -147,9 +148,7 @@ def prepare_start(
     call: c.Start, code_version: str, limits: Limits, incarnations: Incarnations
 ) -> FunctionCall[c.Started] | None:
     """Return the function that starts this version, or None if there is none that covers the call."""
-    if call.debounce_ms is not None or call.debounce_max_ms is not None:
-        return None
-    if call.recreate or call.if_exists not in ("raise", "return"):
+    if not coverage.START.covers(call) or call.if_exists not in ("raise", "return"):
         return None
     if len(call.tags) > limits.meta_tags or not _is_inline(call.input, call.types, limits):
         return None
@@ -193,8 +192,6 @@ def _build_started(call: c.Start, incarnation: Incarnation) -> c.Started:
 
 
 def _start_child(call: c.StartChild, limits: Limits, incarnations: Incarnations) -> FunctionCall[c.ChildStarted] | None:
-    if call.kept is not None:
-        return None
     if call.credential is None:
         return None
     return _start_all(call, call.credential, [call], (), limits, incarnations, lambda started: started.items[0])
@@ -217,7 +214,7 @@ def _start_all(
     answer: Callable[[c.ChildrenStarted], Any],
 ) -> FunctionCall[Any] | None:
     """Return the function that starts new children of one parent. `answer` makes the call's own response."""
-    carried = _describe_carried(events, limits)
+    carried = _describe_carried(events, limits) if coverage.CHILDREN.covers(call) else None
     if carried is None or acting.current_operator() is not None or not _are_startable(children, limits):
         return None
     taken = tuple(incarnations.take() for _ in children)
@@ -272,7 +269,6 @@ def _are_startable(children: list[c.StartChild], limits: Limits) -> bool:
     keys, batches = {child.child_key for child in children}, {child.batch_id for child in children}
     return len(keys) == len(batches) == len(children) in range(1, limits.append_events + 1) and all(
         child.code_version is not None
-        and not child.is_cleanup
         and len(child.tags) <= limits.meta_tags
         and _is_inline(child.input, child.types, limits)
         for child in children
@@ -317,9 +313,9 @@ def _describe_carried(events: tuple[NewEvent, ...], limits: Limits) -> _Paramete
 
 
 def _park(call: c.Park, limits: Limits, incarnations: Incarnations) -> FunctionCall[c.Parked] | None:
-    if (call.credential is None and call.incarnation is None) or not _is_parkable(call.waits) or call.set_meta:
+    if not coverage.PARK.covers(call) or (call.credential is None and call.incarnation is None):
         return None
-    if (carried := _describe_carried(call.events, limits)) is None or call.begun or call.ceased:
+    if not _is_parkable(call.waits) or (carried := _describe_carried(call.events, limits)) is None:
         return None
     messages = [wait for wait in call.waits if isinstance(wait, MessageWait)]
     waits = [encode(wait) for wait in call.waits]
@@ -349,15 +345,15 @@ def _park(call: c.Park, limits: Limits, incarnations: Incarnations) -> FunctionC
 
 
 def _is_parkable(waits: tuple[Wait, ...]) -> bool:
-    """Return True if the function can park on these waits. The kernel does the rare ones: for operators and batches."""
-    known = bool(waits) and all(type(wait).__name__ in _WAIT_KINDS and not is_unnamed(wait) for wait in waits)
+    """Return True if the function can park on these waits. The kernel does the rare ones, such as batches."""
+    named = bool(waits) and not any(map(is_unnamed, waits))
     distinct = len({wait.id for wait in waits}) == len(waits)
-    return known and distinct and all(why_unsatisfiable(wait) is None and not count_batch(wait) for wait in waits)
+    return named and distinct and all(why_unsatisfiable(wait) is None and not count_batch(wait) for wait in waits)
 
 
 def _resume(call: c.Resume, limits: Limits, incarnations: Incarnations) -> FunctionCall[c.Resumed] | None:
-    if call.keep_names or call.repeat_names or call.step or call.verdict or call.result:
-        return None  # the function doesn't record answers
+    if not coverage.RESUME.covers(call):
+        return None
     shown = call.credential
     if acting.current_operator() is not None or (
         shown is not None and call.incarnation not in (ANY, shown.incarnation)
@@ -391,24 +387,28 @@ def _acquire_parameters(call: c.Claim | c.AcquireIfParked) -> _Parameters:
 
 
 def _claim(call: c.Claim, limits: Limits, incarnations: Incarnations) -> FunctionCall[c.Claimed] | None:
-    if call.token is None or call.incarnation is None or call.start is not None or call.takes_back:
+    if not coverage.CLAIM.covers(call) or call.token is None or call.incarnation is None:
         return None
     return _make("make_claims", call, lambda row: build_claimed(rows.head_from(row), call), **_acquire_parameters(call))
 
 
 def _acquire(call: c.AcquireIfParked, limits: Limits, incarnations: Incarnations) -> FunctionCall[c.Claimed] | None:
+    if not coverage.ACQUISITION.covers(call):
+        return None
     parameters = {**_acquire_parameters(call), "park_seq": call.park_seq}
     return _make("make_acquisitions", call, lambda row: build_claimed(rows.head_from(row), call), **parameters)
 
 
 def _renew(call: c.Renew, limits: Limits, incarnations: Incarnations) -> FunctionCall[c.Renewed] | None:
+    if not coverage.RENEWAL.covers(call):
+        return None
     parameters = {**_grant(call.credential), "ttl_ms": call.ttl_ms}
     return _make("make_renewals", call, lambda row: _read_renewal(row, call.ttl_ms), **parameters)
 
 
 async def renew_batch(connection: Connection, call: c.RenewBatch) -> c.BatchRenewed | None:
     """Renew these leases. Return None if the kernel must decide."""
-    if not fits(call):
+    if not coverage.RENEWAL.covers(call) or not fits(call):
         return None
     renewals = [
         {"namespace": own.namespace, "execution_id": own.execution_id, **_grant(own), "ttl_ms": call.ttl_ms}
@@ -431,14 +431,14 @@ def _read_renewal(row: Row, ttl_ms: int) -> c.Renewed:
 
 
 def _release(call: c.Release, limits: Limits, incarnations: Incarnations) -> FunctionCall[c.Released] | None:
-    if call.failure is not None:
+    if not coverage.RELEASE.covers(call):
         return None
     given = {**_grant(call.credential), "delay_ms": call.delay_ms, "traceparent": current()}
     return _make("make_releases", call, lambda row: c.Released(token=Token(row["token"])), **given)
 
 
 def _permit(call: c.RequestPermit, limits: Limits, incarnations: Incarnations) -> FunctionCall[c.Permit] | None:
-    if call.extra_us is not None or call.hold_ms is not None:
+    if not coverage.PERMIT.covers(call):
         return None
     return _make(
         "make_permits",
@@ -454,7 +454,7 @@ def _permit(call: c.RequestPermit, limits: Limits, incarnations: Incarnations) -
 
 
 def _send(call: c.Send, limits: Limits, incarnations: Incarnations) -> FunctionCall[c.Sent] | None:
-    if (call.start and call.start.if_exists) or not _is_inline(call.payload, call.types, limits):
+    if not coverage.SEND.covers(call) or not _is_inline(call.payload, call.types, limits):
         return None
     return _make(
         "make_sends",

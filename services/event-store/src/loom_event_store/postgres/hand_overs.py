@@ -15,6 +15,7 @@ from loom.kernel.rules.tails import TAIL_EVENTS
 from loom.kernel.store.digests import grant_hash
 from loom.stores.connections import is_lost
 from loom_event_store.polls.waiting_claims import WaitingClaim, WaitingClaims
+from loom_event_store.postgres import coverage
 from loom_event_store.postgres.calls import FunctionCall
 from loom_event_store.postgres.claims import claimed_from
 from loom_event_store.postgres.statements import Parameters, Statements
@@ -31,8 +32,8 @@ async def make_and_hand_over(
     given = [call.parameters for call in calls]
     namespace, awaited = _choose_awaited(calls, waiting_claims)
     work = {id: queue for call in awaited for id, queue in call.work}
-    with waiting_claims.lend(namespace, set(work.values())) as lent:
-        if lent:
+    with waiting_claims.lend(namespace, set(work.values())) as polls:
+        if lent := [poll for poll in polls if coverage.HAND_OVER.covers(poll.call)]:
             try:
                 made = await at.make(statement, given, offer=_describe(namespace, list(work), lent))
             except BaseException as error:

@@ -26,6 +26,7 @@ from loom.kernel.store.change import ROWS_KEPT, Change, Refusal
 from loom.kernel.store.flow_control import QueueRef
 from loom_event_store.placements import Placements
 from loom_event_store.polls.waiting_claims import WaitingClaims
+from loom_event_store.postgres import coverage
 from loom_event_store.postgres.batches import QUEUED_S
 from loom_event_store.postgres.calls import awaits_messages, is_recognised, renew_batch
 from loom_event_store.postgres.canary import does_fence_hold
@@ -128,6 +129,7 @@ class PostgresEventStore(SqlEventStore):
 
     async def _decide_on(self, connection: Connection, call: c.Call[Any]) -> Change | Refusal:
         if isinstance(call, c.ClaimRunnable):
+            assert coverage.POLL.covers(call), "the poll has a new member: use it in claims.py, and list it in POLL"
             if call.cancelled:
                 return await claim_cancelled(connection, call, self._limits, self._incarnations)
             if self._sweep_limiter.take((call.namespace, call.queue)):
