@@ -68,3 +68,19 @@ def test_file_of_a_project_hides_no_module_that_a_command_imports_late(tmp_path)
     done = run_python(COMMAND.format(["start", "project/hello.py", "x", "--url", "http://127.0.0.1:1"]), tmp_path)
 
     assert "127.0.0.1:1 can't be reached" in done.stderr
+
+
+def test_a_client_needs_nothing_that_windows_lacks(tmp_path):
+    """The program loses the modules and names of Unix, after the standard library has chosen its own parts."""
+    program = """
+import asyncio, os, signal, sys
+sys.modules.update(dict.fromkeys(["resource", "fcntl", "pwd", "grp", "termios", "uvloop"]))
+del os.fork, os.register_at_fork, os.killpg, os.sysconf, signal.SIGKILL, signal.SIGVTALRM, signal.SIGHUP
+import loom
+from loom.stores.memory import MemoryEventStore
+loom.Client("http://127.0.0.1:7300")
+print(loom.wait(loom.Client(MemoryEventStore()).start(loom.workflow_ref("order").options(id="o"))).id)
+"""
+    done = run_python(program, tmp_path)
+
+    assert (done.stderr, done.stdout) == ("", "o\n")

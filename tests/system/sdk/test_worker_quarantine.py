@@ -38,6 +38,9 @@ async def spin() -> None:
     while True:
         pass
 
+def hold_gil() -> None:
+    sum(range(10**12))
+
 def grow() -> None:
     """Until the memory that the witness sees is full."""
     taken = bytearray(os.urandom(1 << 20) * 64)
@@ -132,10 +135,11 @@ def await_file(path: Path) -> None:
     [
         ("run_step", ["die"], "the step die ended its process: killed, signal 9"),
         ("run_step", ["spin"], "the step spin was killed after 2."),
+        ("run_step", ["hold_gil"], "the step hold_gil "),
         ("run_step", ["grow"], "the step grow was killed after growing to 1"),
         ("exit_process", [], "the workflow function ended its process: exit code 3"),
     ],
-    ids=["killed", "blocked", "grown", "left"],
+    ids=["killed", "blocked", "gil", "grown", "left"],
 )
 async def test_a_quarantined_execution_that_kills_its_process_spares_the_worker(
     url: str, tmp_path: Path, workflow: str, args: list[str], expected: str
@@ -151,6 +155,7 @@ async def test_a_quarantined_execution_that_kills_its_process_spares_the_worker(
 
             assert head.failure is not None
             assert head.failure.startswith(expected)
+            assert ("the GIL" in head.failure and "--lease" in head.failure) == (args in (["spin"], ["hold_gil"]))
             assert await neighbour.result(timeout=30) == worker.pid
 
 

@@ -12,7 +12,6 @@ from functools import partial
 from random import Random
 from typing import TYPE_CHECKING, Any, Generic, Literal, NoReturn, ParamSpec, TypeVar, overload
 
-from loom.client.values.annotations import read_signature
 from loom.client.values.converter import UNKNOWN
 from loom.client.workflow_ref import Close, Scope, WorkflowRef, as_ref
 from loom.clock import WAIT_MAX_MS, Duration, ms_left
@@ -46,7 +45,7 @@ from loom.worker.mistakes.findings import leave_unchecked
 from loom.worker.received import Names, Received, describe_batch, match_types
 from loom.worker.requests import Request
 from loom.worker.step_calls.spending import Amount
-from loom.worker.steps import Step
+from loom.worker.steps import Step, takes_type
 from loom.worker.workflow_state import WorkflowState
 
 P = ParamSpec("P")
@@ -102,6 +101,14 @@ class Context:
         """
         return self._state.scheduled_at
 
+    @property
+    def is_replaying(self) -> bool:
+        """True while Loom repeats code that has already run: `if not ctx.is_replaying: ORDERS.inc()`.
+
+        Only use this for metrics and logs. No call of a step or of the context may depend on the value.
+        """
+        return self._commands.loop.read_replay_flag()
+
     # Steps.
 
     @overload
@@ -123,7 +130,7 @@ class Context:
         A function with @loom.step is called directly: `await charge(order)`. Raises TypeError if an argument can't be
         serialized to JSON.
         """
-        result_type = kwargs.pop("type") if "type" in kwargs and not _takes_type(function, kwargs) else UNKNOWN
+        result_type = kwargs.pop("type") if "type" in kwargs and not takes_type(function, kwargs) else UNKNOWN
         return self._commands.call_step(Step(function, name), args, kwargs, result_type)
 
     def saga(self) -> AbstractAsyncContextManager[None]:
@@ -691,17 +698,6 @@ class Context:
 def _name_of(function: Any) -> str:
     function = function.func if isinstance(function, partial) else function
     return function.name if isinstance(function, Step) else str(getattr(function, "__name__", "a function"))
-
-
-def _takes_type(function: Callable[..., Any], kwargs: dict[str, Any]) -> bool:
-    """Return whether the function accepts the keyword `type`."""
-    try:
-        read_signature(function).bind_partial(type=None)
-    except TypeError:
-        return False
-    except ValueError:  # it has no signature
-        return not isinstance(kwargs["type"], type)
-    return True
 
 
 def current_context() -> Context | None:

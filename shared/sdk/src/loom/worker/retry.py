@@ -101,7 +101,8 @@ class Retry:
         return math.inf if self.duration is None else ms_left(self.duration) - failing_ms
 
     def _is_final(self, error: BaseException) -> bool:
-        return isinstance(error, (Fatal, *self.non_retryable))
+        final = (Fatal, *self.non_retryable)
+        return isinstance(error, final) or all(isinstance(each, final) for each in _list_members(error))
 
     def pause_ms(self, attempt: int, rng: Random, failing_ms: int = 0) -> int:
         """Return the delay after attempt number `attempt` (from 1), in milliseconds.
@@ -140,8 +141,25 @@ def read_retry(option: object) -> Retry:
 
 
 def is_declared_final(retry: Retry, error: BaseException) -> bool:
-    """Return whether the user has said that this error fails a step at once. The step has then had no effect."""
+    """Return whether the user has said that this error fails a step at once."""
     return retry._is_final(error)
+
+
+def unwrap_group(retry: Retry, error: BaseException) -> BaseException:
+    """Return the first member of a group whose members agree, and any other error as it is.
+
+    Members agree if they have the same class, or the policy ends at each of them because of the same class.
+    """
+    first, *others = _list_members(error)
+    classes = tuple(cls for cls in (Fatal, *retry.non_retryable) if isinstance(first, cls))
+    agree = all(isinstance(each, classes) or type(each) is type(first) for each in others)
+    return first if agree and not isinstance(error, tuple(retry.non_retryable)) else error
+
+
+def _list_members(error: BaseException) -> list[BaseException]:
+    if isinstance(error, BaseExceptionGroup):
+        return [member for each in error.exceptions for member in _list_members(each)]
+    return [error]
 
 
 def give_up(error: E) -> E:

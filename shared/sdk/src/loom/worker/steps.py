@@ -10,7 +10,7 @@ import sys
 from collections.abc import Callable, Coroutine, Iterable, Sequence
 from typing import Any, Concatenate, Generic, Literal, ParamSpec, Protocol, Self, TypeVar, cast, overload
 
-from loom.client.values.annotations import read_result_type
+from loom.client.values.annotations import read_result_type, read_signature
 from loom.clock import Duration, ms_left, ms_of
 from loom.hooks import HOOKS
 from loom.kernel.model.conversations import Message, Part
@@ -370,6 +370,17 @@ def retry_of(step: Step[..., Any, Any], default: Retry) -> Retry:
     if not step._non_retryable:
         return retry
     return dataclasses.replace(retry, non_retryable=(*retry.non_retryable, *step._non_retryable))
+
+
+def takes_type(function: Callable[..., Any], kwargs: dict[str, Any]) -> bool:
+    """Return whether the function accepts the keyword `type`."""
+    try:
+        read_signature(function).bind_partial(type=None)
+    except TypeError:
+        return False
+    except ValueError:  # it has no signature
+        return not isinstance(kwargs["type"], type)
+    return True
 
 
 def _is_closing() -> bool:

@@ -5,6 +5,7 @@ import asyncio
 from collections import Counter
 from dataclasses import replace
 from functools import partial
+from types import MappingProxyType
 
 import pytest
 
@@ -118,6 +119,28 @@ def test_a_step_has_the_whole_lease_from_its_beginning(after_park):
         env.line.cut(45)
 
     assert play(script, [100], after_park) == ([1], 1)
+
+
+@pytest.mark.parametrize("wrap", [dict, MappingProxyType], ids=["read by the attempt", "read by the packing"])
+def test_a_lazy_result_outlasts_an_outage(wrap):
+    @loom.step
+    async def list_due():
+        await asyncio.sleep(2)
+        return wrap({"due": filter(None, [1, 0, 2])})
+
+    @loom.workflow
+    async def remind(ctx):
+        return await list_due()
+
+    async def run():
+        async with Loom() as env:
+            env.work(remind, store=(line := Line(env.memory)))
+            started = await env.client.start(remind)
+            await asyncio.sleep(1)
+            line.cut(120)
+            return await started.result()
+
+    assert run_virtually(run) == {"due": [1, 2]}
 
 
 def test_the_whole_lease_takes_no_call_of_its_own():

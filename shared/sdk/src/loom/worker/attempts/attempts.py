@@ -15,6 +15,7 @@ from random import Random
 from typing import Any, Protocol, cast
 
 from loom import metrics, tracing
+from loom.client.values.converter import Packed
 from loom.hooks import HOOKS
 from loom.ids import Credential, Instant
 from loom.kernel.calls import RequestPermit
@@ -28,9 +29,10 @@ from loom.worker.commands.bugs import is_bug, locate_error, name_error, outline_
 from loom.worker.commands.commands import Command, RunStep
 from loom.worker.event_loop.loop import WorkflowLoop
 from loom.worker.mistakes.findings import warn
-from loom.worker.retry import Retry, drop_retries, is_declared_final
+from loom.worker.retry import Retry, drop_retries, is_declared_final, unwrap_group
 from loom.worker.step_calls.awaited_threads import list_awaited_threads
 from loom.worker.step_calls.functions import Submit, call_function, describe_exit
+from loom.worker.step_calls.lazy_results import read_iterators
 from loom.worker.step_calls.places import Seat
 from loom.worker.step_calls.pulse import Pulse
 from loom.worker.step_calls.reporter import Reporter
@@ -45,6 +47,10 @@ STRAGGLING_S = 5.0  # after it was cancelled, an async step keeps its place for 
 CLEANUP_S = 60.0  # and its execution waits this much longer for its result, unless it has timed out
 
 logger = logging.getLogger("loom.worker.attempts")
+
+
+class CancelledError(Exception):
+    """The failure of a step that Loom hasn't cancelled, but that has ended so. Users see the name of this class."""
 
 
 class SideStore(CheckpointStore, Protocol):
@@ -79,6 +85,13 @@ class RunningAttempt:
     asked_pause_ms: int | None = None  # with RetryAfter
     reservation: Reservation | None = None  # if the execution has budgets
     adopted_by: Attempts | None = None  # if its function has outlived the lease
+    packed: Packed | BaseException | None = None  # the result for the log, or why there is none
+
+    @property
+    def error(self) -> BaseException | None:
+        """The exception by which the ended attempt is judged, or None if it has a result."""
+        error = asyncio.CancelledError() if self.task.cancelled() else self.task.exception()
+        return None if error is None else unwrap_group(self.retry, error)
 
     @property
     def is_hung(self) -> bool:
@@ -114,7 +127,9 @@ class RunningAttempt:
     def leaves_doubt(self) -> bool:
         """True unless this attempt, which has begun and brought no result, shows that its step has had no effect."""
         error = None if self.task.cancelled() else self.task.exception()
-        return self.request.step.timeout_ms != 0 and not (error is not None and is_declared_final(self.retry, error))
+        if error is None or isinstance(error, BaseExceptionGroup):  # a sibling of the failed tasks may have succeeded
+            return self.request.step.timeout_ms != 0
+        return self.request.step.timeout_ms != 0 and not is_declared_final(self.retry, error)
 
     def plan_next(self, error: BaseException, now: Instant, rng: Random) -> Instant:
         """Return the time of the next attempt. Log this failure, which a patient policy would hide for hours."""
@@ -309,6 +324,11 @@ class Attempts:
                     return await run_attempt(step, args, kwargs, running.view, submit)
                 async with self._watch_pulse(running, running.pulse):
                     return await run_attempt(step, args, kwargs, running.view, submit)
+        except asyncio.CancelledError as error:
+            if running.cancels:
+                raise
+            cause = f"something inside the step has cancelled it, perhaps after a lost connection: {error}"
+            raise CancelledError(cause.removesuffix(": ")).with_traceback(error.__traceback__) from error
         except Exception as error:
             running.asked_pause_ms = read_pause_ms(error, datetime.now(UTC), f"{self.credential}: step {step.name}")
             if permit and running.asked_pause_ms:  # before another step gets the place, and asks for a permit
@@ -545,7 +565,7 @@ def _describe_silence(running: RunningAttempt) -> TimeoutError:
 async def _call(step: Step[..., Any, Any], args: Any, kwargs: Any, view: ThisStep, submit: Submit) -> Any:
     with as_this_step(view):
         try:
-            return await call_function(step.plain, args, kwargs, submit, HOOKS)
+            return await call_function(step.plain, args, kwargs, submit, HOOKS, read_iterators)
         except (SystemExit, KeyboardInterrupt) as error:  # a task would pass it to the worker's loop and end the worker
             raise describe_exit(error) from error
 

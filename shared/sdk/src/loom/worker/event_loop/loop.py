@@ -227,6 +227,12 @@ class WorkflowLoop(_Abstract):  # type: ignore[misc]
         self._poison(error)
         self.halt()
 
+    def read_replay_flag(self) -> bool:
+        """Return `ctx.is_replaying`. The `finally` clauses that each park runs count, too. A step never replays."""
+        if self.watcher:
+            self.watcher.has_read_replay_flag = True
+        return (self.is_replaying or self.is_detached) and asyncio._get_running_loop() is self
+
     def check_raised(self, error: BaseException) -> None:
         """Set `poison` if a library has raised this error because of the loop. Older logs may depend on the error."""
         for each in error.exceptions if isinstance(error, BaseExceptionGroup) else ():

@@ -5,7 +5,7 @@ Only Linux kills processes when its memory is full. Elsewhere there is no limit 
 
 from __future__ import annotations
 
-import resource
+import os
 import sys
 from collections.abc import Iterator
 from contextlib import suppress
@@ -38,7 +38,7 @@ def read_resident(group: int) -> int:
             fields = path.read_text().rpartition(")")[2].split()  # the process name before it may contain anything
             if int(fields[2]) == group:
                 pages += int(fields[21])
-    return pages * resource.getpagesize()
+    return pages * os.sysconf("SC_PAGE_SIZE")
 
 
 def _read_machine(root: Path) -> Memory:

@@ -28,6 +28,11 @@ FAILED_DELAY_MS = 10_000  # before an execution that killed its process can be c
 UNTRIED_DELAY_MS = 60_000  # the same, if the process couldn't be started or didn't get to its worker
 SPARED = 0.1  # share of the memory limit that must stay free; without it the system could kill the witness, too
 
+GIL = (
+    ". It has blocked the event loop, or held the GIL in a compiled library: move blocking code into a sync step. "
+    "If a call holds the GIL, run it in a subprocess, or raise --lease to over twice its time"
+)
+
 try:
     _FIRST_FOLDER = os.getcwd()  # paths in the program's arguments start here, also after a `chdir`
 except FileNotFoundError:
@@ -142,7 +147,7 @@ class Witness:
         if self._leave_by is not None and (self._status is None or _now() > self._leave_by):
             return "was killed because its worker is stopping"
         if silent_s > (BEGIN_S if self._status is None else self._silence_max_s):
-            return f"was killed after {silent_s:.1f} s without a response"
+            return f"was killed after {silent_s:.1f} s without a response" + ("" if self._status is None else GIL)
         return None
 
     def _why_too_large(self, pid: int) -> str | None:
@@ -187,7 +192,11 @@ def _describe_steps(steps: tuple[str, ...]) -> str:
 
 
 def _describe_exit(code: int) -> str:
-    return f"exit code {code}" if code >= 0 else f"{(signal.strsignal(-code) or 'ended').lower()}, signal {-code}"
+    if code >= 0:
+        return f"exit code {code}"
+    return f"{(signal.strsignal(-code) or 'ended').lower()}, signal {-code}" + (
+        GIL if -code == signal.SIGVTALRM else ""
+    )
 
 
 def _is_nearly_full(memory: Memory) -> bool:

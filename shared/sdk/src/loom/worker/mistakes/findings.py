@@ -61,6 +61,13 @@ class Findings:
             self._block(error._at(place))
         return True
 
+    def check_handlers(self, error: BaseException) -> None:
+        """Warn if the error is a step's, and has passed a clause for its original class. The program may be right."""
+        from loom.worker.mistakes.missed_handlers import list_missed
+
+        for text, place in list_missed(error, self.own):
+            warn(text, place)
+
     def report_caller(self, text: str) -> None:
         """Report a mistake in the user's line that is running."""
         self.report(Mistake(text), self.own.locate(walk_callers(sys._getframe())))

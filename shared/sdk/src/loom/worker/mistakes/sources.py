@@ -12,6 +12,7 @@ from itertools import islice
 from types import CodeType, FrameType
 
 _Function = ast.FunctionDef | ast.AsyncFunctionDef
+_AWAITING = ("gather", "wait", "as_completed", "shield", "create_task", "ensure_future")
 
 
 class Use(Enum):
@@ -43,6 +44,17 @@ class Source:
         _, line, start, end = next(islice(code.co_positions(), offset // 2, None))
         node = self._by_end.get((kind, line, end))
         return node if node is not None and (node.col_offset == start or node.lineno != line) else None
+
+    def locate_statement(self, line: int) -> ast.AST | None:
+        """Return the innermost statement that has this line, or None."""
+        statements = (node for node in reversed(self._parents) if isinstance(node, ast.stmt))
+        return next((node for node in statements if node.lineno <= line <= (node.end_lineno or 0)), None)
+
+    def walk_outwards(self, node: ast.AST | None) -> Iterator[tuple[ast.AST, ast.AST]]:
+        """Yield each node around this one with its child on the way, up to the function."""
+        while node is not None and node in self._parents and not isinstance(node, _Function):
+            yield self._parents[node], node
+            node = self._parents[node]
 
     def list_misused(self, code: CodeType) -> Iterator[tuple[ast.Call, str | None]]:
         """Yield the calls in this code whose result is never awaited, each with its variable, if any."""
@@ -100,10 +112,25 @@ class Source:
         reads = [each for each in mentions if isinstance(each, ast.Name) and isinstance(each.ctx, ast.Load)]
         if len(mentions) != len(reads) + 1:
             return Use.OTHER
-        if any(isinstance(self._parents[each], ast.Await) for each in reads):
+        if any(map(self._is_awaited, reads)):
             return Use.OTHER
-        uses = set(map(self.find_use, reads))
+        is_passed_on = any(
+            isinstance(self._locate_receiver(each), ast.Call | ast.Return | ast.Assign) for each in reads
+        )
+        uses = {self.find_use(each) for each in reads if not (is_passed_on and _is_test_for_none(self._parents[each]))}
         return Use.AS_VALUE if Use.AS_VALUE in uses else Use.OTHER if uses else Use.DROPPED
+
+    def _is_awaited(self, read: ast.AST) -> bool:
+        match receiver := self._locate_receiver(read):
+            case ast.Call(ast.Attribute(attr=name) | ast.Name(name)):
+                return name in _AWAITING
+        return isinstance(receiver, ast.Await)
+
+    def _locate_receiver(self, node: ast.AST) -> ast.AST:
+        """Return the node that gets a value, alone or in a collection."""
+        while isinstance(node := self._parents[node], ast.List | ast.Tuple | ast.Set | ast.Starred | ast.keyword):
+            pass
+        return node
 
     def _list_mentions(self, function: ast.AST) -> defaultdict[str, list[ast.AST]]:
         if function not in self._mentions:
@@ -135,7 +162,7 @@ def read_open_mode(caller: FrameType) -> str:
     if not isinstance(call, ast.Call):
         return ""
     given = [*call.args[1:2], *(each.value for each in call.keywords if each.arg == "mode")]
-    mode = _evaluate(given[0], caller) if given else None
+    mode = evaluate(given[0], caller) if given else None
     return mode if isinstance(mode, str) else ""
 
 
@@ -145,17 +172,25 @@ def count_arguments(caller: FrameType) -> int | None:
     return len(call.args) if isinstance(call, ast.Call) and ast.Starred not in map(type, call.args) else None
 
 
-def _evaluate(node: ast.expr, frame: FrameType) -> object:
+def evaluate(node: ast.expr, frame: FrameType) -> object:
+    """Return the value of a simple expression without running any code, or None."""
     match node:
         case ast.Constant(value):
             return value
         case ast.Name(name):
-            return frame.f_locals.get(name, frame.f_globals.get(name))
+            return frame.f_locals.get(name, frame.f_globals.get(name, frame.f_builtins.get(name)))
         case ast.Attribute(owner, name):
-            return getattr(_evaluate(owner, frame), "__dict__", {}).get(name)
+            return getattr(evaluate(owner, frame), "__dict__", {}).get(name)
         case ast.BoolOp(ast.Or(), values):
-            return next(filter(None, (_evaluate(each, frame) for each in values)), None)
+            return next(filter(None, (evaluate(each, frame) for each in values)), None)
     return None
+
+
+def _is_test_for_none(node: ast.AST) -> bool:
+    match node:
+        case ast.Compare(ops=[ast.Is() | ast.IsNot()], comparators=[ast.Constant(None)]):
+            return True
+    return False
 
 
 def _name_target(node: ast.AST) -> str | None:

@@ -12,7 +12,7 @@ from types import FrameType
 from typing import Any, TypeVar
 
 from loom.errors import NotReplaySafe
-from loom.worker.mistakes import missing_awaits
+from loom.worker.mistakes import missing_awaits, replay_flag
 from loom.worker.mistakes.finalizers import is_collecting
 from loom.worker.mistakes.findings import UNCHECKED, Findings, warn
 from loom.worker.mistakes.own_code import name_module
@@ -35,6 +35,7 @@ class Watcher:
     """Watches the tasks of one workflow function, on the worker's thread. `on_leave` gets each coroutine's frame."""
 
     is_on = True
+    has_read_replay_flag = False
     on_leave: Callable[[FrameType], None] | None = None
 
     def __init__(self, findings: Findings) -> None:
@@ -79,6 +80,8 @@ class Watcher:
         """Check that the user's code may await the future of the command that it is making."""
         if self.is_on:
             missing_awaits.check_future(self._findings, sys._getframe(1), may_be_dropped=may_be_dropped)
+            if self.has_read_replay_flag:
+                replay_flag.check_command(self._findings, sys._getframe(1))
 
     def check_child(self) -> None:
         """Check that the caller of `ctx.start_child` keeps the child's handle."""
@@ -153,12 +156,17 @@ Coroutine.register(_Watched)  # asyncio.Task accepts only coroutines
 def _list_callers(frame: FrameType | None) -> list[FrameType]:
     """Return the frames up to the watcher. Return none for a quiet module, a finalizer, or another greenlet."""
     callers: list[FrameType] = []
-    while frame is not None and frame.f_code.co_name != "__del__" and not f"{name_module(frame)}.".startswith(QUIET):
+    while frame is not None and not _is_quiet(frame):
         if frame.f_code is Watcher.call.__code__:
             return callers
         callers.append(frame)
         frame = frame.f_back
     return []
+
+
+def _is_quiet(frame: FrameType) -> bool:
+    """The first `tempfile.gettempdir()` of a process writes a file to test the folder."""
+    return frame.f_code.co_name in ("__del__", "_get_default_tempdir") or f"{name_module(frame)}.".startswith(QUIET)
 
 
 def _is_in_signal_handler(callers: list[FrameType]) -> bool:

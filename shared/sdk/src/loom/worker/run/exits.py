@@ -299,6 +299,7 @@ class Exits:
             self._log.ends_quietly = self._owned.runtime.host.begin_end(self._owned.head)
         if isinstance(terminal, BaseException):
             await self._log.write(failed_event(terminal, self._instance.list_causes(terminal)))
+            self._instance.findings.check_handlers(terminal)
             place = outline_error(terminal, with_source=False)
             logger.error("%s failed: %s\n%s", self._own, place, outline_exception(terminal))
             self._report("failed", terminal)

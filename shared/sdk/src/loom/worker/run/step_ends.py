@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import asyncio
 import logging
 from collections.abc import Callable
 from dataclasses import replace
@@ -91,7 +90,7 @@ class StepEnds:
         if running.task.cancelled() or running.task.exception() or running.request.step.has_transaction:
             return None
         try:
-            result = _pack(self._instance, self._runtime, running.request, running.task.result())
+            result = self._pack_result(running)
         except RAISED_BY_USERS:  # the next attempt meets the error again
             return None
         view = replace(running.view, checkpoint=Checkpoint(running.view.checkpoint.ref), _reporter=Reporter())
@@ -139,6 +138,8 @@ class StepEnds:
         """
         invariants.check_result(command)
         await self._log.record(event)
+        if command.failure is not None:
+            self._instance.findings.check_handlers(command.failure)
         if command.failure is None or not self._instance.done:
             return True
         is_repeatable = as_plain(command.failure) is not command.failure and not command.is_once  # declared
@@ -161,7 +162,7 @@ class StepEnds:
         Return None if the next owner must run the step again.
         """
         command, now = running.command, self._now()
-        error = asyncio.CancelledError() if running.task.cancelled() else running.task.exception()
+        error = running.error
         if error is None:
             return await self._result_of(running, now)
         if isinstance(error, Delayed):
@@ -194,7 +195,7 @@ class StepEnds:
         if event is None or event.kind != EventKind.STEP_FAILED:
             return event
         is_in_doubt = running.leaves_doubt if running.has_begun else self._was_tried(step)
-        error = asyncio.CancelledError() if running.task.cancelled() else running.task.exception()
+        error = running.error
         if is_in_doubt and error is not None and not self._is_needed(step):
             if not running.has_begun:
                 return None
@@ -249,13 +250,24 @@ class StepEnds:
         """Return whether the workflow function still needs the result."""
         return command.is_undo or (not command.future.done() and (command.is_awaited or not self._instance.done))
 
+    def _pack_result(self, running: RunningAttempt) -> Packed:
+        """Pack only once, because the step's object may change, or may not be readable twice. Raises as `_pack`."""
+        if running.packed is None:
+            try:
+                running.packed = _pack(self._instance, self._runtime, running.request, running.task.result())
+            except RAISED_BY_USERS as error:
+                running.packed = error
+        if isinstance(running.packed, BaseException):
+            raise running.packed
+        return running.packed
+
     async def _result_of(self, running: RunningAttempt, now: Instant) -> NewEvent | None:
         """Return the event with the step's result. Raises UnsupportedValue, which the workflow function must not catch.
 
         The step has had its effect, so the function would be wrong to react as it does to a failure.
         """
         try:
-            packed = _pack(self._instance, self._runtime, running.request, running.task.result())
+            packed = self._pack_result(running)
             return event_factory.step_completed(running.command, now, await self._log.values.write_packed(packed))
         except (EventRejected, OwnershipLost):  # not the step's fault
             raise

@@ -18,9 +18,17 @@ from loom.worker.step_calls.threads import StepThreads
 Submit = Callable[[Callable[[], Any]], Future[Any]]
 """Starts a call in some thread."""
 
+Finish = Callable[[Any], Any]
+"""Gets a function's result where the function ran, and returns the result of the call."""
+
 
 async def call_function(
-    function: Callable[..., Any], args: Any, kwargs: Any, submit: Submit, hooks: Sequence[Hook]
+    function: Callable[..., Any],
+    args: Any,
+    kwargs: Any,
+    submit: Submit,
+    hooks: Sequence[Hook],
+    finish: Finish = lambda result: result,
 ) -> Any:
     """Call the function inside the hooks and return its result. `submit` chooses the thread if the function is sync.
 
@@ -28,10 +36,12 @@ async def call_function(
     """
     call = partial(function, *args, **kwargs)
     if inspect.iscoroutinefunction(function):
-        return await await_within(hooks, partial(_await_on_loop, call))
-    in_thread = partial(contextvars.copy_context().run, call_within, hooks, partial(_call_in_thread, call))
+        return await await_within(hooks, partial(_await_on_loop, call, finish))
+    in_thread = partial(contextvars.copy_context().run, call_within, hooks, partial(_call_in_thread, call, finish))
     result = await _await_thread(submit(in_thread))
-    return await await_within(hooks, partial(_await_on_loop, lambda: result)) if inspect.isawaitable(result) else result
+    if inspect.isawaitable(result):
+        return await await_within(hooks, partial(_await_on_loop, lambda: result, finish))
+    return result
 
 
 def submit_alone(call: Callable[[], Any]) -> Future[Any]:
@@ -53,14 +63,15 @@ async def _await_thread(call: Future[Any]) -> Any:
     return call.result()
 
 
-async def _await_on_loop(call: Callable[[], Awaitable[Any]]) -> Any:
+async def _await_on_loop(call: Callable[[], Awaitable[Any]], finish: Finish) -> Any:
     with end_forks_here():
-        return await call()
+        return finish(await call())
 
 
-def _call_in_thread(call: Callable[[], Any]) -> Any:
+def _call_in_thread(call: Callable[[], Any], finish: Finish) -> Any:
     try:
         with end_forks_here():
-            return call()
+            result = call()
+            return result if inspect.isawaitable(result) else finish(result)
     except StopIteration as error:  # a future can't hold it
         raise describe_exit(error) from error

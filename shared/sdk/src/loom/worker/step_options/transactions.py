@@ -27,6 +27,7 @@ from loom.kernel.model.raw_json import RawJson
 from loom.kernel.text.times import show_duration
 from loom.outbox.drivers import finish
 from loom.outbox.transactions import Driver, connect, locate_sqlstate, refuse
+from loom.worker.step_calls.lazy_results import read_iterators
 from loom.worker.step_options.contention import Patience, is_contention
 from loom.worker.this_step import locate_step
 
@@ -136,7 +137,7 @@ class Receipt:
             identity = _name_settings(await driver.fetch(f"{_READ_IDENTITY}, {_LIMIT_IDLE}", idle_ms=self.idle_ms))
             with _explain(_AT_BEGIN):
                 await driver.fetch(_FORBID_COMMIT)
-            result = await _call_uncommitted(call)
+            result = read_iterators(await _call_uncommitted(call))
             await driver.flush()
             with _explain(_AT_END):
                 await driver.fetch(_ALLOW_COMMIT)
