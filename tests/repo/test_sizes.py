@@ -19,7 +19,7 @@ OVERSIZED = {
     "shared/sdk/src/loom/stores/memory.py": 852,
     "shared/sdk/src/loom/stores/memory.py::Rows::apply": 101,
     "shared/sdk/src/loom/worker/commands/commands.py": 705,
-    "shared/sdk/src/loom/worker/context.py": 729,
+    "shared/sdk/src/loom/worker/context.py": 725,
     "shared/sdk/src/loom/worker/event_log/owned_log.py": 705,
     "shared/sdk/src/loom/worker/replay/instance.py": 959,
     "tools/drills/fuzz/calls.py": 812,

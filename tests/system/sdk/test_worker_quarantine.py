@@ -56,7 +56,7 @@ async def linger() -> int:
 async def work() -> int:
     return os.getpid()
 
-STEPS = {step.__name__: step for step in (die, spin, grow, linger, work)}
+STEPS = {step.__name__: step for step in (die, spin, hold_gil, grow, linger, work)}
 
 @loom.workflow
 async def run_step(ctx: loom.Context, step: str) -> int:

@@ -37,6 +37,7 @@ class Operator:
         """Note which orders are listed, and return the ids of all executions that need something."""
         self._ledger.listed, needy = {}, []
         for need in json.loads(await self._read("needs", "--json"))["items"]:
+            assert "BrokenInvariant" not in need["text"], need["text"]  # a resume would hide the fault
             for id in (each["execution_id"] for each in need["oldest"]):
                 needy.append(id)
                 if LISTED.search(need["code"]) or (need["code"] == "blocked" and await self._is_blocked_in_undo(id)):

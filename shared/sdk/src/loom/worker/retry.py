@@ -100,8 +100,12 @@ class Retry:
     def _left_ms(self, failing_ms: int) -> float:
         return math.inf if self.duration is None else ms_left(self.duration) - failing_ms
 
+    @property
+    def _final(self) -> tuple[type[BaseException], ...]:
+        return Fatal, *self.non_retryable
+
     def _is_final(self, error: BaseException) -> bool:
-        final = (Fatal, *self.non_retryable)
+        final = self._final
         return isinstance(error, final) or all(isinstance(each, final) for each in _list_members(error))
 
     def pause_ms(self, attempt: int, rng: Random, failing_ms: int = 0) -> int:
@@ -151,9 +155,9 @@ def unwrap_group(retry: Retry, error: BaseException) -> BaseException:
     Members agree if they have the same class, or the policy ends at each of them because of the same class.
     """
     first, *others = _list_members(error)
-    classes = tuple(cls for cls in (Fatal, *retry.non_retryable) if isinstance(first, cls))
+    classes = tuple(cls for cls in retry._final if isinstance(first, cls))
     agree = all(isinstance(each, classes) or type(each) is type(first) for each in others)
-    return first if agree and not isinstance(error, tuple(retry.non_retryable)) else error
+    return first if agree and not isinstance(error, retry._final) else error
 
 
 def _list_members(error: BaseException) -> list[BaseException]:

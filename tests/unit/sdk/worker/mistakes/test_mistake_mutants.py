@@ -56,7 +56,7 @@ MUTANTS = [
     (Watcher._judge, "not kind.is_anywhere", "False", right("clock of a library")),
     (Watcher._judge, "_is_in_signal_handler(callers)", "False", right("get_signal")),
     (Watcher._come_back, "sys.gettrace() is None", "True", m.test_debugger_keeps_its_place),
-    (watcher._list_callers, "QUIET", "()", right("log_to_file")),
+    (watcher._is_quiet, "QUIET", "()", right("log_to_file")),
     (WorkflowLoop.block, "self.halt()", "pass", stopped(m.go_on_in_another_task)),
     (WorkflowLoop.detach, "if self.watcher", "if False", stopped(m.clean_up_at_a_park)),
     (Findings.report, "UNCHECKED.get()", "False", right("allow_on_purpose")),

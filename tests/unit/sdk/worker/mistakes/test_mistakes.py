@@ -312,6 +312,10 @@ async def pipeline(ctx, world):
             await asyncio.gather(pending)
         pending = is_allowed()
     optional = is_allowed() if world else None
+    waiting = is_allowed()
+    waiting = [waiting]
+    while waiting:
+        await waiting.pop()
     timer = ctx.sleep(5)
     [].extend(map(ctx.sleep, [1, 2]))
     done, _ = await ctx.wait([pending, timer, *([optional] if optional else [])])
