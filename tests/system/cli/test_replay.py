@@ -284,3 +284,48 @@ async def test_mistake_in_passed_code_is_one_warning(desk, decorator):
         "in a workflow function: use ctx.now(), or ctx.unchecked() for a log line",
         "2 fit",
     ]
+
+
+REORDERED = """
+import enum, loom
+
+Verdict = enum.Enum("Verdict", "{0}")
+
+@loom.step
+async def judge() -> Verdict:
+    return Verdict.source
+
+@loom.step(queue="bank")
+async def pay({0}): ...
+
+@loom.workflow(on_bug="fail")
+async def transfer(ctx, {0}): ...
+
+@loom.workflow
+async def order(ctx, id):
+    source, target = "A", "B"
+    await (judge() if id == "enum" else pay({0}))
+    await ctx.receive("packed")
+"""
+
+
+async def test_another_order_in_the_source_is_found_wherever_it_would_block(desk):
+    """The caller of the routed step fits, but the call that waits in the step's queue doesn't."""
+    old, client = write(REORDERED.format("source, target")), loom.Client(desk.store)
+    await start(desk, old["order"], "enum", "routed")
+    await client.start(old["transfer"].options(id="positional"), "A", "B")
+    await client.start(old["transfer"].options(id="named"), source="A", target="B")
+    await client.schedule("rent", loom.Every(86400), old["transfer"], "A", "B")
+    await client.schedule("salary", loom.Every(86400), old["transfer"], source="A", target="B")
+    same = await desk("replay", "orders.py")
+    assert (same.out, same.err) == ("4 fit\n", "")
+
+    write(REORDERED.format("target,  source"))
+    ran = await desk("replay", "orders.py")
+
+    assert ran.exit == 1
+    assert ran.out.endswith("2 fit, 3 differ\n")
+    assert "the arguments of transfer: `source` may reach the wrong parameter: restore the old parameters" in ran.out
+    assert "the arguments of step pay: `source` may reach the wrong parameter" in ran.out
+    assert "Verdict has changed since source = 1 was stored: give the old members their old values" in ran.out
+    assert re.findall(r"set the schedule (\w+) again", ran.err) == ["rent"]

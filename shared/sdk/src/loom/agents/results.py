@@ -5,23 +5,28 @@ Only models, dataclasses, enums and named tuples are restored, and only from cla
 
 from __future__ import annotations
 
+import asyncio
 import sys
 from collections.abc import Iterator, Mapping
 from enum import Enum
 from typing import Any
 
+from loom.client.values.current_rules import read_current_rules
+from loom.client.values.members import StoredNames
 from loom.client.values.packing import Packer, SecretRefused
+from loom.client.values.parameters import MeaningChanged
 from loom.client.values.plain import TOO_DEEP
 from loom.client.values.records import is_record_class
 from loom.client.values.unpacking import OPEN, Restorer
 from loom.errors import UnsupportedValue
+from loom.worker.event_loop.loop import WorkflowLoop
 
 
 def pack_result(value: object) -> dict[str, Any]:
     """Return JSON values with the member `value`. Raises UnsupportedValue if the value wouldn't come back whole."""
     packer = Packer(has_codec=False)
     try:
-        form, note = packer.describe(value)
+        form, note = packer.describe_whole(value)
     except RecursionError:
         raise UnsupportedValue(TOO_DEEP) from None
     except SecretRefused:
@@ -35,9 +40,16 @@ def pack_result(value: object) -> dict[str, Any]:
 
 
 def unpack_result(record: Mapping[str, Any]) -> Any:
-    """Return the value. Raises UnsupportedValue if one of its classes isn't loaded."""
+    """Return the value. Raises UnsupportedValue if one of its classes isn't loaded, or has changed its meaning."""
     classes = {name: _find_class(name) for name in record.get("classes", ())}
-    return Restorer(classes).restore(record["value"], record.get("note", {}), OPEN)
+    note = record.get("note", {})
+    names = StoredNames(note.get("names", {}), is_secret=True) if read_current_rules().follows_names else None
+    try:
+        return Restorer(classes, names).restore(record["value"], note, OPEN)
+    except MeaningChanged as error:
+        if isinstance(loop := asyncio._get_running_loop(), WorkflowLoop):
+            loop.poison = loop.poison or error  # a framework may pass the error to its model
+        raise error.about("a tool's result") from None
 
 
 def _find_class(full_name: str) -> type[Any]:

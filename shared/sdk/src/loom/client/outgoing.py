@@ -43,7 +43,7 @@ class Outgoing:
             *("tags", "debounce", "debounce_max"),
         )
         key = options.get("key") or secrets.token_hex(16)
-        packed = workflow.pack_input(workflow.arrange_input(args, kwargs), self._converter)
+        packed = workflow.pack_input(workflow.arrange_input(args, kwargs), self._converter, kwargs)
         input = await self._values.for_subject(options.get("subject")).write_packed(packed, is_compared=True)
         call = c.Start(
             namespace=self._namespace,

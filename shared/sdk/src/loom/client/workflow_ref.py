@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import copy
 import inspect
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Collection, Iterable, Sequence
 from typing import Any, Generic, Literal, ParamSpec, Self, TypedDict, TypeVar, Unpack, overload
 
 from loom.client.tags import read_tags
@@ -131,9 +131,14 @@ class WorkflowRef(Generic[P, R]):
         except TypeError as error:
             raise TypeError(f"the schedule's arguments don't fit {self.name}: {error}") from None
 
-    def pack_input(self, arguments: list[Any] | dict[str, Any], converter: Converter) -> Packed:
-        """Return the input for arranged arguments. Raises UnsupportedValue if one wouldn't arrive whole."""
-        return converter.pack_input(arguments, f"the arguments of {self.name}", self._definition)
+    def pack_input(
+        self, arguments: list[Any] | dict[str, Any], converter: Converter, keywords: Collection[str] = ()
+    ) -> Packed:
+        """Return the input for arranged arguments. Raises UnsupportedValue if one wouldn't arrive whole.
+
+        `keywords`: the arguments that the caller has passed by name.
+        """
+        return converter.pack_input(arguments, f"the arguments of {self.name}", self._definition, keywords)
 
     def describe_start(
         self, args: Sequence[Any], converter: Converter, queue: str | None = None, kwargs: dict[str, Any] | None = None
@@ -144,7 +149,7 @@ class WorkflowRef(Generic[P, R]):
         )
         if options.get("if_exists", "return") not in ("return", "again"):
             raise TypeError(f'a message can\'t start {self.name} with if_exists="{options["if_exists"]}": use "again"')
-        input = self.pack_input(self.arrange_input(args, kwargs or {}), converter)
+        input = self.pack_input(self.arrange_input(args, kwargs or {}), converter, kwargs or ())
         return StartIfAbsent(
             workflow=self.name,
             code_version=self.version,

@@ -411,7 +411,7 @@ class Context:
         if (watcher := self._commands.loop.watcher) and "on_parent_close" not in options and "key" not in options:
             watcher.check_child()
         arguments = (kwargs and self._state.locate_shifted(ref, args, kwargs)) or ref.arrange_input(args, kwargs)
-        input = ref.pack_input(arguments, self._commands.converter)
+        input = ref.pack_input(arguments, self._commands.converter, kwargs)
         request = BeginChild(
             key=options.get("key") or self._state.make_child_key(self._commands.peek_id(check_name(ref.name))),
             workflow=ref.name,

@@ -17,9 +17,10 @@ from types import FrameType
 from typing import BinaryIO
 
 from loom.worker.mistakes import findings
+from loom.worker.process.step_workflows import StepWorkflow
 from loom.worker.registry import register
 from loom_cli.commands.replay.frames import locate_innermost
-from loom_cli.commands.replay.verdicts import Result, Verdict, judge
+from loom_cli.commands.replay.verdicts import InputJob, Result, Verdict, judge, judge_input
 from loom_cli.loading.modules import NoTarget
 from loom_cli.loading.targets import AnyWorkflow, Targets, format_file_error
 
@@ -68,7 +69,8 @@ def main() -> None:
         job = pickle.loads(jobs.read(size))
         signal.setitimer(signal.ITIMER_REAL, limit_s)
         try:
-            verdict = judge(workflows[job.workflow], job)
+            workflow = workflows[job.workflow]
+            verdict = judge_input(workflow, job) if isinstance(job, InputJob) else judge(workflow, job)
         except Exception as error:  # for example from a log that another engine wrote
             verdict = Verdict(result=Result.UNCHECKED, detail=f"the event log can't be replayed: {error!r}")
         signal.setitimer(signal.ITIMER_REAL, 0)
@@ -87,11 +89,15 @@ def _take_pipes() -> tuple[BinaryIO, BinaryIO]:
 def _load(loader: Targets, targets: list[str]) -> tuple[AnyWorkflow, ...]:
     """Import the targets as `loom run` does: again within an event loop if they need one."""
 
+    def load() -> tuple[AnyWorkflow, ...]:
+        workflows, routed = loader.find_work(*targets, one=False, serves=lambda _: True, takes_named=False)
+        return *workflows, *{step.name: StepWorkflow(step) for step in routed}.values()
+
     async def load_in_loop() -> tuple[AnyWorkflow, ...]:
-        return loader.find_workflows(*targets)
+        return load()
 
     try:
-        return loader.find_workflows(*targets)
+        return load()
     except RuntimeError as error:
         if "no running event loop" not in str(error):
             raise

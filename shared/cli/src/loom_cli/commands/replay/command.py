@@ -18,6 +18,7 @@ from loom_cli.commands.replay.logs import list_open_heads
 from loom_cli.commands.replay.processes import NotImported, Replayer
 from loom_cli.commands.replay.replay_check import ReplayCheck, choose_workflow
 from loom_cli.commands.replay.report import Report
+from loom_cli.commands.replay.schedules import list_unfit_schedules
 from loom_cli.commands.replay.verdicts import Result
 from loom_cli.exits import Exit
 from loom_cli.frame.arguments import declare_server, duration, filled_text
@@ -89,7 +90,12 @@ async def _check_code(
     heads = await _list_open(args, store, code.workflows, output)
     check = ReplayCheck(store, replayers[: 1 + len(heads) // LOGS_PER_PROCESS], code.workflows, codec, moves=args.move)
     with output.progress(lines=False) as show:
-        return Report(await check.check_all(heads, show), code.patches, is_whole=args.queue is None)
+        findings = await check.check_all(heads, show)
+    async for warning in list_unfit_schedules(store, args.namespace, args.queue, replayers[0], code.workflows, codec):
+        output.warn(warning)
+    # A routed step counts as a part of its caller, unless the stored call doesn't fit.
+    shown = [each for each in findings if not read_route(each.head.parent_key) or each.verdict.result is Result.DIFFERS]
+    return Report(shown, code.patches, is_whole=args.queue is None)
 
 
 async def _read_one(args: Namespace, store: EventStore, workflows: Sequence[str]) -> Head:
@@ -108,7 +114,8 @@ async def _list_open(args: Namespace, store: EventStore, workflows: Sequence[str
     heads: list[Head] = []
     others: Counter[str] = Counter()
     for head in await list_open_heads(store, args.namespace):
-        if head.unfenced or read_route(head.parent_key) or args.queue not in (None, head.queue):
+        is_unknown_step = read_route(head.parent_key) and head.workflow_key not in workflows
+        if head.unfenced or is_unknown_step or args.queue not in (None, head.queue):
             continue
         if args.strict or choose_workflow(head, workflows, prefers_newest=False):
             heads.append(head)

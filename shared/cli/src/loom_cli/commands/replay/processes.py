@@ -11,7 +11,7 @@ from contextlib import suppress
 from typing import Any
 
 from loom_cli.commands.replay.child import SIZE_BYTES, BrokenCode, Code, pack
-from loom_cli.commands.replay.verdicts import ReplayJob, Result, Verdict
+from loom_cli.commands.replay.verdicts import InputJob, ReplayJob, Result, Verdict
 
 IMPORT_S = 120.0
 GRACE_S = 3.0  # for a process to report a hang itself, which it can't do inside a call to C
@@ -47,7 +47,7 @@ class Replayer:
             raise NotImported(code)
         return code
 
-    async def judge(self, job: ReplayJob) -> Verdict:
+    async def judge(self, job: ReplayJob | InputJob) -> Verdict:
         """Return the verdict, also if the user's code hangs or ends the process. Raises NotImported."""
         if self._process is None:
             await self.start()

@@ -56,8 +56,12 @@ def choose_workflow(head: Head, workflows: Sequence[str], *, prefers_newest: boo
     """Return the workflow to replay against: the execution's own version, or else the highest. None: another name."""
     if head.workflow_key in workflows and not prefers_newest:
         return head.workflow_key
-    versions = (key for key in workflows if WorkflowKey.parse(key)[0] == head.workflow)
-    return max(versions, key=_order_naturally, default=None)
+    return locate_highest(head.workflow, workflows)
+
+
+def locate_highest(name: str, workflows: Sequence[str]) -> str | None:
+    """Return the highest version of the workflow with this name, or None."""
+    return max((key for key in workflows if WorkflowKey.parse(key)[0] == name), key=_order_naturally, default=None)
 
 
 def _order_naturally(text: str) -> list[tuple[int, str]]:

@@ -6,6 +6,8 @@ from dataclasses import dataclass, field, replace
 from enum import StrEnum
 from typing import Any
 
+from loom.client.values.converter import Converter, Packed
+from loom.client.values.parameters import MeaningChanged
 from loom.errors import NonDeterminism, NotReplaySafe, UnsupportedValue
 from loom.kernel.model.command_ids import branch_in_label, name_in
 from loom.kernel.model.debounce import merge_starts
@@ -50,6 +52,15 @@ class ReplayJob:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class InputJob:
+    """The decoded arguments of a schedule, to check against `workflow`."""
+
+    workflow: str
+    input: Packed
+    has_codec: bool
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class Verdict:
     """`patches`: the branch that each patch took. `starts`: what the code would begin in a parked execution."""
 
@@ -75,6 +86,16 @@ def judge(workflow: Workflow[..., Any], job: ReplayJob) -> Verdict:
     finally:
         instance.close()
     return replace(verdict, warnings=tuple(map(shorten_path, take_warnings())))
+
+
+def judge_input(workflow: Workflow[..., Any], job: InputJob) -> Verdict:
+    """Return whether the arguments still have their meaning. Raises if they don't fit for another reason."""
+    converter = Converter(has_codec=job.has_codec, warns=False)
+    try:
+        converter.unpack_input(workflow.function, converter.parse(job.input.json), job.input.types)
+    except MeaningChanged as error:
+        return Verdict(result=Result.DIFFERS, detail=str(error))
+    return Verdict(result=Result.FITS)
 
 
 def _replay(instance: WorkflowInstance, job: ReplayJob) -> BaseException | None:

@@ -4,6 +4,9 @@ A value travels as plain JSON, which any language can read (`plain.py`). What JS
 it (`notes.py`): `packing.py` writes it, and `unpacking.py` reads it. `converter.py` is the interface to both, and
 `former.py` has the conversions of the replay rules before 4. `failures.py` converts exceptions.
 
+A note also has the sender's names, which `parameters.py` and `members.py` compare with today's source. `libraries.py`
+has the rules for the values of pandas, Django and others.
+
 `storage.py` then passes the JSON through the user's `Codec`, and stores a large value apart from its event.
 """
 

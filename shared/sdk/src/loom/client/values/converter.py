@@ -2,9 +2,8 @@
 
 from __future__ import annotations
 
-import inspect
 import json
-from collections.abc import Callable
+from collections.abc import Callable, Collection
 from dataclasses import dataclass
 from functools import lru_cache
 from typing import Any, cast
@@ -13,14 +12,16 @@ from pydantic import ValidationError
 from pydantic_core import PydanticCustomError
 
 from loom.client.values import former
-from loom.client.values.annotations import read_annotation, read_result_type, read_signature
+from loom.client.values.annotations import read_annotation, read_result_type
 from loom.client.values.digits import Digits, resolve_digits
 from loom.client.values.encoded_bytes import note_bytes
 from loom.client.values.expected import Expected
-from loom.client.values.notes import NO_NOTE, Note, read_item_note
+from loom.client.values.members import StoredNames
+from loom.client.values.notes import NO_NOTE, Names, Note, read_item_note
 from loom.client.values.packing import Packer
+from loom.client.values.parameters import Arguments, Binding, Key, MeaningChanged, read_input_parameters
 from loom.client.values.plain import TOO_DEEP, encode_form, encode_plain
-from loom.client.values.unpacking import unpack
+from loom.client.values.unpacking import unpack, warn_once
 from loom.errors import UnsupportedValue
 from loom.kernel.model.canonical_json import make_canonical
 from loom.kernel.model.raw_json import RawJson
@@ -28,7 +29,8 @@ from loom.kernel.model.replay_rules import ReplayRules
 from loom.kernel.store.digests import digest_of_text
 
 Function = Callable[..., Any]
-Arguments = tuple[list[Any], dict[str, Any]]
+Completer = Callable[[Key, Any, Any], None]
+"""Gets the stored key of an argument, the value and the JSON."""
 
 UNKNOWN: Any = object()
 """Stands for the annotation of a receiver that the sender doesn't know."""
@@ -43,6 +45,11 @@ class Packed:
     json: RawJson
     types: RawJson | None = None
 
+    @property
+    def has_types(self) -> bool:
+        """True if the note has more than names."""
+        return self.types is not None and not self.types.startswith(r'"{\"names\"')
+
     def digest_value(self) -> str:
         """Return a digest that is the same for equal values, such as dicts in another order."""
         return digest_of_text(make_canonical(self.json, self.types))
@@ -52,12 +59,16 @@ class Converter:
     """Converts values so that they arrive with their type and data. `has_codec`: secrets may travel.
 
     `warns`: log a warning if a model stays a dict for lack of an annotation. `subject` names a value in messages, such
-    as `the result of step price`. `reads_base64`: bytes in their JSON form need no note.
+    as `the result of step price`. `reads_base64`: bytes in their JSON form need no note. `follows_names`: the names
+    in a note count.
     """
 
-    def __init__(self, *, has_codec: bool, warns: bool = True, reads_base64: bool = True) -> None:
+    def __init__(
+        self, *, has_codec: bool, warns: bool = True, reads_base64: bool = True, follows_names: bool = True
+    ) -> None:
         self._has_codec = has_codec
         self._warns = warns
+        self.follows_names = follows_names
         self._has_digits = False
         self._reads_base64 = reads_base64
         self._has_base64 = False
@@ -68,16 +79,24 @@ class Converter:
             return self._pack(value, subject, None)
         return self._pack(value, subject, lambda form, note: unpack(form, note, annotation, subject))
 
-    def pack_input(self, arguments: Any, subject: str, function: Function | None) -> Packed:
-        """Return a list or dict of arguments for this workflow function, or for an unknown one. Raises as `pack`."""
-        if function is None:
-            return self._pack(arguments, subject, None)
-        return self._pack(arguments, subject, lambda form, note: self._unpack_input(function, form, note))
+    def pack_input(self, arguments: Any, subject: str, function: Function | None, keywords: Collection[str]) -> Packed:
+        """Return a list or dict of arguments for this workflow function, or for an unknown one. Raises as `pack`.
 
-    def _pack(self, value: Any, subject: str, receive: Callable[[Any, Note], object] | None) -> Packed:
+        `keywords`: the arguments that the caller has passed by name.
+        """
+        if function is None or not arguments:
+            return self._pack(arguments, subject, None)
+        names: Names = {"parameters": read_input_parameters(function).text}
+        if keywords:
+            names["keywords"] = sorted(keywords)
+        return self._pack(arguments, subject, lambda form, note: self._unpack_input(function, form, note), names)
+
+    def _pack(
+        self, value: Any, subject: str, receive: Callable[[Any, Note], object] | None, of_call: Names | None = None
+    ) -> Packed:
         packer = Packer(has_codec=self._has_codec)
         try:
-            form, note = packer.describe(value)
+            form, note = packer.describe_whole(value, of_call)
             packed = Packed(encode_form(form), encode_note(note))
             if packer.has_losses:
                 _check_arrival(receive or packer.restore_on_trial, packed)
@@ -85,6 +104,8 @@ class Converter:
             raise UnsupportedValue(TOO_DEEP).about(subject) from None
         except UnsupportedValue as error:
             raise error.about(subject) from None
+        for warning in packer.warnings.values():
+            warn_once(f"{subject}: {warning}")
         return packed
 
     def parse(self, text: RawJson) -> Any:
@@ -107,42 +128,61 @@ class Converter:
         Raises UnsupportedValue if it is of that type, but can't be restored. If it doesn't fit, raises pydantic's
         ValidationError or whatever a validator raises.
         """
-        return self._unpack(form, decode_note(types), annotation, subject)
+        note = decode_note(types)
+        return self._unpack(form, note, self._read_names(note), annotation, subject)
 
-    def _unpack(self, form: Any, note: Note, annotation: Any, subject: str) -> Any:
+    def _read_names(self, note: Note) -> Names:
+        return note.get("names", {}) if self.follows_names else {}
+
+    def _unpack(self, form: Any, note: Note, names: Names, annotation: Any, subject: str) -> Any:
+        stored = StoredNames(names, is_secret=self._has_codec) if names and note else None
         if self._has_digits:
             form = resolve_digits(form, Expected.of(annotation))
         if self._has_base64 and (not note or "text" in note):
             note = note_bytes(form, Expected.of(annotation)) or note
         try:
-            return unpack(form, note, annotation, subject, warns=self._warns)
+            return unpack(form, note, annotation, subject, warns=self._warns, names=stored)
         except ValidationError as error:
             if self._has_codec:
                 raise _hide_input(error) from None
             raise
 
     def unpack_input(
-        self, function: Function, form: Any, types: RawJson | None, *, constraints: bool = False
+        self,
+        function: Function,
+        form: Any,
+        types: RawJson | None,
+        *,
+        constraints: bool = False,
+        complete: Completer | None = None,
     ) -> Arguments:
         """Return the arguments of a workflow function, without its first one. Raises as `unpack`.
 
         A list has positional arguments, an object has keyword arguments, null means no arguments, and any other value
         is the only argument. Raises TypeError if they don't match the signature. `constraints`: apply the extras of
-        `Annotated`.
+        `Annotated`. `complete`: is called for each argument.
         """
-        return self._unpack_input(function, form, decode_note(types), constraints=constraints)
+        return self._unpack_input(function, form, decode_note(types), constraints=constraints, complete=complete)
 
-    def _unpack_input(self, function: Function, form: Any, note: Note, *, constraints: bool = False) -> Arguments:
-        def convert(key: int | str, item: Any, name: str) -> Any:
+    def _unpack_input(
+        self, function: Function, form: Any, note: Note, *, constraints: bool = False, complete: Completer | None = None
+    ) -> Arguments:
+        names, workflow = self._read_names(note), getattr(function, "__name__", "the workflow")
+
+        def convert(key: Key, item: Any, name: str) -> Any:
             item_note = read_item_note(note, key) if isinstance(form, list | dict) else note
-            subject = f"the argument {name} of {getattr(function, '__name__', 'the workflow')}"
+            subject = f"the argument {name} of {workflow}"
+            annotation = read_annotation(function, name, with_extras=constraints)
             try:
-                return self._unpack(item, item_note, read_annotation(function, name, with_extras=constraints), subject)
+                return self._unpack(item, item_note, names, annotation, subject)
             except ValidationError as error:
                 error.add_note(f"{subject} doesn't fit its annotation:")
                 raise
 
-        return _convert_input(function, form, convert)
+        try:
+            return _convert_input(function, form, names, convert, complete)
+        except MeaningChanged as error:
+            raise error.about(f"the arguments of {workflow}") from None
 
     def read_result_type(self, function: Function) -> Any:
         """Return the type to which the function's result is converted."""
@@ -156,7 +196,7 @@ class Converter:
 class FormerConverter(Converter):
     """Converts values as the replay rules before 4 do. It neither writes nor reads notes."""
 
-    def _pack(self, value: Any, subject: str, receive: object) -> Packed:
+    def _pack(self, value: Any, subject: str, receive: object, of_call: object = None) -> Packed:
         return Packed(former.encode_value(value))
 
     def parse(self, text: RawJson) -> Any:
@@ -166,10 +206,16 @@ class FormerConverter(Converter):
         return former.decode_value(form, annotation)
 
     def unpack_input(
-        self, function: Function, form: Any, types: RawJson | None, *, constraints: bool = False
+        self,
+        function: Function,
+        form: Any,
+        types: RawJson | None,
+        *,
+        constraints: bool = False,
+        complete: Completer | None = None,
     ) -> Arguments:
         hints = former.read_hints(function)
-        return _convert_input(function, form, lambda _, item, name: former.decode_value(item, hints.get(name, Any)))
+        return _convert_input(function, form, {}, lambda _, item, name: former.decode_value(item, hints.get(name, Any)))
 
     def read_result_type(self, function: Function) -> Any:
         return former.read_hints(function).get("return", Any)
@@ -180,12 +226,18 @@ class FormerConverter(Converter):
 
 def choose_converter(rules: ReplayRules, *, has_codec: bool) -> Converter:
     """Return the converter for a log with these replay rules."""
-    return (Converter if rules.keeps_types else FormerConverter)(has_codec=has_codec, reads_base64=rules.reads_base64)
+    cls = Converter if rules.keeps_types else FormerConverter
+    return cls(has_codec=has_codec, reads_base64=rules.reads_base64, follows_names=rules.follows_names)
 
 
 def encode_note(note: Note) -> RawJson | None:
     """Return the member `types`. The note's JSON is in a string, because old clients reject some JSON there."""
-    return RawJson.of(_dump_note(note)) if note else None
+    if "names" not in note:
+        return RawJson.of(_dump_note(note)) if note else None
+    others = _dump_note({key: part for key, part in note.items() if key != "names"})[1:-1]
+    # Released workers and stores search a note's text for these words, which a name such as `record_id` has, too.
+    names = _dump_note(note["names"]).replace("record", r"rec\u006frd").replace("OrderedDict", r"\u004frderedDict")
+    return RawJson.of(f'{{{others}{others and ","}"names":{names}}}')
 
 
 def decode_note(types: RawJson | None) -> Note:
@@ -226,24 +278,22 @@ def split_input(form: Any) -> Arguments:
     return [form], {}
 
 
-def _convert_input(function: Function, form: Any, convert: Callable[[int | str, Any, str], Any]) -> Arguments:
-    """Call `convert` with the index or keyword of each argument, its JSON and the name of its parameter."""
+def _convert_input(
+    function: Function,
+    form: Any,
+    names: Names,
+    convert: Callable[[Key, Any, str], Any],
+    complete: Completer | None = None,
+) -> Arguments:
+    """Call `convert` with the stored key of each argument, its JSON and the name of its parameter."""
     args, kwargs = split_input(form)
-    names = _name_parameters(function, len(args), tuple(kwargs))
-    return (
-        [convert(index, item, names[index]) for index, item in enumerate(args)],
-        {key: convert(key, item, names[key]) for key, item in kwargs.items()},
-    )
+    items: dict[Any, Any] = kwargs or dict(enumerate(args))
+    binding = _bind(function, tuple(items), names.get("parameters"), tuple(names.get("keywords", ())), has_context=True)
+    values = {key: convert(key, item, binding.names[key]) for key, item in items.items()}
+    if complete is not None:
+        for key, item in items.items():
+            complete(key, values[key], item)
+    return binding.arrange(values)
 
 
-@lru_cache(maxsize=1024)
-def _name_parameters(function: Function, count: int, keywords: tuple[str, ...]) -> dict[int | str, str]:
-    """Return the parameter of each index and keyword. Reading a signature takes longer than a short replay."""
-    signature = read_signature(function)
-    bound = signature.bind(None, *range(count), **{keyword: keyword for keyword in keywords})
-    packed = (inspect.Parameter.VAR_POSITIONAL, inspect.Parameter.VAR_KEYWORD)
-    return {
-        key: name
-        for name, keys in bound.arguments.items()
-        for key in (keys if signature.parameters[name].kind in packed else (keys,))
-    }
+_bind = lru_cache(maxsize=1024)(Binding)  # reading a signature takes longer than a short replay

@@ -5,6 +5,23 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any, TypedDict
 
+
+class Members(TypedDict):
+    """The values of an enum's members, by name."""
+
+    sent: dict[str, int | str]
+    near: dict[str, int | str]  # the neighbours, which move if a sent member is removed instead of renamed
+
+
+class Names(TypedDict, total=False):
+    """The names that the sender's source has for the positions and numbers in the JSON."""
+
+    parameters: str  # of the function that gets the arguments
+    keywords: list[str]  # the arguments that the sender has passed by name
+    enums: dict[str, Members]  # by class
+    tuples: dict[str, list[str]]  # the fields of named tuples, by class
+
+
 Note = TypedDict(
     "Note",
     {
@@ -20,6 +37,7 @@ Note = TypedDict(
         "kept": dict[str, Any],  # fields that serializers or validators would change: [JSON, note] by name
         "lost": str,  # why the value can't be restored. Readers that only want the JSON can still use it
         "text": str,  # the value as somebody typed it
+        "names": Names,  # only in the note of a whole value
     },
     total=False,
 )

@@ -14,7 +14,9 @@ from typing import Any
 from pydantic import BaseModel, RootModel, ValidationError
 
 from loom.client.values.expected import Expected
-from loom.client.values.notes import NO_NOTE, Note, note_items
+from loom.client.values.libraries import read_slots, unwrap, why_more_than_dict, why_more_than_standard
+from loom.client.values.members import SentNames, list_bare_members, name_class
+from loom.client.values.notes import NO_NOTE, Names, Note, note_items
 from loom.client.values.plain import (
     ATOMS,
     LISTED,
@@ -23,10 +25,11 @@ from loom.client.values.plain import (
     dump_record,
     dump_sorted,
     make_plain,
-    name_keys,
+    name_items,
 )
 from loom.client.values.records import (
     cache_by_class,
+    has_bare_enums,
     is_inert,
     is_record,
     key_of,
@@ -52,8 +55,16 @@ class Packer:
 
     def __init__(self, *, has_codec: bool) -> None:
         self.has_losses = False  # some note may say `lost`
+        self.warnings: dict[type[Any], str] = {}  # by class: what a value loses as a standard one
         self._has_codec = has_codec
         self.classes: dict[str, type[Any]] = {}  # those that the notes name
+        self._names = SentNames()
+
+    def describe_whole(self, value: Any, of_call: Names | None = None) -> Described:
+        """Describe a value that is no part of another, with the names in its classes and those of its call."""
+        form, note = self.describe(value)
+        names: Names = {**(of_call or {}), **self._names.describe()}
+        return form, {**note, "names": names} if names else note
 
     def describe(self, value: Any) -> Described:
         """Return the JSON and the note. Raises UnsupportedValue if the value has no JSON, or is a refused secret."""
@@ -68,6 +79,8 @@ class Packer:
             return self._describe_scalar(value, name, SCALARS[name])
         if is_record(value) and not isinstance(value, Enum | dict | list | tuple):
             return self._describe_record(value)
+        if (plain := unwrap(value)) is not value:
+            return self.describe(plain)
         name, base = locate_standard(cls) or ("", None)
         form, note = self.describe(value.value) if isinstance(value, Enum) else self._describe_standard(value, name)
         if cls is base or (base is None and isinstance(value, (Mapping, *LISTED))):
@@ -87,6 +100,7 @@ class Packer:
         if name in SCALARS:
             return self._describe_scalar(value, name, SCALARS[name])
         if isinstance(value, Mapping):
+            self._warn(value, dict, why_more_than_dict(value))
             form, note = self._describe_dict(value)
         elif isinstance(value, LISTED):
             form, note = self._describe_list(value)
@@ -129,8 +143,9 @@ class Packer:
         return [form for form, _ in items], note_items(notes, len(items))
 
     def _describe_dict(self, value: Mapping[Any, Any]) -> Described:
-        keys = dict(zip(name_keys(value), value, strict=True))
-        items = {name: convert_at(name, self.describe, item) for name, item in zip(keys, value.values(), strict=True)}
+        named = name_items(value)
+        keys = {name: key for name, (key, _) in named}
+        items = {name: convert_at(name, self.describe, item) for name, (_, item) in named}
         note = note_items({name: note for name, (_, note) in items.items() if note}, len(items))
         if others := {name: key for name, key in keys.items() if type(key) is not str}:
             are_numbers = all(type(key) is int for key in keys.values())
@@ -142,16 +157,32 @@ class Packer:
     def _note_class(self, value: Any, form: Any, base: Note) -> Note:
         """Return the note of an enum's member, or of another value that its class can make from a standard one."""
         note: Note = {**base, "class": self._name_class(value)}
+        self._names.add(value)
         with suppress(Exception):
             arrived = self.restore_on_trial(form, note, Expected.of(type(value)))
             if type(arrived) is type(value) and is_same(value, arrived) and _has_same_attributes(value, arrived):
+                if not is_same(read_slots(value), read_slots(arrived)):
+                    self._compare_with_standard(value, form, base)
                 return note
+        self._compare_with_standard(value, form, base)
         return self._lose(note, f"Loom can't restore a {type(value).__name__}: use a standard type or a model for it")
 
     def _name_class(self, value: Any) -> list[str]:
         names = _list_names(type(value))
         self.classes[names[0]] = type(value)
         return names
+
+    def _compare_with_standard(self, value: Any, form: Any, base: Note) -> None:
+        """Warn of what a receiver loses whose annotation only names the standard type."""
+        if locate_standard(type(value)):
+            with suppress(Exception):  # of the class's own code
+                standard = self.restore_on_trial(form, base)
+                self._warn(value, type(standard), why_more_than_standard(value, standard))
+
+    def _warn(self, value: Any, standard: type[Any], loss: str | None) -> None:
+        if loss is not None:
+            text = f"{type(value).__name__} is stored as {standard.__name__}, which {loss}"
+            self.warnings.setdefault(type(value), text)
 
     def _lose(self, note: Note, reason: str) -> Note:
         self.has_losses = True
@@ -162,6 +193,8 @@ class Packer:
     def _describe_record(self, record: Any) -> Described:
         """Use the JSON of the record's own serializers. Fields that don't survive it also go into the note."""
         own, errors = self._describe_fields(record)
+        if has_bare_enums(type(record)):
+            self._name_bare_members(record)
         if errors and not isinstance(record, BaseModel):
             raise next(iter(errors.values()))
         tried: list[tuple[Any, Note, UnsupportedValue]] = []
@@ -181,6 +214,11 @@ class Packer:
             with suppress(UnsupportedValue, ValueError):
                 return form, self._note_own_json(record, form, own, errors)
         return form, self._lose(note, str(first.about(type(record).__name__)))
+
+    def _name_bare_members(self, record: Any) -> None:
+        for cls, value in list_bare_members(read_fields(record), Expected.of(type(record))):
+            with suppress(Exception):  # the value is for another member of a union
+                self._names.add(cls(value))
 
     def _note_own_json(
         self, model: BaseModel, form: Any, own: Mapping[str, Described], errors: Mapping[str, UnsupportedValue]
@@ -287,7 +325,7 @@ def _list_shown(record: Any, form: Any, own: Mapping[str, Described]) -> list[st
 def _list_names(cls: type[Any]) -> list[str]:
     """Return the names of a class and its bases, without bases that Python and pydantic provide."""
     own = (base for base in cls.__mro__[1:] if base.__module__.partition(".")[0] not in _PROVIDERS)
-    return [f"{each.__module__}:{each.__qualname__}" for each in (cls, *own)]
+    return [name_class(each) for each in (cls, *own)]
 
 
 _PROVIDERS = sys.stdlib_module_names | {"pydantic"}

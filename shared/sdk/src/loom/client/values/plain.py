@@ -14,6 +14,7 @@ from pydantic import BaseModel, RootModel
 from pydantic_core import to_jsonable_python
 
 from loom.client.values.annotations import locate_adapter
+from loom.client.values.libraries import unwrap
 from loom.client.values.records import is_record, key_of, read_fields
 from loom.client.values.standard import SCALAR_NAMES, SCALARS, locate_standard
 from loom.errors import UnsupportedValue
@@ -107,12 +108,12 @@ def make_plain(value: Any, convert_record: Callable[[Any], Any] = dump_record) -
     if isinstance(value, Mapping):
         return {
             key: item if type(item) in ATOMS else convert_at(key, make_plain, item, convert_record)
-            for key, item in zip(name_keys(value), value.values(), strict=True)
+            for key, (_, item) in name_items(value)
         }
     if isinstance(value, LISTED):
         items = [convert_at(index, make_plain, item, convert_record) for index, item in enumerate(value)]
         return sorted(items, key=dump_sorted) if isinstance(value, set | frozenset) else items
-    return _convert_scalar(value)
+    return _convert_scalar(unwrap(value))
 
 
 def convert_at(key: int | str, convert: Callable[..., T], *args: Any) -> T:
@@ -122,6 +123,12 @@ def convert_at(key: int | str, convert: Callable[..., T], *args: Any) -> T:
     except UnsupportedValue as error:
         error.path.insert(0, key)
         raise
+
+
+def name_items(value: Mapping[Any, Any]) -> list[tuple[str, tuple[Any, Any]]]:
+    """Return each item with the text of its key. A library's mapping may list its keys and values in two orders."""
+    items = list(value.items())
+    return list(zip(name_keys([key for key, _ in items]), items, strict=True))
 
 
 def name_keys(keys: Iterable[Any]) -> list[str]:
@@ -141,6 +148,7 @@ def name_keys(keys: Iterable[Any]) -> list[str]:
 
 
 def _name_key(key: Any) -> str:
+    key = unwrap(key)
     if not isinstance(key, int):
         with suppress(TypeError, ValueError):
             return str(next(iter(to_jsonable_python({key: None}))))

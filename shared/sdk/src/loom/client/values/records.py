@@ -111,6 +111,17 @@ _INERT = frozenset(
 """The kinds of pydantic's schemas that change no value which already fits them."""
 
 
+def has_bare_enums(cls: type[Any]) -> bool:
+    """Return whether the class keeps the values of enums instead of their members."""
+    return bool(read_config(cls).get("use_enum_values"))
+
+
+@cache_by_class
+def read_config(cls: type[Any]) -> Mapping[str, Any]:
+    """Return pydantic's options for a model or dataclass."""
+    return getattr(cls, "model_config", None) or getattr(cls, "__pydantic_config__", {})
+
+
 def key_of(cls: type[Any], name: str) -> str:
     """Return the member of a record's JSON that has this field, which may be an extra one."""
     field = list_fields(cls).get(name)

@@ -13,6 +13,7 @@ from zoneinfo import ZoneInfo
 
 from pydantic import Secret, SecretBytes, SecretStr
 
+from loom.client.values.libraries import unwrap
 from loom.client.values.records import is_record, list_excluded, list_unset, read_fields
 
 _MISSING = object()
@@ -24,6 +25,8 @@ def is_same(sent: Any, arrived: Any) -> bool:
         return True
     if is_record(sent):
         return type(sent) is type(arrived) and not list_changed(sent, arrived)
+    if type(sent) is not type(arrived):
+        sent = unwrap(sent)
     if not isinstance(sent, type(arrived)) or arrived is _MISSING:
         return False
     match arrived:

@@ -80,6 +80,15 @@ def _read_zone(key: str) -> ZoneInfo:
         raise UnsupportedValue(f"this machine doesn't know the time zone {key}: install the package tzdata") from None
 
 
+def _write_duration(value: timedelta) -> list[int]:
+    """Pendulum's attributes have other meanings, while pandas may leave those of the base class empty."""
+    shown = [value.days, value.seconds, value.microseconds]
+    if type(value) is timedelta:
+        return shown
+    inherited = [vars(timedelta)[name].__get__(value) for name in ("days", "seconds", "microseconds")]
+    return min(shown, inherited, key=lambda parts: abs(timedelta(*parts).total_seconds() - value.total_seconds()))
+
+
 def _read_duration(form: Any) -> timedelta:
     return _DURATION.validate_python(form) if isinstance(form, str) else timedelta(*form)
 
@@ -102,7 +111,7 @@ SCALARS: dict[str, Scalar] = {
     "datetime": Scalar(datetime, lambda form: _read_moment(datetime, form), _write_moment),
     "time": Scalar(time, lambda form: _read_moment(time, form), _write_moment),
     "date": Scalar(date, date.fromisoformat, date.isoformat),
-    "timedelta": Scalar(timedelta, _read_duration, lambda value: [value.days, value.seconds, value.microseconds]),
+    "timedelta": Scalar(timedelta, _read_duration, _write_duration),
     "ZoneInfo": Scalar(ZoneInfo, _read_zone),
     "Path": Scalar(type(Path()), Path),
     "Pattern": Scalar(re.Pattern, _read_pattern, lambda value: [value.pattern, value.flags]),

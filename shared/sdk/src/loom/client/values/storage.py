@@ -122,7 +122,7 @@ class Values:
 
         `is_compared`: the call may be repeated with its key or id, so both get the codec's fingerprint.
         """
-        inline_bytes = INLINE_BYTES if packed.types is None else INLINE_BYTES // 2
+        inline_bytes = INLINE_BYTES // 2 if packed.has_types else INLINE_BYTES
 
         async def write(value: RawJson) -> RawJson:
             fingerprint = self._make_fingerprint(value, packed.types) if is_compared else None

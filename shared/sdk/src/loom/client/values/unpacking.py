@@ -21,15 +21,18 @@ from pydantic import BaseModel, RootModel
 
 from loom.client.values.annotations import locate_adapter
 from loom.client.values.expected import Expected
+from loom.client.values.members import StoredNames, name_class
 from loom.client.values.notes import Note, read_item_note
 from loom.client.values.plain import ATOMS, convert_at
 from loom.client.values.records import (
     cache_by_class,
+    has_bare_enums,
     is_record,
     is_record_class,
     key_of,
     list_fields,
     list_unset,
+    read_config,
     read_fields,
     validate_record,
     write_field,
@@ -44,7 +47,9 @@ OPEN = Expected.of(Any)
 _CONTAINERS = (list, tuple, dict, deque)
 
 
-def unpack(form: Any, note: Note, annotation: Any, subject: str, *, warns: bool = True) -> Any:
+def unpack(
+    form: Any, note: Note, annotation: Any, subject: str, *, warns: bool = True, names: StoredNames | None = None
+) -> Any:
     """Return the value of parsed JSON. `subject` names it in messages, such as `the result of step price`.
 
     Raises UnsupportedValue if it is of the annotated type, but can't be restored. If it doesn't fit the annotation,
@@ -54,13 +59,13 @@ def unpack(form: Any, note: Note, annotation: Any, subject: str, *, warns: bool 
         return _convert(form, form, annotation, subject)
     if "text" in note:
         return _convert_typed(form, note["text"], annotation, subject)
-    restorer, expected = Restorer(), Expected.of(annotation)
+    restorer, expected = Restorer(names=names), Expected.of(annotation)
     try:
         value = restorer.restore(form, note, expected)
     except UnsupportedValue as error:
         raise error.about(subject) from None
     for name in restorer.unannotated if warns else ():
-        _warn(f"{subject} has a {name}, which stays plain JSON because no annotation names its class: add one")
+        warn_once(f"{subject} has a {name}, which stays plain JSON because no annotation names its class: add one")
     is_whole = is_record(value) or note.get("type") in SCALARS
     if is_whole and (type(value) is annotation or annotation == type(value) | None):
         return value
@@ -77,7 +82,7 @@ def _convert(value: Any, form: Any, annotation: Any, subject: str) -> Any:
     adapter = locate_adapter(annotation)
     if adapter is None:
         if value is form:
-            _warn(f"{subject} stays plain JSON, because pydantic can't convert JSON to {annotation}")
+            warn_once(f"{subject} stays plain JSON, because pydantic can't convert JSON to {annotation}")
         return value
     try:
         return adapter.validate_python(value, by_name=True, by_alias=True)
@@ -109,7 +114,7 @@ def _keep_records(restored: Any, converted: Any) -> Any:
 
 
 @lru_cache(maxsize=1024)
-def _warn(text: str) -> None:
+def warn_once(text: str) -> None:
     """Log each text once, because every replay would repeat it."""
     logger.warning("%s", text)
 
@@ -118,18 +123,22 @@ class Restorer:
     """Restores values from their notes, as far as an annotation allows them. Everything else stays JSON.
 
     `classes`: those to use where no annotation names one, by the name in notes. Only a sender's trial knows them.
+    `names`: those that the classes must still have.
     """
 
-    def __init__(self, classes: Mapping[str, type[Any]] | None = None) -> None:
+    def __init__(self, classes: Mapping[str, type[Any]] | None = None, names: StoredNames | None = None) -> None:
         self.unannotated: set[str] = set()  # names of classes whose values stayed JSON
         self.may_change_again = False  # a record has validators that pydantic also runs for its instances
         self._classes = classes or {}
+        self._names = names
 
     def restore(self, form: Any, note: Note, expected: Expected) -> Any:
         """Return the value. Raises UnsupportedValue if it is expected, but can't be restored."""
         if not note:
             return form
         cls = self._choose_class(note, expected) if "class" in note else None
+        if self._names and "class" in note:
+            self._names.check(note["class"][0], cls, expected)
         if cls is None:
             return self._restore_standard(form, note, expected)
         if "lost" in note:
@@ -199,6 +208,8 @@ class Restorer:
             form, expected = {"root": form}, Expected.of(GenericAlias(dict, (str, list_fields(cls)["root"].annotation)))
         if _validates_instances(cls):
             self.may_change_again, form = True, deepcopy(form)
+        if self._names and has_bare_enums(cls):
+            self._names.check_bare(form, expected)
         unset = note.get("unset", [])
         restored = self._restore_items(form, note, expected)
         try:
@@ -209,7 +220,7 @@ class Restorer:
                 record = validate_record(cls, fields, is_json=True)
             except Exception:
                 raise error from None
-        if note["class"][0] == f"{cls.__module__}:{cls.__qualname__}" and isinstance(form, dict):
+        if note["class"][0] == name_class(cls) and isinstance(form, dict):
             _check_not_renamed(record, form, note)
         if noted := note.get("items"):
             _keep_subclasses(record, {key: restored[key] for key in noted if isinstance(restored[key], _CONTAINERS)})
@@ -278,8 +289,8 @@ def _merge_fields(cls: type[Any], given: Any, kept: dict[str, Any], unset: list[
 @cache_by_class
 def _validates_instances(cls: type[Any]) -> bool:
     decorators = getattr(cls, "__pydantic_decorators__", None)
-    config = getattr(cls, "model_config", None) or getattr(cls, "__pydantic_config__", {})
-    return bool(decorators and decorators.model_validators) or config.get("revalidate_instances", "never") != "never"
+    revalidates = read_config(cls).get("revalidate_instances", "never") != "never"
+    return bool((decorators and decorators.model_validators) or revalidates)
 
 
 def _build_other(cls: type[Any], base: Any) -> Any:

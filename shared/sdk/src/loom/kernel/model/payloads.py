@@ -73,7 +73,7 @@ class OfCall(OfCommand, DebtsChanged, total=False):
     """A command's first event, by which a replay compares the call."""
 
     digest: str  # of the arguments
-    arguments: Any  # a digest for each, to name the one that differs
+    arguments: Any  # a digest for each, to name the one that differs, and the names of fields and parameters
     under: Under
 
 

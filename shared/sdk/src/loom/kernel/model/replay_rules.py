@@ -90,6 +90,12 @@ class ReplayRules:
     calls_approved_once: bool = _since(8)
     """An approved tool only inherits retries if it reads its idempotency key, or one approval might pay twice."""
 
+    follows_names: bool = _since(9)
+    """Stored arguments, enums and named tuples count by their names, so that a deploy can't swap their meanings."""
+
+    converts_libraries: bool = _since(9)
+    """The function's own calls convert NumPy's numbers, lazy texts and `NaT`. Older digests have `NaT` as a date."""
+
 
 @cache
 def rules_of(number: int) -> ReplayRules:

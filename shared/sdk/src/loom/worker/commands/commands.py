@@ -13,9 +13,9 @@ from datetime import date, datetime
 from functools import partial
 from typing import Any, ClassVar, Literal, cast
 
-from loom.client.values.annotations import read_signature
 from loom.client.values.converter import UNKNOWN, Converter, Packed
 from loom.client.values.former import digest_value
+from loom.client.values.parameters import Parameters, locate_parameters
 from loom.client.workflow_ref import Close, Scope
 from loom.clock import WAIT_MAX_MS, Duration, ms_left
 from loom.errors import KeyReused, UnsupportedValue
@@ -88,10 +88,7 @@ class RunStep:
         """Return the name of the parameter for an index or keyword, or its place if there is no such parameter."""
         if not key.isdecimal():
             return key
-        with suppress(TypeError, ValueError, IndexError):  # no signature, or too few parameters
-            parameters = read_signature(self.step.plain).parameters.values()
-            return [each.name for each in parameters if each.kind <= each.POSITIONAL_OR_KEYWORD][int(key)]
-        return f"args[{key}]"
+        return (locate_parameters(self.step.plain) or Parameters("")).locate_name(int(key)) or f"args[{key}]"
 
     def copy_arguments(self) -> tuple[tuple[Any, ...], dict[str, Any]]:
         """Return the arguments for one attempt, as they were at the call."""
@@ -639,8 +636,11 @@ class Commands:
             assert isinstance(command.request, LoggedRequest | Emit | Announce)
             command.digest = digest_value(command.request.digested)
             return
+        request = command.request if self.rules.follows_names else None
+        function = request.step.plain if isinstance(request, RunStep) else None
+        input = request.input if isinstance(request, BeginChild) else None
         try:
-            command.fingerprint = Fingerprint(compared)
+            command.fingerprint = Fingerprint(compared, function, input)
         except UnsupportedValue as error:
             error.path[:1] = [command.name_argument(str(key)) for key in error.path[:1]]
             raise error.about(f"the arguments of {command.label}") from None

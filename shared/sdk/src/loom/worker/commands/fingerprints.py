@@ -4,13 +4,17 @@ from __future__ import annotations
 
 import hashlib
 from collections.abc import Mapping
+from functools import lru_cache
 from typing import Any
 
+from loom.client.values.converter import Function, Packed, decode_note
+from loom.client.values.parameters import Key, MeaningChanged, Parameters, follow_names, locate_parameters
 from loom.client.values.plain import TOO_DEEP, convert_at, dump_record, dump_sorted, make_plain
 from loom.client.values.records import list_excluded, read_fields
 from loom.errors import UnsupportedValue
 
 HINT_CHARS = 8  # of the digest of each argument, which only serves to name the one that differs
+INPUT = "input"  # the argument of a child's start that has the arguments of the child, as a list or a dict
 
 FieldNames = Mapping[str, list[str]]
 """The fields of each model or dataclass, by the name of the class."""
@@ -20,37 +24,79 @@ class Fingerprint:
     """The arguments of one command, by index or name. Raises UnsupportedValue if one has no JSON.
 
     The log gets `digest` and `details`. These list the fields of each class, so a replay ignores fields that are new.
+    Given a step's `function` or a child's `input`, they also have the parameters, and a replay compares by name.
     """
 
-    def __init__(self, arguments: Mapping[str, Any]) -> None:
+    def __init__(
+        self, arguments: Mapping[str, Any], function: Function | None = None, input: Packed | None = None
+    ) -> None:
+        self._parameters = locate_parameters(function) if function is not None and arguments else None
+        self._is_of_child = False
+        if input is not None and (text := decode_note(input.types).get("names", {}).get("parameters")):
+            self._parameters, self._is_of_child = _parse_parameters(text), True
         self._fields: dict[str, list[str]] = {}
         try:
             outlines = {name: convert_at(name, make_plain, value, self._outline) for name, value in arguments.items()}
         except RecursionError:
             raise UnsupportedValue(TOO_DEEP) from None
         self._digests = {name: _digest(outline) for name, outline in outlines.items()}
-        self._outlines = outlines if self._fields else None
+        self._outlines = outlines if self._fields or self._is_of_child else None
+        self._keys = list(_by_key(outlines[INPUT]) if self._is_of_child else outlines)
         self.digest = _digest(self._digests)
 
     @property
     def details(self) -> dict[str, Any]:
-        """The digest of each argument if there are several, and the fields of their classes."""
+        """The digest of each argument if there are several, the fields of their classes, and the parameters."""
         hints = {name: digest[:HINT_CHARS] for name, digest in self._digests.items()} if len(self._digests) > 1 else {}
-        return {name: value for name, value in (("digests", hints), ("fields", self._fields)) if value}
+        details: dict[str, Any] = {"digests": hints, "fields": self._fields}
+        if self._parameters and self._keys and (self._keys != _SOLE or len(self._parameters.names) > 1):
+            details["parameters"] = self._parameters.text
+            details["keys"] = None if self._keys == (list(hints) or _SOLE) else self._keys
+        return {name: value for name, value in details.items() if value}
 
     def list_differences(self, digest: str, details: Mapping[str, Any]) -> list[str] | None:
         """Return the arguments that differ from those in the log, or None if none does. The list may be empty."""
+        outlines, self._outlines = self._outlines, None
+        if digest == self.digest and self.locate_old_parameters(details) is None:
+            return None
         digests = self._digests
-        if digest != self.digest and self._outlines is not None:
-            fields = details.get("fields", {})
-            digests = {name: _digest(_restrict(outline, fields)) for name, outline in self._outlines.items()}
-        self._outlines = None
-        if digest == self.digest or digest == _digest(digests):
+        if outlines is not None:
+            outlines = {name: _restrict(outline, details.get("fields", {})) for name, outline in outlines.items()}
+            digests = {name: _digest(outline) for name, outline in outlines.items()}
+        logged = self._match_keys(details)
+        if logged is None:
+            return []
+        if not self._is_of_child:
+            digests = {logged[key]: each for key, each in digests.items()}
+        elif outlines is not None:
+            digests[INPUT] = _digest(_as_input({logged[key]: each for key, each in _by_key(outlines[INPUT]).items()}))
+        if digest == _digest(digests):
             return None
         hints = details.get("digests")
         if hints is None:
-            return list(digests) if len(digests) == 1 else []
-        return [name for name in hints | digests if hints.get(name) != digests.get(name, "")[:HINT_CHARS]]
+            return list(self._digests) if len(digests) == 1 else []
+        own = {} if self._is_of_child else {old: key for key, old in logged.items()}
+        return [own.get(key, key) for key in hints | digests if hints.get(key) != digests.get(key, "")[:HINT_CHARS]]
+
+    def locate_old_parameters(self, details: Mapping[str, Any]) -> str | None:
+        """Return the parameters in the log, or None unless today's are known to differ."""
+        logged: str | None = details.get("parameters")
+        return logged if self._parameters and logged != self._parameters.text else None
+
+    def _match_keys(self, details: Mapping[str, Any]) -> dict[str, str] | None:
+        """Return the log's key for each of today's. None if an argument in the log has no parameter any more."""
+        if (now := self._parameters) is None or ("parameters" not in details and len(self._keys) != 1):
+            return {key: key for key in self._keys}
+        if "parameters" in details:
+            old, keys = Parameters(details["parameters"]), details.get("keys") or details.get("digests") or _SOLE
+        else:
+            old, keys = now, _SOLE
+        try:  # the values show whether a name has kept its meaning, so all count as keywords
+            places = follow_names(old, now, map(_read_key, keys), old.names)
+        except MeaningChanged:
+            return None
+        logged = {place: str(key) for key, place in places.items()}
+        return {key: logged.get(now.prefer_index(_read_key(key)), f"new {key}") for key in self._keys}
 
     def _outline(self, record: Any) -> _Record:
         excluded = list_excluded(record)
@@ -74,6 +120,23 @@ class _Record(dict[str, Any]):
 
     def __init__(self, name: str) -> None:
         self.name = name
+
+
+_SOLE = ["0"]  # the keys of a call with one positional argument
+_parse_parameters = lru_cache(maxsize=1024)(Parameters)  # the children of a fan-out share them
+
+
+def _read_key(key: str) -> Key:
+    return int(key) if key.isdecimal() else key
+
+
+def _by_key(input: Any) -> dict[str, Any]:
+    return input if isinstance(input, dict) else {str(index): item for index, item in enumerate(input)}
+
+
+def _as_input(by_key: dict[str, Any]) -> Any:
+    indexes = [str(index) for index in range(len(by_key))]
+    return [by_key[index] for index in indexes] if by_key.keys() == set(indexes) else by_key
 
 
 def _restrict(outline: Any, fields: FieldNames) -> Any:

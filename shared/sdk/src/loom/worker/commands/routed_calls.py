@@ -4,14 +4,13 @@ from __future__ import annotations
 
 import copy
 import dataclasses
-from collections.abc import Callable
 from datetime import timedelta
 from decimal import Decimal
-from inspect import Parameter
 from typing import Any
 
 from loom.client.values.annotations import read_annotation, read_signature
 from loom.client.values.converter import Converter, Packed
+from loom.client.values.parameters import Binding, MeaningChanged, Parameters
 from loom.kernel.model.raw_json import RawJson, encode
 from loom.worker.commands.commands import Command, RunStep
 from loom.worker.rates import Rate
@@ -32,7 +31,6 @@ _OF_CALLER = (
     "_prompt",
     "_without_key",
 )  # the attributes of a step that `_describe_options` leaves out
-_VARIADIC = (Parameter.VAR_POSITIONAL, Parameter.VAR_KEYWORD)
 
 
 def pack_call(command: Command, execution_id: str, key: str, retry: Retry, converter: Converter) -> Packed:
@@ -42,7 +40,7 @@ def pack_call(command: Command, execution_id: str, key: str, retry: Retry, conve
     """
     assert isinstance(command.request, RunStep)
     step, (args, kwargs) = command.request.step, command.request.copy_arguments()
-    names = _name_parameters(step.plain, len(args), kwargs)
+    names = Binding(step.plain, [*range(len(args)), *kwargs], None, kwargs, has_context=False).names
 
     def pack(place: int | str, value: Any) -> list[RawJson]:
         subject = f"the argument {names[place]} of step {step.name}"
@@ -52,6 +50,7 @@ def pack_call(command: Command, execution_id: str, key: str, retry: Retry, conve
     call = {
         "args": [pack(index, value) for index, value in enumerate(args)],
         "kwargs": {name: pack(name, value) for name, value in kwargs.items()},
+        "parameters": Parameters.of(read_signature(step.plain)).text,
         "execution_id": execution_id,
         "key": key,
         "attempts": command.attempts,
@@ -67,7 +66,13 @@ def pack_call(command: Command, execution_id: str, key: str, retry: Retry, conve
 
 def unpack_arguments(call: Form, step: Step[..., Any, Any], converter: Converter) -> tuple[tuple[Any, ...], Form]:
     """Return the arguments with the types of the step's parameters. Raises if they don't fit."""
-    names = _name_parameters(step.plain, len(call["args"]), call["kwargs"])
+    stored = dict(enumerate(call["args"])) | call["kwargs"]
+    sent_to = call.get("parameters") if converter.follows_names else None
+    try:
+        binding = Binding(step.plain, list(stored), sent_to, call["kwargs"], has_context=False)
+    except MeaningChanged as error:
+        raise error.about(f"the arguments of step {step.name}") from None
+    names = binding.names
 
     def unpack(place: int | str, form: Any, types: Any = None) -> Any:
         subject = f"the argument {names[place]} of step {step.name}"
@@ -78,19 +83,8 @@ def unpack_arguments(call: Form, step: Step[..., Any, Any], converter: Converter
             error.add_note(f"{subject} doesn't fit its annotation:")
             raise
 
-    args = tuple(unpack(index, *packed) for index, packed in enumerate(call["args"]))
-    return args, {name: unpack(name, *packed) for name, packed in call["kwargs"].items()}
-
-
-def _name_parameters(function: Callable[..., Any], count: int, keywords: Form) -> dict[int | str, str]:
-    """Return the parameter of each index and keyword."""
-    signature = read_signature(function)
-    bound = signature.bind(*range(count), **{keyword: keyword for keyword in keywords})
-    return {
-        place: name
-        for name, places in bound.arguments.items()
-        for place in (places if signature.parameters[name].kind in _VARIADIC else (places,))
-    }
+    args, kwargs = binding.arrange({place: unpack(place, *packed) for place, packed in stored.items()})
+    return tuple(args), kwargs
 
 
 # Options. The child's worker has those of the step's definition, so only the others travel.

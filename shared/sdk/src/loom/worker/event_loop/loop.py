@@ -19,7 +19,8 @@ from contextvars import Context
 from types import FrameType
 from typing import TYPE_CHECKING, Any, cast
 
-from loom.errors import Detached, NotReplaySafe
+from loom.errors import Detached, NotReplaySafe, UnsupportedValue
+from loom.kernel.model.replay_rules import ReplayRules
 from loom.kernel.text.tracebacks import Frame
 from loom.worker.event_loop.blocks import list_awaited
 from loom.worker.event_loop.interest import note_race, note_shield
@@ -64,8 +65,8 @@ class WorkflowLoop(_Abstract):  # type: ignore[misc]
     The worker calls `start` and `run_until_idle` from plain callbacks of its own loop. For each result it then
     completes the future and runs the loop again.
 
-    `poison` is the first NotReplaySafe that was raised. The worker checks it after each run, before it writes anything,
-    because the function may have caught the exception.
+    `poison` is the first NotReplaySafe that was raised, or the error for a value whose meaning has changed. The worker
+    checks it after each run, before it writes anything, because the function may have caught the exception.
     """
 
     call_step: Callable[[Any, Any, Any], WorkflowFuture]
@@ -89,12 +90,13 @@ class WorkflowLoop(_Abstract):  # type: ignore[misc]
     is_tolerant: Callable[[], bool] | None = None
     """Under older replay rules, returns whether `loom.misuse.tolerate` may let the workflow function go on."""
 
+    rules: ReplayRules | None = None  # for `read_current_rules`
     findings: Findings | None = None
     watcher: Watcher | None = None
 
     def __init__(self) -> None:
         self.failed: list[WorkflowFuture | WorkflowTask] = []  # the function may not have read their errors
-        self.poison: NotReplaySafe | None = None
+        self.poison: NotReplaySafe | UnsupportedValue | None = None
         self.outer_error = sys.exception()  # of an `except` clause around the worker, for `locate_handled`
         self.is_detached = False
         self.is_replaying = False  # an earlier owner has run the same code, and has logged its lines

@@ -9,8 +9,9 @@ from functools import partial
 from itertools import chain
 from typing import Any, NamedTuple, cast
 
-from loom.client.values.converter import Arguments, Packed, choose_converter, split_input
+from loom.client.values.converter import Packed, choose_converter
 from loom.client.values.failures import RAISED_BY_USERS, read_failure
+from loom.client.values.parameters import Arguments, Key, MeaningChanged
 from loom.errors import (
     BudgetUsedUp,
     ChildFailed,
@@ -65,6 +66,7 @@ from loom.worker.mistakes.findings import Findings
 from loom.worker.received import Received
 from loom.worker.registry import Workflow
 from loom.worker.replay import child_waits, defaults, message_batches
+from loom.worker.replay.arguments import compare_arguments
 from loom.worker.replay.blocked_steps import BlockedSteps
 from loom.worker.replay.causes import list_causes
 from loom.worker.replay.child_waits import WAIT_IDS, ChildWaits
@@ -96,6 +98,7 @@ class WorkflowInstance:
     def __init__(self, workflow: Workflow[..., Any], head: Head, *, has_codec: bool = True) -> None:
         self.rules = rules = rules_of(head.replay_rules)
         self.loop = WorkflowLoop()
+        self.loop.rules = rules
         self.loop.has_budgets = bool(head.budgets)
         self.loop.keeps_handled = rules.ends_in_order
         self.converter = choose_converter(rules, has_codec=has_codec)
@@ -434,11 +437,16 @@ class WorkflowInstance:
             raise
 
     def _prepare(self, form: Any, types: RawJson | None) -> Arguments:
+        def fill(key: Key, value: Any, item: Any) -> None:
+            self._fill_defaults(value, item, types, f"input.{key}")
+
         isolate_decimals()
-        constraints = bool(self._workflow.constraints)
-        args, kwargs = self.converter.unpack_input(self._workflow.function, form, types, constraints=constraints)
-        self._fill_defaults(kwargs or args, form if kwargs else split_input(form)[0], types, "input")
-        return args, kwargs
+        function, constraints = self._workflow.function, bool(self._workflow.constraints)
+        try:
+            return self.converter.unpack_input(function, form, types, constraints=constraints, complete=fill)
+        except MeaningChanged as error:
+            self.loop.poison = error
+            raise
 
     def _begin_rerun(self, event: Event, payload: p.ExecutionRerun) -> None:
         """Go on as the new run. Only commands that are open here take over their old deadlines."""
@@ -464,7 +472,7 @@ class WorkflowInstance:
         if "undoes" in payload and payload["command"] not in self.commands.by_id:
             (self._add_undo if self.rules.keeps_debts else self._add_old_undo)(payload, event)
         command = self._locate(payload["command"], payload["type"], event)
-        _compare_arguments(command, payload, event)
+        compare_arguments(command, payload, _at(event))
         if self.routed.leaving:  # new commands have ceased to wait for them
             self.routed.leaving.clear()
         command.started_seq, command.started_by = event.seq, event.fence
@@ -550,7 +558,7 @@ class WorkflowInstance:
         """Return the command that the event ends, and note that end wherever the command is open."""
         command = self._locate(payload["command"], payload["type"], event)
         if "digest" in payload:
-            _compare_arguments(command, payload, event)
+            compare_arguments(command, payload, _at(event))
         if isinstance(command.request, Announce):
             self.open_requests.pop(command.request.event.message_id or "", None)
         self.state.advance_time(payload["at"])
@@ -576,7 +584,7 @@ class WorkflowInstance:
         command.failure = cls(name_in(command.id), *failure, is_bug=is_bug)
         if "classes" in payload["failure"] and isinstance(command.request, RunStep):
             plain, raises = StepFailed(name_in(command.id), *failure), command.request.step.raises
-            command.failure = restore_declared(plain, payload["failure"], raises)
+            command.failure = restore_declared(plain, payload["failure"], raises, self.rules)
         self._fulfil(command, command.failure)
 
     def _complete_command(self, event: Event, payload: p.StepCompleted) -> None:
@@ -924,19 +932,6 @@ class _Receiver(NamedTuple):
 
 def _is_new(patches: Patches, debts: Debts) -> bool:
     return patches.is_untried() and not debts.is_undo_run
-
-
-def _compare_arguments(command: Command, payload: p.OfCall, event: Event) -> None:
-    """Raise NonDeterminism if the command has other arguments than the event says."""
-    digest = payload.get("digest", "")
-    if command.fingerprint is not None:
-        differing = command.fingerprint.list_differences(digest, payload.get("arguments", {}))
-    else:
-        differing = None if digest == command.digest else []
-    if differing is not None:
-        names = " and ".join(f"`{command.name_argument(key)}`" for key in differing)
-        actual = f"a different argument {names}" if names else "different arguments"
-        raise NonDeterminism(command.label, f"{command.label} with {actual}", _at(event))
 
 
 def _describe_difference(error: Exception) -> str:

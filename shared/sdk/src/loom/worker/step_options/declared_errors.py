@@ -14,9 +14,11 @@ from typing import Any, cast
 from loom.client.values.annotations import read_annotation
 from loom.client.values.converter import Converter
 from loom.client.values.failures import DETAILS_CHARS_MAX, PLAIN, RAISED_BY_USERS
+from loom.client.values.parameters import MeaningChanged
 from loom.errors import ChildFailed, StepFailed
 from loom.kernel.model.payloads import Declared, Failure
 from loom.kernel.model.raw_json import RawJson
+from loom.kernel.model.replay_rules import ReplayRules
 from loom.worker.mistakes.findings import warn
 
 Classes = tuple[Any, ...]  # of exceptions
@@ -55,7 +57,7 @@ def describe_declared(error: BaseException, declared: Classes) -> Declared:
     return Declared(classes=classes, attributes=attributes)
 
 
-def restore_declared(plain: StepFailed, failure: Failure, declared: Classes) -> StepFailed:
+def restore_declared(plain: StepFailed, failure: Failure, declared: Classes, rules: ReplayRules) -> StepFailed:
     """Return the error with its own class and attributes, or `plain` if the step no longer declares that class."""
     cls = next(filter(_combine, _list_named(failure["classes"], declared)), None)
     if cls is None:
@@ -63,10 +65,15 @@ def restore_declared(plain: StepFailed, failure: Failure, declared: Classes) -> 
     error = _make_empty(_combine(cls))
     error.args, lost = (plain.message,), set(failure["attributes"])
     vars(error).update({name: value for name, value in vars(plain).items() if not hasattr(cls, name)}, **{PLAIN: plain})
+    converter = Converter(has_codec=True, warns=False, follows_names=rules.follows_names)  # its errors quote no data
     for name, packed in failure["attributes"].items():
-        with suppress(*RAISED_BY_USERS):  # it wasn't stored, or a deploy has changed its type
-            BaseException.__setattr__(error, name, _unpack(cls, name, *packed))
-            lost.remove(name)
+        try:
+            BaseException.__setattr__(error, name, _unpack(converter, cls, name, *packed))
+        except MeaningChanged:
+            raise
+        except RAISED_BY_USERS:  # it wasn't stored, or a deploy has changed its type
+            continue
+        lost.remove(name)
     vars(error)[_LOST] = lost
     return error
 
@@ -129,14 +136,14 @@ def _pack(cls: type, name: str, value: Any) -> list[RawJson]:
     with suppress(*RAISED_BY_USERS):
         packed = _CONVERTER.pack(value, name)
         parts = [packed.json] if packed.types is None else [packed.json, packed.types]
-        back = _unpack(cls, name, *(part.parse() for part in parts))
+        back = _unpack(_CONVERTER, cls, name, *(part.parse() for part in parts))
         if type(back) is type(value) and back == value:
             return parts
     return []
 
 
-def _unpack(cls: Any, name: str, form: Any, types: Any = None) -> Any:
+def _unpack(converter: Converter, cls: Any, name: str, form: Any, types: Any = None) -> Any:
     """A model or an enum needs the annotation of the constructor's parameter with the same name."""
     has_annotations = inspect.isfunction(cls.__init__) and name != "args" and form is not None
     annotation = read_annotation(cls.__init__, name) if has_annotations else Any
-    return _CONVERTER.unpack(form, None if types is None else RawJson.of(types), annotation, f"{cls.__name__}.{name}")
+    return converter.unpack(form, None if types is None else RawJson.of(types), annotation, f"{cls.__name__}.{name}")

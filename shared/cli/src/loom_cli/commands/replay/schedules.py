@@ -1,0 +1,55 @@
+"""The check of the arguments that schedules have stored. A deploy may set a schedule again, so the check only warns."""
+
+from __future__ import annotations
+
+from collections.abc import AsyncIterator, Sequence
+from contextlib import suppress
+
+from loom.client.schedules import list_schedules
+from loom.client.values import Codec
+from loom.client.values.converter import Packed
+from loom.errors import NotFound
+from loom.ids import Namespace, WorkflowKey
+from loom.kernel import calls as c
+from loom.stores.event_store import EventStore
+from loom_cli.commands.replay.processes import Replayer
+from loom_cli.commands.replay.replay_check import locate_highest
+from loom_cli.commands.replay.verdicts import InputJob, Result
+from loom_cli.frame.values import open_values
+
+
+async def list_unfit_schedules(
+    store: EventStore,
+    namespace: Namespace,
+    queue: str | None,
+    replayer: Replayer,
+    workflows: Sequence[str],
+    codec: Codec | None,
+) -> AsyncIterator[str]:
+    """Yield a warning for each schedule whose arguments would lose their meaning, or can't be read."""
+    async for schedule in _list_schedules(store, namespace):
+        name, version = schedule.start.workflow, schedule.start.code_version
+        workflow = locate_highest(name, workflows) if version is None else str(WorkflowKey(name, version))
+        if workflow is None or workflow not in workflows or queue not in (None, schedule.start.queue):
+            continue
+        try:
+            input = await _read_input(store, schedule, codec)
+        except Exception as error:  # a codec may raise anything
+            yield f"the schedule {schedule.name} wasn't checked: {type(error).__name__}: {error}"
+            continue
+        verdict = input and await replayer.judge(InputJob(workflow=workflow, input=input, has_codec=codec is not None))
+        if verdict and verdict.result is Result.DIFFERS:
+            yield f"set the schedule {schedule.name} again with this code, or its executions block: {verdict.detail}"
+
+
+async def _list_schedules(store: EventStore, namespace: Namespace) -> AsyncIterator[c.ScheduleState]:
+    with suppress(NotFound):  # an older server has no schedules
+        async for shown in list_schedules(store, c.ListSchedules(namespace=namespace)):
+            yield shown.schedule
+
+
+async def _read_input(store: EventStore, listed: c.ScheduleState, codec: Codec | None) -> Packed | None:
+    """Return the decoded input, which a list leaves out. None if the input has no note, and so no names."""
+    start = (await store.ask(c.ReadSchedule(namespace=listed.namespace, name=listed.name))).schedule.start
+    values = open_values(store, listed.namespace, codec)
+    return None if start.types is None else Packed(await values.read(start.input), await values.read(start.types))

@@ -1,0 +1,127 @@
+"""Draw a signature or type, a value and a refactoring. The value keeps its meaning, or the execution blocks.
+
+The first letter of a name is its meaning, which a rename keeps. A harmless refactoring must not block.
+"""
+# ruff: noqa: D103 - the names say what is shown
+
+from random import Random
+
+import pytest
+
+from loom.testing import Loom, run_virtually
+from tests.fixtures.sdk.deploys import deploy, is_block, load
+
+SEEDS = range(60)
+
+
+def refactor(random, names):
+    """Return the kind of a change, and the names after it."""
+    kind = random.choice(["shuffle", "shuffle", "insert", "insert", "remove", "remove", "append", "rename"])
+    names, index = list(names), random.randrange(len(names))
+    if kind == "shuffle":
+        random.shuffle(names)
+    elif kind == "append":
+        names.append("z")
+    else:
+        old = names[index]
+        names[index : index + 1] = {"insert": ["z", old], "remove": [], "rename": [old + "2"]}[kind]
+    return kind, names
+
+
+def draw_call(random, names):
+    """Return the names to pass by position, and those to pass as keywords."""
+    count = random.randint(0, len(names))
+    return names[:count], random.sample(names[count:], random.randint(not count, len(names) - count))
+
+
+def write_call(positional, keywords):
+    return ", ".join([*(repr(name[0]) for name in positional), *(f"{name}={name[0]!r}" for name in keywords)])
+
+
+def write_function(start, names, wait):
+    """Return a function that reports the value of each meaning."""
+    pairs = ", ".join(f"({name[0]!r}, {name})" for name in names)
+    parameters = ", ".join(f"{name}=None" for name in names)
+    return f"async def {start}{parameters}):\n    {wait}\n    return {{key: it for key, it in [{pairs}] if it}}\n"
+
+
+def draw_input(random, old, kind, new):
+    positional, keywords = draw_call(random, old)
+    sources = ["@loom.workflow\n" + write_function("main(ctx, ", each, "await ctx.sleep(60)") for each in (old, new)]
+    may_block = not {*positional, *keywords} <= {*new} if kind == "remove" else kind == "shuffle" and bool(positional)
+    return sources, write_call(positional, keywords), {name: name for name in positional + keywords}, may_block
+
+
+def draw_step(random, old, kind, new):
+    """The step's second attempt comes after the deploy, whose author may have forgotten the call."""
+    positional, keywords = draw_call(random, old)
+    passed, is_forgotten = positional + keywords, not keywords and random.random() < 0.7
+    call = write_call(positional, keywords)
+    new_call = call if is_forgotten else write_call([], [name for name in new if name[0] in passed])
+    sources = [
+        f"@loom.step\n{write_function('pay(', names, wait)}"
+        f"@loom.workflow\nasync def main(ctx): return await pay({args})"
+        for names, wait, args in ((old, "raise loom.errors.RetryAfter(600)", call), (new, "pass", new_call))
+    ]
+    may_block = not {*passed} <= {*new} if kind == "remove" else is_forgotten and kind in ("shuffle", "insert")
+    return sources, "", {name: name for name in passed}, may_block
+
+
+PLACES = [  # a definition, the annotation, how to put a value there, and how to get it back
+    ("", "Kind", "{}", "it"),
+    ("", "list[Kind | None]", "[None, {}]", "it[1]"),
+    ("", "set[Kind]", "{{{}}}", "it.pop()"),
+    ("", "dict[Kind, int]", "{{{}: 1}}", "next(iter(it))"),
+    ("class Box(BaseModel): inner: dict[str, Kind]", "Box", "Box(inner={{'k': {}}})", "it.inner['k']"),
+    ("class Box(BaseModel, use_enum_values=True): inner: list[Kind]", "Box", "Box(inner=[{}])", "it.inner[0]"),
+    ("class Box(RootModel[Kind]): pass", "Box", "Box({})", "it.root"),
+    ("@dataclass\nclass Box: inner: Kind", "Box", "Box({})", "it.inner"),
+]
+
+
+def write_program(cls, place, report):
+    definition, annotation, _, path = place
+    body = f"await ctx.sleep(60); it = {path}; return {report}"
+    return f"{cls}\n{definition}\n@loom.workflow\nasync def main(ctx, it: {annotation}): {body}"
+
+
+def draw_enum(random, old, kind, new):
+    base, place = random.choice(["Enum", "IntEnum", "Flag", "IntFlag"]), random.choice(PLACES)
+    sent = random.sample(old, 2 if "Flag" in base else 1)
+    report = f"{{each.name[0] for each in {'Kind(it)' if 'Flag' in base else '[Kind(it)]'}}}"
+    classes = [f"class Kind({base}): {'; '.join(f'{name} = auto()' for name in names)}" for names in (old, new)]
+    call = place[2].format(" | ".join(f"Kind.{name}" for name in sent))
+    may_block = kind != "rename" and any(name not in new or new.index(name) != old.index(name) for name in sent)
+    return [write_program(cls, place, report) for cls in classes], call, set(sent), may_block
+
+
+def draw_tuple(random, old, kind, new):
+    place, report = random.choice(PLACES), "{name[0]: value for name, value in it._asdict().items() if value}"
+    classes = ["class Kind(NamedTuple): " + "; ".join(f"{name}: str = ''" for name in names) for names in (old, new)]
+    sources, call = [write_program(cls, place, report) for cls in classes], f"Kind({write_call(old, [])})"
+    return sources, place[2].format(call), {name: name for name in old}, kind not in ("rename", "append")
+
+
+def run(sources, call):
+    async def scenario():
+        async with Loom() as env:
+            return await deploy(env, *map(load, sources), call)
+
+    return run_virtually(scenario)
+
+
+@pytest.mark.parametrize("draw", [draw_input, draw_step, draw_enum, draw_tuple])
+def test_a_value_keeps_its_meaning_or_the_execution_blocks(draw):
+    blocks = 0
+    for seed in SEEDS:
+        random = Random(seed)
+        old = list("abcde"[: random.randint(2, 5)])
+        sources, call, meaning, may_block = draw(random, old, *refactor(random, old))
+
+        end = run(sources, call)
+
+        assert end == meaning or (may_block and is_block(end)), "\n\n".join(
+            [f"seed {seed}: {call}", *sources, str(end)]
+        )
+        blocks += is_block(end)
+    assert 0 < blocks < len(SEEDS)
