@@ -10,7 +10,7 @@ from loom.worker.commands.commands import Command
 def compare_arguments(command: Command, payload: p.OfCall, at: str) -> None:
     """Raise NonDeterminism if the command has other arguments than the event says."""
     digest, fingerprint = payload.get("digest", ""), command.fingerprint
-    details = payload.get("arguments", {})
+    details: dict[str, object] = payload.get("arguments", {})
     if fingerprint is not None:
         differing = fingerprint.list_differences(digest, details)
     else:
