@@ -78,7 +78,7 @@ check: $(DEV) ## Check lint rules, format, types, imports and the repository's o
 	$(BIN)/lint-imports
 	$(BIN)/pytest -q -o testpaths="tests/repo"
 
-test: .postgres .pgbouncer .kafka ## Run the quick tests: unit, integration and conformance
+test: .postgres .pgbouncer .kafka $(if $(ARGS),,$(COMPILED)) ## Run the quick tests: unit, integration and conformance
 	$(call pytest,$(QUICK)) --variants quick
 
 test-system: .postgres .pgbouncer .kafka .chromium .nginx .node ## Run the slower tests: processes, a browser, earlier releases and exhaustive variants

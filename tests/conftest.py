@@ -58,6 +58,16 @@ def shell() -> Shell:
     return Shell()
 
 
+@pytest.hookimpl(wrapper=True)
+def pytest_collection():
+    """Pause the garbage collector, which would look through the growing heap of tests again and again."""
+    gc.disable()
+    try:
+        return (yield)
+    finally:
+        gc.enable()
+
+
 def pytest_collection_finish() -> None:
     """Hide the collected tests from the garbage collector, which would pause for a second to look through them."""
     gc.freeze()

@@ -29,6 +29,15 @@ $(DEMO) $(DEV) $(AGENTS) $(DOCS): .venv/.installed-%: tools/pins/%.txt pyproject
 	exit 2
 	@touch $@
 
+# The processes of a first test run would all compile the same files at the same time. A collection compiles only what
+# the tests import, and unlike compileall also pytest's form of the tests. The run itself reports a broken file.
+COMPILED := .venv/.compiled
+
+$(COMPILED): $(DEV)
+	@echo "compiling the tests and their imports"
+	@for folder in $(QUICK); do $(BIN)/pytest --collect-only -qq $$folder >/dev/null 2>&1 & done; wait
+	@touch $@
+
 # Install the Debian packages that a command prints. If you are not root, print what to install and stop.
 define install
 missing="$$($(1))"; \
