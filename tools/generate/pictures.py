@@ -14,6 +14,7 @@ from loom.kernel.model.events import NewEvent
 from tests.fixtures.console_server import serve_console
 from tests.fixtures.kernel.drivers import LEASE_MS, StoreHarness, check_refused, event
 from tests.fixtures.paths import ROOT
+from tools.generate.trace_picture import take_trace
 from tools.sample.agent import TICKET, write_ticket
 from tools.sample.day import write_sample
 from tools.sample.stage import open_sample
@@ -94,6 +95,7 @@ async def main() -> None:
         with TemporaryDirectory() as folder:
             await take_sample(page, Path(folder) / "shop.db")
             await take_conversation(page, Path(folder) / "ticket.db")
+        await take_trace(await browser.new_page(), IMAGES / "jaeger-takeover.png")
 
 
 if __name__ == "__main__":

@@ -20,7 +20,7 @@ reference invariants chart-docs dumps pictures: $(DEV)
 	@$(BIN)/python -m tools.generate.$(subst -,_,$@)
 
 dumps: .postgres
-pictures: .chromium
+pictures: .chromium .postgres .kafka .jaeger
 
 openapi: $(DEV)
 	@$(BIN)/python -m loom_event_store.openapi > docs/openapi.json.new
