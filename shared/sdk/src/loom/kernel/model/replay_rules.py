@@ -96,6 +96,9 @@ class ReplayRules:
     converts_libraries: bool = _since(9)
     """The function's own calls convert NumPy's numbers, lazy texts and `NaT`. Older digests have `NaT` as a date."""
 
+    keeps_doubts: bool = _since(9)
+    """`Fatal` and `non_retryable` only speak for their own attempt, because an earlier one may have had its effect."""
+
 
 @cache
 def rules_of(number: int) -> ReplayRules:

@@ -51,7 +51,7 @@ def advise_on(doubt: Debt) -> str:
     advice = "Look up the step's key in its service, settle the matter, and dismiss the doubt."
     if doubt.state != DebtState.DOUBT:
         return f"{advice} Or let `loom undo` reverse the step."
-    if doubt.error in (INTERRUPTED, "Cancelled"):
+    if doubt.error in (INTERRUPTED, "Cancelled", "Fatal"):
         return advice
     final = "list the error in @loom.step(raises=[...]), or raise loom.Fatal"
     return f"{advice} If {doubt.error} proves that nothing has happened, {final}."

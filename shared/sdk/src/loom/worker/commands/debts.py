@@ -34,6 +34,12 @@ class Debt:
     rank: int = 0  # in the order of the results
     error: str | None = None  # the type of the last attempt's error
     was_asked: bool = False  # a repeat has made an attempt
+    is_inherited: bool = False  # from an earlier run, in which the same key may have had its effect
+
+    @property
+    def has_known_attempt(self) -> bool:
+        """True if the log shows that an earlier attempt with the step's key may have had its effect."""
+        return self.is_inherited or self.step.is_repeat or self.step.attempts > 0
 
 
 class Debts:
@@ -92,6 +98,16 @@ class Debts:
         """Return whether this owner knows that no attempt has begun, apart from any of its own that hasn't ended."""
         is_held = debt.step.demand is not None or (debt.step.retry_at or 0) > now
         return debt in self._untried and (self._untried[debt] == owner or is_held) and not debt.step.is_spent
+
+    def was_tried_before(self, debt: Debt, owner: Token, now: Instant) -> bool:
+        """Return whether an attempt before this owner's current one may have had the step's effect."""
+        if debt.step.key is None or not self.is_logged:
+            return not self.is_untried(debt, owner, now)
+        return debt.has_known_attempt or debt.step.started_by != owner  # the key of a sure failure is reused, too
+
+    def is_dismissed(self, step: str | None) -> bool:
+        """Return whether an operator has settled the debt of the step with this id by hand."""
+        return step is not None and self._read_state(step) == DebtState.DISMISSED
 
     def _read_state(self, step: str) -> str | None:
         return self.book[step]["state"] if step in self.book else None
@@ -183,6 +199,8 @@ class Debts:
         if "kept" in payload and "debts" not in payload:
             return
         debt = self.by_step[step.id] = Debt(step, step.request, step.future, key)
+        moved = (change["was"] for change in payload.get("debts", ()) if change["state"] == DebtState.MOVED)
+        debt.is_inherited = any(was != DebtState.DISMISSED for was in moved)
         if "key" not in payload or not self.is_logged:
             self._untried[debt] = event.fence
         self.is_used = True

@@ -123,6 +123,13 @@ class Unwindings:
             if undo.open:
                 undo.attempts, undo.first_failed_at, undo.retry_at, undo.held_by = 0, None, None, None
 
+    def drop_dismissed(self) -> None:
+        """Give up the undos that an earlier run has left open, and that an operator has settled by hand since."""
+        for undo in self._commands.by_id.values():
+            if isinstance(undo.request, RunStep) and self._state.debts.is_dismissed(undo.request.undoes):
+                undo.future.cancel()
+        self._commands.loop.run_until_idle()
+
     def begin_run(self) -> Unwinding:
         """Return the unwinding of the whole run. The first call gives up all that the function has left open."""
         if self.of_run is None:

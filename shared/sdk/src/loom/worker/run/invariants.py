@@ -40,6 +40,7 @@ def check_attempt(instance: WorkflowInstance, step: Command, *, has_unwritten: b
         return
     if (undone := step.request.undoes) is not None:
         require(debts.by_step[undone].state is DebtState.OWED, "an undo only runs for a result, and once", step)
+        require(not debts.is_dismissed(undone), "a dismissed undo never runs", step)
     elif step.request.step.undo is not None:
         require(step.id in debts.book, "a debt is in the log before its effect", step)
 

@@ -193,11 +193,20 @@ class Router:
             if command.id in self._instance.debts.by_step and _leaves_doubt(command, status, form):
                 is_given_up = status == "cancelled" and not command.open
                 event = event_factory.step_interrupted(command, now) if is_given_up else event_factory.add_doubt(event)
-            elif self._instance.rules.keeps_debts and isinstance(form, dict) and form.get("in_doubt"):
+            elif (self._instance.rules.keeps_debts and isinstance(form, dict) and form.get("in_doubt")) or (
+                status == "failed" and self._keeps_doubt(command, form)
+            ):
                 event = event_factory.add_doubt(event)
         if await self._ends.record_end(command, event):
             self._log.forget_step(command.id, f"checkpoints/{command.started_seq}")
         return True
+
+    def _keeps_doubt(self, step: Command, failure: Any) -> bool:
+        """A child only knows its own attempts. An error in `raises`, a receipt or a verdict speaks for all."""
+        debt = self._instance.debts.by_step.get(step.id)
+        if debt is None or not self._instance.rules.keeps_doubts or step.is_once or debt.call.step.has_transaction:
+            return False
+        return debt.has_known_attempt and "classes" not in failure
 
     async def _store_result(self, outcome: Event) -> Packed:
         """Return what stands for the child's result in an event. A large one keeps its place, instead of a copy."""

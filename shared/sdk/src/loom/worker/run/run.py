@@ -165,6 +165,8 @@ class Run:
     async def _take_over(self) -> Working | Stop:
         """Pick up what the log has left half done: the reruns of children, verdicts, and a batch of a lost owner."""
         self._keeper.begin()
+        if self._instance.debts.is_undo_run:
+            await in_callback(self._instance.unwindings.drop_dismissed)
         if self._instance.verdicts:
             await once.record_verdicts(self._owned)
         if self._instance.taken_messages:

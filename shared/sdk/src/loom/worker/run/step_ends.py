@@ -204,7 +204,15 @@ class StepEnds:
             if not running.is_last(error, now):
                 retry_at = Instant(now + running.choose_pause_ms(now, self._runtime.rng))
                 return event_factory.step_retried(step, running.view.attempt, error, now, retry_at)
-        return event_factory.add_to_end(event, {"in_doubt": is_in_doubt})
+        return event_factory.add_to_end(event, {"in_doubt": is_in_doubt or self._keeps_doubt(running)})
+
+    def _keeps_doubt(self, running: RunningAttempt) -> bool:
+        """A final error only speaks for its own attempt. An error in `raises` or a verdict speaks for the step."""
+        debts, step = self._instance.debts, running.request.step
+        if not self._instance.rules.keeps_doubts or step.once or isinstance(running.error, step.raises):
+            return False
+        debt = debts.by_step.get(running.command.id)
+        return debt is not None and debts.was_tried_before(debt, self._own.token, self._now())
 
     async def _event_for_transaction(self, running: RunningAttempt) -> NewEvent | None:
         """Return the same for a step with a transaction, whose receipt has the last word. Raises InDoubt."""
