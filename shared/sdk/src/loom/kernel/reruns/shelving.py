@@ -114,6 +114,7 @@ class Shelver:
     def _make_item(self, effect: Effect, *, asks: bool) -> Item | None:
         """Return None for an effect that has left nothing to keep."""
         start, end = effect.start, effect.end
+        arguments = start.form.get("arguments")
         item = Item(
             id=effect.command,
             type=start.read(p.StepStarted)["type"],
@@ -123,6 +124,7 @@ class Shelver:
             asks=asks or effect.command in self.undoing,
             is_undoing=effect.command in self.undoing,
             label=start.read(p.StepStarted).get("label"),
+            arguments=arguments if isinstance(arguments, dict) and "parameters" in arguments else None,
         )
         if effect.begun is not None:
             child = self.children.get(effect.begun.read(p.ChildStarted)["key"])

@@ -56,6 +56,7 @@ class Item:
     types: RawJson | None = None
     answer: RawJson | None = None  # of an agent's step: the result as people read it
     child: KeptChild | None = None
+    arguments: Any = None  # as in its STEP_STARTED, if that names the parameters
 
 
 _DEFAULTS = {field.name: field.default for field in fields(Item) if field.name != "id"}

@@ -189,6 +189,7 @@ class Shelf:
 
     def _ask(self, command: Command, item: Item | None, problem: str | None) -> None:
         """Take the item if there is no problem, or the answer is to keep it. Without an item the command runs."""
+        problem = OTHER_ARGUMENTS if item and _has_other_meaning(command, item) else problem
         keeps = problem is None or self._keeps.get(name_in(command.id))
         if keeps is None:
             problem = SETTLED if item and item.is_settled else problem
@@ -261,6 +262,13 @@ class Shelf:
     def _drop_key(self, id: str | None) -> None:
         if id in self._keys:
             del self._keys_alike[name_in(id), self._keys.pop(id)[0]][id]
+
+
+def _has_other_meaning(command: Command, item: Item) -> bool:
+    """Return whether the same arguments now reach other parameters, as they would in the step's undo."""
+    if not item.arguments or command.fingerprint is None or command.digest != item.digest:
+        return False
+    return command.fingerprint.list_differences(item.digest, item.arguments) is not None
 
 
 def _is_of_agent(command: Command) -> bool:
