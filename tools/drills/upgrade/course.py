@@ -10,6 +10,7 @@ import asyncio
 import time
 from collections import Counter
 from collections.abc import Callable, Iterator, Mapping, Sequence
+from contextlib import suppress
 from dataclasses import replace
 from pathlib import Path
 from random import Random
@@ -248,7 +249,8 @@ class Upgrade:
 
     async def _watch(self) -> None:
         while True:
-            await self._gauges.read()
+            with suppress(TimeoutError):  # on a busy machine; PHASE_S still limits the wait for new numbers
+                await self._gauges.read()
             await asyncio.sleep(LOOK_S)
 
     def kill_workers(self) -> None:
