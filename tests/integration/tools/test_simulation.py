@@ -6,6 +6,7 @@ import sys
 
 import pytest
 
+from loom.kernel.model.replay_rules import REPLAY
 from tests.fixtures.paths import ROOT
 from tools.drills.simulation import programs, stories
 from tools.drills.simulation.__main__ import explain
@@ -16,8 +17,11 @@ from tools.drills.simulation.mutants import MUTANTS
 from tools.drills.simulation.programs import Child, Saga, Sleep, Step
 from tools.drills.simulation.shrinking import format_story, shrink
 from tools.drills.simulation.stories import Cancel, Deploy, Start, Story
+from tools.drills.simulation.trials import play
+from tools.drills.simulation.upgrades import EARLIER
 
-SEEDS = sorted({*range(40), 421, 636, 1486, 1689, 1833, 2153, *(mutant.seed for mutant in MUTANTS.values())})
+UPGRADES = (95, 268, 455, 324, 102, 363)
+SEEDS = sorted({*range(40), *UPGRADES, 421, 636, 1486, 1689, 1833, 2153, *(mutant.seed for mutant in MUTANTS.values())})
 ERRANDS = (Errand(after=3), Errand())  # their calls set the times of the worker's renewals
 PRINT_LOGS = """
 from tools.drills.simulation.drawing import draw_story
@@ -33,6 +37,19 @@ def test_laws_hold(seed):
     """A failure prints the shortest story that was found, and the command that repeats it."""
     if broken := judge(draw_story(seed)):
         pytest.fail(explain(seed, next(iter(broken))), pytrace=False)
+
+
+@pytest.mark.parametrize("rules", EARLIER)
+def test_each_earlier_set_of_rules_runs_undos_beside_the_newest(rules):
+    """The gates are turned on between two orders, and a cancel undoes both."""
+    start = Start((Step(undo=""), Sleep(40)))
+    trial = play(Story((start, stories.TurnOn(), start, Cancel(None, after=3)), rules=rules))
+
+    assert [(run.rules.number, run.read_results()) for run in trial.ledger.runs.values()] == [
+        (rules, ["o1/0", "o1/0/undo"]),
+        (REPLAY, ["o2/0", "o2/0/undo"]),
+    ]
+    assert rules in {draw_story(seed).rules for seed in UPGRADES}
 
 
 def test_a_cleanup_waits_for_a_commit_that_the_cancel_has_met():

@@ -6,6 +6,7 @@ A seed gives a *story*: random programs, and what an operator does to them. The 
 |---|---|
 | `programs.py`, `stories.py` | The parts of programs and the operator's actions, as data |
 | `drawing.py` | The story of a seed |
+| `upgrades.py` | The earlier replay rules with which some stories begin |
 | `workflows.py` | The workflow that runs a program, and its steps |
 | `operator.py` | The operator, who carries out the actions |
 | `world.py`, `store.py` | Loom's real services and workers, and the faults between them |

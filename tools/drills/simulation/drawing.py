@@ -12,6 +12,7 @@ from typing import Any
 from tools.drills.simulation import programs as p
 from tools.drills.simulation import stories as s
 from tools.drills.simulation.errands import draw_errands
+from tools.drills.simulation.upgrades import add_upgrade
 
 PARTS_MAX = 7  # after so many, a program gets no further blocks
 DEPTH_MAX = 3
@@ -47,11 +48,10 @@ PARTNERS = {
 def draw_story(seed: int) -> s.Story:
     """Return the story of this seed."""
     story = _add_erasure(_Author(seed).write())
-    may_have_bucket = bool(story.codec) and not story.old_rules
     if not story.short_logs:
         story = replace(story, budget=Random(f"budgeted {seed}").choices([0, 2, 5], [17, 1, 2])[0])
     story = replace(story, local=Random(f"local {seed}").random() < 0.4)
-    return replace(story, bucket=may_have_bucket and Random(f"objects {seed}").random() < 0.25)
+    return add_upgrade(replace(story, bucket=bool(story.codec) and Random(f"objects {seed}").random() < 0.25))
 
 
 def _add_erasure(story: s.Story) -> s.Story:
@@ -97,7 +97,7 @@ class _Author:
             lossy=self._chance(0.4),
             codec=self._codec,
             keep=self._one_of(0, 0, 0, 0, 10),
-            old_rules=self._chance(0.1) and not self._has_undo,
+            awaits_all=not self._chance(0.1),
             short_logs=self._short_logs,
             embedded=self._chance(0.25),
             routed=Random(f"routed {self._seed}").choices(["", "always", "even", "odd"], [17, 1, 1, 1])[0],

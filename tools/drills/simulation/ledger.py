@@ -17,6 +17,7 @@ from loom.client.approvals import OpenApproval
 from loom.kernel import calls as c
 from loom.kernel.model.events import Event, EventKind
 from loom.kernel.model.heads import Head
+from loom.kernel.model.replay_rules import ReplayRules, rules_of
 from loom.kernel.model.routed_steps import read_route
 from loom.retention.erasures import Erasure
 from tools.drills.simulation.stories import Action, Send, Start
@@ -49,20 +50,23 @@ class Diary:
 
     `results`: what it got for each of its effects, and the name of the step. `owed`: the blocks whose cleanup it has
     called and not seen end. `failed`: the saga blocks that haven't had a normal end. `final`: the outermost that have.
+    `left`: the steps that it has called and never awaited, and whether they have an undo.
     """
 
     results: dict[str, tuple[str, str]] = field(default_factory=dict)
     owed: set[str] = field(default_factory=set)
     failed: set[str] = field(default_factory=set)
     final: set[str] = field(default_factory=set)
+    left: dict[str, bool] = field(default_factory=dict)
 
 
 @dataclass(eq=False)
 class Run:
-    """A run with all its events, also after its deletion. `id`: the one that it began with."""
+    """A run with all its events, also after its deletion. `id` and `gates`: those that it began with."""
 
     id: str
     head: Head
+    gates: tuple[str, ...]
     events: list[Event] = field(default_factory=list)
     diary: Diary = field(default_factory=Diary)
     has_begun: bool = False
@@ -71,6 +75,10 @@ class Run:
     @property
     def family(self) -> str:
         return family_of(self.id)
+
+    @property
+    def rules(self) -> ReplayRules:
+        return rules_of(self.head.replay_rules)
 
     @property
     def is_child(self) -> bool:

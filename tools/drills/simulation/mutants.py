@@ -25,6 +25,8 @@ from loom.worker.commands.cancels import Cancels
 from loom.worker.commands.debts import Debts
 from loom.worker.event_log import owned_log
 from loom.worker.event_log.key_samples import KeySamples
+from loom.worker.replay.old_undos import OldUndos
+from loom.worker.run import steps
 from loom.worker.run.receipts import Receipts
 from loom_timers.sweep import OverdueParks
 from tests.fixtures.mutants.mutant import always_false, always_true, no_op
@@ -172,6 +174,15 @@ MUTANTS = {
         "erasures_take_all_and_no_more",
         1,
         _change_result(Rows, "erasable", lambda heads: [head for head in heads if not head.parent_key]),
+    ),
+    "old rules without undos": Mutant(
+        "debts_are_paid_or_listed", 152, patch_function("take_next", always_false, OldUndos)
+    ),
+    "start that ignores the gates": Mutant(
+        "runs_have_the_rules_of_their_gates", 199, patch_function("replay_of", lambda _: 8, start)
+    ),
+    "unawaited undo without its gate": Mutant(
+        "unawaited_steps_finish", 248, patch_function("is_always_awaited", always_false, steps)
     ),
     "deletion that takes the outcome": Mutant(
         "retention_changes_nothing", 2784, patch_function("release_edges", _empty_all_edges, retention)

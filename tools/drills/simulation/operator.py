@@ -19,7 +19,7 @@ from loom.flow import Limit
 from loom.kernel import calls as c
 from loom.kernel.model.command_ids import name_in
 from loom.kernel.model.events import EventKind
-from loom.kernel.model.gates import FEATURES, REPLAY_7
+from loom.kernel.model.gates import REPLAY_7, UNAWAITED_STEPS
 from loom.kernel.model.heads import LIVE, Status
 from loom.kernel.model.questions import is_about_key, locate_question
 from loom.retention.erasures import Erase
@@ -39,6 +39,7 @@ from tools.drills.simulation.ledger import (
     Withdrawn,
     read_time,
 )
+from tools.drills.simulation.upgrades import REPLAY_GATES
 from tools.drills.simulation.world import World
 
 GROUP, SCHEDULE = "tenant", "job"
@@ -72,6 +73,7 @@ class Operator:
     async def finish(self) -> None:
         """Stop the schedule, and resume what blocks, until all executions have ended or nothing happens any more."""
         await asyncio.gather(*self._pending)
+        await self._turn_on(s.TurnOn())  # a shrunk story may lack this action
         if self._every is not None:
             await asyncio.sleep(self._every)
             await self._pause_schedule_now()
@@ -100,11 +102,9 @@ class Operator:
             id = f"o{next(self._numbers)}"
             options = {"group": GROUP if action.grouped else None, "priority": action.priority}
             options |= {"timeout": action.timeout} if action.timeout else {}
-            is_old = self._world.story.old_rules and not self._ledger.runs
+            is_old = REPLAY_7 not in rows.features_on
             workflow = ORDER.options(id=id, key=id, subject=id, tags=() if is_old else [id], **options)
-            rows.features_on = tuple(gate for gate in FEATURES if not (is_old and gate == REPLAY_7))
             await self._call(action, lambda notes: self._client.start(workflow, program, id, 0, notes))  # noqa: B023
-            rows.features_on = FEATURES
 
     async def _send(self, action: s.Send) -> None:
         for run in await self._pick(action, _is_live):
@@ -233,6 +233,11 @@ class Operator:
 
     async def _deploy(self, _: s.Deploy) -> None:
         self._world.deploy()
+
+    async def _turn_on(self, action: s.TurnOn) -> None:
+        for gate in REPLAY_GATES if action.gates == "replay" else [UNAWAITED_STEPS]:
+            if gate not in self._world.store.rows.features_on:
+                await self._client.store.ask(c.SwitchFeature(name=gate, on=True))
 
     async def _set_limit(self, action: s.SetLimit) -> None:
         if action.open or action.running:

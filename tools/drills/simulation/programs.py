@@ -28,6 +28,13 @@ class Step:
 
 
 @dataclass(frozen=True)
+class Leave:
+    """A slow step that nothing awaits, and that needs a retry. `undo`: as for `Step`."""
+
+    undo: Trouble | None = None
+
+
+@dataclass(frozen=True)
 class Sleep:
     """A timer. Unless `form` is `for`, it counts from the start of the run, so its time may have passed."""
 
@@ -134,7 +141,9 @@ class Continue:
     """A `continue_as_new`, whose next run has the rest of the workflow. Inside a block it does nothing."""
 
 
-Part = Step | Sleep | Receive | Approve | Tell | Child | Timeout | Try | Saga | Together | Map | Patch | Continue
+Part = (
+    Step | Leave | Sleep | Receive | Approve | Tell | Child | Timeout | Try | Saga | Together | Map | Patch | Continue
+)
 Body = tuple[Part, ...]
 
 

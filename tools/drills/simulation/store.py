@@ -21,6 +21,7 @@ from loom.testing.virtual_time import LoopClock
 from tools.drills.simulation.ledger import Accepted, Acted, Attempt, Claimed, Ledger, Recorded, Reran, Run
 from tools.drills.simulation.objects import VALUE_BYTES
 from tools.drills.simulation.stories import KillWorker, Story
+from tools.drills.simulation.upgrades import list_gates
 
 RETRIED_SHARE = 0.1
 SHORT_LOGS = Limits(log_events=500, log_reserved=50)
@@ -38,6 +39,7 @@ class WatchedStore(MemoryEventStore):
         limits = SHORT_LOGS if story.short_logs else Limits()
         limits = replace(limits, value_bytes=VALUE_BYTES) if story.bucket else limits
         super().__init__(LoopClock(), limits=limits, rng=Random(story.seed))
+        self.rows.features_on = list_gates(story)
         self.on_hint: Callable[[], None] = lambda: None
         self.holds_polls = True
         self._ledger = ledger
@@ -109,13 +111,14 @@ class WatchedStore(MemoryEventStore):
     def _note_rerun(self, new: Run) -> None:
         *_, form = new.read(EventKind.EXECUTION_RERUN)
         old, (call, preview) = self._ledger.runs[int(form["of"]["incarnation"])], self._previewed
+        new.gates = old.gates  # its log began with the old run
         self._ledger.add(Reran(old=old, new=new, call=call, preview=preview, action=self._ledger.select(Acted)[-1]))
 
     def _run_in(self, row: int) -> Run:
         return self._ledger.runs[self.rows.heads[row].incarnation]
 
     def _note_head(self, head: Head) -> None:
-        run = self._ledger.runs.setdefault(head.incarnation, Run(head.execution_id, head))
+        run = self._ledger.runs.setdefault(head.incarnation, Run(head.execution_id, head, self.rows.features_on))
         if head.status is Status.DELETED:
             run.is_deleted = True
             return

@@ -8,6 +8,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import Literal
 
+from loom.kernel.model.replay_rules import REPLAY
 from tools.drills.simulation.programs import Body
 
 Again = Literal["", "same", "reordered"]
@@ -103,6 +104,13 @@ class Deploy(Action):
 
 
 @dataclass(frozen=True)
+class TurnOn(Action):
+    """Turn on the gates of all replay rules, or the gate `unawaited-steps`."""
+
+    gates: Literal["replay", "unawaited"] = "replay"
+
+
+@dataclass(frozen=True)
 class SetLimit(Action):
     """Limit the group of the orders that have one. 0 leaves a number as it is."""
 
@@ -187,7 +195,8 @@ class Story:
 
     `lossy`: hints get lost or repeated, and calls are retried. `seed` decides which. `codec`: one with a key for each
     order, or also with a random nonce. `keep`: the seconds until retention deletes what has completed, 0 for never.
-    `old_rules`: the first order begins before the newest feature gate is on. `short_logs`: a map can overfill a log.
+    `rules`: the replay rules of new runs until `TurnOn`. `awaits_all`: the gate `unawaited-steps` is on from the start.
+    `short_logs`: a map can overfill a log.
     `embedded`: each worker's process has services of its own. `routed`: after how many deploys, even or odd, the steps
     `ship` and `charge` and their undos have a queue.
     `transactions`: each step commits with a receipt, unless steps are routed.
@@ -203,7 +212,8 @@ class Story:
     lossy: bool = False
     codec: Literal["", "keyed", "nonce"] = ""
     keep: int = 0
-    old_rules: bool = False
+    rules: int = REPLAY
+    awaits_all: bool = True
     short_logs: bool = False
     embedded: bool = False
     routed: Literal["", "always", "even", "odd"] = ""

@@ -164,6 +164,9 @@ class _Interpreter:
             await self._begin(part, f"{place}/{number}")
 
     async def _run_in_scope(self, body: p.Body, place: str) -> None:
+        if not self._rules.keeps_debts:  # such a run has the version of the program from before `ctx.saga()`
+            await self._run_body(body, place)
+            return
         self._diary.failed.add(place)
         async with self._ctx.saga():
             await self._run_body(body, place)
@@ -178,6 +181,15 @@ class _Interpreter:
 
     def _step(self, step: p.Step, place: str, what: str = "", cleans: str | None = None) -> Awaitable[str]:
         what = what or place
+        future = asyncio.ensure_future(self._call(step, place, what, cleans))
+        future.add_done_callback(lambda _: self._note_result(future, what, step.name))
+        return future
+
+    async def _leave(self, leave: p.Leave, place: str) -> None:
+        self._call(p.Step("notify", takes=8, trouble="flaky", undo=leave.undo), place, place, None)
+        self._diary.left[place] = leave.undo is not None
+
+    def _call(self, step: p.Step, place: str, what: str, cleans: str | None) -> Awaitable[str]:
         pace = "" if step.pace == "costly" and self._rules.number < ReplayFor.RATE_COSTS else step.pace
         rate = (COSTLY_RATE if pace == "costly" else RATE) if step.rated else None
         options: dict[str, Any] = {"rate": rate, "heartbeat": HEARTBEAT_S if pace else None}
@@ -190,9 +202,7 @@ class _Interpreter:
         if step.undo is not None:
             function = function.options(undo=undo)
         job = {name: getattr(step, name) for name in ("takes", "trouble", "rated", "undo")} | {"pace": pace}
-        future = asyncio.ensure_future(function(job | {"what": what, "place": place, "cleans": cleans}))
-        future.add_done_callback(lambda _: self._note_result(future, what, step.name))
-        return future
+        return function(job | {"what": what, "place": place, "cleans": cleans})
 
     def _note_result(self, future: asyncio.Future[str], what: str, name: str) -> None:
         if not future.cancelled() and future.exception() is None:

@@ -4,7 +4,18 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator
 
-from tools.drills.simulation.laws import cleanups, effects, erasure, inputs, limits, progress, reruns, successors, twins
+from tools.drills.simulation.laws import (
+    cleanups,
+    effects,
+    erasure,
+    inputs,
+    limits,
+    progress,
+    reruns,
+    successors,
+    twins,
+    upgrades,
+)
 from tools.drills.simulation.stories import Story
 from tools.drills.simulation.trials import Trial, play
 
@@ -12,7 +23,7 @@ Law = Callable[[Trial], Iterator[str]]
 
 LAWS: dict[str, Law] = {
     law.__name__: law
-    for module in (effects, reruns, cleanups, inputs, limits, progress, successors, erasure, twins)
+    for module in (effects, reruns, cleanups, inputs, limits, progress, successors, erasure, upgrades, twins)
     for law in module.LAWS
 }
 

@@ -60,8 +60,11 @@ def debts_are_paid_or_listed(trial: Trial) -> Iterator[str]:
     ledger = trial.ledger
     results = ((run, what, receipt) for run in ledger.runs.values() for what, (receipt, _) in run.diary.results.items())
     settled = _list_undone(ledger) | {receipt for run, what, receipt in results if _is_final(run, what)}
+    left = ((run, what) for run in ledger.runs.values() for what in run.diary.left if what in run.read_results())
+    settled |= {f"{what} {run.read_keys()[what]}" for run, what in left if _is_final(run, what)}
     for work in (each.attempt for each in ledger.select(Applied) if each.attempt.undo is not None):
-        if work.receipt not in settled and work.key not in trial.reports.listed and not _may_be_deleted(trial, work):
+        is_lost = work.receipt not in settled and work.key not in trial.reports.listed
+        if is_lost and not _may_be_deleted(trial, work) and not _predates_debts(ledger, work):
             yield f"{work.name} {work.what} with the key {work.key} is neither final, undone nor listed"
 
 
@@ -97,6 +100,19 @@ def _may_be_deleted(trial: Trial, work: Attempt) -> bool:
     forced = {each.subject for each in trial.reports.erasures if each.force}
     runs = (run for run in trial.ledger.list_runs(work.execution_id) if run.is_deleted)
     return any(run.head.subject in forced or work.what not in run.diary.results for run in runs)
+
+
+def _predates_debts(ledger: Ledger, work: Attempt) -> bool:
+    """Return whether rules before 0.4.0 drop this undo, and list nothing.
+
+    They do if the step has no result, or its run was ended from outside. A success makes unreceived steps final, too.
+    """
+    runs = (run for run in ledger.list_runs(work.execution_id) if work.key in run.read_keys().values())
+    return any(
+        not run.rules.keeps_debts
+        and (run.was_cut_short or work.what not in run.read_results() or _is_final(run, work.what))
+        for run in runs
+    )
 
 
 def _is_final(run: Run, what: str) -> bool:
