@@ -1,6 +1,7 @@
 """The records of releases, which `make record-release` writes. Each is a folder named by a date and a commit.
 
 A record has the release's public surface, and the data of the scenes as the release left it when it was killed.
+It has the manual and the examples, with their tests.
 From 0.3.0 on, it also has the databases of two shards, and open logs of agents.
 """
 

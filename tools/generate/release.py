@@ -14,6 +14,7 @@ from functools import partial
 from pathlib import Path
 
 from tests.compatibility.dumps.keeping import pg_dump
+from tests.compatibility.manuals.keeping import keep_manual
 from tests.compatibility.records import FOLDER
 from tests.compatibility.scene.effects.ledger import BUCKET
 from tests.compatibility.scene.place import SETTINGS, Place
@@ -33,6 +34,7 @@ PACKED = {
     "postgres": ("*.sql", "*.json", "archive", BUCKET),
     "shards": ("*.sql", "*.json"),
     "agents": ("*",),
+    "manual": ("*",),
 }
 """The archives of a record, each with the files that it takes from the folder of its name."""
 
@@ -62,6 +64,7 @@ def record(release: Release, folder: Path) -> None:
     for name in ("record", *PACKED):
         (folder / name).mkdir()
     release.run("-m", "tests.compatibility.surface.parts", str(folder / "record"))
+    keep_manual(release.folder, folder / "manual")
     stage_agents(release, folder / "agents")
     stage_shards(release, folder / "shards")
     os.environ.update(shift_clock(PAST))

@@ -7,6 +7,7 @@ from functools import cache
 import pytest
 
 import loom
+from tests.compatibility.manuals.running import unpack_manual, why_failing
 from tests.compatibility.records import RECORDS
 from tests.fixtures.cli.processes import loom_dev
 from tests.fixtures.doubles.mock_provider import MockProvider
@@ -58,3 +59,12 @@ async def test_an_open_agent_finishes_without_repeating_a_request_or_an_effect(s
     assert len(approvals) == len(scenario.spec.approved)
     assert len(recorded) == scenario.effects - len(approvals) - 1
     assert len(provider.requests) == 1
+
+
+@pytest.mark.parametrize("record", RECORDS[2:], ids=lambda record: record.name)
+def test_agents_of_a_released_manual_run(record, tmp_path):
+    """Releases from 0.3.0 on have tested these programs with the providers' clients."""
+    unpack_manual(record, tmp_path)
+
+    if output := why_failing(tmp_path, "tests/long/agents"):
+        pytest.fail(output, pytrace=False)

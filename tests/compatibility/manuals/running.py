@@ -1,0 +1,65 @@
+"""Runs the tests of a release's manual and examples on today's code, in a pytest of their own."""
+
+from __future__ import annotations
+
+import subprocess
+import sys
+import tarfile
+from pathlib import Path
+
+from tests.fixtures.cli.processes import environ
+from tools.drills.upgrade.releases import extract_all
+
+QUICK = ("test_examples.py", "test_documents.py", "test_recipes.py", "test_schedules.py", "test_*approvals.py")
+"""The files whose tests run on virtual time."""
+
+EDITS = {
+    "from loom.kernel.events ": "from loom.kernel.model.events ",
+    "from loom.kernel.limits ": "from loom.kernel.model.store_limits ",
+    "from loom.kernel.parks ": "from loom.kernel.model.parks ",
+    "from loom.kernel.raw_json ": "from loom.kernel.model.raw_json ",
+    "from loom_cli.__main__ import run": "from loom_cli.running import run",
+    "from loom_cli.command ": "from loom_cli.frame.command ",
+    "assert re.search(shown, done.stdout": "assert words[0] != 'result' or re.search(shown, done.stdout",
+}
+"""Changes to the old tests, where a private name has moved or a message for people differs. Never change a program."""
+
+_SETTINGS = """
+[pytest]
+testpaths = tests
+pythonpath = . tests
+addopts = --import-mode=importlib -ppytest_asyncio.plugin -q --tb=short --disable-warnings
+asyncio_mode = auto
+asyncio_default_fixture_loop_scope = function
+"""
+_FIXTURES = """
+import pytest
+
+@pytest.fixture(scope="session")
+def postgres():
+    from tests.fixtures.postgres import running_postgres
+
+    with running_postgres() as server:
+        yield server
+"""
+
+
+def unpack_manual(record: Path, folder: Path) -> None:
+    """Write the manual, the examples and their tests to the folder."""
+    with tarfile.open(record / "manual.tar.xz") as packed:
+        extract_all(packed, folder)
+    (folder / "pytest.ini").write_text(_SETTINGS)
+    (folder / "conftest.py").write_text(_FIXTURES)
+    for path in folder.glob("tests/**/*.py"):
+        text = path.read_text("utf-8")
+        for old, new in EDITS.items():
+            text = text.replace(old, new)
+        path.write_text(text, "utf-8")
+
+
+def why_failing(folder: Path, *words: str) -> str | None:
+    """Run pytest in an unpacked manual. Return its output if a test has failed, or if none has run."""
+    variables = {name: value for name, value in environ().items() if not name.startswith("PYTEST_")}
+    command = [sys.executable, "-m", "pytest", "--disable-plugin-autoload", *words]
+    done = subprocess.run(command, cwd=folder, env=variables, capture_output=True, text=True, check=False)
+    return done.stdout + done.stderr if done.returncode else None

@@ -1,0 +1,15 @@
+"""The examples and the manual of each release run on today's code, also those that need processes or Postgres."""
+
+import pytest
+
+from tests.compatibility.manuals.running import unpack_manual, why_failing
+from tests.compatibility.records import RECORDS
+
+
+@pytest.mark.parametrize("record", RECORDS, ids=lambda record: record.name)
+def test_programs_of_a_release_run(record, tmp_path):
+    """tests/long/agents/test_releases.py runs those that need agent frameworks."""
+    unpack_manual(record, tmp_path)
+
+    if output := why_failing(tmp_path, "--ignore=tests/long"):
+        pytest.fail(output, pytrace=False)
