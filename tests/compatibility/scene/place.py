@@ -68,7 +68,10 @@ class Place:
         key = secrets.token_hex(16)
 
         def attempt() -> httpx.Response | None:
-            response = self.request(method, path, body, key)
+            try:
+                response = self.request(method, path, body, key)
+            except httpx.RemoteProtocolError:  # on a busy machine, a balancer may briefly have no ready replica
+                return None
             return None if response.is_error and response.json()["retryable"] else response
 
         return wait_for(f"{method} {path}", attempt)
