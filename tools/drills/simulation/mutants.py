@@ -168,7 +168,7 @@ MUTANTS = {
     "time that has passed as an error": Mutant("only_programs_fail", 51, patch_function("tolerate", _raise, clock)),
     "repair that repairs nothing": Mutant("loom_stays_sound", 38, patch_decision(c.Repair, _write_nothing)),
     "warm execution without its key": Mutant(
-        "warm_is_as_cold", 108, patch_function("are_readable", always_true, KeySamples)
+        "warm_is_as_cold", 60, patch_function("are_readable", always_true, KeySamples)
     ),
     "erasure that skips children": Mutant(
         "erasures_take_all_and_no_more",

@@ -19,7 +19,7 @@ from loom.flow import Limit
 from loom.kernel import calls as c
 from loom.kernel.model.command_ids import name_in
 from loom.kernel.model.events import EventKind
-from loom.kernel.model.gates import REPLAY_7, UNAWAITED_STEPS
+from loom.kernel.model.gates import REPLAY_5, REPLAY_7, UNAWAITED_STEPS
 from loom.kernel.model.heads import LIVE, Status
 from loom.kernel.model.questions import is_about_key, locate_question
 from loom.retention.erasures import Erase
@@ -102,8 +102,9 @@ class Operator:
             id = f"o{next(self._numbers)}"
             options = {"group": GROUP if action.grouped else None, "priority": action.priority}
             options |= {"timeout": action.timeout} if action.timeout else {}
-            is_old = REPLAY_7 not in rows.features_on
-            workflow = ORDER.options(id=id, key=id, subject=id, tags=() if is_old else [id], **options)
+            options |= {"subject": id} if REPLAY_5 in rows.features_on else {}
+            options |= {"tags": [id]} if REPLAY_7 in rows.features_on else {}
+            workflow = ORDER.options(id=id, key=id, **options)
             await self._call(action, lambda notes: self._client.start(workflow, program, id, 0, notes))  # noqa: B023
 
     async def _send(self, action: s.Send) -> None:

@@ -338,6 +338,8 @@ def _list_notes(plan: _Plan) -> Iterator[str]:
         yield "the fork takes over the old run's idempotency keys, and what that run owes"
     elif plan.old.debts and not plan.debts.is_owner:
         yield "the original keeps what it owes, so its undos may reverse steps that the fork keeps"
+    elif plan.call.new_id is not None and not (plan.old.keeps_debts or plan.old.ended):  # its debts are unknown
+        yield "the original is still open, so its undos may reverse steps that the fork keeps"
     if plan.call.new_id is not None:
         return
     if not plan.old.ended:
