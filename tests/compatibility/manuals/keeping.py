@@ -41,7 +41,8 @@ def keep_manual(tree: Path, folder: Path) -> None:
     shutil.copytree(tree / "examples", folder / "examples", ignore=shutil.ignore_patterns("__pycache__"))
     texts = {path: path.read_text("utf-8") for path in (tree / "README.md", *tree.glob("docs/*.md"))}
     excerpts = _Excerpts(tree)
-    excerpts.need(tree / "tests/fixtures/postgres.py", "running_postgres")
+    excerpts.need_import("tests.fixtures.postgres", "running_postgres")  # for the fixtures of running.py
+    excerpts.need_import("tests.fixtures.cli.shell", "Shell")
     for files, pattern in CHOSEN.items():
         for path in tree.glob(f"tests/**/{files}"):
             for name in re.findall(r"^(?:async )?def (test_\w+)", path.read_text("utf-8"), re.MULTILINE):
@@ -88,10 +89,11 @@ class _Excerpts:
                         self.need(source, name)
                 case ast.ImportFrom(module=str(module), names=names):
                     for each in names:
-                        self._import(module, each.name)
-                        self._import(f"{module}.{each.name}", None)
+                        self.need_import(module, each.name)
+                        self.need_import(f"{module}.{each.name}", None)
 
-    def _import(self, module: str, name: str | None) -> None:
+    def need_import(self, module: str, name: str | None) -> None:
+        """Keep a name of a module, if that module is among the tests."""
         for root in self._roots:
             if (path := root / f"{module.replace('.', '/')}.py").exists():
                 self.need(path, name)

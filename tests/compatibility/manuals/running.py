@@ -41,6 +41,12 @@ def postgres():
 
     with running_postgres() as server:
         yield server
+
+@pytest.fixture
+def shell():
+    from tests.fixtures.cli.shell import Shell
+
+    return Shell()
 """
 
 
