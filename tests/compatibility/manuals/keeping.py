@@ -31,7 +31,7 @@ CHOSEN = {
     "cli/test_replay.py": "page_on_deploys",
     "embedded/test_objects.py": "of_the_manual",
     "embedded/test_processes.py": "of_the_readme",
-    "agents/test_manual.py": "",
+    "agents/test_manual.py": "^(?!test_a_plain_loop_reports)",  # that test imports its helpers by computed names
 }
 """Test files, each with a pattern for the names of its tests that run an example or code of the manual."""
 
