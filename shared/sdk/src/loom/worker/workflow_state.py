@@ -75,6 +75,8 @@ class WorkflowState:
 
     def find_generator(self, branch: str) -> Random:
         """Return the random number generator of a task."""
+        if watcher := self.commands.loop.watcher:
+            watcher.check_replay_flag()
         if branch not in self._generators:
             self._generators[branch] = Random(f"{int(self._seed)}/{branch}")
         return self._generators[branch]

@@ -143,11 +143,17 @@ async def through_a_variable_and_a_helper(ctx):
     return is_new and await helper()
 
 
+async def for_a_random_value(ctx):
+    return ctx.is_replaying or ctx.uuid()
+
+
 async def as_an_argument(ctx):
     await work(flag=ctx.is_replaying)
 
 
-@pytest.mark.parametrize("order", [under_the_flag, after_a_return, through_a_variable_and_a_helper, as_an_argument])
+@pytest.mark.parametrize(
+    "order", [under_the_flag, after_a_return, through_a_variable_and_a_helper, as_an_argument, for_a_random_value]
+)
 def test_a_step_that_depends_on_the_flag_is_a_mistake(order):
     status, (reason,) = run(order)
 

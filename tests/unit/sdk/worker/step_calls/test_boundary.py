@@ -3,8 +3,9 @@
 
 import asyncio
 import io
+import itertools
 import threading
-from collections.abc import Iterable
+from collections.abc import AsyncIterator, Iterable
 from dataclasses import dataclass
 from functools import partial
 from typing import Annotated, Any, NamedTuple
@@ -14,10 +15,10 @@ import pydantic
 import pytest
 
 import loom
+from loom.client.values.iterators import read_iterators
 from loom.worker import retry
 from loom.worker.attempts import attempts
 from loom.worker.step_calls.functions import submit_alone
-from loom.worker.step_calls.lazy_results import read_iterators
 from loom.worker.this_step import enter_call
 from tests.fixtures.mutants.rewriting import rewrite, rewrite_in_place
 from tests.fixtures.sdk.bank import PATIENT, Bank, End, cancel_after, do, pay, play, refund
@@ -73,6 +74,49 @@ async def test_a_generator_has_the_timeout_of_its_step():
     with pytest.raises(TimeoutError, match="took more than 50 ms"):
         await attempts.run_attempt(rows, (), {}, enter_call("rows", None, (), {}), submit_alone)
     release.set()
+
+
+def iterable() -> Iterable[Page]:
+    yield Page(1)
+
+
+async def async_generator() -> AsyncIterator[Page]:
+    yield Page(loom.this_step().attempt)
+
+
+def reused_batch():
+    batch = []
+    for number in range(2):
+        batch[:] = [number]
+        yield batch
+
+
+def groups():
+    return itertools.groupby("aab")
+
+
+@pytest.mark.parametrize(
+    ("function", "items"),
+    [
+        (iterable, [Page(1)]),
+        (async_generator, [Page(1)]),
+        (reused_batch, [[0], [1]]),
+        (groups, [("a", ["a", "a"]), ("b", ["b"])]),
+    ],
+)
+def test_the_workflow_gets_the_items_that_a_loop_would_see(function, items):
+    async def order(ctx):
+        await do(repr(await ctx.step("load", function)))
+
+    assert play(order) == End("completed", [repr(items)])
+
+
+def test_a_returned_file_causes_a_warning(caplog):
+    class Upload(io.BytesIO):
+        pass
+
+    assert read_iterators(Upload(b"a")) == [b"a"]
+    assert "Upload is stored as a list of its unread lines" in caplog.text
 
 
 def make_circle():

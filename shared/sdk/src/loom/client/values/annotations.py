@@ -7,9 +7,9 @@ import functools
 import inspect
 import logging
 import sys
-from collections.abc import Awaitable, Callable, Coroutine
+from collections.abc import AsyncGenerator, AsyncIterable, AsyncIterator, Awaitable, Callable, Coroutine
 from contextlib import suppress
-from types import SimpleNamespace
+from types import GenericAlias, SimpleNamespace
 from typing import Annotated, Any, get_args, get_origin, get_type_hints
 from weakref import WeakKeyDictionary
 
@@ -39,6 +39,8 @@ def read_result_type(function: Callable[..., Any]) -> Any:
     if isinstance(function, type):
         return function
     annotation = read_annotation(function, "return")
+    if get_origin(annotation) in (AsyncIterator, AsyncIterable, AsyncGenerator):  # the attempt reads the items
+        return GenericAlias(list, get_args(annotation)[:1] or Any)
     return get_args(annotation)[-1] if get_origin(annotation) in (Awaitable, Coroutine) else annotation
 
 

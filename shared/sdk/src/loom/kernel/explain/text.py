@@ -23,8 +23,8 @@ from loom.kernel.text.times import show_duration, show_second
 MESSAGES_SHOWN = 20
 AFTER_RETRIES = "Each attempt may repeat the step's effect. Remove the cause, or cancel the execution."
 AFTER_RETURN = (
-    "The workflow hasn't awaited the step. If the step never ends by itself, cancel the step before the workflow "
-    "returns, and deploy that change. The execution then ends with its result."
+    "The workflow hasn't awaited the step. If the step never ends by itself, call cancel() on its future before the "
+    "workflow returns, and deploy that change. A sync step must also return once loom.this_step().ending is set."
 )
 IF_REVERSED = "If this work has reversed a step, name that step as undone."
 AFTER_MISMATCH = (

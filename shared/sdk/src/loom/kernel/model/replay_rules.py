@@ -96,6 +96,9 @@ class ReplayRules:
     converts_libraries: bool = _since(9)
     """The function's own calls convert NumPy's numbers, lazy texts and `NaT`. Older digests have `NaT` as a date."""
 
+    lists_iterables: bool = _since(9)
+    """An `Iterable` in a result or a message arrives as a list. An iterator would be empty in a second loop."""
+
     keeps_doubts: bool = _since(9)
     """`Fatal` and `non_retryable` only speak for their own attempt, because an earlier one may have had its effect."""
 

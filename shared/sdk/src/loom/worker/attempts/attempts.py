@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import inspect
 import logging
 from collections import deque
 from collections.abc import AsyncIterator, Callable, Iterable
@@ -16,6 +17,7 @@ from typing import Any, Protocol, cast
 
 from loom import metrics, tracing
 from loom.client.values.converter import Packed
+from loom.client.values.iterators import copy_item, read_iterators
 from loom.hooks import HOOKS
 from loom.ids import Credential, Instant
 from loom.kernel.calls import RequestPermit
@@ -32,7 +34,6 @@ from loom.worker.mistakes.findings import warn
 from loom.worker.retry import Retry, drop_retries, is_declared_final, unwrap_group
 from loom.worker.step_calls.awaited_threads import list_awaited_threads
 from loom.worker.step_calls.functions import Submit, call_function, describe_exit
-from loom.worker.step_calls.lazy_results import read_iterators
 from loom.worker.step_calls.places import Seat
 from loom.worker.step_calls.pulse import Pulse
 from loom.worker.step_calls.reporter import Reporter
@@ -565,9 +566,16 @@ def _describe_silence(running: RunningAttempt) -> TimeoutError:
 async def _call(step: Step[..., Any, Any], args: Any, kwargs: Any, view: ThisStep, submit: Submit) -> Any:
     with as_this_step(view):
         try:
-            return await call_function(step.plain, args, kwargs, submit, HOOKS, read_iterators)
+            result = await call_function(step.plain, args, kwargs, submit, HOOKS, read_iterators)
+            if inspect.isasyncgen(result):
+                return await call_function(_read_items, (result,), {}, submit, HOOKS)
+            return result
         except (SystemExit, KeyboardInterrupt) as error:  # a task would pass it to the worker's loop and end the worker
             raise describe_exit(error) from error
+
+
+async def _read_items(items: AsyncIterator[Any]) -> list[Any]:
+    return [read_iterators(copy_item(item)) async for item in items]
 
 
 def _outcome_of(task: asyncio.Future[object]) -> str:

@@ -12,7 +12,7 @@ from loom.worker.mistakes.own_code import make_place, walk_callers
 from loom.worker.mistakes.sources import read_source
 
 _DEPENDS = (
-    "this call depends on ctx.is_replaying, so a replay won't fit the event log: make the call in either case, "
+    "this call depends on ctx.is_replaying, so a replay would differ from this run: make the call in either case, "
     "because Loom never repeats a recorded step"
 )
 _LEAVING = ast.Return | ast.Raise | ast.Continue | ast.Break

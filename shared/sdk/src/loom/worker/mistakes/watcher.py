@@ -80,8 +80,12 @@ class Watcher:
         """Check that the user's code may await the future of the command that it is making."""
         if self.is_on:
             missing_awaits.check_future(self._findings, sys._getframe(1), may_be_dropped=may_be_dropped)
-            if self.has_read_replay_flag:
-                replay_flag.check_command(self._findings, sys._getframe(1))
+            self.check_replay_flag()
+
+    def check_replay_flag(self) -> None:
+        """Check that the user's running call doesn't depend on `ctx.is_replaying`."""
+        if self.is_on and self.has_read_replay_flag:
+            replay_flag.check_command(self._findings, sys._getframe(1))
 
     def check_child(self) -> None:
         """Check that the caller of `ctx.start_child` keeps the child's handle."""

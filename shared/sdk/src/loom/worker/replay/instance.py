@@ -11,6 +11,7 @@ from typing import Any, NamedTuple, cast
 
 from loom.client.values.converter import Packed, choose_converter
 from loom.client.values.failures import RAISED_BY_USERS, read_failure
+from loom.client.values.iterators import has_iterable, read_iterators
 from loom.client.values.parameters import Arguments, Key, MeaningChanged
 from loom.errors import (
     BudgetUsedUp,
@@ -246,7 +247,7 @@ class WorkflowInstance:
             case EventKind.MESSAGE_CONSUMED:
                 self._deliver_message(event, payload)
             case EventKind.MESSAGE_SET_ASIDE:
-                self._set_aside(payload)
+                self._misfits.pop(payload["event"], None)
             case EventKind.CHILD_STARTED:
                 self._deliver_child(event, payload)
             case EventKind.CHILD_OUTCOME:
@@ -645,6 +646,8 @@ class WorkflowInstance:
         """Return the value in an event, or the error for the workflow function if the value doesn't fit."""
         try:
             value = self.converter.unpack(form, event.types, receiver.annotation, receiver.subject)
+            if self.rules.lists_iterables and has_iterable(receiver.annotation):
+                value = read_iterators(value)
             self._fill_defaults(value, form, event.types, receiver.id)
         except UnsupportedValue:
             raise
@@ -696,9 +699,6 @@ class WorkflowInstance:
             self._fulfil(command, command.request.make_result(payload["message_id"], name, message))
         else:
             self._fulfil(command, Received(name, message) if command.request.returns_name else message)
-
-    def _set_aside(self, payload: p.MessageSetAside) -> None:
-        self._misfits.pop(payload["event"], None)
 
     def _deliver_child(self, event: Event, payload: p.ChildStarted) -> None:
         command = self._child_requests.get(payload["key"])

@@ -2,16 +2,18 @@
 
 from __future__ import annotations
 
+import io
 from collections import deque
 from collections.abc import Iterable, Iterator
 from copy import copy
-from typing import Any
+from typing import Any, get_args, get_origin
 
 from pydantic import BaseModel
 
 from loom.client.values.plain import ATOMS
 from loom.client.values.records import is_record, list_excluded, read_fields
 from loom.client.values.standard import SCALAR_NAMES
+from loom.client.values.unpacking import warn_once
 
 DEPTH_MAX = 100  # deeper parts are left to the packing, because a RecursionError here would repeat the step
 
@@ -22,6 +24,16 @@ _LAZY_MODULES = ("builtins", "itertools", "pydantic_core")
 def read_iterators(result: Any) -> Any:
     """Return the result with a list for each iterator. Only their containers are copied, and nothing is changed."""
     return result if type(result) in _LEAVES else _Reader().read(result, DEPTH_MAX)
+
+
+def has_iterable(annotation: Any) -> bool:
+    """Return whether an annotation has an `Iterable`, for which pydantic makes an iterator that only works once."""
+    return (get_origin(annotation) or annotation) is Iterable or any(map(has_iterable, get_args(annotation)))
+
+
+def copy_item(item: Any) -> Any:
+    """Return an iterator's item as it is now. A generator may yield the same list again and again."""
+    return copy(item) if type(item) in (list, dict, set) else item
 
 
 class _Reader:
@@ -35,11 +47,20 @@ class _Reader:
             return value
         if id(value) not in self._seen:
             self._seen[id(value)] = value, value
-            whole = list(value) if isinstance(value, Iterator) and not is_record(value) else value
-            parts = ((key, part, self.read(part, depth - 1)) for key, part in _list_parts(whole))
-            changed = {key: new for key, old, new in parts if new is not old}
-            self._seen[id(value)] = value, _replace_parts(whole, changed) if changed else whole
+            is_lazy = isinstance(value, Iterator) and not is_record(value)
+            self._seen[id(value)] = value, (self._read_items if is_lazy else self._read_parts)(value, depth - 1)
         return self._seen[id(value)][1]
+
+    def _read_items(self, items: Any, depth: int) -> Any:
+        """Read each item before the next one, because a group of `itertools.groupby` ends there."""
+        if isinstance(items, io.IOBase):
+            warn_once(f"a step's {type(items).__name__} is stored as a list of its unread lines: return its content")
+        return [self.read(copy_item(item), depth) for item in items]
+
+    def _read_parts(self, value: Any, depth: int) -> Any:
+        parts = ((key, part, self.read(part, depth)) for key, part in _list_parts(value))
+        changed = {key: new for key, old, new in parts if new is not old}
+        return _replace_parts(value, changed) if changed else value
 
 
 def _is_flat(value: Any) -> bool:
