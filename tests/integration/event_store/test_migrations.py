@@ -95,8 +95,9 @@ async def test_migrating_twice_changes_nothing(database: EventStoreDatabase) -> 
 
 async def test_migrate_enables_features_only_in_an_empty_database(database: EventStoreDatabase) -> None:
     """An older node would destroy the data of a new feature, so an upgrade enables none."""
-    read, off = "SELECT features FROM event_store.store", "UPDATE event_store.store SET features = '{}'"
-    assert await fetch(database.owner, read) == list(FEATURES)
+    read = "SELECT event_store.gates_on(features, kept_off) FROM event_store.store"
+    off = "UPDATE event_store.store SET features = '{}', kept_off = '{unawaited-steps}'"
+    assert sorted(await fetch(database.owner, read)) == list(FEATURES)
     await fetch(database.owner, off)
 
     await migrate(database.owner, [SCHEMA])

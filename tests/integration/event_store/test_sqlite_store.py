@@ -206,7 +206,7 @@ SCANNED = {
     "unheard_parents": ("h",),  # the same
     "unheld_groups": ("due", "changed"),  # the same
     "count_waiting": ("fronts",),  # a row per track of the given groups
-    **dict.fromkeys(("failing_notes", "ended_before_messages"), ("found",)),  # rows of another step, up to a limit
+    **dict.fromkeys(("failing_notes", "unawaited_notes", "ended_before_messages"), ("found",)),  # up to a limit
     "count_heads_between": ("found",),
     "forget_tallies": ("tallies", "tally_cursor"),  # twice an hour; the table only holds the last day
     **dict.fromkeys(("tally_cursor", "move_tally_cursor", "add_tally"), ("tally_cursor",)),  # one row

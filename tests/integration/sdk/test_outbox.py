@@ -467,7 +467,9 @@ async def test_a_keyed_codec_needs_the_subject_of_a_receiver(shop):
         await outbox.start(connection, ship.options(id="order", subject="ada"), 1)
         await outbox.send(connection, "order", "paid", 1, subject="ada")
 
-    assert subjects == ["ada"] * 3  # a codec's first value is encoded twice, to see if it is random
+    assert (
+        subjects == ["ada"] * 4
+    )  # with the names of the input; a first value is encoded twice, to see if it is random
 
 
 async def test_a_start_keeps_its_group_priority_and_tags(shop):

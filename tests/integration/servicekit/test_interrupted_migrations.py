@@ -47,7 +47,9 @@ async def read_features(url):
     """Return the gates that are on."""
     connection = await asyncpg.connect(url)
     try:
-        return await connection.fetchval("SELECT features FROM event_store.store")
+        return sorted(
+            await connection.fetchval("SELECT event_store.gates_on(features, kept_off) FROM event_store.store")
+        )
     finally:
         await connection.close()
 

@@ -26,8 +26,10 @@ class Coverage:
 
     def covers(self, value: Any) -> bool:
         """Return True if the value's class is listed, and all members that aren't listed have their defaults."""
-        check = self._checks.get(type(value))
-        return check(value) if check else type(value) is tuple and all(map(self.covers, value))
+        for each in value if type(value) is tuple else (value,):
+            if (check := self._checks.get(type(each))) is None or not check(each):
+                return False
+        return True
 
     def _make_check(self, cls: type[Any], names: list[str]) -> Callable[[Any], bool]:
         hints = get_type_hints(cls)

@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from loom.agents.seams import is_named
-from loom.worker.retry import ask_for_pause, give_up
+from loom.worker.retry import ask_for_pause, give_up, keep_whole
 
 _PASSING = frozenset({408, 409, 425, 429, 499})  # the statuses below 500 that a later attempt may not get
 _CUT_OFF = frozenset({408, 499})  # the model may have begun
@@ -32,6 +32,7 @@ def advise_retry(error: BaseException) -> None:
 
     A group has the errors of several models, of which the next attempt needs only one.
     """
+    keep_whole(error)
     passing = [failure for failure in _list_failures(error) if not failure.is_lasting]
     if not passing:
         give_up(error)

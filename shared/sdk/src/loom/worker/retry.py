@@ -20,6 +20,7 @@ _EXPECTED_MAX = 10_000  # attempts within a duration. With its park, each adds t
 # Marks on the exceptions of libraries, whose classes must stay, because workflows read them in `type_name`.
 _GIVEN_UP = "_loom_given_up"
 _PAUSES = "_loom_pauses"
+_WHOLE = "_loom_whole"
 
 
 class _Unchosen(int):
@@ -157,13 +158,18 @@ def unwrap_group(retry: Retry, error: BaseException) -> BaseException:
     first, *others = _list_members(error)
     classes = tuple(cls for cls in retry._final if isinstance(first, cls))
     agree = all(isinstance(each, classes) or type(each) is type(first) for each in others)
-    return first if agree and not isinstance(error, retry._final) else error
+    return first if agree and not isinstance(error, retry._final) and _WHOLE not in vars(error) else error
 
 
 def _list_members(error: BaseException) -> list[BaseException]:
     if isinstance(error, BaseExceptionGroup):
         return [member for each in error.exceptions for member in _list_members(each)]
     return [error]
+
+
+def keep_whole(error: BaseException) -> None:
+    """Keep `unwrap_group` from replacing this error, whose members an adapter has judged together."""
+    vars(error)[_WHOLE] = True
 
 
 def give_up(error: E) -> E:

@@ -58,12 +58,12 @@ class Packer:
         self.warnings: dict[type[Any], str] = {}  # by class: what a value loses as a standard one
         self._has_codec = has_codec
         self.classes: dict[str, type[Any]] = {}  # those that the notes name
-        self._names = SentNames()
+        self._names: SentNames | None = None  # most values have neither an enum nor a named tuple
 
     def describe_whole(self, value: Any, of_call: Names | None = None) -> Described:
         """Describe a value that is no part of another, with the names in its classes and those of its call."""
         form, note = self.describe(value)
-        names: Names = {**(of_call or {}), **self._names.describe()}
+        names: Names = {**(of_call or {}), **(self._names.describe() if self._names else {})}
         return form, {**note, "names": names} if names else note
 
     def describe(self, value: Any) -> Described:
@@ -157,7 +157,7 @@ class Packer:
     def _note_class(self, value: Any, form: Any, base: Note) -> Note:
         """Return the note of an enum's member, or of another value that its class can make from a standard one."""
         note: Note = {**base, "class": self._name_class(value)}
-        self._names.add(value)
+        self._add_names(value)
         with suppress(Exception):
             arrived = self.restore_on_trial(form, note, Expected.of(type(value)))
             if type(arrived) is type(value) and is_same(value, arrived) and _has_same_attributes(value, arrived):
@@ -166,6 +166,10 @@ class Packer:
                 return note
         self._compare_with_standard(value, form, base)
         return self._lose(note, f"Loom can't restore a {type(value).__name__}: use a standard type or a model for it")
+
+    def _add_names(self, value: Any) -> None:
+        self._names = self._names or SentNames()
+        self._names.add(value)
 
     def _name_class(self, value: Any) -> list[str]:
         names = _list_names(type(value))
@@ -218,7 +222,7 @@ class Packer:
     def _name_bare_members(self, record: Any) -> None:
         for cls, value in list_bare_members(read_fields(record), Expected.of(type(record))):
             with suppress(Exception):  # the value is for another member of a union
-                self._names.add(cls(value))
+                self._add_names(cls(value))
 
     def _note_own_json(
         self, model: BaseModel, form: Any, own: Mapping[str, Described], errors: Mapping[str, UnsupportedValue]

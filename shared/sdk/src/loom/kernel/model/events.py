@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from dataclasses import field
 from enum import StrEnum
 from typing import cast
@@ -147,12 +148,8 @@ BEGINNING_KINDS = frozenset(
 """A worker writes these before work that may kill it, so they don't count as progress (I27)."""
 
 
-_BY_NAME = {kind.value: kind for kind in EventKind}
-
-
-def kind_of(kind: str) -> EventKind | None:
-    """Return the kind with this name, or None for a kind of an application or of a newer server."""
-    return _BY_NAME.get(kind)
+kind_of: Callable[[str], EventKind | None] = {kind.value: kind for kind in EventKind}.get
+"""Return the kind with this name, or None for a kind of an application or of a newer server."""
 
 
 def is_progress(kind: str) -> bool:

@@ -224,6 +224,8 @@ def _make_check(cls: type[Any]) -> _Check:
 class _Checks(dict[type[Any], _Check]):
     """The checks of one field, by the class of its value. Each is chosen once, which takes longer than running it."""
 
+    _numbers: tuple[Limits, NumberForm] | None = None
+
     def __init__(self, cls: type[Any], name: str) -> None:
         self._cls = cls
         self._name = name
@@ -272,7 +274,9 @@ class _Checks(dict[type[Any], _Check]):
         return ("", reason) if (reason := form.why_not(id)) else None
 
     def _check_number(self, number: int, owner: Any, limits: Limits) -> _Fault | None:
-        return ("", reason) if (reason := number_form(self._cls, self._name, limits).why_not(number)) else None
+        if (known := self._numbers) is None or known[0] is not limits:  # the hash of all limits is slow
+            known = self._numbers = limits, number_form(self._cls, self._name, limits)
+        return ("", reason) if (reason := known[1].why_not(number)) else None
 
 
 def _check_json(text: RawJson, owner: Any, limits: Limits) -> _Fault | None:

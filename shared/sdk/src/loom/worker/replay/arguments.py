@@ -7,7 +7,7 @@ from loom.kernel.model import payloads as p
 from loom.worker.commands.commands import Command
 
 
-def compare_arguments(command: Command, payload: p.OfCall, at: str) -> None:
+def compare_arguments(command: Command, payload: p.OfCall, seq: int) -> None:
     """Raise NonDeterminism if the command has other arguments than the event says."""
     digest, fingerprint = payload.get("digest", ""), command.fingerprint
     details: dict[str, object] = payload.get("arguments", {})
@@ -21,4 +21,4 @@ def compare_arguments(command: Command, payload: p.OfCall, at: str) -> None:
     actual = f"a different argument {names}" if names else "different arguments"
     if old := fingerprint and fingerprint.locate_old_parameters(details):
         actual += f" (the parameters were `{old}`: restore those, or pass each value under its old name)"
-    raise NonDeterminism(command.label, f"{command.label} with {actual}", at)
+    raise NonDeterminism(command.label, f"{command.label} with {actual}", f"event {seq}")

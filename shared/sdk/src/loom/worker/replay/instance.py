@@ -222,7 +222,7 @@ class WorkflowInstance:
             if not self.debts.is_undo_run or event.seq > self._copied:
                 raise
             self.unwindings.difference = self.unwindings.difference or _describe_difference(error)
-        if self.ended_under is None and self._has_ended:
+        if self.ended_under is None and self._task and self._task.done():
             self.ended_under = event.fence.next(self._claimed.token.epoch) if event.kernel else event.fence
         if type(payload) is dict and "debts" in payload:
             self.debts.apply_changes(read_changes(event))
@@ -473,9 +473,8 @@ class WorkflowInstance:
         if "undoes" in payload and payload["command"] not in self.commands.by_id:
             (self._add_undo if self.rules.keeps_debts else self._add_old_undo)(payload, event)
         command = self._locate(payload["command"], payload["type"], event)
-        compare_arguments(command, payload, _at(event))
-        if self.routed.leaving:  # new commands have ceased to wait for them
-            self.routed.leaving.clear()
+        compare_arguments(command, payload, event.seq)
+        self.routed.leaving.clear()  # new commands have ceased to wait for them
         command.started_seq, command.started_by = event.seq, event.fence
         self.shelf.apply_start(command, payload)
         command.key = payload.get("key")
@@ -559,7 +558,7 @@ class WorkflowInstance:
         """Return the command that the event ends, and note that end wherever the command is open."""
         command = self._locate(payload["command"], payload["type"], event)
         if "digest" in payload:
-            compare_arguments(command, payload, _at(event))
+            compare_arguments(command, payload, event.seq)
         if isinstance(command.request, Announce):
             self.open_requests.pop(command.request.event.message_id or "", None)
         self.state.advance_time(payload["at"])
@@ -765,8 +764,9 @@ class WorkflowInstance:
 
     def _compare_park(self, event: Event, payload: p.ExecutionSuspended) -> None:
         self._parked = True
-        for block in (wait_from(each) for each in payload["waits"] if "operator" in each):
-            self._apply_block(event, cast(OperatorWait, block))
+        for wait in payload["waits"]:
+            if "operator" in wait:
+                self._apply_block(event, cast(OperatorWait, wait_from(wait)))
         self.blocked_steps.apply_park(payload)
         if self.receipts.steps:
             self.receipts.apply_park(event, payload)

@@ -16,12 +16,9 @@ from loom.worker.replay.unwindings import Unwinding
 class BrokenInvariant(Exception):
     """The worker was about to break one of its own rules. Users see this name in the reason of the block."""
 
-
-def require(holds: object, rule: str, command: Command | None = None) -> None:
-    """Raise BrokenInvariant unless the rule holds. Unlike `assert`, this also works under `python -O`."""
-    if not holds:
+    def __init__(self, rule: str, command: Command | None = None) -> None:
         at = f" at {command.label}" if command else ""
-        raise BrokenInvariant(
+        super().__init__(
             f'the worker has stopped{at} before breaking the rule "{rule}". This is a fault in Loom: '
             "report it, and resume the execution"
         )
@@ -29,53 +26,71 @@ def require(holds: object, rule: str, command: Command | None = None) -> None:
 
 def check_attempt(instance: WorkflowInstance, step: Command, *, has_unwritten: bool, is_running: bool) -> None:
     """Check a step whose function is about to run."""
-    require(step.started_seq is not None, "a step's key is in the log before its effect", step)
-    require(not has_unwritten, "all events that have led to an effect are in the log", step)
-    require(not step.ended, "a step with a recorded end never runs again", step)
-    require(not is_running, "a step has one attempt at a time", step)
-    require(not step.is_spent, "a step with `once` only begins again after a verdict", step)
-    require(step not in instance.blocked_steps, "a blocked step waits for its operator", step)
+    if step.started_seq is None:
+        raise BrokenInvariant("a step's key is in the log before its effect", step)
+    if has_unwritten:
+        raise BrokenInvariant("all events that have led to an effect are in the log", step)
+    if step.ended:
+        raise BrokenInvariant("a step with a recorded end never runs again", step)
+    if is_running:
+        raise BrokenInvariant("a step has one attempt at a time", step)
+    if step.is_spent:
+        raise BrokenInvariant("a step with `once` only begins again after a verdict", step)
     debts = instance.debts
     if not (instance.rules.keeps_debts and debts.is_logged and isinstance(step.request, RunStep)):
         return
     if (undone := step.request.undoes) is not None:
-        require(debts.by_step[undone].state is DebtState.OWED, "an undo only runs for a result, and once", step)
-        require(not debts.is_dismissed(undone), "a dismissed undo never runs", step)
-    elif step.request.step.undo is not None:
-        require(step.id in debts.book, "a debt is in the log before its effect", step)
+        if debts.by_step[undone].state is not DebtState.OWED:
+            raise BrokenInvariant("an undo only runs for a result, and once", step)
+        if debts.is_dismissed(undone):
+            raise BrokenInvariant("a dismissed undo never runs", step)
+    elif step.request.step.undo is not None and step.id not in debts.book:
+        raise BrokenInvariant("a debt is in the log before its effect", step)
 
 
 def check_result(command: Command) -> None:
     """Check a command whose attempt or end is about to be recorded."""
-    require(not command.ended, "a command ends once", command)
+    if command.ended:
+        raise BrokenInvariant("a command ends once", command)
 
 
 def check_repeat(instance: WorkflowInstance, debt: Debt) -> None:
     """Check a step that is about to be repeated for its undo."""
-    require(debt.state is DebtState.BEGUN, "only a step in doubt is repeated", debt.step)
-    require(not instance.debts.is_final(debt), "a step is only repeated if its undo is due", debt.step)
-    require(not debt.step.is_once, "a step with `once` is never repeated unasked", debt.step)
+    if debt.state is not DebtState.BEGUN:
+        raise BrokenInvariant("only a step in doubt is repeated", debt.step)
+    if instance.debts.is_final(debt):
+        raise BrokenInvariant("a step is only repeated if its undo is due", debt.step)
+    if debt.step.is_once:
+        raise BrokenInvariant("a step with `once` is never repeated unasked", debt.step)
 
 
 def check_undo(instance: WorkflowInstance, unwinding: Unwinding, debt: Debt) -> None:
     """Check a debt whose undo is about to start."""
-    require(instance.debts.state_of(debt) == DebtState.OWED, "only an owed undo starts", debt.step)
-    require(not instance.debts.is_final(debt), "a final step is never undone", debt.step)
-    require(not unwinding.work, "an undo waits for the work under way", debt.step)
+    if instance.debts.state_of(debt) != DebtState.OWED:
+        raise BrokenInvariant("only an owed undo starts", debt.step)
+    if instance.debts.is_final(debt):
+        raise BrokenInvariant("a final step is never undone", debt.step)
+    if unwinding.work:
+        raise BrokenInvariant("an undo waits for the work under way", debt.step)
 
 
 def check_park(instance: WorkflowInstance, *, has_attempts: bool) -> None:
     """Check a run that is about to park."""
-    require(not has_attempts, "a park leaves no attempt unrecorded")
-    require(not instance.debts.changed, "a park leaves no debt unrecorded")
+    if has_attempts:
+        raise BrokenInvariant("a park leaves no attempt unrecorded")
+    if instance.debts.changed:
+        raise BrokenInvariant("a park leaves no debt unrecorded")
 
 
 def check_end(instance: WorkflowInstance, *, has_failed: bool) -> None:
     """Check a run that is about to write its last event."""
-    require(instance.done, "a run ends after its function")
+    if not instance.done:
+        raise BrokenInvariant("a run ends after its function")
     for step in instance.unwindings.awaited:
-        require(not step.open, "a run ends after the steps that it awaits", step)
+        if step.open:
+            raise BrokenInvariant("a run ends after the steps that it awaits", step)
     if instance.debts.is_used:
         unsettled = RUNNING if has_failed else {DebtState.BEGUN}
         states = {debt["state"] for debt in instance.debts.book.values()}
-        require(states.isdisjoint(unsettled), "each debt ends as final, undone or listed")
+        if not states.isdisjoint(unsettled):
+            raise BrokenInvariant("each debt ends as final, undone or listed")

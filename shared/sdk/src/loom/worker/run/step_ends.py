@@ -162,8 +162,7 @@ class StepEnds:
         Return None if the next owner must run the step again.
         """
         command, now = running.command, self._now()
-        error = running.error
-        if error is None:
+        if (error := running.error) is None:
             return await self._result_of(running, now)
         if isinstance(error, Delayed):
             return event_factory.step_delayed(command, error.rate, now, error.until)

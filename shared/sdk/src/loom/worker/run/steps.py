@@ -53,6 +53,7 @@ class Steps:
     def __init__(self, owned: OwnedExecution, seat: Seat, ends: StepEnds, waits: Waits) -> None:
         log, instance, runtime, head, now = owned.log, owned.instance, owned.runtime, owned.head, owned.now
         retry = choose_retry(owned.workflow.retry, runtime.retry)
+        self.has_outlasted = False  # this run has waited after the function's end
         self._owned = owned
         self._log = log
         self._failure_hooks = owned.failure_hooks
@@ -503,6 +504,7 @@ class Steps:
     @cached_property
     def unawaited_note(self) -> UnawaitedNote:
         """The note about a step that outlasts the function. Only use it after the function's end."""
+        self.has_outlasted = True
         return UnawaitedNote(self._owned)
 
     async def note_waits(self) -> float:
