@@ -210,7 +210,7 @@ async def test_doctor_finds_workers_that_are_too_old_for_the_replay_rules(shell:
 
     found = (await faults(shell))["worker for order@0"]
 
-    assert "too old for replay rules 8" in found["found"]
+    assert "too old for replay rules 9" in found["found"]
     assert found["fix"] == "upgrade Loom in these workers"
 
 

@@ -6,14 +6,13 @@ import asyncio
 import pytest
 
 import loom
-from loom.kernel import calls as c
 from loom.kernel.model.gates import FEATURES, REPLAY_9
 from loom.worker.commands.debts import Debts
 from loom.worker.run.routed_steps import Router
 from loom.worker.run.run import Run
 from loom.worker.run.step_ends import StepEnds
 from tests.fixtures.mutants.rewriting import rewrite
-from tests.fixtures.sdk.bank import HOUR, MINUTE, Bank, End, cancel_after, deploy, do, pay, play, refund, sold_out
+from tests.fixtures.sdk.bank import HOUR, MINUTE, Bank, End, cancel_after, deploy, pay, play, refund, sold_out
 
 
 async def two_payments(ctx):
@@ -127,23 +126,3 @@ def test_each_guard_of_a_doubt_is_needed(change, story, queue):
 def test_the_guard_of_a_dismissal_is_needed():
     with rewrite(Run, "_take_over", "self._instance.debts.is_undo_run", "False"), pytest.raises(AssertionError):
         test_a_dismissed_undo_never_runs(two_payments, 5 * MINUTE)
-
-
-def test_a_preview_warns_of_a_refund_after_a_handled_timeout():
-    """The undo of `a` moves the restart point before `b`, which would get its old key although it is refunded."""
-
-    async def order(ctx):
-        await pay("a")
-        try:
-            async with ctx.timeout(5):
-                await do("charge b", 60)
-        except TimeoutError:
-            await refund("b")
-        await sold_out()
-
-    async def script(env):
-        await env.until("w", "failed")
-        call = c.Rerun(namespace="default", execution_id="w", batch_id="preview", dry_run=True)
-        assert [each.id for each in (await env.memory.ask(call)).preview.after_failure] == ["0/refund/0"]
-
-    play(order, script=script)

@@ -15,8 +15,8 @@ from loom.kernel.model.events import EventKind as K
 from loom.kernel.model.heads import Head
 from loom.kernel.model.parks import Edge
 from loom.kernel.reruns.copies import Selection
-from loom.kernel.reruns.cuts import Cut, list_later
-from loom.kernel.reruns.effects import Effect, Effects
+from loom.kernel.reruns.cuts import list_later
+from loom.kernel.reruns.effects import Effects
 from loom.kernel.reruns.entries import KEYED, NAMES_SHOWN, Entry
 from loom.kernel.reruns.relatives import Relatives
 from loom.kernel.reruns.shelving import Shelving
@@ -117,30 +117,19 @@ def _add_item(groups: dict[str, list[PastEffect]], item: Item, call: Rerun, *, i
 
 
 def list_after_failure(
-    head: Head, log: Sequence[Entry], children: Mapping[str, Any] | None = None, cut: Cut | None = None
+    head: Head, log: Sequence[Entry], children: Mapping[str, Any] | None = None
 ) -> tuple[PastEffect, ...]:
     """Return the steps, sends and children that the old run began after its failure, such as a refund.
 
-    `children`: the status of each child by its key. By default that is what the log has. If an undo has moved the
-    `cut` before an earlier failure, the work after that failure counts, too.
+    `children`: the status of each child by its key. By default that is what the log has.
     """
     effects = Effects(log)
     if children is None:
         children = {
             effect.begun.read(p.OfChild)["key"]: _status_of(effect.end) for effect in effects.all if effect.begun
         }
-    earlier = _list_after_handled(log, effects, cut.seq) if cut and cut.is_for_undo else ()
-    later = {effect.begun or effect.start for effect in (*list_later(head, log, effects), *earlier)}
+    later = {effect.begun or effect.start for effect in list_later(head, log, effects)}
     return tuple(effect for entry, effect in _list_effects(log, children) if entry in later and not effect.is_undone)
-
-
-def _list_after_handled(log: Sequence[Entry], effects: Effects, cut: int) -> list[Effect]:
-    """Return the completed steps that may have reversed a step without a result, whose old key the new run reuses."""
-    steps = [effect for effect in effects.all if effect.start.seq >= cut and effect.start.type == "step"]
-    completed = {step for step in steps if step.end is not None and step.end.kind == K.STEP_COMPLETED}
-    first = next((step.start.seq for step in steps if step not in completed), len(log))
-    failure = next((entry for entry in log[first:] if entry.is_failure or (entry.is_timeout and entry.is_end)), None)
-    return [] if failure is None else list(completed - effects.list_independent(failure))
 
 
 def explain_wide_names(head: Head, log: Sequence[Entry], names: Sequence[str], named: Collection[str]) -> Iterator[str]:

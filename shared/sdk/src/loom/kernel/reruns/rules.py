@@ -303,7 +303,7 @@ def _make_preview(plan: _Plan, aftermath: Aftermath, forks: tuple[ExecutionId, .
         asks=groups["asks"],
         twice=groups["twice"],
         after_failure=(
-            *list_after_failure(plan.old, plan.log, statuses, plan.cut),
+            *list_after_failure(plan.old, plan.log, statuses),
             *(each for each in theirs if not each.is_undone),
         ),
         undone=tuple(each for each in (*replaced, *groups["again"], *theirs) if each.is_undone),
