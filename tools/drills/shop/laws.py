@@ -134,10 +134,15 @@ def nothing_listed_without_cause(story: s.Story, ledger: Ledger) -> Iterator[str
         )
     kept = ledger.find_named(key for look in ledger.looks for key in look.kept)
     for sale in {ledger.effects[number].request.sale: None for number in sorted(kept)}:
-        if not story.has(
-            *s.HANDLING, "charge doubled", "ship unawaited", "mail unawaited", "notice unawaited"
-        ) or _has_all_final(sale, kept, ledger):
+        if not _may_keep(story) or _has_all_final(sale, kept, ledger):
             yield f"{sale} is listed as kept without a cause"
+
+
+def _may_keep(story: s.Story) -> bool:
+    """Return whether the program can return beside a payment that it hasn't earned."""
+    leaves_task = story.has("charge raced") and story.has("charge dropped", "charge replaced")  # the timeout is first
+    unawaited = (f"{step} unawaited" for step in ("ship", "mail", "notice"))
+    return leaves_task or story.has(*s.HANDLING, "charge doubled", *unawaited)
 
 
 def _is_cause(event: s.Event, story: s.Story) -> bool:
@@ -149,6 +154,8 @@ def _is_cause(event: s.Event, story: s.Story) -> bool:
             return True
         case s.Reject(step="check"):  # a program that goes on gives up the step beside the check
             return story.has("order lenient", "order collects")
+        case s.Reject(step="ship") if story.has("order lenient") and story.items > 1 and not story.has("order split"):
+            return True  # and the parcel beside the rejected one
         case s.Reject(step="ship") | s.Refuse():  # `Fatal` says nothing about an earlier attempt
             troubled = {s.SERVICES[each.step] for each in story.select(s.Down, s.Lose)}
             return s.SERVICES[event.step] in troubled or bool(story.select(s.Crash, s.Away, s.Deploy))
@@ -166,6 +173,8 @@ def _is_cause(event: s.Event, story: s.Story) -> bool:
             return gives_up or is_stuck or story.may_overrun(event.seconds * story.items)
         case s.Cancel():
             return story.has("order quits") or story.may_overrun(story.items * (TRAVEL_S + ANSWER_S))
+        case s.Order(timeout=timeout, how=how) if timeout or how == "replace":  # both cancel an order
+            return story.has("order quits")
         case s.Crash() | s.Away() | s.Deploy():
             return gives_up or any(trait.endswith(" unretried") for trait in story.traits)
     return False
@@ -255,7 +264,8 @@ def _list_omitted(promise: Promise, look: Look, ledger: Ledger) -> Iterator[str]
 
 
 def _list_unwarned(promise: Promise, attempts: list[Attempt], ledger: Ledger) -> Iterator[str]:
-    unwarned = (ledger.effects[number] for number in ledger.find_named(promise.known - promise.again))
+    known = (ledger.effects[number] for number in ledger.find_named(promise.known))
+    unwarned = (each for each in known if not is_among(each.key, promise.again))
     keys = {
         (each.request.step, each.request.sale, each.request.item): each.key for each in unwarned if each.at < promise.at
     }
