@@ -209,6 +209,7 @@ SCANNED = {
     **dict.fromkeys(("failing_notes", "unawaited_notes", "ended_before_messages"), ("found", "noted")),  # limited
     "budget_waiters": ("found", "chosen"),  # rows that another step has found, up to a limit
     **dict.fromkeys(("debtors_by_kind", "unwinding_by_workflow"), ("found",)),  # a row per kind, up to a limit
+    "overdue_heads": ("found",),  # rows that another step has found, up to a limit
     "unsearched": ("CONSTANT ROW",),
     "count_heads_between": ("found",),
     "forget_tallies": ("tallies", "tally_cursor"),  # twice an hour; the table only holds the last day

@@ -135,7 +135,9 @@ async def test_failing_steps_and_waiting_messages_cost_the_same_among_100_000(co
         await connection.execute(HEADS, "parked", "w", first, last)
         await connection.execute(NOTES_AND_MESSAGES, first)
         await connection.execute("VACUUM ANALYZE event_store.heads, event_store.blobs, event_store.inbox")
-        pages = [{"first": name, "last": name, "searched": 100, "limit": 10} for name in ("n", "other")]
+        pages = [
+            {"first": name, "last": name, "searched": 100, "limit": 10, "overdue_at": 0} for name in ("n", "other")
+        ]
         reads = product([STATEMENTS[name] for name in ("failing_notes", "ended_before_messages", "unsearched")], pages)
         costs.append([await count_pages(connection, read.text, *read.bind(page)) for read, page in reads])
 

@@ -16,7 +16,7 @@ from loom.kernel.model.debts import GIVEN_UP_MS
 from loom.kernel.model.events import NewEvent
 from loom.kernel.model.parks import CANCELLED_CHILDREN
 from loom.kernel.rules import debt_kinds
-from loom.kernel.store import failing_steps, unawaited_steps
+from loom.kernel.store import failing_steps, hung_steps, unawaited_steps
 from loom_conformance.approvals import requested
 from loom_conformance.budgets import start_used_up
 from loom_conformance.case import Suite
@@ -24,7 +24,7 @@ from loom_conformance.checks import check, check_equal
 from loom_conformance.debts import begin, cut_off, doubt, give_up, keep, pay, start_owing, start_with
 from loom_conformance.harness import WORKFLOW, Execution, Harness, mint, mint_budget
 from loom_conformance.successors import send_for_next_run
-from loom_conformance.waits import group
+from loom_conformance.waits import group, timer
 
 SUITE = Suite("crowds")
 
@@ -242,3 +242,29 @@ async def many_waiters_hide_no_other_budget(harness: Harness) -> None:
     listed = {need.key for need in (await _ask(harness)).items if need.code == "budget"}
 
     check_equal(listed, {budget.id for budget in budgets})
+
+
+@SUITE.case
+async def many_hung_steps_hide_no_other_worker(harness: Harness) -> None:
+    """The owners take turns."""
+    harness.namespace = Namespace(mint("crowd"))
+    for owner in (*["crowded"] * CROWD, RARE):
+        execution = await harness.start()
+        await execution.claim(owner=owner)
+        note = hung_steps.write_note(execution.held_credential.token, owner, [("0/train/0", await harness.now())])
+        await _put_note(execution, hung_steps.REF, note)
+
+    check_equal([need.code for need in (await _ask(harness)).items].count("hung"), 2, "the groups of hung steps")
+
+
+@SUITE.case
+async def many_overdue_timers_hide_no_other_namespace(harness: Harness) -> None:
+    """I32: the crowd is older, and in another namespace. A timers service may fire all timers meanwhile."""
+    past = timer(wake_at=Instant(await harness.now() - 2 * attention.GRACE_MS))
+    for count in (CROWD, 1):
+        harness.namespace = Namespace(mint("crowd"))
+        parked = [await harness.start_parked(past) for _ in range(count)]
+
+    listed = [need.code for need in (await _ask(harness)).items]
+
+    check(listed == ["timer-overdue"] or (await parked[0].head()).status != "parked", "the overdue timer is listed")

@@ -78,6 +78,17 @@ SELECT * FROM own.heads WHERE head IN (
      WHERE kind IS NOT NULL ORDER BY row_number() OVER (PARTITION BY kind ORDER BY head), head LIMIT :limit
 ) ORDER BY head;
 
+-- name: overdue_heads
+-- only the :searched that are longest overdue are read, in all namespaces. The namespaces take turns
+SELECT * FROM own.heads WHERE head IN (
+    SELECT head FROM (
+        SELECT head, namespace FROM own.heads WHERE status = 'parked' AND wake_at IS NOT NULL AND wake_at <= :overdue_at
+         ORDER BY wake_at, head LIMIT :searched
+    ) AS found
+     WHERE namespace BETWEEN :first AND :last
+     ORDER BY row_number() OVER (PARTITION BY namespace ORDER BY head), head LIMIT :limit
+) ORDER BY head;
+
 -- name: unsearched (postgres)
 -- for each need, a head that the statements above may not reach, or null
 SELECT (SELECT head FROM own.blobs WHERE ref = 'loom/failing' AND head > 0
@@ -85,7 +96,9 @@ SELECT (SELECT head FROM own.blobs WHERE ref = 'loom/failing' AND head > 0
        (SELECT head FROM own.blobs WHERE ref = 'loom/unawaited' AND head > 0
          ORDER BY head LIMIT 1 OFFSET :searched) AS "returned",
        (SELECT head FROM own.inbox WHERE consumed_at_seq IS NULL AND next_start IS NOT NULL AND head > 0
-         ORDER BY head LIMIT 1 OFFSET :searched) AS "messages-waiting";
+         ORDER BY head LIMIT 1 OFFSET :searched) AS "messages-waiting",
+       (SELECT head FROM own.heads WHERE status = 'parked' AND wake_at IS NOT NULL AND wake_at <= :overdue_at
+         ORDER BY wake_at, head LIMIT 1 OFFSET :searched) AS "timer-overdue";
 
 -- name: unsearched (sqlite)
 SELECT (SELECT head FROM blobs INDEXED BY blobs_failing WHERE ref = 'loom/failing' AND head > 0
@@ -93,7 +106,9 @@ SELECT (SELECT head FROM blobs INDEXED BY blobs_failing WHERE ref = 'loom/failin
        (SELECT head FROM blobs INDEXED BY blobs_unawaited WHERE ref = 'loom/unawaited' AND head > 0
          ORDER BY head LIMIT 1 OFFSET :searched) AS "returned",
        (SELECT head FROM inbox WHERE consumed_at_seq IS NULL AND next_start IS NOT NULL AND head > 0
-         ORDER BY head LIMIT 1 OFFSET :searched) AS "messages-waiting";
+         ORDER BY head LIMIT 1 OFFSET :searched) AS "messages-waiting",
+       (SELECT head FROM heads WHERE status = 'parked' AND wake_at IS NOT NULL AND wake_at <= :overdue_at
+         ORDER BY wake_at, head LIMIT 1 OFFSET :searched) AS "timer-overdue";
 
 -- name: in_progress (postgres)
 -- the message of a decision has no name

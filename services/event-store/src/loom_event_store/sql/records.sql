@@ -16,14 +16,14 @@ SELECT * FROM own.reports WHERE head = :head AND number IN (
 
 -- name: hung_notes (postgres)
 -- `is_current` in `kernel/store/hung_steps.py` has the same rule. Outdated notes stay until retention, so only the
--- newest are read
+-- newest are read. The owners take turns
 SELECT heads.*, blobs.bytes AS hung_note FROM own.blobs CROSS JOIN own.heads
  WHERE blobs.ref = 'loom/hung' AND blobs.head IN (
     SELECT head FROM own.blobs WHERE ref = 'loom/hung' AND head > 0 ORDER BY head DESC LIMIT :searched
    ) AND heads.head = blobs.head AND heads.namespace BETWEEN :first AND :last
    AND heads.status IN ('pending', 'running', 'parked')
    AND (heads.token = blobs.fence OR (heads.token = blobs.fence + 1 AND heads.status = 'running' AND heads.owner IS NULL))
- ORDER BY blobs.head LIMIT :limit;
+ ORDER BY row_number() OVER (PARTITION BY heads.namespace, heads.owner ORDER BY blobs.head), blobs.head LIMIT :limit;
 
 -- name: hung_notes (sqlite)
 -- CROSS JOIN makes SQLite begin with the notes
@@ -33,7 +33,7 @@ SELECT heads.*, blobs.bytes AS hung_note FROM blobs CROSS JOIN heads
    ) AND heads.head = blobs.head AND heads.namespace BETWEEN :first AND :last
    AND heads.status IN ('pending', 'running', 'parked')
    AND (heads.token = blobs.fence OR (heads.token = blobs.fence + 1 AND heads.status = 'running' AND heads.owner IS NULL))
- ORDER BY blobs.head LIMIT :limit;
+ ORDER BY row_number() OVER (PARTITION BY heads.namespace, heads.owner ORDER BY blobs.head), blobs.head LIMIT :limit;
 
 -- name: count_reports
 SELECT count(*) FROM own.reports WHERE head = :head;

@@ -64,8 +64,12 @@ class SqlFailureView(SqlAuditView):
         wanted = {**range_of(namespace), "searched": HEADS_SEARCHED, "limit": limit}
         return self._all("ended_before_messages", rows.head_from, **wanted)
 
-    def unsearched(self) -> tuple[str, ...]:
-        return self._first("unsearched", _unsearched_from, searched=HEADS_SEARCHED) or ()
+    def overdue_heads(self, namespace: Namespace | None, overdue_at: Instant, limit: int) -> tuple[Head, ...]:
+        wanted = {**range_of(namespace), "overdue_at": overdue_at, "searched": HEADS_SEARCHED, "limit": limit}
+        return self._all("overdue_heads", rows.head_from, **wanted)
+
+    def unsearched(self, overdue_at: Instant) -> tuple[str, ...]:
+        return self._first("unsearched", _unsearched_from, overdue_at=overdue_at, searched=HEADS_SEARCHED) or ()
 
     def in_progress(
         self,

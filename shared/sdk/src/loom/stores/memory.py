@@ -82,7 +82,7 @@ from loom.kernel.store.change import (
     WriteValue,
 )
 from loom.kernel.store.flow_control import QueueRef, Waiter, WriteLimits, WriteQueue, is_laned
-from loom.kernel.store.turns import cut_in_turns
+from loom.kernel.store.turns import cut_in_turns, take_turns
 from loom.kernel.store.validation import check_wellformed
 from loom.kernel.store.view import PendingItems, StoreRow, T, Ts, UncheckedEdge
 from loom.stores.flow_control import LanedClaim
@@ -285,7 +285,7 @@ class Rows(BudgetRows, RateRows, SeenKeyRows, ScheduleRows, ErasureRows, Failure
         heads = (head for head in self.heads.values() if namespace in (None, head.namespace))
         notes = ((head, self.transcript_rows[head.row_id].get(hung_steps.REF)) for head in heads)
         current = ((head, note.data) for head, note in notes if note and hung_steps.is_current(note.fence, head))
-        return tuple(islice(current, limit))
+        return tuple(take_turns(current, lambda each: (each[0].namespace, each[0].owner))[:limit])
 
     def count_reports(self, head: int) -> int:
         return len(self.report_rows[head])

@@ -43,7 +43,13 @@ class FailureRows(LaneRows, AuditRows):
         waiting = (head for head in last if cast(FailureView, self).messages_for_next_run(head.row_id))
         return cut_in_turns(waiting, name_workflow, limit)
 
-    def unsearched(self) -> tuple[str, ...]:
+    def overdue_heads(self, namespace: Namespace | None, overdue_at: Instant, limit: int) -> tuple[Head, ...]:
+        heads = (head for head in self.heads.values() if namespace in (None, head.namespace))
+        parked = (head for head in heads if head.status is Status.PARKED)
+        overdue = (head for head in parked if head.wake_at is not None and head.wake_at <= overdue_at)
+        return cut_in_turns(overdue, lambda head: head.namespace, limit)
+
+    def unsearched(self, overdue_at: Instant) -> tuple[str, ...]:
         return ()
 
     def debt_events(self, heads: tuple[int, ...]) -> dict[int, list[Event]]:

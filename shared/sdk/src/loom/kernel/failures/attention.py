@@ -134,7 +134,7 @@ def _group_all(
         kind: list(_group(list(filter(None, each)), failing if kind == "retrying" else seen))
         for kind, each in found.items()
     }
-    unsearched = view.unsearched()
+    unsearched = view.unsearched(Instant(now - GRACE_MS))
     hidden = [kind for kind in finders if kind in unsearched or None in found[kind] or len(needs[kind]) > GROUPS_MAX]
     return [each[:GROUPS_MAX] for each in needs.values()], seen | failing, hidden
 
@@ -335,14 +335,10 @@ def _list_used_up(view: AttentionView, head: Head, now: Instant) -> list[c.Reaso
 
 
 def _find_overdue(view: AttentionView, namespace: Namespace | None, now: Instant) -> Iterator[NeedyExecution | None]:
-    before = Instant(now - GRACE_MS)
-    heads = view.due("overdue", 0, LOOKED_MAX, before)  # of all namespaces, and not only for timers
+    yield from _mark_if_full(heads := view.overdue_heads(namespace, Instant(now - GRACE_MS), LOOKED_MAX))
     for head in heads:
-        if namespace not in (None, head.namespace) or is_troubled(head):
-            continue
-        if head.wake_at is not None and head.wake_at <= before and any(isinstance(w, TimerWait) for w in head.waits):
+        if not is_troubled(head) and any(isinstance(wait, TimerWait) for wait in head.waits):
             yield NeedyExecution.of(head, c.Reason(code="timer-overdue", since=head.wake_at))
-            yield from _mark_if_full(heads)
 
 
 def _is_full(view: AttentionView, head: Head, now: Instant) -> bool:

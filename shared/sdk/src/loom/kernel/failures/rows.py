@@ -102,8 +102,11 @@ class FailureView(OriginView, Protocol):
     def ended_before_messages(self, namespace: Namespace | None, limit: int) -> tuple[Head, ...]:
         """Return up to `limit` ended heads with messages for a next run, which neither a rerun nor a successor has."""
 
-    def unsearched(self) -> tuple[str, ...]:
-        """Return the codes of the needs for which the two methods above don't search all rows of the store."""
+    def overdue_heads(self, namespace: Namespace | None, overdue_at: Instant, limit: int) -> tuple[Head, ...]:
+        """Return up to `limit` parked heads that should have woken by `overdue_at`. The namespaces take turns."""
+
+    def unsearched(self, overdue_at: Instant) -> tuple[str, ...]:
+        """Return the codes of the needs for which the three methods above don't search all rows of the store."""
 
     def in_progress(
         self,
