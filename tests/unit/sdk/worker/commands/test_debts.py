@@ -336,7 +336,7 @@ MUTANTS = {
         partial(test_only_a_declared_error_leaves_no_doubt, None, None, {"charge": "doubt"}),
     ),
     "a child keeps its doubt to itself": (
-        (routed_steps, "_leaves_doubt", 'form.get("detail") or ', ""),
+        (routed_steps, "_leaves_doubt", "not is_withdrawn(form) or ", ""),
         test_a_step_on_another_queue_is_repeated_for_its_undo,
     ),
     "each step is in doubt": (

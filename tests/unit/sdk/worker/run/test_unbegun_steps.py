@@ -8,13 +8,15 @@ import pytest
 
 import loom
 from loom.kernel import calls as c
+from loom.kernel.reruns import routed_steps
 from loom.kernel.reruns.shelving import Shelver
+from loom.worker.commands.cancels import Cancels
 from loom.worker.commands.debts import Debts
 from loom.worker.run import once
 from loom.worker.run.starter import Starter
 from loom.worker.run.steps import Steps
 from tests.fixtures.mutants.rewriting import rewrite
-from tests.fixtures.sdk.bank import HOUR, MINUTE, Bank, End, do, pay, play
+from tests.fixtures.sdk.bank import HOUR, MINUTE, Bank, End, cancel_after, charge, do, pay, play, refund
 
 PAYMENTS, PLACES = 100, 4
 
@@ -128,7 +130,92 @@ def test_a_wait_that_is_not_foreseen_is_recorded_too():
         assert play(order, script=script, concurrency=1) == End("cancelled", [])
 
 
+def test_loom_undo_begins_no_payment_that_has_only_waited_in_its_queue():
+    async def order(ctx):
+        await ctx.gather(*(pay.options(queue="bank")(card, 10) for card in "abcd"))
+
+    async def script(env):
+        env.work(charge, queue="bank", concurrency=1)
+        await asyncio.sleep(15)
+        await env.client.terminate("w")
+        await asyncio.sleep(HOUR)
+        assert len((await env.client.undo("w")).preview.undos) == 2
+
+    assert play(order, script=script) == End("cancelled", ["charge a", "charge b", "refund b", "refund a"])
+
+
+@loom.workflow
+async def payment(ctx) -> str:
+    return await charge()
+
+
+@loom.workflow
+async def farewell(ctx) -> None:
+    await do("notice", MINUTE)
+
+
+PAYING = {"step": lambda ctx: pay(), "child": lambda ctx: ctx.run_child(payment.options(undo=refund))}
+CLEANUPS = {"step": lambda ctx, task: do("notice", MINUTE), "child": lambda ctx, task: ctx.run_child(farewell)}
+
+
+def cancel_beside_task(paying, cleanup, wrap=asyncio.ensure_future):
+    """Cancel an order whose other task gets to its payment during the cleanup."""
+
+    async def pay_later(ctx):
+        await ctx.sleep(20)
+        await paying(ctx)
+
+    async def order(ctx):
+        task = wrap(pay_later(ctx))
+        try:
+            await ctx.sleep(HOUR)
+        finally:
+            await cleanup(ctx, task)
+
+    return play(order, payment, farewell, script=cancel_after(10))
+
+
+@pytest.mark.parametrize("paying", PAYING)
+@pytest.mark.parametrize("cleanup", CLEANUPS)
+def test_no_other_task_pays_during_the_cleanup_of_a_cancel(paying, cleanup):
+    assert cancel_beside_task(PAYING[paying], CLEANUPS[cleanup]) == End("cancelled", ["notice"])
+
+
+def test_a_cleanup_may_wait_for_the_payment_of_another_task():
+    async def cleanup(ctx, task):
+        await do("notice", MINUTE)
+        await ctx.wait([task], timeout=MINUTE)
+
+    assert cancel_beside_task(PAYING["step"], cleanup) == End("cancelled", ["notice", "charge a", "refund a"])
+
+
+def test_a_shielded_task_pays_during_the_cleanup():
+    end = cancel_beside_task(PAYING["step"], CLEANUPS["step"], asyncio.shield)
+
+    assert end == End("cancelled", ["charge a", "notice", "refund a"])
+
+
 MUTANTS = {
+    "a queued step counts as begun": (
+        (routed_steps, "list_unbegun", "withdrawn - others", "set()"),
+        test_loom_undo_begins_no_payment_that_has_only_waited_in_its_queue,
+    ),
+    "a begun step counts as queued": (
+        (routed_steps, "list_unbegun", "if is_unbegun else", "if True else"),
+        test_loom_undo_begins_no_payment_that_has_only_waited_in_its_queue,
+    ),
+    "a late payment passes": (
+        (Cancels, "let_pass", "command in late or ", ""),
+        partial(test_no_other_task_pays_during_the_cleanup_of_a_cancel, "step", "step"),
+    ),
+    "a waiting cleanup holds a payment": (
+        (Cancels, "_has_working_cleanup", "not isinstance(each, WAITS)", "True"),
+        test_a_cleanup_may_wait_for_the_payment_of_another_task,
+    ),
+    "a shielded payment is held": (
+        (Cancels, "_find_late_payments", ", self._loop.shielded", ""),
+        test_a_shielded_task_pays_during_the_cleanup,
+    ),
     "no wait is recorded": (
         (Debts, "describe_start", "if waits and", "if False and"),
         test_the_start_already_has_a_wait_that_is_foreseen,

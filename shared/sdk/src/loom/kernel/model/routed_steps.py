@@ -35,3 +35,8 @@ def read_route(key: str | None) -> Route | None:
     """Return the parts of a child's key, or None if the child isn't that of a step."""
     found = key and _KEY.fullmatch(key)
     return Route(*found.groups()) if found else None
+
+
+def is_withdrawn(outcome: object) -> bool:
+    """Return whether the outcome of a cancelled child proves that the child has begun no attempt at its step."""
+    return isinstance(outcome, dict) and outcome.get("by") in ("parent", "request") and not outcome.get("detail")

@@ -83,6 +83,7 @@ class Handover:
 
     `offered`: the keys that steps of the new run may take. `undone`: the steps that the operator says are reversed.
     `is_owner`: false for a fork that leaves the debts with its original. `chosen`: in an undo run, the steps to undo.
+    `unbegun`: in an undo run, the steps that have had no effect, although the book has them as begun.
     """
 
     book: Book
@@ -91,6 +92,7 @@ class Handover:
     undone: Collection[str] = ()
     is_owner: bool = True
     chosen: Collection[str] | None = None
+    unbegun: Collection[str] = ()
 
     def list_for_old(self, new_id: str) -> list[DebtChange]:
         """Return the changes that close the old run's debts."""
@@ -115,7 +117,9 @@ class Handover:
         replaced = {entry.command for entry in self.selection.copied if "replaced" in entry.form}
         for step, debt in self.book.items():
             state = debt["state"]
-            if self.chosen is not None:
+            if step in self.unbegun:
+                yield debt | {"state": S.VOID}
+            elif self.chosen is not None:
                 yield _choose_for_undo(debt, is_chosen=step in self.chosen)
             elif step in copied:
                 before = copy.get(step, debt)["state"]

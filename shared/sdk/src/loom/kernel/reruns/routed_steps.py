@@ -11,7 +11,7 @@ from loom.kernel.model.events import split_payload
 from loom.kernel.model.heads import Head
 from loom.kernel.model.parks import Edge
 from loom.kernel.model.raw_json import RawJson
-from loom.kernel.model.routed_steps import read_route
+from loom.kernel.model.routed_steps import is_withdrawn, read_route
 from loom.kernel.reruns.entries import Entry
 
 Result = tuple[RawJson | None, RawJson | None]
@@ -37,3 +37,19 @@ def list_results(log: Sequence[Entry], edges: Iterable[Edge]) -> dict[str, Resul
         if entry.routed and entry.event.kind == K.CHILD_OUTCOME and entry.read(p.ChildOutcome)["status"] == "completed":
             results[entry.routed] = split_payload(entry.event)["outcome"], entry.event.types
     return results
+
+
+def list_unbegun(log: Sequence[Entry], edges: Iterable[Edge]) -> set[str]:
+    """Return the open steps that have only waited in their queue. Only the outcomes of their children show that."""
+    withdrawn: set[str] = set()
+    others = {entry.command for entry in log if _may_follow_attempt(entry)}
+    for edge in edges:
+        if route := read_route(edge.child_key):
+            is_unbegun = edge.status == "cancelled" and edge.outcome and is_withdrawn(edge.outcome.parse())
+            (withdrawn if is_unbegun else others).add(route.command)
+    return withdrawn - others
+
+
+def _may_follow_attempt(entry: Entry) -> bool:
+    """A start with a key belongs to a step of an earlier run."""
+    return entry.is_end or entry.kind == K.STEP_RETRIED or (entry.kind == K.STEP_STARTED and "key" in entry.form)

@@ -212,7 +212,9 @@ def why_not_rerunnable(head: Head, *, is_fork: bool = False) -> str | None:
 
 def _plan_undos(call: c.Rerun, old: Head, log: list[Entry], relatives: Relatives, now: Instant) -> _Plan:
     selection, book = undo_runs.select(log), read_book(old, log)
-    debts = Handover(book=book, selection=selection, chosen=undo_runs.choose_steps(call, book, log, now))
+    unbegun = routed_steps.list_unbegun(log, relatives.routed)
+    chosen = undo_runs.choose_steps(call, book, log, now) - unbegun
+    debts = Handover(book=book, selection=selection, chosen=chosen, unbegun=unbegun)
     cut, shelving = Cut(selection.copied[-1].seq + 1), Shelving({}, [], {}, set(), set())
     return _Plan(call, old, log, cut, selection, relatives, relatives.children, set(), shelving, debts)
 

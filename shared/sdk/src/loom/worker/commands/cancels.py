@@ -5,6 +5,9 @@ code are held back, and so is the end of the execution.
 
 A cancel request is raised at once, so that steps are cancelled. A timeout is only raised after the stop, so that a
 child which completes anyway returns its result. Logs without the rule `stops_children` have no stops.
+
+A cancel only reaches the tasks that the main task awaits. The others go on during its cleanup, but their new payments
+are held back, too.
 """
 
 from __future__ import annotations
@@ -20,6 +23,7 @@ from loom.errors import ChildFailed
 from loom.kernel.model.events import EventKind
 from loom.kernel.model.parks import CANCELLED_CHILDREN
 from loom.worker.commands.commands import (
+    WAITS,
     Announce,
     AwaitChild,
     AwaitGroup,
@@ -39,6 +43,7 @@ CHECK_FIRST_MS = 2_000  # after a timeout, until it checks whether its children 
 CHECK_MAX_MS = 3_600_000  # each check adds three events to the log
 PARENT_CANCELLED = "its parent was cancelled"
 PARENT_TIMED_OUT = "a timeout of its parent has passed"
+_FUNCTION = Block("", 0, ())
 
 Start = tuple[ChildRequest, asyncio.Future[Any]]
 """The request for a child, and the future of its handle."""
@@ -247,19 +252,36 @@ class Cancels:
         return self._calls.popleft() if self._calls else None
 
     def let_pass(self, commands: list[Command]) -> list[Command]:
-        """Keep those of the new commands that a stop holds. Return the others, and those that it no longer holds."""
-        if not self._stops and not self.held:
+        """Keep those of the new commands that must wait. Return the others, and those whose wait is over."""
+        if not (self._stops or self.held or self.is_requested):
             return commands
         waiting_ones = sorted((*self.held, *commands), key=lambda command: command.future.number)
         passed: list[Command] = []
-        self.held = []
+        self.held, late = [], self._find_late_payments(waiting_ones)
         for command in waiting_ones:
             if command.open:
-                (self.held if self.is_held(command) else passed).append(command)
+                (self.held if command in late or self.is_held(command) else passed).append(command)
         return passed
 
+    def _find_late_payments(self, commands: list[Command]) -> set[Command]:
+        """Return the new calls with an undo that wait for a cancel's cleanup, whose end will cancel their tasks."""
+        if not (self.is_requested and self._commands.rules.holds_payments):
+            return set()
+        payments = (each for each in commands if each.has_undo or each.id in self._debts.of_children)
+        unprotected = (each for each in payments if not (each.is_logged or each.is_spared or each.is_of_failed_saga))
+        late = {each for each in unprotected if _FUNCTION.has(each.branch, self._loop.shielded)}
+        return late if late and self._has_working_cleanup() else set()
+
+    def _has_working_cleanup(self) -> bool:
+        """A cleanup that only waits may wait for such a payment, unless it waits for a child of its own."""
+        requests = (each.request for each in reversed(self._commands.by_id.values()) if each.is_cleanup and each.open)
+        return any(
+            each.key in self._list_of_cleanups() if isinstance(each, AwaitChild) else not isinstance(each, WAITS)
+            for each in requests
+        )
+
     def list_released(self) -> list[Command]:
-        """Return the commands that `let_pass` has kept, and would now return."""
+        """Return the commands that `let_pass` has kept, and that no stop holds any longer."""
         return [command for command in self.held if command.open and not self.is_held(command)]
 
     def is_held(self, command: Command) -> bool:

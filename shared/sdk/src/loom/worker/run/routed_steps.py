@@ -19,7 +19,7 @@ from loom.kernel.model.gates import REPLAY_7
 from loom.kernel.model.heads import Head
 from loom.kernel.model.raw_json import encode
 from loom.kernel.model.replay_rules import ReplayFor
-from loom.kernel.model.routed_steps import PATCH, WORKFLOW_PREFIX, Route
+from loom.kernel.model.routed_steps import PATCH, WORKFLOW_PREFIX, Route, is_withdrawn
 from loom.worker.commands.commands import Command, RunStep
 from loom.worker.commands.routed_calls import pack_call
 from loom.worker.event_log import event_factory
@@ -230,8 +230,7 @@ def _leaves_doubt(step: Command, status: str, form: Any) -> bool:
         return True
     if status == "failed":
         return bool(form.get("in_doubt", True))
-    is_orderly = form.get("by") in ("parent", "request")  # and not terminated
-    return not is_orderly or bool(form.get("detail") or step.attempts or step.key)
+    return not is_withdrawn(form) or bool(step.attempts or step.key)
 
 
 def _has_moved(step: RoutedStep) -> bool:
