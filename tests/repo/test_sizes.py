@@ -8,7 +8,7 @@ FILE_LINES_MAX = 700
 FUNCTION_LINES_MAX = 100
 
 OVERSIZED = {
-    "services/event-store/src/loom_event_store/sqlite/writes.py::_apply_one": 114,
+    "services/event-store/src/loom_event_store/sqlite/writes.py::_apply_one": 113,
     "shared/conformance/src/loom_conformance/chains.py": 756,
     "shared/conformance/src/loom_conformance/children.py": 788,
     "shared/conformance/src/loom_conformance/ownership.py": 1375,
@@ -16,8 +16,7 @@ OVERSIZED = {
     "shared/sdk/src/loom/client/executions.py": 771,
     "shared/sdk/src/loom/kernel/explain/text.py::format_reason": 117,
     "shared/sdk/src/loom/kernel/explain/text.py::format_next": 114,
-    "shared/sdk/src/loom/stores/memory.py": 849,
-    "shared/sdk/src/loom/stores/memory.py::Rows::apply": 101,
+    "shared/sdk/src/loom/stores/memory.py": 804,
     "shared/sdk/src/loom/worker/commands/commands.py": 704,
     "shared/sdk/src/loom/worker/context.py": 725,
     "shared/sdk/src/loom/worker/event_log/owned_log.py": 702,

@@ -330,7 +330,7 @@ def migrate(scenario: Scenario) -> Iterator[Any]:
 @_offer
 def send(scenario: Scenario) -> Iterator[Any]:
     if "it" in scenario.executions:
-        yield scenario.it.send_call()
+        yield scenario.it.send_call(**scenario.resent)
         if "other" in scenario.executions:
             yield scenario.it.send_call(sender=scenario.executions["other"].credential)
         if scenario.uses_id_again:

@@ -291,6 +291,7 @@ BROKE = (
     (scenarios.child_under_two_keys, ("continue_as_new", 0), ("continue_as_new", 1)),
     (scenarios.parent_of_two, ("continue_as_new", 1), ("park", 1)),
     (scenarios.two_running_executions, ("continue_as_new", 0), ("send", 0)),
+    (scenarios.consumed_message, ("continue_as_new", 0), ("send", 0)),  # a repeat meets the next link
     (scenarios.two_running_executions, ("start", 0), ("continue_as_new", 0)),
     (scenarios.two_running_executions, ("attach", 0), ("continue_as_new", 1)),
     (scenarios.two_running_executions, ("attach", 0), ("append", 3)),

@@ -14,6 +14,7 @@ from loom.kernel import calls as c
 from loom.kernel.audit.repair import overwrite
 from loom.kernel.model.budget_waits import Demand
 from loom.kernel.model.budgets import Budget
+from loom.kernel.model.events import NewEvent
 from loom.kernel.model.heads import LeaderLease, Status
 from loom.kernel.model.raw_json import RawJson
 from loom.kernel.model.store_limits import Limits
@@ -42,6 +43,7 @@ class Scenario(StoreHarness):
         self.store = MemoryEventStore(self.clock, limits=LIMITS, rng=Numbers(name))
         self.namespace = Namespace(name)
         self.executions: dict[str, ExecutionDriver] = {}
+        self.resent: dict[str, Any] = {}  # the id of a message that is offered again
         self.uses_id_again = False  # starts and messages are also offered with `again` and `replace`
         self.do(c.AcquireLeadership(name=name, owner="me", term=0, ttl_ms=2_000_000))
 
@@ -215,6 +217,13 @@ def unread_message_and_outcome(scenario: Scenario) -> None:
     kid.append("EXECUTION_COMPLETED")
     it.send(message_id="m")
     scenario.put(it=it, ended=kid)
+
+
+def consumed_message(scenario: Scenario) -> None:
+    """Let a running execution consume a message, which the calls send again."""
+    scenario.put(it=_start_owned(scenario)).resent = {"message_id": "m"}
+    scenario.it.send(message_id="m")
+    scenario.it.append(NewEvent(kind="MESSAGE_CONSUMED", message_id="m"))
 
 
 def open_approval_and_requests(scenario: Scenario) -> None:

@@ -35,6 +35,7 @@ from loom.kernel.store.change import (
     WriteSeenKey,
 )
 from loom.kernel.store.flow_control import QueueRef, WriteLimits, WriteQueue
+from loom.kernel.store.past_messages import PastMessage
 from loom.kernel.store.seen_keys import SeenKey
 from loom.stores.memory import Rows
 from loom_event_store.storage import rows
@@ -66,6 +67,7 @@ class Tables:
     limits: list[tuple[QueueRef, GroupLimit]] = field(default_factory=list)
     pauses: list[QueueState] = field(default_factory=list)
     seen_keys: list[SeenKey] = field(default_factory=list)
+    past_messages: list[PastMessage] = field(default_factory=list)  # no scenario begins with any
     budgets: list[BudgetRow] = field(default_factory=list)  # one at most
     reservations: list[ReservationRow] = field(default_factory=list)
     budget_waits: list[WaitRow] = field(default_factory=list)
@@ -96,6 +98,7 @@ def from_memory(memory: Rows) -> Tables:
         budgets=list(memory.budget_rows.values()),
         reservations=list(memory.reservation_rows),
         budget_waits=list(memory.budget_waits.values()),
+        past_messages=[row for some in memory.past_messages.values() for row in some.values()],
         seen_keys=list(memory.seen_keys.values()),
         leader_leases=list(memory.leader_leases.values()),
         schedules=[
@@ -132,6 +135,7 @@ def writes_of(tables: Tables, first: int) -> list[Write]:
 
 
 _BY_NAMESPACE: dict[str, Callable[[Any], object]] = {
+    "past_messages": rows.past_message_from,
     "seen_keys": rows.seen_key_from,
     "budgets": rows.budget_from,
     "reservations": rows.reservation_from,
@@ -215,6 +219,7 @@ def to_canonical_text(namespace: str, tables: Tables, answers: Iterable[Any], *,
     lines += [repr(replace(edge, judged=False)) for edge in edges]  # a sweep's mark, which depends on other executions
     lines += map(repr, tables.leader_leases)
     lines += map(repr, tables.budgets)
+    lines += map(repr, sorted(tables.past_messages, key=lambda row: (places[row.incarnation], row.inbox_seq)))
     lines += sorted(
         f"{places[row.incarnation]} reserves {row.amount} as {row.reservation}" for row in tables.reservations
     )

@@ -393,7 +393,7 @@ async def a_message_sent_during_a_continuation_arrives_once(harness: Harness) ->
 
 @SUITE.case
 async def ids_of_consumed_messages_are_kept_for_a_day(harness: Harness) -> None:
-    """I16: the ids of consumed messages move along for 24 hours, so that a retried message is recognised."""
+    """I16: the ids of consumed messages are kept for 24 hours, so that a retried message is recognised."""
     first = await harness.start_owned()
     sent = await first.send("mail", 1, message_id="m")
     await first.append(NewEvent(kind="MESSAGE_CONSUMED", message_id="m"))

@@ -11,6 +11,7 @@ from loom.errors import Deleted, Gone, IllegalTransition, InboxFull, Invalid, Ke
 from loom.kernel import calls as c
 from loom.kernel.model.events import Event, NewEvent
 from loom.kernel.model.raw_json import RawJson
+from loom.kernel.rules.polls import encode_log
 from loom_conformance.case import Suite
 from loom_conformance.checks import check, check_equal, check_refused, run_concurrently
 from loom_conformance.harness import WORKFLOW, Execution, Harness, mint
@@ -450,3 +451,16 @@ async def a_start_by_a_message_can_have_a_delay_and_a_timeout(harness: Harness) 
     head = await receiver.head()
 
     check_equal((head.not_before, head.deadline_at), (head.created_at + FAR_MS, head.created_at + 2 * FAR_MS))
+
+
+@SUITE.case
+async def an_append_of_a_message_returns_it(harness: Harness) -> None:
+    """I3, I16: so the owner needn't read the event. A retry gets the same."""
+    execution = await harness.start_owned()
+    await execution.send("mail", "dear", message_id="m")
+    call = execution.append_call(NewEvent(kind="MESSAGE_CONSUMED", message_id="m"))
+
+    taken = await harness.store.ask(call)
+
+    check_equal(taken.log, encode_log((await execution.log())[-1:]))
+    check_equal(await harness.store.ask(call), taken)

@@ -15,7 +15,7 @@ from loom.kernel.model.large_values import has_references
 from loom.kernel.model.legality import LEGAL
 from loom.kernel.model.payloads import DebtChange
 from loom.kernel.model.store_limits import Limits
-from loom.kernel.rules.append import encode_outcomes, is_next_position
+from loom.kernel.rules.append import encode_copies, is_next_position
 from loom.kernel.rules.sizes import size_of
 from loom.kernel.store.digests import digest_of, digest_of_text
 from loom.tracing import current
@@ -36,7 +36,7 @@ def prepare_append(call: c.Append, limits: Limits) -> FunctionCall[c.Appended] |
     read = _appended_from
     match call.events[0].kind:
         case EventKind.MESSAGE_CONSUMED if coverage.CONSUMPTION.covers(call):
-            statement, parameters = "make_consumptions", _describe_message(*call.events)
+            statement, parameters, read = "make_consumptions", _describe_message(*call.events), _taken_from
         case EventKind.CHILD_OUTCOME if coverage.OUTCOMES.covers(call):
             statement, parameters, read = "make_outcomes", _describe_outcomes(call.events), _taken_from
         case _:
@@ -116,4 +116,4 @@ def _appended_from(row: Row) -> c.Appended:
 
 
 def _taken_from(row: Row) -> c.Appended:
-    return replace(_appended_from(row), log=encode_outcomes(tuple(map(event_from, json.loads(row["log"])))))
+    return replace(_appended_from(row), log=encode_copies(tuple(map(event_from, json.loads(row["log"])))))

@@ -242,6 +242,28 @@ CREATE INDEX inbox_by_sender ON event_store.inbox (sender) WHERE sender IS NOT N
 CREATE INDEX inbox_for_next_run ON event_store.inbox (head) WHERE consumed_at_seq IS NULL AND next_start IS NOT NULL;
 CREATE INDEX inbox_waiting ON event_store.inbox (head, name, inbox_seq) WHERE consumed_at_seq IS NULL;
 
+-- The messages that earlier links of a chain have consumed. `PastMessage` describes the columns.
+CREATE TABLE event_store.past_messages (
+    namespace    text COLLATE "C" NOT NULL,
+    chain        bigint NOT NULL,
+    incarnation  bigint NOT NULL,
+    digest       text,
+    message_id   text COLLATE "C" NOT NULL,
+    inbox_seq    bigint NOT NULL,
+    name         text COLLATE "C" NOT NULL,
+    key          text COLLATE "C",
+    sender       text,
+    resumed      boolean NOT NULL,
+    consumed_at  bigint NOT NULL,
+    reply_status text,
+    reply        text,
+    reply_types  text,
+    PRIMARY KEY (chain, message_id)
+);
+
+CREATE INDEX past_messages_by_age ON event_store.past_messages (chain, consumed_at);
+CREATE INDEX past_messages_in_order ON event_store.past_messages (chain, inbox_seq);
+
 -- The calls and messages of the last day for ids that runs use one after another. `SeenKey` describes the columns.
 CREATE TABLE event_store.seen_keys (
     namespace    text COLLATE "C" NOT NULL,

@@ -47,6 +47,8 @@ def _encode_write(write: JsonWrite) -> _Form:
             return _row("move_edge", {**at, "to": parent.incarnation})
         case k.MoveMessages(head=head, to=to, consumed_since=since):
             return _row("move_messages", {"head": head, "to": to, "consumed_since": since})
+        case k.LeaveMessages():
+            return _row("leave_messages", rows.plain_row(write))
         case k.RememberMessages():
             return _row("remember_messages", rows.remembered_row(write))
         case k.WriteSeenKey(row=seen):

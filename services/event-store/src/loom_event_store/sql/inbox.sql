@@ -7,7 +7,19 @@ SELECT * FROM own.inbox WHERE head = :head AND message_id = :message_id;
 SELECT * FROM own.inbox WHERE head = :head ORDER BY inbox_seq;
 
 -- name: last_inbox_seq
-SELECT coalesce(max(inbox_seq), 0) FROM own.inbox WHERE head = :head;
+SELECT coalesce(max(inbox_seq), 0) FROM (
+    SELECT max(inbox_seq) AS inbox_seq FROM own.inbox WHERE head = :head
+    UNION ALL
+    SELECT max(inbox_seq) FROM own.past_messages WHERE chain = (SELECT chain FROM own.heads WHERE head = :head)
+) AS newest;
+
+-- name: consumed_messages (postgres)
+SELECT * FROM own.inbox WHERE head = :head AND consumed_at_seq IS NOT NULL AND octet_length(payload) <= :bytes_max
+ ORDER BY inbox_seq DESC LIMIT :limit;
+
+-- name: consumed_messages (sqlite)
+SELECT * FROM inbox WHERE head = :head AND consumed_at_seq IS NOT NULL AND length(CAST(payload AS blob)) <= :bytes_max
+ ORDER BY inbox_seq DESC LIMIT :limit;
 
 -- name: oldest_message (postgres)
 -- any key if :key is null

@@ -12,8 +12,14 @@ VALUES (:namespace, :execution_id, :key, :incarnation, :digest, :response, :seen
 INSERT OR REPLACE INTO seen_keys (namespace, execution_id, key, incarnation, response, seen_at)
 SELECT :namespace, :execution_id, 'message ' || message_id, :incarnation,
        '{"inbox_seq":' || inbox_seq || ',"resumed":' || CASE WHEN resumed THEN 'true' ELSE 'false' END || '}', :at
-  FROM inbox
- WHERE head = :head AND name <> '' AND (consumed_at >= :consumed_since OR consumed_at_seq IS NULL AND next_start IS NULL);
+  FROM (
+    SELECT message_id, name, inbox_seq, resumed FROM inbox
+     WHERE head = :head AND (consumed_at >= :consumed_since OR consumed_at_seq IS NULL AND next_start IS NULL)
+    UNION ALL
+    SELECT message_id, name, inbox_seq, resumed FROM past_messages
+     WHERE chain = (SELECT chain FROM heads WHERE head = :head) AND consumed_at >= :consumed_since
+  )
+ WHERE name <> '';
 
 -- name: forget_seen_keys (sqlite)
 DELETE FROM seen_keys

@@ -46,9 +46,8 @@ def _apply_one(statements: Statements, write: AnyWrite) -> None:
             statements.run("write_edge", **rows.edge_row(edge))
         case k.MoveEdge(edge=edge, parent=parent):
             statements.run("move_edge", **rows.edge_row(edge), to=parent.incarnation)
-        case k.MoveMessages(head=head, to=to, consumed_since=since):
-            statements.run("move_messages", head=head, to=to, consumed_since=since)
-            statements.run("move_value_uses", head=head, to=to)
+        case k.MoveMessages() | k.LeaveMessages():
+            _pass_on_messages(statements, write)
         case k.RememberMessages():
             statements.run("remember_messages", **rows.remembered_row(write))
         case k.WriteSeenKey(row=seen):
@@ -165,10 +164,23 @@ def _write_budget(statements: Statements, write: WriteBudget) -> None:
         statements.run("write_budget_wait", **row)
 
 
+def _pass_on_messages(statements: Statements, write: k.MoveMessages | k.LeaveMessages) -> None:
+    row = rows.plain_row(write)
+    if isinstance(write, k.MoveMessages):
+        statements.run("move_messages", **row)
+        statements.run("move_value_uses", **row)
+        return
+    for name in ("move_large_replies", "forget_past_messages", "leave_messages"):
+        statements.run(name, head=write.head, to=write.to, consumed_since=write.consumed_since)
+    for message_id, digest in write.digests.items():
+        statements.run("write_past_digest", head=write.head, message_id=message_id, digest=digest)
+
+
 def _remove_rows(statements: Statements, write: k.RemoveRows) -> None:
     statements.run("mark_values_unused", head=write.head, at=write.at)
     for table in ("value_uses", "events", "metas", "blobs", "reports", "inbox", "grants", "refusals", "pins"):
         statements.run(f"remove_{table}", head=write.head)
+    statements.run("remove_past_messages", head=write.head)
     statements.run("remove_audits", head=write.head)
     statements.run("remove_repairs", head=write.head)
     statements.run("remove_approvals", head=write.head)

@@ -21,6 +21,7 @@ from loom.kernel.model.raw_json import RawJson, encode
 from loom.kernel.model.records import Meta, StepReport, Transcript
 from loom.kernel.store.budgets import BudgetRow, ReservationRow
 from loom.kernel.store.change import RememberMessages, WriteHint
+from loom.kernel.store.past_messages import PastMessage
 from loom.kernel.store.rates import RateRow
 from loom.kernel.store.seen_keys import SeenKey
 
@@ -191,6 +192,17 @@ message_from = _make_reader(
     next_start=RawJson,
 )
 """Read a row of `inbox`."""
+
+past_message_from = _make_reader(
+    PastMessage,
+    {name: name for name in _columns(PastMessage)},
+    chain=Chain,
+    incarnation=Incarnation,
+    resumed=bool,
+    reply=RawJson,
+    reply_types=RawJson,
+)
+"""Read a row of `past_messages`."""
 
 seen_key_from = _make_reader(
     SeenKey, {name: name for name in _columns(SeenKey)}, incarnation=Incarnation, response=RawJson

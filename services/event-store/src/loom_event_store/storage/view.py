@@ -20,6 +20,7 @@ from loom.kernel.model.raw_json import RawJson
 from loom.kernel.model.records import Meta, StepReport, Transcript
 from loom.kernel.rules.lists import choose_index
 from loom.kernel.store.change import ForgetTombstones, ForgetValues
+from loom.kernel.store.past_messages import PastMessage
 from loom.kernel.store.rates import RateRow
 from loom.kernel.store.seen_keys import SeenKey
 from loom.kernel.store.view import PendingItems, StoreRow, Ts, UncheckedEdge
@@ -237,6 +238,12 @@ class SqlView(SqlBudgetView, SqlFlowControlView, SqlFailureView, SqlErasureView)
 
     def last_inbox_seq(self, head: int) -> int:
         return self._number("last_inbox_seq", head=head)
+
+    def consumed_messages(self, head: int, bytes_max: int, limit: int) -> tuple[InboxMessage, ...]:
+        return self._all("consumed_messages", rows.message_from, head=head, bytes_max=bytes_max, limit=limit)
+
+    def past_message(self, chain: Chain, message_id: str) -> PastMessage | None:
+        return self._first("past_message", rows.past_message_from, chain=int(chain), message_id=message_id)
 
     def messages_for_next_run(self, head: int) -> tuple[tuple[str, bool], ...]:
         return self._all("messages_for_next_run", lambda row: (row["message_id"], bool(row["can_start"])), head=head)

@@ -203,6 +203,7 @@ JsonWrite = (
     | change.WriteEdge
     | change.MoveEdge
     | change.MoveMessages
+    | change.LeaveMessages
     | change.RememberMessages
     | change.WriteSeenKey
     | change.ForgetSeenKeys

@@ -25,7 +25,6 @@ from loom.kernel.model.events import TERMINAL_KINDS, Event, kind_of
 from loom.kernel.model.gates import FEATURES
 from loom.kernel.model.heads import LIVE, GrantRow, Head, InboxMessage, LeaderLease, Node, Pin, RefusalRow, Status
 from loom.kernel.model.hints import Envelope
-from loom.kernel.model.large_values import list_digests
 from loom.kernel.model.objects import ObjectName
 from loom.kernel.model.pages import fit, size_of_edge, size_of_event, size_of_message, size_of_report
 from loom.kernel.model.parks import Edge, children_of
@@ -48,6 +47,7 @@ from loom.kernel.store.change import (
     ForgetSeenKeys,
     ForgetTombstones,
     ForgetValues,
+    LeaveMessages,
     MoveEdge,
     MoveMessages,
     Refusal,
@@ -90,16 +90,16 @@ from loom.stores.memory_budgets import BudgetRows
 from loom.stores.memory_erasure import ErasureRows
 from loom.stores.memory_failures import FailureRows
 from loom.stores.memory_flow_control import is_free
+from loom.stores.memory_messages import MessageRows
 from loom.stores.memory_rates import RateRows
 from loom.stores.memory_schedules import ScheduleRows
-from loom.stores.memory_seen_keys import SeenKeyRows
 from loom.stores.memory_workers import list_known, list_polling
 from loom.tracing import current, current_length
 
 A = TypeVar("A")
 
 
-class Rows(BudgetRows, RateRows, SeenKeyRows, ScheduleRows, ErasureRows, FailureRows):
+class Rows(BudgetRows, RateRows, MessageRows, ScheduleRows, ErasureRows, FailureRows):
     """The tables as dicts, with the methods of the kernel's `StoreView`."""
 
     def __init__(self, clock: Clock) -> None:
@@ -112,7 +112,6 @@ class Rows(BudgetRows, RateRows, SeenKeyRows, ScheduleRows, ErasureRows, Failure
         self.log: dict[int, list[Event]] = defaultdict(list)
         self.batches: dict[tuple[int, str], Event] = {}
         self.edges: MutableMapping[tuple[Incarnation, str], Edge] = {}
-        self.inboxes: dict[int, dict[str, InboxMessage]] = defaultdict(dict)
         self.approval_rows: dict[tuple[Chain, str], Approval] = {}
         self.last_approval = 0
         self.meta_rows: dict[int, Meta] = {}
@@ -181,35 +180,6 @@ class Rows(BudgetRows, RateRows, SeenKeyRows, ScheduleRows, ErasureRows, Failure
 
     def edges_of_parent(self, parent: ExecutionRef) -> tuple[Edge, ...]:
         return tuple(edge for edge in self.edges.values() if edge.parent.incarnation == parent.incarnation)
-
-    def message(self, head: int, message_id: str) -> InboxMessage | None:
-        return self.inboxes[head].get(message_id)
-
-    def messages(self, head: int) -> tuple[InboxMessage, ...]:
-        return tuple(sorted(self.inboxes[head].values(), key=lambda message: message.inbox_seq))
-
-    def waiting(self, head: int) -> list[InboxMessage]:
-        waiting = (message for message in self.inboxes[head].values() if message.consumed_at_seq is None)
-        return sorted(waiting, key=lambda message: message.inbox_seq)
-
-    def oldest_message(self, head: int, name: str, key: str | None) -> InboxMessage | None:
-        return next(
-            (message for message in self.waiting(head) if message.name == name and key in (None, message.key)), None
-        )
-
-    def waiting_messages(self, head: int) -> int:
-        return len(self.waiting(head))
-
-    def count_unread(self, head: int, name: str, key: str | None) -> int:
-        return sum(message.name == name and key in (None, message.key) for message in self.waiting(head))
-
-    def last_inbox_seq(self, head: int) -> int:
-        return max((message.inbox_seq for message in self.inboxes[head].values()), default=0)
-
-    def messages_for_next_run(self, head: int) -> tuple[tuple[str, bool], ...]:
-        return tuple(
-            (each.message_id, each.next_start != "null") for each in self.waiting(head) if each.next_start is not None
-        )
 
     def approval(self, chain: Chain, key: str) -> Approval | None:
         return self.approval_rows.get((chain, key))
@@ -518,10 +488,8 @@ class Rows(BudgetRows, RateRows, SeenKeyRows, ScheduleRows, ErasureRows, Failure
                 self.edges[edge.parent.incarnation, edge.child_key] = edge
             case MoveEdge(edge, parent):
                 self._move_edge(edge, parent)
-            case MoveMessages(head, to, consumed_since):
-                self._move_messages(head, to, consumed_since)
-            case RememberMessages(head):
-                self.remember_messages(write, self.inboxes[head].values())
+            case MoveMessages() | LeaveMessages() | RememberMessages():
+                self.pass_on_messages(write)
             case WriteSeenKey(seen):
                 self.write_seen_key(seen)
             case ForgetSeenKeys(before):
@@ -629,20 +597,6 @@ class Rows(BudgetRows, RateRows, SeenKeyRows, ScheduleRows, ErasureRows, Failure
         )
         self.report_rows[write.head] = [*kept, report]
 
-    def _move_messages(self, head: int, to: int, consumed_since: Instant | None) -> None:
-        if consumed_since is None:
-            moving = [row for row in self.waiting(head) if row.next_start is not None]
-        else:
-            inbox = self.inboxes[head].values()
-            moving = [row for row in inbox if row.consumed_at is None or row.consumed_at >= consumed_since]
-        for message in moving:
-            self.inboxes[to][message.message_id] = self.inboxes[head].pop(message.message_id)
-        texts = (
-            (row.payload, row.types, row.reply, row.reply_types, row.next_start) for row in self.inboxes[to].values()
-        )
-        moved = set(list_digests(text for some in texts for text in some))
-        self.value_uses[to] |= {key for key in self.value_uses[head] if key[1] in moved}
-
     def _write_head(self, head: Head) -> None:
         before = self.heads.get(head.row_id)
         if before is not None and before.execution_id != head.execution_id:
@@ -671,6 +625,7 @@ class Rows(BudgetRows, RateRows, SeenKeyRows, ScheduleRows, ErasureRows, Failure
 
     def _remove(self, head: int, parent: ExecutionRef, at: Instant) -> None:
         self._release_values(head, at)
+        self.remove_past_messages(self.heads[head])
         for table in (
             self.log,
             self.inboxes,

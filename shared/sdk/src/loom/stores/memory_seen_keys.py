@@ -11,6 +11,7 @@ from loom.kernel.model.approvals import DECISION
 from loom.kernel.model.heads import InboxMessage
 from loom.kernel.model.raw_json import encode
 from loom.kernel.store.change import RememberMessages
+from loom.kernel.store.past_messages import PastMessage
 from loom.kernel.store.seen_keys import MESSAGE, SeenKey
 
 
@@ -29,10 +30,10 @@ class SeenKeyRows:
         self.seen_keys[place] = row
         self.seen_keys.move_to_end(place)
 
-    def remember_messages(self, write: RememberMessages, inbox: Iterable[InboxMessage]) -> None:
+    def remember_messages(self, write: RememberMessages, inbox: Iterable[InboxMessage | PastMessage]) -> None:
         for message in inbox:
-            consumed_at = message.consumed_at
-            stays = message.next_start is None if consumed_at is None else consumed_at >= write.consumed_since
+            consumed_at, moves = message.consumed_at, isinstance(message, InboxMessage) and message.next_start
+            stays = not moves if consumed_at is None else consumed_at >= write.consumed_since
             if stays and message.name != DECISION:
                 row = SeenKey(
                     namespace=write.run.namespace,

@@ -77,7 +77,7 @@ class IndexedRows(Rows):
     def waiting(self, head: int) -> list[InboxMessage]:
         return list(self.inboxes[head].find("waiting"))
 
-    def last_inbox_seq(self, head: int) -> int:
+    def last_own_seq(self, head: int) -> int:
         return next((message.inbox_seq for message in self.inboxes[head].find("newest")), 0)
 
     def list_for_polls(self) -> Iterable[Head]:

@@ -236,3 +236,46 @@ def test_wrong_names_are_refused_at_the_call(names, type, error, text):
         return "refused"
 
     assert play(wrong) == "refused"
+
+
+def count_calls(calls, names):
+    """Return a function that fills the inbox, and counts the calls from then on."""
+
+    async def fill(env):
+        await send_all(env, names)
+        ask = env.memory.ask
+        env.memory.ask = lambda call: calls.update([type(call)]) or ask(call)
+
+    return fill
+
+
+def test_a_waiting_message_and_its_step_need_three_calls_and_few_reads():
+    calls = Counter()
+
+    async def echo(value):
+        return value
+
+    @loom.workflow
+    async def backlog(ctx):
+        return [await ctx.step("echo", echo, await ctx.receive("job")) for _ in range(100)]
+
+    assert play(backlog, before=count_calls(calls, ["job"] * 100)) == list(range(100))
+    assert calls.total() <= 320, calls
+
+
+@pytest.mark.parametrize(("between", "refused"), [("batch", 1), ("names", 0)])
+def test_messages_that_were_read_ahead_may_go_to_other_waits(between, refused):
+    calls = Counter()
+
+    @loom.workflow
+    async def mixed(ctx):
+        got = [await ctx.receive("job") for _ in range(8)]
+        if between == "batch":
+            got += await ctx.receive_many("job", most=4, within=1)
+        else:
+            got += [(await ctx.receive(["job", "other"])).payload for _ in range(4)]
+        before = calls[c.Append]
+        return [[*got, await ctx.receive("job")], calls[c.Append] - before]
+
+    flushes = between == "batch"
+    assert play(mixed, before=count_calls(calls, ["job"] * 13)) == [list(range(13)), 1 + flushes + refused]

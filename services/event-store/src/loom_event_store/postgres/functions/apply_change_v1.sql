@@ -101,6 +101,11 @@ BEGIN
                         OR refers_to(used.digest, next_start, NULL))
              )
             ON CONFLICT DO NOTHING;
+        WHEN 'leave_messages' THEN
+            PERFORM leave_messages(
+                p_head => (new_row->>'head')::bigint, p_to => (new_row->>'to')::bigint,
+                p_since => (new_row->>'consumed_since')::bigint, p_digests => new_row->'digests'
+            );
         WHEN 'remember_messages' THEN
             PERFORM remember_messages(new_row);
         WHEN 'seen_key' THEN

@@ -12,6 +12,10 @@ BEGIN
      ORDER BY digest FOR UPDATE;
     PERFORM remove_value_uses(head, at) FROM (SELECT DISTINCT head FROM value_uses WHERE head = ANY (p_heads)) AS users;
     DELETE FROM inbox WHERE head = ANY (p_heads);
+    DELETE FROM past_messages WHERE chain = ANY (ARRAY( -- with the last run of their chain
+        SELECT chain FROM heads
+         WHERE head = ANY (p_heads) AND link > 1 AND final_status IS DISTINCT FROM 'continued' AND rerun_as IS NULL
+    ));
     DELETE FROM approvals WHERE head = ANY (p_heads);
     DELETE FROM grants WHERE head = ANY (p_heads);
     DELETE FROM refusals WHERE head = ANY (p_heads);

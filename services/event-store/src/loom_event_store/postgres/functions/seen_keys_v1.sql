@@ -14,11 +14,19 @@ CREATE OR REPLACE FUNCTION event_store.remember_messages(given jsonb) RETURNS vo
 LANGUAGE plpgsql VOLATILE SET enable_seqscan = off SET jit = off AS $$
 BEGIN
     INSERT INTO event_store.seen_keys (namespace, execution_id, key, incarnation, response, seen_at)
-    SELECT given->>'namespace', given->>'execution_id', 'message ' || message_id, (given->>'incarnation')::bigint,
+    SELECT DISTINCT ON (message_id)
+           given->>'namespace', given->>'execution_id', 'message ' || message_id, (given->>'incarnation')::bigint,
            '{"inbox_seq":' || inbox_seq || ',"resumed":' || resumed || '}', (given->>'at')::bigint
-      FROM event_store.inbox
-     WHERE head = (given->>'head')::bigint AND name <> ''
-       AND (consumed_at >= (given->>'consumed_since')::bigint OR consumed_at_seq IS NULL AND next_start IS NULL)
+      FROM (
+        SELECT message_id, name, inbox_seq, resumed FROM event_store.inbox
+         WHERE head = (given->>'head')::bigint
+           AND (consumed_at >= (given->>'consumed_since')::bigint OR consumed_at_seq IS NULL AND next_start IS NULL)
+        UNION ALL
+        SELECT message_id, name, inbox_seq, resumed FROM event_store.past_messages
+         WHERE chain = (SELECT chain FROM event_store.heads WHERE head = (given->>'head')::bigint)
+           AND consumed_at >= (given->>'consumed_since')::bigint
+      ) AS staying
+     WHERE name <> ''
     ON CONFLICT (namespace, execution_id, key) DO UPDATE SET (incarnation, response, seen_at)
         = (excluded.incarnation, excluded.response, excluded.seen_at);
 END

@@ -66,6 +66,17 @@ BEGIN
         RETURN;
     END IF;
     SELECT coalesce(max(i.inbox_seq), 0) + 1 INTO next_seq FROM inbox AS i WHERE i.head = h.head;
+    IF h.link > 1 THEN
+        IF given.message_id = ( -- in this form, only the primary key fits (H56)
+            SELECT message_id FROM past_messages WHERE chain = h.chain AND message_id >= given.message_id
+             ORDER BY message_id LIMIT 1
+        ) THEN
+            RETURN;
+        END IF;
+        next_seq := greatest(next_seq, (
+            SELECT past.inbox_seq + 1 FROM past_messages AS past WHERE chain = h.chain ORDER BY past.inbox_seq DESC LIMIT 1
+        ));
+    END IF;
     IF h.status = 'parked' AND NOT h.unknown_tail THEN
         SELECT w.form->>'id', batch IS NOT NULL INTO wait, fills_batch
           FROM jsonb_array_elements(h.waits) WITH ORDINALITY AS w (form, number),

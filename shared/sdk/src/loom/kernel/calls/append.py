@@ -34,7 +34,7 @@ class PendingWork:
 
 @lenient_dataclass
 class Appended:
-    """The result of an append. `log`: its events, as in a claim, if all are outcomes of children and they are short."""
+    """The result of an append. `log`: its events, as in a claim, if all are short messages or short outcomes."""
 
     first_seq: Sequence
     last_seq: Sequence

@@ -38,6 +38,7 @@ from loom.kernel.store.view import View
 MAX_JUMP = 2**31
 """How much a position may exceed the last one."""
 
+_COPIES = ({EventKind.MESSAGE_CONSUMED}, {EventKind.CHILD_OUTCOME})  # appends whose payloads the store writes
 _OF_REPLAY_5 = {
     EventKind.EXECUTION_MESSAGE_REPLIED: requests.reply,
     EventKind.EXECUTION_MESSAGE_REJECTED: requests.reply,
@@ -64,12 +65,12 @@ def append_to(
     `edges` are those that the same transaction has changed already.
     """
     check_own(call.credential, call.namespace, call.execution_id)
-    has_outcomes = batch is None and {event.kind for event in call.events} == {EventKind.CHILD_OUTCOME}
+    has_copies = batch is None and {event.kind for event in call.events} in _COPIES
     earlier = named_head(view, call)
     repeat = first_event(view, earlier, call, batch)
     if repeat is not None and earlier is not None:
         last = Sequence(repeat.seq + len(call.events) - 1)
-        log = encode_outcomes(view.events(earlier.row_id, repeat.seq, len(call.events))) if has_outcomes else None
+        log = encode_copies(view.events(earlier.row_id, repeat.seq, len(call.events))) if has_copies else None
         return None, c.Appended(first_seq=repeat.seq, last_seq=last, pending=read_pending_work(view, earlier), log=log)
     head = view.head_named(call.namespace, call.execution_id)
     writer = authorize_writer(head, call.credential, call.incarnation, tx)
@@ -95,12 +96,12 @@ def append_to(
     if call.settlements:
         changes.write(*budgets.write_settlements(view, tx, head, call.settlements))
     waiting = _read_pending_after(view, changes, call)
-    first_seq, log = Sequence(head.last_seq + 1), encode_outcomes(tuple(changes.events)) if has_outcomes else None
+    first_seq, log = Sequence(head.last_seq + 1), encode_copies(tuple(changes.events)) if has_copies else None
     return changes, c.Appended(first_seq=first_seq, last_seq=changes.head.last_seq, pending=waiting, log=log)
 
 
-def encode_outcomes(events: tuple[Event, ...]) -> str | None:
-    """Return the `log` for the response to an append of these outcomes, so that the owner needn't read them."""
+def encode_copies(events: tuple[Event, ...]) -> str | None:
+    """Return the `log` for the response to an append of messages or outcomes, so that the owner needn't read them."""
     return encode_log(events) if sum(size_of(event.payload, event.types) for event in events) <= LOGS_BYTES else None
 
 

@@ -20,15 +20,13 @@ from loom.kernel.rules.change_builder import ChangeBuilder, merge_changes
 from loom.kernel.rules.end import close_log, read_cancel_request
 from loom.kernel.rules.fence import authorize_writer, check_own
 from loom.kernel.rules.idempotency import first_event, named_head, pass_on_start_key
+from loom.kernel.rules.past_messages import pass_on_messages
 from loom.kernel.rules.records import replace_meta
 from loom.kernel.rules.sizes import check_payload_size
 from loom.kernel.rules.start import choose_version, record_start
-from loom.kernel.store.change import Change, MoveEdge, MoveMessages, TxContext, WriteMeta
+from loom.kernel.store.change import Change, MoveEdge, TxContext, WriteMeta
 from loom.kernel.store.digests import digest_of, ended_link_id
 from loom.kernel.store.view import View
-
-REMEMBERED_MS = 24 * 3600 * 1000
-"""How long the ids of consumed messages are kept across links, so that the next one recognises a repeated send."""
 
 
 def continue_as_new(view: View, call: c.ContinueAsNew, tx: TxContext) -> Change:
@@ -138,8 +136,7 @@ def _carry_over(ended: ChangeBuilder, following: ChangeBuilder, ignore_outcomes:
             following.write_edge(replace(edge, parent=new, ignored=True))
     for edge in ended.view.edges_of_child(old):
         following.write_edge(replace(edge, child=new))
-    since = Instant(ended.tx.now - REMEMBERED_MS)
-    following.write(MoveMessages(ended.head.row_id, following.head.row_id, consumed_since=since))
+    following.write(*pass_on_messages(ended.view, ended.head, following.head, ended.tx))
 
 
 def carry_meta(ended: ChangeBuilder, following: ChangeBuilder, given: NewMeta | None) -> None:

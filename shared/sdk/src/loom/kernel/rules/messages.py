@@ -16,13 +16,14 @@ from loom.kernel.rules.change_builder import ChangeBuilder
 from loom.kernel.rules.earlier_runs import locate_other_chain, locate_replacement, recall_message
 from loom.kernel.rules.fence import authorize, is_of_chain, of_chain
 from loom.kernel.rules.message_batches import answer_batch, locate_full_batch
+from loom.kernel.rules.past_messages import has_same_payload, locate_message
 from loom.kernel.rules.resume import answer_with_message
 from loom.kernel.rules.sizes import check_payload_size
 from loom.kernel.rules.start import record_start, start_if_absent
 from loom.kernel.rules.successors import BY_REQUEST, hand_over, open_run
 from loom.kernel.store.change import Change, TxContext
 from loom.kernel.store.digests import chain_id
-from loom.kernel.store.sameness import is_same_value
+from loom.kernel.store.past_messages import PastMessage
 from loom.kernel.store.view import View
 
 
@@ -73,7 +74,7 @@ def choose_chain(view: View, named: Head | None, chain: SeenChain) -> SeenChain:
 
 def _find_repeat(view: View, named: Head | None, chain: SeenChain, call: c.Send) -> c.Sent | None:
     """Return the first response of a retry. If an earlier run has the message and was deleted, any content will do."""
-    first = view.message(named.row_id, call.message_id) if named and is_of_chain(named, chain) else None
+    first = locate_message(view, named, call.message_id) if named and is_of_chain(named, chain) else None
     if first is not None:
         return _repeat_result(view, first, call)
     may_be_seen = (named and named.is_serial) or (call.start and call.start.if_exists)
@@ -81,7 +82,7 @@ def _find_repeat(view: View, named: Head | None, chain: SeenChain, call: c.Send)
     if seen is None or seen.response is None:
         return None
     run = view.head_of(seen.incarnation)
-    first = None if run is None else view.message(run.row_id, call.message_id)
+    first = None if run is None else locate_message(view, run, call.message_id)
     return c.Sent(**seen.response.parse()) if first is None else _repeat_result(view, first, call)
 
 
@@ -119,10 +120,10 @@ def _check_sender(view: View, call: c.Send, tx: TxContext) -> None:
         raise IllegalTransition(f"{call.sender.execution_id} is parked: only running executions can send messages")
 
 
-def _repeat_result(view: View, first: InboxMessage, call: c.Send) -> c.Sent:
+def _repeat_result(view: View, first: InboxMessage | PastMessage, call: c.Send) -> c.Sent:
     """Raises KeyReused for another message. Its `is_own` tells a worker that the same run has sent the first one."""
     has_same_label = (first.name, first.key) == (call.name, call.key)
-    if not has_same_label or not is_same_value(view, call.namespace, first.payload, call.payload, call.types):
+    if not has_same_label or not has_same_payload(view, first, call):
         is_own = has_same_label and first.sender is not None and first.sender == _name_sender(call)
         raise KeyReused(f"the message id {call.message_id} was used for another message", is_own=is_own or None)
     return c.Sent(inbox_seq=first.inbox_seq, resumed=first.resumed)

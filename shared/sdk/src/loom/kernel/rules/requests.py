@@ -18,7 +18,9 @@ from loom.kernel.rules.change_builder import ChangeBuilder
 from loom.kernel.rules.earlier_runs import locate_other_chain, lock_run, recall_message
 from loom.kernel.rules.fence import of_chain
 from loom.kernel.rules.messages import choose_chain
+from loom.kernel.rules.past_messages import locate_message
 from loom.kernel.store.change import Change, TxContext
+from loom.kernel.store.past_messages import PastMessage
 from loom.kernel.store.view import View
 
 
@@ -52,7 +54,7 @@ def _awaits_reply(changes: ChangeBuilder, message: InboxMessage) -> bool:
 
 
 def is_received_by(view: View, head: Head, message: InboxMessage) -> bool:
-    """Return whether this run has consumed the message. Its inbox also has those that earlier runs have consumed."""
+    """Return whether this run has consumed the message. Its inbox may have those of earlier runs, too."""
     event = None if message.consumed_at_seq is None else view.event(head.row_id, message.consumed_at_seq)
     if event is None or event.kind != EventKind.MESSAGE_CONSUMED:
         return False
@@ -71,9 +73,9 @@ def withdraw_message(view: View, call: c.WithdrawMessage, tx: TxContext) -> Chan
     Also mark one that an ended run has left without a reply, because a rerun could make it unread again.
     """
     head, message = _find_message(view, call)
-    if message.consumed_at_seq is None:
+    if isinstance(message, InboxMessage) and message.consumed_at_seq is None:
         marked = mark_withdrawn(message, tx.now)
-    elif head.ended and message.reply_status is None:
+    elif isinstance(message, InboxMessage) and head.ended and message.reply_status is None:
         marked = replace(message, reply_status="withdrawn")
     else:
         return Change((), c.Reply(status=_describe(view, head, message).status))  # its caller may not read the reply
@@ -87,22 +89,24 @@ def mark_withdrawn(message: InboxMessage, at: Instant) -> InboxMessage:
     return replace(message, consumed_at_seq=Sequence(0), consumed_at=at, reply_status="withdrawn")
 
 
-def _find_message(view: View, call: c.ReadReply | c.WithdrawMessage) -> tuple[Head, InboxMessage]:
+def _find_message(view: View, call: c.ReadReply | c.WithdrawMessage) -> tuple[Head, InboxMessage | PastMessage]:
     """Return the message and the run that has it, which may have lost the id to a successor."""
     named = view.head_named(call.namespace, call.execution_id)
     chain = choose_chain(view, named, call.chain)
     head = locate_other_chain(view, named, chain) or named
-    if head and head.is_serial and not view.message(head.row_id, call.message_id):
+    if head and head.is_serial and not locate_message(view, head, call.message_id):
         seen = recall_message(view, call)
         head = (seen and view.head_of(seen.incarnation)) or head
     head = of_chain(head, chain, of=call.execution_id)
-    message = view.message(head.row_id, call.message_id)
+    message = locate_message(view, head, call.message_id)
     if message is None or message.name == DECISION:  # senders must not withdraw a decision
         raise NotFound(f"{head.execution_id} has no message {call.message_id}", execution_id=head.execution_id)
     return head, message
 
 
-def _describe(view: View, head: Head, message: InboxMessage) -> c.Reply:
+def _describe(view: View, head: Head, message: InboxMessage | PastMessage) -> c.Reply:
+    if isinstance(message, PastMessage):
+        return c.Reply(status=message.reply_status or "unanswered", payload=message.reply, types=message.reply_types)
     if message.reply_status == "withdrawn" and message.consumed_at_seq:  # too late: the workflow has acted on it
         return c.Reply(status="unanswered")
     if message.reply_status is not None:

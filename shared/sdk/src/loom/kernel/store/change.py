@@ -96,8 +96,25 @@ class MoveMessages(Write):
 
 
 @dataclass(frozen=True, slots=True)
+class LeaveMessages(Write):
+    """Write a PastMessage for each message that was consumed since then, and delete the older ones of the chain.
+
+    A message whose reply has a large value moves to the next link instead, because only a run keeps such a value.
+    MoveMessages must follow, which passes the value on.
+    """
+
+    head: int
+    to: int
+    consumed_since: Instant
+    digests: dict[str, str]  # by message id
+
+
+@dataclass(frozen=True, slots=True)
 class RememberMessages(Write):
-    """Write a SeenKey for each message that stays: unread without a `next_start`, or consumed since then."""
+    """Write a SeenKey for each message that stays: unread without a `next_start`, or consumed since then.
+
+    The past messages of the run's chain count, too.
+    """
 
     head: int
     run: ExecutionRef

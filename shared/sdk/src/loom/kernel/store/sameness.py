@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from base64 import b64decode
 from contextlib import suppress
+from hashlib import sha256
 
 from loom.ids import Namespace
 from loom.kernel.model import coded_values
@@ -11,6 +12,7 @@ from loom.kernel.model.canonical_json import make_canonical
 from loom.kernel.model.large_values import list_digests, read_reference
 from loom.kernel.model.objects import Pointer, read_pointer
 from loom.kernel.model.raw_json import RawJson
+from loom.kernel.store.digests import digest_of_text
 from loom.kernel.store.view import View
 
 
@@ -27,17 +29,39 @@ def is_same_value(
     return has_same_references and make_canonical(one, types) == make_canonical(other, types)
 
 
-def _resolve(view: View, namespace: Namespace, value: RawJson) -> RawJson | bytes:
-    """Return the coded bytes or the JSON that the value stands for."""
+def digest_value(value: RawJson, types: RawJson | None) -> str:
+    """Return a digest by which `has_digest` recognises the same value. The value must not be a large one."""
+    return _list_identities(_decode_marker(value), types)[0]
+
+
+def has_digest(view: View, namespace: Namespace, digest: str, again: RawJson, types: RawJson | None) -> bool:
+    """Return what `is_same_value` would, for a first value of which only the digest is left."""
+    return digest in _list_identities(_resolve(view, namespace, again), types)
+
+
+def _list_identities(value: RawJson | bytes, types: RawJson | None) -> list[str]:
+    """Return the digest of the canonical JSON, or else those of the fingerprint and of the coded bytes."""
+    if isinstance(value, bytes):
+        return [sha256(part).hexdigest() for part in coded_values.split_fingerprint(value) if part is not None]
+    return [digest_of_text(make_canonical(value, types))]
+
+
+def _decode_marker(value: RawJson) -> RawJson | bytes:
     with suppress(ValueError):  # it only looks like a marker
         if marker := coded_values.MARKER.fullmatch(value):
             return b64decode(marker[1])
+    return value
+
+
+def _resolve(view: View, namespace: Namespace, value: RawJson) -> RawJson | bytes:
+    """Return the coded bytes or the JSON that the value stands for."""
+    with suppress(ValueError):  # it only looks like a reference
         if (reference := read_reference(value)) and (data := view.value_bytes(namespace, reference.digest)):
             if pointer := read_pointer(data):
                 return _stand_in_for(pointer)
             is_coded = data.startswith(coded_values.LARGE)
             return data.removeprefix(coded_values.LARGE) if is_coded else RawJson(data.decode())
-    return value
+    return _decode_marker(value)
 
 
 def _stand_in_for(pointer: Pointer) -> bytes:

@@ -18,6 +18,7 @@ from loom.kernel.model.records import Meta, StepReport, Transcript
 from loom.kernel.store.budgets import BudgetView
 from loom.kernel.store.change import ForgetTombstones, ForgetValues
 from loom.kernel.store.flow_control import FlowControlView, Waiter
+from loom.kernel.store.past_messages import PastMessage
 from loom.kernel.store.rates import RateRow
 from loom.kernel.store.seen_keys import SeenKey
 
@@ -111,7 +112,13 @@ class View(BudgetView, FlowControlView, Protocol):
     def count_unread(self, head: int, name: str, key: str | None) -> int:
         """Count the unread messages with this name. Without a `key` any key will do."""
 
-    def last_inbox_seq(self, head: int) -> int: ...
+    def last_inbox_seq(self, head: int) -> int:
+        """Return the highest number in the inbox and among the past messages of its chain, or 0."""
+
+    def consumed_messages(self, head: int, bytes_max: int, limit: int) -> tuple[InboxMessage, ...]:
+        """Return the newest consumed messages whose payload has at most `bytes_max`."""
+
+    def past_message(self, chain: Chain, message_id: str) -> PastMessage | None: ...
 
     def messages_for_next_run(self, head: int) -> tuple[tuple[str, bool], ...]:
         """Return the id of each unread message with a `next_start`, and whether that isn't null. Oldest first."""

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import deque
 from collections.abc import Iterable
 
 from loom.kernel import calls as c
@@ -25,6 +26,9 @@ class Inbox:
         self._log = log
         self._unread: dict[str, _Label] = {}  # by message id, oldest first: those up to `_after`
         self._after = 0
+        self._repeated: _Label | None = None  # of the last wait, if that was the only one
+        self._ahead: deque[tuple[str, _Label]] = deque()  # the next messages for that wait
+        self._page = 1
 
     async def take_oldest(self, waits: Iterable[Command]) -> tuple[Command, str] | None:
         """Return the first wait for the oldest message that any of them matches, and the id of that message.
@@ -38,15 +42,29 @@ class Inbox:
         name, key = self._unread.pop(message_id)
         return next(wait for label, wait in wanted.items() if label in ((name, key), (name, None))), message_id
 
+    def forget_ahead(self) -> None:
+        """Read again for the next wait, because a batch or a sender has taken messages away."""
+        self._repeated = None
+
     async def _find_only(self, wanted: dict[_Label, Command]) -> str | None:
+        """While the same wait repeats, read twice as far ahead each time. So at most half is read in vain."""
         for name, key in wanted:
-            for message in await self._read(name=name, key=key, limit=1):
-                self._unread[message.message_id] = message.name, message.key
-                return message.message_id
+            if self._repeated != (name, key):
+                self._repeated, self._ahead, self._page = (name, key), deque(), 1
+            if self._ahead:
+                await self._log.flush()  # as a read does: a message without other events is cheaper to consume
+            else:
+                page = await self._read(name=name, key=key, limit=self._page)
+                self._ahead += ((message.message_id, (message.name, message.key)) for message in page)
+                self._page = min(PAGE, 2 * len(page) or 1)
+            if self._ahead:
+                message_id, label = self._ahead.popleft()
+                self._unread[message_id] = label
+                return message_id
         return None
 
     async def _find_among(self, wanted: dict[_Label, Command]) -> str | None:
-        labels = self._unread
+        labels, self._repeated = self._unread, None
         while True:
             for message_id, (name, key) in labels.items():
                 if (name, key) in wanted or (name, None) in wanted:

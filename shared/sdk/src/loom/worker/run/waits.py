@@ -141,7 +141,8 @@ class Waits:
         if pending.messages and (oldest := await self._inbox.take_oldest(self._open.values())):
             try:
                 await self._log.append(event_factory.message_consumed(*oldest), ignore_outcomes=self.take_ignored())
-            except IllegalTransition:  # its sender has withdrawn it
+            except IllegalTransition:  # its sender has withdrawn it, or a batch has taken it
+                self._inbox.forget_ahead()
                 self._log.has_unchecked_work = True
             return True
         if self._local.is_used:

@@ -850,6 +850,11 @@ BEGIN
                         OR refers_to(used.digest, next_start, NULL))
              )
             ON CONFLICT DO NOTHING;
+        WHEN 'leave_messages' THEN
+            PERFORM leave_messages(
+                p_head => (new_row->>'head')::bigint, p_to => (new_row->>'to')::bigint,
+                p_since => (new_row->>'consumed_since')::bigint, p_digests => new_row->'digests'
+            );
         WHEN 'remember_messages' THEN
             PERFORM remember_messages(new_row);
         WHEN 'seen_key' THEN
@@ -1393,6 +1398,16 @@ $$;
 CREATE FUNCTION event_store.consume_v1(p_calls event_store.consume_call_v1[]) RETURNS TABLE(item integer, first_seq bigint, last_seq bigint, messages boolean, outcomes boolean, cancel_seq bigint)
     LANGUAGE plpgsql SECURITY DEFINER
     SET search_path TO 'event_store', 'pg_temp'
+    AS $$
+#variable_conflict use_column
+BEGIN
+    PERFORM check_isolation();
+    RETURN QUERY SELECT item, first_seq, last_seq, messages, outcomes, cancel_seq FROM consume_v2(p_calls);
+END
+$$;
+CREATE FUNCTION event_store.consume_v2(p_calls event_store.consume_call_v1[]) RETURNS TABLE(item integer, first_seq bigint, last_seq bigint, messages boolean, outcomes boolean, cancel_seq bigint, log json)
+    LANGUAGE plpgsql SECURITY DEFINER
+    SET search_path TO 'event_store', 'pg_temp'
     SET plan_cache_mode TO 'force_generic_plan'
     SET enable_seqscan TO 'off'
     SET enable_hashjoin TO 'off'
@@ -1429,8 +1444,9 @@ BEGIN
             SELECT recorded_at FROM events WHERE head = done.head AND seq = done.last_seq
         )
          WHERE ctid = places[done.item];
-        RETURN QUERY SELECT done.number, done.first_seq, done.last_seq, messages, done.outcomes, done.cancel_seq
-          FROM pending_work(done.head, NULL);
+        RETURN QUERY SELECT done.number, done.first_seq, done.last_seq, messages, done.outcomes, done.cancel_seq, (
+            SELECT json_agg(e) FROM events AS e WHERE head = done.head AND seq = done.last_seq
+        ) FROM pending_work(done.head, NULL);
     END LOOP;
 END
 $$;
@@ -1544,6 +1560,17 @@ BEGIN
         RETURN;
     END IF;
     SELECT coalesce(max(i.inbox_seq), 0) + 1 INTO next_seq FROM inbox AS i WHERE i.head = h.head;
+    IF h.link > 1 THEN
+        IF given.message_id = ( -- in this form, only the primary key fits (H56)
+            SELECT message_id FROM past_messages WHERE chain = h.chain AND message_id >= given.message_id
+             ORDER BY message_id LIMIT 1
+        ) THEN
+            RETURN;
+        END IF;
+        next_seq := greatest(next_seq, (
+            SELECT past.inbox_seq + 1 FROM past_messages AS past WHERE chain = h.chain ORDER BY past.inbox_seq DESC LIMIT 1
+        ));
+    END IF;
     IF h.status = 'parked' AND NOT h.unknown_tail THEN
         SELECT w.form->>'id', batch IS NOT NULL INTO wait, fills_batch
           FROM jsonb_array_elements(h.waits) WITH ORDINALITY AS w (form, number),
@@ -2122,6 +2149,25 @@ BEGIN
     );
 END
 $$;
+CREATE FUNCTION event_store.leave_messages(p_head bigint, p_to bigint, p_since bigint, p_digests jsonb) RETURNS void
+    LANGUAGE plpgsql
+    SET search_path TO 'event_store', 'pg_temp'
+    SET enable_seqscan TO 'off'
+    SET jit TO 'off'
+    AS $$
+DECLARE
+    h heads;
+BEGIN
+    SELECT * INTO h FROM heads WHERE head = p_head;
+    UPDATE inbox SET head = p_to WHERE head = p_head AND consumed_at >= p_since AND refers_to('', reply, reply_types);
+    DELETE FROM past_messages WHERE chain = h.chain AND consumed_at < p_since;
+    INSERT INTO past_messages
+    SELECT h.namespace, h.chain, h.incarnation, p_digests->>message_id,
+           message_id, inbox_seq, name, key, sender, resumed, consumed_at, reply_status, reply, reply_types
+      FROM inbox WHERE head = p_head AND consumed_at >= p_since
+    ON CONFLICT DO NOTHING;
+END
+$$;
 CREATE FUNCTION event_store.limit_waits(p_calls integer) RETURNS void
     LANGUAGE plpgsql
     AS $$
@@ -2656,11 +2702,19 @@ CREATE FUNCTION event_store.remember_messages(given jsonb) RETURNS void
     AS $$
 BEGIN
     INSERT INTO event_store.seen_keys (namespace, execution_id, key, incarnation, response, seen_at)
-    SELECT given->>'namespace', given->>'execution_id', 'message ' || message_id, (given->>'incarnation')::bigint,
+    SELECT DISTINCT ON (message_id)
+           given->>'namespace', given->>'execution_id', 'message ' || message_id, (given->>'incarnation')::bigint,
            '{"inbox_seq":' || inbox_seq || ',"resumed":' || resumed || '}', (given->>'at')::bigint
-      FROM event_store.inbox
-     WHERE head = (given->>'head')::bigint AND name <> ''
-       AND (consumed_at >= (given->>'consumed_since')::bigint OR consumed_at_seq IS NULL AND next_start IS NULL)
+      FROM (
+        SELECT message_id, name, inbox_seq, resumed FROM event_store.inbox
+         WHERE head = (given->>'head')::bigint
+           AND (consumed_at >= (given->>'consumed_since')::bigint OR consumed_at_seq IS NULL AND next_start IS NULL)
+        UNION ALL
+        SELECT message_id, name, inbox_seq, resumed FROM event_store.past_messages
+         WHERE chain = (SELECT chain FROM event_store.heads WHERE head = (given->>'head')::bigint)
+           AND consumed_at >= (given->>'consumed_since')::bigint
+      ) AS staying
+     WHERE name <> ''
     ON CONFLICT (namespace, execution_id, key) DO UPDATE SET (incarnation, response, seen_at)
         = (excluded.incarnation, excluded.response, excluded.seen_at);
 END
@@ -2679,6 +2733,10 @@ BEGIN
      ORDER BY digest FOR UPDATE;
     PERFORM remove_value_uses(head, at) FROM (SELECT DISTINCT head FROM value_uses WHERE head = ANY (p_heads)) AS users;
     DELETE FROM inbox WHERE head = ANY (p_heads);
+    DELETE FROM past_messages WHERE chain = ANY (ARRAY( -- with the last run of their chain
+        SELECT chain FROM heads
+         WHERE head = ANY (p_heads) AND link > 1 AND final_status IS DISTINCT FROM 'continued' AND rerun_as IS NULL
+    ));
     DELETE FROM approvals WHERE head = ANY (p_heads);
     DELETE FROM grants WHERE head = ANY (p_heads);
     DELETE FROM refusals WHERE head = ANY (p_heads);
@@ -3782,6 +3840,22 @@ ALTER TABLE event_store.outbox ALTER COLUMN id ADD GENERATED ALWAYS AS IDENTITY 
     NO MAXVALUE
     CACHE 1
 );
+CREATE TABLE event_store.past_messages (
+    namespace text NOT NULL COLLATE pg_catalog."C",
+    chain bigint NOT NULL,
+    incarnation bigint NOT NULL,
+    digest text,
+    message_id text NOT NULL COLLATE pg_catalog."C",
+    inbox_seq bigint NOT NULL,
+    name text NOT NULL COLLATE pg_catalog."C",
+    key text COLLATE pg_catalog."C",
+    sender text,
+    resumed boolean NOT NULL,
+    consumed_at bigint NOT NULL,
+    reply_status text,
+    reply text,
+    reply_types text
+);
 CREATE TABLE event_store.pins (
     head bigint NOT NULL,
     owner text NOT NULL COLLATE pg_catalog."C",
@@ -4090,307 +4164,306 @@ CREATE TABLE timers.timers (
     made_at bigint DEFAULT 0 NOT NULL
 );
 INSERT INTO event_store.approvals OVERRIDING SYSTEM VALUE VALUES
-	(1, 21, 'conformance', 'dump-a79628a7e305', 3523126394501868401, 3523126394501868401, 'conformance', 'refund', 'null', '{}', '[]', NULL, 'open', 1798665514077, NULL, NULL, NULL, NULL, NULL);
+	(1, 21, 'conformance', 'dump-f61a69cf9fde', 2065436133631859590, 2065436133631859590, 'conformance', 'refund', 'null', '{}', '[]', NULL, 'open', 1798673648493, NULL, NULL, NULL, NULL, NULL);
 INSERT INTO event_store.audit_cursors VALUES
 	('all', 2);
 INSERT INTO event_store.audits VALUES
-	(1, 1, 5260077025028537572, true, 1, 'b62116ce50f1bb8ec86907efe2fa90df550252e6f8f5275eab95223e177aac8a', '{"port_version":16,"fold":{"last_seq":1},"digest":"b62116ce50f1bb8ec86907efe2fa90df550252e6f8f5275eab95223e177aac8a","size":116,"workflow":"conformance"}', NULL, NULL, NULL),
-	(2, 1, 6582430935764101639, true, 1, 'eb9be900c9ccf1011dbbd80a8533d54d934d89c68736b59be86bf136d94bac0c', '{"port_version":16,"fold":{"last_seq":1},"digest":"eb9be900c9ccf1011dbbd80a8533d54d934d89c68736b59be86bf136d94bac0c","size":100,"workflow":"conformance"}', NULL, NULL, NULL),
-	(22, 1, 2680216663532579703, true, 2, 'c5ed421c864ac116650f6304408a583e756340a856db9385e5f86ce709359eb7', '{"port_version":16,"fold":{"status":"parked","last_seq":2,"park_seq":2,"greatest_fence":"4294967297"},"digest":"c5ed421c864ac116650f6304408a583e756340a856db9385e5f86ce709359eb7","size":215,"has_begun":true,"workflow":"conformance"}', '[{"id":"timer","timer":{"wake_at":1798665514075,"delay_ms":null}}]', NULL, NULL);
+	(1, 1, 8509083686994421787, true, 1, 'c0a9a96f8fe8298d26ef3d86aee87e4aa218c6faeda5c6d5f2e7fb8ad20e6de3', '{"port_version":16,"fold":{"last_seq":1},"digest":"c0a9a96f8fe8298d26ef3d86aee87e4aa218c6faeda5c6d5f2e7fb8ad20e6de3","size":116,"workflow":"conformance"}', NULL, NULL, NULL),
+	(2, 1, 1972083021652561646, true, 1, '0dc1174b51866faa667a055841bf5bc6b46c1a5320caac21bba6d53fdc713e11', '{"port_version":16,"fold":{"last_seq":1},"digest":"0dc1174b51866faa667a055841bf5bc6b46c1a5320caac21bba6d53fdc713e11","size":100,"workflow":"conformance"}', NULL, NULL, NULL),
+	(22, 1, 6114131682504058557, true, 2, '17bfd5168418a3389a0d78ae7536dca6506157c58d3285e8e7a3fa4461e19ac3', '{"port_version":16,"fold":{"status":"parked","last_seq":2,"park_seq":2,"greatest_fence":"4294967297"},"digest":"17bfd5168418a3389a0d78ae7536dca6506157c58d3285e8e7a3fa4461e19ac3","size":215,"has_begun":true,"workflow":"conformance"}', '[{"id":"timer","timer":{"wake_at":1798673648490,"delay_ms":null}}]', NULL, NULL);
 INSERT INTO event_store.blobs VALUES
 	(5, 'turns/1', 4294967297, '40aff2e9d2d8922e47afd4648e6967497158785fbd1da870e7110266bf944880', '\x000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff');
 INSERT INTO event_store.budget_waits VALUES
-	('conformance', '9e7865cc9fc1961ded6cb7cab18a6eb1', 3834753144367398292, false, 2, 5, 1798665514132);
+	('conformance', '59b2c27d26dc9ac70d50361f3d9b1aae', 7992869218864151446, false, 2, 5, 1798673648530);
 INSERT INTO event_store.budgets VALUES
-	('conformance', '9e7865cc9fc1961ded6cb7cab18a6eb1', 'budget-e835479fe347', 'acme', 'usd', NULL, '10', NULL, '7.5', 2.5, false, NULL, NULL);
+	('conformance', '59b2c27d26dc9ac70d50361f3d9b1aae', 'budget-fa7a70e5700b', 'acme', 'usd', NULL, '10', NULL, '7.5', 2.5, false, NULL, NULL);
 INSERT INTO event_store.descriptions VALUES
 	('dumped', 'q', 'conformance', '0', 'Does nothing.', NULL, NULL);
 INSERT INTO event_store.edges OVERRIDING SYSTEM VALUE VALUES
-	(2, 5, 8203785587989255923, 'open', 'conformance', 'dump-c9b3663877e1~cn4epmwo6kmnlhxqgi66gheakph', 2621633383955547850, 'open', NULL, 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, false),
-	(1, 5, 8203785587989255923, 'done', 'conformance', 'dump-c9b3663877e1~cvg3vgjuv57c2dmkty35tefy3h5', 6238828202593695394, 'completed', '{"paid":3}', 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, false),
-	(3, 19, 4738630176729426574, 'kept', 'conformance', 'dump-71d33c9f4c7c~c66wfkezpgnh3l54bhpkzyfjlln', 3249289708353549689, 'open', NULL, 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, NULL);
+	(2, 5, 6114083217877491705, 'open', 'conformance', 'dump-38d673eca663~ctrz3ofve5sfo5djlaffda2ii3f', 5099288414669631934, 'open', NULL, 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, false),
+	(1, 5, 6114083217877491705, 'done', 'conformance', 'dump-38d673eca663~cuxvq6ebyvoq5qe2wgtirqczcxl', 4632622487417084762, 'completed', '{"paid":3}', 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, false),
+	(3, 19, 1175239089387973600, 'kept', 'conformance', 'dump-f9db0c620a4a~cvxxo7qsf24oqwoqli4kys6c2kb', 2448004118874896060, 'open', NULL, 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, NULL);
 INSERT INTO event_store.events VALUES
-	(1, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-50f982734959","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-48839b43d207', 'e8daef7cbbe9d78de5587f277e212e11cf8033fb1dda5b282c71ea4d1d312830', NULL, 1798665513643, NULL),
-	(2, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":null,"input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-9aa391154a4c', '7f337811a46bb6d20ffada02bcbc67b65cd6dbaaccba141acc6e31f79421393b', NULL, 1798665513651, NULL),
-	(3, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-f1a83933d8f8","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-e19c3881fe77', '10ec9801dffd0b60aa0c30584cf8991abc4f4066635a78f28799519e5f168217', NULL, 1798665513668, NULL),
-	(4, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-f1a83933d8f8","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-1c4688f0e26a', 'f2e771aba1d10196aa9a1e6da7e4418d436a2fcfab3e0409dc0f3408bd077a85', NULL, 1798665513703, NULL),
-	(5, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-50f982734959","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-fbe6ddc19a95', 'd4982704f7574effd4143c36827a4d694f40e9b556aec7453f5610416c594a6f', NULL, 1798665513709, NULL),
-	(5, 2, 'loaded', '{"loom.value":"8dd8c429f56aeaccae1c540f78a366e07f80c0a73bb128291b6bca3ba349abc9","bytes":7}', NULL, 4294967297, false, NULL, NULL, 'key-2d2567a905fe', '8bbad204c19dfd0674f473b02a0b012de3a37f41eb700dbc2ea3200cb61436f6', NULL, 1798665513748, NULL),
-	(6, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-50f982734959","input":null,"parent":{"namespace":"conformance","execution_id":"dump-c9b3663877e1","incarnation":"8203785587989255923","key":"done"},"cancel":false}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798665513783, NULL),
-	(5, 3, 'CHILD_STARTED', '{"key":"done","child":{"namespace":"conformance","execution_id":"dump-c9b3663877e1~cvg3vgjuv57c2dmkty35tefy3h5","incarnation":"6238828202593695394"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-8e870d9a8f99', '35e49d87fd9b654156790aa74a38ba1c62e3366dc5c820d955d5bf633bf85581', NULL, 1798665513783, NULL),
-	(7, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-50f982734959","input":null,"parent":{"namespace":"conformance","execution_id":"dump-c9b3663877e1","incarnation":"8203785587989255923","key":"open"},"cancel":false}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798665513800, NULL),
-	(5, 4, 'CHILD_STARTED', '{"key":"open","child":{"namespace":"conformance","execution_id":"dump-c9b3663877e1~cn4epmwo6kmnlhxqgi66gheakph","incarnation":"2621633383955547850"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-b47dc6d8d6a8', '543bbcce35e10743e53ca75f3aff8e8172cba2f0b042493b17e7a3cb045dcc74', NULL, 1798665513800, NULL),
-	(6, 2, 'EXECUTION_COMPLETED', '{"paid":3}', NULL, 4294967297, true, NULL, NULL, 'key-80ccdb8e49b4', 'b7a3082538a10c4f7cb67a1234019f73ad4984498fae3c87449b1709f2954f0d', NULL, 1798665513831, NULL),
-	(5, 5, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"open","child":{"key":"open"}},{"id":"mail","message":{"name":"mail","key":"k"}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-4f7dc1c3010d', '657819e17aec0185b0dc13693e717bd54aa9de5d0a021ab729d62f23377fc627', NULL, 1798665513871, NULL),
-	(8, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-50f982734959","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-228cf8b5c8c2', '86f099982d473a49ebd20f41d5b3caff3638fc9973061025c9455014b7679fbc', NULL, 1798665513916, NULL),
-	(8, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"mail","message":{"name":"mail","key":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-2915ea05b72e', '4503acb87f068a72c546fd3d729504b0161af62ce339fca32dabf00269c3c1d7', NULL, 1798665513921, NULL),
-	(8, 3, 'MESSAGE_CONSUMED', '{"message_id":"message-feb900d658bf","name":"mail","key":null,"payload":{"text":"é\\u0000"},"wait":"mail"}', NULL, 4294967298, true, NULL, NULL, NULL, NULL, NULL, 1798665513923, NULL),
-	(8, 4, 'EXECUTION_RESUMED', '{"wait":"mail","keys":null,"by":"send"}', NULL, 4294967298, true, NULL, 2, NULL, NULL, NULL, 1798665513923, NULL),
-	(9, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-50f982734959","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-ff38d0794f44', '24473c847fe9f0dbe22c14e57a2f321d19414e14e81c7f01b7e66232aa66ebca', NULL, 1798665513928, NULL),
-	(9, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"timer","timer":{"wake_at":1798669113932,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-2472fd0c5b73', '024f13d7c22edefa0d6707ebdf19da752af72fa2f04b7cb40abb65706b90ff35', NULL, 1798665513932, NULL),
-	(9, 3, 'EXECUTION_CANCEL_REQUESTED', '{"by":"request","reason":null}', NULL, 4294967297, true, NULL, NULL, NULL, NULL, NULL, 1798665513934, NULL),
-	(9, 4, 'EXECUTION_RESUMED', '{"wait":null,"keys":null,"by":"cancel"}', NULL, 4294967298, true, NULL, 2, NULL, NULL, NULL, 1798665513934, NULL),
-	(10, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-50f982734959","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-9549c3e614ff', '41ecda52511bae47b2d9e4b01c33a3b7d9a91e6fe13f6033597f169c50bb3f87', NULL, 1798665513937, NULL),
-	(10, 2, 'EXECUTION_COMPLETED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-663337b6096d', '022bf200e8dc3d5298491c8300c132d915797b2ebc4f24424e13ec16fee09d3b', NULL, 1798665513942, NULL),
-	(11, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-50f982734959","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-f709d6c01551', '90386b78c957500d22ec4173f9584be180d1523cc222e03cb0a1e6391e0f0e7f', NULL, 1798665513943, NULL),
-	(11, 2, 'EXECUTION_FAILED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-a4b498752c97', '3d38d865b24ce054d7610de9fc03c47abbe1e5653b605f0a3dd41ff1f9fc674e', NULL, 1798665513946, NULL),
-	(12, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-50f982734959","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-3f966c7c6c8d', '7efffb225f4618e75eb66c247ef728324d1a09580899730dab10beb543d692b3', NULL, 1798665513951, NULL),
-	(12, 2, 'EXECUTION_CANCEL_REQUESTED', '{"by":"request","reason":null}', NULL, 4294967297, true, NULL, NULL, NULL, NULL, NULL, 1798665513958, NULL),
-	(12, 3, 'EXECUTION_CANCELLED', '{"by":"request","reason":null,"detail":null}', NULL, 4294967297, true, NULL, NULL, 'key-d566e2a5a94a', '3f2511e8175bcd0ce9cf022dbc791e4f9176ece6eab232d6382c426b9e0518a2', NULL, 1798665513963, NULL),
-	(13, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-50f982734959","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-ed0fb0f5faff', '9f7f614b23b8fb58ecd3bdbfae735108cc8325f6722d169d67cd57af7c22bd3d', NULL, 1798665513972, NULL),
-	(13, 2, 'EXECUTION_COMPLETED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-dc514fd7041c', '6a1f9882bf7ab02a517f287f86b5dead398a9006c128a92812aede204ead3637', NULL, 1798665513978, NULL),
-	(15, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"serial","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'first', 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', NULL, 1798665514000, NULL),
-	(15, 2, 'EXECUTION_CANCELLED', '{"by":"request","reason":"a later start has replaced it","detail":null}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798665514005, NULL),
-	(16, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"serial","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'replacement', 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', NULL, 1798665514005, NULL),
-	(17, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-50f982734959","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-4c02a2f1f83d', 'ce874f92e65b897d7d311d57c872bb33e758810de2a6d05b15eb6d8cad8f23e8', NULL, 1798665514014, NULL),
-	(18, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-50f982734959","input":null,"parent":{"namespace":"conformance","execution_id":"dump-71d33c9f4c7c","incarnation":"3296880487115852594","key":"kept"},"cancel":false}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798665514019, NULL),
-	(17, 2, 'CHILD_STARTED', '{"key":"kept","child":{"namespace":"conformance","execution_id":"dump-71d33c9f4c7c~c66wfkezpgnh3l54bhpkzyfjlln","incarnation":"3249289708353549689"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-234f748a1d60', 'da20e376db4cbe66cb2e05bdd22e91d41d2335520fbda07f00cc86a419ecbfe8', NULL, 1798665514019, NULL),
-	(17, 3, 'EXECUTION_CONTINUED', '{"next":{"namespace":"conformance","execution_id":"dump-71d33c9f4c7c","incarnation":"4738630176729426574"}}', NULL, 4294967297, true, NULL, NULL, 'key-57214adae34d', '443929b3d2280dc9a7d18c4eb14f0e7033b8eb4ec2091f0d9de065180f1338c2', NULL, 1798665514034, NULL),
-	(19, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-50f982734959","input":null,"parent":null,"cancel":false}', NULL, 4294967297, true, NULL, NULL, 'start of the chain key-4c02a2f1f83d', NULL, NULL, 1798665514034, NULL),
-	(20, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-50f982734959","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-f16cd20b0430', 'aae1d62c07e91746703817a8e51a0122b60fd80715e5aa5f56bdf43634c2f797', NULL, 1798665514040, NULL),
-	(21, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-50f982734959","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-2717faaf4392', '8d819551247de17090111606e0da9dfef59a7937656e19657fd559d74343981f', NULL, 1798665514069, NULL),
-	(22, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-50f982734959","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-ab20d391a008', '5f8c2698f9f7f294cbd509b6ead8fa73f0cb7f42a63abce84df32251701e61df', NULL, 1798665514072, NULL),
-	(22, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"timer","timer":{"wake_at":1798665514075,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-0b098ab091a3', '812f9d6e2cdb1be2591eb6c908cded2eadb395c8278280365ab8c58afba40548', NULL, 1798665514075, NULL),
-	(21, 2, 'EXECUTION_APPROVAL_REQUESTED', '{"key":"refund"}', NULL, 4294967297, true, NULL, NULL, 'key-a83da894d107', 'fba51cf3591b582358218cc7f330ef0e70ac7848a10ef0494c49aa42b1b6d7d6', NULL, 1798665514077, NULL),
-	(23, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-50f982734959","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-512957ff2f1a', '9b7841cc9672c93759c1400e8815e7db167c35f7d4e9334f1f362984ab76488e', NULL, 1798665514099, NULL),
-	(23, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"~budget 9e7865cc9fc1961ded6cb7cab18a6eb1 5 wait","timer":{"wake_at":null,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-f096162eef34', '63086a9b0ba68d0e6b315d37a9501217f4313a6ecb7b60e45d98012a762bfd9e', NULL, 1798665514132, NULL),
-	(25, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"q","input":null,"parent":null,"cancel":false,"schedule":{"name":"nightly","time":1798665514000,"offset_s":3600,"zone":"Europe/Berlin","rules":"VFppZjIAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAQAAAAEAAAAAAAAAVFppZjIAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA8AAAABAAAABL/////b6Jh+P////+bDBdg/////5vV2vD/////nNmukP////+dpLWQ/////565kJD/////n4SXkP/////ICXGQ/////8znSxD/////zakXkP/////OokMQ/////8+SNBD/////0IIlEP/////RchYQ/////9G2lgD/////0li+gP/////SoU8Q/////9NjG5D/////1EsjkP/////VOdEg/////9Vn55D/////1ahzAP/////WKbQQ/////9csGhD/////2AmWEP/////ZAsGQ/////9npeBAAAAAAE01EEAAAAAAUM/qQAAAAABUj65AAAAAAFhPckAAAAAAXA82QAAAAABfzvpAAAAAAGOOvkAAAAAAZ06CQAAAAABrDkZAAAAAAG7y9EAAAAAAcrK4QAAAAAB2cnxAAAAAAHoyQEAAAAAAffIEQAAAAACBschAAAAAAIVxjEAAAAAAiTFQQAAAAACM8RRAAAAAAJCw2EAAAAAAlHCcQAAAAACYMGBAAAAAAJwVDkAAAAAAn9TSQAAAAACjlJZAAAAAAKdUWkAAAAAAqxQeQAAAAACu0+JAAAAAALKTpkAAAAAAtlNqQAAAAAC6Ey5AAAAAAL3S8kAAAAAAwZK2QAAAAADFd2RACAQIBAgECAQIBAgECAQMBAgECAQMBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgEAAAyIAAAAABwgAQQAAA4QAAkAACowAQ1MTVQAQ0VTVABDRVQAQ0VNVAAKQ0VULTFDRVNULE0zLjUuMCxNMTAuNS4wLzMK"}}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798665514168, NULL);
+	(1, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-7019c7784efc","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-627aa6f56fe2', 'ef55315d0ede66c2a2d3c666e9abb6a27df34e6407fd9fc9b02f6aecb44fa025', NULL, 1798673648125, NULL),
+	(2, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":null,"input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-a92cb462a603', '2f08521bd0aa8f1c0543a0b86af3bd4bc33d685f149dd1d4f55b1b1a53f3ac88', NULL, 1798673648131, NULL),
+	(3, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-19b4fd62c405","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-3d4ced2b8759', '0cd2489af96bd2538be8decc9f7056da204045378709e84ad2b305c049c6cd5e', NULL, 1798673648144, NULL),
+	(4, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-19b4fd62c405","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-1b798a97a6f6', 'f89d806222586ca2f63ca98fd383bfd33e75f6d493f1b97e475aad60c6e524fd', NULL, 1798673648173, NULL),
+	(5, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-7019c7784efc","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-864067da5177', '1d04bc673dc23f06e76f02e9972bfccd014003cb5f6954c9cb37192d0b680239', NULL, 1798673648182, NULL),
+	(5, 2, 'loaded', '{"loom.value":"8dd8c429f56aeaccae1c540f78a366e07f80c0a73bb128291b6bca3ba349abc9","bytes":7}', NULL, 4294967297, false, NULL, NULL, 'key-9994edefe8d3', 'faee5eb8af753c56aa8a3ae8243f8ff09f79c4f297d5bb072e53adfbab237165', NULL, 1798673648217, NULL),
+	(6, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-7019c7784efc","input":null,"parent":{"namespace":"conformance","execution_id":"dump-38d673eca663","incarnation":"6114083217877491705","key":"done"},"cancel":false}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798673648247, NULL),
+	(5, 3, 'CHILD_STARTED', '{"key":"done","child":{"namespace":"conformance","execution_id":"dump-38d673eca663~cuxvq6ebyvoq5qe2wgtirqczcxl","incarnation":"4632622487417084762"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-027726fc2a31', '833d26e8241c2dd88fcdeb35ca8dcdda0731137644e5c370310cadcd502d6280', NULL, 1798673648247, NULL),
+	(7, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-7019c7784efc","input":null,"parent":{"namespace":"conformance","execution_id":"dump-38d673eca663","incarnation":"6114083217877491705","key":"open"},"cancel":false}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798673648261, NULL),
+	(5, 4, 'CHILD_STARTED', '{"key":"open","child":{"namespace":"conformance","execution_id":"dump-38d673eca663~ctrz3ofve5sfo5djlaffda2ii3f","incarnation":"5099288414669631934"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-5bc90a77d4de', '96d408fd5f7f959814adc26f319669ca566685cb1a0314cd61b599a44ca396a8', NULL, 1798673648261, NULL),
+	(6, 2, 'EXECUTION_COMPLETED', '{"paid":3}', NULL, 4294967297, true, NULL, NULL, 'key-477f69e6a27a', 'eb790f1d395571703b6ec49a39fe722949286187b031feae5480ad8e8d1c98b2', NULL, 1798673648278, NULL),
+	(5, 5, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"open","child":{"key":"open"}},{"id":"mail","message":{"name":"mail","key":"k"}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-6c3d3a8f99f8', 'ffaa85e92734dc9fc4062ee239fc20eb9c60326f7c770dfd9800241f556d3bd9', NULL, 1798673648302, NULL),
+	(8, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-7019c7784efc","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-73ae7dadbcd6', 'b0a096a31fcb2ffe95fc0a81cdcb103fcdd0dd31750b1173b40701ce7a5d7a4b', NULL, 1798673648322, NULL),
+	(8, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"mail","message":{"name":"mail","key":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-fc173a9e1ab5', '976030d11ac7a13fe4cde5ed0365a68740d063d45f06712308ac4a8e0a75d13d', NULL, 1798673648327, NULL),
+	(8, 3, 'MESSAGE_CONSUMED', '{"message_id":"message-dce0dc1c6db7","name":"mail","key":null,"payload":{"text":"é\\u0000"},"wait":"mail"}', NULL, 4294967298, true, NULL, NULL, NULL, NULL, NULL, 1798673648329, NULL),
+	(8, 4, 'EXECUTION_RESUMED', '{"wait":"mail","keys":null,"by":"send"}', NULL, 4294967298, true, NULL, 2, NULL, NULL, NULL, 1798673648329, NULL),
+	(9, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-7019c7784efc","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-cbac964a4198', '382938046736de677f1888df39257731928d64aa87d0ec4323639ab0c813bfb2', NULL, 1798673648333, NULL),
+	(9, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"timer","timer":{"wake_at":1798677248337,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-40fdf335ed43', '05eaa83aa1b1f762b7c5aa3d53e08c84a3cec61dbe82adcf58ff33da286396b2', NULL, 1798673648337, NULL),
+	(9, 3, 'EXECUTION_CANCEL_REQUESTED', '{"by":"request","reason":null}', NULL, 4294967297, true, NULL, NULL, NULL, NULL, NULL, 1798673648340, NULL),
+	(9, 4, 'EXECUTION_RESUMED', '{"wait":null,"keys":null,"by":"cancel"}', NULL, 4294967298, true, NULL, 2, NULL, NULL, NULL, 1798673648340, NULL),
+	(10, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-7019c7784efc","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-1dd044741ffe', '1b7d935c03429e69861cd9739f9c21773b61cbdd93e27c5317ecfd7d56731e76', NULL, 1798673648345, NULL),
+	(10, 2, 'EXECUTION_COMPLETED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-66c76f98917d', 'f9649b505890fa00db44bee6d8944142143639f0d55cafb5fde16fd73d52cf00', NULL, 1798673648349, NULL),
+	(11, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-7019c7784efc","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-410382749c93', '5730cf28df40f71f50f639e2af02572c93084d32ad3566bd377026ce885b8710', NULL, 1798673648351, NULL),
+	(11, 2, 'EXECUTION_FAILED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-124ce042a3e1', '10fe8d5b32fefbf930c782abfdc1b6e9534302c87ca661f8635acd3b708acc91', NULL, 1798673648356, NULL),
+	(12, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-7019c7784efc","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-91a9f32ceb34', 'c93aacc6b75b6ca286afaedde30116cc05c574888c8b4fd9a56c63305c9e4d01', NULL, 1798673648358, NULL),
+	(12, 2, 'EXECUTION_CANCEL_REQUESTED', '{"by":"request","reason":null}', NULL, 4294967297, true, NULL, NULL, NULL, NULL, NULL, 1798673648363, NULL),
+	(12, 3, 'EXECUTION_CANCELLED', '{"by":"request","reason":null,"detail":null}', NULL, 4294967297, true, NULL, NULL, 'key-6c58bc01ceda', '56c507b67261781ac13041d3ea7bcc17e02b9a2d128af2858381204f3c358944', NULL, 1798673648366, NULL),
+	(13, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-7019c7784efc","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-6fce99a77fec', 'fee4bda24e524302e2bcc8b9ae4cc4d1277b0dc25a79d3555f66a8d0d0447e93', NULL, 1798673648372, NULL),
+	(13, 2, 'EXECUTION_COMPLETED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-d274a49411f2', 'd780b946deae81686639a077a37f9f8a5b7fbdf10075caee7ccd0e6fb4bc414f', NULL, 1798673648378, NULL),
+	(15, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"serial","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'first', 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', NULL, 1798673648402, NULL),
+	(15, 2, 'EXECUTION_CANCELLED', '{"by":"request","reason":"a later start has replaced it","detail":null}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798673648407, NULL),
+	(16, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"serial","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'replacement', 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', NULL, 1798673648407, NULL),
+	(17, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-7019c7784efc","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-0acb1219e5ed', '07bbd96ed9c430539d964344b1ed4b2d50b9d5bae2fed64d3e02563665917722', NULL, 1798673648418, NULL),
+	(18, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-7019c7784efc","input":null,"parent":{"namespace":"conformance","execution_id":"dump-f9db0c620a4a","incarnation":"3361912537630994598","key":"kept"},"cancel":false}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798673648428, NULL),
+	(17, 2, 'CHILD_STARTED', '{"key":"kept","child":{"namespace":"conformance","execution_id":"dump-f9db0c620a4a~cvxxo7qsf24oqwoqli4kys6c2kb","incarnation":"2448004118874896060"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-c34e761ec3ce', 'b3ab8eb415a2580a8bc34b524e01d43d2fd3b6ee29b341f16838ac7169c65ad0', NULL, 1798673648428, NULL),
+	(17, 3, 'EXECUTION_CONTINUED', '{"next":{"namespace":"conformance","execution_id":"dump-f9db0c620a4a","incarnation":"1175239089387973600"}}', NULL, 4294967297, true, NULL, NULL, 'key-50942c7081a1', '2a1ea65ff26354688ee37f41498af963bb62b06fa4fd55513a07c24ef89c4ed6', NULL, 1798673648445, NULL),
+	(19, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-7019c7784efc","input":null,"parent":null,"cancel":false}', NULL, 4294967297, true, NULL, NULL, 'start of the chain key-0acb1219e5ed', NULL, NULL, 1798673648445, NULL),
+	(20, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-7019c7784efc","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-3c0e91779d02', 'bc8cb3493f2e677037724fc22346b6b65bf3b6e218482a10050f6170cc5fd255', NULL, 1798673648456, NULL),
+	(21, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-7019c7784efc","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-3b132f880bac', 'f03c6a979573d4176fb574a563b8f168e1c50567de9637770df82de69e09ff30', NULL, 1798673648484, NULL),
+	(22, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-7019c7784efc","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-7424cd354e6b', '28429f5487599079ab6b56ac3c55ab80cdaf1fa794f8e4b5f36b540a82fc62a7', NULL, 1798673648486, NULL),
+	(22, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"timer","timer":{"wake_at":1798673648490,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-f4eae9febe36', 'b8ddf45d8d5a18598d64838a6e53a6518af93b5171ef0b0a968f59e7559209bc', NULL, 1798673648490, NULL),
+	(21, 2, 'EXECUTION_APPROVAL_REQUESTED', '{"key":"refund"}', NULL, 4294967297, true, NULL, NULL, 'key-37133fe54bd8', '77dba4d2b32afc371d08a718a3db5b74d1f3b0436a30285bdcb2f561f27c7f7a', NULL, 1798673648493, NULL),
+	(23, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-7019c7784efc","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-b11e3645f10a', '16d41a01e20d1771e18f678377c220a3ca9fc6f5f9da8bb44bf311590ff0c122', NULL, 1798673648510, NULL),
+	(23, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"~budget 59b2c27d26dc9ac70d50361f3d9b1aae 5 wait","timer":{"wake_at":null,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-f17032f49507', 'cddc3da6e7a94005d1f13447f61eb21f183ec5bd8e9136b9b7f867206837526e', NULL, 1798673648530, NULL),
+	(25, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"q","input":null,"parent":null,"cancel":false,"schedule":{"name":"nightly","time":1798673648000,"offset_s":3600,"zone":"Europe/Berlin","rules":"VFppZjIAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAQAAAAEAAAAAAAAAVFppZjIAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA8AAAABAAAABL/////b6Jh+P////+bDBdg/////5vV2vD/////nNmukP////+dpLWQ/////565kJD/////n4SXkP/////ICXGQ/////8znSxD/////zakXkP/////OokMQ/////8+SNBD/////0IIlEP/////RchYQ/////9G2lgD/////0li+gP/////SoU8Q/////9NjG5D/////1EsjkP/////VOdEg/////9Vn55D/////1ahzAP/////WKbQQ/////9csGhD/////2AmWEP/////ZAsGQ/////9npeBAAAAAAE01EEAAAAAAUM/qQAAAAABUj65AAAAAAFhPckAAAAAAXA82QAAAAABfzvpAAAAAAGOOvkAAAAAAZ06CQAAAAABrDkZAAAAAAG7y9EAAAAAAcrK4QAAAAAB2cnxAAAAAAHoyQEAAAAAAffIEQAAAAACBschAAAAAAIVxjEAAAAAAiTFQQAAAAACM8RRAAAAAAJCw2EAAAAAAlHCcQAAAAACYMGBAAAAAAJwVDkAAAAAAn9TSQAAAAACjlJZAAAAAAKdUWkAAAAAAqxQeQAAAAACu0+JAAAAAALKTpkAAAAAAtlNqQAAAAAC6Ey5AAAAAAL3S8kAAAAAAwZK2QAAAAADFd2RACAQIBAgECAQIBAgECAQMBAgECAQMBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgEAAAyIAAAAABwgAQQAAA4QAAkAACowAQ1MTVQAQ0VTVABDRVQAQ0VNVAAKQ0VULTFDRVNULE0zLjUuMCxNMTAuNS4wLzMK"}}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798673648549, NULL);
 INSERT INTO event_store.firings VALUES
-	(8478511213289406913, 1, 1798665514000, NULL, 1798665514168, 'run', 'started', 'nightly~run-34d5d6c3efa8', NULL);
+	(8234484263222932583, 1, 1798673648000, NULL, 1798673648549, 'run', 'started', 'nightly~run-b5b809e8008e', NULL);
 INSERT INTO event_store.grants VALUES
-	(5, 4294967297, 'claim', 'owner-dfccd7832388', 1798665513726),
-	(6, 4294967297, 'claim', 'owner-2caea553cfc9', 1798665513816),
-	(8, 4294967297, 'claim', 'owner-d75bb0430c8d', 1798665513919),
-	(9, 4294967297, 'claim', 'owner-3895686266a7', 1798665513930),
-	(10, 4294967297, 'claim', 'owner-0ac9d3eb39ce', 1798665513940),
-	(11, 4294967297, 'claim', 'owner-152d825ffe54', 1798665513945),
-	(12, 4294967297, 'claim', 'owner-74481902f738', 1798665513953),
-	(13, 4294967297, 'claim', 'owner-097cccdbcada', 1798665513975),
-	(17, 4294967297, 'claim', 'owner-ca8c628ce18b', 1798665514015),
-	(20, 4294967297, 'claim', 'owner-4e86963429d8', 1798665514042),
-	(20, 4294967298, 'claim', 'owner-8497db29ee53', 1798665514052),
-	(21, 4294967297, 'claim', 'owner-2535549b68ea', 1798665514071),
-	(22, 4294967297, 'claim', 'owner-e18afe872207', 1798665514074),
-	(23, 4294967297, 'claim', 'owner-477bb149f791', 1798665514103);
+	(5, 4294967297, 'claim', 'owner-0dbc56b29025', 1798673648197),
+	(6, 4294967297, 'claim', 'owner-b1893795da7f', 1798673648268),
+	(8, 4294967297, 'claim', 'owner-3c4b0efc224f', 1798673648325),
+	(9, 4294967297, 'claim', 'owner-5cf8f62543e1', 1798673648334),
+	(10, 4294967297, 'claim', 'owner-3ef368734c21', 1798673648346),
+	(11, 4294967297, 'claim', 'owner-b152a6162dcd', 1798673648353),
+	(12, 4294967297, 'claim', 'owner-6c133dda82f9', 1798673648360),
+	(13, 4294967297, 'claim', 'owner-561fd4d004d1', 1798673648375),
+	(17, 4294967297, 'claim', 'owner-6c92b8d3794e', 1798673648421),
+	(20, 4294967297, 'claim', 'owner-adbdd7ee63e7', 1798673648459),
+	(20, 4294967298, 'claim', 'owner-f31049bb007a', 1798673648470),
+	(21, 4294967297, 'claim', 'owner-63e4179b89b2', 1798673648485),
+	(22, 4294967297, 'claim', 'owner-8c2b33bf2b78', 1798673648488),
+	(23, 4294967297, 'claim', 'owner-46c6ff4877c8', 1798673648512);
 INSERT INTO event_store.heads VALUES
-	(1, 'conformance', 'dump-214bd7a900fd', 5260077025028537572, 5260077025028537572, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-50f982734959', NULL, NULL, NULL, NULL, NULL, 5260077025028537572, NULL, NULL, NULL, 0, NULL, 116, 1798665513643, 1798665513643, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(2, 'conformance', 'dump-a5d53b4fb8a9', 6582430935764101639, 6582430935764101639, 1, true, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', NULL, NULL, 1798669113651, NULL, NULL, NULL, 6582430935764101639, NULL, NULL, NULL, 0, NULL, 100, 1798665513651, 1798665513651, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(3, 'conformance', 'lanes-97fb04e18585', 7993097875338768979, 7993097875338768979, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-f1a83933d8f8', NULL, NULL, NULL, NULL, NULL, 7993097875338768979, NULL, NULL, NULL, 0, NULL, 116, 1798665513668, 1798665513668, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 'acme', 1, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(4, 'conformance', 'lanes-03a37b3319b8', 3162883729489959507, 3162883729489959507, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-f1a83933d8f8', NULL, NULL, NULL, NULL, NULL, 3162883729489959507, NULL, NULL, NULL, 0, NULL, 116, 1798665513703, 1798665513703, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 'globex', NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(7, 'conformance', 'dump-c9b3663877e1~cn4epmwo6kmnlhxqgi66gheakph', 2621633383955547850, 2621633383955547850, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-50f982734959', NULL, NULL, 5, 8203785587989255923, 'open', 8203785587989255923, NULL, NULL, NULL, 0, NULL, 223, 1798665513800, 1798665513800, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(6, 'conformance', 'dump-c9b3663877e1~cvg3vgjuv57c2dmkty35tefy3h5', 6238828202593695394, 6238828202593695394, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-50f982734959', NULL, NULL, 5, 8203785587989255923, 'done', 8203785587989255923, NULL, NULL, NULL, 0, NULL, 233, 1798665513783, 1798665513831, 1798665513831, 'completed', 'fa6e5718bd5d9417beaa3c279f83459c1c26d04df67ecbcdd5a0083389af72ab', NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(5, 'conformance', 'dump-c9b3663877e1', 8203785587989255923, 8203785587989255923, 1, false, 4294967297, 'fa1fda022eb11348b5ba67d6aefc11889d39c00bf8e4fade57a5ba1e249a1145', NULL, 1798665573726, 'parked', 5, NULL, 5, '[{"id": "open", "child": {"key": "open"}}, {"id": "mail", "message": {"key": "k", "name": "mail"}}]', NULL, false, 'conformance', '0', 'queue-50f982734959', NULL, NULL, NULL, NULL, NULL, 8203785587989255923, NULL, NULL, NULL, 0, NULL, 710, 1798665513709, 1798665513871, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(8, 'conformance', 'dump-78ed514234a1', 466537831733758745, 466537831733758745, 1, false, 4294967298, NULL, NULL, NULL, 'running', 4, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-50f982734959', NULL, NULL, NULL, NULL, NULL, 466537831733758745, NULL, NULL, NULL, 0, NULL, 347, 1798665513916, 1798665513923, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(9, 'conformance', 'dump-3b8726a5111f', 1664510086916827775, 1664510086916827775, 1, false, 4294967298, NULL, NULL, NULL, 'running', 4, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-50f982734959', NULL, NULL, NULL, NULL, NULL, 1664510086916827775, 1798665513934, 3, 1798666113934, 0, NULL, 284, 1798665513928, 1798665513934, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(10, 'conformance', 'dump-1870ce053119', 9161973378828823286, 9161973378828823286, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-50f982734959', NULL, NULL, NULL, NULL, NULL, 9161973378828823286, NULL, NULL, NULL, 0, NULL, 120, 1798665513937, 1798665513942, 1798665513942, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(11, 'conformance', 'dump-c07931b5a3cf', 4190435779636262046, 4190435779636262046, 1, false, 4294967297, NULL, NULL, NULL, 'failed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-50f982734959', NULL, NULL, NULL, NULL, NULL, 4190435779636262046, NULL, NULL, NULL, 0, NULL, 120, 1798665513943, 1798665513946, 1798665513946, 'failed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(12, 'conformance', 'dump-1ecd8a92f021', 1819500133349076136, 1819500133349076136, 1, false, 4294967297, NULL, NULL, NULL, 'cancelled', 3, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-50f982734959', NULL, NULL, NULL, NULL, NULL, 1819500133349076136, 1798665513958, 2, NULL, 0, NULL, 190, 1798665513951, 1798665513963, 1798665513963, 'cancelled', 'a723364d1fcd892c771c8d912aed4007e60b5995ed3239220993916027c3b112', NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(13, 'conformance', 'dump-b3f530a167b6', 9029803808865361012, 9029803808865361012, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-50f982734959', NULL, NULL, NULL, NULL, NULL, 9029803808865361012, NULL, NULL, NULL, 0, NULL, 120, 1798665513972, 1798665513978, 1798665513978, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(14, 'conformance', 'dump-6da02221930a', 5520631614963013083, 5520631614963013083, 1, false, 4294967297, NULL, NULL, NULL, 'deleted', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-50f982734959', NULL, NULL, NULL, NULL, NULL, 5520631614963013083, NULL, NULL, NULL, 0, NULL, 0, 1798665513986, 1798665513991, 1798665513990, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, 'a request of a client', NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(15, 'conformance', 'serial~6271920253135980807', 6271920253135980807, 6271920253135980807, 1, false, 0, NULL, NULL, NULL, 'cancelled', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'serial', NULL, NULL, NULL, NULL, NULL, 6271920253135980807, NULL, NULL, NULL, 0, NULL, 175, 1798665514000, 1798665514005, 1798665514005, 'cancelled', '4cfd92ec61b574b658c6e2b96f6b26bb57a57ff7a9a94a1d853e54d15e06f8d9', NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 4645674703207486674, '', NULL, NULL, NULL, NULL, NULL, NULL),
-	(16, 'conformance', 'serial', 4645674703207486674, 4645674703207486674, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'serial', NULL, NULL, NULL, NULL, NULL, 4645674703207486674, NULL, NULL, NULL, 0, NULL, 104, 1798665514005, 1798665514005, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, '', NULL, NULL, NULL, NULL, NULL, NULL),
-	(18, 'conformance', 'dump-71d33c9f4c7c~c66wfkezpgnh3l54bhpkzyfjlln', 3249289708353549689, 3249289708353549689, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-50f982734959', NULL, NULL, 17, 3296880487115852594, 'kept', 3296880487115852594, NULL, NULL, NULL, 0, NULL, 223, 1798665514019, 1798665514019, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(21, 'conformance', 'dump-a79628a7e305', 3523126394501868401, 3523126394501868401, 1, false, 4294967297, '0921528b524c0dd03f2e7f9713773965691da1bb2b746f856f0795513bbc24e7', 'owner-2535549b68ea', 1798665574071, 'running', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-50f982734959', NULL, NULL, NULL, NULL, NULL, 3523126394501868401, NULL, NULL, NULL, 0, NULL, 132, 1798665514069, 1798665514071, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(17, 'conformance', 'dump-71d33c9f4c7c~3296880487115852594', 3296880487115852594, 3296880487115852594, 1, false, 4294967297, NULL, NULL, NULL, 'continued', 3, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-50f982734959', NULL, NULL, NULL, NULL, NULL, 3296880487115852594, NULL, NULL, NULL, 0, NULL, 414, 1798665514014, 1798665514034, 1798665514034, 'continued', 'ebc2c45bd13bb0ff0ca66ede5fbbe6a8baae53584ee026092a06af62d6a0e6f3', NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(19, 'conformance', 'dump-71d33c9f4c7c', 4738630176729426574, 3296880487115852594, 2, false, 4294967297, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-50f982734959', NULL, NULL, NULL, NULL, NULL, 3296880487115852594, NULL, NULL, NULL, 0, NULL, 116, 1798665514034, 1798665514034, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(20, 'conformance', 'dump-b4abee9d810e', 4990876526324533135, 4990876526324533135, 1, false, 4294967298, 'b5fa27f84e5cee3191543f18eef34c3238e814dbc06bea994049217d40d872d1', 'owner-8497db29ee53', 1798665574052, 'running', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-50f982734959', NULL, NULL, NULL, NULL, NULL, 4990876526324533135, NULL, NULL, NULL, 1, NULL, 116, 1798665514040, 1798665514042, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(23, 'conformance', 'dump-4c98343d4d47', 3834753144367398292, 3834753144367398292, 1, false, 4294967297, '6ad6a93123faab66df9b1287ade46fe16d19d74b3a4acd49806825d642a43622', NULL, 1798665574103, 'parked', 2, NULL, 2, '[{"id": "~budget 9e7865cc9fc1961ded6cb7cab18a6eb1 5 wait", "timer": {"wake_at": null, "delay_ms": null}}]', NULL, false, 'conformance', '0', 'queue-50f982734959', NULL, NULL, NULL, NULL, NULL, 3834753144367398292, NULL, NULL, NULL, 0, NULL, 248, 1798665514099, 1798665514132, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, '[{"id":"9e7865cc9fc1961ded6cb7cab18a6eb1","unit":"usd","amount":"10","name":"budget-e835479fe347","key":"acme","chain":null,"then":"wait"}]', NULL, NULL, NULL, NULL, NULL),
-	(25, 'dumped', 'nightly~run-34d5d6c3efa8', 4044284698085441273, 4044284698085441273, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'q', NULL, NULL, NULL, NULL, NULL, 4044284698085441273, NULL, NULL, NULL, 0, NULL, 1140, 1798665514168, 1798665514168, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(22, 'conformance', 'dump-5c7933220dcf', 2680216663532579703, 2680216663532579703, 1, false, 4294967297, NULL, NULL, NULL, 'parked', 2, NULL, 2, '[{"id": "timer", "timer": {"wake_at": 1798665514075, "delay_ms": null}}]', 1798665514075, false, 'conformance', '0', 'queue-50f982734959', NULL, NULL, NULL, NULL, NULL, 2680216663532579703, NULL, NULL, NULL, 0, NULL, 215, 1798665514072, 1798665514075, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL);
+	(1, 'conformance', 'dump-1574c110b33f', 8509083686994421787, 8509083686994421787, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-7019c7784efc', NULL, NULL, NULL, NULL, NULL, 8509083686994421787, NULL, NULL, NULL, 0, NULL, 116, 1798673648125, 1798673648125, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(2, 'conformance', 'dump-8e9d0af604b9', 1972083021652561646, 1972083021652561646, 1, true, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', NULL, NULL, 1798677248131, NULL, NULL, NULL, 1972083021652561646, NULL, NULL, NULL, 0, NULL, 100, 1798673648131, 1798673648131, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(3, 'conformance', 'lanes-f31819455a4a', 767788021264894183, 767788021264894183, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-19b4fd62c405', NULL, NULL, NULL, NULL, NULL, 767788021264894183, NULL, NULL, NULL, 0, NULL, 116, 1798673648144, 1798673648144, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 'acme', 1, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(4, 'conformance', 'lanes-469d39c3cdff', 1436816609598049410, 1436816609598049410, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-19b4fd62c405', NULL, NULL, NULL, NULL, NULL, 1436816609598049410, NULL, NULL, NULL, 0, NULL, 116, 1798673648173, 1798673648173, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 'globex', NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(7, 'conformance', 'dump-38d673eca663~ctrz3ofve5sfo5djlaffda2ii3f', 5099288414669631934, 5099288414669631934, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-7019c7784efc', NULL, NULL, 5, 6114083217877491705, 'open', 6114083217877491705, NULL, NULL, NULL, 0, NULL, 223, 1798673648261, 1798673648261, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(6, 'conformance', 'dump-38d673eca663~cuxvq6ebyvoq5qe2wgtirqczcxl', 4632622487417084762, 4632622487417084762, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-7019c7784efc', NULL, NULL, 5, 6114083217877491705, 'done', 6114083217877491705, NULL, NULL, NULL, 0, NULL, 233, 1798673648247, 1798673648278, 1798673648278, 'completed', 'fa6e5718bd5d9417beaa3c279f83459c1c26d04df67ecbcdd5a0083389af72ab', NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(5, 'conformance', 'dump-38d673eca663', 6114083217877491705, 6114083217877491705, 1, false, 4294967297, '6526723b327c662caa5e5a52232f4203a8678db55e5f4e9c49494fe0166d0c92', NULL, 1798673708197, 'parked', 5, NULL, 5, '[{"id": "open", "child": {"key": "open"}}, {"id": "mail", "message": {"key": "k", "name": "mail"}}]', NULL, false, 'conformance', '0', 'queue-7019c7784efc', NULL, NULL, NULL, NULL, NULL, 6114083217877491705, NULL, NULL, NULL, 0, NULL, 710, 1798673648182, 1798673648302, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(8, 'conformance', 'dump-8050abbc402c', 6309122201998086317, 6309122201998086317, 1, false, 4294967298, NULL, NULL, NULL, 'running', 4, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-7019c7784efc', NULL, NULL, NULL, NULL, NULL, 6309122201998086317, NULL, NULL, NULL, 0, NULL, 347, 1798673648322, 1798673648329, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(9, 'conformance', 'dump-08f21517f813', 7237992637380745748, 7237992637380745748, 1, false, 4294967298, NULL, NULL, NULL, 'running', 4, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-7019c7784efc', NULL, NULL, NULL, NULL, NULL, 7237992637380745748, 1798673648340, 3, 1798674248340, 0, NULL, 284, 1798673648333, 1798673648340, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(10, 'conformance', 'dump-1ae596b53e4e', 8995125537414872946, 8995125537414872946, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-7019c7784efc', NULL, NULL, NULL, NULL, NULL, 8995125537414872946, NULL, NULL, NULL, 0, NULL, 120, 1798673648345, 1798673648349, 1798673648349, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(11, 'conformance', 'dump-7872cbe3340a', 2975952483671764128, 2975952483671764128, 1, false, 4294967297, NULL, NULL, NULL, 'failed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-7019c7784efc', NULL, NULL, NULL, NULL, NULL, 2975952483671764128, NULL, NULL, NULL, 0, NULL, 120, 1798673648351, 1798673648356, 1798673648356, 'failed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(12, 'conformance', 'dump-fa5a65e87178', 7024244624349348537, 7024244624349348537, 1, false, 4294967297, NULL, NULL, NULL, 'cancelled', 3, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-7019c7784efc', NULL, NULL, NULL, NULL, NULL, 7024244624349348537, 1798673648363, 2, NULL, 0, NULL, 190, 1798673648358, 1798673648366, 1798673648366, 'cancelled', 'a723364d1fcd892c771c8d912aed4007e60b5995ed3239220993916027c3b112', NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(13, 'conformance', 'dump-9a37a5fbfafc', 6243808021734975707, 6243808021734975707, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-7019c7784efc', NULL, NULL, NULL, NULL, NULL, 6243808021734975707, NULL, NULL, NULL, 0, NULL, 120, 1798673648372, 1798673648378, 1798673648378, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(14, 'conformance', 'dump-95408fa3142b', 4025510166674815642, 4025510166674815642, 1, false, 4294967297, NULL, NULL, NULL, 'deleted', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-7019c7784efc', NULL, NULL, NULL, NULL, NULL, 4025510166674815642, NULL, NULL, NULL, 0, NULL, 0, 1798673648382, 1798673648390, 1798673648388, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, 'a request of a client', NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(15, 'conformance', 'serial~5493292932948121349', 5493292932948121349, 5493292932948121349, 1, false, 0, NULL, NULL, NULL, 'cancelled', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'serial', NULL, NULL, NULL, NULL, NULL, 5493292932948121349, NULL, NULL, NULL, 0, NULL, 175, 1798673648402, 1798673648407, 1798673648407, 'cancelled', '4cfd92ec61b574b658c6e2b96f6b26bb57a57ff7a9a94a1d853e54d15e06f8d9', NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 834144216514998899, '', NULL, NULL, NULL, NULL, NULL, NULL),
+	(16, 'conformance', 'serial', 834144216514998899, 834144216514998899, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'serial', NULL, NULL, NULL, NULL, NULL, 834144216514998899, NULL, NULL, NULL, 0, NULL, 104, 1798673648407, 1798673648407, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, '', NULL, NULL, NULL, NULL, NULL, NULL),
+	(18, 'conformance', 'dump-f9db0c620a4a~cvxxo7qsf24oqwoqli4kys6c2kb', 2448004118874896060, 2448004118874896060, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-7019c7784efc', NULL, NULL, 17, 3361912537630994598, 'kept', 3361912537630994598, NULL, NULL, NULL, 0, NULL, 223, 1798673648428, 1798673648428, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(21, 'conformance', 'dump-f61a69cf9fde', 2065436133631859590, 2065436133631859590, 1, false, 4294967297, 'effd442f769309939097942aae34aebb5ad0e94c53cb3a3d1845125c9f28d66b', 'owner-63e4179b89b2', 1798673708485, 'running', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-7019c7784efc', NULL, NULL, NULL, NULL, NULL, 2065436133631859590, NULL, NULL, NULL, 0, NULL, 132, 1798673648484, 1798673648485, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(17, 'conformance', 'dump-f9db0c620a4a~3361912537630994598', 3361912537630994598, 3361912537630994598, 1, false, 4294967297, NULL, NULL, NULL, 'continued', 3, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-7019c7784efc', NULL, NULL, NULL, NULL, NULL, 3361912537630994598, NULL, NULL, NULL, 0, NULL, 414, 1798673648418, 1798673648445, 1798673648445, 'continued', '330b0eeb7133de873178d4b5c99577087073b67860c63b36c31bda7a1d5c6d36', NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(19, 'conformance', 'dump-f9db0c620a4a', 1175239089387973600, 3361912537630994598, 2, false, 4294967297, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-7019c7784efc', NULL, NULL, NULL, NULL, NULL, 3361912537630994598, NULL, NULL, NULL, 0, NULL, 116, 1798673648445, 1798673648445, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(20, 'conformance', 'dump-1cd57205956d', 4176395426878055170, 4176395426878055170, 1, false, 4294967298, 'feed59d572093eda8711ccdee686e9e625b14eac079d6a53225d0dfc3181fced', 'owner-f31049bb007a', 1798673708470, 'running', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-7019c7784efc', NULL, NULL, NULL, NULL, NULL, 4176395426878055170, NULL, NULL, NULL, 1, NULL, 116, 1798673648456, 1798673648459, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(23, 'conformance', 'dump-141c92d1a8fc', 7992869218864151446, 7992869218864151446, 1, false, 4294967297, 'af107025b219176ea3d5138ac7bfbfe7b0b417a08d6a4bdaf2c84218e178f0f7', NULL, 1798673708512, 'parked', 2, NULL, 2, '[{"id": "~budget 59b2c27d26dc9ac70d50361f3d9b1aae 5 wait", "timer": {"wake_at": null, "delay_ms": null}}]', NULL, false, 'conformance', '0', 'queue-7019c7784efc', NULL, NULL, NULL, NULL, NULL, 7992869218864151446, NULL, NULL, NULL, 0, NULL, 248, 1798673648510, 1798673648530, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, '[{"id":"59b2c27d26dc9ac70d50361f3d9b1aae","unit":"usd","amount":"10","name":"budget-fa7a70e5700b","key":"acme","chain":null,"then":"wait"}]', NULL, NULL, NULL, NULL, NULL),
+	(25, 'dumped', 'nightly~run-b5b809e8008e', 5695816683023764096, 5695816683023764096, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'q', NULL, NULL, NULL, NULL, NULL, 5695816683023764096, NULL, NULL, NULL, 0, NULL, 1140, 1798673648549, 1798673648549, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(22, 'conformance', 'dump-cb8ed8e31863', 6114131682504058557, 6114131682504058557, 1, false, 4294967297, NULL, NULL, NULL, 'parked', 2, NULL, 2, '[{"id": "timer", "timer": {"wake_at": 1798673648490, "delay_ms": null}}]', 1798673648490, false, 'conformance', '0', 'queue-7019c7784efc', NULL, NULL, NULL, NULL, NULL, 6114131682504058557, NULL, NULL, NULL, 0, NULL, 215, 1798673648486, 1798673648490, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL);
 INSERT INTO event_store.inbox VALUES
-	(5, 'message-735b913df72f', 1, 'mail', 'other', '{"x":1}', NULL, 1798665513902, false, NULL, NULL, '{"x":"Decimal"}', NULL, NULL, NULL, NULL),
-	(8, 'message-feb900d658bf', 1, 'mail', NULL, '{"text":"é\\u0000"}', NULL, 1798665513923, true, 3, 1798665513923, NULL, NULL, NULL, NULL, NULL),
-	(19, 'message-38f748ef523c', 1, 'mail', NULL, 'null', NULL, 1798665514025, false, NULL, NULL, NULL, NULL, NULL, NULL, NULL);
+	(5, 'message-b71ec2a92e8b', 1, 'mail', 'other', '{"x":1}', NULL, 1798673648319, false, NULL, NULL, '{"x":"Decimal"}', NULL, NULL, NULL, NULL),
+	(8, 'message-dce0dc1c6db7', 1, 'mail', NULL, '{"text":"é\\u0000"}', NULL, 1798673648329, true, 3, 1798673648329, NULL, NULL, NULL, NULL, NULL),
+	(19, 'message-9ec8b078c22b', 1, 'mail', NULL, 'null', NULL, 1798673648433, false, NULL, NULL, NULL, NULL, NULL, NULL, NULL);
 INSERT INTO event_store.lane_changes OVERRIDING SYSTEM VALUE VALUES
-	(2, 'conformance/queue-f1a83933d8f8', 'globex', 0, NULL);
+	(2, 'conformance/queue-19b4fd62c405', 'globex', 0, NULL);
 INSERT INTO event_store.lanes VALUES
-	('conformance/queue-f1a83933d8f8', 'acme', 6932379615709089839, 'conformance@0', 9, false, 1, true, NULL, 1, 0);
+	('conformance/queue-19b4fd62c405', 'acme', 6932379615709089839, 'conformance@0', 9, false, 1, true, NULL, 1, 0);
 INSERT INTO event_store.large_values VALUES
 	('conformance', '8dd8c429f56aeaccae1c540f78a366e07f80c0a73bb128291b6bca3ba349abc9', '\x226c6172676522', NULL, NULL, NULL);
 INSERT INTO event_store.leader_leases VALUES
-	('dumped', 'somebody', 1, 1798665515288, NULL, 1000);
+	('dumped', 'somebody', 1, 1798673649615, NULL, 1000);
 INSERT INTO event_store.limits OVERRIDING SYSTEM VALUE VALUES
-	(1, 'conformance', 'queue-f1a83933d8f8', '*', NULL, 0, NULL, NULL, NULL, 1798665513655);
+	(1, 'conformance', 'queue-19b4fd62c405', '*', NULL, 0, NULL, NULL, NULL, 1798673648134);
 INSERT INTO event_store.metas VALUES
 	(5, 1, 4294967297, '{"step":2}', 'nightly', '{a,b}', 'loading');
 INSERT INTO event_store.namespaces VALUES
 	('dumped', NULL, false);
 INSERT INTO event_store.nodes VALUES
-	('timers.old', 'timers', '0.1.0', '{redrives}', 1798665514295);
+	('timers.old', 'timers', '0.1.0', '{redrives}', 1798673648619);
 INSERT INTO event_store.outbox OVERRIDING SYSTEM VALUE VALUES
-	(1, 1, 'loom.notify-resume.v1', 'conformance/dump-214bd7a900fd', '{"namespace" : "conformance", "execution" : "dump-214bd7a900fd", "incarnation" : "5260077025028537572", "queue" : "queue-50f982734959", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798665513643, 0, NULL),
-	(2, 3, 'loom.notify-resume.v1', 'conformance/lanes-97fb04e18585', '{"namespace" : "conformance", "execution" : "lanes-97fb04e18585", "incarnation" : "7993097875338768979", "queue" : "queue-f1a83933d8f8", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798665513668, 0, NULL),
-	(3, 4, 'loom.notify-resume.v1', 'conformance/lanes-03a37b3319b8', '{"namespace" : "conformance", "execution" : "lanes-03a37b3319b8", "incarnation" : "3162883729489959507", "queue" : "queue-f1a83933d8f8", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798665513703, 0, NULL),
-	(4, 5, 'loom.notify-resume.v1', 'conformance/dump-c9b3663877e1', '{"namespace" : "conformance", "execution" : "dump-c9b3663877e1", "incarnation" : "8203785587989255923", "queue" : "queue-50f982734959", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798665513709, 0, NULL),
-	(5, 6, 'loom.notify-resume.v1', 'conformance/dump-c9b3663877e1~cvg3vgjuv57c2dmkty35tefy3h5', '{"namespace":"conformance","execution":"dump-c9b3663877e1~cvg3vgjuv57c2dmkty35tefy3h5","incarnation":"6238828202593695394","queue":"queue-50f982734959","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798665513783, 0, NULL),
-	(6, 7, 'loom.notify-resume.v1', 'conformance/dump-c9b3663877e1~cn4epmwo6kmnlhxqgi66gheakph', '{"namespace":"conformance","execution":"dump-c9b3663877e1~cn4epmwo6kmnlhxqgi66gheakph","incarnation":"2621633383955547850","queue":"queue-50f982734959","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798665513800, 0, NULL),
-	(7, 6, 'loom.child-done.v1', 'conformance/dump-c9b3663877e1', '{"namespace" : "conformance", "parent" : "dump-c9b3663877e1", "parent_incarnation" : "8203785587989255923", "child_key" : "done", "child" : "dump-c9b3663877e1~cvg3vgjuv57c2dmkty35tefy3h5", "child_incarnation" : "6238828202593695394", "status" : "completed", "sequence" : 2}', NULL, 1798665513831, 0, NULL),
-	(8, 5, 'loom.execution-parked.v1', 'conformance/dump-c9b3663877e1', '{"namespace" : "conformance", "execution" : "dump-c9b3663877e1", "incarnation" : "8203785587989255923", "park_seq" : 5, "wait_kinds" : ["child","message"]}', NULL, 1798665513871, 0, NULL),
-	(9, 8, 'loom.notify-resume.v1', 'conformance/dump-78ed514234a1', '{"namespace" : "conformance", "execution" : "dump-78ed514234a1", "incarnation" : "466537831733758745", "queue" : "queue-50f982734959", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798665513916, 0, NULL),
-	(10, 8, 'loom.execution-parked.v1', 'conformance/dump-78ed514234a1', '{"namespace" : "conformance", "execution" : "dump-78ed514234a1", "incarnation" : "466537831733758745", "park_seq" : 2, "wait_kinds" : ["message"]}', NULL, 1798665513921, 0, NULL),
-	(11, 8, 'loom.notify-resume.v1', 'conformance/dump-78ed514234a1', '{"namespace" : "conformance", "execution" : "dump-78ed514234a1", "incarnation" : "466537831733758745", "queue" : "queue-50f982734959", "workflow" : "conformance", "reason" : "send", "sequence" : 4}', NULL, 1798665513923, 0, NULL),
-	(12, 9, 'loom.notify-resume.v1', 'conformance/dump-3b8726a5111f', '{"namespace" : "conformance", "execution" : "dump-3b8726a5111f", "incarnation" : "1664510086916827775", "queue" : "queue-50f982734959", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798665513928, 0, NULL),
-	(13, 9, 'loom.execution-parked.v1', 'conformance/dump-3b8726a5111f', '{"namespace" : "conformance", "execution" : "dump-3b8726a5111f", "incarnation" : "1664510086916827775", "park_seq" : 2, "wait_kinds" : ["timer"]}', NULL, 1798665513932, 0, NULL),
-	(14, 9, 'loom.execution-parked.v1', 'conformance/dump-3b8726a5111f', '{"namespace":"conformance","execution":"dump-3b8726a5111f","incarnation":"1664510086916827775","park_seq":2,"wait_kinds":[]}', NULL, 1798665513934, 0, NULL),
-	(15, 9, 'loom.notify-resume.v1', 'conformance/dump-3b8726a5111f', '{"namespace":"conformance","execution":"dump-3b8726a5111f","incarnation":"1664510086916827775","queue":"queue-50f982734959","workflow":"conformance","reason":"cancel","sequence":4}', NULL, 1798665513934, 0, NULL),
-	(16, 10, 'loom.notify-resume.v1', 'conformance/dump-1870ce053119', '{"namespace" : "conformance", "execution" : "dump-1870ce053119", "incarnation" : "9161973378828823286", "queue" : "queue-50f982734959", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798665513937, 0, NULL),
-	(17, 11, 'loom.notify-resume.v1', 'conformance/dump-c07931b5a3cf', '{"namespace" : "conformance", "execution" : "dump-c07931b5a3cf", "incarnation" : "4190435779636262046", "queue" : "queue-50f982734959", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798665513943, 0, NULL),
-	(18, 12, 'loom.notify-resume.v1', 'conformance/dump-1ecd8a92f021', '{"namespace" : "conformance", "execution" : "dump-1ecd8a92f021", "incarnation" : "1819500133349076136", "queue" : "queue-50f982734959", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798665513951, 0, NULL),
-	(19, 12, 'loom.notify-resume.v1', 'conformance/dump-1ecd8a92f021', '{"namespace":"conformance","execution":"dump-1ecd8a92f021","incarnation":"1819500133349076136","queue":null,"workflow":"conformance","reason":"cancel","sequence":2}', NULL, 1798665513958, 0, NULL),
-	(20, 13, 'loom.notify-resume.v1', 'conformance/dump-b3f530a167b6', '{"namespace" : "conformance", "execution" : "dump-b3f530a167b6", "incarnation" : "9029803808865361012", "queue" : "queue-50f982734959", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798665513972, 0, NULL),
-	(21, 14, 'loom.notify-resume.v1', 'conformance/dump-6da02221930a', '{"namespace" : "conformance", "execution" : "dump-6da02221930a", "incarnation" : "5520631614963013083", "queue" : "queue-50f982734959", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798665513986, 0, NULL),
-	(22, 15, 'loom.notify-resume.v1', 'conformance/serial', '{"namespace":"conformance","execution":"serial","incarnation":"6271920253135980807","queue":"serial","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798665514000, 0, NULL),
-	(23, 16, 'loom.notify-resume.v1', 'conformance/serial', '{"namespace":"conformance","execution":"serial","incarnation":"4645674703207486674","queue":"serial","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798665514005, 0, NULL),
-	(24, 17, 'loom.notify-resume.v1', 'conformance/dump-71d33c9f4c7c', '{"namespace" : "conformance", "execution" : "dump-71d33c9f4c7c", "incarnation" : "3296880487115852594", "queue" : "queue-50f982734959", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798665514014, 0, NULL),
-	(25, 18, 'loom.notify-resume.v1', 'conformance/dump-71d33c9f4c7c~c66wfkezpgnh3l54bhpkzyfjlln', '{"namespace":"conformance","execution":"dump-71d33c9f4c7c~c66wfkezpgnh3l54bhpkzyfjlln","incarnation":"3249289708353549689","queue":"queue-50f982734959","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798665514019, 0, NULL),
-	(26, 17, 'loom.notify-resume.v1', 'conformance/dump-71d33c9f4c7c', '{"namespace" : "conformance", "execution" : "dump-71d33c9f4c7c", "incarnation" : "3296880487115852594", "queue" : null, "workflow" : "conformance", "reason" : "send", "sequence" : 2}', NULL, 1798665514025, 0, NULL),
-	(27, 19, 'loom.notify-resume.v1', 'conformance/dump-71d33c9f4c7c', '{"namespace":"conformance","execution":"dump-71d33c9f4c7c","incarnation":"4738630176729426574","queue":"queue-50f982734959","workflow":"conformance","reason":"continued","sequence":1}', NULL, 1798665514034, 0, NULL),
-	(28, 20, 'loom.notify-resume.v1', 'conformance/dump-b4abee9d810e', '{"namespace" : "conformance", "execution" : "dump-b4abee9d810e", "incarnation" : "4990876526324533135", "queue" : "queue-50f982734959", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798665514040, 0, NULL),
-	(29, 20, 'loom.notify-resume.v1', 'conformance/dump-b4abee9d810e', '{"namespace" : "conformance", "execution" : "dump-b4abee9d810e", "incarnation" : "4990876526324533135", "queue" : "queue-50f982734959", "workflow" : "conformance", "reason" : "released", "sequence" : 1}', NULL, 1798665514048, 0, NULL),
-	(30, 21, 'loom.notify-resume.v1', 'conformance/dump-a79628a7e305', '{"namespace" : "conformance", "execution" : "dump-a79628a7e305", "incarnation" : "3523126394501868401", "queue" : "queue-50f982734959", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798665514069, 0, NULL),
-	(31, 22, 'loom.notify-resume.v1', 'conformance/dump-5c7933220dcf', '{"namespace" : "conformance", "execution" : "dump-5c7933220dcf", "incarnation" : "2680216663532579703", "queue" : "queue-50f982734959", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798665514072, 0, NULL),
-	(32, 22, 'loom.execution-parked.v1', 'conformance/dump-5c7933220dcf', '{"namespace" : "conformance", "execution" : "dump-5c7933220dcf", "incarnation" : "2680216663532579703", "park_seq" : 2, "wait_kinds" : ["timer"]}', NULL, 1798665514075, 0, NULL),
-	(33, 23, 'loom.notify-resume.v1', 'conformance/dump-4c98343d4d47', '{"namespace" : "conformance", "execution" : "dump-4c98343d4d47", "incarnation" : "3834753144367398292", "queue" : "queue-50f982734959", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798665514099, 0, NULL),
-	(34, 23, 'loom.execution-parked.v1', 'conformance/dump-4c98343d4d47', '{"namespace":"conformance","execution":"dump-4c98343d4d47","incarnation":"3834753144367398292","park_seq":2,"wait_kinds":["timer"]}', NULL, 1798665514132, 0, NULL),
-	(35, 0, 'loom.execution-parked.v1', 'dumped/nightly~schedule', '{"namespace":"dumped","execution":"nightly~schedule","incarnation":"0","park_seq":0,"wait_kinds":["schedule"]}', NULL, 1798665514150, 0, NULL),
-	(36, 25, 'loom.notify-resume.v1', 'dumped/nightly~run-34d5d6c3efa8', '{"namespace":"dumped","execution":"nightly~run-34d5d6c3efa8","incarnation":"4044284698085441273","queue":"q","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798665514168, 0, NULL),
-	(37, 22, 'loom.execution-parked.v1', 'conformance/dump-5c7933220dcf', '{"namespace":"conformance","execution":"dump-5c7933220dcf","incarnation":"2680216663532579703","park_seq":2,"wait_kinds":["timer"]}', NULL, 1798665514228, 0, NULL);
+	(1, 1, 'loom.notify-resume.v1', 'conformance/dump-1574c110b33f', '{"namespace" : "conformance", "execution" : "dump-1574c110b33f", "incarnation" : "8509083686994421787", "queue" : "queue-7019c7784efc", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798673648125, 0, NULL),
+	(2, 3, 'loom.notify-resume.v1', 'conformance/lanes-f31819455a4a', '{"namespace" : "conformance", "execution" : "lanes-f31819455a4a", "incarnation" : "767788021264894183", "queue" : "queue-19b4fd62c405", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798673648144, 0, NULL),
+	(3, 4, 'loom.notify-resume.v1', 'conformance/lanes-469d39c3cdff', '{"namespace" : "conformance", "execution" : "lanes-469d39c3cdff", "incarnation" : "1436816609598049410", "queue" : "queue-19b4fd62c405", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798673648173, 0, NULL),
+	(4, 5, 'loom.notify-resume.v1', 'conformance/dump-38d673eca663', '{"namespace" : "conformance", "execution" : "dump-38d673eca663", "incarnation" : "6114083217877491705", "queue" : "queue-7019c7784efc", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798673648182, 0, NULL),
+	(5, 6, 'loom.notify-resume.v1', 'conformance/dump-38d673eca663~cuxvq6ebyvoq5qe2wgtirqczcxl', '{"namespace":"conformance","execution":"dump-38d673eca663~cuxvq6ebyvoq5qe2wgtirqczcxl","incarnation":"4632622487417084762","queue":"queue-7019c7784efc","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798673648247, 0, NULL),
+	(6, 7, 'loom.notify-resume.v1', 'conformance/dump-38d673eca663~ctrz3ofve5sfo5djlaffda2ii3f', '{"namespace":"conformance","execution":"dump-38d673eca663~ctrz3ofve5sfo5djlaffda2ii3f","incarnation":"5099288414669631934","queue":"queue-7019c7784efc","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798673648261, 0, NULL),
+	(7, 6, 'loom.child-done.v1', 'conformance/dump-38d673eca663', '{"namespace" : "conformance", "parent" : "dump-38d673eca663", "parent_incarnation" : "6114083217877491705", "child_key" : "done", "child" : "dump-38d673eca663~cuxvq6ebyvoq5qe2wgtirqczcxl", "child_incarnation" : "4632622487417084762", "status" : "completed", "sequence" : 2}', NULL, 1798673648278, 0, NULL),
+	(8, 5, 'loom.execution-parked.v1', 'conformance/dump-38d673eca663', '{"namespace" : "conformance", "execution" : "dump-38d673eca663", "incarnation" : "6114083217877491705", "park_seq" : 5, "wait_kinds" : ["child","message"]}', NULL, 1798673648302, 0, NULL),
+	(9, 8, 'loom.notify-resume.v1', 'conformance/dump-8050abbc402c', '{"namespace" : "conformance", "execution" : "dump-8050abbc402c", "incarnation" : "6309122201998086317", "queue" : "queue-7019c7784efc", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798673648322, 0, NULL),
+	(10, 8, 'loom.execution-parked.v1', 'conformance/dump-8050abbc402c', '{"namespace" : "conformance", "execution" : "dump-8050abbc402c", "incarnation" : "6309122201998086317", "park_seq" : 2, "wait_kinds" : ["message"]}', NULL, 1798673648327, 0, NULL),
+	(11, 8, 'loom.notify-resume.v1', 'conformance/dump-8050abbc402c', '{"namespace" : "conformance", "execution" : "dump-8050abbc402c", "incarnation" : "6309122201998086317", "queue" : "queue-7019c7784efc", "workflow" : "conformance", "reason" : "send", "sequence" : 4}', NULL, 1798673648329, 0, NULL),
+	(12, 9, 'loom.notify-resume.v1', 'conformance/dump-08f21517f813', '{"namespace" : "conformance", "execution" : "dump-08f21517f813", "incarnation" : "7237992637380745748", "queue" : "queue-7019c7784efc", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798673648333, 0, NULL),
+	(13, 9, 'loom.execution-parked.v1', 'conformance/dump-08f21517f813', '{"namespace" : "conformance", "execution" : "dump-08f21517f813", "incarnation" : "7237992637380745748", "park_seq" : 2, "wait_kinds" : ["timer"]}', NULL, 1798673648337, 0, NULL),
+	(14, 9, 'loom.execution-parked.v1', 'conformance/dump-08f21517f813', '{"namespace":"conformance","execution":"dump-08f21517f813","incarnation":"7237992637380745748","park_seq":2,"wait_kinds":[]}', NULL, 1798673648340, 0, NULL),
+	(15, 9, 'loom.notify-resume.v1', 'conformance/dump-08f21517f813', '{"namespace":"conformance","execution":"dump-08f21517f813","incarnation":"7237992637380745748","queue":"queue-7019c7784efc","workflow":"conformance","reason":"cancel","sequence":4}', NULL, 1798673648340, 0, NULL),
+	(16, 10, 'loom.notify-resume.v1', 'conformance/dump-1ae596b53e4e', '{"namespace" : "conformance", "execution" : "dump-1ae596b53e4e", "incarnation" : "8995125537414872946", "queue" : "queue-7019c7784efc", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798673648345, 0, NULL),
+	(17, 11, 'loom.notify-resume.v1', 'conformance/dump-7872cbe3340a', '{"namespace" : "conformance", "execution" : "dump-7872cbe3340a", "incarnation" : "2975952483671764128", "queue" : "queue-7019c7784efc", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798673648351, 0, NULL),
+	(18, 12, 'loom.notify-resume.v1', 'conformance/dump-fa5a65e87178', '{"namespace" : "conformance", "execution" : "dump-fa5a65e87178", "incarnation" : "7024244624349348537", "queue" : "queue-7019c7784efc", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798673648358, 0, NULL),
+	(19, 12, 'loom.notify-resume.v1', 'conformance/dump-fa5a65e87178', '{"namespace":"conformance","execution":"dump-fa5a65e87178","incarnation":"7024244624349348537","queue":null,"workflow":"conformance","reason":"cancel","sequence":2}', NULL, 1798673648363, 0, NULL),
+	(20, 13, 'loom.notify-resume.v1', 'conformance/dump-9a37a5fbfafc', '{"namespace" : "conformance", "execution" : "dump-9a37a5fbfafc", "incarnation" : "6243808021734975707", "queue" : "queue-7019c7784efc", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798673648372, 0, NULL),
+	(21, 14, 'loom.notify-resume.v1', 'conformance/dump-95408fa3142b', '{"namespace" : "conformance", "execution" : "dump-95408fa3142b", "incarnation" : "4025510166674815642", "queue" : "queue-7019c7784efc", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798673648382, 0, NULL),
+	(22, 15, 'loom.notify-resume.v1', 'conformance/serial', '{"namespace":"conformance","execution":"serial","incarnation":"5493292932948121349","queue":"serial","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798673648402, 0, NULL),
+	(23, 16, 'loom.notify-resume.v1', 'conformance/serial', '{"namespace":"conformance","execution":"serial","incarnation":"834144216514998899","queue":"serial","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798673648407, 0, NULL),
+	(24, 17, 'loom.notify-resume.v1', 'conformance/dump-f9db0c620a4a', '{"namespace" : "conformance", "execution" : "dump-f9db0c620a4a", "incarnation" : "3361912537630994598", "queue" : "queue-7019c7784efc", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798673648418, 0, NULL),
+	(25, 18, 'loom.notify-resume.v1', 'conformance/dump-f9db0c620a4a~cvxxo7qsf24oqwoqli4kys6c2kb', '{"namespace":"conformance","execution":"dump-f9db0c620a4a~cvxxo7qsf24oqwoqli4kys6c2kb","incarnation":"2448004118874896060","queue":"queue-7019c7784efc","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798673648428, 0, NULL),
+	(26, 17, 'loom.notify-resume.v1', 'conformance/dump-f9db0c620a4a', '{"namespace" : "conformance", "execution" : "dump-f9db0c620a4a", "incarnation" : "3361912537630994598", "queue" : null, "workflow" : "conformance", "reason" : "send", "sequence" : 2}', NULL, 1798673648433, 0, NULL),
+	(27, 19, 'loom.notify-resume.v1', 'conformance/dump-f9db0c620a4a', '{"namespace":"conformance","execution":"dump-f9db0c620a4a","incarnation":"1175239089387973600","queue":"queue-7019c7784efc","workflow":"conformance","reason":"continued","sequence":1}', NULL, 1798673648445, 0, NULL),
+	(28, 20, 'loom.notify-resume.v1', 'conformance/dump-1cd57205956d', '{"namespace" : "conformance", "execution" : "dump-1cd57205956d", "incarnation" : "4176395426878055170", "queue" : "queue-7019c7784efc", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798673648456, 0, NULL),
+	(29, 20, 'loom.notify-resume.v1', 'conformance/dump-1cd57205956d', '{"namespace" : "conformance", "execution" : "dump-1cd57205956d", "incarnation" : "4176395426878055170", "queue" : "queue-7019c7784efc", "workflow" : "conformance", "reason" : "released", "sequence" : 1}', NULL, 1798673648467, 0, NULL),
+	(30, 21, 'loom.notify-resume.v1', 'conformance/dump-f61a69cf9fde', '{"namespace" : "conformance", "execution" : "dump-f61a69cf9fde", "incarnation" : "2065436133631859590", "queue" : "queue-7019c7784efc", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798673648484, 0, NULL),
+	(31, 22, 'loom.notify-resume.v1', 'conformance/dump-cb8ed8e31863', '{"namespace" : "conformance", "execution" : "dump-cb8ed8e31863", "incarnation" : "6114131682504058557", "queue" : "queue-7019c7784efc", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798673648486, 0, NULL),
+	(32, 22, 'loom.execution-parked.v1', 'conformance/dump-cb8ed8e31863', '{"namespace" : "conformance", "execution" : "dump-cb8ed8e31863", "incarnation" : "6114131682504058557", "park_seq" : 2, "wait_kinds" : ["timer"]}', NULL, 1798673648490, 0, NULL),
+	(33, 23, 'loom.notify-resume.v1', 'conformance/dump-141c92d1a8fc', '{"namespace" : "conformance", "execution" : "dump-141c92d1a8fc", "incarnation" : "7992869218864151446", "queue" : "queue-7019c7784efc", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798673648510, 0, NULL),
+	(34, 23, 'loom.execution-parked.v1', 'conformance/dump-141c92d1a8fc', '{"namespace":"conformance","execution":"dump-141c92d1a8fc","incarnation":"7992869218864151446","park_seq":2,"wait_kinds":["timer"]}', NULL, 1798673648530, 0, NULL),
+	(35, 0, 'loom.execution-parked.v1', 'dumped/nightly~schedule', '{"namespace":"dumped","execution":"nightly~schedule","incarnation":"0","park_seq":0,"wait_kinds":["schedule"]}', NULL, 1798673648538, 0, NULL),
+	(36, 25, 'loom.notify-resume.v1', 'dumped/nightly~run-b5b809e8008e', '{"namespace":"dumped","execution":"nightly~run-b5b809e8008e","incarnation":"5695816683023764096","queue":"q","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798673648549, 0, NULL),
+	(37, 22, 'loom.execution-parked.v1', 'conformance/dump-cb8ed8e31863', '{"namespace":"conformance","execution":"dump-cb8ed8e31863","incarnation":"6114131682504058557","park_seq":2,"wait_kinds":["timer"]}', NULL, 1798673648579, 0, NULL);
 INSERT INTO event_store.pins VALUES
 	(13, 'operator', 'to be looked at', NULL);
 INSERT INTO event_store.placements VALUES
 	('dumped', 'main');
 INSERT INTO event_store.polls VALUES
-	('conformance', 'queue-f1a83933d8f8', 'conformance@0', 'owner-7ad869e3ead5', 1798665513700, NULL, NULL),
-	('dumped', 'q', 'conformance@0', 'worker', 1798665514067, NULL, NULL);
+	('conformance', 'queue-19b4fd62c405', 'conformance@0', 'owner-2163cc95bf40', 1798673648169, NULL, NULL),
+	('dumped', 'q', 'conformance@0', 'worker', 1798673648481, NULL, NULL);
 INSERT INTO event_store.queues VALUES
-	('conformance', 'queue-f1a83933d8f8', true, 1798665513706, NULL, 0);
+	('conformance', 'queue-19b4fd62c405', true, 1798673648176, NULL, 0);
 INSERT INTO event_store.rates VALUES
-	('conformance', 'rate-0dc6d0d26969', '', 1798665514093000, 1000000000000000, 0, 1798665514093, 2798665560000, '{}', 0);
+	('conformance', 'rate-1e534839e351', '', 1798673648506000, 1000000000000000, 0, 1798673648506, 2798673660000, '{}', 0);
 INSERT INTO event_store.refusals VALUES
-	(1, 20, 4294967297, 'events', 'stale', 4294967298, 1, 1798665514056, 1798665514056);
+	(1, 20, 4294967297, 'events', 'stale', 4294967298, 1, 1798673648473, 1798673648473);
 INSERT INTO event_store.repairs OVERRIDING SYSTEM VALUE VALUES
-	(1, 22, 1798665514228, NULL, '["head-behind: wake_at is 1 in the head, but 1798665514075 by the log"]', '{"head":{"wake_at":1},"edges":[]}', NULL);
+	(1, 22, 1798673648579, NULL, '["head-behind: wake_at is 1 in the head, but 1798673648490 by the log"]', '{"head":{"wake_at":1},"edges":[]}', NULL);
 INSERT INTO event_store.reports OVERRIDING SYSTEM VALUE VALUES
-	(1, 5, 'answer', 0, '["The","cat"]', 4294967297, 1798665513772);
+	(1, 5, 'answer', 0, '["The","cat"]', 4294967297, 1798673648232);
 INSERT INTO event_store.reservations VALUES
-	('conformance', '9e7865cc9fc1961ded6cb7cab18a6eb1', 3834753144367398292, 4294967297, 0, '7.5');
+	('conformance', '59b2c27d26dc9ac70d50361f3d9b1aae', 7992869218864151446, 4294967297, 0, '7.5');
 INSERT INTO event_store.restores VALUES
-	(2, 'dumped', 'postgres', 1798665514400);
+	(2, 'dumped', 'postgres', 1798673648692);
 INSERT INTO event_store.schedules VALUES
-	('dumped', 'nightly', 8478511213289406913, 3, '0 3 * * *', 'Europe/Berlin', NULL, 0, 'skip', 'latest', '{"workflow":"conformance","queue":"q","recreate":false}', 1798665514150, NULL, true, 'so that it stays as it is', NULL, NULL, NULL, 1798665514190, NULL, 1, 'nightly~run-34d5d6c3efa8', false, NULL, 0, NULL, NULL, NULL, NULL, false, NULL, NULL, 'null', NULL, NULL, NULL, NULL, NULL);
+	('dumped', 'nightly', 8234484263222932583, 3, '0 3 * * *', 'Europe/Berlin', NULL, 0, 'skip', 'latest', '{"workflow":"conformance","queue":"q","recreate":false}', 1798673648538, NULL, true, 'so that it stays as it is', NULL, NULL, NULL, 1798673648559, NULL, 1, 'nightly~run-b5b809e8008e', false, NULL, 0, NULL, NULL, NULL, NULL, false, NULL, NULL, 'null', NULL, NULL, NULL, NULL, NULL);
 INSERT INTO event_store.seen_keys VALUES
-	('conformance', 'serial', 'call first', 6271920253135980807, 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', '{"execution":{"namespace":"conformance","execution_id":"serial","incarnation":"6271920253135980807"},"chain":"6271920253135980807","token":"0","status":"pending","created":true}', 1798665514000),
-	('conformance', 'serial', 'chain 6271920253135980807', 6271920253135980807, NULL, NULL, 1798665514005),
-	('conformance', 'serial', 'call replacement', 4645674703207486674, 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', '{"execution":{"namespace":"conformance","execution_id":"serial","incarnation":"4645674703207486674"},"chain":"4645674703207486674","token":"0","status":"pending","created":true}', 1798665514005);
+	('conformance', 'serial', 'call first', 5493292932948121349, 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', '{"execution":{"namespace":"conformance","execution_id":"serial","incarnation":"5493292932948121349"},"chain":"5493292932948121349","token":"0","status":"pending","created":true}', 1798673648402),
+	('conformance', 'serial', 'chain 5493292932948121349', 5493292932948121349, NULL, NULL, 1798673648407),
+	('conformance', 'serial', 'call replacement', 834144216514998899, 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', '{"execution":{"namespace":"conformance","execution_id":"serial","incarnation":"834144216514998899"},"chain":"834144216514998899","token":"0","status":"pending","created":true}', 1798673648407);
 INSERT INTO event_store.shards VALUES
 	('main', 'http://127.0.0.1:7300', true);
 INSERT INTO event_store.splits VALUES
 	('b', '1', 'main', '{dumped}', 'planned', NULL, NULL, NULL);
 INSERT INTO event_store.store VALUES
-	(true, 2, '{flow-control,redrives,replay-2,replay-3,replay-4,replay-5,replay-6,replay-7,replay-8,replay-9,schedules,shards,workflow-policies}', 7725209547734377603, 1, '2026-12-30 21:18:32.745754+00', '{}');
+	(true, 2, '{flow-control,redrives,replay-2,replay-3,replay-4,replay-5,replay-6,replay-7,replay-8,replay-9,schedules,shards,workflow-policies}', 7725244490239656780, 1, '2026-12-30 23:34:07.629404+00', '{}');
 INSERT INTO event_store.tallies VALUES
-	(60000, 'conformance', 'conformance', 1798665480000, 'cancelled', 0, 2, 0),
-	(60000, 'conformance', '', 1798665480000, 'cancelled', 0, 2, 0),
-	(60000, '', '', 1798665480000, 'cancelled', 0, 2, 0),
-	(1800000, 'conformance', 'conformance', 1798664400000, 'cancelled', 0, 2, 0),
-	(1800000, 'conformance', '', 1798664400000, 'cancelled', 0, 2, 0),
-	(1800000, '', '', 1798664400000, 'cancelled', 0, 2, 0),
-	(60000, 'conformance', 'conformance', 1798665480000, 'completed', 4, 1, 4),
-	(60000, 'conformance', '', 1798665480000, 'completed', 0, 4, 63),
-	(60000, '', '', 1798665480000, 'completed', 0, 4, 63),
-	(1800000, 'conformance', 'conformance', 1798664400000, 'completed', 4, 1, 4),
-	(1800000, 'conformance', '', 1798664400000, 'completed', 0, 4, 63),
-	(1800000, '', '', 1798664400000, 'completed', 0, 4, 63),
-	(60000, 'conformance', 'conformance', 1798665480000, 'completed', 40, 1, 48),
-	(1800000, 'conformance', 'conformance', 1798664400000, 'completed', 40, 1, 48),
-	(60000, 'conformance', 'conformance', 1798665480000, 'completed', 5, 1, 5),
-	(1800000, 'conformance', 'conformance', 1798664400000, 'completed', 5, 1, 5),
-	(60000, 'conformance', 'conformance', 1798665480000, 'completed', 6, 1, 6),
-	(1800000, 'conformance', 'conformance', 1798664400000, 'completed', 6, 1, 6),
-	(60000, 'conformance', 'conformance', 1798665480000, 'failed', 0, 1, 0),
-	(60000, 'conformance', '', 1798665480000, 'failed', 0, 1, 0),
-	(60000, '', '', 1798665480000, 'failed', 0, 1, 0),
-	(1800000, 'conformance', 'conformance', 1798664400000, 'failed', 0, 1, 0),
-	(1800000, 'conformance', '', 1798664400000, 'failed', 0, 1, 0),
-	(1800000, '', '', 1798664400000, 'failed', 0, 1, 0),
-	(60000, 'conformance', 'conformance', 1798665480000, 'started', 0, 22, 0),
-	(60000, 'conformance', '', 1798665480000, 'started', 0, 22, 0),
-	(60000, '', '', 1798665480000, 'started', 0, 23, 0),
-	(1800000, 'conformance', 'conformance', 1798664400000, 'started', 0, 22, 0),
-	(1800000, 'conformance', '', 1798664400000, 'started', 0, 22, 0),
-	(1800000, '', '', 1798664400000, 'started', 0, 23, 0),
-	(60000, 'dumped', 'conformance', 1798665480000, 'started', 0, 1, 0),
-	(60000, 'dumped', '', 1798665480000, 'started', 0, 1, 0),
-	(1800000, 'dumped', 'conformance', 1798664400000, 'started', 0, 1, 0),
-	(1800000, 'dumped', '', 1798664400000, 'started', 0, 1, 0),
-	(60000, 'conformance', '', 1798665480000, 'waiting', 0, 9, 0),
-	(60000, 'dumped', '', 1798665480000, 'waiting', 0, 1, 0),
-	(60000, '', '', 1798665480000, 'waiting', 0, 10, 0),
-	(1800000, 'conformance', '', 1798664400000, 'waiting', 0, 9, 0),
-	(1800000, 'dumped', '', 1798664400000, 'waiting', 0, 1, 0),
-	(1800000, '', '', 1798664400000, 'waiting', 0, 10, 0);
+	(60000, 'conformance', 'conformance', 1798673640000, 'cancelled', 0, 2, 0),
+	(60000, 'conformance', '', 1798673640000, 'cancelled', 0, 2, 0),
+	(60000, '', '', 1798673640000, 'cancelled', 0, 2, 0),
+	(1800000, 'conformance', 'conformance', 1798673400000, 'cancelled', 0, 2, 0),
+	(1800000, 'conformance', '', 1798673400000, 'cancelled', 0, 2, 0),
+	(1800000, '', '', 1798673400000, 'cancelled', 0, 2, 0),
+	(60000, 'conformance', 'conformance', 1798673640000, 'completed', 30, 1, 31),
+	(60000, 'conformance', '', 1798673640000, 'completed', 0, 4, 47),
+	(60000, '', '', 1798673640000, 'completed', 0, 4, 47),
+	(1800000, 'conformance', 'conformance', 1798673400000, 'completed', 30, 1, 31),
+	(1800000, 'conformance', '', 1798673400000, 'completed', 0, 4, 47),
+	(1800000, '', '', 1798673400000, 'completed', 0, 4, 47),
+	(60000, 'conformance', 'conformance', 1798673640000, 'completed', 4, 1, 4),
+	(1800000, 'conformance', 'conformance', 1798673400000, 'completed', 4, 1, 4),
+	(60000, 'conformance', 'conformance', 1798673640000, 'completed', 6, 2, 12),
+	(1800000, 'conformance', 'conformance', 1798673400000, 'completed', 6, 2, 12),
+	(60000, 'conformance', 'conformance', 1798673640000, 'failed', 0, 1, 0),
+	(60000, 'conformance', '', 1798673640000, 'failed', 0, 1, 0),
+	(60000, '', '', 1798673640000, 'failed', 0, 1, 0),
+	(1800000, 'conformance', 'conformance', 1798673400000, 'failed', 0, 1, 0),
+	(1800000, 'conformance', '', 1798673400000, 'failed', 0, 1, 0),
+	(1800000, '', '', 1798673400000, 'failed', 0, 1, 0),
+	(60000, 'conformance', 'conformance', 1798673640000, 'started', 0, 22, 0),
+	(60000, 'conformance', '', 1798673640000, 'started', 0, 22, 0),
+	(60000, '', '', 1798673640000, 'started', 0, 23, 0),
+	(1800000, 'conformance', 'conformance', 1798673400000, 'started', 0, 22, 0),
+	(1800000, 'conformance', '', 1798673400000, 'started', 0, 22, 0),
+	(1800000, '', '', 1798673400000, 'started', 0, 23, 0),
+	(60000, 'dumped', 'conformance', 1798673640000, 'started', 0, 1, 0),
+	(60000, 'dumped', '', 1798673640000, 'started', 0, 1, 0),
+	(1800000, 'dumped', 'conformance', 1798673400000, 'started', 0, 1, 0),
+	(1800000, 'dumped', '', 1798673400000, 'started', 0, 1, 0),
+	(60000, 'conformance', '', 1798673640000, 'waiting', 0, 9, 0),
+	(60000, 'dumped', '', 1798673640000, 'waiting', 0, 1, 0),
+	(60000, '', '', 1798673640000, 'waiting', 0, 10, 0),
+	(1800000, 'conformance', '', 1798673400000, 'waiting', 0, 9, 0),
+	(1800000, 'dumped', '', 1798673400000, 'waiting', 0, 1, 0),
+	(1800000, '', '', 1798673400000, 'waiting', 0, 10, 0);
 INSERT INTO event_store.tally_cursor VALUES
-	(true, 1798665514267, '{"conformance": 9, "dumped": 1, "": 10}', '9dc292d2a600cd4d');
+	(true, 1798673648604, '{"conformance": 9, "dumped": 1, "": 10}', '7141f3bfa406453f');
 INSERT INTO event_store.troubles VALUES
-	(11, 4190435779636262046, 0, 'conformance', 'f05de1efbe7cca16', 'conformance', 'failed', 1798665513946, false, '{"error": "failed", "message": "", "place": "", "source": "", "through": []}');
+	(11, 2975952483671764128, 0, 'conformance', 'f05de1efbe7cca16', 'conformance', 'failed', 1798673648356, false, '{"error": "failed", "message": "", "place": "", "source": "", "through": []}');
 INSERT INTO event_store.value_uses VALUES
 	(5, 'conformance', '8dd8c429f56aeaccae1c540f78a366e07f80c0a73bb128291b6bca3ba349abc9');
 INSERT INTO event_store.versions VALUES
-	('conformance', 'queue-f1a83933d8f8', 'conformance', '0', 1798665513701),
-	('dumped', 'q', 'conformance', '0', 1798665514068);
+	('conformance', 'queue-19b4fd62c405', 'conformance', '0', 1798673648171),
+	('dumped', 'q', 'conformance', '0', 1798673648482);
 INSERT INTO loom.migrations VALUES
-	('event_store', 1, '0001_event_store', '7064fd02befef122a8009acc7fc7a1ae58ae5a9ffa5a1e7b1a63f3a5f7350f7c', '2026-12-30 21:18:33.119006+00'),
-	('event_store', 2, '0002_records', '237e576b7c0c14b1b61aef5097d2278bcf911ab8936fbdfca64917f17e8f1fbb', '2026-12-30 21:18:33.130501+00'),
-	('event_store', 3, '0003_lists', '2aa29979f7077ce36e80ad5f3dce8ae77d0cb3046637f8207afe3311c86c68fa', '2026-12-30 21:18:33.139349+00'),
-	('event_store', 4, '0004_reports', '71998c14109dbafa5798d9fe0e21bd6eb0f3888bd621d8da56d59f03f59f9df3', '2026-12-30 21:18:33.143051+00'),
-	('event_store', 5, '0005_versions', 'ec498d9cdc6c395fa541cfabed0956a653a5de7d8ddcc5c7e3234cf770293bcf', '2026-12-30 21:18:33.147554+00'),
-	('event_store', 6, '0006_append_v1', 'b37be9aa257f5a0933d9208d67e5305a5324262189f6704f609fe23d6a018162', '2026-12-30 21:18:33.15038+00'),
-	('event_store', 7, '0007_reads', '2f1b979a3b122c0364d83bdebb9c9a54c4e8b9b6a4d6c74092390c304482535c', '2026-12-30 21:18:33.152016+00'),
-	('event_store', 8, '0008_sets', '28cba0ff600ccfc3b94bd4370b77ba47408126e46add1a5b6e48a657b4b7927b', '2026-12-30 21:18:33.157031+00'),
-	('event_store', 9, '0009_prefixes', 'b6c5f5238bfe985cf4980d910cfc4ae8b175053763addbb4d5a7f2464f4ca19b', '2026-12-30 21:18:33.159508+00'),
-	('event_store', 10, '0010_server', '6be4e12d2a61928d40193c49858ee8bc89e93617b27733e4491cfb014776d49a', '2026-12-30 21:18:33.167596+00'),
-	('event_store', 11, '0011_types', 'f0b02f36a1c328b0022fde9609759bf0d15675e353f7d26774b34da5be632637', '2026-12-30 21:18:33.175178+00'),
-	('event_store', 12, '0012_heads', '1fa5167e49378cfd9d9ba1b686942a04b8376c30fe9dca3ed06580759cce27b2', '2026-12-30 21:18:33.179154+00'),
-	('event_store', 13, '0013_expiring', '5537f1d354c26d862929b7a1c6841bd8eb306036e95341767e0b5264bf6a5dfa', '2026-12-30 21:18:33.183963+00'),
-	('event_store', 14, '0014_descriptions', 'a402ccf9889552f0110f61086904b571144fd9df8de1c2a9db465035a25f3894', '2026-12-30 21:18:33.19085+00'),
-	('event_store', 15, '0015_audits', 'c3cff30e66ea0c07bdc0edab8b349f9f8b98c0d52899fea860f03cf5d06166cf', '2026-12-30 21:18:33.198009+00'),
-	('event_store', 16, '0016_approvals', '1a8b46c7cae8b72d66519c4aa80b702024f391d3e5af553194ab0bb894bf6e46', '2026-12-30 21:18:33.209564+00'),
-	('event_store', 17, '0017_awaited', '1c83ad74ed4797de3fbb578b6653636744dfd10b8ae998e116297ad6b061c132', '2026-12-30 21:18:33.215033+00'),
-	('event_store', 18, '0018_awaited_indexes', '36424bcc4d43da10c92aded6172590ed6d02c35b16be60d5d888ffd49cf7e6e4', '2026-12-30 21:18:33.222157+00'),
-	('event_store', 19, '0019_groups', 'b1d4968616d49095404b49e7aa740b7b43ae7e0955d7497a3863ecfca3ade2b7', '2026-12-30 21:18:33.246727+00'),
-	('event_store', 20, '0020_troubles', 'cc6c64015ecb6b48ecbeddac28dffe86ff8c594d3958dc1c2b82c10eb1e37d8c', '2026-12-30 21:18:33.258583+00'),
-	('event_store', 21, '0021_earlier_troubles', 'cbe8a0e33629f47d350de5528477726a4bf810fc1916509126c33059bca2a726', '2026-12-30 21:18:33.26399+00'),
-	('event_store', 22, '0022_lists', '4c773abcb9ab84a9fe1e6102d73d495f32cabdd41baad3714a6bd3d7826f2638', '2026-12-30 21:18:33.281554+00'),
-	('event_store', 23, '0023_rates', '09105196783fc41927116d0214e78d1560d487cb7c49f721bbaf411ae1d8099c', '2026-12-30 21:18:33.286868+00'),
-	('event_store', 24, '0024_schedules', '69aad8786f602d88edd311577b368db9a20da25a945e09c8f0f81e6d18bad9e2', '2026-12-30 21:18:33.296551+00'),
-	('event_store', 25, '0025_lane_indexes', '34f0784ead2af546f7bf6e2492691f5a588f3400fa1fa460e8ad8dfbe8ed9541', '2026-12-30 21:18:33.311526+00'),
-	('event_store', 26, '0026_rate_lines', '7c83835e2c95b22e2c3d2c466f75322f7c9892f5365df70eabda8d5a72466eb1', '2026-12-30 21:18:33.316412+00'),
-	('event_store', 27, '0027_schedule_limits', '3f03910eb7f673a7890a6ec53c3d45b025a2e887227d4814303668d384c6feef', '2026-12-30 21:18:33.32049+00'),
-	('event_store', 28, '0028_successors', '401685ecf562aab552cdb851fedaeadcf19b051a56354058bce838acfa50283c', '2026-12-30 21:18:33.328364+00'),
-	('event_store', 29, '0029_costs_and_heartbeats', '84856435d89226a5b008c6fa057b4c5d385210340b8cc3f8ef10b3d2685b83f0', '2026-12-30 21:18:33.335935+00'),
-	('event_store', 30, '0030_objects', '17e218649df93495205bcb4116818b669ef30735a3c5e624bf354e83e423fd3e', '2026-12-30 21:18:33.346252+00'),
-	('event_store', 31, '0031_budgets', '7d1e599dcfc962b59bd2e5c2dabdc9792c76288669a129bb41bae2bec03d63e7', '2026-12-30 21:18:33.36959+00'),
-	('event_store', 32, '0032_shards', '1d50330c255e71a4852fa8e8853f0d340dc6effc9d4db3ada531764b81924b01', '2026-12-30 21:18:33.380514+00'),
-	('event_store', 33, '0033_erasure', '1a607d25405c2657debbe8f00703a8c094aa499128c0d60fd831636d79d3dd64', '2026-12-30 21:18:33.395336+00'),
-	('event_store', 34, '0034_debts', '1646fc38fc7da9f3e2322ef06479ad97717698211d38d9389a04897ddb3a279b', '2026-12-30 21:18:33.399117+00'),
-	('event_store', 35, '0035_debt_indexes', '65f7bfeae0651d498ad34f777f4538cf3f0244738b838cb758c1124fc0ef0424', '2026-12-30 21:18:33.404973+00'),
-	('event_store', 36, '0036_forced_runs', '40c151ec1ec900cce9a22bce175de51d8034257d0fb519d06afc60ccc57faac0', '2026-12-30 21:18:33.408395+00'),
-	('event_store', 37, '0037_cancelled_parents', 'b721d4eedbd184920d779ebbad4449f54c04e153c2c0e1553ff325bdde7ee026', '2026-12-30 21:18:33.416687+00'),
-	('event_store', 38, '0038_full_leases', '3773051185ce8d48b0ed0b0bf2e5b90ba871b5edb6f57888b0444a6068f60554', '2026-12-30 21:18:33.418113+00'),
-	('event_store', 39, '0039_timeouts', 'c578927b001a3ac49184de792448de377bbe3effe269fa9b9bce0dcfcaff2616', '2026-12-30 21:18:33.419977+00'),
-	('event_store', 40, '0040_attention', '3a51293e1366c1aa0176f9364ab8818f9caf4e578cb2e3a8a64e996433c5cb79', '2026-12-30 21:18:33.431095+00'),
-	('event_store', 41, '0041_outcomes', '5774da0c38c3b0f35f47eea4a8ff945c43b5d52b7e73679d8755b1701bbadf3f', '2026-12-30 21:18:33.4326+00'),
-	('event_store', 42, '0042_gates', 'e15cae0313d56d055f2451f2f47fc97349a0d5a98bed42b3d533a91c9a393881', '2026-12-30 21:18:33.436343+00'),
-	('event_store', 43, '0043_unawaited', 'c21823f7ad44a12d6377b5d490dfcbf8675ec5179adbc65eaac74bf4b9f7a688', '2026-12-30 21:18:33.439842+00'),
-	('event_store', 44, '0044_unawaited_index', '4c1b715f25fc1a3e64c1ec16bfbb99a47b3758081f3dc67d8d01428bf741eea5', '2026-12-30 21:18:33.448956+00'),
-	('event_store', 45, '0045_heirs', 'fe82af48ab0a662829e45319d1cd16b5c815710d31c4f88ff0a071604b6c9b05', '2026-12-30 21:18:33.452847+00'),
-	('event_store', 46, '0046_debt_kinds', '5ae25b619496573d134336d3e037f017f51824d56f59fb35b537b96814454b13', '2026-12-30 21:18:33.457369+00'),
-	('retention', 1, '0001_policies_sweeps_archives', 'a2e3d6aa3592591d8f3fed74c3c615c1963b3b7aa5dd4ec12f85df1057fbbb6f', '2026-12-30 21:18:33.47395+00'),
-	('retention', 2, '0002_batches', 'a5d84baca4b74d7a2f83acdc188ce220b19aff49ca59c3b7e124ae9db23135c9', '2026-12-30 21:18:33.478835+00'),
-	('retention', 3, '0003_sweep_keys', 'f220c60288f48ca6e12a9ef89199ee6e37eee2a5eb61997032212b07a6d10c70', '2026-12-30 21:18:33.48348+00'),
-	('event_store', 47, '0047_debt_kind_indexes', 'e39d55151022f4f1ab82f2cd57cb176ed3ec4b55535ba0f0f1362e4808784e5f', '2026-12-30 21:18:33.486166+00'),
-	('timers', 1, '0001_timers', '1d0aca609213c92ef782d663ad08d3f1ec10bc4ab157edb0db09ef80a55a1988', '2026-12-30 21:18:33.493569+00'),
-	('retention', 4, '0004_erasures', '509d95cf8b0e7a6fb802910ee451c93c310f6f34680c60d53b2b1722ba4bedc6', '2026-12-30 21:18:33.505849+00');
+	('event_store', 1, '0001_event_store', '7064fd02befef122a8009acc7fc7a1ae58ae5a9ffa5a1e7b1a63f3a5f7350f7c', '2026-12-30 23:34:07.778573+00'),
+	('event_store', 2, '0002_records', '237e576b7c0c14b1b61aef5097d2278bcf911ab8936fbdfca64917f17e8f1fbb', '2026-12-30 23:34:07.78601+00'),
+	('event_store', 3, '0003_lists', '2aa29979f7077ce36e80ad5f3dce8ae77d0cb3046637f8207afe3311c86c68fa', '2026-12-30 23:34:07.788704+00'),
+	('event_store', 4, '0004_reports', '71998c14109dbafa5798d9fe0e21bd6eb0f3888bd621d8da56d59f03f59f9df3', '2026-12-30 23:34:07.790186+00'),
+	('event_store', 5, '0005_versions', 'ec498d9cdc6c395fa541cfabed0956a653a5de7d8ddcc5c7e3234cf770293bcf', '2026-12-30 23:34:07.792937+00'),
+	('event_store', 6, '0006_append_v1', 'b37be9aa257f5a0933d9208d67e5305a5324262189f6704f609fe23d6a018162', '2026-12-30 23:34:07.795143+00'),
+	('event_store', 7, '0007_reads', '2f1b979a3b122c0364d83bdebb9c9a54c4e8b9b6a4d6c74092390c304482535c', '2026-12-30 23:34:07.79693+00'),
+	('event_store', 8, '0008_sets', '28cba0ff600ccfc3b94bd4370b77ba47408126e46add1a5b6e48a657b4b7927b', '2026-12-30 23:34:07.79744+00'),
+	('event_store', 9, '0009_prefixes', 'b6c5f5238bfe985cf4980d910cfc4ae8b175053763addbb4d5a7f2464f4ca19b', '2026-12-30 23:34:07.798434+00'),
+	('event_store', 10, '0010_server', '6be4e12d2a61928d40193c49858ee8bc89e93617b27733e4491cfb014776d49a', '2026-12-30 23:34:07.803574+00'),
+	('event_store', 11, '0011_types', 'f0b02f36a1c328b0022fde9609759bf0d15675e353f7d26774b34da5be632637', '2026-12-30 23:34:07.806082+00'),
+	('event_store', 12, '0012_heads', '1fa5167e49378cfd9d9ba1b686942a04b8376c30fe9dca3ed06580759cce27b2', '2026-12-30 23:34:07.80993+00'),
+	('event_store', 13, '0013_expiring', '5537f1d354c26d862929b7a1c6841bd8eb306036e95341767e0b5264bf6a5dfa', '2026-12-30 23:34:07.814376+00'),
+	('event_store', 14, '0014_descriptions', 'a402ccf9889552f0110f61086904b571144fd9df8de1c2a9db465035a25f3894', '2026-12-30 23:34:07.817313+00'),
+	('event_store', 15, '0015_audits', 'c3cff30e66ea0c07bdc0edab8b349f9f8b98c0d52899fea860f03cf5d06166cf', '2026-12-30 23:34:07.823639+00'),
+	('event_store', 16, '0016_approvals', '1a8b46c7cae8b72d66519c4aa80b702024f391d3e5af553194ab0bb894bf6e46', '2026-12-30 23:34:07.82911+00'),
+	('event_store', 17, '0017_awaited', '1c83ad74ed4797de3fbb578b6653636744dfd10b8ae998e116297ad6b061c132', '2026-12-30 23:34:07.832302+00'),
+	('event_store', 18, '0018_awaited_indexes', '36424bcc4d43da10c92aded6172590ed6d02c35b16be60d5d888ffd49cf7e6e4', '2026-12-30 23:34:07.83671+00'),
+	('event_store', 19, '0019_groups', 'b1d4968616d49095404b49e7aa740b7b43ae7e0955d7497a3863ecfca3ade2b7', '2026-12-30 23:34:07.846502+00'),
+	('event_store', 20, '0020_troubles', 'cc6c64015ecb6b48ecbeddac28dffe86ff8c594d3958dc1c2b82c10eb1e37d8c', '2026-12-30 23:34:07.852711+00'),
+	('event_store', 21, '0021_earlier_troubles', 'cbe8a0e33629f47d350de5528477726a4bf810fc1916509126c33059bca2a726', '2026-12-30 23:34:07.856681+00'),
+	('event_store', 22, '0022_lists', '4c773abcb9ab84a9fe1e6102d73d495f32cabdd41baad3714a6bd3d7826f2638', '2026-12-30 23:34:07.871139+00'),
+	('event_store', 23, '0023_rates', '09105196783fc41927116d0214e78d1560d487cb7c49f721bbaf411ae1d8099c', '2026-12-30 23:34:07.876327+00'),
+	('event_store', 24, '0024_schedules', '69aad8786f602d88edd311577b368db9a20da25a945e09c8f0f81e6d18bad9e2', '2026-12-30 23:34:07.884212+00'),
+	('event_store', 25, '0025_lane_indexes', '34f0784ead2af546f7bf6e2492691f5a588f3400fa1fa460e8ad8dfbe8ed9541', '2026-12-30 23:34:07.892928+00'),
+	('event_store', 26, '0026_rate_lines', '7c83835e2c95b22e2c3d2c466f75322f7c9892f5365df70eabda8d5a72466eb1', '2026-12-30 23:34:07.895822+00'),
+	('event_store', 27, '0027_schedule_limits', '3f03910eb7f673a7890a6ec53c3d45b025a2e887227d4814303668d384c6feef', '2026-12-30 23:34:07.899144+00'),
+	('event_store', 28, '0028_successors', '401685ecf562aab552cdb851fedaeadcf19b051a56354058bce838acfa50283c', '2026-12-30 23:34:07.905933+00'),
+	('event_store', 29, '0029_costs_and_heartbeats', '84856435d89226a5b008c6fa057b4c5d385210340b8cc3f8ef10b3d2685b83f0', '2026-12-30 23:34:07.91236+00'),
+	('event_store', 30, '0030_objects', '17e218649df93495205bcb4116818b669ef30735a3c5e624bf354e83e423fd3e', '2026-12-30 23:34:07.916411+00'),
+	('event_store', 31, '0031_budgets', '7d1e599dcfc962b59bd2e5c2dabdc9792c76288669a129bb41bae2bec03d63e7', '2026-12-30 23:34:07.924458+00'),
+	('event_store', 32, '0032_shards', '1d50330c255e71a4852fa8e8853f0d340dc6effc9d4db3ada531764b81924b01', '2026-12-30 23:34:07.928734+00'),
+	('event_store', 33, '0033_erasure', '1a607d25405c2657debbe8f00703a8c094aa499128c0d60fd831636d79d3dd64', '2026-12-30 23:34:07.939807+00'),
+	('event_store', 34, '0034_debts', '1646fc38fc7da9f3e2322ef06479ad97717698211d38d9389a04897ddb3a279b', '2026-12-30 23:34:07.945115+00'),
+	('event_store', 35, '0035_debt_indexes', '65f7bfeae0651d498ad34f777f4538cf3f0244738b838cb758c1124fc0ef0424', '2026-12-30 23:34:07.952511+00'),
+	('event_store', 36, '0036_forced_runs', '40c151ec1ec900cce9a22bce175de51d8034257d0fb519d06afc60ccc57faac0', '2026-12-30 23:34:07.957204+00'),
+	('event_store', 37, '0037_cancelled_parents', 'b721d4eedbd184920d779ebbad4449f54c04e153c2c0e1553ff325bdde7ee026', '2026-12-30 23:34:07.959837+00'),
+	('event_store', 38, '0038_full_leases', '3773051185ce8d48b0ed0b0bf2e5b90ba871b5edb6f57888b0444a6068f60554', '2026-12-30 23:34:07.960625+00'),
+	('event_store', 39, '0039_timeouts', 'c578927b001a3ac49184de792448de377bbe3effe269fa9b9bce0dcfcaff2616', '2026-12-30 23:34:07.961743+00'),
+	('event_store', 40, '0040_attention', '3a51293e1366c1aa0176f9364ab8818f9caf4e578cb2e3a8a64e996433c5cb79', '2026-12-30 23:34:07.969296+00'),
+	('event_store', 41, '0041_outcomes', '5774da0c38c3b0f35f47eea4a8ff945c43b5d52b7e73679d8755b1701bbadf3f', '2026-12-30 23:34:07.972058+00'),
+	('event_store', 42, '0042_gates', 'e15cae0313d56d055f2451f2f47fc97349a0d5a98bed42b3d533a91c9a393881', '2026-12-30 23:34:07.977531+00'),
+	('event_store', 43, '0043_unawaited', 'c21823f7ad44a12d6377b5d490dfcbf8675ec5179adbc65eaac74bf4b9f7a688', '2026-12-30 23:34:07.981095+00'),
+	('event_store', 44, '0044_unawaited_index', '4c1b715f25fc1a3e64c1ec16bfbb99a47b3758081f3dc67d8d01428bf741eea5', '2026-12-30 23:34:07.984284+00'),
+	('event_store', 45, '0045_heirs', 'fe82af48ab0a662829e45319d1cd16b5c815710d31c4f88ff0a071604b6c9b05', '2026-12-30 23:34:07.987659+00'),
+	('event_store', 46, '0046_debt_kinds', '5ae25b619496573d134336d3e037f017f51824d56f59fb35b537b96814454b13', '2026-12-30 23:34:07.992825+00'),
+	('event_store', 47, '0047_debt_kind_indexes', 'e39d55151022f4f1ab82f2cd57cb176ed3ec4b55535ba0f0f1362e4808784e5f', '2026-12-30 23:34:07.999616+00'),
+	('retention', 1, '0001_policies_sweeps_archives', 'a2e3d6aa3592591d8f3fed74c3c615c1963b3b7aa5dd4ec12f85df1057fbbb6f', '2026-12-30 23:34:08.006539+00'),
+	('retention', 2, '0002_batches', 'a5d84baca4b74d7a2f83acdc188ce220b19aff49ca59c3b7e124ae9db23135c9', '2026-12-30 23:34:08.009543+00'),
+	('retention', 3, '0003_sweep_keys', 'f220c60288f48ca6e12a9ef89199ee6e37eee2a5eb61997032212b07a6d10c70', '2026-12-30 23:34:08.013005+00'),
+	('event_store', 48, '0048_past_messages', 'ca53e117e2f38008c2388963b41d0f333e49315a0f8e3835e9fd643395c77a9f', '2026-12-30 23:34:08.016789+00'),
+	('timers', 1, '0001_timers', '1d0aca609213c92ef782d663ad08d3f1ec10bc4ab157edb0db09ef80a55a1988', '2026-12-30 23:34:08.018692+00'),
+	('retention', 4, '0004_erasures', '509d95cf8b0e7a6fb802910ee451c93c310f6f34680c60d53b2b1722ba4bedc6', '2026-12-30 23:34:08.026152+00');
 INSERT INTO retention.archive_copies VALUES
 	('n/batch', 7, 'n', 'e', 7, NULL, 1, '[]', '', '', false);
 INSERT INTO retention.archives VALUES
@@ -4400,7 +4473,7 @@ INSERT INTO retention.erasure_notes VALUES
 INSERT INTO retention.erasures VALUES
 	('e', 'n', 'nobody', 3, '{"id":"e","namespace":"n","subject":"nobody","execution_id":null,"root":null,"reason":null,"force":false,"requested_by":null,"requested_at":3,"is_repeat":false,"state":"running","done_at":null,"executions":0,"archived":0,"large_values":0,"schedules":0,"remaining":{},"remnants":[],"beyond_reach":[],"debt_count":0,"debts":[]}', NULL, 0, 0);
 INSERT INTO retention.installation VALUES
-	('20197407436473713');
+	('24830725086308258');
 INSERT INTO retention.new_batches VALUES
 	('n/batch', 1, 2, false);
 INSERT INTO retention.policies VALUES
@@ -4410,8 +4483,8 @@ INSERT INTO retention.searched_batches VALUES
 INSERT INTO retention.sweeps VALUES
 	(1, false, '{"started_at":1,"dry_run":false,"finished":true,"counts":{},"items":[]}', 0);
 INSERT INTO timers.timers VALUES
-	('n', 'e', 7, 4, 'timer', 'redrive', 1798665514339, 0, NULL, 0, NULL, 1798665514339),
-	('n', 'e', 7, 2, 'timer', 'wake', 1798665514338, 0, 'claim', 1798665515342, NULL, 1798665514338);
+	('n', 'e', 7, 4, 'timer', 'redrive', 1798673648636, 0, NULL, 0, NULL, 1798673648636),
+	('n', 'e', 7, 2, 'timer', 'wake', 1798673648636, 0, 'claim', 1798673649638, NULL, 1798673648636);
 SELECT pg_catalog.setval('event_store.approvals_number_seq', 1, true);
 SELECT pg_catalog.setval('event_store.edges_edge_seq', 3, true);
 SELECT pg_catalog.setval('event_store.heads_head_seq', 25, true);
@@ -4472,6 +4545,8 @@ ALTER TABLE ONLY event_store.nodes
     ADD CONSTRAINT nodes_pkey PRIMARY KEY (instance);
 ALTER TABLE ONLY event_store.outbox
     ADD CONSTRAINT outbox_pkey PRIMARY KEY (id);
+ALTER TABLE ONLY event_store.past_messages
+    ADD CONSTRAINT past_messages_pkey PRIMARY KEY (chain, message_id);
 ALTER TABLE ONLY event_store.pins
     ADD CONSTRAINT pins_pkey PRIMARY KEY (head, owner);
 ALTER TABLE ONLY event_store.placements
@@ -4605,6 +4680,8 @@ CREATE INDEX metas_by_name ON event_store.metas USING btree (name, head) WHERE (
 CREATE INDEX metas_by_state ON event_store.metas USING btree (state, head) WHERE (state IS NOT NULL);
 CREATE INDEX metas_by_tag ON event_store.metas USING gin (tags) WHERE (tags <> '{}'::text[]);
 CREATE INDEX outbox_by_head ON event_store.outbox USING btree (head);
+CREATE INDEX past_messages_by_age ON event_store.past_messages USING btree (chain, consumed_at);
+CREATE INDEX past_messages_in_order ON event_store.past_messages USING btree (chain, inbox_seq);
 CREATE INDEX rates_expiring ON event_store.rates USING btree (expires_at);
 CREATE INDEX reservations_by_budget ON event_store.reservations USING btree (namespace, budget_id);
 CREATE INDEX schedules_by_decision ON event_store.schedules USING btree (decided_at);

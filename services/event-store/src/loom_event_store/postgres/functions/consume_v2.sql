@@ -1,5 +1,5 @@
 -- Let the owners of different executions consume a short message each. Returns the rows of append_v5, which checks and
--- writes the events. The kernel decides about the other calls.
+-- writes the events, each with its event. The kernel decides about the other calls.
 -- Locking: leaves out the calls whose head is locked. The next statement reads the inboxes.
 
 DO $$ BEGIN
@@ -10,8 +10,8 @@ DO $$ BEGIN
 EXCEPTION WHEN duplicate_object THEN NULL;
 END $$;
 
-CREATE OR REPLACE FUNCTION event_store.consume_v1(p_calls event_store.consume_call_v1[])
-RETURNS TABLE (item integer, first_seq bigint, last_seq bigint, messages boolean, outcomes boolean, cancel_seq bigint)
+CREATE OR REPLACE FUNCTION event_store.consume_v2(p_calls event_store.consume_call_v1[])
+RETURNS TABLE (item integer, first_seq bigint, last_seq bigint, messages boolean, outcomes boolean, cancel_seq bigint, log json)
 LANGUAGE plpgsql VOLATILE SECURITY DEFINER
 SET search_path = event_store, pg_temp SET plan_cache_mode = force_generic_plan
 SET enable_seqscan = off SET enable_hashjoin = off SET enable_mergejoin = off SET jit = off AS $$
@@ -45,8 +45,9 @@ BEGIN
             SELECT recorded_at FROM events WHERE head = done.head AND seq = done.last_seq
         )
          WHERE ctid = places[done.item];
-        RETURN QUERY SELECT done.number, done.first_seq, done.last_seq, messages, done.outcomes, done.cancel_seq
-          FROM pending_work(done.head, NULL);
+        RETURN QUERY SELECT done.number, done.first_seq, done.last_seq, messages, done.outcomes, done.cancel_seq, (
+            SELECT json_agg(e) FROM events AS e WHERE head = done.head AND seq = done.last_seq
+        ) FROM pending_work(done.head, NULL);
     END LOOP;
 END
 $$;
