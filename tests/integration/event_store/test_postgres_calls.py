@@ -10,7 +10,7 @@ from contextlib import asynccontextmanager
 from dataclasses import replace
 from random import Random
 from typing import Any
-from unittest.mock import Mock
+from unittest.mock import AsyncMock, Mock
 
 import asyncpg
 import pytest
@@ -259,6 +259,7 @@ async def test_frequent_calls_are_decided_by_their_sql_function(
         raise AssertionError(f"{type(call).__name__} was decided by the kernel")
 
     monkeypatch.setattr(module, "decide_with_kernel", decide_with_kernel)
+    monkeypatch.setattr(module.OptimisticCalls, "make", AsyncMock(return_value=None))
     done: set[type[c.Call[Any]]] = {type(START)}
     seen: dict[str, Any] = {**NAME, "incarnation": (await store.ask(START)).execution.incarnation}
     await store.ask(replace(START, execution_id=ExecutionId("by-name"), code_version=None))

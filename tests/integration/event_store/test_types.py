@@ -45,7 +45,7 @@ async def harness(database):
 
 async def test_calls_with_types_are_made_by_the_functions(harness):
     """The kernel needs several round trips, and calls with types are common."""
-    with patch.object(postgres_store, "decide_with_kernel", side_effect=AssertionError("left to the kernel")):
+    with patch.object(postgres_store.OptimisticCalls, "make", side_effect=AssertionError("left to the kernel")):
         parent = await harness.start_owned(types=TYPES)
         await parent.append(NewEvent(kind="STEP_COMPLETED", types=TYPES))
         kid = await parent.start_child("kid", code_version="0", types=TYPES)

@@ -2,17 +2,19 @@
 
 from __future__ import annotations
 
+import json
 from collections.abc import AsyncIterator
 
 import asyncpg
 import pytest
 
+from loom_event_store.postgres.optimistic.reads import OF_EXECUTION, OF_NAMESPACE
 from tests.fixtures.event_stores import migrated_database
 from tests.fixtures.pages import count_pages
 from tests.fixtures.postgres import Postgres
 
 ROOM = 3  # allowed growth in pages, since the indexes of large tables are deeper
-TABLES = ("heads", "events", "edges", "inbox", "grants", "outbox")
+TABLES = ("heads", "events", "edges", "inbox", "grants", "outbox", "budgets", "reservations")
 
 HEADS = """
 INSERT INTO event_store.heads (
@@ -37,6 +39,10 @@ INSERT INTO event_store.edges (
     FROM event_store.heads ON CONFLICT DO NOTHING;
 INSERT INTO event_store.inbox (head, message_id, inbox_seq, name, payload, sent_at, resumed)
 SELECT head, 'first', 1, 'm', '1', 0, false FROM event_store.heads ON CONFLICT DO NOTHING;
+INSERT INTO event_store.budgets (namespace, id, unit, declared, charged, free, is_watched)
+SELECT 'n', execution_id, 'usd', '1', '0', 1, false FROM event_store.heads ON CONFLICT DO NOTHING;
+INSERT INTO event_store.reservations (namespace, budget_id, incarnation, token, reservation, amount)
+SELECT 'n', 'running1', incarnation, token, 0, '1' FROM event_store.heads ON CONFLICT DO NOTHING;
 INSERT INTO event_store.grants (head, token, rule, at)
 SELECT head, 1, 'claim', 0 FROM event_store.heads ON CONFLICT DO NOTHING;
 """
@@ -45,6 +51,22 @@ TOKEN = "(event_store.epoch() << 32) + 1"
 OWNED = "'n', 'running1', 1, TOKEN, 'grant1'"
 APPEND = """append_v5(ARRAY[(OWNED, 'b', 'd', NULL, NULL, NULL, true, STATUS, NULL, '{"(STEP,1,,t,)"}', 1, 1000, NULL,
     NULL, NULL)::event_store.append_call_v5])"""
+KEYS = {"seq": 1, "child_key": "child", "message_id": "first", "name": "m", "digests": ["d"]}
+READS = "'{}'".format(
+    json.dumps(
+        [
+            (name, "running1", [KEYS.get(key, "running1") for key in keys])
+            for name, keys in {"head_named": (), **OF_EXECUTION, **OF_NAMESPACE}.items()
+        ]
+    )
+)
+WRITES = """(
+    SELECT jsonb_agg(jsonb_build_object('write', name, 'row', result::jsonb->0, 'settled', reservations::jsonb))
+      FROM unnest('{head,edge,budget}'::text[], event_store.read_rows_v1('n',
+               '[["head_named", "running1"], ["edge", "running1", ["child"]], ["budget", null, ["running1"]]]'
+           )) AS given (name, result),
+           unnest(event_store.read_rows_v1('n', '[["own_reservations", "running1"]]')) AS reservations
+)"""
 CALLS = {
     "start": """start_v5('{"(n,new,999999999,w,0,q,{},,,b,d,,,,,)"}')""",
     "start child": """start_children_v5(ARRAY[(OWNED, '{"(new,999999999,new,w,0,,,,cancel,run,d,b,d,s,p,p,,,)"}',
@@ -77,6 +99,9 @@ CALLS = {
         ARRAY[('n', 'parked200001', NULL, 2, TOKEN, 'mine', 'me', 1000)::event_store.acquire_call_v2])""",
     "send": """send_v3('{"(n,running1,,second,m,,1,,,,,,1000,,,)"}')""",
     "send after a wait": """send_v3('{"(n,running1,,second,m,,1,,,,,,1000,,t,)"}')""",
+    "write if same": f"""write_if_same_v1('n', {READS},
+        sha256(convert_to(array_to_string(event_store.read_rows_v1('n', {READS}), ''), 'UTF8')), 0, 1e18::bigint,
+        {WRITES}, '[]', NULL) AS written WHERE written""",
     "read head": "heads_named_v1('{n}', '{running1}')",
     "read inbox": "heads_named_v1('{n}', '{running1}') AS h WHERE event_store.short_inbox_v1(h) IS NOT NULL",
     "read last event": "heads_named_v1('{n}', '{running1}') AS h, event_store.last_event_v1(h)",

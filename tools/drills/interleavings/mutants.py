@@ -381,6 +381,7 @@ MUTANTS = (
             f"{first} and {second} without the lock of their budget",
             (_make_meeting(scenarios.two_executions_with_one_budget, (first, 0), (second, 1)),),
             hook=NoBudgetLock,
+            functions=partial(_replace_in, what="pg_advisory_xact_lock(hash", by="num_nulls(hash", of="lock_rows_v1"),
         )
         for first, second in (("reserve", "reserve"), ("append", "park"), ("set_budget", "settle"))
     ),

@@ -1,6 +1,6 @@
 """The frequent calls: one SQL function each, in one round trip.
 
-If a function changed nothing, it returns no row. Then the kernel decides under the locks: it refuses the call,
+If a function changed nothing, it returns no row. Then the kernel decides: it refuses the call,
 recognises a retry, or handles a case that the function doesn't cover.
 """
 

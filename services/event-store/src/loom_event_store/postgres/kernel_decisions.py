@@ -1,6 +1,6 @@
 """Calls decided by the kernel: lock the heads in one statement, read everything else afterwards, write in one function.
 
-Calls without an SQL function always run this way. The others do if their function changed nothing.
+Any call can run this way. Those do that neither an SQL function nor `optimistic/` has made.
 """
 
 from __future__ import annotations

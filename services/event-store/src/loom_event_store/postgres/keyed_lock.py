@@ -1,10 +1,11 @@
-"""A lock for each execution or budget. Its calls wait here, where they don't hold a connection that others need."""
+"""A lock for each execution, budget or rate. Its calls wait here, where they hold no connection that others need."""
 
 from __future__ import annotations
 
 import asyncio
 from collections import deque
-from collections.abc import Hashable
+from collections.abc import AsyncIterator, Hashable, Iterable
+from contextlib import ExitStack, asynccontextmanager
 
 from loom.errors import Busy
 
@@ -15,6 +16,15 @@ class KeyedLock:
     def __init__(self, wait_s: float) -> None:
         self._wait_s = wait_s
         self._queues: dict[Hashable, deque[asyncio.Future[None]] | None] = {}  # None: in use, and nobody waits
+
+    @asynccontextmanager
+    async def hold(self, keys: Iterable[Hashable]) -> AsyncIterator[None]:
+        """Acquire the keys in this order, and release them after the block."""
+        with ExitStack() as held:
+            for key in keys:
+                await self.acquire(key)
+                held.callback(self.release, key)
+            yield
 
     async def acquire(self, key: Hashable) -> None:
         """Wait for the key's lock, which you must `release`. Raises Busy after `wait_s`."""
@@ -29,7 +39,7 @@ class KeyedLock:
                 await self._wait_for(key, waiter)
         except TimeoutError:
             raise Busy(
-                f"earlier calls for this execution or budget took more than {self._wait_s:g} s: try again"
+                f"earlier calls for this execution, budget or rate took more than {self._wait_s:g} s: try again"
             ) from None
 
     async def _wait_for(self, key: Hashable, waiter: asyncio.Future[None]) -> None:

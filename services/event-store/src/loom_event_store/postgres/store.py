@@ -35,6 +35,7 @@ from loom_event_store.postgres.epochs import adopt_server
 from loom_event_store.postgres.frequent import FrequentCalls
 from loom_event_store.postgres.kernel_decisions import Locks, change_under, decide_with_kernel, name_budget_locks
 from loom_event_store.postgres.keyed_lock import KeyedLock
+from loom_event_store.postgres.optimistic.groups import OptimisticCalls
 from loom_event_store.postgres.placements import read_placements
 from loom_event_store.postgres.shared_reads import SharedReads
 from loom_event_store.postgres.statements import STATEMENTS, Statements
@@ -59,8 +60,10 @@ POLL_BYTES = 2_600
 ONE_STATEMENT = frozenset({c.ReadHead, c.ListExecutions, c.CountExecutions, c.ListNamespaces, c.ReadLeaderLease})
 """Queries whose rows come from one statement. It sees one snapshot, so they save the round trips of a transaction."""
 
-ONE_AT_A_TIME = (c.Append, c.Send)
-"""Calls of which one execution may get many at once. At its lock, they would take all connections of the pool."""
+ONE_AT_A_TIME = (c.Send, c.Append, c.AddReport, c.PutTranscript, c.RequestPermit, c.Reserve, c.Settle)
+"""Calls of which one execution may get many at once. At its lock, they would take all connections of the pool.
+
+The owner's calls share one turn, or the steps of a map would push each other off the fast paths."""
 
 A = TypeVar("A")
 
@@ -79,6 +82,7 @@ class PostgresEventStore(SqlEventStore):
         self.waiting_claims = WaitingClaims()
         self._frequent = FrequentCalls(database, self._limits, self._incarnations, self.waiting_claims)
         self._lock = KeyedLock(QUEUED_S)
+        self._optimistic = OptimisticCalls(database, self._limits, self._incarnations, self._lock)
         self._reads = SharedReads(database, self._limits)
         self._sweep_limiter = RateLimiter()  # of looking for expired leases, for each queue
         self.stats = Stats(PostgresTables(database, STATEMENTS), self._read_clock)
@@ -115,17 +119,18 @@ class PostgresEventStore(SqlEventStore):
 
     async def _decide(self, call: c.Call[Any]) -> Change | Refusal:
         """Decide a call. If the connection is lost, make it again, provided that the store recognises the retry."""
-        held = []
+        if turn := _locate_turn(call):
+            await self._lock.acquire(turn)
         try:
-            for key in _list_turns(call):
-                await self._lock.acquire(key)
-                held.append(key)
             if (answer := await self._frequent.make(call)) is not None:
                 return Change((), answer)
-            return await self._database.run(partial(self._decide_on, call=call), again=is_recognised(call))
+            if (change := await self._optimistic.make(call)) is not None:
+                return change
+            async with self._lock.hold(name_budget_locks(call)):
+                return await self._database.run(partial(self._decide_on, call=call), again=is_recognised(call))
         finally:
-            for key in held:
-                self._lock.release(key)
+            if turn:
+                self._lock.release(turn)
 
     async def _decide_on(self, connection: Connection, call: c.Call[Any]) -> Change | Refusal:
         if isinstance(call, c.ClaimRunnable):
@@ -287,11 +292,12 @@ class PostgresEventStore(SqlEventStore):
         return await self._ask(lambda at: at.number("raise_epoch", reason="a test"))
 
 
-def _list_turns(call: c.Call[Any]) -> list[Hashable]:
-    """Return the keys at which a call queues in this process, in the order in which it must take them."""
+def _locate_turn(call: c.Call[Any]) -> tuple[Hashable, ...] | None:
+    """Return the key at which a call queues in this process, behind others for its execution."""
     if isinstance(call, c.Start) and call.if_exists in ("again", "replace"):
-        return [(c.Send, call.namespace, call.execution_id)]  # each may rename the rows that the others wait for
+        return c.Send, call.namespace, call.execution_id  # each may rename the rows that the others wait for
     if isinstance(call, c.Park) and awaits_messages(call):  # its function would skip the head that a send has
-        return [(c.Send, call.namespace, call.execution_id), *name_budget_locks(call)]
-    own = [(type(call), call.namespace, call.execution_id)] if isinstance(call, ONE_AT_A_TIME) else []
-    return [*own, *name_budget_locks(call)]
+        return c.Send, call.namespace, call.execution_id
+    if isinstance(call, ONE_AT_A_TIME):
+        return c.Send if isinstance(call, c.Send) else c.Append, call.namespace, call.execution_id
+    return None

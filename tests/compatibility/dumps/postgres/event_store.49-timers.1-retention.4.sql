@@ -2263,6 +2263,37 @@ CREATE FUNCTION event_store.lock_queue(p_place text) RETURNS void
     AS $$
     SELECT pg_advisory_xact_lock(1, hashtext(p_place))
 $$;
+CREATE FUNCTION event_store.lock_rows_v1(p_namespace text, p_reads jsonb) RETURNS void
+    LANGUAGE plpgsql
+    SET search_path TO 'event_store', 'pg_temp'
+    SET plan_cache_mode TO 'force_generic_plan'
+    SET enable_seqscan TO 'off'
+    SET jit TO 'off'
+    AS $$
+DECLARE
+    ids text[] := ARRAY(SELECT asked->>1 FROM jsonb_array_elements(p_reads) AS asked WHERE asked->>0 = 'head_named');
+    of_edges jsonb := (
+        SELECT jsonb_agg(asked) FROM jsonb_array_elements(p_reads) AS asked WHERE asked->>0 IN ('edge', 'edges_of_child')
+    );
+BEGIN
+    PERFORM pg_advisory_xact_lock(hashtext('loom.budgets'), key) FROM (
+        SELECT hashtext(p_namespace || '/' || (asked->2->>0)) AS key FROM jsonb_array_elements(p_reads) AS asked
+         WHERE asked->>0 = 'budget' ORDER BY key
+    ) AS keys;
+    PERFORM limit_waits(cardinality(ids));
+    PERFORM FROM heads WHERE head = ANY (ARRAY(
+        SELECT head FROM heads_named_v1(array_fill(p_namespace, ARRAY[cardinality(ids)]), ids)
+    )) ORDER BY head FOR UPDATE;
+    PERFORM pg_advisory_xact_lock(rate_lock(p_namespace, asked->2->>0, asked->2->>1))
+       FROM jsonb_array_elements(p_reads) AS asked WHERE asked->>0 = 'rate'; -- one at most
+    IF of_edges IS NOT NULL THEN
+        PERFORM FROM edges WHERE edge = ANY (ARRAY(
+            SELECT (json_array_elements(result::json)->>'edge')::bigint
+              FROM unnest(read_rows_v1(p_namespace, of_edges)) AS result
+        )) ORDER BY edge FOR UPDATE;
+    END IF;
+END
+$$;
 CREATE TABLE event_store.events (
     head bigint NOT NULL,
     seq bigint NOT NULL,
@@ -2629,6 +2660,103 @@ BEGIN
     PERFORM derive_lanes(p_namespace, p_queue, p_group);
 END
 $$;
+CREATE FUNCTION event_store.read_rows_v1(p_namespace text, p_reads jsonb) RETURNS text[]
+    LANGUAGE plpgsql STABLE
+    SET search_path TO 'event_store', 'pg_temp'
+    SET plan_cache_mode TO 'force_generic_plan'
+    SET enable_seqscan TO 'off'
+    SET enable_hashjoin TO 'off'
+    SET enable_mergejoin TO 'off'
+    SET jit TO 'off'
+    AS $_$
+DECLARE
+    asked jsonb;
+    wanted text; -- the first key
+    h heads;
+    result text;
+    results text[] := '{}';
+BEGIN
+    FOR asked IN SELECT jsonb_array_elements(p_reads) LOOP
+        wanted := asked->2->>0;
+        IF asked->>1 <> coalesce(h.execution_id, '') THEN
+            SELECT * INTO h FROM heads WHERE namespace = p_namespace AND execution_id = asked->>1;
+        END IF;
+        CASE asked->>0
+        WHEN 'epoch_and_gates' THEN
+            SELECT json_agg(json_build_array(epoch(), gates_on(features, kept_off))) INTO result FROM store;
+        WHEN 'head_named' THEN
+            SELECT json_agg(to_jsonb(h) || jsonb_build_object('waits', h.waits::text)) INTO result WHERE h.head IS NOT NULL;
+        WHEN 'event' THEN
+            SELECT json_agg(e) INTO result FROM events AS e WHERE head = h.head AND seq = wanted::bigint;
+        WHEN 'event_of_batch' THEN
+            SELECT json_agg(e) INTO result FROM (
+                SELECT * FROM events WHERE head = h.head AND batch_id >= wanted ORDER BY batch_id LIMIT 1
+            ) AS e WHERE batch_id = wanted;
+        WHEN 'meta' THEN
+            SELECT json_agg(m) INTO result FROM metas AS m WHERE head = h.head;
+        WHEN 'count_reports' THEN
+            SELECT to_json(ARRAY[[count(*)]]) INTO result FROM reports WHERE head = h.head;
+        WHEN 'stored_values' THEN
+            EXECUTE 'SELECT json_agg(v ORDER BY digest) FROM (
+                SELECT digest FROM large_values WHERE namespace = $1 AND digest = ANY ($2)
+            ) AS v' INTO result USING p_namespace, ARRAY(SELECT jsonb_array_elements_text(asked->2->0));
+        WHEN 'approval' THEN
+            SELECT json_agg(a) INTO result FROM approvals AS a WHERE chain = h.chain AND key = wanted;
+        WHEN 'message' THEN
+            SELECT json_agg(m) INTO result FROM (
+                SELECT * FROM inbox WHERE head = h.head AND message_id >= wanted ORDER BY message_id LIMIT 1
+            ) AS m WHERE message_id = wanted;
+        WHEN 'waiting_messages' THEN
+            SELECT to_json(ARRAY[[count(*)]]) INTO result FROM (
+                SELECT FROM inbox WHERE head = h.head AND consumed_at_seq IS NULL ORDER BY name, inbox_seq
+            ) AS m;
+        WHEN 'oldest_message' THEN
+            EXECUTE 'SELECT json_agg(m) FROM (
+                SELECT * FROM inbox WHERE head = $1 AND name = $2 AND consumed_at_seq IS NULL AND ($3 IS NULL OR key = $3)
+                 ORDER BY inbox_seq LIMIT 1
+            ) AS m' INTO result USING h.head, wanted, asked->2->>1;
+        WHEN 'count_unread' THEN
+            EXECUTE 'SELECT to_json(ARRAY[[count(*)]]) FROM inbox
+                WHERE head = $1 AND name = $2 AND consumed_at_seq IS NULL AND ($3 IS NULL OR key = $3)
+            ' INTO result USING h.head, wanted, asked->2->>1;
+        WHEN 'messages_for_next_run' THEN
+            EXECUTE 'SELECT json_agg(m ORDER BY inbox_seq) FROM (
+                SELECT message_id, inbox_seq, next_start <> ''null'' AS can_start FROM inbox
+                 WHERE head = $1 AND consumed_at_seq IS NULL AND next_start IS NOT NULL
+            ) AS m' INTO result USING h.head;
+        WHEN 'has_outcomes' THEN
+            SELECT to_json(ARRAY[[outcomes]]) INTO result FROM pending_work(h.head, h.incarnation);
+        WHEN 'edge' THEN
+            SELECT json_agg(e) INTO result FROM (
+                SELECT *, h.namespace AS parent_namespace, h.execution_id AS parent_id
+                  FROM edge_named(h.head, h.incarnation, wanted)
+            ) AS e;
+        WHEN 'edges_of_child' THEN
+            SELECT json_agg(e ORDER BY edge) INTO result FROM (
+                SELECT edges.*, parent.* FROM edges, LATERAL (
+                    SELECT namespace AS parent_namespace, execution_id AS parent_id FROM heads
+                     WHERE head = edges.parent_head LIMIT 1
+                ) AS parent
+                 WHERE child_incarnation = h.incarnation AND child_namespace = h.namespace AND child_id = h.execution_id
+            ) AS e;
+        WHEN 'rate' THEN
+            SELECT json_agg(r) INTO result FROM rates AS r
+             WHERE namespace = p_namespace AND rate = wanted AND key = asked->2->>1;
+        WHEN 'budget' THEN
+            SELECT json_agg(b) INTO result FROM budgets AS b WHERE namespace = p_namespace AND id = wanted;
+        WHEN 'own_reservations' THEN
+            SELECT json_agg(r ORDER BY reservation, budget_id) INTO result FROM reservations AS r
+             WHERE incarnation = h.incarnation AND token = h.token;
+        WHEN 'least_wait' THEN -- the smallest amount for which a park waits
+            SELECT to_json(ARRAY[[amount]]) INTO result FROM budget_waits AS w
+             WHERE namespace = p_namespace AND budget_id = wanted
+               AND park_seq = (SELECT park_seq FROM heads WHERE incarnation = w.incarnation) ORDER BY amount LIMIT 1;
+        END CASE;
+        results := results || coalesce(result, '[]');
+    END LOOP;
+    RETURN results;
+END
+$_$;
 CREATE FUNCTION event_store.record_grants(p_heads event_store.heads[], rule text, at bigint) RETURNS void
     LANGUAGE plpgsql
     AS $$
@@ -3466,6 +3594,35 @@ BEGIN
         = (excluded.park_seq, excluded.amount, excluded.since);
 END
 $$;
+CREATE FUNCTION event_store.write_if_same_v1(p_namespace text, p_reads jsonb, p_digest bytea, p_at bigint, p_until bigint, p_writes jsonb, p_transcripts jsonb, p_bytes bytea[]) RETURNS boolean
+    LANGUAGE plpgsql
+    SET search_path TO 'event_store', 'pg_temp'
+    SET plan_cache_mode TO 'force_generic_plan'
+    SET enable_seqscan TO 'off'
+    SET enable_hashjoin TO 'off'
+    SET enable_mergejoin TO 'off'
+    SET jit TO 'off'
+    AS $_$
+DECLARE
+    results text[];
+    now bigint;
+BEGIN
+    PERFORM lock_rows_v1(p_namespace, p_reads);
+    SELECT read_rows_v1(p_namespace, p_reads), instant() INTO results, now; -- a statement after the waits (H24)
+    IF sha256(convert_to(array_to_string(results, ''), 'UTF8')) <> p_digest OR now >= p_until OR now < p_at THEN
+        RETURN false;
+    END IF;
+    IF NOT jsonb_path_query_array(p_writes, '$[*].write') <@ '[
+        "head", "events", "edge", "message", "meta", "report", "remove_reports", "hint", "rate", "budget"
+    ]' THEN -- only these writes have plans that a connection may keep (H56)
+        SET LOCAL plan_cache_mode = force_custom_plan;
+    END IF;
+    PERFORM apply_change_v1(p_writes, p_at);
+    PERFORM write_transcript_v1(head, ref, fence, digest, p_bytes[ordinality])
+       FROM jsonb_populate_recordset(NULL::blobs, p_transcripts) WITH ORDINALITY;
+    RETURN true;
+END
+$_$;
 CREATE FUNCTION event_store.write_limits(given jsonb, at bigint) RETURNS void
     LANGUAGE plpgsql
     AS $$
@@ -4164,306 +4321,305 @@ CREATE TABLE timers.timers (
     made_at bigint DEFAULT 0 NOT NULL
 );
 INSERT INTO event_store.approvals OVERRIDING SYSTEM VALUE VALUES
-	(1, 21, 'conformance', 'dump-f61a69cf9fde', 2065436133631859590, 2065436133631859590, 'conformance', 'refund', 'null', '{}', '[]', NULL, 'open', 1798673648493, NULL, NULL, NULL, NULL, NULL);
+	(1, 21, 'conformance', 'dump-9ea7c1cc85fa', 2252896204778355396, 2252896204778355396, 'conformance', 'refund', 'null', '{}', '[]', NULL, 'open', 1798674082075, NULL, NULL, NULL, NULL, NULL);
 INSERT INTO event_store.audit_cursors VALUES
 	('all', 2);
 INSERT INTO event_store.audits VALUES
-	(1, 1, 8509083686994421787, true, 1, 'c0a9a96f8fe8298d26ef3d86aee87e4aa218c6faeda5c6d5f2e7fb8ad20e6de3', '{"port_version":16,"fold":{"last_seq":1},"digest":"c0a9a96f8fe8298d26ef3d86aee87e4aa218c6faeda5c6d5f2e7fb8ad20e6de3","size":116,"workflow":"conformance"}', NULL, NULL, NULL),
-	(2, 1, 1972083021652561646, true, 1, '0dc1174b51866faa667a055841bf5bc6b46c1a5320caac21bba6d53fdc713e11', '{"port_version":16,"fold":{"last_seq":1},"digest":"0dc1174b51866faa667a055841bf5bc6b46c1a5320caac21bba6d53fdc713e11","size":100,"workflow":"conformance"}', NULL, NULL, NULL),
-	(22, 1, 6114131682504058557, true, 2, '17bfd5168418a3389a0d78ae7536dca6506157c58d3285e8e7a3fa4461e19ac3', '{"port_version":16,"fold":{"status":"parked","last_seq":2,"park_seq":2,"greatest_fence":"4294967297"},"digest":"17bfd5168418a3389a0d78ae7536dca6506157c58d3285e8e7a3fa4461e19ac3","size":215,"has_begun":true,"workflow":"conformance"}', '[{"id":"timer","timer":{"wake_at":1798673648490,"delay_ms":null}}]', NULL, NULL);
+	(1, 1, 3496850897916769052, true, 1, 'e0d71a1f005191c91df9f96fc6bcf958638fbb148031fb961ba4052b41a20974', '{"port_version":16,"fold":{"last_seq":1},"digest":"e0d71a1f005191c91df9f96fc6bcf958638fbb148031fb961ba4052b41a20974","size":116,"workflow":"conformance"}', NULL, NULL, NULL),
+	(2, 1, 6025403282365599147, true, 1, '5df16858219db00187b9915a9d2135b3695b16f450040fc46f8b2499421c209f', '{"port_version":16,"fold":{"last_seq":1},"digest":"5df16858219db00187b9915a9d2135b3695b16f450040fc46f8b2499421c209f","size":100,"workflow":"conformance"}', NULL, NULL, NULL),
+	(22, 1, 6213932985258458840, true, 2, '98c0adcfad730b7997f78f78b281d9316d5ec70a2d6c21c43813e70214af69b5', '{"port_version":16,"fold":{"status":"parked","last_seq":2,"park_seq":2,"greatest_fence":"4294967297"},"digest":"98c0adcfad730b7997f78f78b281d9316d5ec70a2d6c21c43813e70214af69b5","size":215,"has_begun":true,"workflow":"conformance"}', '[{"id":"timer","timer":{"wake_at":1798674082073,"delay_ms":null}}]', NULL, NULL);
 INSERT INTO event_store.blobs VALUES
 	(5, 'turns/1', 4294967297, '40aff2e9d2d8922e47afd4648e6967497158785fbd1da870e7110266bf944880', '\x000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff');
 INSERT INTO event_store.budget_waits VALUES
-	('conformance', '59b2c27d26dc9ac70d50361f3d9b1aae', 7992869218864151446, false, 2, 5, 1798673648530);
+	('conformance', 'c4e7e0466c9da118606029793570c440', 3473477190325263255, false, 2, 5, 1798674082098);
 INSERT INTO event_store.budgets VALUES
-	('conformance', '59b2c27d26dc9ac70d50361f3d9b1aae', 'budget-fa7a70e5700b', 'acme', 'usd', NULL, '10', NULL, '7.5', 2.5, false, NULL, NULL);
+	('conformance', 'c4e7e0466c9da118606029793570c440', 'budget-81c18fdb6b0d', 'acme', 'usd', NULL, '10', NULL, '7.5', 2.5, false, NULL, NULL);
 INSERT INTO event_store.descriptions VALUES
 	('dumped', 'q', 'conformance', '0', 'Does nothing.', NULL, NULL);
 INSERT INTO event_store.edges OVERRIDING SYSTEM VALUE VALUES
-	(2, 5, 6114083217877491705, 'open', 'conformance', 'dump-38d673eca663~ctrz3ofve5sfo5djlaffda2ii3f', 5099288414669631934, 'open', NULL, 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, false),
-	(1, 5, 6114083217877491705, 'done', 'conformance', 'dump-38d673eca663~cuxvq6ebyvoq5qe2wgtirqczcxl', 4632622487417084762, 'completed', '{"paid":3}', 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, false),
-	(3, 19, 1175239089387973600, 'kept', 'conformance', 'dump-f9db0c620a4a~cvxxo7qsf24oqwoqli4kys6c2kb', 2448004118874896060, 'open', NULL, 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, NULL);
+	(2, 5, 4901370479776289777, 'open', 'conformance', 'dump-c43b3b603b80~cdqv3wimc6fo5oecjfhn5za7rs4', 3149746368522276642, 'open', NULL, 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, false),
+	(1, 5, 4901370479776289777, 'done', 'conformance', 'dump-c43b3b603b80~ctxjjpkijxgnyulxjsmu4cdmpa3', 1752837236152621078, 'completed', '{"paid":3}', 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, false),
+	(3, 19, 5045063907416220663, 'kept', 'conformance', 'dump-16772cf1f0e1~cmrdodlbhed3lbz3kdpue4uhkxa', 7185081197322028499, 'open', NULL, 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, NULL);
 INSERT INTO event_store.events VALUES
-	(1, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-7019c7784efc","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-627aa6f56fe2', 'ef55315d0ede66c2a2d3c666e9abb6a27df34e6407fd9fc9b02f6aecb44fa025', NULL, 1798673648125, NULL),
-	(2, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":null,"input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-a92cb462a603', '2f08521bd0aa8f1c0543a0b86af3bd4bc33d685f149dd1d4f55b1b1a53f3ac88', NULL, 1798673648131, NULL),
-	(3, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-19b4fd62c405","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-3d4ced2b8759', '0cd2489af96bd2538be8decc9f7056da204045378709e84ad2b305c049c6cd5e', NULL, 1798673648144, NULL),
-	(4, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-19b4fd62c405","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-1b798a97a6f6', 'f89d806222586ca2f63ca98fd383bfd33e75f6d493f1b97e475aad60c6e524fd', NULL, 1798673648173, NULL),
-	(5, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-7019c7784efc","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-864067da5177', '1d04bc673dc23f06e76f02e9972bfccd014003cb5f6954c9cb37192d0b680239', NULL, 1798673648182, NULL),
-	(5, 2, 'loaded', '{"loom.value":"8dd8c429f56aeaccae1c540f78a366e07f80c0a73bb128291b6bca3ba349abc9","bytes":7}', NULL, 4294967297, false, NULL, NULL, 'key-9994edefe8d3', 'faee5eb8af753c56aa8a3ae8243f8ff09f79c4f297d5bb072e53adfbab237165', NULL, 1798673648217, NULL),
-	(6, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-7019c7784efc","input":null,"parent":{"namespace":"conformance","execution_id":"dump-38d673eca663","incarnation":"6114083217877491705","key":"done"},"cancel":false}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798673648247, NULL),
-	(5, 3, 'CHILD_STARTED', '{"key":"done","child":{"namespace":"conformance","execution_id":"dump-38d673eca663~cuxvq6ebyvoq5qe2wgtirqczcxl","incarnation":"4632622487417084762"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-027726fc2a31', '833d26e8241c2dd88fcdeb35ca8dcdda0731137644e5c370310cadcd502d6280', NULL, 1798673648247, NULL),
-	(7, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-7019c7784efc","input":null,"parent":{"namespace":"conformance","execution_id":"dump-38d673eca663","incarnation":"6114083217877491705","key":"open"},"cancel":false}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798673648261, NULL),
-	(5, 4, 'CHILD_STARTED', '{"key":"open","child":{"namespace":"conformance","execution_id":"dump-38d673eca663~ctrz3ofve5sfo5djlaffda2ii3f","incarnation":"5099288414669631934"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-5bc90a77d4de', '96d408fd5f7f959814adc26f319669ca566685cb1a0314cd61b599a44ca396a8', NULL, 1798673648261, NULL),
-	(6, 2, 'EXECUTION_COMPLETED', '{"paid":3}', NULL, 4294967297, true, NULL, NULL, 'key-477f69e6a27a', 'eb790f1d395571703b6ec49a39fe722949286187b031feae5480ad8e8d1c98b2', NULL, 1798673648278, NULL),
-	(5, 5, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"open","child":{"key":"open"}},{"id":"mail","message":{"name":"mail","key":"k"}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-6c3d3a8f99f8', 'ffaa85e92734dc9fc4062ee239fc20eb9c60326f7c770dfd9800241f556d3bd9', NULL, 1798673648302, NULL),
-	(8, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-7019c7784efc","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-73ae7dadbcd6', 'b0a096a31fcb2ffe95fc0a81cdcb103fcdd0dd31750b1173b40701ce7a5d7a4b', NULL, 1798673648322, NULL),
-	(8, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"mail","message":{"name":"mail","key":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-fc173a9e1ab5', '976030d11ac7a13fe4cde5ed0365a68740d063d45f06712308ac4a8e0a75d13d', NULL, 1798673648327, NULL),
-	(8, 3, 'MESSAGE_CONSUMED', '{"message_id":"message-dce0dc1c6db7","name":"mail","key":null,"payload":{"text":"é\\u0000"},"wait":"mail"}', NULL, 4294967298, true, NULL, NULL, NULL, NULL, NULL, 1798673648329, NULL),
-	(8, 4, 'EXECUTION_RESUMED', '{"wait":"mail","keys":null,"by":"send"}', NULL, 4294967298, true, NULL, 2, NULL, NULL, NULL, 1798673648329, NULL),
-	(9, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-7019c7784efc","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-cbac964a4198', '382938046736de677f1888df39257731928d64aa87d0ec4323639ab0c813bfb2', NULL, 1798673648333, NULL),
-	(9, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"timer","timer":{"wake_at":1798677248337,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-40fdf335ed43', '05eaa83aa1b1f762b7c5aa3d53e08c84a3cec61dbe82adcf58ff33da286396b2', NULL, 1798673648337, NULL),
-	(9, 3, 'EXECUTION_CANCEL_REQUESTED', '{"by":"request","reason":null}', NULL, 4294967297, true, NULL, NULL, NULL, NULL, NULL, 1798673648340, NULL),
-	(9, 4, 'EXECUTION_RESUMED', '{"wait":null,"keys":null,"by":"cancel"}', NULL, 4294967298, true, NULL, 2, NULL, NULL, NULL, 1798673648340, NULL),
-	(10, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-7019c7784efc","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-1dd044741ffe', '1b7d935c03429e69861cd9739f9c21773b61cbdd93e27c5317ecfd7d56731e76', NULL, 1798673648345, NULL),
-	(10, 2, 'EXECUTION_COMPLETED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-66c76f98917d', 'f9649b505890fa00db44bee6d8944142143639f0d55cafb5fde16fd73d52cf00', NULL, 1798673648349, NULL),
-	(11, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-7019c7784efc","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-410382749c93', '5730cf28df40f71f50f639e2af02572c93084d32ad3566bd377026ce885b8710', NULL, 1798673648351, NULL),
-	(11, 2, 'EXECUTION_FAILED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-124ce042a3e1', '10fe8d5b32fefbf930c782abfdc1b6e9534302c87ca661f8635acd3b708acc91', NULL, 1798673648356, NULL),
-	(12, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-7019c7784efc","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-91a9f32ceb34', 'c93aacc6b75b6ca286afaedde30116cc05c574888c8b4fd9a56c63305c9e4d01', NULL, 1798673648358, NULL),
-	(12, 2, 'EXECUTION_CANCEL_REQUESTED', '{"by":"request","reason":null}', NULL, 4294967297, true, NULL, NULL, NULL, NULL, NULL, 1798673648363, NULL),
-	(12, 3, 'EXECUTION_CANCELLED', '{"by":"request","reason":null,"detail":null}', NULL, 4294967297, true, NULL, NULL, 'key-6c58bc01ceda', '56c507b67261781ac13041d3ea7bcc17e02b9a2d128af2858381204f3c358944', NULL, 1798673648366, NULL),
-	(13, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-7019c7784efc","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-6fce99a77fec', 'fee4bda24e524302e2bcc8b9ae4cc4d1277b0dc25a79d3555f66a8d0d0447e93', NULL, 1798673648372, NULL),
-	(13, 2, 'EXECUTION_COMPLETED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-d274a49411f2', 'd780b946deae81686639a077a37f9f8a5b7fbdf10075caee7ccd0e6fb4bc414f', NULL, 1798673648378, NULL),
-	(15, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"serial","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'first', 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', NULL, 1798673648402, NULL),
-	(15, 2, 'EXECUTION_CANCELLED', '{"by":"request","reason":"a later start has replaced it","detail":null}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798673648407, NULL),
-	(16, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"serial","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'replacement', 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', NULL, 1798673648407, NULL),
-	(17, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-7019c7784efc","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-0acb1219e5ed', '07bbd96ed9c430539d964344b1ed4b2d50b9d5bae2fed64d3e02563665917722', NULL, 1798673648418, NULL),
-	(18, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-7019c7784efc","input":null,"parent":{"namespace":"conformance","execution_id":"dump-f9db0c620a4a","incarnation":"3361912537630994598","key":"kept"},"cancel":false}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798673648428, NULL),
-	(17, 2, 'CHILD_STARTED', '{"key":"kept","child":{"namespace":"conformance","execution_id":"dump-f9db0c620a4a~cvxxo7qsf24oqwoqli4kys6c2kb","incarnation":"2448004118874896060"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-c34e761ec3ce', 'b3ab8eb415a2580a8bc34b524e01d43d2fd3b6ee29b341f16838ac7169c65ad0', NULL, 1798673648428, NULL),
-	(17, 3, 'EXECUTION_CONTINUED', '{"next":{"namespace":"conformance","execution_id":"dump-f9db0c620a4a","incarnation":"1175239089387973600"}}', NULL, 4294967297, true, NULL, NULL, 'key-50942c7081a1', '2a1ea65ff26354688ee37f41498af963bb62b06fa4fd55513a07c24ef89c4ed6', NULL, 1798673648445, NULL),
-	(19, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-7019c7784efc","input":null,"parent":null,"cancel":false}', NULL, 4294967297, true, NULL, NULL, 'start of the chain key-0acb1219e5ed', NULL, NULL, 1798673648445, NULL),
-	(20, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-7019c7784efc","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-3c0e91779d02', 'bc8cb3493f2e677037724fc22346b6b65bf3b6e218482a10050f6170cc5fd255', NULL, 1798673648456, NULL),
-	(21, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-7019c7784efc","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-3b132f880bac', 'f03c6a979573d4176fb574a563b8f168e1c50567de9637770df82de69e09ff30', NULL, 1798673648484, NULL),
-	(22, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-7019c7784efc","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-7424cd354e6b', '28429f5487599079ab6b56ac3c55ab80cdaf1fa794f8e4b5f36b540a82fc62a7', NULL, 1798673648486, NULL),
-	(22, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"timer","timer":{"wake_at":1798673648490,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-f4eae9febe36', 'b8ddf45d8d5a18598d64838a6e53a6518af93b5171ef0b0a968f59e7559209bc', NULL, 1798673648490, NULL),
-	(21, 2, 'EXECUTION_APPROVAL_REQUESTED', '{"key":"refund"}', NULL, 4294967297, true, NULL, NULL, 'key-37133fe54bd8', '77dba4d2b32afc371d08a718a3db5b74d1f3b0436a30285bdcb2f561f27c7f7a', NULL, 1798673648493, NULL),
-	(23, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-7019c7784efc","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-b11e3645f10a', '16d41a01e20d1771e18f678377c220a3ca9fc6f5f9da8bb44bf311590ff0c122', NULL, 1798673648510, NULL),
-	(23, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"~budget 59b2c27d26dc9ac70d50361f3d9b1aae 5 wait","timer":{"wake_at":null,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-f17032f49507', 'cddc3da6e7a94005d1f13447f61eb21f183ec5bd8e9136b9b7f867206837526e', NULL, 1798673648530, NULL),
-	(25, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"q","input":null,"parent":null,"cancel":false,"schedule":{"name":"nightly","time":1798673648000,"offset_s":3600,"zone":"Europe/Berlin","rules":"VFppZjIAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAQAAAAEAAAAAAAAAVFppZjIAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA8AAAABAAAABL/////b6Jh+P////+bDBdg/////5vV2vD/////nNmukP////+dpLWQ/////565kJD/////n4SXkP/////ICXGQ/////8znSxD/////zakXkP/////OokMQ/////8+SNBD/////0IIlEP/////RchYQ/////9G2lgD/////0li+gP/////SoU8Q/////9NjG5D/////1EsjkP/////VOdEg/////9Vn55D/////1ahzAP/////WKbQQ/////9csGhD/////2AmWEP/////ZAsGQ/////9npeBAAAAAAE01EEAAAAAAUM/qQAAAAABUj65AAAAAAFhPckAAAAAAXA82QAAAAABfzvpAAAAAAGOOvkAAAAAAZ06CQAAAAABrDkZAAAAAAG7y9EAAAAAAcrK4QAAAAAB2cnxAAAAAAHoyQEAAAAAAffIEQAAAAACBschAAAAAAIVxjEAAAAAAiTFQQAAAAACM8RRAAAAAAJCw2EAAAAAAlHCcQAAAAACYMGBAAAAAAJwVDkAAAAAAn9TSQAAAAACjlJZAAAAAAKdUWkAAAAAAqxQeQAAAAACu0+JAAAAAALKTpkAAAAAAtlNqQAAAAAC6Ey5AAAAAAL3S8kAAAAAAwZK2QAAAAADFd2RACAQIBAgECAQIBAgECAQMBAgECAQMBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgEAAAyIAAAAABwgAQQAAA4QAAkAACowAQ1MTVQAQ0VTVABDRVQAQ0VNVAAKQ0VULTFDRVNULE0zLjUuMCxNMTAuNS4wLzMK"}}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798673648549, NULL);
+	(1, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-46d13b601f37","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-61ebe94198f4', 'd345297e0194d134b5608f89804d2beb9fad60592b81f07164770920632f740b', NULL, 1798674081845, NULL),
+	(2, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":null,"input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-9749baf58405', '5b0998f50267bf32e1f92fab700f8bf41b8c961a1474a299fbf21326084f929e', NULL, 1798674081850, NULL),
+	(3, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-9ad5a07b9c14","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-646a6764b578', '1f2287d64aa03375ce6cd79c8eebea35ec1601e2cece01681e60226aa994ece9', NULL, 1798674081858, NULL),
+	(4, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-9ad5a07b9c14","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-d677a0ede295', 'e71299569ded1954c9bc1873b17a9d4cf19df7d1d9beef66c271df0843e7cdef', NULL, 1798674081873, NULL),
+	(5, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-46d13b601f37","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-f83eba76f34d', 'ad3f1f446cc8032de6f207525a2080dd9d4f9c2aa06e772d02efd9d63e70d7a6', NULL, 1798674081876, NULL),
+	(5, 2, 'loaded', '{"loom.value":"8dd8c429f56aeaccae1c540f78a366e07f80c0a73bb128291b6bca3ba349abc9","bytes":7}', NULL, 4294967297, false, NULL, NULL, 'key-413b294ce6ed', '745e6d613624a79b80b13e76778b2b8f2406447b06a326734604312e2782dd1a', NULL, 1798674081901, NULL),
+	(6, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-46d13b601f37","input":null,"parent":{"namespace":"conformance","execution_id":"dump-c43b3b603b80","incarnation":"4901370479776289777","key":"done"},"cancel":false}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798674081913, NULL),
+	(5, 3, 'CHILD_STARTED', '{"key":"done","child":{"namespace":"conformance","execution_id":"dump-c43b3b603b80~ctxjjpkijxgnyulxjsmu4cdmpa3","incarnation":"1752837236152621078"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-a3da064aeebf', '9ca12bb83bb8cc42c569255aa235a0bc182ef6d24aee574c2c552f42acd4d978', NULL, 1798674081913, NULL),
+	(7, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-46d13b601f37","input":null,"parent":{"namespace":"conformance","execution_id":"dump-c43b3b603b80","incarnation":"4901370479776289777","key":"open"},"cancel":false}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798674081921, NULL),
+	(5, 4, 'CHILD_STARTED', '{"key":"open","child":{"namespace":"conformance","execution_id":"dump-c43b3b603b80~cdqv3wimc6fo5oecjfhn5za7rs4","incarnation":"3149746368522276642"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-688d33cd3991', '7d929717651cbc48e014543fac663cd9e4360e70f7ce70dc747773366bb06ea2', NULL, 1798674081921, NULL),
+	(6, 2, 'EXECUTION_COMPLETED', '{"paid":3}', NULL, 4294967297, true, NULL, NULL, 'key-83a5d035f3f6', 'ef7265c5b39aa09d69e7c2150fa3bf36b1918dc4f548b28db69d20f33da70876', NULL, 1798674081932, NULL),
+	(5, 5, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"open","child":{"key":"open"}},{"id":"mail","message":{"name":"mail","key":"k"}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-e9828ecbd544', '013f3fbc899a8801c8fb554e655aab5777a2edc3cb96254d92588b552324935d', NULL, 1798674081951, NULL),
+	(8, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-46d13b601f37","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-96173223fb4d', 'ed3d220d492e322bf03f6d8218852729bdceb46e8ce5c110f1420de7308a49cb', NULL, 1798674081962, NULL),
+	(8, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"mail","message":{"name":"mail","key":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-65e8b20dc1b1', '5de7e753bda0074dd68fb9a607fe6d1391db3fa0eb27f28712b6004d31d5a2ca', NULL, 1798674081965, NULL),
+	(8, 3, 'MESSAGE_CONSUMED', '{"message_id":"message-fd8f654c2af9","name":"mail","key":null,"payload":{"text":"é\\u0000"},"wait":"mail"}', NULL, 4294967298, true, NULL, NULL, NULL, NULL, NULL, 1798674081966, NULL),
+	(8, 4, 'EXECUTION_RESUMED', '{"wait":"mail","keys":null,"by":"send"}', NULL, 4294967298, true, NULL, 2, NULL, NULL, NULL, 1798674081966, NULL),
+	(9, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-46d13b601f37","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-1ef2a0f9e8ba', '4e02cb4bbfffe234ade24a3a82386f4c962d0005f5575c00e31038a33fd36ace', NULL, 1798674081968, NULL),
+	(9, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"timer","timer":{"wake_at":1798677681971,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-4d96da05dd0f', '3a578e65a61009ab998ce7d4592f9919b29058175ac7761907622142a88db751', NULL, 1798674081971, NULL),
+	(9, 3, 'EXECUTION_CANCEL_REQUESTED', '{"by":"request","reason":null}', NULL, 4294967297, true, NULL, NULL, NULL, NULL, NULL, 1798674081973, NULL),
+	(9, 4, 'EXECUTION_RESUMED', '{"wait":null,"keys":null,"by":"cancel"}', NULL, 4294967298, true, NULL, 2, NULL, NULL, NULL, 1798674081973, NULL),
+	(10, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-46d13b601f37","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-06230038756e', '4f2e30ce70aa1af70bd2d3c07714ea04c17614480a15dddc529c351f05f82fbf', NULL, 1798674081976, NULL),
+	(10, 2, 'EXECUTION_COMPLETED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-d0d616efa49f', '09a60bdc1bc19682de0afa6370a1b25b98b2c9aa5630c1fe2f617a42b26bbf6a', NULL, 1798674081979, NULL),
+	(11, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-46d13b601f37","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-43404b8a50cf', '94dc1bb56e432bd0eccad1c5a9f52f78e123d52d629b28cf7d552fb37e822023', NULL, 1798674081980, NULL),
+	(11, 2, 'EXECUTION_FAILED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-6e66aa9b6fae', '8c8254009c79e8f0376f001a8e9811ccf274154dd2e43c380b7980290fe87f7f', NULL, 1798674081983, NULL),
+	(12, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-46d13b601f37","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-685299e6e0c8', 'b4ead9065e6e52cf775087902f9c25d6729c8ff224a0ba72359b0a9b3410e94d', NULL, 1798674081985, NULL),
+	(12, 2, 'EXECUTION_CANCEL_REQUESTED', '{"by":"request","reason":null}', NULL, 4294967297, true, NULL, NULL, NULL, NULL, NULL, 1798674081988, NULL),
+	(12, 3, 'EXECUTION_CANCELLED', '{"by":"request","reason":null,"detail":null}', NULL, 4294967297, true, NULL, NULL, 'key-5735128d0e7a', '718e48dc3f882d06202c1774a7f5af1f4f4ca0ad76396b463a303e9fb9df5515', NULL, 1798674081992, NULL),
+	(13, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-46d13b601f37","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-a04c9c4e9fe7', 'e7f42a7c05cf09d2c88b9b61fbd67553f664766ee473742f1dae2cf19a57abdc', NULL, 1798674081996, NULL),
+	(13, 2, 'EXECUTION_COMPLETED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-4919e65020ed', '3cc58e1e3f263705da6c680a146904f2475c10b0b43daacdb30385ee1f8f3524', NULL, 1798674081999, NULL),
+	(15, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"serial","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'first', 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', NULL, 1798674082013, NULL),
+	(15, 2, 'EXECUTION_CANCELLED', '{"by":"request","reason":"a later start has replaced it","detail":null}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798674082018, NULL),
+	(16, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"serial","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'replacement', 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', NULL, 1798674082018, NULL),
+	(17, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-46d13b601f37","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-63136ddc0db0', 'cf48e8049a788e1ca10a39a2f234ee4720c8442dad366b4607c991986939b739', NULL, 1798674082025, NULL),
+	(18, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-46d13b601f37","input":null,"parent":{"namespace":"conformance","execution_id":"dump-16772cf1f0e1","incarnation":"8749399553479751254","key":"kept"},"cancel":false}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798674082029, NULL),
+	(17, 2, 'CHILD_STARTED', '{"key":"kept","child":{"namespace":"conformance","execution_id":"dump-16772cf1f0e1~cmrdodlbhed3lbz3kdpue4uhkxa","incarnation":"7185081197322028499"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-83942cb7f311', 'bdda8906a42353a86efbfe98712301426aa7d3b8a473d485508f2dfcf73b8205', NULL, 1798674082029, NULL),
+	(17, 3, 'EXECUTION_CONTINUED', '{"next":{"namespace":"conformance","execution_id":"dump-16772cf1f0e1","incarnation":"5045063907416220663"}}', NULL, 4294967297, true, NULL, NULL, 'key-a8450cd10308', '678341a7d93659b576493cdd44f50cea73ae9de6d31f52c3551cbdf5329a13a5', NULL, 1798674082041, NULL),
+	(19, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-46d13b601f37","input":null,"parent":null,"cancel":false}', NULL, 4294967297, true, NULL, NULL, 'start of the chain key-63136ddc0db0', NULL, NULL, 1798674082041, NULL),
+	(20, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-46d13b601f37","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-6ea242767345', '1b77a5dd358aa58179d47331201c4aaa917554b576fd08feeed6cd55082940a7', NULL, 1798674082048, NULL),
+	(21, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-46d13b601f37","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-47edc360447e', '8a96e5730b7b65f42c503cbddaf4d6e5ca54abaebc1312ae8c60113f6a239039', NULL, 1798674082068, NULL),
+	(22, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-46d13b601f37","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-399509f6996f', 'f1156b59df8d143454bea4bf45563c240b3c9fa010c01e5a57b4642910b24e8f', NULL, 1798674082070, NULL),
+	(22, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"timer","timer":{"wake_at":1798674082073,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-1e9749b3a644', '9fc3f15e4ea04fab03df83a53a03fa08abacae7b3c8d2ff9c978426e7fb4d959', NULL, 1798674082073, NULL),
+	(21, 2, 'EXECUTION_APPROVAL_REQUESTED', '{"key":"refund"}', NULL, 4294967297, true, NULL, NULL, 'key-744fd26a5c84', '4bddd8966fc55db590dcf2daed52a9660abede4eb45f49b3e042e8fa8a5dc69a', NULL, 1798674082075, NULL),
+	(23, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-46d13b601f37","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-600abe208246', '156cc0f3dd00e496c1f80ea0220ab2caaadf19d93d50d7ed9067b9f38954050e', NULL, 1798674082087, NULL),
+	(23, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"~budget c4e7e0466c9da118606029793570c440 5 wait","timer":{"wake_at":null,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-3d0bb25c7f99', '3ce0706473e15ce7654cfe255ad3f4025e2d108676480154246fe6cd9a311385', NULL, 1798674082098, NULL),
+	(25, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"q","input":null,"parent":null,"cancel":false,"schedule":{"name":"nightly","time":1798674082000,"offset_s":3600,"zone":"Europe/Berlin","rules":"VFppZjIAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAQAAAAEAAAAAAAAAVFppZjIAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA8AAAABAAAABL/////b6Jh+P////+bDBdg/////5vV2vD/////nNmukP////+dpLWQ/////565kJD/////n4SXkP/////ICXGQ/////8znSxD/////zakXkP/////OokMQ/////8+SNBD/////0IIlEP/////RchYQ/////9G2lgD/////0li+gP/////SoU8Q/////9NjG5D/////1EsjkP/////VOdEg/////9Vn55D/////1ahzAP/////WKbQQ/////9csGhD/////2AmWEP/////ZAsGQ/////9npeBAAAAAAE01EEAAAAAAUM/qQAAAAABUj65AAAAAAFhPckAAAAAAXA82QAAAAABfzvpAAAAAAGOOvkAAAAAAZ06CQAAAAABrDkZAAAAAAG7y9EAAAAAAcrK4QAAAAAB2cnxAAAAAAHoyQEAAAAAAffIEQAAAAACBschAAAAAAIVxjEAAAAAAiTFQQAAAAACM8RRAAAAAAJCw2EAAAAAAlHCcQAAAAACYMGBAAAAAAJwVDkAAAAAAn9TSQAAAAACjlJZAAAAAAKdUWkAAAAAAqxQeQAAAAACu0+JAAAAAALKTpkAAAAAAtlNqQAAAAAC6Ey5AAAAAAL3S8kAAAAAAwZK2QAAAAADFd2RACAQIBAgECAQIBAgECAQMBAgECAQMBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgEAAAyIAAAAABwgAQQAAA4QAAkAACowAQ1MTVQAQ0VTVABDRVQAQ0VNVAAKQ0VULTFDRVNULE0zLjUuMCxNMTAuNS4wLzMK"}}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798674082117, NULL);
 INSERT INTO event_store.firings VALUES
-	(8234484263222932583, 1, 1798673648000, NULL, 1798673648549, 'run', 'started', 'nightly~run-b5b809e8008e', NULL);
+	(7796269717074880100, 1, 1798674082000, NULL, 1798674082117, 'run', 'started', 'nightly~run-e33b5e73fea7', NULL);
 INSERT INTO event_store.grants VALUES
-	(5, 4294967297, 'claim', 'owner-0dbc56b29025', 1798673648197),
-	(6, 4294967297, 'claim', 'owner-b1893795da7f', 1798673648268),
-	(8, 4294967297, 'claim', 'owner-3c4b0efc224f', 1798673648325),
-	(9, 4294967297, 'claim', 'owner-5cf8f62543e1', 1798673648334),
-	(10, 4294967297, 'claim', 'owner-3ef368734c21', 1798673648346),
-	(11, 4294967297, 'claim', 'owner-b152a6162dcd', 1798673648353),
-	(12, 4294967297, 'claim', 'owner-6c133dda82f9', 1798673648360),
-	(13, 4294967297, 'claim', 'owner-561fd4d004d1', 1798673648375),
-	(17, 4294967297, 'claim', 'owner-6c92b8d3794e', 1798673648421),
-	(20, 4294967297, 'claim', 'owner-adbdd7ee63e7', 1798673648459),
-	(20, 4294967298, 'claim', 'owner-f31049bb007a', 1798673648470),
-	(21, 4294967297, 'claim', 'owner-63e4179b89b2', 1798673648485),
-	(22, 4294967297, 'claim', 'owner-8c2b33bf2b78', 1798673648488),
-	(23, 4294967297, 'claim', 'owner-46c6ff4877c8', 1798673648512);
+	(5, 4294967297, 'claim', 'owner-b40f87f8cccf', 1798674081883),
+	(6, 4294967297, 'claim', 'owner-fa7cf7e23b97', 1798674081926),
+	(8, 4294967297, 'claim', 'owner-f8208dee436a', 1798674081963),
+	(9, 4294967297, 'claim', 'owner-e128e918569b', 1798674081969),
+	(10, 4294967297, 'claim', 'owner-a889e417c90c', 1798674081977),
+	(11, 4294967297, 'claim', 'owner-2816cb2d31d7', 1798674081982),
+	(12, 4294967297, 'claim', 'owner-41abfb1a7404', 1798674081987),
+	(13, 4294967297, 'claim', 'owner-bc3c672f7a69', 1798674081997),
+	(17, 4294967297, 'claim', 'owner-e782c5073ed7', 1798674082026),
+	(20, 4294967297, 'claim', 'owner-6adb953a385f', 1798674082049),
+	(20, 4294967298, 'claim', 'owner-600ecebcc3bc', 1798674082057),
+	(21, 4294967297, 'claim', 'owner-75b3d6ef6453', 1798674082069),
+	(22, 4294967297, 'claim', 'owner-e808bd376500', 1798674082072),
+	(23, 4294967297, 'claim', 'owner-4a03ea90e51f', 1798674082088);
 INSERT INTO event_store.heads VALUES
-	(1, 'conformance', 'dump-1574c110b33f', 8509083686994421787, 8509083686994421787, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-7019c7784efc', NULL, NULL, NULL, NULL, NULL, 8509083686994421787, NULL, NULL, NULL, 0, NULL, 116, 1798673648125, 1798673648125, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(2, 'conformance', 'dump-8e9d0af604b9', 1972083021652561646, 1972083021652561646, 1, true, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', NULL, NULL, 1798677248131, NULL, NULL, NULL, 1972083021652561646, NULL, NULL, NULL, 0, NULL, 100, 1798673648131, 1798673648131, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(3, 'conformance', 'lanes-f31819455a4a', 767788021264894183, 767788021264894183, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-19b4fd62c405', NULL, NULL, NULL, NULL, NULL, 767788021264894183, NULL, NULL, NULL, 0, NULL, 116, 1798673648144, 1798673648144, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 'acme', 1, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(4, 'conformance', 'lanes-469d39c3cdff', 1436816609598049410, 1436816609598049410, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-19b4fd62c405', NULL, NULL, NULL, NULL, NULL, 1436816609598049410, NULL, NULL, NULL, 0, NULL, 116, 1798673648173, 1798673648173, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 'globex', NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(7, 'conformance', 'dump-38d673eca663~ctrz3ofve5sfo5djlaffda2ii3f', 5099288414669631934, 5099288414669631934, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-7019c7784efc', NULL, NULL, 5, 6114083217877491705, 'open', 6114083217877491705, NULL, NULL, NULL, 0, NULL, 223, 1798673648261, 1798673648261, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(6, 'conformance', 'dump-38d673eca663~cuxvq6ebyvoq5qe2wgtirqczcxl', 4632622487417084762, 4632622487417084762, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-7019c7784efc', NULL, NULL, 5, 6114083217877491705, 'done', 6114083217877491705, NULL, NULL, NULL, 0, NULL, 233, 1798673648247, 1798673648278, 1798673648278, 'completed', 'fa6e5718bd5d9417beaa3c279f83459c1c26d04df67ecbcdd5a0083389af72ab', NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(5, 'conformance', 'dump-38d673eca663', 6114083217877491705, 6114083217877491705, 1, false, 4294967297, '6526723b327c662caa5e5a52232f4203a8678db55e5f4e9c49494fe0166d0c92', NULL, 1798673708197, 'parked', 5, NULL, 5, '[{"id": "open", "child": {"key": "open"}}, {"id": "mail", "message": {"key": "k", "name": "mail"}}]', NULL, false, 'conformance', '0', 'queue-7019c7784efc', NULL, NULL, NULL, NULL, NULL, 6114083217877491705, NULL, NULL, NULL, 0, NULL, 710, 1798673648182, 1798673648302, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(8, 'conformance', 'dump-8050abbc402c', 6309122201998086317, 6309122201998086317, 1, false, 4294967298, NULL, NULL, NULL, 'running', 4, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-7019c7784efc', NULL, NULL, NULL, NULL, NULL, 6309122201998086317, NULL, NULL, NULL, 0, NULL, 347, 1798673648322, 1798673648329, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(9, 'conformance', 'dump-08f21517f813', 7237992637380745748, 7237992637380745748, 1, false, 4294967298, NULL, NULL, NULL, 'running', 4, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-7019c7784efc', NULL, NULL, NULL, NULL, NULL, 7237992637380745748, 1798673648340, 3, 1798674248340, 0, NULL, 284, 1798673648333, 1798673648340, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(10, 'conformance', 'dump-1ae596b53e4e', 8995125537414872946, 8995125537414872946, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-7019c7784efc', NULL, NULL, NULL, NULL, NULL, 8995125537414872946, NULL, NULL, NULL, 0, NULL, 120, 1798673648345, 1798673648349, 1798673648349, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(11, 'conformance', 'dump-7872cbe3340a', 2975952483671764128, 2975952483671764128, 1, false, 4294967297, NULL, NULL, NULL, 'failed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-7019c7784efc', NULL, NULL, NULL, NULL, NULL, 2975952483671764128, NULL, NULL, NULL, 0, NULL, 120, 1798673648351, 1798673648356, 1798673648356, 'failed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(12, 'conformance', 'dump-fa5a65e87178', 7024244624349348537, 7024244624349348537, 1, false, 4294967297, NULL, NULL, NULL, 'cancelled', 3, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-7019c7784efc', NULL, NULL, NULL, NULL, NULL, 7024244624349348537, 1798673648363, 2, NULL, 0, NULL, 190, 1798673648358, 1798673648366, 1798673648366, 'cancelled', 'a723364d1fcd892c771c8d912aed4007e60b5995ed3239220993916027c3b112', NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(13, 'conformance', 'dump-9a37a5fbfafc', 6243808021734975707, 6243808021734975707, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-7019c7784efc', NULL, NULL, NULL, NULL, NULL, 6243808021734975707, NULL, NULL, NULL, 0, NULL, 120, 1798673648372, 1798673648378, 1798673648378, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(14, 'conformance', 'dump-95408fa3142b', 4025510166674815642, 4025510166674815642, 1, false, 4294967297, NULL, NULL, NULL, 'deleted', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-7019c7784efc', NULL, NULL, NULL, NULL, NULL, 4025510166674815642, NULL, NULL, NULL, 0, NULL, 0, 1798673648382, 1798673648390, 1798673648388, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, 'a request of a client', NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(15, 'conformance', 'serial~5493292932948121349', 5493292932948121349, 5493292932948121349, 1, false, 0, NULL, NULL, NULL, 'cancelled', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'serial', NULL, NULL, NULL, NULL, NULL, 5493292932948121349, NULL, NULL, NULL, 0, NULL, 175, 1798673648402, 1798673648407, 1798673648407, 'cancelled', '4cfd92ec61b574b658c6e2b96f6b26bb57a57ff7a9a94a1d853e54d15e06f8d9', NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 834144216514998899, '', NULL, NULL, NULL, NULL, NULL, NULL),
-	(16, 'conformance', 'serial', 834144216514998899, 834144216514998899, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'serial', NULL, NULL, NULL, NULL, NULL, 834144216514998899, NULL, NULL, NULL, 0, NULL, 104, 1798673648407, 1798673648407, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, '', NULL, NULL, NULL, NULL, NULL, NULL),
-	(18, 'conformance', 'dump-f9db0c620a4a~cvxxo7qsf24oqwoqli4kys6c2kb', 2448004118874896060, 2448004118874896060, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-7019c7784efc', NULL, NULL, 17, 3361912537630994598, 'kept', 3361912537630994598, NULL, NULL, NULL, 0, NULL, 223, 1798673648428, 1798673648428, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(21, 'conformance', 'dump-f61a69cf9fde', 2065436133631859590, 2065436133631859590, 1, false, 4294967297, 'effd442f769309939097942aae34aebb5ad0e94c53cb3a3d1845125c9f28d66b', 'owner-63e4179b89b2', 1798673708485, 'running', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-7019c7784efc', NULL, NULL, NULL, NULL, NULL, 2065436133631859590, NULL, NULL, NULL, 0, NULL, 132, 1798673648484, 1798673648485, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(17, 'conformance', 'dump-f9db0c620a4a~3361912537630994598', 3361912537630994598, 3361912537630994598, 1, false, 4294967297, NULL, NULL, NULL, 'continued', 3, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-7019c7784efc', NULL, NULL, NULL, NULL, NULL, 3361912537630994598, NULL, NULL, NULL, 0, NULL, 414, 1798673648418, 1798673648445, 1798673648445, 'continued', '330b0eeb7133de873178d4b5c99577087073b67860c63b36c31bda7a1d5c6d36', NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(19, 'conformance', 'dump-f9db0c620a4a', 1175239089387973600, 3361912537630994598, 2, false, 4294967297, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-7019c7784efc', NULL, NULL, NULL, NULL, NULL, 3361912537630994598, NULL, NULL, NULL, 0, NULL, 116, 1798673648445, 1798673648445, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(20, 'conformance', 'dump-1cd57205956d', 4176395426878055170, 4176395426878055170, 1, false, 4294967298, 'feed59d572093eda8711ccdee686e9e625b14eac079d6a53225d0dfc3181fced', 'owner-f31049bb007a', 1798673708470, 'running', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-7019c7784efc', NULL, NULL, NULL, NULL, NULL, 4176395426878055170, NULL, NULL, NULL, 1, NULL, 116, 1798673648456, 1798673648459, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(23, 'conformance', 'dump-141c92d1a8fc', 7992869218864151446, 7992869218864151446, 1, false, 4294967297, 'af107025b219176ea3d5138ac7bfbfe7b0b417a08d6a4bdaf2c84218e178f0f7', NULL, 1798673708512, 'parked', 2, NULL, 2, '[{"id": "~budget 59b2c27d26dc9ac70d50361f3d9b1aae 5 wait", "timer": {"wake_at": null, "delay_ms": null}}]', NULL, false, 'conformance', '0', 'queue-7019c7784efc', NULL, NULL, NULL, NULL, NULL, 7992869218864151446, NULL, NULL, NULL, 0, NULL, 248, 1798673648510, 1798673648530, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, '[{"id":"59b2c27d26dc9ac70d50361f3d9b1aae","unit":"usd","amount":"10","name":"budget-fa7a70e5700b","key":"acme","chain":null,"then":"wait"}]', NULL, NULL, NULL, NULL, NULL),
-	(25, 'dumped', 'nightly~run-b5b809e8008e', 5695816683023764096, 5695816683023764096, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'q', NULL, NULL, NULL, NULL, NULL, 5695816683023764096, NULL, NULL, NULL, 0, NULL, 1140, 1798673648549, 1798673648549, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(22, 'conformance', 'dump-cb8ed8e31863', 6114131682504058557, 6114131682504058557, 1, false, 4294967297, NULL, NULL, NULL, 'parked', 2, NULL, 2, '[{"id": "timer", "timer": {"wake_at": 1798673648490, "delay_ms": null}}]', 1798673648490, false, 'conformance', '0', 'queue-7019c7784efc', NULL, NULL, NULL, NULL, NULL, 6114131682504058557, NULL, NULL, NULL, 0, NULL, 215, 1798673648486, 1798673648490, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL);
+	(1, 'conformance', 'dump-663c26891bc6', 3496850897916769052, 3496850897916769052, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-46d13b601f37', NULL, NULL, NULL, NULL, NULL, 3496850897916769052, NULL, NULL, NULL, 0, NULL, 116, 1798674081845, 1798674081845, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(2, 'conformance', 'dump-781a737726a9', 6025403282365599147, 6025403282365599147, 1, true, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', NULL, NULL, 1798677681850, NULL, NULL, NULL, 6025403282365599147, NULL, NULL, NULL, 0, NULL, 100, 1798674081850, 1798674081850, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(3, 'conformance', 'lanes-41bbdbecc47d', 9021180375043521285, 9021180375043521285, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-9ad5a07b9c14', NULL, NULL, NULL, NULL, NULL, 9021180375043521285, NULL, NULL, NULL, 0, NULL, 116, 1798674081858, 1798674081858, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 'acme', 1, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(4, 'conformance', 'lanes-641625112539', 6145152916777696594, 6145152916777696594, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-9ad5a07b9c14', NULL, NULL, NULL, NULL, NULL, 6145152916777696594, NULL, NULL, NULL, 0, NULL, 116, 1798674081873, 1798674081873, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 'globex', NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(7, 'conformance', 'dump-c43b3b603b80~cdqv3wimc6fo5oecjfhn5za7rs4', 3149746368522276642, 3149746368522276642, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-46d13b601f37', NULL, NULL, 5, 4901370479776289777, 'open', 4901370479776289777, NULL, NULL, NULL, 0, NULL, 223, 1798674081921, 1798674081921, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(6, 'conformance', 'dump-c43b3b603b80~ctxjjpkijxgnyulxjsmu4cdmpa3', 1752837236152621078, 1752837236152621078, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-46d13b601f37', NULL, NULL, 5, 4901370479776289777, 'done', 4901370479776289777, NULL, NULL, NULL, 0, NULL, 233, 1798674081913, 1798674081932, 1798674081932, 'completed', 'fa6e5718bd5d9417beaa3c279f83459c1c26d04df67ecbcdd5a0083389af72ab', NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(5, 'conformance', 'dump-c43b3b603b80', 4901370479776289777, 4901370479776289777, 1, false, 4294967297, 'de8ca5a009461783843dc6e000126e2a9c9ceb41e91154bd60b8294246d5a5a1', NULL, 1798674141883, 'parked', 5, NULL, 5, '[{"id": "open", "child": {"key": "open"}}, {"id": "mail", "message": {"key": "k", "name": "mail"}}]', NULL, false, 'conformance', '0', 'queue-46d13b601f37', NULL, NULL, NULL, NULL, NULL, 4901370479776289777, NULL, NULL, NULL, 0, NULL, 710, 1798674081876, 1798674081951, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(8, 'conformance', 'dump-c78fd06696f2', 4032621646386655555, 4032621646386655555, 1, false, 4294967298, NULL, NULL, NULL, 'running', 4, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-46d13b601f37', NULL, NULL, NULL, NULL, NULL, 4032621646386655555, NULL, NULL, NULL, 0, NULL, 347, 1798674081962, 1798674081966, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(9, 'conformance', 'dump-e08165d5bd23', 9066198902402103689, 9066198902402103689, 1, false, 4294967298, NULL, NULL, NULL, 'running', 4, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-46d13b601f37', NULL, NULL, NULL, NULL, NULL, 9066198902402103689, 1798674081973, 3, 1798674681973, 0, NULL, 284, 1798674081968, 1798674081973, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(10, 'conformance', 'dump-f08d4dd3804d', 8956721548917315959, 8956721548917315959, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-46d13b601f37', NULL, NULL, NULL, NULL, NULL, 8956721548917315959, NULL, NULL, NULL, 0, NULL, 120, 1798674081976, 1798674081979, 1798674081979, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(11, 'conformance', 'dump-083019648927', 6859748744345932341, 6859748744345932341, 1, false, 4294967297, NULL, NULL, NULL, 'failed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-46d13b601f37', NULL, NULL, NULL, NULL, NULL, 6859748744345932341, NULL, NULL, NULL, 0, NULL, 120, 1798674081980, 1798674081983, 1798674081983, 'failed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(12, 'conformance', 'dump-d45ee58552de', 4271212630852073151, 4271212630852073151, 1, false, 4294967297, NULL, NULL, NULL, 'cancelled', 3, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-46d13b601f37', NULL, NULL, NULL, NULL, NULL, 4271212630852073151, 1798674081988, 2, NULL, 0, NULL, 190, 1798674081985, 1798674081992, 1798674081992, 'cancelled', 'a723364d1fcd892c771c8d912aed4007e60b5995ed3239220993916027c3b112', NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(13, 'conformance', 'dump-2f2b9deafe2b', 199489421380179421, 199489421380179421, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-46d13b601f37', NULL, NULL, NULL, NULL, NULL, 199489421380179421, NULL, NULL, NULL, 0, NULL, 120, 1798674081996, 1798674081999, 1798674081999, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(14, 'conformance', 'dump-8449af4cfa1d', 9161489097743250873, 9161489097743250873, 1, false, 4294967297, NULL, NULL, NULL, 'deleted', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-46d13b601f37', NULL, NULL, NULL, NULL, NULL, 9161489097743250873, NULL, NULL, NULL, 0, NULL, 0, 1798674082002, 1798674082007, 1798674082005, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, 'a request of a client', NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(15, 'conformance', 'serial~4267280935087212491', 4267280935087212491, 4267280935087212491, 1, false, 0, NULL, NULL, NULL, 'cancelled', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'serial', NULL, NULL, NULL, NULL, NULL, 4267280935087212491, NULL, NULL, NULL, 0, NULL, 175, 1798674082013, 1798674082018, 1798674082018, 'cancelled', '4cfd92ec61b574b658c6e2b96f6b26bb57a57ff7a9a94a1d853e54d15e06f8d9', NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 1233452796173109533, '', NULL, NULL, NULL, NULL, NULL, NULL),
+	(16, 'conformance', 'serial', 1233452796173109533, 1233452796173109533, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'serial', NULL, NULL, NULL, NULL, NULL, 1233452796173109533, NULL, NULL, NULL, 0, NULL, 104, 1798674082018, 1798674082018, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, '', NULL, NULL, NULL, NULL, NULL, NULL),
+	(18, 'conformance', 'dump-16772cf1f0e1~cmrdodlbhed3lbz3kdpue4uhkxa', 7185081197322028499, 7185081197322028499, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-46d13b601f37', NULL, NULL, 17, 8749399553479751254, 'kept', 8749399553479751254, NULL, NULL, NULL, 0, NULL, 223, 1798674082029, 1798674082029, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(21, 'conformance', 'dump-9ea7c1cc85fa', 2252896204778355396, 2252896204778355396, 1, false, 4294967297, '54c988cd7fd978419ea9761d2e3243f98d12842e4158df19c9a4e0450dbebbb7', 'owner-75b3d6ef6453', 1798674142069, 'running', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-46d13b601f37', NULL, NULL, NULL, NULL, NULL, 2252896204778355396, NULL, NULL, NULL, 0, NULL, 132, 1798674082068, 1798674082069, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(17, 'conformance', 'dump-16772cf1f0e1~8749399553479751254', 8749399553479751254, 8749399553479751254, 1, false, 4294967297, NULL, NULL, NULL, 'continued', 3, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-46d13b601f37', NULL, NULL, NULL, NULL, NULL, 8749399553479751254, NULL, NULL, NULL, 0, NULL, 414, 1798674082025, 1798674082041, 1798674082041, 'continued', 'c3fc39e546ef66766a2480be431ebe3242316e529393f391d41debb03e57f51c', NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(19, 'conformance', 'dump-16772cf1f0e1', 5045063907416220663, 8749399553479751254, 2, false, 4294967297, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-46d13b601f37', NULL, NULL, NULL, NULL, NULL, 8749399553479751254, NULL, NULL, NULL, 0, NULL, 116, 1798674082041, 1798674082041, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(20, 'conformance', 'dump-8410851b3421', 1641368990390855060, 1641368990390855060, 1, false, 4294967298, 'ca54a270ba16e9dfe1493a82ddcc6d77f500d5526adc9e51e91e29d709ef7c1f', 'owner-600ecebcc3bc', 1798674142057, 'running', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-46d13b601f37', NULL, NULL, NULL, NULL, NULL, 1641368990390855060, NULL, NULL, NULL, 1, NULL, 116, 1798674082048, 1798674082049, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(23, 'conformance', 'dump-47336c837ddb', 3473477190325263255, 3473477190325263255, 1, false, 4294967297, '151a36e215f442000271c3dcac80fbf4586b9802f6e1eecede2fa91ee83f3dad', NULL, 1798674142088, 'parked', 2, NULL, 2, '[{"id": "~budget c4e7e0466c9da118606029793570c440 5 wait", "timer": {"wake_at": null, "delay_ms": null}}]', NULL, false, 'conformance', '0', 'queue-46d13b601f37', NULL, NULL, NULL, NULL, NULL, 3473477190325263255, NULL, NULL, NULL, 0, NULL, 248, 1798674082087, 1798674082098, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, '[{"id":"c4e7e0466c9da118606029793570c440","unit":"usd","amount":"10","name":"budget-81c18fdb6b0d","key":"acme","chain":null,"then":"wait"}]', NULL, NULL, NULL, NULL, NULL),
+	(25, 'dumped', 'nightly~run-e33b5e73fea7', 5167506313515179642, 5167506313515179642, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'q', NULL, NULL, NULL, NULL, NULL, 5167506313515179642, NULL, NULL, NULL, 0, NULL, 1140, 1798674082117, 1798674082117, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(22, 'conformance', 'dump-0d701c9a4275', 6213932985258458840, 6213932985258458840, 1, false, 4294967297, NULL, NULL, NULL, 'parked', 2, NULL, 2, '[{"id": "timer", "timer": {"wake_at": 1798674082073, "delay_ms": null}}]', 1798674082073, false, 'conformance', '0', 'queue-46d13b601f37', NULL, NULL, NULL, NULL, NULL, 6213932985258458840, NULL, NULL, NULL, 0, NULL, 215, 1798674082070, 1798674082073, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL);
 INSERT INTO event_store.inbox VALUES
-	(5, 'message-b71ec2a92e8b', 1, 'mail', 'other', '{"x":1}', NULL, 1798673648319, false, NULL, NULL, '{"x":"Decimal"}', NULL, NULL, NULL, NULL),
-	(8, 'message-dce0dc1c6db7', 1, 'mail', NULL, '{"text":"é\\u0000"}', NULL, 1798673648329, true, 3, 1798673648329, NULL, NULL, NULL, NULL, NULL),
-	(19, 'message-9ec8b078c22b', 1, 'mail', NULL, 'null', NULL, 1798673648433, false, NULL, NULL, NULL, NULL, NULL, NULL, NULL);
+	(5, 'message-063b90f8dd8c', 1, 'mail', 'other', '{"x":1}', NULL, 1798674081960, false, NULL, NULL, '{"x":"Decimal"}', NULL, NULL, NULL, NULL),
+	(8, 'message-fd8f654c2af9', 1, 'mail', NULL, '{"text":"é\\u0000"}', NULL, 1798674081966, true, 3, 1798674081966, NULL, NULL, NULL, NULL, NULL),
+	(19, 'message-ddc8683ea9bd', 1, 'mail', NULL, 'null', NULL, 1798674082034, false, NULL, NULL, NULL, NULL, NULL, NULL, NULL);
 INSERT INTO event_store.lane_changes OVERRIDING SYSTEM VALUE VALUES
-	(2, 'conformance/queue-19b4fd62c405', 'globex', 0, NULL);
+	(2, 'conformance/queue-9ad5a07b9c14', 'globex', 0, NULL);
 INSERT INTO event_store.lanes VALUES
-	('conformance/queue-19b4fd62c405', 'acme', 6932379615709089839, 'conformance@0', 9, false, 1, true, NULL, 1, 0);
+	('conformance/queue-9ad5a07b9c14', 'acme', 6932379615709089839, 'conformance@0', 9, false, 1, true, NULL, 1, 0);
 INSERT INTO event_store.large_values VALUES
 	('conformance', '8dd8c429f56aeaccae1c540f78a366e07f80c0a73bb128291b6bca3ba349abc9', '\x226c6172676522', NULL, NULL, NULL);
 INSERT INTO event_store.leader_leases VALUES
-	('dumped', 'somebody', 1, 1798673649615, NULL, 1000);
+	('dumped', 'somebody', 1, 1798674083162, NULL, 1000);
 INSERT INTO event_store.limits OVERRIDING SYSTEM VALUE VALUES
-	(1, 'conformance', 'queue-19b4fd62c405', '*', NULL, 0, NULL, NULL, NULL, 1798673648134);
+	(1, 'conformance', 'queue-9ad5a07b9c14', '*', NULL, 0, NULL, NULL, NULL, 1798674081853);
 INSERT INTO event_store.metas VALUES
 	(5, 1, 4294967297, '{"step":2}', 'nightly', '{a,b}', 'loading');
 INSERT INTO event_store.namespaces VALUES
 	('dumped', NULL, false);
 INSERT INTO event_store.nodes VALUES
-	('timers.old', 'timers', '0.1.0', '{redrives}', 1798673648619);
+	('timers.old', 'timers', '0.1.0', '{redrives}', 1798674082163);
 INSERT INTO event_store.outbox OVERRIDING SYSTEM VALUE VALUES
-	(1, 1, 'loom.notify-resume.v1', 'conformance/dump-1574c110b33f', '{"namespace" : "conformance", "execution" : "dump-1574c110b33f", "incarnation" : "8509083686994421787", "queue" : "queue-7019c7784efc", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798673648125, 0, NULL),
-	(2, 3, 'loom.notify-resume.v1', 'conformance/lanes-f31819455a4a', '{"namespace" : "conformance", "execution" : "lanes-f31819455a4a", "incarnation" : "767788021264894183", "queue" : "queue-19b4fd62c405", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798673648144, 0, NULL),
-	(3, 4, 'loom.notify-resume.v1', 'conformance/lanes-469d39c3cdff', '{"namespace" : "conformance", "execution" : "lanes-469d39c3cdff", "incarnation" : "1436816609598049410", "queue" : "queue-19b4fd62c405", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798673648173, 0, NULL),
-	(4, 5, 'loom.notify-resume.v1', 'conformance/dump-38d673eca663', '{"namespace" : "conformance", "execution" : "dump-38d673eca663", "incarnation" : "6114083217877491705", "queue" : "queue-7019c7784efc", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798673648182, 0, NULL),
-	(5, 6, 'loom.notify-resume.v1', 'conformance/dump-38d673eca663~cuxvq6ebyvoq5qe2wgtirqczcxl', '{"namespace":"conformance","execution":"dump-38d673eca663~cuxvq6ebyvoq5qe2wgtirqczcxl","incarnation":"4632622487417084762","queue":"queue-7019c7784efc","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798673648247, 0, NULL),
-	(6, 7, 'loom.notify-resume.v1', 'conformance/dump-38d673eca663~ctrz3ofve5sfo5djlaffda2ii3f', '{"namespace":"conformance","execution":"dump-38d673eca663~ctrz3ofve5sfo5djlaffda2ii3f","incarnation":"5099288414669631934","queue":"queue-7019c7784efc","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798673648261, 0, NULL),
-	(7, 6, 'loom.child-done.v1', 'conformance/dump-38d673eca663', '{"namespace" : "conformance", "parent" : "dump-38d673eca663", "parent_incarnation" : "6114083217877491705", "child_key" : "done", "child" : "dump-38d673eca663~cuxvq6ebyvoq5qe2wgtirqczcxl", "child_incarnation" : "4632622487417084762", "status" : "completed", "sequence" : 2}', NULL, 1798673648278, 0, NULL),
-	(8, 5, 'loom.execution-parked.v1', 'conformance/dump-38d673eca663', '{"namespace" : "conformance", "execution" : "dump-38d673eca663", "incarnation" : "6114083217877491705", "park_seq" : 5, "wait_kinds" : ["child","message"]}', NULL, 1798673648302, 0, NULL),
-	(9, 8, 'loom.notify-resume.v1', 'conformance/dump-8050abbc402c', '{"namespace" : "conformance", "execution" : "dump-8050abbc402c", "incarnation" : "6309122201998086317", "queue" : "queue-7019c7784efc", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798673648322, 0, NULL),
-	(10, 8, 'loom.execution-parked.v1', 'conformance/dump-8050abbc402c', '{"namespace" : "conformance", "execution" : "dump-8050abbc402c", "incarnation" : "6309122201998086317", "park_seq" : 2, "wait_kinds" : ["message"]}', NULL, 1798673648327, 0, NULL),
-	(11, 8, 'loom.notify-resume.v1', 'conformance/dump-8050abbc402c', '{"namespace" : "conformance", "execution" : "dump-8050abbc402c", "incarnation" : "6309122201998086317", "queue" : "queue-7019c7784efc", "workflow" : "conformance", "reason" : "send", "sequence" : 4}', NULL, 1798673648329, 0, NULL),
-	(12, 9, 'loom.notify-resume.v1', 'conformance/dump-08f21517f813', '{"namespace" : "conformance", "execution" : "dump-08f21517f813", "incarnation" : "7237992637380745748", "queue" : "queue-7019c7784efc", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798673648333, 0, NULL),
-	(13, 9, 'loom.execution-parked.v1', 'conformance/dump-08f21517f813', '{"namespace" : "conformance", "execution" : "dump-08f21517f813", "incarnation" : "7237992637380745748", "park_seq" : 2, "wait_kinds" : ["timer"]}', NULL, 1798673648337, 0, NULL),
-	(14, 9, 'loom.execution-parked.v1', 'conformance/dump-08f21517f813', '{"namespace":"conformance","execution":"dump-08f21517f813","incarnation":"7237992637380745748","park_seq":2,"wait_kinds":[]}', NULL, 1798673648340, 0, NULL),
-	(15, 9, 'loom.notify-resume.v1', 'conformance/dump-08f21517f813', '{"namespace":"conformance","execution":"dump-08f21517f813","incarnation":"7237992637380745748","queue":"queue-7019c7784efc","workflow":"conformance","reason":"cancel","sequence":4}', NULL, 1798673648340, 0, NULL),
-	(16, 10, 'loom.notify-resume.v1', 'conformance/dump-1ae596b53e4e', '{"namespace" : "conformance", "execution" : "dump-1ae596b53e4e", "incarnation" : "8995125537414872946", "queue" : "queue-7019c7784efc", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798673648345, 0, NULL),
-	(17, 11, 'loom.notify-resume.v1', 'conformance/dump-7872cbe3340a', '{"namespace" : "conformance", "execution" : "dump-7872cbe3340a", "incarnation" : "2975952483671764128", "queue" : "queue-7019c7784efc", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798673648351, 0, NULL),
-	(18, 12, 'loom.notify-resume.v1', 'conformance/dump-fa5a65e87178', '{"namespace" : "conformance", "execution" : "dump-fa5a65e87178", "incarnation" : "7024244624349348537", "queue" : "queue-7019c7784efc", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798673648358, 0, NULL),
-	(19, 12, 'loom.notify-resume.v1', 'conformance/dump-fa5a65e87178', '{"namespace":"conformance","execution":"dump-fa5a65e87178","incarnation":"7024244624349348537","queue":null,"workflow":"conformance","reason":"cancel","sequence":2}', NULL, 1798673648363, 0, NULL),
-	(20, 13, 'loom.notify-resume.v1', 'conformance/dump-9a37a5fbfafc', '{"namespace" : "conformance", "execution" : "dump-9a37a5fbfafc", "incarnation" : "6243808021734975707", "queue" : "queue-7019c7784efc", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798673648372, 0, NULL),
-	(21, 14, 'loom.notify-resume.v1', 'conformance/dump-95408fa3142b', '{"namespace" : "conformance", "execution" : "dump-95408fa3142b", "incarnation" : "4025510166674815642", "queue" : "queue-7019c7784efc", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798673648382, 0, NULL),
-	(22, 15, 'loom.notify-resume.v1', 'conformance/serial', '{"namespace":"conformance","execution":"serial","incarnation":"5493292932948121349","queue":"serial","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798673648402, 0, NULL),
-	(23, 16, 'loom.notify-resume.v1', 'conformance/serial', '{"namespace":"conformance","execution":"serial","incarnation":"834144216514998899","queue":"serial","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798673648407, 0, NULL),
-	(24, 17, 'loom.notify-resume.v1', 'conformance/dump-f9db0c620a4a', '{"namespace" : "conformance", "execution" : "dump-f9db0c620a4a", "incarnation" : "3361912537630994598", "queue" : "queue-7019c7784efc", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798673648418, 0, NULL),
-	(25, 18, 'loom.notify-resume.v1', 'conformance/dump-f9db0c620a4a~cvxxo7qsf24oqwoqli4kys6c2kb', '{"namespace":"conformance","execution":"dump-f9db0c620a4a~cvxxo7qsf24oqwoqli4kys6c2kb","incarnation":"2448004118874896060","queue":"queue-7019c7784efc","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798673648428, 0, NULL),
-	(26, 17, 'loom.notify-resume.v1', 'conformance/dump-f9db0c620a4a', '{"namespace" : "conformance", "execution" : "dump-f9db0c620a4a", "incarnation" : "3361912537630994598", "queue" : null, "workflow" : "conformance", "reason" : "send", "sequence" : 2}', NULL, 1798673648433, 0, NULL),
-	(27, 19, 'loom.notify-resume.v1', 'conformance/dump-f9db0c620a4a', '{"namespace":"conformance","execution":"dump-f9db0c620a4a","incarnation":"1175239089387973600","queue":"queue-7019c7784efc","workflow":"conformance","reason":"continued","sequence":1}', NULL, 1798673648445, 0, NULL),
-	(28, 20, 'loom.notify-resume.v1', 'conformance/dump-1cd57205956d', '{"namespace" : "conformance", "execution" : "dump-1cd57205956d", "incarnation" : "4176395426878055170", "queue" : "queue-7019c7784efc", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798673648456, 0, NULL),
-	(29, 20, 'loom.notify-resume.v1', 'conformance/dump-1cd57205956d', '{"namespace" : "conformance", "execution" : "dump-1cd57205956d", "incarnation" : "4176395426878055170", "queue" : "queue-7019c7784efc", "workflow" : "conformance", "reason" : "released", "sequence" : 1}', NULL, 1798673648467, 0, NULL),
-	(30, 21, 'loom.notify-resume.v1', 'conformance/dump-f61a69cf9fde', '{"namespace" : "conformance", "execution" : "dump-f61a69cf9fde", "incarnation" : "2065436133631859590", "queue" : "queue-7019c7784efc", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798673648484, 0, NULL),
-	(31, 22, 'loom.notify-resume.v1', 'conformance/dump-cb8ed8e31863', '{"namespace" : "conformance", "execution" : "dump-cb8ed8e31863", "incarnation" : "6114131682504058557", "queue" : "queue-7019c7784efc", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798673648486, 0, NULL),
-	(32, 22, 'loom.execution-parked.v1', 'conformance/dump-cb8ed8e31863', '{"namespace" : "conformance", "execution" : "dump-cb8ed8e31863", "incarnation" : "6114131682504058557", "park_seq" : 2, "wait_kinds" : ["timer"]}', NULL, 1798673648490, 0, NULL),
-	(33, 23, 'loom.notify-resume.v1', 'conformance/dump-141c92d1a8fc', '{"namespace" : "conformance", "execution" : "dump-141c92d1a8fc", "incarnation" : "7992869218864151446", "queue" : "queue-7019c7784efc", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798673648510, 0, NULL),
-	(34, 23, 'loom.execution-parked.v1', 'conformance/dump-141c92d1a8fc', '{"namespace":"conformance","execution":"dump-141c92d1a8fc","incarnation":"7992869218864151446","park_seq":2,"wait_kinds":["timer"]}', NULL, 1798673648530, 0, NULL),
-	(35, 0, 'loom.execution-parked.v1', 'dumped/nightly~schedule', '{"namespace":"dumped","execution":"nightly~schedule","incarnation":"0","park_seq":0,"wait_kinds":["schedule"]}', NULL, 1798673648538, 0, NULL),
-	(36, 25, 'loom.notify-resume.v1', 'dumped/nightly~run-b5b809e8008e', '{"namespace":"dumped","execution":"nightly~run-b5b809e8008e","incarnation":"5695816683023764096","queue":"q","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798673648549, 0, NULL),
-	(37, 22, 'loom.execution-parked.v1', 'conformance/dump-cb8ed8e31863', '{"namespace":"conformance","execution":"dump-cb8ed8e31863","incarnation":"6114131682504058557","park_seq":2,"wait_kinds":["timer"]}', NULL, 1798673648579, 0, NULL);
+	(1, 1, 'loom.notify-resume.v1', 'conformance/dump-663c26891bc6', '{"namespace" : "conformance", "execution" : "dump-663c26891bc6", "incarnation" : "3496850897916769052", "queue" : "queue-46d13b601f37", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798674081845, 0, NULL),
+	(2, 3, 'loom.notify-resume.v1', 'conformance/lanes-41bbdbecc47d', '{"namespace" : "conformance", "execution" : "lanes-41bbdbecc47d", "incarnation" : "9021180375043521285", "queue" : "queue-9ad5a07b9c14", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798674081858, 0, NULL),
+	(3, 4, 'loom.notify-resume.v1', 'conformance/lanes-641625112539', '{"namespace" : "conformance", "execution" : "lanes-641625112539", "incarnation" : "6145152916777696594", "queue" : "queue-9ad5a07b9c14", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798674081873, 0, NULL),
+	(4, 5, 'loom.notify-resume.v1', 'conformance/dump-c43b3b603b80', '{"namespace" : "conformance", "execution" : "dump-c43b3b603b80", "incarnation" : "4901370479776289777", "queue" : "queue-46d13b601f37", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798674081876, 0, NULL),
+	(5, 6, 'loom.notify-resume.v1', 'conformance/dump-c43b3b603b80~ctxjjpkijxgnyulxjsmu4cdmpa3', '{"namespace":"conformance","execution":"dump-c43b3b603b80~ctxjjpkijxgnyulxjsmu4cdmpa3","incarnation":"1752837236152621078","queue":"queue-46d13b601f37","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798674081913, 0, NULL),
+	(6, 7, 'loom.notify-resume.v1', 'conformance/dump-c43b3b603b80~cdqv3wimc6fo5oecjfhn5za7rs4', '{"namespace":"conformance","execution":"dump-c43b3b603b80~cdqv3wimc6fo5oecjfhn5za7rs4","incarnation":"3149746368522276642","queue":"queue-46d13b601f37","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798674081921, 0, NULL),
+	(7, 6, 'loom.child-done.v1', 'conformance/dump-c43b3b603b80', '{"namespace" : "conformance", "parent" : "dump-c43b3b603b80", "parent_incarnation" : "4901370479776289777", "child_key" : "done", "child" : "dump-c43b3b603b80~ctxjjpkijxgnyulxjsmu4cdmpa3", "child_incarnation" : "1752837236152621078", "status" : "completed", "sequence" : 2}', NULL, 1798674081932, 0, NULL),
+	(8, 5, 'loom.execution-parked.v1', 'conformance/dump-c43b3b603b80', '{"namespace" : "conformance", "execution" : "dump-c43b3b603b80", "incarnation" : "4901370479776289777", "park_seq" : 5, "wait_kinds" : ["child","message"]}', NULL, 1798674081951, 0, NULL),
+	(9, 8, 'loom.notify-resume.v1', 'conformance/dump-c78fd06696f2', '{"namespace" : "conformance", "execution" : "dump-c78fd06696f2", "incarnation" : "4032621646386655555", "queue" : "queue-46d13b601f37", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798674081962, 0, NULL),
+	(10, 8, 'loom.execution-parked.v1', 'conformance/dump-c78fd06696f2', '{"namespace" : "conformance", "execution" : "dump-c78fd06696f2", "incarnation" : "4032621646386655555", "park_seq" : 2, "wait_kinds" : ["message"]}', NULL, 1798674081965, 0, NULL),
+	(11, 8, 'loom.notify-resume.v1', 'conformance/dump-c78fd06696f2', '{"namespace" : "conformance", "execution" : "dump-c78fd06696f2", "incarnation" : "4032621646386655555", "queue" : "queue-46d13b601f37", "workflow" : "conformance", "reason" : "send", "sequence" : 4}', NULL, 1798674081966, 0, NULL),
+	(12, 9, 'loom.notify-resume.v1', 'conformance/dump-e08165d5bd23', '{"namespace" : "conformance", "execution" : "dump-e08165d5bd23", "incarnation" : "9066198902402103689", "queue" : "queue-46d13b601f37", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798674081968, 0, NULL),
+	(13, 9, 'loom.execution-parked.v1', 'conformance/dump-e08165d5bd23', '{"namespace" : "conformance", "execution" : "dump-e08165d5bd23", "incarnation" : "9066198902402103689", "park_seq" : 2, "wait_kinds" : ["timer"]}', NULL, 1798674081971, 0, NULL),
+	(14, 9, 'loom.execution-parked.v1', 'conformance/dump-e08165d5bd23', '{"namespace":"conformance","execution":"dump-e08165d5bd23","incarnation":"9066198902402103689","park_seq":2,"wait_kinds":[]}', NULL, 1798674081973, 0, NULL),
+	(15, 9, 'loom.notify-resume.v1', 'conformance/dump-e08165d5bd23', '{"namespace":"conformance","execution":"dump-e08165d5bd23","incarnation":"9066198902402103689","queue":"queue-46d13b601f37","workflow":"conformance","reason":"cancel","sequence":4}', NULL, 1798674081973, 0, NULL),
+	(16, 10, 'loom.notify-resume.v1', 'conformance/dump-f08d4dd3804d', '{"namespace" : "conformance", "execution" : "dump-f08d4dd3804d", "incarnation" : "8956721548917315959", "queue" : "queue-46d13b601f37", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798674081976, 0, NULL),
+	(17, 11, 'loom.notify-resume.v1', 'conformance/dump-083019648927', '{"namespace" : "conformance", "execution" : "dump-083019648927", "incarnation" : "6859748744345932341", "queue" : "queue-46d13b601f37", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798674081980, 0, NULL),
+	(18, 12, 'loom.notify-resume.v1', 'conformance/dump-d45ee58552de', '{"namespace" : "conformance", "execution" : "dump-d45ee58552de", "incarnation" : "4271212630852073151", "queue" : "queue-46d13b601f37", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798674081985, 0, NULL),
+	(19, 12, 'loom.notify-resume.v1', 'conformance/dump-d45ee58552de', '{"namespace":"conformance","execution":"dump-d45ee58552de","incarnation":"4271212630852073151","queue":null,"workflow":"conformance","reason":"cancel","sequence":2}', NULL, 1798674081988, 0, NULL),
+	(20, 13, 'loom.notify-resume.v1', 'conformance/dump-2f2b9deafe2b', '{"namespace" : "conformance", "execution" : "dump-2f2b9deafe2b", "incarnation" : "199489421380179421", "queue" : "queue-46d13b601f37", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798674081996, 0, NULL),
+	(21, 14, 'loom.notify-resume.v1', 'conformance/dump-8449af4cfa1d', '{"namespace" : "conformance", "execution" : "dump-8449af4cfa1d", "incarnation" : "9161489097743250873", "queue" : "queue-46d13b601f37", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798674082002, 0, NULL),
+	(22, 15, 'loom.notify-resume.v1', 'conformance/serial', '{"namespace":"conformance","execution":"serial","incarnation":"4267280935087212491","queue":"serial","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798674082013, 0, NULL),
+	(23, 16, 'loom.notify-resume.v1', 'conformance/serial', '{"namespace":"conformance","execution":"serial","incarnation":"1233452796173109533","queue":"serial","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798674082018, 0, NULL),
+	(24, 17, 'loom.notify-resume.v1', 'conformance/dump-16772cf1f0e1', '{"namespace" : "conformance", "execution" : "dump-16772cf1f0e1", "incarnation" : "8749399553479751254", "queue" : "queue-46d13b601f37", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798674082025, 0, NULL),
+	(25, 18, 'loom.notify-resume.v1', 'conformance/dump-16772cf1f0e1~cmrdodlbhed3lbz3kdpue4uhkxa', '{"namespace":"conformance","execution":"dump-16772cf1f0e1~cmrdodlbhed3lbz3kdpue4uhkxa","incarnation":"7185081197322028499","queue":"queue-46d13b601f37","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798674082029, 0, NULL),
+	(26, 17, 'loom.notify-resume.v1', 'conformance/dump-16772cf1f0e1', '{"namespace" : "conformance", "execution" : "dump-16772cf1f0e1", "incarnation" : "8749399553479751254", "queue" : null, "workflow" : "conformance", "reason" : "send", "sequence" : 2}', NULL, 1798674082034, 0, NULL),
+	(27, 19, 'loom.notify-resume.v1', 'conformance/dump-16772cf1f0e1', '{"namespace":"conformance","execution":"dump-16772cf1f0e1","incarnation":"5045063907416220663","queue":"queue-46d13b601f37","workflow":"conformance","reason":"continued","sequence":1}', NULL, 1798674082041, 0, NULL),
+	(28, 20, 'loom.notify-resume.v1', 'conformance/dump-8410851b3421', '{"namespace" : "conformance", "execution" : "dump-8410851b3421", "incarnation" : "1641368990390855060", "queue" : "queue-46d13b601f37", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798674082048, 0, NULL),
+	(29, 20, 'loom.notify-resume.v1', 'conformance/dump-8410851b3421', '{"namespace" : "conformance", "execution" : "dump-8410851b3421", "incarnation" : "1641368990390855060", "queue" : "queue-46d13b601f37", "workflow" : "conformance", "reason" : "released", "sequence" : 1}', NULL, 1798674082056, 0, NULL),
+	(30, 21, 'loom.notify-resume.v1', 'conformance/dump-9ea7c1cc85fa', '{"namespace" : "conformance", "execution" : "dump-9ea7c1cc85fa", "incarnation" : "2252896204778355396", "queue" : "queue-46d13b601f37", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798674082068, 0, NULL),
+	(31, 22, 'loom.notify-resume.v1', 'conformance/dump-0d701c9a4275', '{"namespace" : "conformance", "execution" : "dump-0d701c9a4275", "incarnation" : "6213932985258458840", "queue" : "queue-46d13b601f37", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798674082070, 0, NULL),
+	(32, 22, 'loom.execution-parked.v1', 'conformance/dump-0d701c9a4275', '{"namespace" : "conformance", "execution" : "dump-0d701c9a4275", "incarnation" : "6213932985258458840", "park_seq" : 2, "wait_kinds" : ["timer"]}', NULL, 1798674082073, 0, NULL),
+	(33, 23, 'loom.notify-resume.v1', 'conformance/dump-47336c837ddb', '{"namespace" : "conformance", "execution" : "dump-47336c837ddb", "incarnation" : "3473477190325263255", "queue" : "queue-46d13b601f37", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798674082087, 0, NULL),
+	(34, 23, 'loom.execution-parked.v1', 'conformance/dump-47336c837ddb', '{"namespace":"conformance","execution":"dump-47336c837ddb","incarnation":"3473477190325263255","park_seq":2,"wait_kinds":["timer"]}', NULL, 1798674082098, 0, NULL),
+	(35, 0, 'loom.execution-parked.v1', 'dumped/nightly~schedule', '{"namespace":"dumped","execution":"nightly~schedule","incarnation":"0","park_seq":0,"wait_kinds":["schedule"]}', NULL, 1798674082105, 0, NULL),
+	(36, 25, 'loom.notify-resume.v1', 'dumped/nightly~run-e33b5e73fea7', '{"namespace":"dumped","execution":"nightly~run-e33b5e73fea7","incarnation":"5167506313515179642","queue":"q","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798674082117, 0, NULL),
+	(37, 22, 'loom.execution-parked.v1', 'conformance/dump-0d701c9a4275', '{"namespace":"conformance","execution":"dump-0d701c9a4275","incarnation":"6213932985258458840","park_seq":2,"wait_kinds":["timer"]}', NULL, 1798674082140, 0, NULL);
 INSERT INTO event_store.pins VALUES
 	(13, 'operator', 'to be looked at', NULL);
 INSERT INTO event_store.placements VALUES
 	('dumped', 'main');
 INSERT INTO event_store.polls VALUES
-	('conformance', 'queue-19b4fd62c405', 'conformance@0', 'owner-2163cc95bf40', 1798673648169, NULL, NULL),
-	('dumped', 'q', 'conformance@0', 'worker', 1798673648481, NULL, NULL);
+	('conformance', 'queue-9ad5a07b9c14', 'conformance@0', 'owner-ecf886242ac0', 1798674081870, NULL, NULL),
+	('dumped', 'q', 'conformance@0', 'worker', 1798674082066, NULL, NULL);
 INSERT INTO event_store.queues VALUES
-	('conformance', 'queue-19b4fd62c405', true, 1798673648176, NULL, 0);
+	('conformance', 'queue-9ad5a07b9c14', true, 1798674081874, NULL, 0);
 INSERT INTO event_store.rates VALUES
-	('conformance', 'rate-1e534839e351', '', 1798673648506000, 1000000000000000, 0, 1798673648506, 2798673660000, '{}', 0);
+	('conformance', 'rate-2aa96181673b', '', 1798674082084000, 1000000000000000, 0, 1798674082084, 2798674140000, '{}', 0);
 INSERT INTO event_store.refusals VALUES
-	(1, 20, 4294967297, 'events', 'stale', 4294967298, 1, 1798673648473, 1798673648473);
+	(1, 20, 4294967297, 'events', 'stale', 4294967298, 1, 1798674082061, 1798674082061);
 INSERT INTO event_store.repairs OVERRIDING SYSTEM VALUE VALUES
-	(1, 22, 1798673648579, NULL, '["head-behind: wake_at is 1 in the head, but 1798673648490 by the log"]', '{"head":{"wake_at":1},"edges":[]}', NULL);
+	(1, 22, 1798674082140, NULL, '["head-behind: wake_at is 1 in the head, but 1798674082073 by the log"]', '{"head":{"wake_at":1},"edges":[]}', NULL);
 INSERT INTO event_store.reports OVERRIDING SYSTEM VALUE VALUES
-	(1, 5, 'answer', 0, '["The","cat"]', 4294967297, 1798673648232);
+	(1, 5, 'answer', 0, '["The","cat"]', 4294967297, 1798674081905);
 INSERT INTO event_store.reservations VALUES
-	('conformance', '59b2c27d26dc9ac70d50361f3d9b1aae', 7992869218864151446, 4294967297, 0, '7.5');
+	('conformance', 'c4e7e0466c9da118606029793570c440', 3473477190325263255, 4294967297, 0, '7.5');
 INSERT INTO event_store.restores VALUES
-	(2, 'dumped', 'postgres', 1798673648692);
+	(2, 'dumped', 'postgres', 1798674082233);
 INSERT INTO event_store.schedules VALUES
-	('dumped', 'nightly', 8234484263222932583, 3, '0 3 * * *', 'Europe/Berlin', NULL, 0, 'skip', 'latest', '{"workflow":"conformance","queue":"q","recreate":false}', 1798673648538, NULL, true, 'so that it stays as it is', NULL, NULL, NULL, 1798673648559, NULL, 1, 'nightly~run-b5b809e8008e', false, NULL, 0, NULL, NULL, NULL, NULL, false, NULL, NULL, 'null', NULL, NULL, NULL, NULL, NULL);
+	('dumped', 'nightly', 7796269717074880100, 3, '0 3 * * *', 'Europe/Berlin', NULL, 0, 'skip', 'latest', '{"workflow":"conformance","queue":"q","recreate":false}', 1798674082105, NULL, true, 'so that it stays as it is', NULL, NULL, NULL, 1798674082124, NULL, 1, 'nightly~run-e33b5e73fea7', false, NULL, 0, NULL, NULL, NULL, NULL, false, NULL, NULL, 'null', NULL, NULL, NULL, NULL, NULL);
 INSERT INTO event_store.seen_keys VALUES
-	('conformance', 'serial', 'call first', 5493292932948121349, 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', '{"execution":{"namespace":"conformance","execution_id":"serial","incarnation":"5493292932948121349"},"chain":"5493292932948121349","token":"0","status":"pending","created":true}', 1798673648402),
-	('conformance', 'serial', 'chain 5493292932948121349', 5493292932948121349, NULL, NULL, 1798673648407),
-	('conformance', 'serial', 'call replacement', 834144216514998899, 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', '{"execution":{"namespace":"conformance","execution_id":"serial","incarnation":"834144216514998899"},"chain":"834144216514998899","token":"0","status":"pending","created":true}', 1798673648407);
+	('conformance', 'serial', 'call first', 4267280935087212491, 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', '{"execution":{"namespace":"conformance","execution_id":"serial","incarnation":"4267280935087212491"},"chain":"4267280935087212491","token":"0","status":"pending","created":true}', 1798674082013),
+	('conformance', 'serial', 'chain 4267280935087212491', 4267280935087212491, NULL, NULL, 1798674082018),
+	('conformance', 'serial', 'call replacement', 1233452796173109533, 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', '{"execution":{"namespace":"conformance","execution_id":"serial","incarnation":"1233452796173109533"},"chain":"1233452796173109533","token":"0","status":"pending","created":true}', 1798674082018);
 INSERT INTO event_store.shards VALUES
 	('main', 'http://127.0.0.1:7300', true);
 INSERT INTO event_store.splits VALUES
 	('b', '1', 'main', '{dumped}', 'planned', NULL, NULL, NULL);
 INSERT INTO event_store.store VALUES
-	(true, 2, '{flow-control,redrives,replay-2,replay-3,replay-4,replay-5,replay-6,replay-7,replay-8,replay-9,schedules,shards,workflow-policies}', 7725244490239656780, 1, '2026-12-30 23:34:07.629404+00', '{}');
+	(true, 2, '{flow-control,redrives,replay-2,replay-3,replay-4,replay-5,replay-6,replay-7,replay-8,replay-9,schedules,shards,workflow-policies}', 7725246353662351550, 1, '2026-12-30 23:41:21.493449+00', '{}');
 INSERT INTO event_store.tallies VALUES
-	(60000, 'conformance', 'conformance', 1798673640000, 'cancelled', 0, 2, 0),
-	(60000, 'conformance', '', 1798673640000, 'cancelled', 0, 2, 0),
-	(60000, '', '', 1798673640000, 'cancelled', 0, 2, 0),
+	(60000, 'conformance', 'conformance', 1798674060000, 'cancelled', 0, 2, 0),
+	(60000, 'conformance', '', 1798674060000, 'cancelled', 0, 2, 0),
+	(60000, '', '', 1798674060000, 'cancelled', 0, 2, 0),
 	(1800000, 'conformance', 'conformance', 1798673400000, 'cancelled', 0, 2, 0),
 	(1800000, 'conformance', '', 1798673400000, 'cancelled', 0, 2, 0),
 	(1800000, '', '', 1798673400000, 'cancelled', 0, 2, 0),
-	(60000, 'conformance', 'conformance', 1798673640000, 'completed', 30, 1, 31),
-	(60000, 'conformance', '', 1798673640000, 'completed', 0, 4, 47),
-	(60000, '', '', 1798673640000, 'completed', 0, 4, 47),
-	(1800000, 'conformance', 'conformance', 1798673400000, 'completed', 30, 1, 31),
-	(1800000, 'conformance', '', 1798673400000, 'completed', 0, 4, 47),
-	(1800000, '', '', 1798673400000, 'completed', 0, 4, 47),
-	(60000, 'conformance', 'conformance', 1798673640000, 'completed', 4, 1, 4),
-	(1800000, 'conformance', 'conformance', 1798673400000, 'completed', 4, 1, 4),
-	(60000, 'conformance', 'conformance', 1798673640000, 'completed', 6, 2, 12),
-	(1800000, 'conformance', 'conformance', 1798673400000, 'completed', 6, 2, 12),
-	(60000, 'conformance', 'conformance', 1798673640000, 'failed', 0, 1, 0),
-	(60000, 'conformance', '', 1798673640000, 'failed', 0, 1, 0),
-	(60000, '', '', 1798673640000, 'failed', 0, 1, 0),
+	(60000, 'conformance', 'conformance', 1798674060000, 'completed', 10, 1, 19),
+	(60000, 'conformance', '', 1798674060000, 'completed', 0, 4, 28),
+	(60000, '', '', 1798674060000, 'completed', 0, 4, 28),
+	(1800000, 'conformance', 'conformance', 1798673400000, 'completed', 10, 1, 19),
+	(1800000, 'conformance', '', 1798673400000, 'completed', 0, 4, 28),
+	(1800000, '', '', 1798673400000, 'completed', 0, 4, 28),
+	(60000, 'conformance', 'conformance', 1798674060000, 'completed', 3, 3, 9),
+	(1800000, 'conformance', 'conformance', 1798673400000, 'completed', 3, 3, 9),
+	(60000, 'conformance', 'conformance', 1798674060000, 'failed', 0, 1, 0),
+	(60000, 'conformance', '', 1798674060000, 'failed', 0, 1, 0),
+	(60000, '', '', 1798674060000, 'failed', 0, 1, 0),
 	(1800000, 'conformance', 'conformance', 1798673400000, 'failed', 0, 1, 0),
 	(1800000, 'conformance', '', 1798673400000, 'failed', 0, 1, 0),
 	(1800000, '', '', 1798673400000, 'failed', 0, 1, 0),
-	(60000, 'conformance', 'conformance', 1798673640000, 'started', 0, 22, 0),
-	(60000, 'conformance', '', 1798673640000, 'started', 0, 22, 0),
-	(60000, '', '', 1798673640000, 'started', 0, 23, 0),
+	(60000, 'conformance', 'conformance', 1798674060000, 'started', 0, 22, 0),
+	(60000, 'conformance', '', 1798674060000, 'started', 0, 22, 0),
+	(60000, '', '', 1798674060000, 'started', 0, 23, 0),
 	(1800000, 'conformance', 'conformance', 1798673400000, 'started', 0, 22, 0),
 	(1800000, 'conformance', '', 1798673400000, 'started', 0, 22, 0),
 	(1800000, '', '', 1798673400000, 'started', 0, 23, 0),
-	(60000, 'dumped', 'conformance', 1798673640000, 'started', 0, 1, 0),
-	(60000, 'dumped', '', 1798673640000, 'started', 0, 1, 0),
+	(60000, 'dumped', 'conformance', 1798674060000, 'started', 0, 1, 0),
+	(60000, 'dumped', '', 1798674060000, 'started', 0, 1, 0),
 	(1800000, 'dumped', 'conformance', 1798673400000, 'started', 0, 1, 0),
 	(1800000, 'dumped', '', 1798673400000, 'started', 0, 1, 0),
-	(60000, 'conformance', '', 1798673640000, 'waiting', 0, 9, 0),
-	(60000, 'dumped', '', 1798673640000, 'waiting', 0, 1, 0),
-	(60000, '', '', 1798673640000, 'waiting', 0, 10, 0),
+	(60000, 'conformance', '', 1798674060000, 'waiting', 0, 9, 0),
+	(60000, 'dumped', '', 1798674060000, 'waiting', 0, 1, 0),
+	(60000, '', '', 1798674060000, 'waiting', 0, 10, 0),
 	(1800000, 'conformance', '', 1798673400000, 'waiting', 0, 9, 0),
 	(1800000, 'dumped', '', 1798673400000, 'waiting', 0, 1, 0),
 	(1800000, '', '', 1798673400000, 'waiting', 0, 10, 0);
 INSERT INTO event_store.tally_cursor VALUES
-	(true, 1798673648604, '{"conformance": 9, "dumped": 1, "": 10}', '7141f3bfa406453f');
+	(true, 1798674082155, '{"conformance": 9, "dumped": 1, "": 10}', '96f8546dee48504a');
 INSERT INTO event_store.troubles VALUES
-	(11, 2975952483671764128, 0, 'conformance', 'f05de1efbe7cca16', 'conformance', 'failed', 1798673648356, false, '{"error": "failed", "message": "", "place": "", "source": "", "through": []}');
+	(11, 6859748744345932341, 0, 'conformance', 'f05de1efbe7cca16', 'conformance', 'failed', 1798674081983, false, '{"error": "failed", "message": "", "place": "", "source": "", "through": []}');
 INSERT INTO event_store.value_uses VALUES
 	(5, 'conformance', '8dd8c429f56aeaccae1c540f78a366e07f80c0a73bb128291b6bca3ba349abc9');
 INSERT INTO event_store.versions VALUES
-	('conformance', 'queue-19b4fd62c405', 'conformance', '0', 1798673648171),
-	('dumped', 'q', 'conformance', '0', 1798673648482);
+	('conformance', 'queue-9ad5a07b9c14', 'conformance', '0', 1798674081871),
+	('dumped', 'q', 'conformance', '0', 1798674082067);
 INSERT INTO loom.migrations VALUES
-	('event_store', 1, '0001_event_store', '7064fd02befef122a8009acc7fc7a1ae58ae5a9ffa5a1e7b1a63f3a5f7350f7c', '2026-12-30 23:34:07.778573+00'),
-	('event_store', 2, '0002_records', '237e576b7c0c14b1b61aef5097d2278bcf911ab8936fbdfca64917f17e8f1fbb', '2026-12-30 23:34:07.78601+00'),
-	('event_store', 3, '0003_lists', '2aa29979f7077ce36e80ad5f3dce8ae77d0cb3046637f8207afe3311c86c68fa', '2026-12-30 23:34:07.788704+00'),
-	('event_store', 4, '0004_reports', '71998c14109dbafa5798d9fe0e21bd6eb0f3888bd621d8da56d59f03f59f9df3', '2026-12-30 23:34:07.790186+00'),
-	('event_store', 5, '0005_versions', 'ec498d9cdc6c395fa541cfabed0956a653a5de7d8ddcc5c7e3234cf770293bcf', '2026-12-30 23:34:07.792937+00'),
-	('event_store', 6, '0006_append_v1', 'b37be9aa257f5a0933d9208d67e5305a5324262189f6704f609fe23d6a018162', '2026-12-30 23:34:07.795143+00'),
-	('event_store', 7, '0007_reads', '2f1b979a3b122c0364d83bdebb9c9a54c4e8b9b6a4d6c74092390c304482535c', '2026-12-30 23:34:07.79693+00'),
-	('event_store', 8, '0008_sets', '28cba0ff600ccfc3b94bd4370b77ba47408126e46add1a5b6e48a657b4b7927b', '2026-12-30 23:34:07.79744+00'),
-	('event_store', 9, '0009_prefixes', 'b6c5f5238bfe985cf4980d910cfc4ae8b175053763addbb4d5a7f2464f4ca19b', '2026-12-30 23:34:07.798434+00'),
-	('event_store', 10, '0010_server', '6be4e12d2a61928d40193c49858ee8bc89e93617b27733e4491cfb014776d49a', '2026-12-30 23:34:07.803574+00'),
-	('event_store', 11, '0011_types', 'f0b02f36a1c328b0022fde9609759bf0d15675e353f7d26774b34da5be632637', '2026-12-30 23:34:07.806082+00'),
-	('event_store', 12, '0012_heads', '1fa5167e49378cfd9d9ba1b686942a04b8376c30fe9dca3ed06580759cce27b2', '2026-12-30 23:34:07.80993+00'),
-	('event_store', 13, '0013_expiring', '5537f1d354c26d862929b7a1c6841bd8eb306036e95341767e0b5264bf6a5dfa', '2026-12-30 23:34:07.814376+00'),
-	('event_store', 14, '0014_descriptions', 'a402ccf9889552f0110f61086904b571144fd9df8de1c2a9db465035a25f3894', '2026-12-30 23:34:07.817313+00'),
-	('event_store', 15, '0015_audits', 'c3cff30e66ea0c07bdc0edab8b349f9f8b98c0d52899fea860f03cf5d06166cf', '2026-12-30 23:34:07.823639+00'),
-	('event_store', 16, '0016_approvals', '1a8b46c7cae8b72d66519c4aa80b702024f391d3e5af553194ab0bb894bf6e46', '2026-12-30 23:34:07.82911+00'),
-	('event_store', 17, '0017_awaited', '1c83ad74ed4797de3fbb578b6653636744dfd10b8ae998e116297ad6b061c132', '2026-12-30 23:34:07.832302+00'),
-	('event_store', 18, '0018_awaited_indexes', '36424bcc4d43da10c92aded6172590ed6d02c35b16be60d5d888ffd49cf7e6e4', '2026-12-30 23:34:07.83671+00'),
-	('event_store', 19, '0019_groups', 'b1d4968616d49095404b49e7aa740b7b43ae7e0955d7497a3863ecfca3ade2b7', '2026-12-30 23:34:07.846502+00'),
-	('event_store', 20, '0020_troubles', 'cc6c64015ecb6b48ecbeddac28dffe86ff8c594d3958dc1c2b82c10eb1e37d8c', '2026-12-30 23:34:07.852711+00'),
-	('event_store', 21, '0021_earlier_troubles', 'cbe8a0e33629f47d350de5528477726a4bf810fc1916509126c33059bca2a726', '2026-12-30 23:34:07.856681+00'),
-	('event_store', 22, '0022_lists', '4c773abcb9ab84a9fe1e6102d73d495f32cabdd41baad3714a6bd3d7826f2638', '2026-12-30 23:34:07.871139+00'),
-	('event_store', 23, '0023_rates', '09105196783fc41927116d0214e78d1560d487cb7c49f721bbaf411ae1d8099c', '2026-12-30 23:34:07.876327+00'),
-	('event_store', 24, '0024_schedules', '69aad8786f602d88edd311577b368db9a20da25a945e09c8f0f81e6d18bad9e2', '2026-12-30 23:34:07.884212+00'),
-	('event_store', 25, '0025_lane_indexes', '34f0784ead2af546f7bf6e2492691f5a588f3400fa1fa460e8ad8dfbe8ed9541', '2026-12-30 23:34:07.892928+00'),
-	('event_store', 26, '0026_rate_lines', '7c83835e2c95b22e2c3d2c466f75322f7c9892f5365df70eabda8d5a72466eb1', '2026-12-30 23:34:07.895822+00'),
-	('event_store', 27, '0027_schedule_limits', '3f03910eb7f673a7890a6ec53c3d45b025a2e887227d4814303668d384c6feef', '2026-12-30 23:34:07.899144+00'),
-	('event_store', 28, '0028_successors', '401685ecf562aab552cdb851fedaeadcf19b051a56354058bce838acfa50283c', '2026-12-30 23:34:07.905933+00'),
-	('event_store', 29, '0029_costs_and_heartbeats', '84856435d89226a5b008c6fa057b4c5d385210340b8cc3f8ef10b3d2685b83f0', '2026-12-30 23:34:07.91236+00'),
-	('event_store', 30, '0030_objects', '17e218649df93495205bcb4116818b669ef30735a3c5e624bf354e83e423fd3e', '2026-12-30 23:34:07.916411+00'),
-	('event_store', 31, '0031_budgets', '7d1e599dcfc962b59bd2e5c2dabdc9792c76288669a129bb41bae2bec03d63e7', '2026-12-30 23:34:07.924458+00'),
-	('event_store', 32, '0032_shards', '1d50330c255e71a4852fa8e8853f0d340dc6effc9d4db3ada531764b81924b01', '2026-12-30 23:34:07.928734+00'),
-	('event_store', 33, '0033_erasure', '1a607d25405c2657debbe8f00703a8c094aa499128c0d60fd831636d79d3dd64', '2026-12-30 23:34:07.939807+00'),
-	('event_store', 34, '0034_debts', '1646fc38fc7da9f3e2322ef06479ad97717698211d38d9389a04897ddb3a279b', '2026-12-30 23:34:07.945115+00'),
-	('event_store', 35, '0035_debt_indexes', '65f7bfeae0651d498ad34f777f4538cf3f0244738b838cb758c1124fc0ef0424', '2026-12-30 23:34:07.952511+00'),
-	('event_store', 36, '0036_forced_runs', '40c151ec1ec900cce9a22bce175de51d8034257d0fb519d06afc60ccc57faac0', '2026-12-30 23:34:07.957204+00'),
-	('event_store', 37, '0037_cancelled_parents', 'b721d4eedbd184920d779ebbad4449f54c04e153c2c0e1553ff325bdde7ee026', '2026-12-30 23:34:07.959837+00'),
-	('event_store', 38, '0038_full_leases', '3773051185ce8d48b0ed0b0bf2e5b90ba871b5edb6f57888b0444a6068f60554', '2026-12-30 23:34:07.960625+00'),
-	('event_store', 39, '0039_timeouts', 'c578927b001a3ac49184de792448de377bbe3effe269fa9b9bce0dcfcaff2616', '2026-12-30 23:34:07.961743+00'),
-	('event_store', 40, '0040_attention', '3a51293e1366c1aa0176f9364ab8818f9caf4e578cb2e3a8a64e996433c5cb79', '2026-12-30 23:34:07.969296+00'),
-	('event_store', 41, '0041_outcomes', '5774da0c38c3b0f35f47eea4a8ff945c43b5d52b7e73679d8755b1701bbadf3f', '2026-12-30 23:34:07.972058+00'),
-	('event_store', 42, '0042_gates', 'e15cae0313d56d055f2451f2f47fc97349a0d5a98bed42b3d533a91c9a393881', '2026-12-30 23:34:07.977531+00'),
-	('event_store', 43, '0043_unawaited', 'c21823f7ad44a12d6377b5d490dfcbf8675ec5179adbc65eaac74bf4b9f7a688', '2026-12-30 23:34:07.981095+00'),
-	('event_store', 44, '0044_unawaited_index', '4c1b715f25fc1a3e64c1ec16bfbb99a47b3758081f3dc67d8d01428bf741eea5', '2026-12-30 23:34:07.984284+00'),
-	('event_store', 45, '0045_heirs', 'fe82af48ab0a662829e45319d1cd16b5c815710d31c4f88ff0a071604b6c9b05', '2026-12-30 23:34:07.987659+00'),
-	('event_store', 46, '0046_debt_kinds', '5ae25b619496573d134336d3e037f017f51824d56f59fb35b537b96814454b13', '2026-12-30 23:34:07.992825+00'),
-	('event_store', 47, '0047_debt_kind_indexes', 'e39d55151022f4f1ab82f2cd57cb176ed3ec4b55535ba0f0f1362e4808784e5f', '2026-12-30 23:34:07.999616+00'),
-	('retention', 1, '0001_policies_sweeps_archives', 'a2e3d6aa3592591d8f3fed74c3c615c1963b3b7aa5dd4ec12f85df1057fbbb6f', '2026-12-30 23:34:08.006539+00'),
-	('retention', 2, '0002_batches', 'a5d84baca4b74d7a2f83acdc188ce220b19aff49ca59c3b7e124ae9db23135c9', '2026-12-30 23:34:08.009543+00'),
-	('retention', 3, '0003_sweep_keys', 'f220c60288f48ca6e12a9ef89199ee6e37eee2a5eb61997032212b07a6d10c70', '2026-12-30 23:34:08.013005+00'),
-	('event_store', 48, '0048_past_messages', 'ca53e117e2f38008c2388963b41d0f333e49315a0f8e3835e9fd643395c77a9f', '2026-12-30 23:34:08.016789+00'),
-	('timers', 1, '0001_timers', '1d0aca609213c92ef782d663ad08d3f1ec10bc4ab157edb0db09ef80a55a1988', '2026-12-30 23:34:08.018692+00'),
-	('retention', 4, '0004_erasures', '509d95cf8b0e7a6fb802910ee451c93c310f6f34680c60d53b2b1722ba4bedc6', '2026-12-30 23:34:08.026152+00');
+	('event_store', 1, '0001_event_store', '7064fd02befef122a8009acc7fc7a1ae58ae5a9ffa5a1e7b1a63f3a5f7350f7c', '2026-12-30 23:41:21.627961+00'),
+	('event_store', 2, '0002_records', '237e576b7c0c14b1b61aef5097d2278bcf911ab8936fbdfca64917f17e8f1fbb', '2026-12-30 23:41:21.637853+00'),
+	('event_store', 3, '0003_lists', '2aa29979f7077ce36e80ad5f3dce8ae77d0cb3046637f8207afe3311c86c68fa', '2026-12-30 23:41:21.640118+00'),
+	('event_store', 4, '0004_reports', '71998c14109dbafa5798d9fe0e21bd6eb0f3888bd621d8da56d59f03f59f9df3', '2026-12-30 23:41:21.642188+00'),
+	('event_store', 5, '0005_versions', 'ec498d9cdc6c395fa541cfabed0956a653a5de7d8ddcc5c7e3234cf770293bcf', '2026-12-30 23:41:21.644759+00'),
+	('event_store', 6, '0006_append_v1', 'b37be9aa257f5a0933d9208d67e5305a5324262189f6704f609fe23d6a018162', '2026-12-30 23:41:21.646969+00'),
+	('event_store', 7, '0007_reads', '2f1b979a3b122c0364d83bdebb9c9a54c4e8b9b6a4d6c74092390c304482535c', '2026-12-30 23:41:21.647608+00'),
+	('event_store', 8, '0008_sets', '28cba0ff600ccfc3b94bd4370b77ba47408126e46add1a5b6e48a657b4b7927b', '2026-12-30 23:41:21.648264+00'),
+	('event_store', 9, '0009_prefixes', 'b6c5f5238bfe985cf4980d910cfc4ae8b175053763addbb4d5a7f2464f4ca19b', '2026-12-30 23:41:21.649584+00'),
+	('event_store', 10, '0010_server', '6be4e12d2a61928d40193c49858ee8bc89e93617b27733e4491cfb014776d49a', '2026-12-30 23:41:21.655232+00'),
+	('event_store', 11, '0011_types', 'f0b02f36a1c328b0022fde9609759bf0d15675e353f7d26774b34da5be632637', '2026-12-30 23:41:21.657406+00'),
+	('event_store', 12, '0012_heads', '1fa5167e49378cfd9d9ba1b686942a04b8376c30fe9dca3ed06580759cce27b2', '2026-12-30 23:41:21.659662+00'),
+	('event_store', 13, '0013_expiring', '5537f1d354c26d862929b7a1c6841bd8eb306036e95341767e0b5264bf6a5dfa', '2026-12-30 23:41:21.662255+00'),
+	('event_store', 14, '0014_descriptions', 'a402ccf9889552f0110f61086904b571144fd9df8de1c2a9db465035a25f3894', '2026-12-30 23:41:21.663733+00'),
+	('event_store', 15, '0015_audits', 'c3cff30e66ea0c07bdc0edab8b349f9f8b98c0d52899fea860f03cf5d06166cf', '2026-12-30 23:41:21.667036+00'),
+	('event_store', 16, '0016_approvals', '1a8b46c7cae8b72d66519c4aa80b702024f391d3e5af553194ab0bb894bf6e46', '2026-12-30 23:41:21.677188+00'),
+	('event_store', 17, '0017_awaited', '1c83ad74ed4797de3fbb578b6653636744dfd10b8ae998e116297ad6b061c132', '2026-12-30 23:41:21.679196+00'),
+	('event_store', 18, '0018_awaited_indexes', '36424bcc4d43da10c92aded6172590ed6d02c35b16be60d5d888ffd49cf7e6e4', '2026-12-30 23:41:21.681216+00'),
+	('event_store', 19, '0019_groups', 'b1d4968616d49095404b49e7aa740b7b43ae7e0955d7497a3863ecfca3ade2b7', '2026-12-30 23:41:21.691159+00'),
+	('event_store', 20, '0020_troubles', 'cc6c64015ecb6b48ecbeddac28dffe86ff8c594d3958dc1c2b82c10eb1e37d8c', '2026-12-30 23:41:21.693608+00'),
+	('event_store', 21, '0021_earlier_troubles', 'cbe8a0e33629f47d350de5528477726a4bf810fc1916509126c33059bca2a726', '2026-12-30 23:41:21.696883+00'),
+	('event_store', 22, '0022_lists', '4c773abcb9ab84a9fe1e6102d73d495f32cabdd41baad3714a6bd3d7826f2638', '2026-12-30 23:41:21.703718+00'),
+	('event_store', 23, '0023_rates', '09105196783fc41927116d0214e78d1560d487cb7c49f721bbaf411ae1d8099c', '2026-12-30 23:41:21.706631+00'),
+	('event_store', 24, '0024_schedules', '69aad8786f602d88edd311577b368db9a20da25a945e09c8f0f81e6d18bad9e2', '2026-12-30 23:41:21.709865+00'),
+	('event_store', 25, '0025_lane_indexes', '34f0784ead2af546f7bf6e2492691f5a588f3400fa1fa460e8ad8dfbe8ed9541', '2026-12-30 23:41:21.716068+00'),
+	('event_store', 26, '0026_rate_lines', '7c83835e2c95b22e2c3d2c466f75322f7c9892f5365df70eabda8d5a72466eb1', '2026-12-30 23:41:21.718035+00'),
+	('event_store', 27, '0027_schedule_limits', '3f03910eb7f673a7890a6ec53c3d45b025a2e887227d4814303668d384c6feef', '2026-12-30 23:41:21.71995+00'),
+	('event_store', 28, '0028_successors', '401685ecf562aab552cdb851fedaeadcf19b051a56354058bce838acfa50283c', '2026-12-30 23:41:21.723136+00'),
+	('event_store', 29, '0029_costs_and_heartbeats', '84856435d89226a5b008c6fa057b4c5d385210340b8cc3f8ef10b3d2685b83f0', '2026-12-30 23:41:21.726155+00'),
+	('event_store', 30, '0030_objects', '17e218649df93495205bcb4116818b669ef30735a3c5e624bf354e83e423fd3e', '2026-12-30 23:41:21.729007+00'),
+	('event_store', 31, '0031_budgets', '7d1e599dcfc962b59bd2e5c2dabdc9792c76288669a129bb41bae2bec03d63e7', '2026-12-30 23:41:21.733802+00'),
+	('event_store', 32, '0032_shards', '1d50330c255e71a4852fa8e8853f0d340dc6effc9d4db3ada531764b81924b01', '2026-12-30 23:41:21.736441+00'),
+	('event_store', 33, '0033_erasure', '1a607d25405c2657debbe8f00703a8c094aa499128c0d60fd831636d79d3dd64', '2026-12-30 23:41:21.74149+00'),
+	('event_store', 34, '0034_debts', '1646fc38fc7da9f3e2322ef06479ad97717698211d38d9389a04897ddb3a279b', '2026-12-30 23:41:21.743347+00'),
+	('event_store', 35, '0035_debt_indexes', '65f7bfeae0651d498ad34f777f4538cf3f0244738b838cb758c1124fc0ef0424', '2026-12-30 23:41:21.746549+00'),
+	('event_store', 36, '0036_forced_runs', '40c151ec1ec900cce9a22bce175de51d8034257d0fb519d06afc60ccc57faac0', '2026-12-30 23:41:21.748446+00'),
+	('event_store', 37, '0037_cancelled_parents', 'b721d4eedbd184920d779ebbad4449f54c04e153c2c0e1553ff325bdde7ee026', '2026-12-30 23:41:21.750335+00'),
+	('event_store', 38, '0038_full_leases', '3773051185ce8d48b0ed0b0bf2e5b90ba871b5edb6f57888b0444a6068f60554', '2026-12-30 23:41:21.75114+00'),
+	('event_store', 39, '0039_timeouts', 'c578927b001a3ac49184de792448de377bbe3effe269fa9b9bce0dcfcaff2616', '2026-12-30 23:41:21.751985+00'),
+	('event_store', 40, '0040_attention', '3a51293e1366c1aa0176f9364ab8818f9caf4e578cb2e3a8a64e996433c5cb79', '2026-12-30 23:41:21.755724+00'),
+	('event_store', 41, '0041_outcomes', '5774da0c38c3b0f35f47eea4a8ff945c43b5d52b7e73679d8755b1701bbadf3f', '2026-12-30 23:41:21.756339+00'),
+	('event_store', 42, '0042_gates', 'e15cae0313d56d055f2451f2f47fc97349a0d5a98bed42b3d533a91c9a393881', '2026-12-30 23:41:21.758195+00'),
+	('event_store', 43, '0043_unawaited', 'c21823f7ad44a12d6377b5d490dfcbf8675ec5179adbc65eaac74bf4b9f7a688', '2026-12-30 23:41:21.760036+00'),
+	('event_store', 44, '0044_unawaited_index', '4c1b715f25fc1a3e64c1ec16bfbb99a47b3758081f3dc67d8d01428bf741eea5', '2026-12-30 23:41:21.761758+00'),
+	('event_store', 45, '0045_heirs', 'fe82af48ab0a662829e45319d1cd16b5c815710d31c4f88ff0a071604b6c9b05', '2026-12-30 23:41:21.763729+00'),
+	('event_store', 46, '0046_debt_kinds', '5ae25b619496573d134336d3e037f017f51824d56f59fb35b537b96814454b13', '2026-12-30 23:41:21.765656+00'),
+	('event_store', 47, '0047_debt_kind_indexes', 'e39d55151022f4f1ab82f2cd57cb176ed3ec4b55535ba0f0f1362e4808784e5f', '2026-12-30 23:41:21.768854+00'),
+	('event_store', 48, '0048_past_messages', 'ca53e117e2f38008c2388963b41d0f333e49315a0f8e3835e9fd643395c77a9f', '2026-12-30 23:41:21.770675+00'),
+	('retention', 1, '0001_policies_sweeps_archives', 'a2e3d6aa3592591d8f3fed74c3c615c1963b3b7aa5dd4ec12f85df1057fbbb6f', '2026-12-30 23:41:21.774171+00'),
+	('retention', 2, '0002_batches', 'a5d84baca4b74d7a2f83acdc188ce220b19aff49ca59c3b7e124ae9db23135c9', '2026-12-30 23:41:21.776855+00'),
+	('retention', 3, '0003_sweep_keys', 'f220c60288f48ca6e12a9ef89199ee6e37eee2a5eb61997032212b07a6d10c70', '2026-12-30 23:41:21.77868+00'),
+	('event_store', 49, '0049_optimistic', '07d55f28a61e28170d06bc1a07347ddcf7062e4eca65fed08c021af33981467f', '2026-12-30 23:41:21.77985+00'),
+	('timers', 1, '0001_timers', '1d0aca609213c92ef782d663ad08d3f1ec10bc4ab157edb0db09ef80a55a1988', '2026-12-30 23:41:21.781721+00'),
+	('retention', 4, '0004_erasures', '509d95cf8b0e7a6fb802910ee451c93c310f6f34680c60d53b2b1722ba4bedc6', '2026-12-30 23:41:21.785887+00');
 INSERT INTO retention.archive_copies VALUES
 	('n/batch', 7, 'n', 'e', 7, NULL, 1, '[]', '', '', false);
 INSERT INTO retention.archives VALUES
@@ -4473,7 +4629,7 @@ INSERT INTO retention.erasure_notes VALUES
 INSERT INTO retention.erasures VALUES
 	('e', 'n', 'nobody', 3, '{"id":"e","namespace":"n","subject":"nobody","execution_id":null,"root":null,"reason":null,"force":false,"requested_by":null,"requested_at":3,"is_repeat":false,"state":"running","done_at":null,"executions":0,"archived":0,"large_values":0,"schedules":0,"remaining":{},"remnants":[],"beyond_reach":[],"debt_count":0,"debts":[]}', NULL, 0, 0);
 INSERT INTO retention.installation VALUES
-	('24830725086308258');
+	('3684439982752039');
 INSERT INTO retention.new_batches VALUES
 	('n/batch', 1, 2, false);
 INSERT INTO retention.policies VALUES
@@ -4483,8 +4639,8 @@ INSERT INTO retention.searched_batches VALUES
 INSERT INTO retention.sweeps VALUES
 	(1, false, '{"started_at":1,"dry_run":false,"finished":true,"counts":{},"items":[]}', 0);
 INSERT INTO timers.timers VALUES
-	('n', 'e', 7, 4, 'timer', 'redrive', 1798673648636, 0, NULL, 0, NULL, 1798673648636),
-	('n', 'e', 7, 2, 'timer', 'wake', 1798673648636, 0, 'claim', 1798673649638, NULL, 1798673648636);
+	('n', 'e', 7, 4, 'timer', 'redrive', 1798674082186, 0, NULL, 0, NULL, 1798674082186),
+	('n', 'e', 7, 2, 'timer', 'wake', 1798674082183, 0, 'claim', 1798674083187, NULL, 1798674082183);
 SELECT pg_catalog.setval('event_store.approvals_number_seq', 1, true);
 SELECT pg_catalog.setval('event_store.edges_edge_seq', 3, true);
 SELECT pg_catalog.setval('event_store.heads_head_seq', 25, true);
