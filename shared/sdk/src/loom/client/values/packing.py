@@ -24,6 +24,8 @@ from loom.client.values.plain import (
     dump_as_json,
     dump_record,
     dump_sorted,
+    has_text_keys,
+    is_flat,
     make_plain,
     name_items,
 )
@@ -32,6 +34,7 @@ from loom.client.values.records import (
     has_bare_enums,
     is_inert,
     is_record,
+    is_simple,
     key_of,
     list_excluded,
     list_unset,
@@ -71,6 +74,8 @@ class Packer:
         cls = type(value)
         if cls in ATOMS or (cls is float and math.isfinite(value)):
             return value, NO_NOTE
+        if is_flat(value):
+            return value.copy(), NO_NOTE
         if cls is list:
             return self._describe_list(value)
         if cls is dict:
@@ -143,14 +148,25 @@ class Packer:
         return [form for form, _ in items], note_items(notes, len(items))
 
     def _describe_dict(self, value: Mapping[Any, Any]) -> Described:
+        if has_text_keys(value):
+            return self._describe_members(dict(value))
         named = name_items(value)
         keys = {name: key for name, (key, _) in named}
-        items = {name: convert_at(name, self.describe, item) for name, (_, item) in named}
-        note = note_items({name: note for name, (_, note) in items.items() if note}, len(items))
+        form, note = self._describe_members({name: item for name, (_, item) in named})
         if others := {name: key for name, key in keys.items() if type(key) is not str}:
             are_numbers = all(type(key) is int for key in keys.values())
             note["keys"] = "int" if are_numbers else {name: self.describe(key) for name, key in others.items()}
-        return {name: form for name, (form, _) in items.items()}, note
+        return form, note
+
+    def _describe_members(self, form: dict[str, Any]) -> Described:
+        """Replace each value in this dict by its JSON."""
+        notes = {}
+        for name, item in form.items():
+            if type(item) not in ATOMS:
+                form[name], note = convert_at(name, self.describe, item)
+                if note:
+                    notes[name] = note
+        return form, note_items(notes, len(form))
 
     # Other classes.
 
@@ -196,6 +212,12 @@ class Packer:
 
     def _describe_record(self, record: Any) -> Described:
         """Use the JSON of the record's own serializers. Fields that don't survive it also go into the note."""
+        if (
+            is_simple(type(record))
+            and is_flat(fields := read_fields(record))
+            and (form := dump_record(record)) == fields
+        ):
+            return form, self._note_record(record, {})
         own, errors = self._describe_fields(record)
         if has_bare_enums(type(record)):
             self._name_bare_members(record)

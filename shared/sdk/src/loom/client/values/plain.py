@@ -25,6 +25,8 @@ T = TypeVar("T")
 ATOMS = frozenset({type(None), bool, int, str})
 """Types whose values are all their own JSON. A float may be NaN."""
 
+_TEXT = frozenset({str})
+
 LISTED = (list, tuple, deque, set, frozenset, Iterator, KeysView, ValuesView)
 """Types whose JSON is a list."""
 
@@ -97,23 +99,44 @@ def _sort_sets(value: Any, form: Any) -> Any:
 
 def make_plain(value: Any, convert_record: Callable[[Any], Any] = dump_record) -> Any:
     """Return the parsed JSON of a value. `convert_record` returns that of a model or dataclass."""
-    if type(value) in ATOMS:
+    if (cls := type(value)) in ATOMS:
         return value
-    if type(value) in SCALAR_NAMES:
+    if is_flat(value):
+        return value.copy()
+    if cls in SCALAR_NAMES:
         return _convert_scalar(value)
+    if has_text_keys(value):
+        return {
+            key: item if type(item) in ATOMS else convert_at(key, make_plain, item, convert_record)
+            for key, item in value.items()
+        }
     if isinstance(value, Enum):
         return make_plain(value.value, convert_record)
     if is_record(value) and not isinstance(value, dict | list | tuple):
         return convert_record(value)
     if isinstance(value, Mapping):
-        return {
-            key: item if type(item) in ATOMS else convert_at(key, make_plain, item, convert_record)
-            for key, (_, item) in name_items(value)
-        }
+        return make_plain({name: item for name, (_, item) in name_items(value)}, convert_record)
     if isinstance(value, LISTED):
         items = [convert_at(index, make_plain, item, convert_record) for index, item in enumerate(value)]
         return sorted(items, key=dump_sorted) if isinstance(value, set | frozenset) else items
     return _convert_scalar(unwrap(value))
+
+
+def has_text_keys(value: Any) -> bool:
+    """Return whether this is an ordinary dict whose keys need no conversion."""
+    return type(value) is dict and _TEXT.issuperset(map(type, value))
+
+
+def is_flat(value: Any) -> bool:
+    """Return whether this is a dict or list that is its own JSON, and holds no other. Large values have many such."""
+    if has_text_keys(value):
+        value = value.values()
+    elif type(value) is not list:
+        return False
+    for item in value:  # noqa: SIM110 - a generator takes twice as long
+        if type(item) not in ATOMS and not (type(item) is float and math.isfinite(item)):
+            return False
+    return True
 
 
 def convert_at(key: int | str, convert: Callable[..., T], *args: Any) -> T:

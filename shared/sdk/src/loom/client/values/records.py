@@ -88,6 +88,13 @@ def is_inert(cls: type[Any]) -> bool:
     return adapter is not None and not has_clash and not has_unread_key and _is_inert_schema(adapter.core_schema)
 
 
+@cache_by_class
+def is_simple(cls: type[Any]) -> bool:
+    """Return whether this class is inert, and its JSON has each field under the field's own name."""
+    are_shown = all(field.key == name and not field.is_excluded for name, field in list_fields(cls).items())
+    return are_shown and not issubclass(cls, RootModel) and not has_bare_enums(cls) and is_inert(cls)
+
+
 def _is_inert_schema(node: Any) -> bool:
     if isinstance(node, list | tuple):
         return all(map(_is_inert_schema, node))
@@ -131,9 +138,15 @@ def key_of(cls: type[Any], name: str) -> str:
 def read_fields(record: Any) -> dict[str, Any]:
     """Return the values of a record's fields by name, with the extra ones of a model."""
     if not isinstance(record, BaseModel):
-        return {field.name: getattr(record, field.name) for field in dataclasses.fields(record)}
+        return {name: getattr(record, name) for name in _name_fields(type(record))}
     values = record.__dict__
     return {name: values[name] for name in list_fields(type(record)) if name in values} | (record.model_extra or {})
+
+
+@cache_by_class
+def _name_fields(cls: type[Any]) -> list[str]:
+    """Unlike `list_fields`, this reads no annotation of the dataclass."""
+    return [field.name for field in dataclasses.fields(cls)]
 
 
 def list_unset(record: Any) -> list[str]:
@@ -146,9 +159,13 @@ def list_unset(record: Any) -> list[str]:
 
 def list_excluded(record: Any) -> list[str]:
     """Return the fields that a model never serializes."""
-    if not isinstance(record, BaseModel):
-        return []
-    return [name for name, field in list_fields(type(record)).items() if field.is_excluded]
+    return _list_excluded(type(record))
+
+
+@cache_by_class
+def _list_excluded(cls: type[Any]) -> list[str]:
+    fields = list_fields(cls) if issubclass(cls, BaseModel) else {}
+    return [name for name, field in fields.items() if field.is_excluded]
 
 
 def validate_record(cls: type[Any], fields: Any, *, is_json: bool = False) -> Any:

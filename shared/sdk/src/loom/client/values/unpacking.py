@@ -29,6 +29,7 @@ from loom.client.values.records import (
     has_bare_enums,
     is_record,
     is_record_class,
+    is_simple,
     key_of,
     list_fields,
     list_unset,
@@ -45,6 +46,7 @@ logger = logging.getLogger("loom.client.payloads")
 
 OPEN = Expected.of(Any)
 _CONTAINERS = (list, tuple, dict, deque)
+_OF_FLAT_RECORD = {"class", "record"}  # the members of its note
 
 
 def unpack(
@@ -188,7 +190,8 @@ class Restorer:
         if not isinstance(form, dict):
             return form
         if "keys" not in note:
-            return {key: restore_item(key, item) for key, item in form.items()}
+            noted = form if "each" in note else note.get("items", ())
+            return {key: restore_item(key, item) if key in noted else item for key, item in form.items()}
         keys, expected_key = note["keys"], expected.key()
         return {self._restore_key(key, keys, expected_key): restore_item(key, item) for key, item in form.items()}
 
@@ -204,6 +207,14 @@ class Restorer:
 
     def _build_record(self, cls: type[Any], form: Any, note: Note, expected: Expected) -> Any:
         """Validate the fields, and then put back those that the sender has seen change in its trial."""
+        if (
+            note.keys() == _OF_FLAT_RECORD
+            and is_simple(cls)
+            and not _validates_instances(cls)
+            and _has_all_fields(form, cls)
+        ):
+            with suppress(ValueError):  # a strict class may only accept its JSON
+                return validate_record(cls, form)
         if issubclass(cls, RootModel):
             form, expected = {"root": form}, Expected.of(GenericAlias(dict, (str, list_fields(cls)["root"].annotation)))
         if _validates_instances(cls):
@@ -235,6 +246,10 @@ class Restorer:
             name: convert_at(name, self.restore, deepcopy(form), own_note, Expected.of(*expected.at(name).members, Any))
             for name, (form, own_note) in note.get("kept", {}).items()
         }
+
+
+def _has_all_fields(form: Any, cls: type[Any]) -> bool:
+    return type(form) is dict and form.keys() == list_fields(cls).keys()
 
 
 def _build_container(container: Container, items: Any, note: Note, expected: Expected) -> Any:

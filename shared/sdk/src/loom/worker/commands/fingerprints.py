@@ -9,7 +9,7 @@ from typing import Any
 
 from loom.client.values.converter import Function, Packed, decode_note
 from loom.client.values.parameters import Key, MeaningChanged, Parameters, follow_names, locate_parameters
-from loom.client.values.plain import TOO_DEEP, convert_at, dump_record, dump_sorted, make_plain
+from loom.client.values.plain import TOO_DEEP, convert_at, dump_record, dump_sorted, is_flat, make_plain
 from loom.client.values.records import list_excluded, read_fields
 from loom.errors import UnsupportedValue
 
@@ -99,13 +99,14 @@ class Fingerprint:
         return {key: logged.get(now.prefer_index(_read_key(key)), f"new {key}") for key in self._keys}
 
     def _outline(self, record: Any) -> _Record:
-        excluded = list_excluded(record)
-        outline = _Record(type(record).__qualname__)
-        for name, value in read_fields(record).items():
-            if name not in excluded:
-                outline[name] = convert_at(name, self._outline_field, record, name, value)
-        known = self._fields.setdefault(outline.name, [])
-        known += [name for name in outline if name not in known]
+        fields, outline = read_fields(record), _Record(type(record).__qualname__)
+        for name in list_excluded(record):
+            fields.pop(name, None)
+        if not is_flat(fields):
+            fields = {name: convert_at(name, self._outline_field, record, name, each) for name, each in fields.items()}
+        outline.update(fields)
+        if (known := self._fields.setdefault(outline.name, [])) != list(outline):
+            known += [name for name in outline if name not in known]
         return outline
 
     def _outline_field(self, record: Any, name: str, value: Any) -> Any:
@@ -117,6 +118,8 @@ class Fingerprint:
 
 class _Record(dict[str, Any]):
     """The JSON of the fields of a model or dataclass."""
+
+    __slots__ = ("name",)
 
     def __init__(self, name: str) -> None:
         self.name = name

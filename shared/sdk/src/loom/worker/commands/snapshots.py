@@ -5,13 +5,20 @@ from __future__ import annotations
 import dataclasses
 from collections import deque
 from collections.abc import Iterable, Iterator, KeysView, Mapping, ValuesView
-from copy import deepcopy
+from copy import copy, deepcopy
+from datetime import date
+from decimal import Decimal
 from types import MappingProxyType
 from typing import Any
+from uuid import UUID
 
 from pydantic import BaseModel
 
-_IMMUTABLE = frozenset({type(None), bool, int, float, str, bytes})
+from loom.client.values.plain import has_text_keys
+from loom.client.values.records import cache_by_class, is_record_class
+
+_IMMUTABLE = frozenset({type(None), bool, int, float, str, bytes, date, Decimal, UUID})
+_COPY_HOOKS = ("__copy__", "__deepcopy__", "__reduce_ex__", "__reduce__", "__getstate__", "__setstate__", "__new__")
 
 
 class Snapshot:
@@ -29,7 +36,7 @@ class Snapshot:
             return
         try:
             stand_ins = self._find_stand_ins((args, kwargs))
-            self.args, self.kwargs = deepcopy((args, kwargs), self._shared | stand_ins)
+            self.args, self.kwargs = _copy_arguments(args, kwargs, self._shared | stand_ins)
         except RecursionError:
             raise TypeError("an argument of the step is nested too deeply") from None
         except TypeError as error:
@@ -41,7 +48,7 @@ class Snapshot:
         """Return a copy for one attempt."""
         if self._is_immutable:
             return self.args, self.kwargs
-        return deepcopy((self.args, self.kwargs), dict(self._shared))
+        return _copy_arguments(self.args, self.kwargs, dict(self._shared))
 
     def clear(self) -> None:
         """Free the copies, when no further attempt can start."""
@@ -58,7 +65,11 @@ class Snapshot:
             if type(value) in _IMMUTABLE or id(value) in seen or id(value) in self._shared:
                 continue
             seen[id(value)] = value
-            if isinstance(value, Iterator | KeysView | ValuesView | MappingProxyType):
+            if type(value) is list or type(value) is dict:
+                waiting += value if type(value) is list else value.values()
+            elif _is_ordinary_record(type(value)) and _has_only_immutables(value):
+                pass
+            elif isinstance(value, Iterator | KeysView | ValuesView | MappingProxyType):
                 content = dict(value) if isinstance(value, Mapping) else list(value)
                 uncopyable.append((value, content))
                 waiting.append(content)
@@ -85,6 +96,41 @@ class Snapshot:
         if isinstance(value, dict):
             return value.values()
         return value if isinstance(value, list | tuple | deque) else ()
+
+
+def _copy_arguments(
+    args: tuple[Any, ...], kwargs: dict[str, Any], memo: dict[int, Any]
+) -> tuple[tuple[Any, ...], dict[str, Any]]:
+    return tuple([_copy(arg, memo) for arg in args]), _copy(kwargs, memo)
+
+
+def _copy(value: Any, memo: dict[int, Any]) -> Any:
+    """Do what `deepcopy` does, but without a call for each text and number."""
+    if id(value) in memo:
+        return memo[id(value)]
+    if type(value) is list or has_text_keys(value):
+        copied = memo[id(value)] = value.copy()
+        for key, item in enumerate(value) if type(value) is list else value.items():
+            if type(item) not in _IMMUTABLE:
+                copied[key] = _copy(item, memo)
+        return copied
+    if _is_ordinary_record(type(value)) and _has_only_immutables(value):
+        return memo.setdefault(id(value), copy(value))
+    return deepcopy(value, memo)
+
+
+@cache_by_class
+def _is_ordinary_record(cls: type[Any]) -> bool:
+    """Return whether this is a record's class with all data in `__dict__`, and without its own way to be copied."""
+    base: type[Any] = BaseModel if issubclass(cls, BaseModel) else object
+    has_hooks = any(getattr(cls, name, None) is not getattr(base, name, None) for name in _COPY_HOOKS)
+    has_slots = any("__slots__" in vars(each) for each in cls.__mro__ if each is not base)
+    return is_record_class(cls) and not (has_hooks or has_slots or issubclass(cls, Iterator))
+
+
+def _has_only_immutables(record: Any) -> bool:
+    has_more = getattr(record, "__pydantic_extra__", None) or getattr(record, "__pydantic_private__", None)
+    return not has_more and _IMMUTABLE.issuperset(map(type, vars(record).values()))
 
 
 class _Items(list[Any]):

@@ -9,8 +9,8 @@ from pydantic import RootModel
 
 from loom.client.values.converter import Converter, Packed, decode_note, encode_note
 from loom.client.values.notes import read_item_note
-from loom.client.values.plain import ATOMS
-from loom.client.values.records import is_record, list_fields, read_fields, write_field
+from loom.client.values.plain import ATOMS, is_flat
+from loom.client.values.records import is_record, is_simple, list_fields, read_fields, write_field
 from loom.client.values.sameness import is_same
 from loom.errors import UnsupportedValue
 from loom.kernel.model.events import Event, EventKind
@@ -73,7 +73,7 @@ class Defaults:
 
 def _list_omitted(value: Any, form: Any, path: str) -> Iterator[tuple[str, Any, str]]:
     """Yield the path, record and name of each field that isn't in the JSON, and may differ from replay to replay."""
-    if value is form or type(value) in ATOMS:
+    if value is form or type(value) in ATOMS or is_flat(value):
         return
     if isinstance(value, RootModel):
         yield from _list_omitted(value.root, form, path)
@@ -84,13 +84,15 @@ def _list_omitted(value: Any, form: Any, path: str) -> Iterator[tuple[str, Any, 
             yield from _list_omitted(item, item_form, f"{path}.{index}")
     elif isinstance(value, dict) and isinstance(form, dict):
         for (key, item), text in zip(value.items(), form, strict=False):
-            text = key if key in form else text  # a TypedDict has its own order
-            yield from _list_omitted(item, form[text], f"{path}.{text}")
+            if type(item) not in ATOMS:
+                text = key if key in form else text  # a TypedDict has its own order
+                yield from _list_omitted(item, form[text], f"{path}.{text}")
 
 
 def _list_omitted_fields(record: Any, form: dict[str, Any], path: str) -> Iterator[tuple[str, Any, str]]:
     """A field that was sent as null or as empty text counts as omitted if a validator has filled it."""
-    values = read_fields(record)
+    if is_flat(values := read_fields(record)) and values == form and is_simple(type(record)):
+        return
     for name, field in list_fields(type(record)).items():
         given = form.get(field.alias if field.alias in form else field.key if field.key in form else name, _OMITTED)
         if isinstance(given, list | dict):
