@@ -12,7 +12,7 @@ import loom
 from loom.kernel.model.questions import locate_question
 from loom.reruns import DryReplay
 from loom.testing import Loom, run_virtually
-from loom.worker.event_log.owned_log import in_callback
+from loom.worker.event_loop.callbacks import in_callback
 from loom.worker.replay import child_waits
 from loom.worker.warm import Warm
 from tests.fixtures.audits import assert_consistent

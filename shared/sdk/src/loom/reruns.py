@@ -26,7 +26,7 @@ from loom.kernel.reruns.debts import list_settled
 from loom.kernel.reruns.entries import SLEEP, Entry, read_entries
 from loom.kernel.reruns.undos import list_undone
 from loom.worker.commands.commands import AwaitChild, AwaitGroup, AwaitMessage, ChildRequest, Command, Sleep
-from loom.worker.event_log.owned_log import in_callback
+from loom.worker.event_loop.callbacks import in_callback
 from loom.worker.registry import Workflow, register
 from loom.worker.replay import defaults
 from loom.worker.replay.instance import WorkflowInstance

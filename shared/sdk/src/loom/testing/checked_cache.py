@@ -16,7 +16,7 @@ from loom.kernel.model.events import Event, kind_of
 from loom.kernel.model.heads import Head
 from loom.stores.memory import MemoryEventStore
 from loom.testing.histories import replay_events
-from loom.worker.event_log.owned_log import in_callback
+from loom.worker.event_loop.callbacks import in_callback
 from loom.worker.registry import Workflow
 from loom.worker.run.warm_cache import WarmCache, WarmExecution
 from loom.worker.warm import Warm

@@ -14,7 +14,8 @@ from loom.kernel.model import payloads as p
 from loom.kernel.model.approvals import DECISION
 from loom.kernel.model.events import EventKind, NewEvent
 from loom.kernel.model.raw_json import RawJson, encode
-from loom.worker.commands.commands import Announce, AwaitDecision, Commands, Sleep, check_name
+from loom.worker.commands.commands import Announce, AwaitDecision, Commands, Sleep
+from loom.worker.commands.names import check_name
 from loom.worker.event_loop import waiting
 from loom.worker.requests import explain_misfit
 from loom.worker.schemas.decisions import make_schema

@@ -23,8 +23,6 @@ from loom.misuse import misuse, tolerate
 from loom.worker.commands.budgets import Key
 from loom.worker.commands.bugs import has_workflow_bug
 from loom.worker.commands.commands import (
-    ID_CHARS_MAX,
-    RUN_CHARS_MAX,
     AttachChild,
     AwaitChild,
     AwaitGroup,
@@ -35,10 +33,8 @@ from loom.worker.commands.commands import (
     Emit,
     SendMessage,
     Sleep,
-    check_id,
-    check_key,
-    check_name,
 )
+from loom.worker.commands.names import ID_CHARS_MAX, RUN_CHARS_MAX, check_id, check_key, check_name
 from loom.worker.event_loop import groups, mapping, old_waiting, waiting
 from loom.worker.event_loop.loop import WorkflowLoop
 from loom.worker.mistakes.findings import leave_unchecked
@@ -495,7 +491,7 @@ class Context:
         started = self.start_child(workflow, *args, **kwargs)
         key = self._state.child_keys[started]
         async with self._state.cancels.awaiting((key,), is_own=key in self._state.own_keys):
-            return await (await started)
+            return self._state.hand_over(key, await (await started))
 
     @overload
     async def gather(self, *members: Awaitable[R]) -> list[R]: ...

@@ -9,7 +9,8 @@ from typing import Any, Generic, TypeVar, cast
 from loom.clock import Duration, ms_left
 from loom.kernel.model.store_limits import Limits
 from loom.misuse import misuse
-from loom.worker.commands.commands import AwaitBatch, check_key, check_name
+from loom.worker.commands.commands import AwaitBatch
+from loom.worker.commands.names import check_key, check_name
 
 R_co = TypeVar("R_co", covariant=True)
 Names = list[str] | tuple[str, ...]

@@ -20,6 +20,7 @@ from loom.worker.commands.debts import Debts
 from loom.worker.commands.maps import Maps
 from loom.worker.commands.patches import Patches
 from loom.worker.commands.sagas import Sagas
+from loom.worker.commands.snapshots import CompletedSteps
 from loom.worker.commands.status import StatusBoard
 from loom.worker.event_loop import groups
 from loom.worker.registry import Workflow
@@ -86,6 +87,12 @@ class WorkflowState:
         ended = sorted((self.outcomes[key][0], place, key) for place, key in enumerate(keys) if key in self.outcomes)
         return [(place, self.outcomes[key][1]) for _, place, key in ended]
 
+    def hand_over(self, key: str, result: Any) -> Any:
+        """Return the result of `run_child`, and forget it unless the workflow can ask for this child again."""
+        if key in self.own_keys:
+            self.outcomes[key] = self.outcomes[key][0], None
+        return result
+
     def locate_next_step(self, *names: str) -> str | None:
         """Return the one of these names whose step the log has next in the running task. None if the log has none."""
         if self._places is None:
@@ -102,6 +109,11 @@ class WorkflowState:
         self.patches.preview(events)
         self.maps.preview(events)
         self._places = None
+        self.commands.completed = CompletedSteps(events)
+
+    def end_replay(self) -> None:
+        """Drop the events of `preview`."""
+        self.patches.replayed = self.commands.completed = ()
 
     def advance_time(self, at: Instant) -> None:
         """Set the time to that of the event that the workflow function gets next. It never goes back."""

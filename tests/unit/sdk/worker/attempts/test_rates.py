@@ -19,7 +19,7 @@ from loom.kernel.model.replay_rules import REPLAY
 from loom.reruns import DryReplay
 from loom.testing import explore
 from loom.testing.histories import replay_events
-from loom.worker.event_log.owned_log import in_callback
+from loom.worker.event_loop.callbacks import in_callback
 from loom.worker.rates import count_extra_us, digest_key, interval_us_of
 from tests.fixtures.sdk.virtually import virtually
 

@@ -13,7 +13,7 @@ from loom.kernel.model.gates import FEATURES, REPLAY_5
 from loom.kernel.model.parks import is_unnamed
 from loom.testing import Loom
 from loom.testing.histories import replay_events
-from loom.worker.event_log.owned_log import in_callback
+from loom.worker.event_loop.callbacks import in_callback
 from loom.worker.warm import Warm
 from tests.fixtures.sdk.fan_out import Rejected, picky, run
 from tests.fixtures.sdk.virtually import virtually

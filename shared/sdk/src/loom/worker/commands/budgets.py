@@ -9,7 +9,8 @@ from uuid import UUID
 
 from loom.kernel.model.budgets import Budget, make_shared_id, make_tree_id, write_amount
 from loom.kernel.model.heads import Head
-from loom.worker.commands.commands import NAME_CHARS_MAX, BeginChild, Commands, RunStep
+from loom.worker.commands.commands import BeginChild, Commands, RunStep
+from loom.worker.commands.names import NAME_CHARS_MAX
 from loom.worker.step_calls.spending import Amount, check_unit, read_amount, refuse
 
 Key = str | int | UUID

@@ -6,7 +6,7 @@ import asyncio
 import contextvars
 import math
 from collections import defaultdict
-from collections.abc import Callable
+from collections.abc import Callable, Container
 from contextlib import suppress
 from dataclasses import dataclass, field
 from datetime import date, datetime
@@ -42,12 +42,12 @@ from loom.kernel.model.raw_json import RawJson
 from loom.kernel.model.replay_rules import ReplayRules
 from loom.kernel.store import rates
 from loom.kernel.store.shelves import Item
-from loom.kernel.store.validation import text_form
-from loom.misuse import as_misuse, misuse, tolerate
+from loom.misuse import as_misuse
 from loom.worker.commands.bugs import locate_bug
 from loom.worker.commands.conversations import OPEN_CALLS
 from loom.worker.commands.fingerprints import Fingerprint
 from loom.worker.commands.maps import Maps
+from loom.worker.commands.names import ID_CHARS_MAX, check_id, check_name, tolerate_label
 from loom.worker.commands.snapshots import Snapshot
 from loom.worker.event_loop.call_sites import CallSite, locate_handled
 from loom.worker.event_loop.interest import WatchedFuture, is_loser
@@ -405,12 +405,10 @@ LoggedRequest = RunStep | SendMessage | ChildRequest
 WAITS = (Sleep, AwaitMessage, AwaitChild, AwaitGroup)
 """The requests that only wait, so that a park can take them over."""
 
+_SMALL = frozenset({type(None), bool, int, float})
+
 AtBug = Literal["retry", "block", "fail"]
 """The reaction to a bug in a step: its retry policy, or under `strict` at once the workflow's `on_bug`."""
-
-NAME_CHARS_MAX = 200
-ID_CHARS_MAX = 255  # the limit of all stores for the id of a wait
-RUN_CHARS_MAX = 15  # reserved for `@<run>` at the end of a child's key
 
 
 @dataclass(slots=True, eq=False)
@@ -449,6 +447,7 @@ class Command:
     is_spent: bool = False  # a step with `once` may have begun, so only an operator can allow an attempt
     is_repeat: bool = False  # of a step in doubt, whose undo needs the result
     at_bug: AtBug = "retry"
+    timeout: Command | None = None  # the sleep that shares its future
 
     @property
     def open(self) -> bool:
@@ -491,6 +490,15 @@ class Command:
     def label(self) -> str:
         """Its type and id, for error messages."""
         return f"{self.request.TYPE} {self.id}"
+
+    def hand_over(self, result: Any) -> None:
+        """Complete the future, and keep an empty one in its place. Then only the workflow keeps the result alive."""
+        self.future.set_result(result)
+        if type(result) not in _SMALL and not isinstance(self.request, ChildRequest):
+            self.future = WorkflowFuture(self.future.number, loop=self.future.get_loop())
+            self.future.set_result(None)
+            if self.timeout is not None:
+                self.timeout.future = self.future
 
     def digest_input(self) -> str:
         """Return the digest by which a rerun recognises the same call. Empty if an agent's input has no JSON."""
@@ -562,6 +570,7 @@ class Commands:
         self.context: object = None  # the workflow function's first argument
         self.at_bug: AtBug = "retry"
         self.maps: Maps | None = None
+        self.completed: Container[str] = ()  # the ids of the steps whose results a replay has
         self.cleanups = 0  # how many its tasks have begun
         self.on_new: Callable[[Command], None] | None = None  # gets each command that the function makes
         self._counts: defaultdict[tuple[str, str], int] = defaultdict(int)
@@ -575,13 +584,18 @@ class Commands:
         Raises ValueError if the step's name is too long or unprintable.
         """
         if isinstance(step.label, str):
-            _tolerate_label(step.label)
+            tolerate_label(step.label)
         if result_type is UNKNOWN:
             result_type = self.converter.read_result_type(step.plain)
-        request = RunStep(step, Snapshot(args, kwargs, shared=self.context), self.context, result_type)
+        arguments = Snapshot(args, kwargs, shared=self.context, is_needless=partial(self._has_completed, step))
+        request = RunStep(step, arguments, self.context, result_type)
         name = check_name(step.name)
         future = None if step.undo is None else WatchedFuture(self.loop.create_result().number, loop=self.loop)
         return self.ask(name, request, future, compared=request.compared)
+
+    def _has_completed(self, step: Step[..., Any, Any]) -> bool:
+        """Return whether the replayed log has the result of this call, and no undo needs its arguments."""
+        return step.undo is None and not self.loop.is_detached and self.peek_id(step.name) in self.completed
 
     def ask(
         self,
@@ -616,6 +630,8 @@ class Commands:
             command.is_cleanup = self.rules.marks_cleanups and task.is_of_cleanup
             if self.loop.has_budgets:
                 command.site = CallSite.capture(task.site)
+            if self.new and self.new[-1].future is future:
+                self.new[-1].timeout = command
             self.add(command)
             if self.on_new is not None:
                 self.on_new(command)
@@ -674,31 +690,3 @@ class Commands:
         """Describe the latest command of a branch, for error messages."""
         asked = [command.label for command in self.by_id.values() if command.id.startswith(f"{branch}/")]
         return (asked[-1] if asked else f"no command in branch {branch}") + self.loop.advice_on_ids
-
-
-def check_name(name: str) -> str:
-    """Return `name` if it can be part of a command's id. Raises ValueError if it is empty, too long or unprintable."""
-    if not name or len(name) > NAME_CHARS_MAX or not name.isprintable():
-        raise misuse(f"a name must have 1 to {NAME_CHARS_MAX} printable characters, not {name!r}")
-    return name
-
-
-def _tolerate_label(label: str) -> None:
-    try:
-        check_name(label)
-    except ValueError as error:
-        tolerate(error)
-
-
-def check_key(key: str | None) -> str | None:
-    """Return `key` if a message can have it, or None if any key will do. Raises ValueError for an invalid one."""
-    if key is not None and (rule := text_form(Message, "key").why_not(key)):
-        raise misuse(f"a key {rule}, not {key[:80]!r}")
-    return key
-
-
-def check_id(id: str) -> str:
-    """Return `id` if a wait can have it. Raises ValueError if it is too long."""
-    if len(id) > ID_CHARS_MAX:
-        raise misuse(f"tasks are nested too deeply: the command's id would be too long: {id[:80]}…")
-    return id

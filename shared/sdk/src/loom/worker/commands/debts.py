@@ -299,6 +299,8 @@ class Debts:
             enter_changes(self.book, [change])
             if debt := self.by_step.get(step):
                 debt.waits, debt.since = state == DebtState.WAITING, read_time(change.get("since")) or debt.since
+                if state in (DebtState.FINAL, DebtState.UNDONE):  # frees the step's result and arguments
+                    debt.undo, debt.future = None, debt.step.future
             if self.changed.get(step):  # an earlier owner has reported the same
                 del self.changed[step]
 

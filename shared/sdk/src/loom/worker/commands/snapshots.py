@@ -3,11 +3,14 @@
 from __future__ import annotations
 
 import dataclasses
+import json
 from collections import deque
-from collections.abc import Iterable, Iterator, KeysView, Mapping, ValuesView
+from collections.abc import Callable, Iterable, Iterator, KeysView, Mapping, Sequence, ValuesView
 from copy import copy, deepcopy
 from datetime import date
 from decimal import Decimal
+from enum import Enum
+from functools import cached_property
 from types import MappingProxyType
 from typing import Any
 from uuid import UUID
@@ -16,8 +19,11 @@ from pydantic import BaseModel
 
 from loom.client.values.plain import has_text_keys
 from loom.client.values.records import cache_by_class, is_record_class
+from loom.client.values.standard import SCALAR_NAMES
+from loom.kernel.model.events import Event, EventKind
 
 _IMMUTABLE = frozenset({type(None), bool, int, float, str, bytes, date, Decimal, UUID})
+_BEFORE_ID = '{"command":'
 _COPY_HOOKS = ("__copy__", "__deepcopy__", "__reduce_ex__", "__reduce__", "__getstate__", "__setstate__", "__new__")
 
 
@@ -25,18 +31,22 @@ class Snapshot:
     """The arguments as they were at a call. Iterators are read once, and `args` and `kwargs` have lists for them.
 
     `shared` isn't copied. Neither are private attributes and excluded fields of models, which often hold connections.
-    Raises TypeError if an argument can't be copied.
+    Raises TypeError if an argument can't be copied. `is_needless` returns whether the arguments are only compared with
+    the log. Then they aren't copied, unless a copy might differ from its original.
     """
 
-    def __init__(self, args: tuple[Any, ...], kwargs: dict[str, Any], *, shared: object) -> None:
+    def __init__(
+        self, args: tuple[Any, ...], kwargs: dict[str, Any], *, shared: object, is_needless: Callable[[], bool] = bool
+    ) -> None:
         self._shared: dict[int, Any] = {id(shared): shared}
         self.args, self.kwargs = args, kwargs
         self._is_immutable = all(type(value) in _IMMUTABLE for value in (*args, *kwargs.values()))
         if self._is_immutable:
             return
         try:
-            stand_ins = self._find_stand_ins((args, kwargs))
-            self.args, self.kwargs = _copy_arguments(args, kwargs, self._shared | stand_ins)
+            stand_ins, classes = self._find_stand_ins((args, kwargs))
+            if not (is_needless() and all(map(_is_copied_exactly, classes))):
+                self.args, self.kwargs = _copy_arguments(args, kwargs, self._shared | stand_ins)
         except RecursionError:
             raise TypeError("an argument of the step is nested too deeply") from None
         except TypeError as error:
@@ -54,8 +64,8 @@ class Snapshot:
         """Free the copies, when no further attempt can start."""
         self.args, self.kwargs, self._shared = (), {}, {}
 
-    def _find_stand_ins(self, root: object) -> dict[int, Any]:
-        """Note what is shared. Return what replaces the objects that `deepcopy` refuses, by their id."""
+    def _find_stand_ins(self, root: object) -> tuple[dict[int, Any], set[type[Any]]]:
+        """Note what is shared. Return by id what replaces the objects that `deepcopy` refuses, and all classes."""
         seen: dict[int, Any] = {}  # also keeps the objects alive, so that their ids stay unique
         stand_ins: dict[int, Any] = {}
         uncopyable: list[tuple[Any, Any]] = []
@@ -66,7 +76,7 @@ class Snapshot:
                 continue
             seen[id(value)] = value
             if type(value) is list or type(value) is dict:
-                waiting += value if type(value) is list else value.values()
+                waiting += value if isinstance(value, list) else value.values()
             elif _is_ordinary_record(type(value)) and _has_only_immutables(value):
                 pass
             elif isinstance(value, Iterator | KeysView | ValuesView | MappingProxyType):
@@ -78,7 +88,7 @@ class Snapshot:
         for value, content in reversed(uncopyable):  # inner ones first
             copied = deepcopy(content, self._shared | stand_ins)
             stand_ins[id(value)] = _Items(copied) if isinstance(value, Iterator) else copied
-        return stand_ins
+        return stand_ins, set(map(type, seen.values()))
 
     def _list_parts(self, value: Any) -> Iterable[Any]:
         if isinstance(value, BaseModel):
@@ -96,6 +106,24 @@ class Snapshot:
         if isinstance(value, dict):
             return value.values()
         return value if isinstance(value, list | tuple | deque) else ()
+
+
+class CompletedSteps:
+    """The ids of the commands that these events complete. Only the first question reads them, and parses no result."""
+
+    def __init__(self, events: Sequence[Event]) -> None:
+        self._events = events
+
+    def __contains__(self, id: object) -> bool:
+        return id in self._ids
+
+    @cached_property
+    def _ids(self) -> set[str]:
+        ends, read = (
+            (each.payload for each in self._events if each.kind == EventKind.STEP_COMPLETED),
+            json.JSONDecoder().raw_decode,
+        )
+        return {read(end, len(_BEFORE_ID))[0] for end in ends if end.startswith(f'{_BEFORE_ID}"')}
 
 
 def _copy_arguments(
@@ -117,6 +145,10 @@ def _copy(value: Any, memo: dict[int, Any]) -> Any:
     if _is_ordinary_record(type(value)) and _has_only_immutables(value):
         return memo.setdefault(id(value), copy(value))
     return deepcopy(value, memo)
+
+
+def _is_copied_exactly(cls: type[Any]) -> bool:
+    return cls in (list, dict, tuple) or cls in SCALAR_NAMES or issubclass(cls, Enum) or _is_ordinary_record(cls)
 
 
 @cache_by_class

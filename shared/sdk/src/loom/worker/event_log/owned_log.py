@@ -7,7 +7,6 @@ import logging
 import secrets
 from collections.abc import AsyncIterator, Callable, Iterable, Sequence
 from contextlib import suppress
-from functools import partial
 from operator import attrgetter
 from random import Random
 from typing import TypeVar
@@ -53,6 +52,7 @@ from loom.worker.event_log.gates import Gates
 from loom.worker.event_log.key_samples import KeySamples
 from loom.worker.event_log.pickup import Pickup
 from loom.worker.event_log.run_trace import RunTrace
+from loom.worker.event_loop.callbacks import in_callback, in_slices
 from loom.worker.leases.lease import Lease, Nobody
 from loom.worker.leases.renewals import LeaseRenewer
 from loom.worker.replay import defaults
@@ -223,7 +223,7 @@ class OwnedLog:
             await self.apply(events[:logged])
             self._instance.loop.is_replaying = False
         await self.apply(events[logged:])
-        self._instance.state.patches.replayed = ()
+        self._instance.state.end_replay()
 
     async def catch_up(self, last: int | None = None) -> None:
         """Read new events, up to `last` or to the end of the log, and pass them to the workflow function."""
@@ -252,19 +252,18 @@ class OwnedLog:
 
         A large value is read just before its event, so that a page of them isn't in memory at once.
         """
-        ready: list[Event] = []
+        ready, size = [], 0
         for event in events:
             read = await self.values.read_event(event) if kind_of(event.kind) else event  # emitted ones aren't parsed
-            if len(read.payload) > INLINE_BYTES and ready:
-                await in_callback(partial(self._apply_now, ready))
-                ready = []
             ready.append(read)
-        await in_callback(partial(self._apply_now, ready))
+            if (size := size + len(read.payload)) > INLINE_BYTES:
+                await in_slices(self._apply_now, ready)
+                ready, size = [], 0
+        await in_slices(self._apply_now, ready)
 
-    def _apply_now(self, events: Iterable[Event]) -> None:
-        for event in events:
-            self._observe(event)
-            self._instance.apply(event)
+    def _apply_now(self, event: Event) -> None:
+        self._observe(event)
+        self._instance.apply(event)
 
     def _observe(self, event: Event) -> None:
         before, self.last_seq = self.last_seq, event.seq
@@ -681,22 +680,3 @@ def _decode_log(text: str) -> tuple[Event, ...]:
         return decode_answer(c.Log, text.encode()).events
     except Invalid:
         return ()
-
-
-async def in_callback(act: Callable[[], _Answer]) -> _Answer:
-    """Run `act` in a plain callback of this loop, not in a task, and return its result (loop rule 8)."""
-    loop = asyncio.get_running_loop()
-    future: asyncio.Future[_Answer] = loop.create_future()
-
-    def run() -> None:
-        try:
-            result = act()
-        except BaseException as error:
-            if not future.done():
-                future.set_exception(error)
-        else:
-            if not future.done():
-                future.set_result(result)
-
-    loop.call_soon(run)
-    return await future

@@ -922,7 +922,7 @@ class WorkflowInstance:
                 self.debts.kept.apply_failure(command, result)
             command.future.set_exception(result)
         else:
-            command.future.set_result(result)
+            command.hand_over(result)
 
 
 _SHARED_WAITS = (rates.WAIT_PREFIX, budget_waits.WAIT_PREFIX, KEY_PREFIX)  # prefixes of ids that name no command

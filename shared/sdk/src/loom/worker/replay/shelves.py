@@ -7,7 +7,7 @@ from collections import Counter, defaultdict
 from collections.abc import Iterable
 from dataclasses import replace
 from functools import cached_property
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from loom.ids import Sequence
 from loom.kernel.model import payloads as p
@@ -19,8 +19,10 @@ from loom.kernel.store.digests import digest_of_text
 from loom.kernel.store.shelves import Item, read_items
 from loom.worker.commands.commands import BeginChild, Command, RunStep, SendMessage
 from loom.worker.commands.debts import Debts
-from loom.worker.replay.new_undos import NewUndos
 from loom.worker.replay.old_undos import OldUndos
+
+if TYPE_CHECKING:
+    from loom.worker.replay.new_undos import NewUndos
 
 _Likeness = tuple[str, str | None, str | None]  # a name, a digest of arguments, and a branch or None for any
 
@@ -81,6 +83,8 @@ class Shelf:
 
     @cached_property
     def _undos(self) -> NewUndos:
+        from loom.worker.replay.new_undos import NewUndos
+
         return NewUndos(self._debts, self._old_undos)
 
     # Apply events.

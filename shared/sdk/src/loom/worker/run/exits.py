@@ -25,7 +25,7 @@ from loom.worker.commands.bugs import explain_error, locate_bug, outline_error
 from loom.worker.commands.commands import Command
 from loom.worker.commands.map_room import MapTooLarge
 from loom.worker.commands.outcomes import continuation_in, decide_terminal, failed_event
-from loom.worker.event_log.owned_log import in_callback
+from loom.worker.event_loop.callbacks import in_callback
 from loom.worker.replay.shelves import Question
 from loom.worker.replay.unawaited import UnawaitedFailure
 from loom.worker.run import invariants

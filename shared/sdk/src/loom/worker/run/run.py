@@ -23,7 +23,8 @@ from loom.ids import Instant
 from loom.kernel import calls as c
 from loom.worker.commands.bugs import blame_arguments
 from loom.worker.event_log import event_factory
-from loom.worker.event_log.owned_log import EventRejected, in_callback
+from loom.worker.event_log.owned_log import EventRejected
+from loom.worker.event_loop.callbacks import in_callback
 from loom.worker.leases.outages import has_lapsed, is_of_store
 from loom.worker.registry import Workflow
 from loom.worker.replay.shelves import Question

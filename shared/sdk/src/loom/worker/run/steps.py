@@ -17,14 +17,13 @@ from loom.worker.attempts.pauses import Pauses
 from loom.worker.attempts.rates import Permits
 from loom.worker.commands.commands import WAITS, Command, RunStep
 from loom.worker.event_log import event_factory
-from loom.worker.event_log.owned_log import in_callback
+from loom.worker.event_loop.callbacks import in_callback
 from loom.worker.event_loop.interest import is_loser
 from loom.worker.retry import choose_retry
 from loom.worker.run import invariants, once
 from loom.worker.run.blocked_note import BlockedNote
 from loom.worker.run.budgets import Budgets
 from loom.worker.run.cancelled_steps import CancelledSteps
-from loom.worker.run.hung_note import HungNote
 from loom.worker.run.owned_execution import OwnedExecution
 from loom.worker.run.phases import AwaitingQueues, Draining, End, Stop
 from loom.worker.run.rescued_results import Start
@@ -38,6 +37,7 @@ from loom.worker.steps import retry_of
 
 if TYPE_CHECKING:
     from loom.worker.run.failing_note import FailingNote
+    from loom.worker.run.hung_note import HungNote
 
 PAUSE_MAX_MS = 5_000  # if the next attempt is further away and nothing else runs, the execution parks until then
 _GIVEN_UP = (Fate.DROP, Fate.LEAVE)
@@ -87,7 +87,6 @@ class Steps:
         )
         self._routed_report: c.PendingWork | None = None  # the last one for which `_consume_routed` has looked
         self._blocked_note = BlockedNote(log, instance.blocked_steps)
-        self._hung_note = HungNote(log, head.owner or "", now)
         self.cancelled = CancelledSteps(log, instance, self._attempts, now)
 
     # States.
@@ -535,6 +534,12 @@ class Steps:
         seat.is_urgent = self._log.cancel_seq is not None
         is_waiting = self._waits.are_open and (not seat.is_urgent or instance.child_waits.started)
         seat.keep(not (is_waiting or instance.routed.leaving or self.are_pausing))
+
+    @cached_property
+    def _hung_note(self) -> HungNote:
+        from loom.worker.run.hung_note import HungNote
+
+        return HungNote(self._log, self._owned.head.owner or "", self._now)
 
     @cached_property
     def failing_note(self) -> FailingNote:

@@ -20,7 +20,7 @@ from loom.kernel.model.debts import CHANGES_MAX, DebtState, abandon_cleanup
 from loom.worker.commands.commands import CancelChildren, ChildRequest, Command
 from loom.worker.commands.debts import Debt
 from loom.worker.event_log import event_factory
-from loom.worker.event_log.owned_log import in_callback
+from loom.worker.event_loop.callbacks import in_callback
 from loom.worker.replay.unwindings import Unwinding
 from loom.worker.run import invariants
 from loom.worker.run.other_executions import OtherExecutions
