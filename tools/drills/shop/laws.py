@@ -140,9 +140,10 @@ def nothing_listed_without_cause(story: s.Story, ledger: Ledger) -> Iterator[str
 
 def _may_keep(story: s.Story) -> bool:
     """Return whether the program can return beside a payment that it hasn't earned."""
-    leaves_task = story.has("charge raced") and story.has("charge dropped", "charge replaced")  # the timeout is first
+    awaits_more = story.has(*(f"charge {form}" for form in ("raced", "early", "beside", "grouped")))
+    times_out = awaits_more and story.has("charge dropped", "charge replaced")  # although the payment completes
     unawaited = (f"{step} unawaited" for step in ("ship", "mail", "notice"))
-    return leaves_task or story.has(*s.HANDLING, "charge doubled", *unawaited)
+    return times_out or story.has(*s.HANDLING, "charge doubled", *unawaited)
 
 
 def _is_cause(event: s.Event, story: s.Story) -> bool:
@@ -188,7 +189,7 @@ def customers_are_heard(story: s.Story, ledger: Ledger) -> Iterator[str]:
         for effect in _list_unheeded(id, at, ledger, story.places):
             step = effect.request.step
             goes_on = (id, at) in ledger.cancels and story.has(*(each for each in UNAWAITED if each.startswith(step)))
-            if not goes_on:
+            if not goes_on and not (step == "charge" and effect.request.order in ledger.unprotected):
                 yield f"a {step} of {effect.request.sale} begins {effect.began_at - at:.0f} s after the cancel"
 
 

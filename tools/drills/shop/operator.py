@@ -200,7 +200,8 @@ class Operator:
             return debt.key
         async for head in self._world.client.list():
             if debt.key == f"child@{int(head.incarnation)}":
-                return re.sub(RENAMED, "", head.execution_id)
+                keys = (await self._read_keys(head.execution_id)).values()  # an heir has those of its original
+                return next((key.rpartition("@")[0] for key in keys), re.sub(RENAMED, "", head.execution_id))
         return (await self._read_keys(debt.execution.execution_id)).get(debt.step, debt.step)
 
     async def _read_keys(self, id: str) -> dict[str, str]:

@@ -75,6 +75,8 @@ class World:
 
     def deploy(self, release: Release) -> None:
         """Let the workers finish their steps, and start others with this code."""
+        if release.has_undo and not self.release.has_undo:
+            self.outside.ledger.unprotected |= self.outside.ledger.begun
         self.release = release
         stopping, self._processes = self._processes, []
         for process in stopping:
