@@ -195,7 +195,27 @@ def test_a_shielded_task_pays_during_the_cleanup():
     assert end == End("cancelled", ["charge a", "notice", "refund a"])
 
 
+def test_no_payment_begins_if_the_response_to_its_start_reports_a_cancel():
+    clients = []
+
+    async def order(ctx):
+        await ctx.step("cancel", cancel)
+        await pay()
+
+    async def cancel() -> None:
+        await clients[0].cancel("w")
+
+    async def script(env):
+        clients.append(env.client)
+
+    assert play(order, script=script) == End("cancelled", [])
+
+
 MUTANTS = {
+    "a payment overtakes a reported cancel": (
+        (Steps, "_must_hear_cancel", "self._log.has_unseen_cancel()", "False"),
+        test_no_payment_begins_if_the_response_to_its_start_reports_a_cancel,
+    ),
     "a queued step counts as begun": (
         (routed_steps, "list_unbegun", "withdrawn - others", "set()"),
         test_loom_undo_begins_no_payment_that_has_only_waited_in_its_queue,

@@ -106,7 +106,7 @@ class ReplayRules:
     """A step with an undo records that it waits, so that no later owner takes it for begun, and repeats it."""
 
     holds_payments: bool = _since(9)
-    """While a cancel's cleanup works, other tasks begin no step with an undo, which would only be undone."""
+    """A step with an undo waits for a reported cancel, and for its cleanup. Otherwise it would only be undone."""
 
     lists_kept: bool = _since(9)
     """Kept payments and given-up steps are listed. Older event stores wouldn't count them."""

@@ -190,11 +190,19 @@ class Steps:
                 await self.catch_up()
                 if self._log.has_short_lease:
                     await self._log.extend_lease()
+                if self._instance.debts.is_used and self._must_hear_cancel(step):
+                    self.note_wait(step)
+                    return self._pauses.add(self._now(), step)
                 is_running, has_unwritten = self._attempts.is_running(step), self._log.has_unwritten
                 invariants.check_attempt(self._instance, step, has_unwritten=has_unwritten, is_running=is_running)
                 turn = self._ends.receipts.begin_attempt(step) if step.request.step.has_transaction else None
                 must_announce = self._must_announce if self._instance.debts.is_used else None
                 self._attempted[step] = self._attempts.launch(step, turn, must_announce)
+
+    def _must_hear_cancel(self, step: Command) -> bool:
+        """The response to a payment's start may report a cancel. The function then decides if it still wants to pay."""
+        instance = self._instance
+        return instance.rules.holds_payments and step.has_undo and self._log.has_unseen_cancel() and not instance.done
 
     async def _admit(self, step: Command) -> bool:
         from loom.worker.run.key_ages import admit_attempt
