@@ -14,7 +14,7 @@ from loom.testing import Loom, run_virtually
 from loom.worker.commands import snapshots
 from loom.worker.commands.commands import Command, Commands
 from loom.worker.commands.debts import Debts
-from loom.worker.event_loop import callbacks
+from loom.worker.event_log import owned_log
 from loom.worker.workflow_state import WorkflowState
 from tests.fixtures.mutants.rewriting import rewrite_in_place
 
@@ -185,7 +185,7 @@ def test_an_undo_gets_the_arguments_of_the_call_after_a_replay():
 
 
 def test_other_callbacks_run_during_a_long_replay(monkeypatch):
-    monkeypatch.setattr(callbacks, "SLICE_S", -1)  # as if each event took long
+    monkeypatch.setattr(owned_log, "SLICE_S", -1)  # as if each event took long
     loops = []
 
     @loom.step
@@ -240,8 +240,8 @@ MUTANTS = {
         lambda _: test_a_replay_compares_the_copy_of_a_value_that_copies_itself(),
     ),
     "a replay is one callback": (
-        callbacks.in_slices,
-        "read_time() > ends_at",
+        owned_log.OwnedLog._apply_slice,
+        "self._read_clock() > ends_at",
         "False",
         test_other_callbacks_run_during_a_long_replay,
     ),

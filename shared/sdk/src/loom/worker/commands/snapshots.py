@@ -7,7 +7,7 @@ import json
 from collections import deque
 from collections.abc import Callable, Iterable, Iterator, KeysView, Mapping, Sequence, ValuesView
 from copy import copy, deepcopy
-from datetime import date
+from datetime import date, datetime, timezone
 from decimal import Decimal
 from enum import Enum
 from functools import cached_property
@@ -19,7 +19,6 @@ from pydantic import BaseModel
 
 from loom.client.values.plain import has_text_keys
 from loom.client.values.records import cache_by_class, is_record_class
-from loom.client.values.standard import SCALAR_NAMES
 from loom.kernel.model.events import Event, EventKind
 
 _IMMUTABLE = frozenset({type(None), bool, int, float, str, bytes, date, Decimal, UUID})
@@ -44,8 +43,8 @@ class Snapshot:
         if self._is_immutable:
             return
         try:
-            stand_ins, classes = self._find_stand_ins((args, kwargs))
-            if not (is_needless() and all(map(_is_copied_exactly, classes))):
+            stand_ins, parts = self._find_stand_ins((args, kwargs))
+            if not (is_needless() and all(map(_is_copied_exactly, parts))):
                 self.args, self.kwargs = _copy_arguments(args, kwargs, self._shared | stand_ins)
         except RecursionError:
             raise TypeError("an argument of the step is nested too deeply") from None
@@ -64,8 +63,8 @@ class Snapshot:
         """Free the copies, when no further attempt can start."""
         self.args, self.kwargs, self._shared = (), {}, {}
 
-    def _find_stand_ins(self, root: object) -> tuple[dict[int, Any], set[type[Any]]]:
-        """Note what is shared. Return by id what replaces the objects that `deepcopy` refuses, and all classes."""
+    def _find_stand_ins(self, root: object) -> tuple[dict[int, Any], Iterable[Any]]:
+        """Note what is shared. Return by id what replaces the objects that `deepcopy` refuses, and all parts."""
         seen: dict[int, Any] = {}  # also keeps the objects alive, so that their ids stay unique
         stand_ins: dict[int, Any] = {}
         uncopyable: list[tuple[Any, Any]] = []
@@ -88,7 +87,7 @@ class Snapshot:
         for value, content in reversed(uncopyable):  # inner ones first
             copied = deepcopy(content, self._shared | stand_ins)
             stand_ins[id(value)] = _Items(copied) if isinstance(value, Iterator) else copied
-        return stand_ins, set(map(type, seen.values()))
+        return stand_ins, seen.values()
 
     def _list_parts(self, value: Any) -> Iterable[Any]:
         if isinstance(value, BaseModel):
@@ -147,8 +146,17 @@ def _copy(value: Any, memo: dict[int, Any]) -> Any:
     return deepcopy(value, memo)
 
 
-def _is_copied_exactly(cls: type[Any]) -> bool:
-    return cls in (list, dict, tuple) or cls in SCALAR_NAMES or issubclass(cls, Enum) or _is_ordinary_record(cls)
+def _is_copied_exactly(part: Any) -> bool:
+    """A copy of a time may get other rules for its zone."""
+    cls = type(part)
+    is_fixed_time = cls is datetime and (part.tzinfo is None or type(part.tzinfo) is timezone)
+    return (
+        cls in (list, tuple)
+        or has_text_keys(part)
+        or is_fixed_time
+        or issubclass(cls, Enum)
+        or _is_ordinary_record(cls)
+    )
 
 
 @cache_by_class

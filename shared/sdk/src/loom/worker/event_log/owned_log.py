@@ -5,8 +5,10 @@ from __future__ import annotations
 import asyncio
 import logging
 import secrets
+from collections import deque
 from collections.abc import AsyncIterator, Callable, Iterable, Sequence
 from contextlib import suppress
+from functools import partial
 from operator import attrgetter
 from random import Random
 from typing import TypeVar
@@ -52,7 +54,7 @@ from loom.worker.event_log.gates import Gates
 from loom.worker.event_log.key_samples import KeySamples
 from loom.worker.event_log.pickup import Pickup
 from loom.worker.event_log.run_trace import RunTrace
-from loom.worker.event_loop.callbacks import in_callback, in_slices
+from loom.worker.event_loop.callbacks import SLICE_S, choose_clock, in_callback
 from loom.worker.leases.lease import Lease, Nobody
 from loom.worker.leases.renewals import LeaseRenewer
 from loom.worker.replay import defaults
@@ -138,6 +140,7 @@ class OwnedLog:
         self._renewals = renewals
         self._limits = limits
         self._rng = rng
+        self._read_clock = choose_clock()
         self._trace = trace
         self._gates = gates
         self._pickup = Pickup(claimed)
@@ -252,18 +255,22 @@ class OwnedLog:
 
         A large value is read just before its event, so that a page of them isn't in memory at once.
         """
-        ready, size = [], 0
+        ready, size = deque[Event](), 0
         for event in events:
             read = await self.values.read_event(event) if kind_of(event.kind) else event  # emitted ones aren't parsed
             ready.append(read)
-            if (size := size + len(read.payload)) > INLINE_BYTES:
-                await in_slices(self._apply_now, ready)
-                ready, size = [], 0
-        await in_slices(self._apply_now, ready)
+            if (size := size + len(read.payload)) > INLINE_BYTES or event is events[-1]:
+                size = 0
+                while ready:
+                    await in_callback(partial(self._apply_slice, ready))
 
-    def _apply_now(self, event: Event) -> None:
-        self._observe(event)
-        self._instance.apply(event)
+    def _apply_slice(self, ready: deque[Event]) -> None:
+        ends_at = self._read_clock() + SLICE_S
+        while ready:
+            self._observe(event := ready.popleft())
+            self._instance.apply(event)
+            if ready and self._read_clock() > ends_at:
+                return
 
     def _observe(self, event: Event) -> None:
         before, self.last_seq = self.last_seq, event.seq
