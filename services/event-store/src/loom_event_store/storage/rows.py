@@ -3,8 +3,11 @@
 from __future__ import annotations
 
 import json
+import sqlite3
 from collections.abc import Callable, Mapping
 from dataclasses import asdict, fields
+from functools import cache
+from operator import itemgetter
 from typing import Any, Protocol, TypeVar, cast
 
 from loom.ids import Chain, ExecutionId, ExecutionRef, Incarnation, Instant, Namespace, Token
@@ -53,8 +56,16 @@ def _make_reader(cls: type[T], columns: Mapping[str, str], **convert: Callable[[
     """Return a function that reads a row. `columns`: by field. `convert`: by field, for values that aren't null."""
     defaults = {field.name: field.default for field in fields(cast(Any, cls))}
 
+    pick_by_name: Callable[[Any], Any] = itemgetter(*columns.values())
+
+    @cache
+    def pick_by_place(*names: str) -> Callable[[Any], Any]:
+        """SQLite would compare each wanted name with all names of the row."""
+        return itemgetter(*map(names.index, columns.values()))
+
     def read_row(row: Row) -> T:
-        values = {name: row[column] for name, column in columns.items()}
+        pick = pick_by_place(*row.keys()) if type(row) is sqlite3.Row else pick_by_name
+        values = dict(zip(columns, pick(row), strict=True))
         for name, make in convert.items():
             values[name] = defaults[name] if values[name] is None else make(values[name])
         return cls(**values)

@@ -108,6 +108,8 @@ def encode_copies(events: tuple[Event, ...]) -> str | None:
 def _read_pending_after(view: View, changes: ChangeBuilder, call: c.Append) -> c.PendingWork:
     """Return the pending work that is left after the messages and outcomes that the call itself consumes."""
     pending = read_pending_work(view, changes.head)
+    if not (pending.messages or pending.outcomes):
+        return pending
     consumed = {event.kind for event in call.events}
     messages = view.waiting_messages(changes.head.row_id) - sum(
         event.kind == EventKind.MESSAGE_CONSUMED for event in call.events
