@@ -17,7 +17,7 @@ OVERSIZED = {
     "shared/sdk/src/loom/kernel/explain/text.py::format_reason": 117,
     "shared/sdk/src/loom/kernel/explain/text.py::format_next": 114,
     "shared/sdk/src/loom/stores/memory.py": 804,
-    "shared/sdk/src/loom/worker/context.py": 721,
+    "shared/sdk/src/loom/worker/context.py": 708,
     "shared/sdk/src/loom/worker/replay/instance.py": 952,
     "tools/drills/fuzz/calls.py": 812,
     "tools/drills/interleavings/offers.py": 778,

@@ -37,7 +37,8 @@ OTHER_GRANT_SECRET = GrantSecret("fedcba9876543210fedcba9876543210")
 DAY_MS = 24 * 3600 * 1000
 
 DESIGN = {
-    "heads": " ".join("head" if field.name == "row_id" else field.name for field in fields(Head)) + " debt_list",
+    "heads": " ".join({"row_id": "head", "tally": "item_tally"}.get(field.name, field.name) for field in fields(Head))
+    + " debt_list",
     "events": "head seq kind payload position fence kernel actor answers_park batch_id batch_digest traceparent "
     "recorded_at",
     "edges": "edge parent_head parent_incarnation child_key child_namespace child_id child_incarnation status outcome "
@@ -209,6 +210,7 @@ SCANNED = {
     **dict.fromkeys(("failing_notes", "unawaited_notes", "ended_before_messages"), ("found", "noted")),  # limited
     "budget_waiters": ("found", "chosen"),  # rows that another step has found, up to a limit
     **dict.fromkeys(("debtors_by_kind", "unwinding_by_workflow"), ("found",)),  # a row per kind, up to a limit
+    "with_failed_items": ("found",),  # rows that another step has found, up to a limit
     "overdue_heads": ("found",),  # rows that another step has found, up to a limit
     "unsearched": ("CONSTANT ROW",),
     "count_heads_between": ("found",),

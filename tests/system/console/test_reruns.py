@@ -10,6 +10,7 @@ from loom.kernel import calls as c
 from loom.stores.memory import MemoryEventStore
 from loom.testing import Loom, run_virtually
 from loom_event_store.console.actions import reruns
+from tests.fixtures import batches
 from tests.fixtures.console_checks import WITHIN_MS, check_page, press
 from tests.fixtures.console_forms import browse, make_app, open_sheet
 from tests.fixtures.sdk.rerun_shop import (
@@ -133,6 +134,36 @@ async def test_blocked_runs_need_an_answer_alone_or_together(env, http):
     for id in ("june", "july"):
         await env.client.result(id)
     assert [len(read_ledger(id)) for id in ("may", "june", "july")] == [1, 2, 2]
+
+
+async def test_an_operator_reruns_failed_items_in_a_browser(page):
+    """From the first page, with one answer for all parts."""
+    batches.reset(down=[1, 2, 17])
+    batches.WORLD.after = True
+    page.set_default_timeout(WITHIN_MS)
+
+    async def run_batch():
+        async with batches.running(batches.batch, 2, 10) as env:
+            return env.memory.rows
+
+    store = MemoryEventStore()
+    store.rows = await asyncio.to_thread(run_virtually, run_batch)
+    store._last_head = max(store.rows.heads)
+    async with serve_store(store) as server, loom.Client(server.url) as client:
+        await page.goto(f"{server.url}/console/executions/default")
+        await expect(page.locator("main")).to_contain_text("3 of 20 items failed")
+        await page.goto(f"{server.url}/console")
+        await check_page(page)
+        await press(page, "link", "3 items failed in 1 execution of batch: fetch: ConnectionError")
+        await expect(page.locator("#items")).to_contain_text("17 of 20 items done, 3 failed")
+        await check_page(page)
+        await press(page, "link", "Rerun")
+        await page.get_by_label("Keep or repeat report?").select_option(label="repeat")
+        await press(page, "button", "Rerun it")
+        await expect(page.locator("main")).to_contain_text("runnable")
+
+        events = [event async for event in client.events("day1") if event.kind == "EXECUTION_RERUN"]
+        assert [event.payload["repeat"] for event in events] == [["report"]]
 
 
 async def test_an_operator_chooses_and_answers_in_a_browser(page):

@@ -145,6 +145,7 @@ async def test_preview_has_labels_and_begins_with_what_happens_twice(env, shell)
     assert lines == [
         "twice Work happens a second time if the workflow gets there: the event closed.",
         "asks If the workflow gets to close_books, the run blocks and asks: keep or repeat?",
+        "items 1 failed item runs again.",
         "starts The new run starts at the step ship: abroad.",
         "WHAT OLD RUN NEW RUN",
         "event closed completed happens a second time if reached",

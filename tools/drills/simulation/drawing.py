@@ -16,6 +16,7 @@ from tools.drills.simulation.upgrades import add_upgrade
 
 PARTS_MAX = 7  # after so many, a program gets no further blocks
 DEPTH_MAX = 3
+BATCHES = 0.06  # the share of the stories with bad items
 TOO_MANY = 300  # items of a map that a short log can't hold
 
 # The share of the stories that have each kind of part and of action.
@@ -84,10 +85,12 @@ class _Author:
     def write(self) -> s.Story:
         actions = [self._draw_action(s.SetLimit)] if self._has_group else []
         actions += [self._draw_action(s.Start) for _ in range(1 + self._has_rate)]
+        if is_batch := Random(f"bad data {self._seed}").random() < BATCHES:
+            actions[-1] = replace(actions[-1], body=self._draw_batch())
         actions += self._draw_disturbances()
         if self._chance(0.5):
             actions.sort(key=lambda action: not isinstance(action, s.KillWorker))
-        for _ in range(self._recoveries):
+        for _ in range(self._recoveries + is_batch):
             kind = s.RerunFailed if self._chance(0.25 if p.Child in self._blocks else 0.05) else s.Rerun
             actions += [self._draw_action(kind, after=self._one_of(0, 10, 70)), *self._draw_disturbances()]
         return s.Story(
@@ -193,6 +196,16 @@ class _Author:
             doom = p.Timeout((p.Sleep(12),), 5) if is_late else self._draw_step(troubled=1)
             body.insert(self._one_of(len(body), self._rng.randint(0, len(body))), doom)
         return tuple(body)
+
+    def _draw_batch(self) -> p.Body:
+        """Draw a map that collects, perhaps in parts. Its items may handle a failure, and some then have another."""
+        late = p.Timeout((replace(self._draw_step(troubled=0), takes=8),), 2, caught=True)
+        caught = p.Try((self._draw_step(troubled=0), self._draw_step(troubled=1)), scoped=self._has_scopes)
+        item = (self._one_of(late, caught, self._draw_step(troubled=0)), self._draw_step(troubled=0.9))
+        bad, threshold = tuple(self._rng.sample(range(4), 2)), self._one_of(None, None, 0)
+        items = p.Map(item, 4, bad, collect=True, scoped=self._has_scopes, max_failures=threshold)
+        part = (items, *[self._draw_step(troubled=0)] * self._chance(0.3))
+        return part if self._chance(0.3) else (p.Map((p.Child(part),), 3, (0, 2), collect=self._chance(0.5)),)
 
     def _draw_body(self, depth: int, length: int) -> p.Body:
         return tuple(self._draw_part(depth) for _ in range(length))

@@ -51,7 +51,7 @@ class Diary:
     `results`: what it got for each of its effects, and the name of the step. `owed`: the blocks whose cleanup it has
     called and not seen end. `failed`: the saga blocks that haven't had a normal end. `final`: the outermost that have.
     `left`: the steps that it has called and never awaited, and whether they have an undo. `in_vain`: the items of maps
-    whose failures it has collected.
+    whose failures it has collected. `good`: the other items of such maps.
     """
 
     results: dict[str, tuple[str, str]] = field(default_factory=dict)
@@ -60,6 +60,7 @@ class Diary:
     final: set[str] = field(default_factory=set)
     left: dict[str, bool] = field(default_factory=dict)
     in_vain: set[str] = field(default_factory=set)
+    good: set[str] = field(default_factory=set)
 
 
 @dataclass(eq=False)

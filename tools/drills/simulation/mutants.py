@@ -13,7 +13,7 @@ from loom import clock
 from loom.client import debts, runs
 from loom.kernel import calls as c
 from loom.kernel.explain import queries
-from loom.kernel.reruns import copies, inbox, shelving, slots
+from loom.kernel.reruns import copies, failed_items, inbox, shelving, slots
 from loom.kernel.reruns import rules as reruns
 from loom.kernel.retention import rules as retention
 from loom.kernel.rules import again, approvals, budgets, cancel_deadlines, messages, outcomes, rates, start
@@ -23,6 +23,7 @@ from loom.stores.memory import Rows
 from loom.worker.approvals import Approvals
 from loom.worker.commands.cancels import Cancels
 from loom.worker.commands.debts import Debts
+from loom.worker.commands.tallies import Items
 from loom.worker.event_log import owned_log
 from loom.worker.event_log.key_samples import KeySamples
 from loom.worker.replay.old_undos import OldUndos
@@ -166,6 +167,8 @@ MUTANTS = {
     ),
     "no sweep of timers": Mutant("nothing_stands_still", 55, patch_function("wake", _leave_parked, OverdueParks)),
     "time that has passed as an error": Mutant("only_programs_fail", 51, patch_function("tolerate", _raise, clock)),
+    "rerun of handled failures": Mutant("good_items_rest", 571, patch_function("_mark_handled", no_op, failed_items)),
+    "batch without a tally": Mutant("failed_items_are_counted", 33, patch_function("tally_all", no_op, Items)),
     "repair that repairs nothing": Mutant("loom_stays_sound", 38, patch_decision(c.Repair, _write_nothing)),
     "warm execution without its key": Mutant(
         "warm_is_as_cold", 60, patch_function("are_readable", always_true, KeySamples)

@@ -22,6 +22,7 @@ from loom.kernel.model.events import EventKind
 from loom.kernel.model.gates import REPLAY_5, REPLAY_7, UNAWAITED_STEPS
 from loom.kernel.model.heads import LIVE, Status
 from loom.kernel.model.questions import is_about_key, locate_question
+from loom.kernel.model.tallies import count_failed
 from loom.retention.erasures import Erase
 from loom_cli.frame.command import Server
 from loom_cli.running import run as run_command
@@ -172,6 +173,7 @@ class Operator:
         def fits(run: Run) -> bool:
             is_explicit = action.start_at is not None or action.quote
             has_failures = any(run.read(EventKind.STEP_FAILED)) or run.head.status is not Status.COMPLETED
+            has_failures |= count_failed(run.head.tally) > 0
             return (
                 run.is_child == action.child and (run.head.ended or _is_blocked(run)) and (is_explicit or has_failures)
             )

@@ -127,6 +127,7 @@ class Map:
     limit: int = 2
     collect: bool = False
     scoped: bool = False
+    max_failures: int | None = None
 
 
 @dataclass(frozen=True)

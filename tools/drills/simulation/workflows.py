@@ -338,9 +338,15 @@ class _Interpreter:
         limit = block.limit - self._deploys % 2 or 1
         with self._sparing_losers(place):
             ends = await self._ctx.map(
-                begin, range(block.items), limit=limit, on_error="collect" if block.collect else "raise"
+                begin,
+                range(block.items),
+                limit=limit,
+                on_error="collect" if block.collect else "raise",
+                max_failures=block.max_failures if block.collect else None,
             )
         self._diary.in_vain.update(f"{place}/{item}" for item, end in enumerate(ends) if isinstance(end, Exception))
+        good = (item for item, end in enumerate(ends) if block.collect and not isinstance(end, BaseException))
+        self._diary.good.update(f"{place}/{item}" for item in good)
 
     async def _patch(self, patch: p.Patch, place: str) -> None:
         if self._deploys and self._ctx.patched(place):

@@ -75,6 +75,8 @@ def _new_event(kind: str) -> NewEvent:
             return requested()
         case EventKind.EXECUTION_APPROVAL_CLOSED:
             return timed_out()
+        case EventKind.EXECUTION_ITEMS_COUNTED:
+            return event(kind, {"tally": [0, 1, 0, 1, []], "items": {}})
         case EventKind.EXECUTION_PATCHED:
             return event(kind, {"name": "fix"})
     return event(kind, message_id=MAIL if kind in REPLY_KINDS else None)

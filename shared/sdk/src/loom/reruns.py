@@ -126,7 +126,7 @@ class _Search:
             elif entry.kind == K.CHILD_STARTED and entry.child is not None and entry.child not in lost:
                 self._later[entry.kind, entry.child].append(entry)
             elif entry.kind == K.CHILD_OUTCOME and entry.child is not None:
-                if not entry.is_failure and entry.child not in (result.start_at, *anew):
+                if not (entry.is_failure or entry.has_failed_items) and entry.child not in (result.start_at, *anew):
                     self._later[entry.kind, entry.child].append(entry)
             elif entry.command is not None and _may_keep(entry, self._withheld):
                 self._later["", entry.command].append(entry)

@@ -40,6 +40,7 @@ def undos_run_in_reverse(trial: Trial) -> Iterator[str]:
     """A run or a saga block that fails runs its undos, the newest first. Nothing undoes a step that has been final."""
     final: set[str] = set()  # keys
     unreceived: set[str] = set()  # a rerun may receive these, or leave them listed
+    reversed_before: set[str] = set()  # a rerun keeps the undone blocks that items have handled
     for run in trial.ledger.runs.values():
         keys, results = run.read_keys(), run.read_results()
         attempts = (each for each in trial.ledger.select(Attempt) if each.execution_id == run.id)
@@ -49,6 +50,8 @@ def undos_run_in_reverse(trial: Trial) -> Iterator[str]:
         due = [what for what in reversed(results) if keys[what] in undoable - final - unreceived]
         undone = [what.removesuffix("/undo") for what in results if what.endswith("/undo")]
         undone = [what for what in undone if keys[what] not in unreceived or _stands(run, what)]
+        due = [what for what in due if what in undone or keys[what] not in reversed_before]
+        reversed_before.update(keys[what] for what in undone)
         block_of = {what: _locate_block(what, run.diary.failed) or "" for what in (*due, *undone)}
         if run.was_cut_short:  # `debts_are_paid_or_listed` looks for the rest
             due = [what for what in due if what in undone]

@@ -7,7 +7,18 @@ from collections import Counter
 from collections.abc import Iterator
 
 from loom.kernel.model.events import EventKind
-from tools.drills.simulation.ledger import Accepted, Applied, Attempt, Committed, Ledger, Recorded, Reran
+from loom.kernel.model.tallies import count_failed
+from tools.drills.simulation.ledger import (
+    Accepted,
+    Answered,
+    Applied,
+    Attempt,
+    Committed,
+    Ledger,
+    Recorded,
+    Reran,
+    family_of,
+)
 from tools.drills.simulation.trials import Trial
 
 OPTIONS = ("workflow", "code_version", "queue", "subject", "group", "priority")
@@ -87,6 +98,29 @@ def handled_failures_rest(trial: Trial) -> Iterator[str]:
                 yield f"{rerun.old.id} was rerun, although its parent had handled its failure"
 
 
+def good_items_rest(trial: Trial) -> Iterator[str]:
+    """The rerun of a completed batch runs no step of an item that had a result, unless the operator asks for that."""
+    told = {family_of(each.execution_id) for each in trial.ledger.select(Answered)}
+    for rerun in trial.ledger.select(Reran):
+        old, is_named = rerun.old, rerun.is_explicit or (rerun.call and rerun.call.undone)
+        if old.head.status != "completed" or not old.head.tally or is_named or rerun.new.family in told:
+            continue
+        good, failed = (tuple(f"{item}/" for item in items) for items in (old.diary.good, old.diary.in_vain))
+        whole = tuple(item for item in good if not any(each.startswith(item) for each in failed))
+        for attempt in _list_attempts(trial.ledger, rerun):
+            if f"{attempt.what}/".startswith(whole) and attempt.undoes is None:
+                yield f"{attempt.what} ran in a rerun of {old.id}, although its item had a result"
+
+
+def failed_items_are_counted(trial: Trial) -> Iterator[str]:
+    """A completed run counts each failure that its maps have collected, and those of its children."""
+    for run in trial.ledger.runs.values():
+        if run.head.status == "completed" and run.rules.counts_items:
+            theirs = sum(form["tally"][0] for form in run.read(EventKind.CHILD_OUTCOME) if "tally" in form)
+            if count_failed(run.head.tally) < len(run.diary.in_vain) + theirs:
+                yield f"{run.id} has collected {sorted(run.diary.in_vain)}, but its tally is {run.head.tally}"
+
+
 def readers_see_each_result_once(trial: Trial) -> Iterator[str]:
     """A reader of all runs gets each recorded result once, although reruns copy them.
 
@@ -112,6 +146,8 @@ LAWS = (
     previews_warn,
     new_runs_keep_their_options,
     handled_failures_rest,
+    good_items_rest,
+    failed_items_are_counted,
     readers_see_each_result_once,
 )
 

@@ -11,6 +11,7 @@ from loom.ids import ExecutionRef, Instant
 from loom.kernel import calls as c
 from loom.kernel.failures.queries import make_need
 from loom.kernel.failures.text import GATE_ADVICE, advise, format_count
+from loom.kernel.store.digests import chain_id
 from loom_event_store.console.buttons import ANSWER, DISMISS, RERUN, RESUME, SET_BUDGET, UNDO, Buttons
 from loom_event_store.console.links import (
     APPROVALS,
@@ -30,7 +31,7 @@ from loom_servicekit.pages.parts import show_time
 
 NAMED_MAX = 3  # executions in a row
 
-_TONES = {"failed": "bad", "timed-out": "bad", "finding": "bad", "undo-owed": "bad", "approval": "waiting"}
+_TONES = dict.fromkeys(("failed", "failed-items", "timed-out", "finding", "undo-owed"), "bad") | {"approval": "waiting"}
 
 
 def show_needs(visit: Visit, needs: Iterable[c.Need], now: Instant) -> Element:
@@ -95,7 +96,8 @@ def _show_need(visit: Visit, need: c.Need, now: Instant) -> Element:
 def _name(need: c.Need) -> str:
     """Return a name that is unique on the page, and that live updates seldom change."""
     subject = need.oldest[0].incarnation if need.oldest else f"{need.namespace}/{need.queue}"
-    return quote(f"{need.code}-{subject}" + (f"-{need.debt.step}" if need.debt else ""))
+    detail = need.debt.step if need.debt else need.key if need.code == "failed-items" else None
+    return quote(f"{need.code}-{subject}" + (f"-{detail}" if detail else ""))
 
 
 def _show_cause(need: c.Need, group: c.FailureGroup) -> Node:
@@ -138,6 +140,8 @@ def _show_buttons(visit: Visit, need: c.Need) -> Node:
             return buttons.link(verb, need.namespace, id=need.oldest[0].execution_id)
         group = urlencode({"cause": need.failure.cause, "status": need.failure.status})
         return buttons.link(verb, need.namespace, f"{verb.label} all", group=group)
+    if need.code == "failed-items" and need.count == 1 and chain_id(need.oldest[0]) == need.oldest[0].execution_id:
+        return buttons.link(RERUN, need.namespace, id=need.oldest[0].execution_id)
     if need.code == "undo-owed" and need.count == 1:
         return buttons.link(UNDO, need.namespace, id=need.oldest[0].execution_id)
     if need.debt is not None:

@@ -13,6 +13,7 @@ from loom.kernel.model.heads import Head
 from loom.kernel.model.records import Meta
 from loom.kernel.rules.lists import CHILDREN_MAX
 from loom.kernel.text.events import shorten
+from loom.kernel.text.tallies import format_failed
 from loom.kernel.text.times import show_duration
 from loom_event_store.console.buttons import Buttons
 from loom_event_store.console.links import (
@@ -177,7 +178,9 @@ def _row(head: Head, meta: Meta | None, now: Instant, name: str, look: str | Non
 
 
 def _list_details(head: Head, meta: Meta | None) -> Iterator[Node]:
-    """Yield the group, the tags, the status that the workflow has set, and the operators' note."""
+    """Yield the failed items, the group, the tags, the status that the workflow has set, and the operators' note."""
+    if head.tally and head.tally.failed and not head.rerun_as:
+        yield show_status(format_failed(head.tally), "bad")
     if head.group:
         yield a(".tag", href=listing_of(head.namespace, group=head.group))["group ", shorten(head.group, DETAIL_MAX)]
     for tag in meta.tags[:3] if meta else ():

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import dataclass, replace
+from functools import partial
 from typing import Any
 
 import asyncpg
@@ -14,6 +15,7 @@ import asyncpg
 from loom.errors import Busy
 from loom.ids import Credential, ExecutionId, Incarnation
 from loom.kernel import calls as c
+from loom.kernel.calls.reruns import may_rerun
 from loom.kernel.decide import StoreView, decide
 from loom.kernel.model.events import NewEvent
 from loom.kernel.model.heads import Head
@@ -32,6 +34,7 @@ from loom.kernel.store.change import (
     WriteTombstones,
 )
 from loom.kernel.store.digests import child_id
+from loom_event_store.postgres.long_decisions import prepare_rerun
 from loom_event_store.postgres.statements import Statements
 from loom_event_store.postgres.tx_context import ContextSource, Incarnations, Unnumbered
 from loom_event_store.postgres.view import LockedView, Name, Unlocked, Unread
@@ -134,12 +137,14 @@ def locks_of(call: Any) -> Locks:
             names = {(call.namespace, call.execution_id), (sender.namespace, sender.execution_id)}
             return Locks(frozenset(names))
         case c.StartChild(kept=c.OldChild(child_id=old_id)):
-            return Locks(frozenset({(call.namespace, call.execution_id), (call.namespace, old_id)}))
+            return Locks(frozenset({(call.namespace, call.execution_id), (call.namespace, old_id)}), call=call)
         case c.StartChildren() | c.StartChild(credential=Credential()):
             names = {(call.namespace, call.execution_id)} | {(call.namespace, id) for id in _ids_of_children(call)}
             return Locks(frozenset(names), call=call)
         case c.Rerun(new_id=str(new_id)):
-            return Locks(frozenset({(call.namespace, call.execution_id), (call.namespace, ExecutionId(new_id))}))
+            return Locks(
+                frozenset({(call.namespace, call.execution_id), (call.namespace, ExecutionId(new_id))}), call=call
+            )
         case c.Attach():
             names = {(call.namespace, call.execution_id), (call.namespace, call.child_id)}
             return Locks(frozenset(names), call=call)
@@ -192,6 +197,8 @@ def _keys_of_waits(waits: Iterable[Wait]) -> tuple[str, ...]:
 
 async def _change(statements: Statements, locks: Locks, decider: Decide, contexts: ContextSource) -> Change | Refusal:
     view = await _lock(statements, locks)
+    if may_rerun(locks.call):
+        statements = await prepare_rerun(statements, view.heads.values())
     await contexts.read(statements)
     decision = await _decide(statements, locks, view, decider, contexts)
     if isinstance(decision, Change) and not view.locked_edges and (edges := _edges_written(decision.writes, view)):
@@ -200,7 +207,8 @@ async def _change(statements: Statements, locks: Locks, decider: Decide, context
         decision = await _decide(statements, locks, view, decider, contexts)
     if isinstance(decision, Change) and decision.writes:
         _check_locked(decision.writes, locks, view, contexts)
-        await statements.run("apply_change", rows=encode_writes(decision.writes), now=contexts.now)
+        encoded = await statements.compute(partial(encode_writes, decision.writes))
+        await statements.run("apply_change", rows=encoded, now=contexts.now)
         for write in decision.writes:
             if type(write) in BYTES:
                 await statements.run(BYTES[type(write)], **rows.plain_row(write))
@@ -257,7 +265,7 @@ async def _decide(
     """Decide, read what the decision asked for, and decide again until nothing is missing. Deciding has no effects."""
     while True:
         try:
-            return decider(view, contexts.make_context())
+            return await statements.compute(lambda: decider(view, contexts.make_context()))
         except Unread as question:
             await view.answer(question, statements)
             if question.statement in _COUNTS_OF_SLOTS:

@@ -69,6 +69,7 @@ CREATE TABLE event_store.heads (
     skips_unawaited     boolean, -- true if the run has begun without the gate `unawaited-steps`, else null
     heir                bigint, -- the fork that serves as this run's rerun
     debt_kinds          text COLLATE "C", -- a digest of the listed debts' steps and errors; null if unknown
+    item_tally          text, -- the counts of its items, as a JSON array that begins with the failed ones
     UNIQUE (namespace, execution_id),
     CHECK (status IN ('pending', 'running', 'parked', 'completed', 'failed', 'cancelled', 'continued', 'deleted')),
     CHECK (park_seq <= last_seq)
@@ -142,6 +143,7 @@ CREATE INDEX heads_held ON event_store.heads (namespace, wake_at, head)
 CREATE INDEX heads_in_debt ON event_store.heads (debt_list, namespace, head) WHERE debt_list IS NOT NULL;
 CREATE INDEX heads_by_debt_kinds ON event_store.heads
     (debt_list, (namespace || ' ' || workflow || ' ' || coalesce(debt_kinds, '')), head) WHERE debt_list IS NOT NULL;
+CREATE INDEX heads_with_failed_items ON event_store.heads (ended_at) WHERE substr(item_tally, 2, 1) <> '0' AND rerun_as IS NULL;
 CREATE INDEX heads_unwinding_by_workflow ON event_store.heads ((namespace || ' ' || workflow), status_at, head)
     WHERE status = 'parked' AND waits @? '$[*].id ? (@ like_regex "~cancelled children")' AND debts IS NOT NULL;
 CREATE INDEX heads_unwinding ON event_store.heads (namespace, head)
@@ -200,11 +202,13 @@ CREATE TABLE event_store.edges (
     orphaned           boolean NOT NULL DEFAULT false, -- the parent ended first, and the child must be ended too
     types              text, -- of the outcome
     awaited            boolean, -- the child counts for a group that names no members
+    tally              text, -- of the child, when it ended
     UNIQUE (parent_head, parent_incarnation, child_key),
     CHECK (status IN ('open', 'completed', 'failed', 'cancelled', 'removed'))
 );
 
 CREATE INDEX edges_by_child ON event_store.edges (child_incarnation, child_namespace, child_id, edge);
+CREATE INDEX edges_counted ON event_store.edges (parent_incarnation) WHERE tally IS NOT NULL;
 CREATE INDEX edges_in_order ON event_store.edges (parent_head, parent_incarnation, edge);
 CREATE INDEX edges_open ON event_store.edges (parent_head, parent_incarnation) WHERE status = 'open';
 CREATE INDEX edges_ended ON event_store.edges (parent_head, parent_incarnation)

@@ -35,6 +35,10 @@ class Statements:
         row = await self.connection.fetchrow(statement.text, *statement.bind(parameters))
         return None if row is None else of(row)
 
+    async def compute(self, work: Callable[[], T]) -> T:
+        """Return the result of pure work between two statements."""
+        return work()
+
     async def number(self, name: str, /, **parameters: Any) -> int:
         """Return the only column of the only row."""
         return await self.first(name, lambda row: int(row[0]), **parameters) or 0

@@ -14,6 +14,7 @@ from loom.ids import ExecutionRef, Instant, Sequence, WorkflowKey
 from loom.kernel import calls as c
 from loom.kernel.audit.repair import overwrite
 from loom.kernel.audit.rows import Noted
+from loom.kernel.calls.reruns import RERUN_MS, may_rerun
 from loom.kernel.decide import StoreView, answer
 from loom.kernel.failures.rows import Trouble
 from loom.kernel.model.heads import RefusalRow
@@ -126,8 +127,9 @@ class PostgresEventStore(SqlEventStore):
                 return Change((), answer)
             if (change := await self._optimistic.make(call)) is not None:
                 return change
+            work, more_s = partial(self._decide_on, call=call), RERUN_MS / 1000 if may_rerun(call) else 0
             async with self._lock.hold(name_budget_locks(call)):
-                return await self._database.run(partial(self._decide_on, call=call), again=is_recognised(call))
+                return await self._database.run(work, again=is_recognised(call), more_s=more_s)
         finally:
             if turn:
                 self._lock.release(turn)

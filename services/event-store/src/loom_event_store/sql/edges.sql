@@ -43,14 +43,14 @@ SELECT edges.*, heads.namespace AS parent_namespace, heads.execution_id AS paren
 -- without the outcomes
 SELECT heads.namespace AS parent_namespace, heads.execution_id AS parent_id, edges.parent_incarnation, child_key,
        child_namespace, child_id, child_incarnation, edges.status, NULL AS outcome, NULL AS types, on_parent_close,
-       scope, ignored, consumed_at_seq, edges.workflow, input_digest, judged, awaited
+       scope, ignored, consumed_at_seq, edges.workflow, input_digest, judged, awaited, edges.tally
   FROM own.edges_v1(:parents, :keys) AS edges JOIN own.heads AS heads ON heads.head = edges.parent_head;
 
 -- name: awaited_edges (sqlite)
 -- without the outcomes; :wanted is a JSON array of pairs, a parent's incarnation and a child's key
 SELECT heads.namespace AS parent_namespace, heads.execution_id AS parent_id, edges.parent_incarnation, child_key,
        child_namespace, child_id, child_incarnation, edges.status, NULL AS outcome, NULL AS types, on_parent_close,
-       scope, ignored, consumed_at_seq, edges.workflow, input_digest, judged, awaited
+       scope, ignored, consumed_at_seq, edges.workflow, input_digest, judged, awaited, edges.tally
   FROM json_each(:wanted)
   JOIN heads ON heads.incarnation = json_extract(json_each.value, '$[0]')
   JOIN edges ON edges.parent_head = heads.head AND edges.parent_incarnation = heads.incarnation
@@ -60,7 +60,7 @@ SELECT heads.namespace AS parent_namespace, heads.execution_id AS parent_id, edg
 -- without the outcomes; :statuses is a JSON array
 SELECT heads.namespace AS parent_namespace, heads.execution_id AS parent_id, edges.parent_incarnation, child_key,
        child_namespace, child_id, child_incarnation, edges.status, NULL AS outcome, NULL AS types, on_parent_close,
-       scope, ignored, consumed_at_seq, edges.workflow, input_digest, judged, awaited
+       scope, ignored, consumed_at_seq, edges.workflow, input_digest, judged, awaited, edges.tally
   FROM own.heads AS heads, json_array_elements_text(:statuses::text::json) AS wanted (status),
        own.marked_edges(heads.head, heads.incarnation, wanted.status, :limit) AS edges
  WHERE heads.incarnation = :parent
@@ -70,7 +70,7 @@ SELECT heads.namespace AS parent_namespace, heads.execution_id AS parent_id, edg
 -- without the outcomes; :statuses is a JSON array
 SELECT heads.namespace AS parent_namespace, heads.execution_id AS parent_id, edges.parent_incarnation, child_key,
        child_namespace, child_id, child_incarnation, edges.status, NULL AS outcome, NULL AS types, on_parent_close,
-       scope, ignored, consumed_at_seq, edges.workflow, input_digest, judged, awaited
+       scope, ignored, consumed_at_seq, edges.workflow, input_digest, judged, awaited, edges.tally
   FROM heads JOIN edges INDEXED BY edges_awaited ON edges.parent_head = heads.head AND edges.parent_incarnation = heads.incarnation
  WHERE heads.incarnation = :parent AND awaited = 1 AND consumed_at_seq IS NULL
    AND edges.status IN (SELECT value FROM json_each(:statuses))
@@ -161,7 +161,7 @@ SELECT heads.namespace AS parent_namespace, heads.execution_id AS parent_id, edg
        child_namespace, child_id, child_incarnation, edges.status, on_parent_close,
        CASE WHEN consumed_at_seq IS NULL AND strpos(outcome, '{"loom.value"') > 0 THEN outcome END AS outcome,
        CASE WHEN consumed_at_seq IS NULL AND strpos(types, '{"loom.value"') > 0 THEN types END AS types,
-       scope, ignored, consumed_at_seq, edges.workflow, input_digest, judged, awaited
+       scope, ignored, consumed_at_seq, edges.workflow, input_digest, judged, awaited, edges.tally
   FROM own.edges AS edges JOIN own.heads AS heads ON heads.head = edges.parent_head
  WHERE edges.parent_head = ANY (:heads::bigint[]) OR edges.child_incarnation = ANY (:incarnations::bigint[])
  ORDER BY edges.edge;
@@ -169,16 +169,17 @@ SELECT heads.namespace AS parent_namespace, heads.execution_id AS parent_id, edg
 -- name: write_edge (sqlite)
 INSERT INTO edges (
     parent_head, parent_incarnation, child_key, child_namespace, child_id, child_incarnation, status, outcome, on_parent_close,
-    scope, ignored, consumed_at_seq, workflow, input_digest, judged, types, awaited
+    scope, ignored, consumed_at_seq, workflow, input_digest, judged, types, awaited, tally
 ) SELECT
     head, :parent_incarnation, :child_key, :child_namespace, :child_id, :child_incarnation, :status, :outcome, :on_parent_close,
-    :scope, :ignored, :consumed_at_seq, :workflow, :input_digest, :judged, :types, :awaited
+    :scope, :ignored, :consumed_at_seq, :workflow, :input_digest, :judged, :types, :awaited, :tally
   FROM heads WHERE incarnation = :parent_incarnation
 ON CONFLICT (parent_head, parent_incarnation, child_key) DO UPDATE SET
     child_namespace = excluded.child_namespace, child_id = excluded.child_id,
     child_incarnation = excluded.child_incarnation, status = excluded.status, outcome = excluded.outcome,
     on_parent_close = excluded.on_parent_close, scope = excluded.scope, ignored = excluded.ignored,
-    consumed_at_seq = excluded.consumed_at_seq, judged = excluded.judged, types = excluded.types, awaited = excluded.awaited;
+    consumed_at_seq = excluded.consumed_at_seq, judged = excluded.judged, types = excluded.types, awaited = excluded.awaited,
+    tally = excluded.tally;
 
 -- name: orphan_edges (sqlite)
 -- marks the children that are still running although this parent has ended, for the sweep that ends them

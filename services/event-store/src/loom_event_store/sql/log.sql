@@ -55,3 +55,7 @@ INSERT INTO events (
     :head, :seq, :kind, :payload, :position, :fence, :kernel, :actor, :answers_park, :batch_id, :batch_digest,
     :traceparent, :recorded_at, :types
 );
+
+-- name: allow_idling (postgres)
+-- for this transaction only
+SELECT set_config('idle_in_transaction_session_timeout', :ms, true);

@@ -11,7 +11,9 @@ from loom.kernel.explain.origins import EVENTS_SEARCHED, FAILURES_READ
 from loom.kernel.failures.rows import InProgress, Trouble, TroubleGroup, is_troubled
 from loom.kernel.model.events import Event
 from loom.kernel.model.heads import Head, Status
-from loom.kernel.store import failing_steps, unawaited_steps
+from loom.kernel.model.raw_json import RawJson
+from loom.kernel.model.tallies import Tally
+from loom.kernel.store import failing_steps, map_progress, unawaited_steps
 from loom_event_store.storage import rows
 from loom_event_store.storage.audit import SqlAuditView
 from loom_event_store.storage.rows import Parameters, Row
@@ -29,6 +31,18 @@ class SqlFailureView(SqlAuditView):
         for head, event in self._all("last_failures", lambda row: (row["head"], rows.event_from(row)), **wanted):
             logs.setdefault(head, []).append(event)
         return logs
+
+    def child_tallies(self, parents: tuple[Incarnation, ...]) -> tuple[tuple[Incarnation, Tally | None], ...]:
+        wanted = json.dumps(parents)
+        return self._all("child_tallies", lambda row: (Incarnation(row[0]), rows.tally_in(row[1])), parents=wanted)
+
+    def last_progress(self, heads: tuple[int, ...]) -> dict[int, RawJson]:
+        wanted = {"heads": json.dumps(heads), "searched": map_progress.EVENTS_READ, "prefix": map_progress.PREFIX}
+        return dict(self._all("last_progress", lambda row: (row["head"], RawJson(row["payload"])), **wanted))
+
+    def with_failed_items(self, namespace: Namespace | None, since: Instant, limit: int) -> tuple[Head, ...]:
+        wanted = {**range_of(namespace), "since": since, "searched": HEADS_SEARCHED, "limit": limit}
+        return self._all("with_failed_items", rows.head_from, **wanted)
 
     def unsorted(self, namespace: Namespace | None, limit: int) -> tuple[Head, ...]:
         return self._all("unsorted", rows.head_from, **range_of(namespace), limit=limit)

@@ -22,6 +22,7 @@ from loom.kernel.model.objects import ObjectName
 from loom.kernel.model.parks import Edge, Wait, stored_form, waits_from
 from loom.kernel.model.raw_json import RawJson, encode
 from loom.kernel.model.records import Meta, StepReport, Transcript
+from loom.kernel.model.tallies import Tally, read_tally, write_tally
 from loom.kernel.store.budgets import BudgetRow, ReservationRow
 from loom.kernel.store.change import RememberMessages, WriteHint
 from loom.kernel.store.past_messages import PastMessage
@@ -48,7 +49,8 @@ def _columns(cls: type[Any]) -> tuple[str, ...]:
     return tuple(field.name for field in fields(cls))
 
 
-_HEAD = {name: "head" if name == "row_id" else name for name in _columns(Head)}  # columns by field
+_HEAD = {name: name for name in _columns(Head)} | {"row_id": "head", "tally": "item_tally"}
+"""Columns by field. A column `tally` would be ambiguous in the released `append_v5`, which runs during a migration."""
 _EVENT = _columns(Event)
 
 
@@ -85,6 +87,11 @@ def _budgets_in(text: str) -> tuple[Budget, ...]:
     return tuple(Budget(**form | {"chain": form["chain"] and Chain(form["chain"])}) for form in json.loads(text))
 
 
+def tally_in(text: str) -> Tally | None:
+    """Read a stored tally."""
+    return read_tally(json.loads(text))
+
+
 head_from = _make_reader(
     Head,
     _HEAD,
@@ -104,6 +111,7 @@ head_from = _make_reader(
     rerun_as=Incarnation,
     successor=Incarnation,
     heir=Incarnation,
+    tally=tally_in,
     final_status=Status,
 )
 """Read a row of `heads`."""
@@ -128,6 +136,7 @@ def budget_row(budget: BudgetRow) -> Parameters:
 def head_row(head: Head) -> Parameters:
     """Return the columns of a head. `waits` is JSON in the stored form, or null if there are none."""
     row = {column: getattr(head, name) for name, column in _HEAD.items()}
+    row["item_tally"] = head.tally and encode(write_tally(head.tally))
     row["budgets"] = encode(head.budgets) if head.budgets else None
     row["debts"], row["debt_list"] = (_encode_debts(head.debts), head.debt_list) if head.debts else (None, None)
     return {**row, "waits": encode(list(map(stored_form, head.waits))) if head.waits else None}
@@ -163,6 +172,7 @@ def edge_from(row: Row) -> Edge:
         input_digest=row["input_digest"],
         judged=bool(row["judged"]),
         awaited=bool(row["awaited"]),
+        tally=row["tally"] and tally_in(row["tally"]),
     )
 
 
@@ -189,6 +199,7 @@ def edge_row(edge: Edge) -> Parameters:
         "input_digest": edge.input_digest,
         "judged": edge.judged,
         "awaited": edge.awaited,
+        "tally": edge.tally and encode(write_tally(edge.tally)),
     }
 
 

@@ -14,6 +14,7 @@ from loom.kernel import calls as c
 from loom.kernel.model.heads import Head
 from loom.kernel.model.records import Meta
 from loom.kernel.model.times import read_moment
+from loom.kernel.text.tallies import format_failed
 from loom.kernel.text.times import show_duration, show_second
 from loom.stores.event_store import EventStore
 from loom_cli.exits import Exit
@@ -119,7 +120,7 @@ def heads_table(heads: Iterable[Head], metas: Iterable[Meta | None] = ()) -> Tab
     rows = tuple(
         (
             head.execution_id,
-            head.display_status + (", rerun" if head.rerun_as else ""),
+            _format_status(head),
             head.workflow_key,
             str(head.last_seq),
             show_second(head.created_at),
@@ -129,6 +130,12 @@ def heads_table(heads: Iterable[Head], metas: Iterable[Meta | None] = ()) -> Tab
         for head, meta in zip_longest(heads, metas)
     )
     return TableBlock(("execution", "status", "workflow", "events", "started", "lasted", "own status"), rows)
+
+
+def _format_status(head: Head) -> str:
+    if head.rerun_as:
+        return f"{head.display_status}, rerun"
+    return head.display_status + (f", {format_failed(head.tally)}" if head.tally and head.tally.failed else "")
 
 
 def counts_table(found: c.Counts) -> TableBlock:

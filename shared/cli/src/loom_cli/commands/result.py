@@ -22,6 +22,7 @@ from loom.kernel.model.heads import Head, Status
 from loom.kernel.model.raw_json import NULL, RawJson
 from loom.kernel.rules.fence import require_not_deleted
 from loom.kernel.text.events import format_event, format_wait, why_blocked
+from loom.kernel.text.tallies import format_causes, format_failed
 from loom.stores.event_store import EventStore
 from loom_cli.exits import Exit
 from loom_cli.frame.advice import exit_of_status
@@ -29,11 +30,12 @@ from loom_cli.frame.archived import choose_source
 from loom_cli.frame.arguments import declare_execution, duration
 from loom_cli.frame.command import Command, Session
 from loom_cli.frame.logs import read_ending
-from loom_cli.frame.output import Output
+from loom_cli.frame.output import Output, format_items
 from loom_cli.frame.values import open_values
 from loom_cli.loading.targets import declare_codec, load_codec
 
 _POLL_MS = 10_000
+_ITEMS_MS = 1_000  # the items of a child write no event to its parent
 _PAUSE_S = 0.1  # between two reads, if the store does not hold long polls open
 
 
@@ -69,7 +71,9 @@ async def report_end(
     Shared by `loom result`, `loom start --wait` and `loom run --start`.
     """
     with output.progress(lines=False) as show:
-        result = await await_end(store, namespace, execution, timeout_ms=timeout_ms, show=show, chain=chain)
+        result = await await_end(
+            store, namespace, execution, timeout_ms=timeout_ms, show=show, chain=chain, with_items=output.is_watched
+        )
     if result is None:
         head = await store.ask(c.ReadHead(namespace=namespace, execution_id=execution))
         output.note(f"loom: stopped waiting for {execution}; the execution is still running: {format_progress(head)}")
@@ -100,9 +104,13 @@ def _print_end(output: Output, result: WaitResult, outcome: RawJson) -> None:
     head = result.head
     if output.json:
         form = {"execution": head.ref, "status": head.display_status, "token": head.token, "ended_at": head.ended_at}
-        output.result(form | {"outcome": outcome, "waits": head.waits})
+        output.result(form | {"outcome": outcome, "waits": head.waits} | ({"tally": head.tally} if head.tally else {}))
     elif head.status is Status.COMPLETED:
         output.result(outcome)
+        if head.tally and head.tally.failed:
+            failed = f"{format_failed(head.tally)}: {format_causes(head.tally)}"
+            output.note(f"loom: {head.execution_id} completed, {failed}")
+            output.hint(output.commands.format("rerun", head.execution_id), "previews a rerun of the failed items")
     elif result.last_event is not None:
         output.note(f"loom: {head.execution_id} {head.status}: {format_event(result.last_event)}")
         output.hint(output.commands.format("show", head.execution_id))
@@ -139,28 +147,42 @@ async def await_end(
     timeout_ms: int | None,
     show: Callable[[str], None],
     chain: Chain | None = None,
+    with_items: bool = False,
 ) -> WaitResult | None:
     """Wait until the chain has ended or is blocked. Return None if `timeout_ms` passes first.
 
     `show` is called with a line about progress. Raises NotFound if the id is unknown, Deleted if the execution was
     deleted, and Gone if it is started again meanwhile. `chain`: by default that of the id's last start. A wait with a
-    timeout outlasts an outage.
+    timeout outlasts an outage. `with_items`: show the items of a batch, which costs a call each second.
     """
     ends_at = None if timeout_ms is None else monotonic() + timeout_ms / 1_000
     head = await _read_run(store, namespace, execution, chain)
+    items, counted_at = None, -_ITEMS_MS / 1_000
     while not (require_not_deleted(head, execution).ended or head.display_status == "blocked"):
-        show(format_progress(head))
+        if with_items and monotonic() - counted_at >= _ITEMS_MS / 1_000:
+            items, counted_at = await _describe_items(store, head), monotonic()
+        show(items or format_progress(head))
         left_ms = _POLL_MS if ends_at is None else round((ends_at - monotonic()) * 1_000)
         if left_ms <= 0:
             return None
         try:
-            await _await_event(store, head, min(left_ms, _POLL_MS))
+            await _await_event(store, head, min(left_ms, _ITEMS_MS if with_items else _POLL_MS))
             head = await _read_run(store, namespace, execution, head.chain)
         except Contended:
             if ends_at is None:
                 raise
             await asyncio.sleep(_PAUSE_S)
     return WaitResult(head=head, last_event=await read_ending(store, head))
+
+
+async def _describe_items(store: EventStore, head: Head) -> str | None:
+    """Return a line with the progress of a batch. None for other executions, and if the store doesn't respond."""
+    with suppress(LoomError):
+        why = await store.ask(c.ReadWhy(namespace=head.namespace, execution_id=head.execution_id))
+        is_blocked = any(cause.head.display_status == "blocked" for cause in why.causes)
+        if why.tally:
+            return f"{head.execution_id} {format_items(why.tally)}" + "; a child is blocked" * is_blocked
+    return None
 
 
 async def _read_run(store: EventStore, namespace: NamespaceName, execution: ExecutionId, chain: Chain | None) -> Head:
@@ -210,8 +232,9 @@ def format_progress(head: Head) -> str:
 
 
 DETAILS = """
-In a terminal, the command shows meanwhile what the execution is waiting for. If the execution failed, was cancelled or
-is blocked, the reason is on stderr. --timeout ends only the command, not the execution. The result of a deleted
-execution is read from the archive. With --timeout, the wait goes on through an outage.
+In a terminal, the command shows meanwhile what the execution is waiting for, or the progress of its items. If the
+execution failed, was cancelled or is blocked, the reason is on stderr. --timeout ends only the command, not the
+execution. The result of a deleted execution is read from the archive. With --timeout, the wait goes on through an
+outage.
 """
 COMMAND = Command("result", _declare, _result, details=DETAILS)

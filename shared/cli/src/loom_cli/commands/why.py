@@ -14,6 +14,7 @@ from loom.kernel.debts.reasons import list_debt_commands
 from loom.kernel.explain.why import locate_culprit
 from loom.kernel.model.heads import Head, Status
 from loom.kernel.text.commands import Commands
+from loom.kernel.text.tallies import format_causes
 from loom.kernel.text.times import show_instant
 from loom.retention.archives import Manifest
 from loom.retention.policies import Keeping, ReadKeeping
@@ -25,7 +26,7 @@ from loom_cli.frame.archived import locate_manifest, warn_of_reuse
 from loom_cli.frame.arguments import declare_execution
 from loom_cli.frame.command import Command, Session
 from loom_cli.frame.logs import read_ending
-from loom_cli.frame.output import Block, FieldsBlock, TableBlock, TextBlock
+from loom_cli.frame.output import Block, FieldsBlock, TableBlock, TextBlock, format_items
 
 
 async def _why(args: Namespace, session: Session) -> Exit:
@@ -45,6 +46,7 @@ async def _why(args: Namespace, session: Session) -> Exit:
         "sentence": why.sentence,
         "next": why.next,
         "causes": causes,
+        "tally": why.tally,
         "keeping": kept.keeping,
         "archive": kept.archive,
     }
@@ -65,11 +67,16 @@ def _print_purged(execution: str, purged: RetentionState, session: Session) -> E
     return Exit.NOT_FOUND
 
 
+def _describe_items(why: c.Why) -> Iterator[tuple[str, str]]:
+    """The sentence about a completed execution already has its failed items."""
+    if why.tally and why.head.status is not Status.COMPLETED:
+        yield from (("items", format_items(why.tally)), ("failed", format_causes(why.tally)))
+
+
 def _format_why(why: c.Why, kept: RetentionState, commands: Commands) -> Iterator[Block]:
     """Yield the sentences, and the command that ends the wait of the execution that holds up the others."""
-    yield FieldsBlock(
-        tuple((name, text) for name, text in (("why", why.sentence), *kept.fields, ("next", why.next)) if text)
-    )
+    fields = ("why", why.sentence), *_describe_items(why), *kept.fields, ("next", why.next)
+    yield FieldsBlock(tuple((name, text) for name, text in fields if text))
     way, reason = locate_culprit(why.explained)
     culprit = way[-1].head
     for_debts = (*list_debt_commands(commands, culprit), *list_debt_commands(commands, why.head))

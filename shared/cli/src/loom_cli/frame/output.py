@@ -12,7 +12,9 @@ from typing import TYPE_CHECKING, Any, TextIO
 
 from loom.errors import LoomError
 from loom.kernel.model.raw_json import RawJson, encode
+from loom.kernel.model.tallies import Tally
 from loom.kernel.text.commands import Commands
+from loom.kernel.text.tallies import format_tally
 from loom_cli.frame.advice import advise, exit_of_error
 
 if TYPE_CHECKING:
@@ -108,6 +110,11 @@ class Output:
             self.note(f"  {name}  {value}")
         if advice:
             self.note(f"  next: {advice}")
+
+    @property
+    def is_watched(self) -> bool:
+        """True if a terminal shows the progress."""
+        return self._stderr.isatty() and not self.json
 
     @contextmanager
     def progress(self, *, lines: bool = True) -> Iterator[Callable[[str], None]]:
@@ -249,5 +256,14 @@ def visible(text: str) -> str:
 
 def format_bar(verb: str, done: int, total: int) -> str:
     """Return a line for `Output.progress`."""
-    filled = BAR_CHARS * done // total
-    return f"{verb} {'█' * filled}{'░' * (BAR_CHARS - filled)} {done:,} of {total:,}"
+    return f"{verb} {_draw_bar(done, total)} {done:,} of {total:,}"
+
+
+def format_items(tally: Tally) -> str:
+    """Return a line with the progress of a batch."""
+    return f"{_draw_bar(tally.done + tally.failed, tally.total)} {format_tally(tally)}"
+
+
+def _draw_bar(done: int, total: int) -> str:
+    filled = BAR_CHARS * done // total if done < total else BAR_CHARS
+    return "█" * filled + "░" * (BAR_CHARS - filled)

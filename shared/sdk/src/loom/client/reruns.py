@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 import secrets
+import shlex
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
-from typing import Protocol
+from typing import Any, Protocol
 
 from loom import ids
 from loom.client.event_logs import read_between
@@ -18,9 +19,11 @@ from loom.kernel import calls as c
 from loom.kernel.model.events import Event, read_start
 from loom.kernel.model.heads import Head, Status
 from loom.kernel.model.parks import Edge
-from loom.kernel.reruns.entries import KEYED
 from loom.kernel.store.digests import chain_id
+from loom.kernel.text.tallies import LOST_ITEMS
 from loom.stores.event_store import EventStore
+
+PARTS_PREVIEWED = 100  # each costs a call that reads its whole log
 
 
 class Code(Protocol):
@@ -108,6 +111,9 @@ class Planner:
     async def _plan_below(self, head: Head, wish: Wish, rerun: Edge | None = None) -> list[Planned]:
         """Plan this rerun, after those of its children. `rerun`: the edge to a child that is planned already."""
         planned = await self._plan_one(head, wish, () if rerun is None else (rerun.child_key,))
+        if planned.preview.parts and not planned.call.keep_children:
+            preview = await preview_parts(self.store, planned.call, planned.preview)
+            planned = replace(planned, result=replace(planned.result, preview=preview))
         plan = []
         for child in planned.preview.children if planned.call.keep_children else ():
             if rerun is None or child != chain_id(rerun.child):
@@ -194,12 +200,39 @@ async def plan_undos(
     return await _preview(store, replace(call, last_seq=head.last_seq, undo=True, force=force, steps=named))
 
 
+async def preview_parts(store: EventStore, call: c.Rerun, preview: c.RerunPreview) -> c.RerunPreview:
+    """Return the preview with the questions and dangers of its parts. Each part is read in a call of its own."""
+    from loom.kernel.reruns.text import add_summary
+
+    parts, notes = list(preview.parts), list(preview.notes)
+    effects: dict[str, Any] = {name: getattr(preview, name) for name in ("asks", "twice", "after_failure", "undone")}
+    wishes = {name: getattr(call, name) for name in ("namespace", "new_keys", "keep_names", "repeat_names")}
+    for _ in range(PARTS_PREVIEWED):
+        if not parts:
+            break
+        part = parts.pop()
+        try:
+            theirs = (await _preview(store, c.Rerun(execution_id=part, incarnation=ids.ANY, **wishes))).preview
+        except Refused as error:
+            notes.append(f"the child {part} has no preview: {error}")
+            continue
+        parts += theirs.parts
+        notes += (note for note in theirs.notes if LOST_ITEMS in note)
+        for name in effects:
+            effects[name] += tuple(replace(each, child=each.child or part) for each in getattr(theirs, name))
+    if parts:
+        notes.append(f"the preview has read {PARTS_PREVIEWED} of the children, so the others may ask further questions")
+    return add_summary(replace(preview, notes=tuple(notes), **effects))
+
+
 async def _preview(store: EventStore, call: c.Rerun) -> Planned:
     result = await store.ask(replace(call, dry_run=True, batch_id=None))
     return Planned(call=replace(call, cut=result.cut, batch_id=secrets.token_hex(16)), result=result)
 
 
 def _name_effects(preview: c.RerunPreview) -> set[str]:
+    from loom.kernel.reruns.entries import KEYED
+
     effects = (*preview.kept, *preview.again, *preview.behind, *preview.asks)
     return {each.name for each in effects if each.name and each.type in (*KEYED, "child")}
 
@@ -212,7 +245,16 @@ def _drop_notes(planned: Planned, void: Collection[str]) -> Planned:
 
 
 async def apply_plan(store: EventStore, plan: Sequence[Planned]) -> c.RerunResult:
-    """Make the calls in their order, and return the result of the last one with its preview."""
+    """Make the calls in their order, and return the result of the last one with its preview.
+
+    Raises Invalid if parts have an open question, at which each of them would block.
+    """
+    asked = {each.name for planned in plan for each in planned.preview.asks if each.child}
+    if name := min(asked.difference(plan[-1].call.keep_names, plan[-1].call.repeat_names), default=None):
+        raise Invalid(
+            f"nothing was rerun, because children have run {name} after their failed items: "
+            f"add --keep {shlex.quote(name)} to use the old results, or --repeat {shlex.quote(name)} to run it again"
+        )
     results = [await store.ask(planned.call) for planned in plan]
     return replace(results[-1], preview=plan[-1].preview)
 

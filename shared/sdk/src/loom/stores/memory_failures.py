@@ -15,7 +15,10 @@ from loom.kernel.model.approvals import list_wanted
 from loom.kernel.model.debts import PREFIX
 from loom.kernel.model.events import Event, EventKind
 from loom.kernel.model.heads import DebtList, Head, Status
-from loom.kernel.model.parks import ChildWait, GroupWait, MessageWait, is_for_cancelled
+from loom.kernel.model.parks import ChildWait, Edge, GroupWait, MessageWait, is_for_cancelled
+from loom.kernel.model.raw_json import RawJson
+from loom.kernel.model.tallies import Tally, count_failed
+from loom.kernel.store import map_progress
 from loom.kernel.store.turns import cut_in_turns
 from loom.stores.memory_audit import AuditRows
 from loom.stores.memory_flow_control import LaneRows
@@ -30,6 +33,27 @@ class FailureRows(LaneRows, AuditRows):
     def last_failures(self, heads: tuple[int, ...]) -> dict[int, list[Event]]:
         searched = {head: reversed(self.log[head][-EVENTS_SEARCHED:]) for head in heads}
         return {head: list(islice(filter(_may_be_failure, log), FAILURES_READ)) for head, log in searched.items()}
+
+    def child_tallies(self, parents: tuple[Incarnation, ...]) -> tuple[tuple[Incarnation, Tally | None], ...]:
+        edges = (edge for edge in self._list_counted() if edge.parent.incarnation in parents)
+        return tuple((edge.parent.incarnation, edge.tally) for edge in edges)
+
+    def last_progress(self, heads: tuple[int, ...]) -> dict[int, RawJson]:
+        events = ((head, event) for head in heads for event in self.log[head][-map_progress.EVENTS_READ :])
+        return {head: event.payload for head, event in events if _has_tally(event)}
+
+    def with_failed_items(self, namespace: Namespace | None, since: Instant, limit: int) -> tuple[Head, ...]:
+        taken = [edge for edge in self._list_counted() if edge.consumed_at_seq is not None]
+        parents = self.heads_of(edge.parent.incarnation for edge in taken).values()
+        counting = {head.incarnation for head in parents if head.tally and head.status is not Status.CONTINUED}
+        covered = {edge.child.incarnation for edge in taken if edge.parent.incarnation in counting}
+        heads = (head for head in self.heads.values() if namespace in (None, head.namespace) and head.rerun_as is None)
+        ended = (h for h in heads if h.status in (Status.COMPLETED, Status.CONTINUED) and (h.ended_at or 0) > since)
+        found = (head for head in ended if count_failed(head.tally) and head.incarnation not in covered)
+        return cut_in_turns(found, name_workflow, limit)
+
+    def _list_counted(self) -> list[Edge]:
+        return [edge for edge in self.edges.values() if edge.tally and edge.status == "completed" and edge.input_digest]
 
     def live_notes(self, ref: str, namespace: Namespace | None, limit: int) -> tuple[tuple[Head, bytes], ...]:
         heads = (head for head in self.heads.values() if namespace in (None, head.namespace) and not head.ended)
@@ -137,6 +161,11 @@ def _sample(
 ) -> tuple[Head, ...]:
     kinds = islice(groupby(sorted(heads, key=kind_of), kind_of), kinds_max)
     return tuple(head for _, alike in kinds for head in islice(alike, alike_max))
+
+
+def _has_tally(event: Event) -> bool:
+    is_progress = event.kind == EventKind.STEP_COMPLETED and event.payload.startswith(map_progress.PREFIX)
+    return (is_progress or event.kind == EventKind.STEP_STARTED) and '"tally":[' in event.payload
 
 
 def _may_be_failure(event: Event) -> bool:

@@ -21,7 +21,6 @@ from loom.kernel.model.events import kind_of
 from loom.kernel.model.parks import UNREAD_MARK
 from loom.misuse import misuse, tolerate
 from loom.worker.commands.budgets import Key
-from loom.worker.commands.bugs import has_workflow_bug
 from loom.worker.commands.commands import (
     AttachChild,
     AwaitChild,
@@ -35,7 +34,7 @@ from loom.worker.commands.commands import (
     Sleep,
 )
 from loom.worker.commands.names import ID_CHARS_MAX, RUN_CHARS_MAX, check_id, check_key, check_name
-from loom.worker.event_loop import groups, mapping, old_waiting, waiting
+from loom.worker.event_loop import groups, old_waiting, waiting
 from loom.worker.event_loop.loop import WorkflowLoop
 from loom.worker.mistakes.findings import leave_unchecked
 from loom.worker.received import Names, Received, describe_batch, match_types
@@ -47,6 +46,7 @@ from loom.worker.workflow_state import WorkflowState
 P = ParamSpec("P")
 R = TypeVar("R")
 T = TypeVar("T")
+_Mapped = WorkflowRef[[T], R] | Callable[[T], Awaitable[R]]
 
 
 class Context:
@@ -547,32 +547,21 @@ class Context:
             return await self._commands.ask("gather", AwaitGroup(keys, policy, on_error))
 
     @overload
-    async def map(self, function: WorkflowRef[[T], R], items: Iterable[T], /, *, limit: int = 10) -> list[R]: ...
+    async def map(self, function: _Mapped[T, R], items: Iterable[T], /, *, limit: int = 10) -> list[R]: ...
     @overload
     async def map(
-        self, function: Callable[[T], Awaitable[R]], items: Iterable[T], /, *, limit: int = 10
-    ) -> list[R]: ...
+        self, function: _Mapped[T, R], items: Iterable[T], /, *, limit: int = 10, on_error: Literal["collect"],
+        max_failures: int | None = None,
+    ) -> list[R | BaseException]: ...  # fmt: skip
     @overload
     async def map(
-        self, function: WorkflowRef[[T], R], items: Iterable[T], /, *, limit: int = 10, on_error: Literal["collect"]
-    ) -> list[R | BaseException]: ...
-    @overload
+        self, function: Any, items: Iterable[Any], /, *, limit: int = 10, on_error: groups.OnError = "raise",
+        max_failures: int | None = None,
+    ) -> list[Any]: ...  # fmt: skip
     async def map(
-        self,
-        function: Callable[[T], Awaitable[R]],
-        items: Iterable[T],
-        /,
-        *,
-        limit: int = 10,
-        on_error: Literal["collect"],
-    ) -> list[R | BaseException]: ...
-    @overload
-    async def map(
-        self, function: Any, items: Iterable[Any], /, *, limit: int = 10, on_error: groups.OnError = "raise"
-    ) -> list[Any]: ...
-    async def map(
-        self, function: Any, items: Iterable[Any], /, *, limit: int = 10, on_error: groups.OnError = "raise"
-    ) -> list[Any]:
+        self, function: Any, items: Iterable[Any], /, *, limit: int = 10, on_error: groups.OnError = "raise",
+        max_failures: int | None = None,
+    ) -> list[Any]:  # fmt: skip
         """Run a step or a child for each item, at most `limit` at a time, and return the results in their order.
 
             thumbnails = await ctx.map(resize, pictures, limit=20)
@@ -584,18 +573,16 @@ class Context:
 
         With `on_error="raise"` the first failure is raised at once. No further item begins, and running steps are
         cancelled. Children keep running, as after `gather`. With `collect` exceptions take the place of results,
-        but a bug in your workflow's own code is still raised.
+        but a bug in your workflow's own code is still raised. Loom counts these failed items, and `loom rerun` repeats
+        them. After more than `max_failures` no further item starts, and the execution blocks until you resume it.
 
         Raises TypeError for a set, whose order differs between replays, and for an ordinary function.
         """
         branch = self._commands.branch(of_ids=True)
-        items = mapping.list_items(items, limit, on_error)
         is_child = isinstance(function, WorkflowRef | str)
         begin = partial(self.run_child, function) if is_child else function
-        raises = has_workflow_bug if on_error == "collect" else lambda error: True
         name = as_ref(function).name if is_child else name_function(function)
-        with self._state.maps.track(branch, name, len(items), limit) as progress:
-            return await mapping.call_each(begin, items, raises, progress, self._state.maps.choose_limit)
+        return await self._state.maps.run(branch, name, begin, items, limit, on_error, max_failures)
 
     async def await_child(self, handle: ChildHandle[R]) -> R:
         """Return the child's result, as `await handle` does. Raises ChildFailed if the child didn't complete."""

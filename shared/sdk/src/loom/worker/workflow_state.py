@@ -10,12 +10,13 @@ from typing import Any
 
 from loom.ids import ExecutionRef, Instant
 from loom.kernel.model import payloads as p
+from loom.kernel.model.command_ids import branch_in
 from loom.kernel.model.events import Event, EventKind
 from loom.kernel.schedules.zones import decode_rules
 from loom.worker.approvals import Approvals
 from loom.worker.commands.budgets import Declarations
 from loom.worker.commands.cancels import Cancels, Start
-from loom.worker.commands.commands import Commands
+from loom.worker.commands.commands import BeginChild, Command, Commands
 from loom.worker.commands.debts import Debts
 from loom.worker.commands.maps import Maps
 from loom.worker.commands.patches import Patches
@@ -47,7 +48,7 @@ class WorkflowState:
         self.board = StatusBoard()
         self.budgets = Declarations(commands)
         self.patches = Patches()
-        self.maps = commands.maps = Maps(self.patches)
+        self.maps = commands.maps = Maps(self.patches, counts_items=self.rules.counts_items)
         commands.loop.is_tolerant = None if self.rules.tolerates_data else self.patches.is_tolerant
         self._places: dict[str, int] | None = None  # of the starts in a replay, by command
         self._run = run  # in generated keys
@@ -138,9 +139,11 @@ class WorkflowState:
         if is_fork:
             self._seed, self._generators = execution.incarnation, {}
 
-    def add_outcome(self, key: str, outcome: Any | BaseException) -> None:
+    def add_outcome(self, start: Command, payload: p.ChildOutcome, outcome: Any | BaseException) -> None:
         """Store a child's result or error, which the log has now."""
-        self.outcomes[key] = len(self.outcomes), outcome
+        self.outcomes[payload["key"]] = len(self.outcomes), outcome
+        if "tally" in payload and isinstance(start.request, BeginChild):
+            self.maps.items.count_child(branch_in(start.id), payload["tally"])
 
     def list_outcomes(self) -> dict[str, Any]:
         """Return the results and errors of the children that have ended, by key."""
@@ -155,3 +158,5 @@ class WorkflowState:
         if self.debts.is_used or "kept" in vars(self.debts):
             self.debts.close()
         self.sagas.completed.clear()
+        if self.maps.has_items:
+            self.maps.items.ended.clear()

@@ -230,17 +230,17 @@ class Database:
         self._call_s = call_s
         self._calls: set[asyncio.Task[object]] = set()
 
-    async def run(self, work: Work[_T], *, again: bool = False) -> _T:
+    async def run(self, work: Work[_T], *, again: bool = False, more_s: float = 0) -> _T:
         """Run `work` on a connection of its own. When its time is up, the connection is aborted.
 
         With `again`, the work is repeated in the remaining time if its outcome is unknown. It must recognise what it
-        wrote the first time.
+        wrote the first time. `more_s`: the time that long work gets beyond the usual limit.
 
         If the caller is cancelled, the work still runs to its end: a cancelled commit would take effect without waiting
         for the standby (H23). Raises Busy, StoreUnavailable, OutcomeUnknown.
         """
         result: asyncio.Future[_T] = asyncio.get_running_loop().create_future()
-        call = asyncio.ensure_future(self._run_again_if_unknown(work, again, result))
+        call = asyncio.ensure_future(self._run_again_if_unknown(work, again, more_s, result))
         self._calls.add(call)
         call.add_done_callback(partial(self._on_done, result))
         return await result
@@ -272,8 +272,8 @@ class Database:
         elif not result.done():
             result.set_result(call.result())
 
-    async def _run_again_if_unknown(self, work: Work[_T], again: bool, result: asyncio.Future[_T]) -> _T:
-        deadline = time.monotonic() + self._call_s
+    async def _run_again_if_unknown(self, work: Work[_T], again: bool, more_s: float, result: asyncio.Future[_T]) -> _T:
+        deadline = time.monotonic() + self._call_s + more_s
         try:
             return await self._run(work, deadline, result)
         except (OutcomeUnknown, CannotWrite):  # the next connection may be to the new primary

@@ -8,7 +8,6 @@ from decimal import Decimal
 from types import SimpleNamespace
 
 import asyncpg
-import pydantic
 import pytest
 
 import loom
@@ -203,9 +202,7 @@ class Frozen(Exception):
     pass
 
 
-@pytest.mark.parametrize(
-    "cls", [Frozen, Exception, KeyboardInterrupt, ExceptionGroup, pydantic.ValidationError, loom.StepFailed, "SoldOut"]
-)
+@pytest.mark.parametrize("cls", [Frozen, Exception, KeyboardInterrupt, ExceptionGroup, loom.StepFailed, "SoldOut"])
 def test_class_that_can_not_be_combined_is_refused_at_the_definition(cls):
     with pytest.raises(TypeError, match="`raises` "):
         loom.step(raises=[cls])(charge.plain)

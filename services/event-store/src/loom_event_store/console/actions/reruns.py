@@ -8,6 +8,7 @@ from urllib.parse import quote
 
 from htpy import Node, a, div, li, p, strong, ul
 
+from loom.client.reruns import preview_parts
 from loom.errors import IllegalTransition
 from loom.ids import Sequence
 from loom.kernel import calls as c
@@ -96,6 +97,9 @@ class Rerun(Action):
         if after and form.query.get(UNDONE):
             seen = replace(seen, undone=(form.query[UNDONE],))
             result, preview = await _try_rerun(form, seen)
+        if preview.parts:
+            preview = await preview_parts(form, _make_rerun(form, seen), preview)
+        of_parts = {words.name_effect(each) for each in preview.asks if each.child}
         asks = tuple(dict.fromkeys(map(words.name_effect, preview.asks)))
         return Preview(
             replace(seen, seq=result.last_seq, cut=result.cut, asks=asks),
@@ -103,7 +107,7 @@ class Rerun(Action):
             (_show_summary(preview), _show_effects(preview)),
             preview.handled or (UNCHECKED if UNCHECKED in preview.notes else None),
             warnings=_list_warnings(preview),
-            fields=tuple(_make_question(name, is_required=False) for name in asks),
+            fields=tuple(_make_question(name, is_required=name in of_parts) for name in asks),
         )
 
     async def apply(self, form: Form, seen: Seen) -> None:

@@ -29,6 +29,7 @@ from loom_event_store.console.execution.log import show_events
 from loom_event_store.console.execution.panel import add_panel
 from loom_event_store.console.execution.recap import show_recap
 from loom_event_store.console.execution.relatives import read_relatives
+from loom_event_store.console.execution.tallies import show_tally
 from loom_event_store.console.execution.values import show_failure, show_value
 from loom_event_store.console.folded_logs import VALUE_CHARS, Reading
 from loom_event_store.console.links import (
@@ -69,6 +70,7 @@ async def make_overview(visit: Visit) -> Page:
     main = (
         show_title(head, buttons.for_execution(head, why.reasons)),
         _headline(reading, facts, buttons, visit.server),
+        show_tally(why.tally),
         await read_debts(visit, head),
         await read_budgets(visit, head),
         bool(reading.log.latest)

@@ -165,7 +165,7 @@ BEGIN
          CROSS JOIN LATERAL (SELECT * FROM events WHERE head = h.head AND seq = h.last_seq LIMIT 1) AS last
          WHERE h.head = ANY (p_heads)
     ), ended AS (
-        UPDATE edges AS e SET status = final_status, outcome = payload, types = children.types
+        UPDATE edges AS e SET status = final_status, outcome = payload, types = children.types, tally = item_tally
           FROM children, unnest(children.edges) AS own (edge)
          WHERE e.edge = own.edge
         RETURNING e.*, head, last_seq, ended_at, trace

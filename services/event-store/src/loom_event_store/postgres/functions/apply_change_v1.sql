@@ -20,7 +20,8 @@ BEGIN
                             'rules', rules, 'subject', subject, 'rerun_of', rerun_of, 'rerun_as', rerun_as,
                             'group', "group", 'priority', priority, 'shares_slot', shares_slot,
                             'successor', successor, 'inbox_mark', inbox_mark, 'budgets', budgets,
-                            'debts', debts, 'debt_list', debt_list, 'skips_unawaited', skips_unawaited, 'heir', heir
+                            'debts', debts, 'debt_list', debt_list, 'skips_unawaited', skips_unawaited, 'heir', heir,
+                            'item_tally', item_tally
                         ) FROM heads
                   WHERE incarnation = (new_row->>'incarnation')::bigint AND new_row->>'status' <> 'deleted'),
                 '{"replay": 1, "failures": 0}'
@@ -34,7 +35,7 @@ BEGIN
                 final_status, result_digest, postponed_until, deletion, rerun_of, rerun_as,
                 traceparent, replay, note, failures, failure, quarantined_at,
                 lease_ms, delay_ms, rules, subject, "group", priority, shares_slot, successor, inbox_mark, budgets,
-                debts, debt_list, skips_unawaited, heir, debt_kinds
+                debts, debt_list, skips_unawaited, heir, item_tally, debt_kinds
             ) = (
                 excluded.namespace, excluded.execution_id, excluded.incarnation, excluded.chain, excluded.link,
                 excluded.unfenced, excluded.token, excluded.grant_hash, excluded.owner, excluded.lease_until,
@@ -49,6 +50,7 @@ BEGIN
                 excluded.quarantined_at, excluded.lease_ms, excluded.delay_ms, excluded.rules, excluded.subject,
                 excluded."group", excluded.priority, excluded.shares_slot, excluded.successor, excluded.inbox_mark,
                 excluded.budgets, excluded.debts, excluded.debt_list, excluded.skips_unawaited, excluded.heir,
+                excluded.item_tally,
                 excluded.debt_kinds -- an older version erases it on purpose, because it may have changed the debts
             );
             IF new_row->>'status' IN ('completed', 'failed', 'cancelled', 'continued') THEN
@@ -62,21 +64,22 @@ BEGIN
         WHEN 'edge' THEN
             INSERT INTO edges (
                 parent_head, parent_incarnation, child_key, child_namespace, child_id, child_incarnation, status,
-                outcome, types, on_parent_close, scope, ignored, consumed_at_seq, workflow, input_digest, awaited, judged
+                outcome, types, on_parent_close, scope, ignored, consumed_at_seq, workflow, input_digest, awaited, tally,
+                judged
             ) SELECT
                 heads.head, given.parent_incarnation, given.child_key, given.child_namespace, given.child_id,
                 given.child_incarnation, given.status, given.outcome, given.types, given.on_parent_close, given.scope,
-                given.ignored, given.consumed_at_seq, given.workflow, given.input_digest, given.awaited,
+                given.ignored, given.consumed_at_seq, given.workflow, given.input_digest, given.awaited, given.tally,
                 coalesce(given.judged, false) -- older versions don't send it
               FROM jsonb_populate_record(NULL::edges, new_row) AS given
               JOIN heads ON heads.incarnation = given.parent_incarnation
             ON CONFLICT (parent_head, parent_incarnation, child_key) DO UPDATE SET (
                 child_namespace, child_id, child_incarnation, status, outcome, on_parent_close, scope, ignored, consumed_at_seq,
-                awaited, judged, types
+                awaited, tally, judged, types
             ) = (
                 excluded.child_namespace, excluded.child_id, excluded.child_incarnation, excluded.status,
                 excluded.outcome, excluded.on_parent_close, excluded.scope, excluded.ignored, excluded.consumed_at_seq,
-                coalesce(excluded.awaited, edges.awaited),
+                coalesce(excluded.awaited, edges.awaited), excluded.tally,
                 excluded.judged, -- older versions don't send the types: keep them as long as the outcome
                 CASE WHEN excluded.outcome IS NOT NULL THEN coalesce(excluded.types, edges.types) END
             );

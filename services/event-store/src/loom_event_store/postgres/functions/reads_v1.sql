@@ -30,7 +30,7 @@ BEGIN
          CROSS JOIN LATERAL (
             SELECT h.namespace AS parent_namespace, h.execution_id AS parent_id, parent_incarnation, child_key,
                    child_namespace, child_id, child_incarnation, status, NULL AS outcome, NULL AS types,
-                   on_parent_close, scope, ignored, consumed_at_seq, workflow, input_digest, judged, awaited
+                   on_parent_close, scope, ignored, consumed_at_seq, workflow, input_digest, judged, awaited, tally
               FROM edge_named(h.head, h.incarnation, wanted.key)
          ) AS named
     );

@@ -32,7 +32,7 @@ LANGUAGE plpgsql VOLATILE SET search_path = event_store, pg_temp AS $$
 BEGIN
     UPDATE heads SET status = 'deleted', status_at = at, deletion = p_deletion, last_position = NULL, log_bytes = 0,
            archived_seq = NULL, note = NULL, subject = NULL, "group" = NULL, budgets = NULL, postponed_until = NULL,
-           debts = NULL, debt_list = NULL, debt_kinds = NULL,
+           debts = NULL, debt_list = NULL, debt_kinds = NULL, item_tally = NULL,
            result_digest = CASE WHEN subject IS NULL THEN result_digest END,
            failure = CASE WHEN subject IS NULL THEN failure END
      WHERE head = ANY (p_heads);

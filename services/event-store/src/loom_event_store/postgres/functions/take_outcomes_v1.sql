@@ -67,5 +67,6 @@ LANGUAGE sql STABLE AS $$
     SELECT '{"key":' || to_json(e.child_key)::text || ',"child":{"namespace":' || to_json(e.child_namespace)::text
         || ',"execution_id":' || to_json(e.child_id)::text || ',"incarnation":"' || e.child_incarnation
         || '"},"status":"' || e.status || '","outcome":' || coalesce(e.outcome, 'null')
-        || ',"wait":' || coalesce(to_json(wait)::text, 'null') || '}'
+        || ',"wait":' || coalesce(to_json(wait)::text, 'null')
+        || coalesce(',"tally":' || CASE WHEN e.status = 'completed' THEN e.tally END, '') || '}'
 $$;

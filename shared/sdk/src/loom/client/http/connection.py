@@ -25,6 +25,7 @@ from loom.kernel.calls import (
     Renew,
     RenewBatch,
 )
+from loom.kernel.calls.reruns import RERUN_MS, may_rerun
 from loom.retention.erasures import Erase
 from loom.retention.sweeps import SweepNow
 from loom.wire.batches import BatchedResponse
@@ -86,7 +87,7 @@ class HttpClient:
             url, body, headers = url_of(path, call), body_of(path, call), headers_of(path, call)
         except UnicodeEncodeError as error:
             raise Invalid(f"{path.name} has text with a lone surrogate, which can't be sent: {error.reason}") from None
-        wait_ms = getattr(call, "wait_ms", 0)
+        wait_ms = RERUN_MS if may_rerun(call) else getattr(call, "wait_ms", 0)
         response = await self.call(
             path.method,
             url,

@@ -22,6 +22,8 @@ class Need:
     that holds it up.
 
     `debt`: the first of the doubts that have the same step and error.
+
+    With the code `failed-items`, `key` is the cause, and `count` is the number of executions that have such items.
     """
 
     code: str
@@ -71,7 +73,7 @@ class ListNeeds(Query[Needs]):
     """List executions that need action, in all namespaces.
 
     They have a finding of the audit, are blocked, have failed or timed out, have a hung or failing step or no worker,
-    are overdue, wait for an approval, have debts, or have left messages for a next run.
+    are overdue, wait for an approval, have debts or failed items, or have left messages for a next run.
     Paused queues and schedules in trouble are listed, too, perhaps without executions.
     The call reads a limited number of rows, however many executions there are.
     """

@@ -10,6 +10,7 @@ from loom.kernel.model.events import Event
 from loom.kernel.model.heads import GrantRow, Head, RefusalRow
 from loom.kernel.model.parks import Edge
 from loom.kernel.model.records import Meta
+from loom.kernel.model.tallies import Tally
 
 
 @lenient_dataclass
@@ -112,7 +113,7 @@ class Why:
 
     `causes`: the children and further descendants that the execution waits for, parents first. `culprit`: the execution
     that holds up the others. `sentence` explains this in words. `next` says how the culprit continues, or what you have
-    to do.
+    to do. `tally`: the items of the maps that collect, also those of running and completed children.
     """
 
     now: Instant
@@ -122,6 +123,7 @@ class Why:
     culprit: ExecutionRef
     sentence: str
     next: str
+    tally: Tally | None = None
 
     @property
     def explained(self) -> tuple[Cause, ...]:

@@ -15,7 +15,11 @@ from loom.ids import (
     strict_dataclass,
 )
 from loom.kernel.calls.call import Call
+from loom.kernel.calls.children import StartChild
 from loom.kernel.model.raw_json import RawJson
+
+RERUN_MS = 60_000
+"""The further time that a call gets if it may rerun an execution, because it reads and copies a whole log."""
 
 
 @lenient_dataclass
@@ -59,7 +63,9 @@ class RerunPreview:
       example a refund
     - `undone`: the steps that were undone, including steps of `children`. An undone step runs again, unless you supply
       a result
-    - `children`: the children that have failed or were cancelled, and go on from their own logs
+    - `children`: the children that have failed, were cancelled or have failed items, and go on from their own logs
+    - `parts`: the completed children among `children`, which only repeat their failed items
+    - `failed_items`: the number of failed items of maps that run again, including the items of `parts`
     - `notes`: further consequences, in words
     - `unread`: the messages that wait in the new run's inbox
     - `forks`: the old run's forks that have completed or are in progress, and so may do the same work
@@ -82,6 +88,8 @@ class RerunPreview:
     forks: tuple[ExecutionId, ...] = ()
     handled: str | None = None
     undos: tuple[PastEffect, ...] = ()
+    parts: tuple[ExecutionId, ...] = ()
+    failed_items: int = 0
 
 
 @lenient_dataclass
@@ -157,3 +165,8 @@ class Rerun(Call[RerunResult]):
     undo: bool = False
     force: bool = False
     steps: tuple[str, ...] = ()
+
+
+def may_rerun(call: object) -> bool:
+    """Return whether the call may read and copy a whole log."""
+    return isinstance(call, Rerun) or (isinstance(call, StartChild) and call.kept is not None)

@@ -18,6 +18,8 @@ from loom.kernel.model.events import Event, EventKind
 from loom.kernel.model.heads import Head
 from loom.kernel.model.parks import OperatorWait
 from loom.kernel.model.questions import describe_question, locate_question
+from loom.kernel.model.raw_json import RawJson
+from loom.kernel.model.tallies import Tally
 from loom.kernel.store.view import View
 from loom.kernel.text.events import format_block, shorten
 from loom.kernel.text.tracebacks import cut_causes, locate_frame
@@ -43,10 +45,16 @@ _BLOCK = re.compile(r"(?:(\S+): )??([A-Z_]\w*|\w+(?= at ))(?: at (.+?):(\d+) in 
 
 
 class OriginView(View, Protocol):
-    """A view that also reads the failures in logs."""
+    """A view that also reads the failures in logs, and the counts of items."""
 
     def last_failures(self, heads: tuple[int, ...]) -> dict[int, list[Event]]:
         """Return the last FAILURES_READ failures of each head, newest first: its own, those of steps and children."""
+
+    def child_tallies(self, parents: tuple[Incarnation, ...]) -> tuple[tuple[Incarnation, Tally | None], ...]:
+        """Return the tallies of the completed children that these runs have started, each with its parent."""
+
+    def last_progress(self, heads: tuple[int, ...]) -> dict[int, RawJson]:
+        """Return each head's newest payload with a tally, from the last events that `map_progress` searches."""
 
 
 class _Raised(NamedTuple):

@@ -14,6 +14,7 @@ from loom.kernel.explain.missed_messages import list_left, list_missed
 from loom.kernel.explain.origins import OriginView, format_origin, trace_origins
 from loom.kernel.explain.ownership import list_token_records
 from loom.kernel.explain.steps import list_last_reports, locate_retry
+from loom.kernel.explain.tallies import count_items, list_uncounted
 from loom.kernel.explain.text import advise_on_debts, format_next, format_why
 from loom.kernel.explain.why import CHILDREN_SHOWN, Diagnostics, locate_culprit, why
 from loom.kernel.model import open_waits
@@ -52,6 +53,7 @@ def read_why(view: OriginView, call: c.ReadWhy, limits: Limits) -> c.Why:
     events = view.last_events(head.row_id, map_progress.EVENTS_READ) if head.status in LIVE else ()
     first = _cause(view, 0, head, now, limits, events, view.once(_read_after_failure, head))
     first = replace(first, reasons=(*first.reasons, *view.once(explain_debts, head)))
+    tally = view.once(count_items, head, next((each.total or 0 for each in first.reasons if each.code == "map"), 0))
     causes = tuple(_follow(view, first, limits, now))
     way, reason = locate_culprit(causes)
     *parents, last = (cause.head for cause in way)
@@ -64,6 +66,7 @@ def read_why(view: OriginView, call: c.ReadWhy, limits: Limits) -> c.Why:
         culprit=way[-1].head.ref,
         sentence=format_why(way, reason),
         next=" ".join((advice, *advise_on_debts(first))).strip(),
+        tally=tally,
     )
 
 
@@ -114,7 +117,7 @@ def _cause(
         outdated=count_outdated(view, head, now),
         known=view.known_workflows(head, since=Instant(now - POLL_SEEN_MS)),
         running_steps=_read_running_steps(view, head),
-        maps=map_progress.list_progress(events, has_blocked_steps=bool(blocked)),
+        maps=(*map_progress.list_progress(events, has_blocked_steps=bool(blocked)), *list_uncounted(view, head)),
         missed=(*list_missed(view, head, head.waits or noted, events), *(() if depth else list_left(view, head))),
         failed_children=() if depth else tuple(list_failed_children(view, head)),
         error=_read_error(view, head),

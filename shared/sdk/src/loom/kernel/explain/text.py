@@ -12,12 +12,14 @@ from loom.kernel.model.command_ids import name_in
 from loom.kernel.model.heads import Head, Status
 from loom.kernel.model.questions import is_about_key
 from loom.kernel.model.routed_steps import WORKFLOW_PREFIX, read_route
+from loom.kernel.model.tallies import count_failed
 from loom.kernel.model.times import LAST
 from loom.kernel.store.digests import chain_id
 from loom.kernel.text.budgets import is_spent
 from loom.kernel.text.commands import needs_new_code
 from loom.kernel.text.debts import format_number
 from loom.kernel.text.missed_messages import format_message, format_never_read, format_unanswered
+from loom.kernel.text.tallies import RERUN_ADVICE, format_causes, format_failed
 from loom.kernel.text.times import show_duration, show_second
 
 MESSAGES_SHOWN = 20
@@ -45,6 +47,8 @@ _NEXT = {
     "workers-full": "The next free worker takes the execution. Start more workers if that takes too long.",
     "paused": "No worker gets the execution until you resume the queue.",
     "no-queue": "Claim the execution by its ID, or start the workflow again on a queue.",
+    "runnable": "The next free worker takes the execution.",
+    "not-before": "The next free worker takes the execution.",
     "debounced": "A further start may delay the run. The run gets the arguments of the last start.",
 }
 """The advice that only depends on the code."""
@@ -84,10 +88,11 @@ def format_reason(head: Head, reason: Reason, now: Instant) -> str:
         case "child":
             return f"waits for its child {reason.key}"
         case "failed-children":
-            children = "1 failed child" if reason.count == 1 else f"{reason.count} failed children"
-            return f"has {'' if reason.total else 'over '}{children}: {reason.detail}"
+            return _format_failed_children(reason)
         case "map":
             return f"has finished {reason.count} of {reason.total} items of its map of {reason.detail}"
+        case "not-counted":
+            return "has begun under older replay rules, so its failed items are not counted"
         case "unread":
             return f"has unread messages that it doesn't wait for now: {reason.detail}"
         case "never-read":
@@ -164,9 +169,16 @@ def format_reason(head: Head, reason: Reason, now: Instant) -> str:
         case "deleted":
             by = f", by {head.deletion}" if head.deletion else ""
             return f"was deleted after it {_format_end(reason.detail or '')}{by}"
-        case ended:
-            rerun = "" if head.rerun_as is None else f", and was rerun as {chain_id(head.ref)}"
-            return f"{_format_end(ended)} {past} ago{rerun}" + (f": {reason.detail}" if reason.detail else "")
+        case _:
+            return _format_ended(head, reason, past)
+
+
+def _format_ended(head: Head, reason: Reason, past: str) -> str:
+    rerun = "" if head.rerun_as is None else f", and was rerun as {chain_id(head.ref)}"
+    text = f"{_format_end(reason.code)} {past} ago{rerun}"
+    if head.tally and head.tally.failed and not reason.detail:
+        return f"{text}, {format_failed(head.tally)}: {format_causes(head.tally)}"
+    return f"{text}: {reason.detail}" if reason.detail else text
 
 
 def _format_step(reason: Reason, now: Instant) -> str:
@@ -190,6 +202,11 @@ def _format_step(reason: Reason, now: Instant) -> str:
         case _:
             age = "" if reason.since is None else f" {show_duration(max(0, now - reason.since))} ago"
             return f"got the last report of its step {reason.key}{age}: {reason.detail}"
+
+
+def _format_failed_children(reason: Reason) -> str:
+    children = "1 failed child" if reason.count == 1 else f"{reason.count} failed children"
+    return f"has {'' if reason.total else 'over '}{children}: {reason.detail}"
 
 
 def _format_pollers(workers: int) -> str:
@@ -296,6 +313,8 @@ def format_next(head: Head, reason: Reason, now: Instant, parents: Sequence[Head
                 else ""
             )
             return AFTER_RETRIES + wakes
+        case "completed" if count_failed(head.tally) and head.is_rerunnable:
+            return RERUN_ADVICE
         case "replacement":
             return f"The new run begins when the current run of {chain_id(head.ref)} has ended."
         case "hung":
@@ -328,8 +347,6 @@ def format_next(head: Head, reason: Reason, now: Instant, parents: Sequence[Head
             return f"A worker tries the execution alone in {show_duration(reason.until - now)}."
         case "quarantined":
             return "The next free worker tries the execution alone."
-        case "runnable" | "not-before":
-            return "The next free worker takes the execution."
         case "owned":
             return f"If {reason.owner} dies, another worker takes over."
     return _NEXT.get(reason.code, "")
@@ -377,7 +394,7 @@ def _locate_failing(reason: Reason, reasons: Sequence[Reason]) -> Reason | None:
 def _format_beside(way: Sequence[Cause], reason: Reason) -> str:
     """Return the sentences about all that matters besides `reason`."""
     own = ("cancelled-children", "failed-children", "map", "unread", "set-aside", "replaced", *LEFT_AT_END, *OF_DEBTS)
-    beside = [(way[0], each) for each in way[0].reasons if each.code in own]
+    beside = [(way[0], each) for each in way[0].reasons if each.code in (*own, "not-counted")]
     beside += [
         (cause, each) for cause in way for each in cause.reasons if each.code in ("will-block", "refused-decision")
     ]

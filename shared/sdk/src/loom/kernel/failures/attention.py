@@ -16,6 +16,7 @@ from loom.kernel.explain.queries import POLL_SEEN_MS, count_outdated
 from loom.kernel.explain.why import explain_approval
 from loom.kernel.failures.queries import OLDEST_SHOWN, add_sorted, make_need, read_failures
 from loom.kernel.failures.rows import FailureView, InProgress, Sorted, is_troubled
+from loom.kernel.failures.tallies import group_failed_items
 from loom.kernel.failures.text import (
     format_children,
     format_cut,
@@ -89,11 +90,14 @@ def list_needs(
     debts = view.once(list_debt_needs, namespace, Instant(now - limits.cancel_deadline_ms))
     seen = seen | debts.row_ids
     troubles = [make_need(group) for group in failures.items if _is_need(group, now)]
+    of_items = view.once(_list_failed_items, namespace, now)
+    troubles += of_items[:GROUPS_MAX]
     troubles += list_schedule_needs(view, namespace, now)
     troubles += _list_paused(view, namespace, now)
     items = (*findings, *debts.items, *troubles, *(need for kind in waits for need in kind))
     notes = *_describe_holds(view, namespace, now, seen), *_describe_unlisted(view, namespace, failures)
     notes += tuple(map(format_hidden, ["debts"] * debts.may_hide + hidden))
+    notes += (format_hidden("failed-items"),) * (len(of_items) > GROUPS_MAX or any(need.more for need in of_items))
     needs = c.Needs(
         now=now,
         items=items,
@@ -103,6 +107,11 @@ def list_needs(
         gates=_list_gates(view),
     )
     return add_sorted(view, namespace, needs)
+
+
+def _list_failed_items(view: AttentionView, namespace: Namespace | None, now: Instant) -> list[c.Need]:
+    heads = view.with_failed_items(namespace, Instant(now - FAILURE_NEEDS_MS), LOOKED_MAX)
+    return group_failed_items(heads, more=len(heads) == LOOKED_MAX)
 
 
 def _list_gates(view: AttentionView) -> tuple[c.PendingGate, ...]:

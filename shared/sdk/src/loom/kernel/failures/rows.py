@@ -73,7 +73,7 @@ class Sorted(Generic[A]):
 class FailureView(OriginView, Protocol):
     """A view that also reads troubles. The namespace None stands for all.
 
-    In `live_notes` and `ended_before_messages`, the workflows share the limit evenly.
+    In `live_notes`, `with_failed_items` and `ended_before_messages`, the workflows share the limit evenly.
     """
 
     def unsorted(self, namespace: Namespace | None, limit: int) -> tuple[Head, ...]:
@@ -107,6 +107,12 @@ class FailureView(OriginView, Protocol):
 
     def unsearched(self, overdue_at: Instant) -> tuple[str, ...]:
         """Return the codes of the needs for which the three methods above don't search all rows of the store."""
+
+    def with_failed_items(self, namespace: Namespace | None, since: Instant, limit: int) -> tuple[Head, ...]:
+        """Return completed and continued runs with failed items that have ended after `since`, and have no rerun.
+
+        Leave out a child whose parent has counted its items, unless the parent has continued and so can't be rerun.
+        """
 
     def in_progress(
         self,

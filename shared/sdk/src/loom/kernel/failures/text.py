@@ -11,8 +11,10 @@ from loom.kernel.explain.origins import format_origin
 from loom.kernel.explain.text import AFTER_MISMATCH, AFTER_RETRIES, AFTER_RETURN, format_outdated
 from loom.kernel.model.command_ids import name_in
 from loom.kernel.model.heads import Head
+from loom.kernel.store.digests import chain_id
 from loom.kernel.text.commands import needs_new_code
 from loom.kernel.text.debts import advise_on
+from loom.kernel.text.tallies import RERUN_ADVICE
 from loom.kernel.text.times import show_second
 
 PARTIAL = "Loom is still finding the causes of some failures, so these numbers may grow."
@@ -32,10 +34,12 @@ _IN_PROGRESS = {
 _ADVICE = {
     "retrying": AFTER_RETRIES,
     "returned": AFTER_RETURN,
+    "failed-items": RERUN_ADVICE,
     "messages-waiting": "A start, a further message or a rerun passes the messages on. Deleting the run drops them.",
 }
 _LISTED_BY = {
     "debts": ("debts", "`loom debts` lists all debts"),
+    "failed-items": ("failed items", "`loom list --status completed` counts those of each execution"),
     "finding": ("findings", "`loom audit` lists all findings"),
     "retrying": ("failing steps", "ask `loom why` about the executions in `loom list --workflow NAME`"),
     "hung": ("hung steps", "ask `loom why` about the executions in `loom list --status running`"),
@@ -52,6 +56,8 @@ def advise(need: Need) -> str | None:
     """Return what to do about a need, or None if its text and its commands suffice."""
     if needs_new_code(need):
         return AFTER_MISMATCH
+    if need.code == "failed-items" and chain_id(need.oldest[0]) != need.oldest[0].execution_id:
+        return "A later run has the id, so a rerun isn't possible. Start a new execution for the failed items."
     return advise_on(need.debt) if need.debt else _ADVICE.get(need.code)
 
 
@@ -68,6 +74,12 @@ def format_failures(workflow: str, status: str, origin: Origin, *, count: int, m
         return f"{_format_executions(count, more)} of {workflow} timed out: {origin.message}"
     verb = "failed" if status == "failed" else "is blocked" if count == 1 and not more else "are blocked"
     return f"{_format_executions(count, more)} of {workflow} {verb}: {format_origin(origin)}"
+
+
+def format_failed_items(workflow: str, cause: str, items: int, *, count: int, more: bool) -> str:
+    """Describe the items of `count` executions that have the same cause."""
+    failed = f"{format_count(items, more)} item{'s' if items > 1 or more else ''} failed"
+    return f"{failed} in {_format_executions(count, more)} of {workflow}: {cause}"
 
 
 def format_children(groups: Sequence[FailureGroup]) -> str:

@@ -18,6 +18,7 @@ class BlockCode(StrEnum):
     ERROR = "error"  # a resume repeats what has failed
     LOGGED_ERROR = "logged-error"  # only a rerun helps; `at` may be the command that has failed
     MAP_TOO_LARGE = "map-too-large"  # `at` describes the map
+    TOO_MANY_FAILURES = "too-many-failures"  # of the items of a map
     UNAWAITED_FAILURE = "unawaited-failure"
     VERDICT = "verdict"  # `at` is the step with `once`
     INVARIANT = "invariant"  # the worker has found a fault in Loom itself

@@ -6,6 +6,7 @@ The default key of a child has the same form. Other engines write any text, so n
 from __future__ import annotations
 
 import re
+from collections.abc import Iterator
 
 FIRST_BRANCH = "0"
 
@@ -27,6 +28,13 @@ def is_command_id(text: str) -> bool:
 def branch_in(command: str) -> str:
     """Return the branch in the id of a command."""
     return command.partition("/")[0]
+
+
+def iterate_branches(branch: str) -> Iterator[str]:
+    """Yield this branch and those above it, the innermost first."""
+    while branch:
+        yield branch
+        branch = branch.rpartition(".")[0]
 
 
 def name_in(command: str) -> str:

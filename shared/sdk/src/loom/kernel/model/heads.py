@@ -25,6 +25,7 @@ from loom.kernel.model.parks import EdgeStatus, OperatorWait, Wait
 from loom.kernel.model.raw_json import RawJson
 from loom.kernel.model.replay_rules import rules_of
 from loom.kernel.model.routed_steps import read_route
+from loom.kernel.model.tallies import Tally
 
 
 class Status(StrEnum):
@@ -67,6 +68,7 @@ class Head:
     `group`: the group whose turns and limits the execution shares. `priority`: the priority, or null for 0.
     `budgets`: the budgets that apply to the steps. `debts`: the open debts, or null if there are none.
     `skips_unawaited`: true if the run has begun while the gate `unawaited-steps` was off.
+    `tally`: the items of the maps that collect, with the items of completed children. It is null until the run ends.
     """
 
     JSON_PROPERTIES = ("display_status",)
@@ -123,6 +125,7 @@ class Head:
     budgets: tuple[Budget, ...] = ()
     debts: DebtCounts | None = None
     skips_unawaited: bool | None = None  # never False
+    tally: Tally | None = None
     # Hidden fields never leave the store.
     row_id: int = field(default=0, metadata={"hidden": True})  # the surrogate key
     heir: Incarnation | None = field(default=None, metadata={"hidden": True})  # the fork that serves as its rerun

@@ -70,6 +70,7 @@ LEGAL: dict[EventKind | None, dict[Writer, frozenset[Status]]] = {
     EventKind.EXECUTION_PATCHED: _OWN,
     EventKind.EXECUTION_STEP_DELAYED: _OWN,
     EventKind.EXECUTION_STEP_BEGUN: _OWN,
+    EventKind.EXECUTION_ITEMS_COUNTED: _OWN,
     EventKind.EXECUTION_DEBTS_CHANGED: {**_OWN, Writer.STORE: _ANY},
     EventKind.EXECUTION_UNWINDING: _OWN,
 }

@@ -10,6 +10,7 @@ from typing import Any, Literal, TypeGuard
 from loom.ids import ExecutionRef, Instant, Sequence, lenient_dataclass, strict_dataclass
 from loom.kernel.model.events import Event, EventKind, is_answering
 from loom.kernel.model.raw_json import RawJson
+from loom.kernel.model.tallies import Tally
 
 
 @strict_dataclass
@@ -149,6 +150,7 @@ class Edge:
     # A sweep has checked the ended child and found that its parent can't continue yet. A park on this edge clears it.
     judged: bool = field(default=False, metadata={"hidden": True})
     awaited: bool = field(default=False, metadata={"hidden": True})  # the child is a member of a group that names none
+    tally: Tally | None = field(default=None, metadata={"hidden": True})  # it only counts while `status` is completed
 
     @property
     def ended(self) -> bool:

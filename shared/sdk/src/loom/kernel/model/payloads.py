@@ -94,6 +94,7 @@ class News(TypedDict, total=False):
 
     limits: Sequence[Any]  # of maps: id, finished items, and the new limit
     maps: list[list[str | int]]  # the running ones: name, finished items, and all items
+    tally: list[Any]  # with `maps`: of the run's own items, without those of its children
     cause: list[str] | None  # in the first undo, as in `ExecutionFailed`, because the run may block before its end
 
 
@@ -126,6 +127,7 @@ class StepStarted(OfCall, News, total=False):
     undoes: str  # in an undo: the id of its step
     saga: str  # in an undo that runs while the workflow goes on: the id of the command that ends its block
     kept: str  # the id of the item that a rerun takes from its shelf
+    undone_in: str  # with `kept`: the `saga` block whose undo has reversed the step in an earlier run
     child_key: str  # of a child that has a label
     input_digest: str  # of an agent's tool call or conversation; reruns compare it, but no replay
     wake_at: Instant  # of a sleep
@@ -147,6 +149,7 @@ class StepFailed(OfCall, OfAttempt, total=False):
     failure: Required[Failure]
     bug: bool
     at: Instant
+    kept: str
 
 
 class StepRetried(OfCommand, OfAttempt):
@@ -281,6 +284,15 @@ class ExecutionRerun(Answers):
     outdated: NotRequired[list[str]]  # the keys of approvals that the workflow must ask again under a new key
 
 
+class ItemsCounted(TypedDict):
+    """EXECUTION_ITEMS_COUNTED. A run with many items writes several, which have the same tally."""
+
+    tally: list[Any]
+    # The ended items of all maps, by the branch of their task, or by their only command. An item that has failed has
+    # the causes of its error, as in `ExecutionFailed`.
+    items: dict[str, list[str] | None]
+
+
 class ExecutionPatched(TypedDict):
     name: str
 
@@ -372,3 +384,4 @@ class ChildOutcome(OfChild):
     status: str
     outcome: Any  # the result, a `Failure`, or details about the cancel
     wait: str | None
+    tally: NotRequired[list[Any]]  # of a child that has completed

@@ -114,6 +114,9 @@ class ReplayRules:
     numbers_agents: bool = _since(9)
     """Ids count an agent's run and its tool calls, and not the framework's tasks, which an observer changes."""
 
+    counts_items: bool = _since(9)
+    """The items of maps that collect are counted (`tallies.py`). Older event stores would reject the event."""
+
 
 @cache
 def rules_of(number: int) -> ReplayRules:

@@ -34,6 +34,7 @@ def make_tombstone(head: Head, now: Instant, reason: str) -> Head:
         budgets=(),
         debts=None,
         debt_kinds=None,
+        tally=None,
         postponed_until=None,
     )
 

@@ -11,6 +11,9 @@ A dry replay in the client (`loom/reruns.py`) finds later events to keep.
 `shelving.py` puts the outcomes on the new run's *shelf*. The worker takes them from there, or asks the operator first
 (`worker/replay/shelves.py`). `takes.py` then gives it the old children, and reruns those that have failed (ADR 21).
 
+**A batch has failed items.** `failed_items.py` marks where each item has failed, and what the items have handled. A
+completed child with failed items, a *part*, goes on from its own log like a failed child.
+
 **The old run owes something.** `debts.py` moves its debts to the new run, and `undos.py` finds what it has undone.
 `loom undo` is a rerun that only pays the debts (`undo_runs.py`). If the id isn't free, a fork takes over (`heirs.py`).
 """

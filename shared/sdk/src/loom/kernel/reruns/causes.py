@@ -12,6 +12,7 @@ from loom.kernel.model.command_ids import branch_in
 from loom.kernel.model.events import EventKind as K
 from loom.kernel.model.heads import Head, Status
 from loom.kernel.model.parks import OperatorWait
+from loom.kernel.model.tallies import count_failed
 from loom.kernel.reruns.effects import Effects
 from loom.kernel.reruns.entries import SAGA, Entry
 from loom.kernel.reruns.undos import locate_first_undo
@@ -22,12 +23,14 @@ _RAISED = re.compile(r"^[ |]*(?:loom\.errors\.)?(StepFailed|ChildFailed|MessageT
 def locate_cause(head: Head, log: Sequence[Entry], effects: Effects, end: int) -> Entry | None:
     """Return the first failure that has ended the run. None if there is none, or the workflow has got over it."""
     failures = [entry for entry in log if entry.is_failure]
+    if head.status is Status.COMPLETED and count_failed(head.tally):
+        return next((entry for entry in log if entry.fails_item), None) or next(iter(failures), log[1])
     if head.status is Status.COMPLETED:
         return next(iter(failures), None)
     named = [entry for entry in log if entry.is_failure or (entry.is_end and (entry.is_timeout or entry.type == SAGA))]
     ends = [entry for entry in named if entry.type != SAGA]
     if head.status is Status.FAILED:
-        error = _read_error(log[end - 1])
+        error = read_error(log[end - 1])
         recorded = error.get("cause")
         causes = _list_named(named, recorded) if isinstance(recorded, list) else _guess_cause(ends, error)
     elif undo := locate_first_undo(log):
@@ -39,7 +42,8 @@ def locate_cause(head: Head, log: Sequence[Entry], effects: Effects, end: int) -
     return next(iter(_list_last(log, failures)), None) if head.status is Status.FAILED else None
 
 
-def _read_error(end: Entry) -> dict[str, Any]:
+def read_error(end: Entry) -> dict[str, Any]:
+    """Return the payload of an EXECUTION_FAILED. Empty for any other entry."""
     try:
         form = end.event.payload.parse() if end.kind == K.EXECUTION_FAILED else None
     except (ValueError, RecursionError):

@@ -28,7 +28,7 @@ from loom.kernel.store.digests import chain_id
 LOG_BYTES_MAX = 64 << 20
 """The size of the largest log that can be rerun, because one transaction copies it."""
 
-_NEVER_COPIED = (K.EXECUTION_CANCEL_REQUESTED, K.EXECUTION_KEPT, K.EXECUTION_DEBOUNCED)
+_NEVER_COPIED = (K.EXECUTION_CANCEL_REQUESTED, K.EXECUTION_KEPT, K.EXECUTION_DEBOUNCED, K.EXECUTION_ITEMS_COUNTED)
 
 
 @dataclass(frozen=True, slots=True)

@@ -64,7 +64,7 @@ def choose_cut(
     else:
         cause = locate_cause(head, log, effects, end)
         wanted = Cut(cause.seq, cause.command or cause.child) if cause else Cut(end)
-        if head.status is Status.COMPLETED and wanted.start_at is None and not replaced and not named:
+        if head.status is Status.COMPLETED and cause is None and not replaced and not named:
             raise Invalid(f"{head.execution_id} has completed, and no step has failed: name the step to start at")
     changed = (entry.seq for entry in log if entry.is_end and entry.command in replaced)
     turn = min(wanted.seq, end, _locate_cancel(head, log) or end, *changed)
@@ -99,7 +99,8 @@ def list_later(head: Head, log: Sequence[Entry], effects: Effects) -> set[Effect
 
 def list_after_handled(log: Sequence[Entry], effects: Effects, cut: int) -> set[Effect]:
     """Return the effects after the first failure or timeout behind the cut. The workflow may have got over that."""
-    failure = next((each for each in log[cut - 1 :] if each.is_failure or (each.is_timeout and each.is_end)), None)
+    later = (each for each in log[cut - 1 :] if not each.is_handled)
+    failure = next((each for each in later if each.is_failure or (each.is_timeout and each.is_end)), None)
     return set() if failure is None else set(effects.all) - effects.list_independent(failure)
 
 

@@ -32,8 +32,9 @@ class Effect:
 
     @property
     def failed_at(self) -> int | None:
-        """The sequence of its end, if it has failed or was cancelled."""
-        return self.end.seq if self.end and (self.end.is_failure or self.end.is_cancelled) else None
+        """The sequence of its end, if it has failed or was cancelled, unless its item has handled that."""
+        end = self.end
+        return end.seq if end and (end.is_failure or end.is_cancelled) and not end.is_handled else None
 
 
 _Items = dict[str, list[Effect]]
@@ -72,7 +73,7 @@ class Effects:
         command = self.locate_command(failure) or ""
         for place, item in items.items():
             ends = [effect.end for effect in item if effect.end and (effect.failed_at or 0) >= failure.seq]
-            ends += [failure] if f"{branch_in(command)}.".startswith(f"{place}.") else []
+            ends += [failure] if f"{branch_in(command)}.".startswith(f"{place}.") and not failure.is_handled else []
             first = min(ends, key=lambda end: end.seq, default=None)
             if first is None or item[-1].start.seq < first.seq:
                 found.update(item)

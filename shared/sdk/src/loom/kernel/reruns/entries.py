@@ -14,6 +14,7 @@ from loom.kernel.model.debounce import merge_starts
 from loom.kernel.model.events import Event
 from loom.kernel.model.events import EventKind as K
 from loom.kernel.model.routed_steps import read_route
+from loom.kernel.model.tallies import count_failed, read_tally
 
 SLEEP = "sleep"
 SAGA = "saga"  # the type of the event that ends a block which an exception has left
@@ -38,6 +39,7 @@ _MEMBERS: dict[str, dict[str, Any]] = {
     K.EXECUTION_RESUMED: {},
     K.EXECUTION_RERUN: {},
     K.EXECUTION_UNWINDING: {},
+    K.EXECUTION_ITEMS_COUNTED: {"items": dict},
     K.EXECUTION_MESSAGE_REPLIED: {},
     K.EXECUTION_MESSAGE_REJECTED: {},
     K.EXECUTION_APPROVAL_REQUESTED: {},
@@ -53,6 +55,7 @@ class Entry:
     """An event with its parsed payload. `child` is a child's key, and `type` that of the command.
 
     `routed`: the step whose child the event is about. Such an entry has no kind, because the step's own events count.
+    The last four members are the marks of `failed_items.py`.
     """
 
     event: Event
@@ -61,6 +64,10 @@ class Entry:
     type: str | None = None
     child: str | None = None
     routed: str | None = None
+    fails_item: bool = False  # a failed item goes on from here, or this is the outcome of a child with such items
+    is_handled: bool = False  # its item has got over this failed, cancelled or undone work
+    undone_in: str | None = None  # the block that has undone this handled step
+    recovered_item: str | None = None  # the branch of its item, if that has got over something and has a result
 
     def read(self, shape: builtins.type[_Payload]) -> _Payload:
         """Return the payload for the type checker, as the class in `payloads.py` that belongs to its kind."""
@@ -100,6 +107,15 @@ class Entry:
 
     @property
     def is_failure(self) -> bool:
+        """Whether a rerun tries it again: a failure that no item has handled, or a child with failed items."""
+        return (self.has_failed and not self.is_handled) or (self.fails_item and self.has_failed_items)
+
+    @property
+    def has_failed_items(self) -> bool:
+        return self.kind == K.CHILD_OUTCOME and count_failed(read_tally(self.form.get("tally"))) > 0
+
+    @property
+    def has_failed(self) -> bool:
         """Whether a step has failed by itself, or a child hasn't completed."""
         is_of_step = self.kind == K.STEP_FAILED and not self.is_cancelled
         return is_of_step or (self.kind == K.CHILD_OUTCOME and self.read(p.ChildOutcome)["status"] != "completed")

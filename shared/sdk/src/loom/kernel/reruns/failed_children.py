@@ -30,6 +30,7 @@ def list_lost(call: c.Rerun, old: Head, log: Sequence[Entry], children: Mapping[
     if not guards(call) and not call.keep_children:
         return set(unsound)
     lost = {key for key, child in unsound.items() if child.now.status == "removed"}
+    lost |= {key for key, child in children.items() if child.is_given_up}
     if not call.keep_children:
         lost |= {key for key, child in unsound.items() if not is_rerun_in_place(call, old, child)}
     return lost | (unsound.keys() & set(_list_retried(log, children)) if guards(call) else set())
@@ -44,7 +45,7 @@ def _list_retried(log: Sequence[Entry], children: Mapping[str, Child]) -> Iterat
     """Yield the keys of children after whose outcome another one with the same workflow and input has completed."""
     later = set()
     for entry in reversed(log):
-        if (child := children.get(entry.child or "")) is None:
+        if (child := children.get(entry.child or "")) is None or child.is_part:
             continue
         likeness = child.edge.workflow, child.edge.input_digest
         if entry.kind == K.CHILD_STARTED and child.status == "completed":

@@ -106,7 +106,7 @@ def _has_lost_decision(effect: PastEffect, closed: Collection[str]) -> bool:
 
 def _add_item(groups: dict[str, list[PastEffect]], item: Item, call: Rerun, *, is_meant: bool) -> None:
     effect = PastEffect(id=item.id, type=item.type, status=item.status, name=item.name, label=item.label)
-    is_sound = item.status in ("completed", "unfinished")
+    is_sound = item.is_handled or (item.status in ("completed", "unfinished") and not item.is_part)
     if item.asks and (item.name not in call.keep_names or not is_sound):
         groups["behind"].append(effect)
         groups["asks"].append(effect)
@@ -193,4 +193,4 @@ def _list_effects(log: Sequence[Entry], children: Mapping[str, Any]) -> Iterator
 def _status_of(end: Entry | None) -> Any:
     if end is None:
         return "unfinished"
-    return "cancelled" if end.is_cancelled else "failed" if end.is_failure else "completed"
+    return "cancelled" if end.is_cancelled else "failed" if end.has_failed else "completed"

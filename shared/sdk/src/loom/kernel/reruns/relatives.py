@@ -23,13 +23,16 @@ FORKS_READ = 20
 class Child:
     """A child of the old run. `now`: its `edge`, as it would be to the child's newest run.
 
-    `newest`: the head of that run, or None if it was deleted.
+    `newest`: the head of that run, or None if it was deleted. `is_part`: it has completed, and is rerun for its
+    failed items. `is_handled`: an item has got over its failure, so it stays as it is.
     """
 
     edge: Edge
     now: Edge
     is_cancelling: bool
     newest: Head | None = None
+    is_part: bool = False
+    is_handled: bool = False
 
     @property
     def status(self) -> Any:
@@ -40,8 +43,14 @@ class Child:
 
     @property
     def is_sound(self) -> bool:
-        """Whether it has completed, or still may."""
-        return self.status in ("completed", "unfinished")
+        """Whether it needs no rerun, as it has completed or still may."""
+        return self.is_handled or (self.status in ("completed", "unfinished") and not self.is_part)
+
+    @property
+    def is_given_up(self) -> bool:
+        """Whether its item has cancelled it and gone on, as after a timeout."""
+        end = self.now.outcome if self.is_handled and self.now.status == "cancelled" else None
+        return end.parse().get("by") == "parent" if end else self.is_handled and self.status == "cancelled"
 
 
 @dataclass(frozen=True, slots=True)
@@ -96,7 +105,9 @@ def _follow(view: View, edge: Edge, newest: Head | None, earlier: Head | None) -
     if earlier is not None and earlier.chain == newest.chain:
         now = reopen_edge(edge, newest)
         if newest.ended and (end := view.terminal_event(newest.row_id)):
-            now = replace(now, status=EDGE_STATUS[newest.status], outcome=end.payload, types=end.types)
+            now = replace(
+                now, status=EDGE_STATUS[newest.status], outcome=end.payload, types=end.types, tally=newest.tally
+            )
     return Child(edge, now, not now.ended and newest.cancel_seq is not None, newest)
 
 

@@ -22,10 +22,10 @@ from loom.kernel.model.questions import check_answers
 from loom.kernel.model.raw_json import encode
 from loom.kernel.model.replay_rules import ReplayFor
 from loom.kernel.model.routed_steps import read_route
-from loom.kernel.reruns import copies, heirs, inbox, routed_steps, slots, text, undo_runs
+from loom.kernel.reruns import copies, failed_items, heirs, inbox, routed_steps, slots, text, undo_runs
 from loom.kernel.reruns.aftermath import UNCHECKED, Aftermath
 from loom.kernel.reruns.copies import LOG_BYTES_MAX
-from loom.kernel.reruns.cuts import Cut, choose_cut, find_replaced, find_reversed
+from loom.kernel.reruns.cuts import Cut, choose_cut, find_replaced, find_reversed, guards
 from loom.kernel.reruns.debts import Handover, list_relied_on, list_settled, read_book, restate
 from loom.kernel.reruns.effects import Effects
 from loom.kernel.reruns.entries import Entry, read_entries
@@ -115,7 +115,9 @@ def rerun(view: View, call: c.Rerun, tx: TxContext, *, is_for_heir: bool = False
     aftermath = Aftermath(CHILDREN_READ, LOG_BYTES_MAX).read(view, failed)
     forks = list_forks(view, old) if call.dry_run else ()
     new = None if call.dry_run else _make_head(old, call, tx)
-    log = read_entries(view.whole_logs((old.row_id,))[old.row_id])
+    is_batch = old.tally is not None and guards(call) and not call.undo
+    log = (failed_items.read_marked if is_batch else read_entries)(view.whole_logs((old.row_id,))[old.row_id])
+    relatives = failed_items.mark_children(relatives, log) if is_batch else relatives
     _check_agreement(old, log)
     routed_steps.check_ended(old, relatives.routed)
     heir = heirs.locate_heir(log)
@@ -241,6 +243,7 @@ def _make_plan(call: c.Rerun, old: Head, log: list[Entry], relatives: Relatives,
     begun = {entry.child for entry in selection.list_kind(K.CHILD_STARTED)}
     children = {key: child for key, child in relatives.children.items() if key in begun or key not in started}
     undos = pair_undos(log, cut.seq)
+    handled = {entry.command for entry in log if entry.is_handled}  # these stay undone
     shelving = Shelver(
         call=replace(call, guarded=True) if cut.is_for_undo else call,  # the operator hasn't named what lies between
         old=old,
@@ -249,8 +252,8 @@ def _make_plan(call: c.Rerun, old: Head, log: list[Entry], relatives: Relatives,
         cut=cut,
         selection=selection,
         children=relatives.children,
-        undone=list_undone(log, cut.seq) | undos.keys() | named,  # the key of an undo derives from that of its step
-        undoing=set(undos.values()),
+        undone=(list_undone(log, cut.seq) | undos.keys()) - handled | named,  # an undo's key derives from its step's
+        undoing=set(undos.values()) - handled,
         settled={debt.get("key") for debt in settled.values()},
         unbegun={debt.get("key") for debt in book.values() if debt["state"] == DebtState.WAITING},
         final={debt.get("key") for debt in book.values() if debt["state"] == DebtState.FINAL},
@@ -307,6 +310,8 @@ def _make_preview(plan: _Plan, aftermath: Aftermath, forks: tuple[ExecutionId, .
     waited += (plan.relatives.children[each.id] for each in groups["again"] if each.id in statuses and each.is_rerun)
     stopped = (each for each in waited if not each.is_sound and each.now.status != "removed")
     children = tuple(dict.fromkeys(chain_id(each.now.child) for each in stopped))
+    parts = {chain_id(each.now.child): failed_items.count_in(each) for each in waited if each.is_part}
+    own = failed_items.count_own(plan.old, plan.log, plan.relatives.children.values(), plan.cut.seq)
     theirs = tuple(aftermath.list_effects(children))
     replaced = (each for each in groups["kept"] if each.is_replaced)
     return c.RerunPreview(
@@ -322,6 +327,8 @@ def _make_preview(plan: _Plan, aftermath: Aftermath, forks: tuple[ExecutionId, .
         ),
         undone=tuple(each for each in (*replaced, *groups["again"], *theirs) if each.is_undone),
         children=children,
+        parts=tuple(parts),
+        failed_items=own + sum(parts.values()) if guards(plan.call) else 0,
         notes=(*_list_notes(plan), *[UNCHECKED] * aftermath.is_partial),
         unread=inbox.list_unread(inbox.list_messages(plan.log, plan.selection, plan.messages)),
         forks=forks,
@@ -347,6 +354,7 @@ def _list_notes(plan: _Plan) -> Iterator[str]:
         failed := next(filter(lambda each: each.is_failure, plan.selection.copied), None)
     ):
         yield f"the failure of {failed.name} is kept: start at {failed.command or failed.child} to try it again"
+    yield from failed_items.explain_lost_parts(plan.relatives.children.values())
     yield from inbox.explain_late_withdrawals(plan.selection, plan.messages)
     if plan.shelving.unsure and plan.shelving.undone:
         yield "if a step without a result gets other arguments, the new run asks you before that step gets a new key"

@@ -1,7 +1,8 @@
 """The choice of what a rerun does with the steps, sends and children that it doesn't copy (I67).
 
 One that has completed goes on the shelf. It asks first, unless it can't depend on the failure. A step that hasn't
-completed runs again with its old key, and such a child goes on from its own log.
+completed runs again with its old key, and such a child goes on from its own log. Work that an item of a map has got
+over goes on the shelf with its failure.
 """
 
 from __future__ import annotations
@@ -16,7 +17,9 @@ from loom.kernel.model.command_ids import branch_in
 from loom.kernel.model.conversations import ANSWER
 from loom.kernel.model.events import EventKind as K
 from loom.kernel.model.heads import Head
-from loom.kernel.model.raw_json import split_members
+from loom.kernel.model.raw_json import encode, split_members
+from loom.kernel.model.replay_rules import rules_of
+from loom.kernel.model.tallies import write_tally
 from loom.kernel.reruns import copies
 from loom.kernel.reruns.cuts import Cut, guards
 from loom.kernel.reruns.effects import Effect, Effects
@@ -110,7 +113,7 @@ class Shelver:
     def _is_wanted(self, item: Item) -> bool:
         if not guards(self.call):
             return item.name in self.call.keep_names and item.id != self.cut.start_at
-        return not (item.asks and item.name in self.call.repeat_names)
+        return not ((item.asks or item.is_given_up) and item.name in self.call.repeat_names)
 
     def _make_item(self, effect: Effect, *, asks: bool) -> Item | None:
         """Return None for an effect that has left nothing to keep."""
@@ -126,10 +129,15 @@ class Shelver:
             is_undoing=effect.command in self.undoing,
             label=start.read(p.StepStarted).get("label"),
             arguments=arguments if isinstance(arguments, dict) and "parameters" in arguments else None,
+            is_handled=start.is_handled,
+            undone_in=start.undone_in,
+            recovered_item=start.recovered_item,
         )
         if effect.begun is not None:
             child = self.children.get(effect.begun.read(p.ChildStarted)["key"])
             return None if child is None else self._add_child(item, child)
+        if start.is_handled and not _has_completed(effect):
+            return self._pass_on(_add_failure(replace(item, key=copies.read_key(self.old, start)), end))
         if start.type in KEYED and end is not None and _has_completed(effect):
             members = split_members(end.event.payload)
             result, types = members.get("result"), end.event.types
@@ -149,7 +157,7 @@ class Shelver:
 
     def _add_child(self, item: Item, child: Child, *, is_started: bool = False) -> Item:
         """A child that has failed asks only if its log is of no use, because it would then start anew."""
-        edge, is_done = child.now, child.status == "completed"
+        edge, is_done = child.now, child.status == "completed" or child.is_handled
         kept = KeptChild(
             execution=edge.child,
             chain=None if child.newest is None else child.newest.chain,
@@ -165,6 +173,9 @@ class Shelver:
             result=edge.outcome if is_done else None,
             types=edge.types if is_done else None,
             child=kept,
+            is_part=child.is_part,
+            is_given_up=child.is_given_up,
+            tally=write_tally(edge.tally) if edge.tally and rules_of(self.old.replay_rules).counts_items else None,
         )
 
     def _list_started(self) -> Iterator[tuple[Entry, Item]]:
@@ -202,7 +213,9 @@ class Shelver:
                 each.start.input_digest,
             )
             for each in since
-            if each.begun or (each.end if "kept" in each.start.form else each.start.type in KEYED)
+            if each.begun
+            or each.start.is_handled
+            or (each.end if "kept" in each.start.form else each.start.type in KEYED)
         }
         for entry in self.log:
             for item in read_items(entry.event.payload) if entry.kind == K.EXECUTION_KEPT else ():
@@ -216,6 +229,13 @@ class Shelver:
 def _first(effect: Effect) -> Entry:
     """Return the entry by which a log has the effect: a child counts from its CHILD_STARTED."""
     return effect.begun or effect.start
+
+
+def _add_failure(item: Item, end: Entry | None) -> Item:
+    if end is None or end.is_cancelled:
+        return replace(item, status="cancelled", is_given_up=True)
+    failure = {name: end.form[name] for name in ("failure", "bug", "in_doubt") if name in end.form}
+    return replace(item, status="failed", result=encode(failure))
 
 
 def _has_completed(effect: Effect) -> bool:

@@ -14,6 +14,7 @@ from loom.kernel.model.events import read_start
 from loom.kernel.model.heads import EDGE_STATUS, Head, Status
 from loom.kernel.model.parks import Edge
 from loom.kernel.model.raw_json import encode, split_members
+from loom.kernel.model.tallies import read_tally
 from loom.kernel.reruns import slots
 from loom.kernel.reruns.rules import rerun
 from loom.kernel.rules import children
@@ -42,9 +43,9 @@ def _take_child(view: View, call: c.StartChild, old: c.OldChild, tx: TxContext) 
     item, kept = _find_item(view, parent, old)
     edge = _make_edge(view, parent, call, item, kept)
     writes: tuple[Write, ...] = ()
-    if item.status == "completed":
-        edge = replace(edge, status="completed", outcome=item.result, types=item.types)
-    elif (child := _find_newest(view, kept)).status in (Status.FAILED, Status.CANCELLED):
+    if _keeps_outcome(view, item, kept):
+        edge = replace(edge, status=item.status, outcome=item.result, types=item.types, tally=read_tally(item.tally))
+    elif _needs_rerun(child := _find_newest(view, kept), item, kept):
         writes, edge = _rerun_child(view, old, tx, parent, child, edge)
     elif not child.ended and child.cancel_seq is not None:
         return Change((), c.ChildStarted(child=child.ref, seq=None, created=False))
@@ -90,10 +91,26 @@ def _make_edge(view: View, parent: Head, call: c.StartChild, item: Item, kept: K
     )
 
 
+def _keeps_outcome(view: View, item: Item, kept: KeptChild) -> bool:
+    """A part that was deleted since the rerun began keeps its result, because a new start would repeat its items."""
+    if item.is_part:
+        return _locate_newest(view, kept) is None
+    return item.status == "completed" or (item.is_handled and item.result is not None)
+
+
+def _needs_rerun(child: Head, item: Item, kept: KeptChild) -> bool:
+    is_same_part = item.is_part and child.incarnation == kept.execution.incarnation
+    return is_same_part or child.status in (Status.FAILED, Status.CANCELLED)
+
+
+def _locate_newest(view: View, kept: KeptChild) -> Head | None:
+    child = view.head_named(kept.execution.namespace, chain_id(kept.execution))
+    return None if child is None or child.status is Status.DELETED or child.chain != kept.chain else child
+
+
 def _find_newest(view: View, kept: KeptChild) -> Head:
     name = chain_id(kept.execution)
-    child = view.head_named(kept.execution.namespace, name)
-    if child is None or child.status is Status.DELETED or child.chain != kept.chain:
+    if (child := _locate_newest(view, kept)) is None:
         raise IllegalTransition(f"{name} was deleted, so it can't go on from its own log", execution_id=name)
     return child
 
@@ -104,7 +121,7 @@ def _follow(view: View, edge: Edge, child: Head, parent: Head) -> Edge:
         edge, child=child.ref, on_parent_close=edge.on_parent_close if child.root == parent.root else "abandon"
     )
     if child.ended and (end := view.terminal_event(child.row_id)):
-        return replace(edge, status=EDGE_STATUS[child.status], outcome=end.payload, types=end.types)
+        return replace(edge, status=EDGE_STATUS[child.status], outcome=end.payload, types=end.types, tally=child.tally)
     return edge
 
 

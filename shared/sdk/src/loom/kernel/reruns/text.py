@@ -56,13 +56,22 @@ def summarize(preview: c.RerunPreview) -> Iterator[tuple[str, str]]:
         yield from _describe_repeats(preview.undone, preview.twice, preview.asks)
     if unsure := [effect for effect in (*preview.again, *preview.behind) if _may_happen_twice(effect)]:
         yield "perhaps", f"A step without a result gets a new key, so its effect may repeat: {format_names(unsure)}."
-    if preview.children:
-        yield "children", f"Children go on from their own logs, and may ask you too: {_join(preview.children)}."
+    if preview.failed_items:
+        yield "items", _describe_items(preview.failed_items, len(preview.parts))
+    parts = set(preview.parts)
+    if others := [child for child in preview.children if child not in parts]:
+        yield "children", f"Children go on from their own logs, and may ask you too: {_join(others)}."
     if preview.start:
         yield "starts", f"The new run starts {preview.start}."
     if preview.unread:
         yield "unread", f"The new run gets these messages: {format_names(preview.unread)}."
     yield from (("note", f"{note[:1].upper()}{note[1:]}.") for note in preview.notes)
+
+
+def _describe_items(items: int, parts: int) -> str:
+    again = "1 failed item runs again" if items == 1 else f"{items:,} failed items run again"
+    children = "1 completed child" if parts == 1 else f"{parts:,} completed children"
+    return f"{again}. The new run reruns {children} for that." if parts else f"{again}."
 
 
 def _describe_undos(steps: _Effects) -> Iterator[tuple[str, str]]:
@@ -261,7 +270,7 @@ def _format_future(fate: str, effect: c.PastEffect, is_unread: bool) -> str:
         case "approval":
             return "is asked for again"
         case "child" if effect.is_rerun:
-            return "goes on from its own log"
+            return "repeats its failed items" if effect.status == "completed" else "goes on from its own log"
         case "child":
             return "starts a second time" if fate == "twice" else "starts anew"
         case "step" | "send":

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import shlex
 from collections import Counter
-from collections.abc import Collection, Iterable, Sequence
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from math import inf
 
 from loom.errors import IllegalTransition, Invalid
@@ -87,7 +87,7 @@ def locate_first_undone(
     move may reopen a block that was past.
     """
     ends, found = _list_block_ends(log), None
-    undos = (entry.read(p.StepStarted) for entry in log if _is_undo(entry))
+    undos = list_undos(log)
     past_from = {undo["undoes"]: ends.get(undo.get("saga"), inf) for undo in undos} | dict.fromkeys(named, inf)
     for entry in reversed(log[: cut - 1]):
         is_step = entry.kind == K.STEP_STARTED and entry.command not in replaced
@@ -109,14 +109,24 @@ def locate_unwinding(log: Sequence[Entry], cut: int) -> int:
 def locate_first_undo(log: Sequence[Entry]) -> Entry | None:
     """Return the start of the first undo, apart from those of blocks that have ended."""
     undos = pair_undos(log, len(log) + 1)
-    return next((entry for entry in log if entry.command in undos), None)
+    return next((entry for entry in log if entry.command in undos and _is_undo(entry)), None)
 
 
 def pair_undos(log: Sequence[Entry], cut: int = 0) -> dict[str, str]:
     """Return the ids of the steps by those of their undos. Leave out those of past blocks."""
     ends = _list_block_ends(log)
-    undos = (entry.read(p.StepStarted) for entry in log if _is_undo(entry))
+    undos = list_undos(log)
     return {undo["command"]: str(undo["undoes"]) for undo in undos if ends.get(undo.get("saga"), inf) >= cut}
+
+
+def list_undos(log: Iterable[Entry]) -> Iterator[p.StepStarted]:
+    """Yield the starts of the undos. A kept step that an earlier run has undone stands for its own undo."""
+    for entry in log:
+        start = entry.read(p.StepStarted)
+        if _is_undo(entry):
+            yield start
+        elif "undone_in" in start and entry.kind == K.STEP_STARTED:
+            yield start | {"undoes": start["command"], "saga": start["undone_in"]}
 
 
 def _is_undo(entry: Entry) -> bool:

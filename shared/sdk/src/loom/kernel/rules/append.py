@@ -168,6 +168,10 @@ def _record(changes: ChangeBuilder, event: NewEvent, writer: Writer) -> None:
             _end_as_cancelled(changes, event)
         case EventKind.EXECUTION_STEP_DELAYED:
             rates.record_delay(changes, event)
+        case EventKind.EXECUTION_ITEMS_COUNTED:
+            from loom.kernel.rules.tallies import record_tally
+
+            record_tally(changes, event)
         case EventKind.EXECUTION_DEBTS_CHANGED | EventKind.EXECUTION_UNWINDING | EventKind.EXECUTION_STEP_BEGUN if (
             not changes.head.keeps_debts
         ):

@@ -91,6 +91,7 @@ def _next_link(view: View, call: c.ContinueAsNew, tx: TxContext, head: Head) -> 
         created_at=tx.now,
         status_at=tx.now,
         replay=replay_of(tx.features),
+        tally=None,
         skips_unawaited=UNAWAITED_STEPS not in tx.features or None,
         rules=None,
         debts=None,

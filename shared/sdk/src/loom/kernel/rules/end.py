@@ -82,7 +82,7 @@ def end(
 def tell_parent(changes: ChangeBuilder, edge: Edge, payload: RawJson, types: RawJson | None, seq: Sequence) -> None:
     """Write the outcome in the terminal event `seq` to the edge, and announce it to the supervisor."""
     edge_status = EDGE_STATUS[changes.head.status]
-    changes.write_edge(replace(edge, status=edge_status, outcome=payload, types=types))
+    changes.write_edge(replace(edge, status=edge_status, outcome=payload, types=types, tally=changes.head.tally))
     changes.hint(
         ChildDone(
             namespace=edge.parent.namespace,

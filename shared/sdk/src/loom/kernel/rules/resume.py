@@ -26,6 +26,7 @@ from loom.kernel.model.parks import (
 )
 from loom.kernel.model.questions import check_answers, locate_question
 from loom.kernel.model.raw_json import NULL, encode
+from loom.kernel.model.tallies import write_tally
 from loom.kernel.rules.awaited import find_awaited_edges
 from loom.kernel.rules.change_builder import ChangeBuilder
 from loom.kernel.rules.fence import authorize, check_own, require_live
@@ -212,6 +213,8 @@ def consume_outcome(changes: ChangeBuilder, edge: Edge, wait: str | None, positi
     payload = payloads.ChildOutcome(
         key=edge.child_key, child=edge.child, status=edge.status, outcome=edge.outcome, wait=wait
     )
+    if edge.tally and edge.status == "completed":
+        payload["tally"] = write_tally(edge.tally)
     seq = changes.add(EventKind.CHILD_OUTCOME, encode(payload), types=edge.types, position=position)
     changes.write_edge(replace(edge, consumed_at_seq=seq))
 

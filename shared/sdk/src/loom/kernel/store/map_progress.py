@@ -13,6 +13,9 @@ MEMBER = "maps"
 TYPE = "progress"
 """The `type` of a STEP_COMPLETED that ends no command. A worker writes it if no step starts, and for limits."""
 
+PREFIX = '{"command":"0/~progress/'
+"""The beginning of such an event's payload. The statements `last_progress` have its length."""
+
 LIMITS = "limits"
 """A list of limits, each as the id of its map, the number of finished items from which it applies, and the limit."""
 

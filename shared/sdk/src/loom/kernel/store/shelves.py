@@ -39,6 +39,9 @@ class Item:
     `digest`: that of its arguments. `asks`: it may depend on the failure, so only an operator can have it kept.
     `is_undoing`: its undo has begun, and hasn't ended. `is_settled`: an operator or another run has had its debt.
     `result` and `types` are as the old run has stored them, so they may be coded or stand for large values.
+
+    `is_handled`: an item of a map has got over this work, so its `result` may be a failure. `is_given_up`: the item has
+    cancelled it, so it gets no outcome. `is_part`: the child has completed, and is rerun for its failed items.
     """
 
     id: str
@@ -57,6 +60,12 @@ class Item:
     answer: RawJson | None = None  # of an agent's step: the result as people read it
     child: KeptChild | None = None
     arguments: Any = None  # as in its STEP_STARTED, if that names the parameters
+    is_handled: bool = False
+    is_given_up: bool = False
+    is_part: bool = False
+    undone_in: str | None = None  # as in STEP_STARTED
+    recovered_item: str | None = None  # the branch of its item, which asks before any work that isn't on the shelf
+    tally: Any = None  # of a child, as in CHILD_OUTCOME
 
 
 _DEFAULTS = {field.name: field.default for field in fields(Item) if field.name != "id"}

@@ -10,6 +10,7 @@ from loom.errors import NonDeterminism
 from loom.ids import ExecutionRef
 from loom.kernel.calls import SUSPECT, Need, Reason
 from loom.kernel.model.heads import Head
+from loom.kernel.model.tallies import count_failed
 
 Option = str | bool | tuple[str, ...] | None
 """The value of an option. True is a flag, and a tuple repeats the option. None and False leave it out."""
@@ -77,9 +78,13 @@ class Commands:
                 return commands.format("rerun", execution.execution_id, **options)
             case "cancelled" if isinstance(execution, Head) and execution.has_timed_out and _choose_rerun(execution):
                 return commands.format("rerun", execution.execution_id, **_choose_rerun(execution))
-            case "failed" | "timed-out" if execution.execution_id.endswith(f"~{int(execution.incarnation)}"):
+            case "completed" if isinstance(execution, Head) and count_failed(execution.tally):
+                return commands.format("rerun", execution.execution_id) if execution.is_rerunnable else None
+            case "failed" | "timed-out" | "failed-items" if execution.execution_id.endswith(
+                f"~{int(execution.incarnation)}"
+            ):
                 return None  # a later run has its id
-            case "failed" | "timed-out" if isinstance(reason, Need):
+            case "failed" | "timed-out" | "failed-items" if isinstance(reason, Need):
                 return commands.format("rerun", execution.execution_id)
             case "approval":
                 return commands.format("decide", execution.execution_id, reason.key or "", "DECISION")

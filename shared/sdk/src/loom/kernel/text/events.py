@@ -16,8 +16,10 @@ from loom.kernel.model.events import EventKind as K
 from loom.kernel.model.large_values import read_reference
 from loom.kernel.model.raw_json import RawJson
 from loom.kernel.model.routed_steps import Route, read_route
+from loom.kernel.model.tallies import Tally, read_tally
 from loom.kernel.store import map_progress
 from loom.kernel.store.rates import WAIT_PREFIX, rate_of
+from loom.kernel.text.tallies import format_tally
 from loom.kernel.text.times import show_duration, show_instant
 
 LINE_CHARS = 200
@@ -289,6 +291,7 @@ _FORMATTERS: dict[str, Callable[[Any], str]] = {
     K.EXECUTION_MESSAGE_REJECTED: _format_message,
     K.EXECUTION_APPROVAL_REQUESTED: _format_approval_requested,
     K.EXECUTION_APPROVAL_CLOSED: _format_approval_closed,
+    K.EXECUTION_ITEMS_COUNTED: lambda form: format_tally(read_tally(form["tally"]) or Tally()),
     K.EXECUTION_PATCHED: lambda form: str(form["name"]),
     K.EXECUTION_MIGRATED: lambda form: f"from version {form['from']} to {form['to']}",
 }

@@ -191,7 +191,7 @@ class Debts:
         change = make_change(self.book, step.id, DebtState.FINAL if inherited == DebtState.FINAL else DebtState.BEGUN)
         if key is not None and inherited in (*RUNNING, DebtState.FINAL, DebtState.DISMISSED):
             return [make_change(self.book, key, DebtState.MOVED), drop_marks(self.book[key]) | change]
-        if call.step.undo is None or step.is_undo or (kept is not None and kept.status == "completed"):
+        if call.step.undo is None or step.is_undo or (kept and (kept.status == "completed" or kept.is_handled)):
             return []
         if waits and self._rules.records_waits and key not in self._unsure:
             change["state"] = DebtState.WAITING.value

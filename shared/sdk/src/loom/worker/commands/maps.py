@@ -1,23 +1,38 @@
-"""The running maps of a workflow function, and what its event log says about them: progress and limits."""
+"""The running maps of a workflow function, and what its event log says about them: progress, limits and failures."""
 
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import contextmanager
+from functools import cached_property
 from itertools import islice
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from loom.kernel.model import payloads as p
+from loom.kernel.model.blocks import BlockCode, read_code
 from loom.kernel.model.command_ids import branch_in
 from loom.kernel.model.events import Event, EventKind
+from loom.kernel.model.parks import Operator
+from loom.kernel.model.tallies import write_tally
 from loom.kernel.store.map_progress import EVENTS_READ, TYPE
+from loom.kernel.text.tallies import format_causes
+from loom.worker.commands.bugs import has_workflow_bug
 from loom.worker.commands.map_room import Logged, Room
 from loom.worker.commands.patches import Patches
+from loom.worker.event_loop import mapping
+from loom.worker.event_loop.groups import OnError
 from loom.worker.event_loop.mapping import Progress
+
+if TYPE_CHECKING:
+    from loom.worker.commands.tallies import Items
 
 MAPS_SHOWN = 3  # the oldest ones; otherwise maps within a map would make each event large
 NAME_CHARS_MAX = 100
+
+
+class TooManyFailures(Exception):
+    """A map is past its `max_failures`. Users see this name in the reason for the block."""
 
 
 class Maps:
@@ -28,7 +43,9 @@ class Maps:
     depends on the old one. If the log has no limit for a map, `widen` finds it out.
     """
 
-    def __init__(self, patches: Patches) -> None:
+    def __init__(self, patches: Patches, *, counts_items: bool) -> None:
+        self.has_items = False  # `items` exists
+        self._counts_items = counts_items
         self.events = 0
         self.is_used = False  # the function has begun a map, or the log has the progress of one
         self.room = Room()
@@ -40,8 +57,35 @@ class Maps:
         self._logged: Any = []
         self._logged_at = 0
 
+    @cached_property
+    def items(self) -> Items:
+        from loom.worker.commands.tallies import Items
+
+        self.has_items = True
+        return Items()
+
+    async def run(
+        self,
+        branch: str,
+        name: str,
+        begin: Callable[[Any], Any],
+        items: Iterable[Any],
+        limit: int,
+        on_error: OnError,
+        max_failures: int | None,
+    ) -> list[Any]:
+        """Carry out a call of `ctx.map`."""
+        items = mapping.list_items(items, limit, on_error)
+        mapping.check_threshold(max_failures, on_error)
+        raises = has_workflow_bug if on_error == "collect" else lambda error: True
+        with self._track(branch, name, len(items), limit) as progress:
+            if on_error == "collect":
+                progress.collects, progress.failures_max = True, max_failures
+                self.items.count_map(branch, len(items))
+            return await mapping.call_each(begin, items, raises, progress, self.choose_limit, self.items.count_end)
+
     @contextmanager
-    def track(self, branch: str, name: str, total: int, limit: int) -> Iterator[Progress]:
+    def _track(self, branch: str, name: str, total: int, limit: int) -> Iterator[Progress]:
         """Count a map as running during this block."""
         self.is_used, name = True, name[:NAME_CHARS_MAX]
         self._counts[branch, name] += 1
@@ -64,6 +108,29 @@ class Maps:
             if branch in self._running:
                 yield self._running[branch]
             branch = branch.rpartition(".")[0]
+
+    # Failures.
+
+    def is_collected(self, branch: str) -> bool:
+        """Return whether a map would collect an error of this branch."""
+        return any(progress.collects for progress in self._iterate_around(branch))
+
+    def locate_failing(self) -> TooManyFailures | None:
+        """Return the error for a map whose newest item must not start, or None. No replay depends on this."""
+        for each in self._running.values():
+            if each.is_past_threshold:
+                return TooManyFailures(
+                    f"more than {each.failures_max:,} items of the map of {each.name} have failed, so no further item "
+                    f"starts: {format_causes(self.items.tally_own())}. Remove the cause, and resume the execution. "
+                    "When it has completed, a rerun repeats the failed items"
+                )
+        return None
+
+    def apply_block(self, block: Operator) -> None:
+        """Note a block in a replay. Somebody has resumed the execution since, so its failures are counted anew."""
+        self.room.apply_block(block)
+        for progress in self._running.values() if read_code(block) == BlockCode.TOO_MANY_FAILURES else ():
+            progress.failed, progress.is_past_threshold = 0, False
 
     # Limits.
 
@@ -94,7 +161,7 @@ class Maps:
     def take_new_limits(self) -> p.News:
         """Return the members for an event that must precede the next commands. Empty if the log has all limits."""
         new, self._new_limits = self._new_limits, []
-        return {"limits": new, "maps": self._list_running()} if new else {}
+        return {"limits": new, **self._describe_progress()} if new else {}
 
     def widen(self, command_id: str) -> bool:
         """Begin another item of the map that may make this command of the log. Return False if there is none."""
@@ -114,9 +181,16 @@ class Maps:
 
     def describe_news(self) -> p.News:
         """Return the member for an event. Empty if the log has this progress among its last events."""
-        maps = self._list_running()
-        is_far_back = bool(maps) and self.events - self._logged_at >= EVENTS_READ // 2
-        return {"maps": maps} if maps != self._logged or is_far_back else {}
+        maps, has_tally = self._list_running(), self._counts_items and self.items.has_own
+        is_far_back = (bool(maps) or has_tally) and self.events - self._logged_at >= EVENTS_READ // 2
+        return self._describe_progress() if maps != self._logged or is_far_back else {}
+
+    def _describe_progress(self) -> p.News:
+        news = p.News(maps=self._list_running())
+        if self._counts_items and self.items.has_own:
+            running = sum(each.begun - each.done for each in self._running.values() if each.collects)
+            news["tally"] = write_tally(self.items.tally_own(running))
+        return news
 
     def _list_running(self) -> list[list[str | int]]:
         return [[each.name, each.done, each.total] for each in islice(self._running.values(), MAPS_SHOWN)]

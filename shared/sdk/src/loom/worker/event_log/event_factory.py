@@ -38,6 +38,8 @@ def step_started(command: Command, news: p.News, *, has_codec: bool) -> NewEvent
         payload["saga"] = step.saga
     if command.kept and command.kept.child is None:
         payload["kept"] = command.kept.id
+    if command.kept and command.kept.undone_in:
+        payload["undone_in"] = command.kept.undone_in
     if isinstance(request, BeginChild) and request.label:
         payload["child_key"] = request.key
     if step and step.step._input and (input_digest := command.digest_input()):

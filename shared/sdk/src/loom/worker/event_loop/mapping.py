@@ -22,8 +22,12 @@ class Progress:
     total: int
     wanted: int
     limit: int
+    collects: bool = False
+    failures_max: int | None = None
     begun: int = 0
     done: int = 0
+    failed: int = 0  # of `done`, since the last block for too many failures
+    is_past_threshold: bool = False  # an item has begun after too many failures
     ended: asyncio.Queue[asyncio.Future[Any] | None] = field(default_factory=asyncio.Queue)  # None: `limit` has risen
 
     def widen(self) -> None:
@@ -47,17 +51,27 @@ def list_items(items: Iterable[Any], limit: int, on_error: groups.OnError) -> li
     return list(items)
 
 
+def check_threshold(max_failures: int | None, on_error: groups.OnError) -> None:
+    """Raise ValueError for an invalid `max_failures`."""
+    if max_failures is not None and (type(max_failures) is not int or max_failures < 0):
+        raise misuse(f"max_failures must be a whole number of at least 0, not {max_failures!r}")
+    if max_failures is not None and on_error != "collect":
+        raise misuse('max_failures has no effect, because the map raises its first failure: add on_error="collect"')
+
+
 async def call_each(
     begin: Callable[[Any], Any],
     items: list[Any],
     raises: Callable[[Any], bool],
     progress: Progress,
     choose_limit: Callable[[Progress], None],
+    count_end: Callable[[Progress, asyncio.Future[Any], BaseException | None], None],
 ) -> list[Any]:
     """Call `begin` for each item in order, and return what its awaitables yield.
 
     `raises`: whether an exception ends the map and cancels what runs. Other exceptions take the place of results.
     `choose_limit` is called at the beginning, and whenever an item has ended while others wait for a place.
+    `count_end` gets each item that has ended, with its collected exception.
     """
     results: list[Any] = [None] * len(items)
     running: dict[asyncio.Future[Any], list[int]] = {}  # with their places: items may share a future
@@ -67,11 +81,14 @@ async def call_each(
         if (member := await ended.get()) is None:
             return
         outcome = outcome_of(member)
-        if (member.cancelled() or member.exception()) and raises(outcome):
+        has_failed = member.cancelled() or member.exception() is not None
+        if has_failed and raises(outcome):
             raise outcome
         for place in running.pop(member):
             results[place] = outcome
             progress.done += 1
+            progress.failed += has_failed
+            count_end(progress, member, outcome if has_failed else None)
         if progress.begun < progress.total:
             choose_limit(progress)
 
@@ -81,6 +98,7 @@ async def call_each(
             while len(running) >= progress.limit:
                 await take_next()
             progress.begun += 1
+            progress.is_past_threshold = progress.failures_max is not None and progress.failed > progress.failures_max
             member = _as_future(begin(item), progress.name)
             if member not in running:
                 member.add_done_callback(ended.put_nowait)

@@ -8,11 +8,17 @@ from itertools import islice
 from loom.client.values.failures import read_failure
 from loom.errors import StepFailed
 from loom.kernel.model import payloads as p
+from loom.kernel.model.command_ids import branch_in
 from loom.worker.commands.bugs import explain_error, outline_error
 from loom.worker.commands.commands import Command, RunStep
+from loom.worker.commands.maps import Maps
 from loom.worker.event_loop.loop import WorkflowLoop
 
 NAMED_MAX = 10  # in the reason of a park
+IF_BAD_DATA = (
+    ". If only this item's data is bad, let the map collect the error: give the step raises=[{}], "
+    'or the workflow on_bug="fail". Deploy that change, and resume'
+)
 
 
 class BlockedSteps:
@@ -61,11 +67,14 @@ class BlockedSteps:
         """Return the first step that needs a verdict, with its error, or None."""
         return next(((step, error) for step, error in self if step.is_spent), None)
 
-    def explain(self, loop: WorkflowLoop) -> tuple[str, str]:
+    def explain(self, loop: WorkflowLoop, maps: Maps) -> tuple[str, str]:
         """Return the reason for the block, and an outline without the error's message. There must be a step."""
         steps = list(self)
         ids = ", ".join(command.id for command, _ in islice(steps, NAMED_MAX))
         more = f" and {len(steps) - NAMED_MAX} more" if len(steps) > NAMED_MAX else ""
         others = f" (the first of {len(steps)} blocked steps: {ids}{more})" if len(steps) > 1 else ""
         error, place = steps[0][1], loop.locate_branch(steps[0][0].branch)
-        return explain_error(error, place) + others, outline_error(error, place) + others
+        step = steps[0][0]
+        is_item = step.at_bug == "block" and maps.is_collected(branch_in(step.id))
+        advice = IF_BAD_DATA.format(error.type_name) if is_item else ""
+        return explain_error(error, place) + others + advice, outline_error(error, place) + others

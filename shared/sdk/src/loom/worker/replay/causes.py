@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from typing import Any
 
 from loom.errors import MessageTimeout
@@ -19,6 +19,11 @@ def list_causes(error: BaseException, commands: Iterable[Command], outcomes: Map
     `outcomes`: those of the children, by key. An error that was being handled when one of these came doesn't count.
     An error of the workflow function itself is named by the `saga` block that it has left, if any.
     """
+    return index_causes(commands, outcomes)(error)
+
+
+def index_causes(commands: Iterable[Command], outcomes: Mapping[str, Any]) -> Callable[[BaseException], list[str]]:
+    """Return `list_causes` for many errors."""
     sources = {id(outcome): key for key, outcome in outcomes.items() if isinstance(outcome, BaseException)}
     last_timeout = None
     for command in commands:
@@ -27,7 +32,7 @@ def list_causes(error: BaseException, commands: Iterable[Command], outcomes: Map
         if isinstance(command.request, Sleep) and command.ended:
             sources[id(command.future)] = command.id
             last_timeout = command.id if "~timeout/" in command.id and command.failure is None else last_timeout
-    return list(dict.fromkeys(_follow(error, sources, last_timeout)))[:CAUSES_MAX]
+    return lambda error: list(dict.fromkeys(_follow(error, sources, last_timeout)))[:CAUSES_MAX]
 
 
 def _follow(error: BaseException, sources: dict[int, str], last_timeout: str | None) -> Iterator[str]:

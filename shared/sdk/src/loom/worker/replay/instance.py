@@ -744,7 +744,7 @@ class WorkflowInstance:
             outcome = read_child_failure(started.request, payload)
         if self.debts.is_used or self.state.sagas.children:
             settle_child(self.state, started, payload, partial(self._copy_result, started, event, payload["outcome"]))
-        self.state.add_outcome(key, outcome)
+        self.state.add_outcome(started, payload, outcome)
         for command in self.child_waits.end(key, failed=isinstance(outcome, BaseException)):
             if isinstance(command.request, AwaitGroup):
                 self._changed_groups[command.id] = command
@@ -800,7 +800,7 @@ class WorkflowInstance:
                 self.child_waits.doubt(command.request.keys)
 
     def _apply_block(self, event: Event, wait: OperatorWait) -> None:
-        self.state.maps.room.apply_block(wait.operator)
+        self.state.maps.apply_block(wait.operator)
         if event.seq > self._copied:
             self.routed.apply_block()
             self._may_block_at_end &= read_code(wait.operator) != BlockCode.UNAWAITED_FAILURE

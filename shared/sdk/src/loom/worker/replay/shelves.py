@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING, Any
 from loom.ids import Sequence
 from loom.kernel.model import payloads as p
 from loom.kernel.model.blocks import BlockCode, read_code
-from loom.kernel.model.command_ids import branch_in, name_in
+from loom.kernel.model.command_ids import branch_in, iterate_branches, name_in
 from loom.kernel.model.events import Event
 from loom.kernel.model.parks import Operator
 from loom.kernel.store.digests import digest_of_text
@@ -33,6 +33,7 @@ OTHER_ARGUMENTS = "has other arguments than in the old run"
 SETTLED = "may have been reversed, because its debt was dismissed or went to another run"
 NEW_KEY = f"{OTHER_ARGUMENTS}, where it got no result but may have had its effect"
 HIDDEN_ARGUMENTS = "has completed in the old run, but the workflow has changed and a closure hides its arguments"
+OTHER_WAY = "is new to an item that has handled a failure in the old run, and so may have had its fallback"
 OTHER_PLACE = "has completed in the old run with the same arguments, but in another place"
 
 
@@ -78,6 +79,7 @@ class Shelf:
         self._unsure: set[str | None] = set()  # keys, as in EXECUTION_RERUN
         self._settled: set[str | None] = set()
         self._undone: set[str] = set()  # commands
+        self._recovered: set[str | None] = set()  # branches of items that have got over a failure
         self._keeps: dict[str, bool] = {}  # the answers, by name
         self._warned: set[str] = set()  # names whose last question was about other arguments
 
@@ -98,6 +100,7 @@ class Shelf:
                 continue
             self._unused[item.id] = item
             self._counts[item.name] += 1
+            self._recovered.add(item.recovered_item)
             self._asking.update([item.name] if item.asks else ())
             for likeness in _list_likenesses(item):
                 self._alike[likeness][item.id] = item
@@ -182,7 +185,7 @@ class Shelf:
         key_id = None if is_same else self._locate_key(command)
         twin = self._locate_twin(command, branch)
         has_failed = key_id is not None or (own is not None and is_same and own.status in ("failed", "cancelled"))
-        if has_failed and (later := self._locate_later_success(command, branch)):
+        if has_failed and not (own and own.is_handled) and (later := self._locate_later_success(command, branch)):
             self._ask(command, later, AFTER_FAILURE)
         elif own is not None and is_same:
             may_differ = (self._is_patched or bool(self._shifted)) and self._counts[name] > 1
@@ -197,6 +200,8 @@ class Shelf:
             self._ask_about_arguments(command, own)
         elif name in self._asking and command.id not in self._undone:
             self._ask(command, None, AFTER_FAILURE)
+        if command.kept is None and not self._recovered.isdisjoint(iterate_branches(branch)):
+            self._ask(command, None, OTHER_WAY)
         if command.kept is None and (key_id := self._choose_key(command, key_id)):
             command.key = self._keys[key_id][1]
             self._drop_key(key_id)

@@ -24,6 +24,7 @@ from loom.kernel.text.events import format_block
 from loom.worker.commands.bugs import explain_error, locate_bug, outline_error
 from loom.worker.commands.commands import Command
 from loom.worker.commands.map_room import MapTooLarge
+from loom.worker.commands.maps import TooManyFailures
 from loom.worker.commands.outcomes import continuation_in, decide_terminal, failed_event
 from loom.worker.event_loop.callbacks import in_callback
 from loom.worker.replay.shelves import Question
@@ -120,7 +121,7 @@ class Exits:
         if instance.blocked_steps and (unsettled := instance.blocked_steps.locate_unsettled()):
             return await self._block_for_verdict(*unsettled)
         if instance.blocked_steps and not self._steps.are_pausing and not instance.child_waits.started:
-            reason, outline = instance.blocked_steps.explain(instance.loop)
+            reason, outline = instance.blocked_steps.explain(instance.loop, instance.state.maps)
             operator, (_, error) = make_block(BlockCode.ERROR, _sanitize(reason)), next(iter(instance.blocked_steps))
             return await self._ask_operator(operator, error, outline, instance.seen_cancel_seq)
         if not self._waits.are_open and not self._steps.are_pausing:
@@ -192,6 +193,8 @@ class Exits:
         """Return the code and the `at` of the block for an error."""
         if isinstance(error, MapTooLarge):
             return BlockCode.MAP_TOO_LARGE, error.map
+        if isinstance(error, TooManyFailures):
+            return BlockCode.TOO_MANY_FAILURES, None
         if self._instance.repeats(error):
             return BlockCode.LOGGED_ERROR, next(iter(self._instance.list_causes(error) or ()), None)
         return BlockCode.UNAWAITED_FAILURE if isinstance(error, UnawaitedFailure) else BlockCode.ERROR, None
@@ -261,6 +264,10 @@ class Exits:
         has_waited = self._steps.has_outlasted or self._instance.ended_under != self._own.token
         if has_waited or self._log.cancel_seq or (self._instance.debts.is_used and has_had_cleanup(self._instance)):
             await self._steps.unawaited_note.delete()
+        if self._instance.state.maps.has_items:
+            from loom.worker.run.tallies import record_tally
+
+            await record_tally(self._log, self._instance.state)
         if end.continuation is not None:
             return await self._continue(end.continuation)
         step_end = self._instance.step_end

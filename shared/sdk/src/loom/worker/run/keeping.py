@@ -9,10 +9,11 @@ from collections.abc import Callable
 from dataclasses import replace
 
 from loom.errors import Invalid, Refused
-from loom.ids import Instant
+from loom.ids import Instant, Token
 from loom.kernel import calls as c
 from loom.kernel.model import payloads as p
 from loom.kernel.model.blocks import BlockCode
+from loom.kernel.model.events import Event, EventKind, NewEvent
 from loom.kernel.model.raw_json import encode
 from loom.kernel.store.digests import chain_id
 from loom.kernel.store.shelves import Item
@@ -48,10 +49,22 @@ class Keeper:
 
     async def take(self, command: Command, item: Item) -> None:
         """Record the old outcome of a command that has started. Raises Question if its child is of no use."""
-        if item.child is None:
+        if item.is_given_up:  # the workflow cancels the command again
+            return
+        if item.child is None and item.status == "failed":
+            await self._log.record(await self._make_failure(command, item))
+        elif item.child is None:
             await self._log.record(event_factory.step_kept(command, item, self._now()))
         else:
             await self._take_child(item, command)
+
+    async def _make_failure(self, command: Command, item: Item) -> NewEvent:
+        """Decode the old failure, because the log codes each event that it writes."""
+        assert item.result is not None
+        now, kind, seq = self._now(), EventKind.STEP_FAILED, self._shelf.places[item.id]
+        form = {"command": command.id, "type": command.request.TYPE, **item.result.parse(), "kept": item.id, "at": now}
+        old = Event(seq=seq, kind=kind, payload=encode(form), fence=Token(0), kernel=True, recorded_at=now)
+        return NewEvent(kind=kind, payload=(await self._log.values.read_event(old)).payload)
 
     async def take_due(self, *, is_cancelled: bool) -> bool:
         """Take the next child that is due, and return whether there was one. After a cancel request none is rerun."""

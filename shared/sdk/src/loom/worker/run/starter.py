@@ -70,12 +70,16 @@ class Starter:
             await self._steps.declare_budgets()
 
     async def make_room(self) -> Exception | None:
-        """Record the new limits of maps. Return an error if the log has no room for a map's items, or for the undos."""
+        """Record the new limits of maps. Return an error if a map must stop, or the log has no room for the undos."""
         maps, limits = self._instance.state.maps, self._runtime.limits
         if overfull := locate_overfull_map(self._instance, self._log, limits):
             return overfull
         if new := maps.take_new_limits():
             await self._log.record(event_factory.progress_made(maps.events, new))
+        if (failing := maps.locate_failing()) and not (self._log.has_unseen_cancel() or self._instance.loop.is_halted):
+            if news := maps.describe_news():
+                await self._log.record(event_factory.progress_made(maps.events, news))
+            return failing
         return locate_crowded_undos(self._instance, self._log, limits)
 
     async def start(self, commands: list[Command]) -> None:

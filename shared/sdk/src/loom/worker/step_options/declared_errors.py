@@ -1,6 +1,7 @@
 """The option `raises` of a step. A declared error reaches the workflow as both its own class and StepFailed.
 
 The log has the names of the error's classes, which only choose among the declared classes and their subclasses.
+pydantic's ValidationError can have no such subclass, so it arrives as a plain StepFailed.
 """
 
 from __future__ import annotations
@@ -10,6 +11,8 @@ from collections.abc import Iterable, Iterator
 from contextlib import suppress
 from functools import cache
 from typing import Any, cast
+
+from pydantic import ValidationError
 
 from loom.client.values.annotations import read_annotation
 from loom.client.values.converter import Converter
@@ -35,7 +38,7 @@ def read_raises(option: Iterable[type[Exception]] | type[Exception]) -> Classes:
     for cls in classes:
         if not isinstance(cls, type) or not issubclass(cls, Exception):
             raise TypeError(f"`raises` needs subclasses of Exception, not {cls!r}: write raises=[CardDeclined]")
-        if _combine(cast(Any, cls)) is None:
+        if cls is not ValidationError and _combine(cast(Any, cls)) is None:
             raise TypeError(
                 f"`raises` can't have {cls.__name__}, which is frozen or can't be combined with StepFailed: "
                 "catch the error in the step, and raise one of your own"
@@ -45,6 +48,8 @@ def read_raises(option: Iterable[type[Exception]] | type[Exception]) -> Classes:
 
 def describe_declared(error: BaseException, declared: Classes) -> Declared:
     """Return the further members of a declared error's failure. Warn of attributes that wouldn't arrive whole."""
+    if isinstance(error, ValidationError):
+        return Declared(classes=[], attributes={})
     cls, room = type(error), DETAILS_CHARS_MAX
     attributes: dict[str, Any] = {}
     packed = {name: _pack(cls, name, value) for name, value in _read_attributes(error).items()}

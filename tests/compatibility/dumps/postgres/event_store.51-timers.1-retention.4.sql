@@ -419,6 +419,7 @@ CREATE TABLE event_store.heads (
     skips_unawaited boolean,
     heir bigint,
     debt_kinds text COLLATE pg_catalog."C",
+    item_tally text,
     CONSTRAINT heads_check CHECK ((park_seq <= last_seq)),
     CONSTRAINT heads_status_check CHECK ((status = ANY (ARRAY['pending'::text, 'running'::text, 'parked'::text, 'completed'::text, 'failed'::text, 'cancelled'::text, 'continued'::text, 'deleted'::text])))
 )
@@ -769,7 +770,8 @@ BEGIN
                             'rules', rules, 'subject', subject, 'rerun_of', rerun_of, 'rerun_as', rerun_as,
                             'group', "group", 'priority', priority, 'shares_slot', shares_slot,
                             'successor', successor, 'inbox_mark', inbox_mark, 'budgets', budgets,
-                            'debts', debts, 'debt_list', debt_list, 'skips_unawaited', skips_unawaited, 'heir', heir
+                            'debts', debts, 'debt_list', debt_list, 'skips_unawaited', skips_unawaited, 'heir', heir,
+                            'item_tally', item_tally
                         ) FROM heads
                   WHERE incarnation = (new_row->>'incarnation')::bigint AND new_row->>'status' <> 'deleted'),
                 '{"replay": 1, "failures": 0}'
@@ -783,7 +785,7 @@ BEGIN
                 final_status, result_digest, postponed_until, deletion, rerun_of, rerun_as,
                 traceparent, replay, note, failures, failure, quarantined_at,
                 lease_ms, delay_ms, rules, subject, "group", priority, shares_slot, successor, inbox_mark, budgets,
-                debts, debt_list, skips_unawaited, heir, debt_kinds
+                debts, debt_list, skips_unawaited, heir, item_tally, debt_kinds
             ) = (
                 excluded.namespace, excluded.execution_id, excluded.incarnation, excluded.chain, excluded.link,
                 excluded.unfenced, excluded.token, excluded.grant_hash, excluded.owner, excluded.lease_until,
@@ -798,6 +800,7 @@ BEGIN
                 excluded.quarantined_at, excluded.lease_ms, excluded.delay_ms, excluded.rules, excluded.subject,
                 excluded."group", excluded.priority, excluded.shares_slot, excluded.successor, excluded.inbox_mark,
                 excluded.budgets, excluded.debts, excluded.debt_list, excluded.skips_unawaited, excluded.heir,
+                excluded.item_tally,
                 excluded.debt_kinds -- an older version erases it on purpose, because it may have changed the debts
             );
             IF new_row->>'status' IN ('completed', 'failed', 'cancelled', 'continued') THEN
@@ -811,21 +814,22 @@ BEGIN
         WHEN 'edge' THEN
             INSERT INTO edges (
                 parent_head, parent_incarnation, child_key, child_namespace, child_id, child_incarnation, status,
-                outcome, types, on_parent_close, scope, ignored, consumed_at_seq, workflow, input_digest, awaited, judged
+                outcome, types, on_parent_close, scope, ignored, consumed_at_seq, workflow, input_digest, awaited, tally,
+                judged
             ) SELECT
                 heads.head, given.parent_incarnation, given.child_key, given.child_namespace, given.child_id,
                 given.child_incarnation, given.status, given.outcome, given.types, given.on_parent_close, given.scope,
-                given.ignored, given.consumed_at_seq, given.workflow, given.input_digest, given.awaited,
+                given.ignored, given.consumed_at_seq, given.workflow, given.input_digest, given.awaited, given.tally,
                 coalesce(given.judged, false) -- older versions don't send it
               FROM jsonb_populate_record(NULL::edges, new_row) AS given
               JOIN heads ON heads.incarnation = given.parent_incarnation
             ON CONFLICT (parent_head, parent_incarnation, child_key) DO UPDATE SET (
                 child_namespace, child_id, child_incarnation, status, outcome, on_parent_close, scope, ignored, consumed_at_seq,
-                awaited, judged, types
+                awaited, tally, judged, types
             ) = (
                 excluded.child_namespace, excluded.child_id, excluded.child_incarnation, excluded.status,
                 excluded.outcome, excluded.on_parent_close, excluded.scope, excluded.ignored, excluded.consumed_at_seq,
-                coalesce(excluded.awaited, edges.awaited),
+                coalesce(excluded.awaited, edges.awaited), excluded.tally,
                 excluded.judged, -- older versions don't send the types: keep them as long as the outcome
                 CASE WHEN excluded.outcome IS NOT NULL THEN coalesce(excluded.types, edges.types) END
             );
@@ -1009,7 +1013,7 @@ BEGIN
          CROSS JOIN LATERAL (
             SELECT h.namespace AS parent_namespace, h.execution_id AS parent_id, parent_incarnation, child_key,
                    child_namespace, child_id, child_incarnation, status, NULL AS outcome, NULL AS types,
-                   on_parent_close, scope, ignored, consumed_at_seq, workflow, input_digest, judged, awaited
+                   on_parent_close, scope, ignored, consumed_at_seq, workflow, input_digest, judged, awaited, tally
               FROM edge_named(h.head, h.incarnation, wanted.key)
          ) AS named
     );
@@ -1656,6 +1660,7 @@ CREATE TABLE event_store.edges (
     orphaned boolean DEFAULT false NOT NULL,
     types text,
     awaited boolean,
+    tally text,
     CONSTRAINT edges_status_check CHECK ((status = ANY (ARRAY['open'::text, 'completed'::text, 'failed'::text, 'cancelled'::text, 'removed'::text])))
 );
 CREATE FUNCTION event_store.edge_named(p_head bigint, p_incarnation bigint, p_key text) RETURNS SETOF event_store.edges
@@ -1704,7 +1709,7 @@ BEGIN
          CROSS JOIN LATERAL (SELECT * FROM events WHERE head = h.head AND seq = h.last_seq LIMIT 1) AS last
          WHERE h.head = ANY (p_heads)
     ), ended AS (
-        UPDATE edges AS e SET status = final_status, outcome = payload, types = children.types
+        UPDATE edges AS e SET status = final_status, outcome = payload, types = children.types, tally = item_tally
           FROM children, unnest(children.edges) AS own (edge)
          WHERE e.edge = own.edge
         RETURNING e.*, head, last_seq, ended_at, trace
@@ -2453,7 +2458,8 @@ CREATE FUNCTION event_store.outcome_payload(e event_store.edges, wait text) RETU
     SELECT '{"key":' || to_json(e.child_key)::text || ',"child":{"namespace":' || to_json(e.child_namespace)::text
         || ',"execution_id":' || to_json(e.child_id)::text || ',"incarnation":"' || e.child_incarnation
         || '"},"status":"' || e.status || '","outcome":' || coalesce(e.outcome, 'null')
-        || ',"wait":' || coalesce(to_json(wait)::text, 'null') || '}'
+        || ',"wait":' || coalesce(to_json(wait)::text, 'null')
+        || coalesce(',"tally":' || CASE WHEN e.status = 'completed' THEN e.tally END, '') || '}'
 $$;
 CREATE FUNCTION event_store.owns(text) RETURNS boolean
     LANGUAGE sql STABLE
@@ -3720,7 +3726,7 @@ CREATE FUNCTION event_store.write_tombstones_v1(p_heads bigint[], p_deletion tex
 BEGIN
     UPDATE heads SET status = 'deleted', status_at = at, deletion = p_deletion, last_position = NULL, log_bytes = 0,
            archived_seq = NULL, note = NULL, subject = NULL, "group" = NULL, budgets = NULL, postponed_until = NULL,
-           debts = NULL, debt_list = NULL, debt_kinds = NULL,
+           debts = NULL, debt_list = NULL, debt_kinds = NULL, item_tally = NULL,
            result_digest = CASE WHEN subject IS NULL THEN result_digest END,
            failure = CASE WHEN subject IS NULL THEN failure END
      WHERE head = ANY (p_heads);
@@ -4321,305 +4327,307 @@ CREATE TABLE timers.timers (
     made_at bigint DEFAULT 0 NOT NULL
 );
 INSERT INTO event_store.approvals OVERRIDING SYSTEM VALUE VALUES
-	(1, 21, 'conformance', 'dump-9ea7c1cc85fa', 2252896204778355396, 2252896204778355396, 'conformance', 'refund', 'null', '{}', '[]', NULL, 'open', 1798674082075, NULL, NULL, NULL, NULL, NULL);
+	(1, 21, 'conformance', 'dump-49b40436e80f', 8875377946541962111, 8875377946541962111, 'conformance', 'refund', 'null', '{}', '[]', NULL, 'open', 1798674936171, NULL, NULL, NULL, NULL, NULL);
 INSERT INTO event_store.audit_cursors VALUES
 	('all', 2);
 INSERT INTO event_store.audits VALUES
-	(1, 1, 3496850897916769052, true, 1, 'e0d71a1f005191c91df9f96fc6bcf958638fbb148031fb961ba4052b41a20974', '{"port_version":16,"fold":{"last_seq":1},"digest":"e0d71a1f005191c91df9f96fc6bcf958638fbb148031fb961ba4052b41a20974","size":116,"workflow":"conformance"}', NULL, NULL, NULL),
-	(2, 1, 6025403282365599147, true, 1, '5df16858219db00187b9915a9d2135b3695b16f450040fc46f8b2499421c209f', '{"port_version":16,"fold":{"last_seq":1},"digest":"5df16858219db00187b9915a9d2135b3695b16f450040fc46f8b2499421c209f","size":100,"workflow":"conformance"}', NULL, NULL, NULL),
-	(22, 1, 6213932985258458840, true, 2, '98c0adcfad730b7997f78f78b281d9316d5ec70a2d6c21c43813e70214af69b5', '{"port_version":16,"fold":{"status":"parked","last_seq":2,"park_seq":2,"greatest_fence":"4294967297"},"digest":"98c0adcfad730b7997f78f78b281d9316d5ec70a2d6c21c43813e70214af69b5","size":215,"has_begun":true,"workflow":"conformance"}', '[{"id":"timer","timer":{"wake_at":1798674082073,"delay_ms":null}}]', NULL, NULL);
+	(1, 1, 8347895470651911375, true, 1, '4786cdfac5b0216bead879da6f20adbda5f9f72d55122290b98d4adf6e3551f1', '{"port_version":16,"fold":{"last_seq":1},"digest":"4786cdfac5b0216bead879da6f20adbda5f9f72d55122290b98d4adf6e3551f1","size":116,"workflow":"conformance"}', NULL, NULL, NULL),
+	(2, 1, 6027015003794151297, true, 1, 'dede27fc865576483c97997a7387a26699b56d598fae712dbf0a0342de956bdb', '{"port_version":16,"fold":{"last_seq":1},"digest":"dede27fc865576483c97997a7387a26699b56d598fae712dbf0a0342de956bdb","size":100,"workflow":"conformance"}', NULL, NULL, NULL),
+	(22, 1, 4130098934730527614, true, 2, 'c640229c68c1a3e5afd49e431ed00e3573a83efbc3c6ddef9ef91b9eeaae77f7', '{"port_version":16,"fold":{"status":"parked","last_seq":2,"park_seq":2,"greatest_fence":"4294967297"},"digest":"c640229c68c1a3e5afd49e431ed00e3573a83efbc3c6ddef9ef91b9eeaae77f7","size":215,"has_begun":true,"workflow":"conformance"}', '[{"id":"timer","timer":{"wake_at":1798674936169,"delay_ms":null}}]', NULL, NULL);
 INSERT INTO event_store.blobs VALUES
 	(5, 'turns/1', 4294967297, '40aff2e9d2d8922e47afd4648e6967497158785fbd1da870e7110266bf944880', '\x000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff');
 INSERT INTO event_store.budget_waits VALUES
-	('conformance', 'c4e7e0466c9da118606029793570c440', 3473477190325263255, false, 2, 5, 1798674082098);
+	('conformance', '188369ac29a26cca0451dfba0fb1e17f', 8029767276266885119, false, 2, 5, 1798674936190);
 INSERT INTO event_store.budgets VALUES
-	('conformance', 'c4e7e0466c9da118606029793570c440', 'budget-81c18fdb6b0d', 'acme', 'usd', NULL, '10', NULL, '7.5', 2.5, false, NULL, NULL);
+	('conformance', '188369ac29a26cca0451dfba0fb1e17f', 'budget-8596856ac1df', 'acme', 'usd', NULL, '10', NULL, '7.5', 2.5, false, NULL, NULL);
 INSERT INTO event_store.descriptions VALUES
 	('dumped', 'q', 'conformance', '0', 'Does nothing.', NULL, NULL);
 INSERT INTO event_store.edges OVERRIDING SYSTEM VALUE VALUES
-	(2, 5, 4901370479776289777, 'open', 'conformance', 'dump-c43b3b603b80~cdqv3wimc6fo5oecjfhn5za7rs4', 3149746368522276642, 'open', NULL, 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, false),
-	(1, 5, 4901370479776289777, 'done', 'conformance', 'dump-c43b3b603b80~ctxjjpkijxgnyulxjsmu4cdmpa3', 1752837236152621078, 'completed', '{"paid":3}', 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, false),
-	(3, 19, 5045063907416220663, 'kept', 'conformance', 'dump-16772cf1f0e1~cmrdodlbhed3lbz3kdpue4uhkxa', 7185081197322028499, 'open', NULL, 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, NULL);
+	(2, 5, 4594099699798279018, 'open', 'conformance', 'dump-aeb1a5d5e962~ces2gfpzyicgv3s5vfvqmqiyc2j', 3377617930856009197, 'open', NULL, 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, false, NULL),
+	(1, 5, 4594099699798279018, 'done', 'conformance', 'dump-aeb1a5d5e962~c5oo2qc5s5r5in5rjgxcbc7n4jy', 8066109481791581578, 'completed', '{"paid":3}', 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, false, NULL),
+	(3, 19, 4253689233625199934, 'kept', 'conformance', 'dump-dbffd5b956f2~cn3t46xxdzqtk6i73t64dq64wmb', 7671146768654013056, 'open', NULL, 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, NULL, NULL);
 INSERT INTO event_store.events VALUES
-	(1, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-46d13b601f37","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-61ebe94198f4', 'd345297e0194d134b5608f89804d2beb9fad60592b81f07164770920632f740b', NULL, 1798674081845, NULL),
-	(2, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":null,"input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-9749baf58405', '5b0998f50267bf32e1f92fab700f8bf41b8c961a1474a299fbf21326084f929e', NULL, 1798674081850, NULL),
-	(3, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-9ad5a07b9c14","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-646a6764b578', '1f2287d64aa03375ce6cd79c8eebea35ec1601e2cece01681e60226aa994ece9', NULL, 1798674081858, NULL),
-	(4, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-9ad5a07b9c14","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-d677a0ede295', 'e71299569ded1954c9bc1873b17a9d4cf19df7d1d9beef66c271df0843e7cdef', NULL, 1798674081873, NULL),
-	(5, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-46d13b601f37","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-f83eba76f34d', 'ad3f1f446cc8032de6f207525a2080dd9d4f9c2aa06e772d02efd9d63e70d7a6', NULL, 1798674081876, NULL),
-	(5, 2, 'loaded', '{"loom.value":"8dd8c429f56aeaccae1c540f78a366e07f80c0a73bb128291b6bca3ba349abc9","bytes":7}', NULL, 4294967297, false, NULL, NULL, 'key-413b294ce6ed', '745e6d613624a79b80b13e76778b2b8f2406447b06a326734604312e2782dd1a', NULL, 1798674081901, NULL),
-	(6, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-46d13b601f37","input":null,"parent":{"namespace":"conformance","execution_id":"dump-c43b3b603b80","incarnation":"4901370479776289777","key":"done"},"cancel":false}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798674081913, NULL),
-	(5, 3, 'CHILD_STARTED', '{"key":"done","child":{"namespace":"conformance","execution_id":"dump-c43b3b603b80~ctxjjpkijxgnyulxjsmu4cdmpa3","incarnation":"1752837236152621078"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-a3da064aeebf', '9ca12bb83bb8cc42c569255aa235a0bc182ef6d24aee574c2c552f42acd4d978', NULL, 1798674081913, NULL),
-	(7, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-46d13b601f37","input":null,"parent":{"namespace":"conformance","execution_id":"dump-c43b3b603b80","incarnation":"4901370479776289777","key":"open"},"cancel":false}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798674081921, NULL),
-	(5, 4, 'CHILD_STARTED', '{"key":"open","child":{"namespace":"conformance","execution_id":"dump-c43b3b603b80~cdqv3wimc6fo5oecjfhn5za7rs4","incarnation":"3149746368522276642"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-688d33cd3991', '7d929717651cbc48e014543fac663cd9e4360e70f7ce70dc747773366bb06ea2', NULL, 1798674081921, NULL),
-	(6, 2, 'EXECUTION_COMPLETED', '{"paid":3}', NULL, 4294967297, true, NULL, NULL, 'key-83a5d035f3f6', 'ef7265c5b39aa09d69e7c2150fa3bf36b1918dc4f548b28db69d20f33da70876', NULL, 1798674081932, NULL),
-	(5, 5, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"open","child":{"key":"open"}},{"id":"mail","message":{"name":"mail","key":"k"}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-e9828ecbd544', '013f3fbc899a8801c8fb554e655aab5777a2edc3cb96254d92588b552324935d', NULL, 1798674081951, NULL),
-	(8, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-46d13b601f37","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-96173223fb4d', 'ed3d220d492e322bf03f6d8218852729bdceb46e8ce5c110f1420de7308a49cb', NULL, 1798674081962, NULL),
-	(8, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"mail","message":{"name":"mail","key":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-65e8b20dc1b1', '5de7e753bda0074dd68fb9a607fe6d1391db3fa0eb27f28712b6004d31d5a2ca', NULL, 1798674081965, NULL),
-	(8, 3, 'MESSAGE_CONSUMED', '{"message_id":"message-fd8f654c2af9","name":"mail","key":null,"payload":{"text":"é\\u0000"},"wait":"mail"}', NULL, 4294967298, true, NULL, NULL, NULL, NULL, NULL, 1798674081966, NULL),
-	(8, 4, 'EXECUTION_RESUMED', '{"wait":"mail","keys":null,"by":"send"}', NULL, 4294967298, true, NULL, 2, NULL, NULL, NULL, 1798674081966, NULL),
-	(9, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-46d13b601f37","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-1ef2a0f9e8ba', '4e02cb4bbfffe234ade24a3a82386f4c962d0005f5575c00e31038a33fd36ace', NULL, 1798674081968, NULL),
-	(9, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"timer","timer":{"wake_at":1798677681971,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-4d96da05dd0f', '3a578e65a61009ab998ce7d4592f9919b29058175ac7761907622142a88db751', NULL, 1798674081971, NULL),
-	(9, 3, 'EXECUTION_CANCEL_REQUESTED', '{"by":"request","reason":null}', NULL, 4294967297, true, NULL, NULL, NULL, NULL, NULL, 1798674081973, NULL),
-	(9, 4, 'EXECUTION_RESUMED', '{"wait":null,"keys":null,"by":"cancel"}', NULL, 4294967298, true, NULL, 2, NULL, NULL, NULL, 1798674081973, NULL),
-	(10, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-46d13b601f37","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-06230038756e', '4f2e30ce70aa1af70bd2d3c07714ea04c17614480a15dddc529c351f05f82fbf', NULL, 1798674081976, NULL),
-	(10, 2, 'EXECUTION_COMPLETED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-d0d616efa49f', '09a60bdc1bc19682de0afa6370a1b25b98b2c9aa5630c1fe2f617a42b26bbf6a', NULL, 1798674081979, NULL),
-	(11, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-46d13b601f37","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-43404b8a50cf', '94dc1bb56e432bd0eccad1c5a9f52f78e123d52d629b28cf7d552fb37e822023', NULL, 1798674081980, NULL),
-	(11, 2, 'EXECUTION_FAILED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-6e66aa9b6fae', '8c8254009c79e8f0376f001a8e9811ccf274154dd2e43c380b7980290fe87f7f', NULL, 1798674081983, NULL),
-	(12, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-46d13b601f37","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-685299e6e0c8', 'b4ead9065e6e52cf775087902f9c25d6729c8ff224a0ba72359b0a9b3410e94d', NULL, 1798674081985, NULL),
-	(12, 2, 'EXECUTION_CANCEL_REQUESTED', '{"by":"request","reason":null}', NULL, 4294967297, true, NULL, NULL, NULL, NULL, NULL, 1798674081988, NULL),
-	(12, 3, 'EXECUTION_CANCELLED', '{"by":"request","reason":null,"detail":null}', NULL, 4294967297, true, NULL, NULL, 'key-5735128d0e7a', '718e48dc3f882d06202c1774a7f5af1f4f4ca0ad76396b463a303e9fb9df5515', NULL, 1798674081992, NULL),
-	(13, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-46d13b601f37","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-a04c9c4e9fe7', 'e7f42a7c05cf09d2c88b9b61fbd67553f664766ee473742f1dae2cf19a57abdc', NULL, 1798674081996, NULL),
-	(13, 2, 'EXECUTION_COMPLETED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-4919e65020ed', '3cc58e1e3f263705da6c680a146904f2475c10b0b43daacdb30385ee1f8f3524', NULL, 1798674081999, NULL),
-	(15, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"serial","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'first', 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', NULL, 1798674082013, NULL),
-	(15, 2, 'EXECUTION_CANCELLED', '{"by":"request","reason":"a later start has replaced it","detail":null}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798674082018, NULL),
-	(16, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"serial","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'replacement', 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', NULL, 1798674082018, NULL),
-	(17, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-46d13b601f37","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-63136ddc0db0', 'cf48e8049a788e1ca10a39a2f234ee4720c8442dad366b4607c991986939b739', NULL, 1798674082025, NULL),
-	(18, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-46d13b601f37","input":null,"parent":{"namespace":"conformance","execution_id":"dump-16772cf1f0e1","incarnation":"8749399553479751254","key":"kept"},"cancel":false}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798674082029, NULL),
-	(17, 2, 'CHILD_STARTED', '{"key":"kept","child":{"namespace":"conformance","execution_id":"dump-16772cf1f0e1~cmrdodlbhed3lbz3kdpue4uhkxa","incarnation":"7185081197322028499"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-83942cb7f311', 'bdda8906a42353a86efbfe98712301426aa7d3b8a473d485508f2dfcf73b8205', NULL, 1798674082029, NULL),
-	(17, 3, 'EXECUTION_CONTINUED', '{"next":{"namespace":"conformance","execution_id":"dump-16772cf1f0e1","incarnation":"5045063907416220663"}}', NULL, 4294967297, true, NULL, NULL, 'key-a8450cd10308', '678341a7d93659b576493cdd44f50cea73ae9de6d31f52c3551cbdf5329a13a5', NULL, 1798674082041, NULL),
-	(19, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-46d13b601f37","input":null,"parent":null,"cancel":false}', NULL, 4294967297, true, NULL, NULL, 'start of the chain key-63136ddc0db0', NULL, NULL, 1798674082041, NULL),
-	(20, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-46d13b601f37","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-6ea242767345', '1b77a5dd358aa58179d47331201c4aaa917554b576fd08feeed6cd55082940a7', NULL, 1798674082048, NULL),
-	(21, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-46d13b601f37","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-47edc360447e', '8a96e5730b7b65f42c503cbddaf4d6e5ca54abaebc1312ae8c60113f6a239039', NULL, 1798674082068, NULL),
-	(22, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-46d13b601f37","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-399509f6996f', 'f1156b59df8d143454bea4bf45563c240b3c9fa010c01e5a57b4642910b24e8f', NULL, 1798674082070, NULL),
-	(22, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"timer","timer":{"wake_at":1798674082073,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-1e9749b3a644', '9fc3f15e4ea04fab03df83a53a03fa08abacae7b3c8d2ff9c978426e7fb4d959', NULL, 1798674082073, NULL),
-	(21, 2, 'EXECUTION_APPROVAL_REQUESTED', '{"key":"refund"}', NULL, 4294967297, true, NULL, NULL, 'key-744fd26a5c84', '4bddd8966fc55db590dcf2daed52a9660abede4eb45f49b3e042e8fa8a5dc69a', NULL, 1798674082075, NULL),
-	(23, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-46d13b601f37","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-600abe208246', '156cc0f3dd00e496c1f80ea0220ab2caaadf19d93d50d7ed9067b9f38954050e', NULL, 1798674082087, NULL),
-	(23, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"~budget c4e7e0466c9da118606029793570c440 5 wait","timer":{"wake_at":null,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-3d0bb25c7f99', '3ce0706473e15ce7654cfe255ad3f4025e2d108676480154246fe6cd9a311385', NULL, 1798674082098, NULL),
-	(25, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"q","input":null,"parent":null,"cancel":false,"schedule":{"name":"nightly","time":1798674082000,"offset_s":3600,"zone":"Europe/Berlin","rules":"VFppZjIAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAQAAAAEAAAAAAAAAVFppZjIAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA8AAAABAAAABL/////b6Jh+P////+bDBdg/////5vV2vD/////nNmukP////+dpLWQ/////565kJD/////n4SXkP/////ICXGQ/////8znSxD/////zakXkP/////OokMQ/////8+SNBD/////0IIlEP/////RchYQ/////9G2lgD/////0li+gP/////SoU8Q/////9NjG5D/////1EsjkP/////VOdEg/////9Vn55D/////1ahzAP/////WKbQQ/////9csGhD/////2AmWEP/////ZAsGQ/////9npeBAAAAAAE01EEAAAAAAUM/qQAAAAABUj65AAAAAAFhPckAAAAAAXA82QAAAAABfzvpAAAAAAGOOvkAAAAAAZ06CQAAAAABrDkZAAAAAAG7y9EAAAAAAcrK4QAAAAAB2cnxAAAAAAHoyQEAAAAAAffIEQAAAAACBschAAAAAAIVxjEAAAAAAiTFQQAAAAACM8RRAAAAAAJCw2EAAAAAAlHCcQAAAAACYMGBAAAAAAJwVDkAAAAAAn9TSQAAAAACjlJZAAAAAAKdUWkAAAAAAqxQeQAAAAACu0+JAAAAAALKTpkAAAAAAtlNqQAAAAAC6Ey5AAAAAAL3S8kAAAAAAwZK2QAAAAADFd2RACAQIBAgECAQIBAgECAQMBAgECAQMBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgEAAAyIAAAAABwgAQQAAA4QAAkAACowAQ1MTVQAQ0VTVABDRVQAQ0VNVAAKQ0VULTFDRVNULE0zLjUuMCxNMTAuNS4wLzMK"}}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798674082117, NULL);
+	(1, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-b99d2517df2b","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-e98714097003', '318786a9bbf53c2cbca895c012a9be370d6ac94d0929c15eb5134ceb232328fa', NULL, 1798674935921, NULL),
+	(2, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":null,"input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-7ad4529a3684', 'ab21e19c288ba3450d0335073f4f507adbcc792aebbbe5c1737de46faaf24257', NULL, 1798674935931, NULL),
+	(3, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-d33dd3ed9f6c","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-c8f4cc1d8d4d', 'a496a459b82cb425906b0af7f49b7f91e40421e1bd5c1a278fabaa5d71bbdaf6', NULL, 1798674935941, NULL),
+	(4, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-d33dd3ed9f6c","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-f3a571f83e6f', '3806dcccfa7234397c73e4c4670e9d5c6a877f1571dbfab96c1565f00a67e1ab', NULL, 1798674935959, NULL),
+	(5, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-b99d2517df2b","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-b6918b3e9141', 'ad4682735d7d8bcb703bedfa46892e257d9ade66091567b854b41a69d6230c10', NULL, 1798674935963, NULL),
+	(5, 2, 'loaded', '{"loom.value":"8dd8c429f56aeaccae1c540f78a366e07f80c0a73bb128291b6bca3ba349abc9","bytes":7}', NULL, 4294967297, false, NULL, NULL, 'key-43df0eae0bcd', 'bd693f41492119afd5f248e4d588eb5608d74659f10808aca3c28a943526f3c1', NULL, 1798674935988, NULL),
+	(6, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-b99d2517df2b","input":null,"parent":{"namespace":"conformance","execution_id":"dump-aeb1a5d5e962","incarnation":"4594099699798279018","key":"done"},"cancel":false}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798674935999, NULL),
+	(5, 3, 'CHILD_STARTED', '{"key":"done","child":{"namespace":"conformance","execution_id":"dump-aeb1a5d5e962~c5oo2qc5s5r5in5rjgxcbc7n4jy","incarnation":"8066109481791581578"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-5a1fd7b9fbe7', '04d1d7e45936f18a7111e0b8f694d509520dbe321da618204691e226a5e13643', NULL, 1798674935999, NULL),
+	(7, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-b99d2517df2b","input":null,"parent":{"namespace":"conformance","execution_id":"dump-aeb1a5d5e962","incarnation":"4594099699798279018","key":"open"},"cancel":false}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798674936008, NULL),
+	(5, 4, 'CHILD_STARTED', '{"key":"open","child":{"namespace":"conformance","execution_id":"dump-aeb1a5d5e962~ces2gfpzyicgv3s5vfvqmqiyc2j","incarnation":"3377617930856009197"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-0990ca3d2ba3', '22735d85519ddad35a9ff9dc466304f26aad27e2696a07d9155115678c3d6ca2', NULL, 1798674936008, NULL),
+	(6, 2, 'EXECUTION_COMPLETED', '{"paid":3}', NULL, 4294967297, true, NULL, NULL, 'key-453cbbb3bd7f', '022c752cd2221f1de1ce3a5871e0a884f9029e4f5bc06d4bfd95e95b1d1cdd21', NULL, 1798674936025, NULL),
+	(5, 5, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"open","child":{"key":"open"}},{"id":"mail","message":{"name":"mail","key":"k"}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-139d502a76e1', 'e3f9d3d5516c92d90b511aca3b0c78c51d8b7e82004d7da8c699bdb3e7dd7b57', NULL, 1798674936045, NULL),
+	(8, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-b99d2517df2b","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-389aec4d30b1', 'c0e43873b3ca460ba410ab41d749e77a1e8654179410ec3a237a6419431184c4', NULL, 1798674936070, NULL),
+	(8, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"mail","message":{"name":"mail","key":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-5e8bf21e834d', '13a8617bbd95f3729527d1deb44500445fbfb202a23636a3616fa7a8f113e1e2', NULL, 1798674936074, NULL),
+	(8, 3, 'MESSAGE_CONSUMED', '{"message_id":"message-a9a38c595102","name":"mail","key":null,"payload":{"text":"é\\u0000"},"wait":"mail"}', NULL, 4294967298, true, NULL, NULL, NULL, NULL, NULL, 1798674936075, NULL),
+	(8, 4, 'EXECUTION_RESUMED', '{"wait":"mail","keys":null,"by":"send"}', NULL, 4294967298, true, NULL, 2, NULL, NULL, NULL, 1798674936075, NULL),
+	(9, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-b99d2517df2b","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-ea005f68fbb5', '3d3eb8a1ef768ba432db0148941be51337b997940c55fb9c97edc688b0d25dc0', NULL, 1798674936077, NULL),
+	(9, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"timer","timer":{"wake_at":1798678536080,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-62798d76397b', '92cfecb80712aa5387141f54e1f9981ab8f4850b89cdfaa03d63704a791bf565', NULL, 1798674936080, NULL),
+	(9, 3, 'EXECUTION_CANCEL_REQUESTED', '{"by":"request","reason":null}', NULL, 4294967297, true, NULL, NULL, NULL, NULL, NULL, 1798674936081, NULL),
+	(9, 4, 'EXECUTION_RESUMED', '{"wait":null,"keys":null,"by":"cancel"}', NULL, 4294967298, true, NULL, 2, NULL, NULL, NULL, 1798674936081, NULL),
+	(10, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-b99d2517df2b","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-e70bb0677430', '7d41584f8a416d6aa0aeec44b0d90162662d954c13896e9a6ece9b9cb1589133', NULL, 1798674936084, NULL),
+	(10, 2, 'EXECUTION_COMPLETED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-a07b4ba49e30', '2dea8d3bf286367865c03010a9fb7ef2735191d88314351747ba213fa5698ca1', NULL, 1798674936087, NULL),
+	(11, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-b99d2517df2b","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-a81439b0194e', 'd7747a06fe66153b74c26109460b1d1c19679dbedbfc74f8d539d18dd27714b4', NULL, 1798674936088, NULL),
+	(11, 2, 'EXECUTION_FAILED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-f22a1196d213', '37ec9dc2dc12c8c977571602c1d1c11cc89a3c96b4466d37b05e0a56f2536573', NULL, 1798674936090, NULL),
+	(12, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-b99d2517df2b","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-40fd165c45de', 'c415331b16ccb40377409688b1578c655bb4ba2a69b550a9c9339c0376e37993', NULL, 1798674936092, NULL),
+	(12, 2, 'EXECUTION_CANCEL_REQUESTED', '{"by":"request","reason":null}', NULL, 4294967297, true, NULL, NULL, NULL, NULL, NULL, 1798674936094, NULL),
+	(12, 3, 'EXECUTION_CANCELLED', '{"by":"request","reason":null,"detail":null}', NULL, 4294967297, true, NULL, NULL, 'key-d39a5824f245', '2ce486127ebece5091fca6d6b0142510493bd233f2598bfce46d34c3a997f937', NULL, 1798674936098, NULL),
+	(13, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-b99d2517df2b","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-4ed9337fce8c', '2e28730a102ee4a3ac73fc787e70247c1f7d66d6c254eaaff8d78e203f3c5d1f', NULL, 1798674936101, NULL),
+	(13, 2, 'EXECUTION_COMPLETED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-653d46022583', '81d4db2d9427968d7e589606f39ee28f7f954b2bd2fcd18bc59a7ede5047e45b', NULL, 1798674936104, NULL),
+	(15, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"serial","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'first', 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', NULL, 1798674936119, NULL),
+	(15, 2, 'EXECUTION_CANCELLED', '{"by":"request","reason":"a later start has replaced it","detail":null}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798674936122, NULL),
+	(16, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"serial","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'replacement', 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', NULL, 1798674936122, NULL),
+	(17, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-b99d2517df2b","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-d85582cf9d50', 'f6ccb2178ba4621df741a482ec7f497526ed9979eb842064666d116bea000da5', NULL, 1798674936128, NULL),
+	(18, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-b99d2517df2b","input":null,"parent":{"namespace":"conformance","execution_id":"dump-dbffd5b956f2","incarnation":"2050479090632283692","key":"kept"},"cancel":false}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798674936132, NULL),
+	(17, 2, 'CHILD_STARTED', '{"key":"kept","child":{"namespace":"conformance","execution_id":"dump-dbffd5b956f2~cn3t46xxdzqtk6i73t64dq64wmb","incarnation":"7671146768654013056"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-ffad50da8e26', 'a60ed8e59a4dad5c436ab74279cc1eeee1e2bc2e369115a1e6cd7f4fa013fceb', NULL, 1798674936132, NULL),
+	(17, 3, 'EXECUTION_CONTINUED', '{"next":{"namespace":"conformance","execution_id":"dump-dbffd5b956f2","incarnation":"4253689233625199934"}}', NULL, 4294967297, true, NULL, NULL, 'key-7e07c4c15d3e', '967219d2e808ea0c3ba395b545af009d633d69a62734ae4ef4fbff39e791561b', NULL, 1798674936142, NULL),
+	(19, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-b99d2517df2b","input":null,"parent":null,"cancel":false}', NULL, 4294967297, true, NULL, NULL, 'start of the chain key-d85582cf9d50', NULL, NULL, 1798674936142, NULL),
+	(20, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-b99d2517df2b","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-dd71a200e232', 'bba37baca5a667ccb086fbe5fb556b88ab997b6006e6f1439d24e8868eb232fd', NULL, 1798674936148, NULL),
+	(21, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-b99d2517df2b","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-a6d79df92765', 'd51efc0fea51cfbaecaaeb79103534f776f2d25205762cb23d2925a9b7bbdb7e', NULL, 1798674936165, NULL),
+	(22, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-b99d2517df2b","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-abc11d8f31e3', '3a0538e01f617ab3b2f7fafc964583635bb99b0574448b5438febc974d3cf7eb', NULL, 1798674936167, NULL),
+	(22, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"timer","timer":{"wake_at":1798674936169,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-c04b920f33df', 'a517d03816858d8424b641dd655878a28940a7725f5501f96d4c9d5ce1a8512d', NULL, 1798674936169, NULL),
+	(21, 2, 'EXECUTION_APPROVAL_REQUESTED', '{"key":"refund"}', NULL, 4294967297, true, NULL, NULL, 'key-763f36fda5e3', 'd7582142fce50b2ca17ab6d409f23b56e034a5ada446b1c3b91e454ea5ff34a3', NULL, 1798674936171, NULL),
+	(23, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-b99d2517df2b","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-0d85e9933b63', '9db34aaa2622d87f44764a13b7b605f74614b4a4154d053d057044d2a572a1ab', NULL, 1798674936181, NULL),
+	(23, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"~budget 188369ac29a26cca0451dfba0fb1e17f 5 wait","timer":{"wake_at":null,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-adce8e43d5d3', '4410802eafaa1d7fb45fe514269852d8a408b3b6c73d5ebd51d688fa8b29289a', NULL, 1798674936190, NULL),
+	(25, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"q","input":null,"parent":null,"cancel":false,"schedule":{"name":"nightly","time":1798674936000,"offset_s":3600,"zone":"Europe/Berlin","rules":"VFppZjIAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAQAAAAEAAAAAAAAAVFppZjIAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA8AAAABAAAABL/////b6Jh+P////+bDBdg/////5vV2vD/////nNmukP////+dpLWQ/////565kJD/////n4SXkP/////ICXGQ/////8znSxD/////zakXkP/////OokMQ/////8+SNBD/////0IIlEP/////RchYQ/////9G2lgD/////0li+gP/////SoU8Q/////9NjG5D/////1EsjkP/////VOdEg/////9Vn55D/////1ahzAP/////WKbQQ/////9csGhD/////2AmWEP/////ZAsGQ/////9npeBAAAAAAE01EEAAAAAAUM/qQAAAAABUj65AAAAAAFhPckAAAAAAXA82QAAAAABfzvpAAAAAAGOOvkAAAAAAZ06CQAAAAABrDkZAAAAAAG7y9EAAAAAAcrK4QAAAAAB2cnxAAAAAAHoyQEAAAAAAffIEQAAAAACBschAAAAAAIVxjEAAAAAAiTFQQAAAAACM8RRAAAAAAJCw2EAAAAAAlHCcQAAAAACYMGBAAAAAAJwVDkAAAAAAn9TSQAAAAACjlJZAAAAAAKdUWkAAAAAAqxQeQAAAAACu0+JAAAAAALKTpkAAAAAAtlNqQAAAAAC6Ey5AAAAAAL3S8kAAAAAAwZK2QAAAAADFd2RACAQIBAgECAQIBAgECAQMBAgECAQMBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgEAAAyIAAAAABwgAQQAAA4QAAkAACowAQ1MTVQAQ0VTVABDRVQAQ0VNVAAKQ0VULTFDRVNULE0zLjUuMCxNMTAuNS4wLzMK"}}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798674936205, NULL);
 INSERT INTO event_store.firings VALUES
-	(7796269717074880100, 1, 1798674082000, NULL, 1798674082117, 'run', 'started', 'nightly~run-e33b5e73fea7', NULL);
+	(1798187601091988637, 1, 1798674936000, NULL, 1798674936205, 'run', 'started', 'nightly~run-d37be3efb037', NULL);
 INSERT INTO event_store.grants VALUES
-	(5, 4294967297, 'claim', 'owner-b40f87f8cccf', 1798674081883),
-	(6, 4294967297, 'claim', 'owner-fa7cf7e23b97', 1798674081926),
-	(8, 4294967297, 'claim', 'owner-f8208dee436a', 1798674081963),
-	(9, 4294967297, 'claim', 'owner-e128e918569b', 1798674081969),
-	(10, 4294967297, 'claim', 'owner-a889e417c90c', 1798674081977),
-	(11, 4294967297, 'claim', 'owner-2816cb2d31d7', 1798674081982),
-	(12, 4294967297, 'claim', 'owner-41abfb1a7404', 1798674081987),
-	(13, 4294967297, 'claim', 'owner-bc3c672f7a69', 1798674081997),
-	(17, 4294967297, 'claim', 'owner-e782c5073ed7', 1798674082026),
-	(20, 4294967297, 'claim', 'owner-6adb953a385f', 1798674082049),
-	(20, 4294967298, 'claim', 'owner-600ecebcc3bc', 1798674082057),
-	(21, 4294967297, 'claim', 'owner-75b3d6ef6453', 1798674082069),
-	(22, 4294967297, 'claim', 'owner-e808bd376500', 1798674082072),
-	(23, 4294967297, 'claim', 'owner-4a03ea90e51f', 1798674082088);
+	(5, 4294967297, 'claim', 'owner-285ca466605d', 1798674935970),
+	(6, 4294967297, 'claim', 'owner-3443bc0a96df', 1798674936017),
+	(8, 4294967297, 'claim', 'owner-f018d2fbf4ee', 1798674936072),
+	(9, 4294967297, 'claim', 'owner-fb3c2b533623', 1798674936078),
+	(10, 4294967297, 'claim', 'owner-2ec1d36522db', 1798674936085),
+	(11, 4294967297, 'claim', 'owner-0acdd5154f42', 1798674936089),
+	(12, 4294967297, 'claim', 'owner-b2749069fa87', 1798674936093),
+	(13, 4294967297, 'claim', 'owner-e41a1e3f2992', 1798674936103),
+	(17, 4294967297, 'claim', 'owner-5fabb72188d3', 1798674936130),
+	(20, 4294967297, 'claim', 'owner-0f047456ba00', 1798674936149),
+	(20, 4294967298, 'claim', 'owner-de7bec34c18e', 1798674936156),
+	(21, 4294967297, 'claim', 'owner-8e8988bf5106', 1798674936166),
+	(22, 4294967297, 'claim', 'owner-a087201a2df2', 1798674936168),
+	(23, 4294967297, 'claim', 'owner-18bb0eb302b5', 1798674936182);
 INSERT INTO event_store.heads VALUES
-	(1, 'conformance', 'dump-663c26891bc6', 3496850897916769052, 3496850897916769052, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-46d13b601f37', NULL, NULL, NULL, NULL, NULL, 3496850897916769052, NULL, NULL, NULL, 0, NULL, 116, 1798674081845, 1798674081845, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(2, 'conformance', 'dump-781a737726a9', 6025403282365599147, 6025403282365599147, 1, true, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', NULL, NULL, 1798677681850, NULL, NULL, NULL, 6025403282365599147, NULL, NULL, NULL, 0, NULL, 100, 1798674081850, 1798674081850, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(3, 'conformance', 'lanes-41bbdbecc47d', 9021180375043521285, 9021180375043521285, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-9ad5a07b9c14', NULL, NULL, NULL, NULL, NULL, 9021180375043521285, NULL, NULL, NULL, 0, NULL, 116, 1798674081858, 1798674081858, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 'acme', 1, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(4, 'conformance', 'lanes-641625112539', 6145152916777696594, 6145152916777696594, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-9ad5a07b9c14', NULL, NULL, NULL, NULL, NULL, 6145152916777696594, NULL, NULL, NULL, 0, NULL, 116, 1798674081873, 1798674081873, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 'globex', NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(7, 'conformance', 'dump-c43b3b603b80~cdqv3wimc6fo5oecjfhn5za7rs4', 3149746368522276642, 3149746368522276642, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-46d13b601f37', NULL, NULL, 5, 4901370479776289777, 'open', 4901370479776289777, NULL, NULL, NULL, 0, NULL, 223, 1798674081921, 1798674081921, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(6, 'conformance', 'dump-c43b3b603b80~ctxjjpkijxgnyulxjsmu4cdmpa3', 1752837236152621078, 1752837236152621078, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-46d13b601f37', NULL, NULL, 5, 4901370479776289777, 'done', 4901370479776289777, NULL, NULL, NULL, 0, NULL, 233, 1798674081913, 1798674081932, 1798674081932, 'completed', 'fa6e5718bd5d9417beaa3c279f83459c1c26d04df67ecbcdd5a0083389af72ab', NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(5, 'conformance', 'dump-c43b3b603b80', 4901370479776289777, 4901370479776289777, 1, false, 4294967297, 'de8ca5a009461783843dc6e000126e2a9c9ceb41e91154bd60b8294246d5a5a1', NULL, 1798674141883, 'parked', 5, NULL, 5, '[{"id": "open", "child": {"key": "open"}}, {"id": "mail", "message": {"key": "k", "name": "mail"}}]', NULL, false, 'conformance', '0', 'queue-46d13b601f37', NULL, NULL, NULL, NULL, NULL, 4901370479776289777, NULL, NULL, NULL, 0, NULL, 710, 1798674081876, 1798674081951, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(8, 'conformance', 'dump-c78fd06696f2', 4032621646386655555, 4032621646386655555, 1, false, 4294967298, NULL, NULL, NULL, 'running', 4, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-46d13b601f37', NULL, NULL, NULL, NULL, NULL, 4032621646386655555, NULL, NULL, NULL, 0, NULL, 347, 1798674081962, 1798674081966, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(9, 'conformance', 'dump-e08165d5bd23', 9066198902402103689, 9066198902402103689, 1, false, 4294967298, NULL, NULL, NULL, 'running', 4, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-46d13b601f37', NULL, NULL, NULL, NULL, NULL, 9066198902402103689, 1798674081973, 3, 1798674681973, 0, NULL, 284, 1798674081968, 1798674081973, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(10, 'conformance', 'dump-f08d4dd3804d', 8956721548917315959, 8956721548917315959, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-46d13b601f37', NULL, NULL, NULL, NULL, NULL, 8956721548917315959, NULL, NULL, NULL, 0, NULL, 120, 1798674081976, 1798674081979, 1798674081979, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(11, 'conformance', 'dump-083019648927', 6859748744345932341, 6859748744345932341, 1, false, 4294967297, NULL, NULL, NULL, 'failed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-46d13b601f37', NULL, NULL, NULL, NULL, NULL, 6859748744345932341, NULL, NULL, NULL, 0, NULL, 120, 1798674081980, 1798674081983, 1798674081983, 'failed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(12, 'conformance', 'dump-d45ee58552de', 4271212630852073151, 4271212630852073151, 1, false, 4294967297, NULL, NULL, NULL, 'cancelled', 3, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-46d13b601f37', NULL, NULL, NULL, NULL, NULL, 4271212630852073151, 1798674081988, 2, NULL, 0, NULL, 190, 1798674081985, 1798674081992, 1798674081992, 'cancelled', 'a723364d1fcd892c771c8d912aed4007e60b5995ed3239220993916027c3b112', NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(13, 'conformance', 'dump-2f2b9deafe2b', 199489421380179421, 199489421380179421, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-46d13b601f37', NULL, NULL, NULL, NULL, NULL, 199489421380179421, NULL, NULL, NULL, 0, NULL, 120, 1798674081996, 1798674081999, 1798674081999, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(14, 'conformance', 'dump-8449af4cfa1d', 9161489097743250873, 9161489097743250873, 1, false, 4294967297, NULL, NULL, NULL, 'deleted', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-46d13b601f37', NULL, NULL, NULL, NULL, NULL, 9161489097743250873, NULL, NULL, NULL, 0, NULL, 0, 1798674082002, 1798674082007, 1798674082005, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, 'a request of a client', NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(15, 'conformance', 'serial~4267280935087212491', 4267280935087212491, 4267280935087212491, 1, false, 0, NULL, NULL, NULL, 'cancelled', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'serial', NULL, NULL, NULL, NULL, NULL, 4267280935087212491, NULL, NULL, NULL, 0, NULL, 175, 1798674082013, 1798674082018, 1798674082018, 'cancelled', '4cfd92ec61b574b658c6e2b96f6b26bb57a57ff7a9a94a1d853e54d15e06f8d9', NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 1233452796173109533, '', NULL, NULL, NULL, NULL, NULL, NULL),
-	(16, 'conformance', 'serial', 1233452796173109533, 1233452796173109533, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'serial', NULL, NULL, NULL, NULL, NULL, 1233452796173109533, NULL, NULL, NULL, 0, NULL, 104, 1798674082018, 1798674082018, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, '', NULL, NULL, NULL, NULL, NULL, NULL),
-	(18, 'conformance', 'dump-16772cf1f0e1~cmrdodlbhed3lbz3kdpue4uhkxa', 7185081197322028499, 7185081197322028499, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-46d13b601f37', NULL, NULL, 17, 8749399553479751254, 'kept', 8749399553479751254, NULL, NULL, NULL, 0, NULL, 223, 1798674082029, 1798674082029, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(21, 'conformance', 'dump-9ea7c1cc85fa', 2252896204778355396, 2252896204778355396, 1, false, 4294967297, '54c988cd7fd978419ea9761d2e3243f98d12842e4158df19c9a4e0450dbebbb7', 'owner-75b3d6ef6453', 1798674142069, 'running', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-46d13b601f37', NULL, NULL, NULL, NULL, NULL, 2252896204778355396, NULL, NULL, NULL, 0, NULL, 132, 1798674082068, 1798674082069, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(17, 'conformance', 'dump-16772cf1f0e1~8749399553479751254', 8749399553479751254, 8749399553479751254, 1, false, 4294967297, NULL, NULL, NULL, 'continued', 3, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-46d13b601f37', NULL, NULL, NULL, NULL, NULL, 8749399553479751254, NULL, NULL, NULL, 0, NULL, 414, 1798674082025, 1798674082041, 1798674082041, 'continued', 'c3fc39e546ef66766a2480be431ebe3242316e529393f391d41debb03e57f51c', NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(19, 'conformance', 'dump-16772cf1f0e1', 5045063907416220663, 8749399553479751254, 2, false, 4294967297, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-46d13b601f37', NULL, NULL, NULL, NULL, NULL, 8749399553479751254, NULL, NULL, NULL, 0, NULL, 116, 1798674082041, 1798674082041, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(20, 'conformance', 'dump-8410851b3421', 1641368990390855060, 1641368990390855060, 1, false, 4294967298, 'ca54a270ba16e9dfe1493a82ddcc6d77f500d5526adc9e51e91e29d709ef7c1f', 'owner-600ecebcc3bc', 1798674142057, 'running', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-46d13b601f37', NULL, NULL, NULL, NULL, NULL, 1641368990390855060, NULL, NULL, NULL, 1, NULL, 116, 1798674082048, 1798674082049, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(23, 'conformance', 'dump-47336c837ddb', 3473477190325263255, 3473477190325263255, 1, false, 4294967297, '151a36e215f442000271c3dcac80fbf4586b9802f6e1eecede2fa91ee83f3dad', NULL, 1798674142088, 'parked', 2, NULL, 2, '[{"id": "~budget c4e7e0466c9da118606029793570c440 5 wait", "timer": {"wake_at": null, "delay_ms": null}}]', NULL, false, 'conformance', '0', 'queue-46d13b601f37', NULL, NULL, NULL, NULL, NULL, 3473477190325263255, NULL, NULL, NULL, 0, NULL, 248, 1798674082087, 1798674082098, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, '[{"id":"c4e7e0466c9da118606029793570c440","unit":"usd","amount":"10","name":"budget-81c18fdb6b0d","key":"acme","chain":null,"then":"wait"}]', NULL, NULL, NULL, NULL, NULL),
-	(25, 'dumped', 'nightly~run-e33b5e73fea7', 5167506313515179642, 5167506313515179642, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'q', NULL, NULL, NULL, NULL, NULL, 5167506313515179642, NULL, NULL, NULL, 0, NULL, 1140, 1798674082117, 1798674082117, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(22, 'conformance', 'dump-0d701c9a4275', 6213932985258458840, 6213932985258458840, 1, false, 4294967297, NULL, NULL, NULL, 'parked', 2, NULL, 2, '[{"id": "timer", "timer": {"wake_at": 1798674082073, "delay_ms": null}}]', 1798674082073, false, 'conformance', '0', 'queue-46d13b601f37', NULL, NULL, NULL, NULL, NULL, 6213932985258458840, NULL, NULL, NULL, 0, NULL, 215, 1798674082070, 1798674082073, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL);
+	(1, 'conformance', 'dump-643d267e0e5f', 8347895470651911375, 8347895470651911375, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-b99d2517df2b', NULL, NULL, NULL, NULL, NULL, 8347895470651911375, NULL, NULL, NULL, 0, NULL, 116, 1798674935921, 1798674935921, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(2, 'conformance', 'dump-8d4739d11359', 6027015003794151297, 6027015003794151297, 1, true, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', NULL, NULL, 1798678535931, NULL, NULL, NULL, 6027015003794151297, NULL, NULL, NULL, 0, NULL, 100, 1798674935931, 1798674935931, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(3, 'conformance', 'lanes-d9e95e957163', 568932109456400462, 568932109456400462, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-d33dd3ed9f6c', NULL, NULL, NULL, NULL, NULL, 568932109456400462, NULL, NULL, NULL, 0, NULL, 116, 1798674935941, 1798674935941, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 'acme', 1, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(4, 'conformance', 'lanes-49451ae49488', 4726877469366147912, 4726877469366147912, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-d33dd3ed9f6c', NULL, NULL, NULL, NULL, NULL, 4726877469366147912, NULL, NULL, NULL, 0, NULL, 116, 1798674935959, 1798674935959, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 'globex', NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(7, 'conformance', 'dump-aeb1a5d5e962~ces2gfpzyicgv3s5vfvqmqiyc2j', 3377617930856009197, 3377617930856009197, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-b99d2517df2b', NULL, NULL, 5, 4594099699798279018, 'open', 4594099699798279018, NULL, NULL, NULL, 0, NULL, 223, 1798674936008, 1798674936008, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(6, 'conformance', 'dump-aeb1a5d5e962~c5oo2qc5s5r5in5rjgxcbc7n4jy', 8066109481791581578, 8066109481791581578, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-b99d2517df2b', NULL, NULL, 5, 4594099699798279018, 'done', 4594099699798279018, NULL, NULL, NULL, 0, NULL, 233, 1798674935999, 1798674936025, 1798674936025, 'completed', 'fa6e5718bd5d9417beaa3c279f83459c1c26d04df67ecbcdd5a0083389af72ab', NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(5, 'conformance', 'dump-aeb1a5d5e962', 4594099699798279018, 4594099699798279018, 1, false, 4294967297, '893e25e59da0576107021196e41f00c71ad106e18ae88f0dc90e88ec7c6ae513', NULL, 1798674995970, 'parked', 5, NULL, 5, '[{"id": "open", "child": {"key": "open"}}, {"id": "mail", "message": {"key": "k", "name": "mail"}}]', NULL, false, 'conformance', '0', 'queue-b99d2517df2b', NULL, NULL, NULL, NULL, NULL, 4594099699798279018, NULL, NULL, NULL, 0, NULL, 710, 1798674935963, 1798674936045, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(8, 'conformance', 'dump-9aa45f01fdcd', 4754131020830338939, 4754131020830338939, 1, false, 4294967298, NULL, NULL, NULL, 'running', 4, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-b99d2517df2b', NULL, NULL, NULL, NULL, NULL, 4754131020830338939, NULL, NULL, NULL, 0, NULL, 347, 1798674936070, 1798674936075, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(9, 'conformance', 'dump-cc1413bb9b40', 1785283188456470340, 1785283188456470340, 1, false, 4294967298, NULL, NULL, NULL, 'running', 4, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-b99d2517df2b', NULL, NULL, NULL, NULL, NULL, 1785283188456470340, 1798674936081, 3, 1798675536081, 0, NULL, 284, 1798674936077, 1798674936081, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(10, 'conformance', 'dump-8ba603362ed7', 8339544067893796312, 8339544067893796312, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-b99d2517df2b', NULL, NULL, NULL, NULL, NULL, 8339544067893796312, NULL, NULL, NULL, 0, NULL, 120, 1798674936084, 1798674936087, 1798674936087, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(11, 'conformance', 'dump-e24ad3652399', 2665701796615522663, 2665701796615522663, 1, false, 4294967297, NULL, NULL, NULL, 'failed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-b99d2517df2b', NULL, NULL, NULL, NULL, NULL, 2665701796615522663, NULL, NULL, NULL, 0, NULL, 120, 1798674936088, 1798674936090, 1798674936090, 'failed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(12, 'conformance', 'dump-03bdaa3a80b4', 7153940386007666157, 7153940386007666157, 1, false, 4294967297, NULL, NULL, NULL, 'cancelled', 3, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-b99d2517df2b', NULL, NULL, NULL, NULL, NULL, 7153940386007666157, 1798674936094, 2, NULL, 0, NULL, 190, 1798674936092, 1798674936098, 1798674936098, 'cancelled', 'a723364d1fcd892c771c8d912aed4007e60b5995ed3239220993916027c3b112', NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(13, 'conformance', 'dump-af50846477d1', 6903935326719552005, 6903935326719552005, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-b99d2517df2b', NULL, NULL, NULL, NULL, NULL, 6903935326719552005, NULL, NULL, NULL, 0, NULL, 120, 1798674936101, 1798674936104, 1798674936104, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(14, 'conformance', 'dump-571571c39cc9', 6909438572551850864, 6909438572551850864, 1, false, 4294967297, NULL, NULL, NULL, 'deleted', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-b99d2517df2b', NULL, NULL, NULL, NULL, NULL, 6909438572551850864, NULL, NULL, NULL, 0, NULL, 0, 1798674936107, 1798674936112, 1798674936110, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, 'a request of a client', NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(15, 'conformance', 'serial~6244965264574159218', 6244965264574159218, 6244965264574159218, 1, false, 0, NULL, NULL, NULL, 'cancelled', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'serial', NULL, NULL, NULL, NULL, NULL, 6244965264574159218, NULL, NULL, NULL, 0, NULL, 175, 1798674936119, 1798674936122, 1798674936122, 'cancelled', '4cfd92ec61b574b658c6e2b96f6b26bb57a57ff7a9a94a1d853e54d15e06f8d9', NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 6238992076604638854, '', NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(16, 'conformance', 'serial', 6238992076604638854, 6238992076604638854, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'serial', NULL, NULL, NULL, NULL, NULL, 6238992076604638854, NULL, NULL, NULL, 0, NULL, 104, 1798674936122, 1798674936122, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, '', NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(18, 'conformance', 'dump-dbffd5b956f2~cn3t46xxdzqtk6i73t64dq64wmb', 7671146768654013056, 7671146768654013056, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-b99d2517df2b', NULL, NULL, 17, 2050479090632283692, 'kept', 2050479090632283692, NULL, NULL, NULL, 0, NULL, 223, 1798674936132, 1798674936132, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(21, 'conformance', 'dump-49b40436e80f', 8875377946541962111, 8875377946541962111, 1, false, 4294967297, 'dcf7d3c25d5bedaceb5cd63a20e0caf0ebe3e5e42fe1deedac526ddb6c183685', 'owner-8e8988bf5106', 1798674996166, 'running', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-b99d2517df2b', NULL, NULL, NULL, NULL, NULL, 8875377946541962111, NULL, NULL, NULL, 0, NULL, 132, 1798674936165, 1798674936166, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(17, 'conformance', 'dump-dbffd5b956f2~2050479090632283692', 2050479090632283692, 2050479090632283692, 1, false, 4294967297, NULL, NULL, NULL, 'continued', 3, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-b99d2517df2b', NULL, NULL, NULL, NULL, NULL, 2050479090632283692, NULL, NULL, NULL, 0, NULL, 414, 1798674936128, 1798674936142, 1798674936142, 'continued', '54e7952fc94b412c0ca5b02e8f76a85bc490d288048d70f67e4629c8fdbd4a47', NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(19, 'conformance', 'dump-dbffd5b956f2', 4253689233625199934, 2050479090632283692, 2, false, 4294967297, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-b99d2517df2b', NULL, NULL, NULL, NULL, NULL, 2050479090632283692, NULL, NULL, NULL, 0, NULL, 116, 1798674936142, 1798674936142, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(20, 'conformance', 'dump-568f2038919d', 1241275647889755370, 1241275647889755370, 1, false, 4294967298, 'e2cfb5a4383d0a0da9c220924610d12ee45d1247139211fb99d47257f4f5d7fc', 'owner-de7bec34c18e', 1798674996156, 'running', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-b99d2517df2b', NULL, NULL, NULL, NULL, NULL, 1241275647889755370, NULL, NULL, NULL, 1, NULL, 116, 1798674936148, 1798674936149, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(23, 'conformance', 'dump-6a2e2481c2ca', 8029767276266885119, 8029767276266885119, 1, false, 4294967297, 'a1a2a2eab5e8d0bf14f3a71102ceb410ab4b93c7a4e0a608ecbb67f2b9170bf7', NULL, 1798674996182, 'parked', 2, NULL, 2, '[{"id": "~budget 188369ac29a26cca0451dfba0fb1e17f 5 wait", "timer": {"wake_at": null, "delay_ms": null}}]', NULL, false, 'conformance', '0', 'queue-b99d2517df2b', NULL, NULL, NULL, NULL, NULL, 8029767276266885119, NULL, NULL, NULL, 0, NULL, 248, 1798674936181, 1798674936190, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, '[{"id":"188369ac29a26cca0451dfba0fb1e17f","unit":"usd","amount":"10","name":"budget-8596856ac1df","key":"acme","chain":null,"then":"wait"}]', NULL, NULL, NULL, NULL, NULL, NULL),
+	(25, 'dumped', 'nightly~run-d37be3efb037', 2339125846595249476, 2339125846595249476, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'q', NULL, NULL, NULL, NULL, NULL, 2339125846595249476, NULL, NULL, NULL, 0, NULL, 1140, 1798674936205, 1798674936205, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(22, 'conformance', 'dump-3c49ac7816d4', 4130098934730527614, 4130098934730527614, 1, false, 4294967297, NULL, NULL, NULL, 'parked', 2, NULL, 2, '[{"id": "timer", "timer": {"wake_at": 1798674936169, "delay_ms": null}}]', 1798674936169, false, 'conformance', '0', 'queue-b99d2517df2b', NULL, NULL, NULL, NULL, NULL, 4130098934730527614, NULL, NULL, NULL, 0, NULL, 215, 1798674936167, 1798674936169, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL);
 INSERT INTO event_store.inbox VALUES
-	(5, 'message-063b90f8dd8c', 1, 'mail', 'other', '{"x":1}', NULL, 1798674081960, false, NULL, NULL, '{"x":"Decimal"}', NULL, NULL, NULL, NULL),
-	(8, 'message-fd8f654c2af9', 1, 'mail', NULL, '{"text":"é\\u0000"}', NULL, 1798674081966, true, 3, 1798674081966, NULL, NULL, NULL, NULL, NULL),
-	(19, 'message-ddc8683ea9bd', 1, 'mail', NULL, 'null', NULL, 1798674082034, false, NULL, NULL, NULL, NULL, NULL, NULL, NULL);
+	(5, 'message-014ef256be81', 1, 'mail', 'other', '{"x":1}', NULL, 1798674936068, false, NULL, NULL, '{"x":"Decimal"}', NULL, NULL, NULL, NULL),
+	(8, 'message-a9a38c595102', 1, 'mail', NULL, '{"text":"é\\u0000"}', NULL, 1798674936075, true, 3, 1798674936075, NULL, NULL, NULL, NULL, NULL),
+	(19, 'message-35547d335b4f', 1, 'mail', NULL, 'null', NULL, 1798674936136, false, NULL, NULL, NULL, NULL, NULL, NULL, NULL);
 INSERT INTO event_store.lane_changes OVERRIDING SYSTEM VALUE VALUES
-	(2, 'conformance/queue-9ad5a07b9c14', 'globex', 0, NULL);
+	(2, 'conformance/queue-d33dd3ed9f6c', 'globex', 0, NULL);
 INSERT INTO event_store.lanes VALUES
-	('conformance/queue-9ad5a07b9c14', 'acme', 6932379615709089839, 'conformance@0', 9, false, 1, true, NULL, 1, 0);
+	('conformance/queue-d33dd3ed9f6c', 'acme', 6932379615709089839, 'conformance@0', 9, false, 1, true, NULL, 1, 0);
 INSERT INTO event_store.large_values VALUES
 	('conformance', '8dd8c429f56aeaccae1c540f78a366e07f80c0a73bb128291b6bca3ba349abc9', '\x226c6172676522', NULL, NULL, NULL);
 INSERT INTO event_store.leader_leases VALUES
-	('dumped', 'somebody', 1, 1798674083162, NULL, 1000);
+	('dumped', 'somebody', 1, 1798674937242, NULL, 1000);
 INSERT INTO event_store.limits OVERRIDING SYSTEM VALUE VALUES
-	(1, 'conformance', 'queue-9ad5a07b9c14', '*', NULL, 0, NULL, NULL, NULL, 1798674081853);
+	(1, 'conformance', 'queue-d33dd3ed9f6c', '*', NULL, 0, NULL, NULL, NULL, 1798674935936);
 INSERT INTO event_store.metas VALUES
 	(5, 1, 4294967297, '{"step":2}', 'nightly', '{a,b}', 'loading');
 INSERT INTO event_store.namespaces VALUES
 	('dumped', NULL, false);
 INSERT INTO event_store.nodes VALUES
-	('timers.old', 'timers', '0.1.0', '{redrives}', 1798674082163);
+	('timers.old', 'timers', '0.1.0', '{redrives}', 1798674936243);
 INSERT INTO event_store.outbox OVERRIDING SYSTEM VALUE VALUES
-	(1, 1, 'loom.notify-resume.v1', 'conformance/dump-663c26891bc6', '{"namespace" : "conformance", "execution" : "dump-663c26891bc6", "incarnation" : "3496850897916769052", "queue" : "queue-46d13b601f37", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798674081845, 0, NULL),
-	(2, 3, 'loom.notify-resume.v1', 'conformance/lanes-41bbdbecc47d', '{"namespace" : "conformance", "execution" : "lanes-41bbdbecc47d", "incarnation" : "9021180375043521285", "queue" : "queue-9ad5a07b9c14", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798674081858, 0, NULL),
-	(3, 4, 'loom.notify-resume.v1', 'conformance/lanes-641625112539', '{"namespace" : "conformance", "execution" : "lanes-641625112539", "incarnation" : "6145152916777696594", "queue" : "queue-9ad5a07b9c14", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798674081873, 0, NULL),
-	(4, 5, 'loom.notify-resume.v1', 'conformance/dump-c43b3b603b80', '{"namespace" : "conformance", "execution" : "dump-c43b3b603b80", "incarnation" : "4901370479776289777", "queue" : "queue-46d13b601f37", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798674081876, 0, NULL),
-	(5, 6, 'loom.notify-resume.v1', 'conformance/dump-c43b3b603b80~ctxjjpkijxgnyulxjsmu4cdmpa3', '{"namespace":"conformance","execution":"dump-c43b3b603b80~ctxjjpkijxgnyulxjsmu4cdmpa3","incarnation":"1752837236152621078","queue":"queue-46d13b601f37","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798674081913, 0, NULL),
-	(6, 7, 'loom.notify-resume.v1', 'conformance/dump-c43b3b603b80~cdqv3wimc6fo5oecjfhn5za7rs4', '{"namespace":"conformance","execution":"dump-c43b3b603b80~cdqv3wimc6fo5oecjfhn5za7rs4","incarnation":"3149746368522276642","queue":"queue-46d13b601f37","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798674081921, 0, NULL),
-	(7, 6, 'loom.child-done.v1', 'conformance/dump-c43b3b603b80', '{"namespace" : "conformance", "parent" : "dump-c43b3b603b80", "parent_incarnation" : "4901370479776289777", "child_key" : "done", "child" : "dump-c43b3b603b80~ctxjjpkijxgnyulxjsmu4cdmpa3", "child_incarnation" : "1752837236152621078", "status" : "completed", "sequence" : 2}', NULL, 1798674081932, 0, NULL),
-	(8, 5, 'loom.execution-parked.v1', 'conformance/dump-c43b3b603b80', '{"namespace" : "conformance", "execution" : "dump-c43b3b603b80", "incarnation" : "4901370479776289777", "park_seq" : 5, "wait_kinds" : ["child","message"]}', NULL, 1798674081951, 0, NULL),
-	(9, 8, 'loom.notify-resume.v1', 'conformance/dump-c78fd06696f2', '{"namespace" : "conformance", "execution" : "dump-c78fd06696f2", "incarnation" : "4032621646386655555", "queue" : "queue-46d13b601f37", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798674081962, 0, NULL),
-	(10, 8, 'loom.execution-parked.v1', 'conformance/dump-c78fd06696f2', '{"namespace" : "conformance", "execution" : "dump-c78fd06696f2", "incarnation" : "4032621646386655555", "park_seq" : 2, "wait_kinds" : ["message"]}', NULL, 1798674081965, 0, NULL),
-	(11, 8, 'loom.notify-resume.v1', 'conformance/dump-c78fd06696f2', '{"namespace" : "conformance", "execution" : "dump-c78fd06696f2", "incarnation" : "4032621646386655555", "queue" : "queue-46d13b601f37", "workflow" : "conformance", "reason" : "send", "sequence" : 4}', NULL, 1798674081966, 0, NULL),
-	(12, 9, 'loom.notify-resume.v1', 'conformance/dump-e08165d5bd23', '{"namespace" : "conformance", "execution" : "dump-e08165d5bd23", "incarnation" : "9066198902402103689", "queue" : "queue-46d13b601f37", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798674081968, 0, NULL),
-	(13, 9, 'loom.execution-parked.v1', 'conformance/dump-e08165d5bd23', '{"namespace" : "conformance", "execution" : "dump-e08165d5bd23", "incarnation" : "9066198902402103689", "park_seq" : 2, "wait_kinds" : ["timer"]}', NULL, 1798674081971, 0, NULL),
-	(14, 9, 'loom.execution-parked.v1', 'conformance/dump-e08165d5bd23', '{"namespace":"conformance","execution":"dump-e08165d5bd23","incarnation":"9066198902402103689","park_seq":2,"wait_kinds":[]}', NULL, 1798674081973, 0, NULL),
-	(15, 9, 'loom.notify-resume.v1', 'conformance/dump-e08165d5bd23', '{"namespace":"conformance","execution":"dump-e08165d5bd23","incarnation":"9066198902402103689","queue":"queue-46d13b601f37","workflow":"conformance","reason":"cancel","sequence":4}', NULL, 1798674081973, 0, NULL),
-	(16, 10, 'loom.notify-resume.v1', 'conformance/dump-f08d4dd3804d', '{"namespace" : "conformance", "execution" : "dump-f08d4dd3804d", "incarnation" : "8956721548917315959", "queue" : "queue-46d13b601f37", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798674081976, 0, NULL),
-	(17, 11, 'loom.notify-resume.v1', 'conformance/dump-083019648927', '{"namespace" : "conformance", "execution" : "dump-083019648927", "incarnation" : "6859748744345932341", "queue" : "queue-46d13b601f37", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798674081980, 0, NULL),
-	(18, 12, 'loom.notify-resume.v1', 'conformance/dump-d45ee58552de', '{"namespace" : "conformance", "execution" : "dump-d45ee58552de", "incarnation" : "4271212630852073151", "queue" : "queue-46d13b601f37", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798674081985, 0, NULL),
-	(19, 12, 'loom.notify-resume.v1', 'conformance/dump-d45ee58552de', '{"namespace":"conformance","execution":"dump-d45ee58552de","incarnation":"4271212630852073151","queue":null,"workflow":"conformance","reason":"cancel","sequence":2}', NULL, 1798674081988, 0, NULL),
-	(20, 13, 'loom.notify-resume.v1', 'conformance/dump-2f2b9deafe2b', '{"namespace" : "conformance", "execution" : "dump-2f2b9deafe2b", "incarnation" : "199489421380179421", "queue" : "queue-46d13b601f37", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798674081996, 0, NULL),
-	(21, 14, 'loom.notify-resume.v1', 'conformance/dump-8449af4cfa1d', '{"namespace" : "conformance", "execution" : "dump-8449af4cfa1d", "incarnation" : "9161489097743250873", "queue" : "queue-46d13b601f37", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798674082002, 0, NULL),
-	(22, 15, 'loom.notify-resume.v1', 'conformance/serial', '{"namespace":"conformance","execution":"serial","incarnation":"4267280935087212491","queue":"serial","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798674082013, 0, NULL),
-	(23, 16, 'loom.notify-resume.v1', 'conformance/serial', '{"namespace":"conformance","execution":"serial","incarnation":"1233452796173109533","queue":"serial","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798674082018, 0, NULL),
-	(24, 17, 'loom.notify-resume.v1', 'conformance/dump-16772cf1f0e1', '{"namespace" : "conformance", "execution" : "dump-16772cf1f0e1", "incarnation" : "8749399553479751254", "queue" : "queue-46d13b601f37", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798674082025, 0, NULL),
-	(25, 18, 'loom.notify-resume.v1', 'conformance/dump-16772cf1f0e1~cmrdodlbhed3lbz3kdpue4uhkxa', '{"namespace":"conformance","execution":"dump-16772cf1f0e1~cmrdodlbhed3lbz3kdpue4uhkxa","incarnation":"7185081197322028499","queue":"queue-46d13b601f37","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798674082029, 0, NULL),
-	(26, 17, 'loom.notify-resume.v1', 'conformance/dump-16772cf1f0e1', '{"namespace" : "conformance", "execution" : "dump-16772cf1f0e1", "incarnation" : "8749399553479751254", "queue" : null, "workflow" : "conformance", "reason" : "send", "sequence" : 2}', NULL, 1798674082034, 0, NULL),
-	(27, 19, 'loom.notify-resume.v1', 'conformance/dump-16772cf1f0e1', '{"namespace":"conformance","execution":"dump-16772cf1f0e1","incarnation":"5045063907416220663","queue":"queue-46d13b601f37","workflow":"conformance","reason":"continued","sequence":1}', NULL, 1798674082041, 0, NULL),
-	(28, 20, 'loom.notify-resume.v1', 'conformance/dump-8410851b3421', '{"namespace" : "conformance", "execution" : "dump-8410851b3421", "incarnation" : "1641368990390855060", "queue" : "queue-46d13b601f37", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798674082048, 0, NULL),
-	(29, 20, 'loom.notify-resume.v1', 'conformance/dump-8410851b3421', '{"namespace" : "conformance", "execution" : "dump-8410851b3421", "incarnation" : "1641368990390855060", "queue" : "queue-46d13b601f37", "workflow" : "conformance", "reason" : "released", "sequence" : 1}', NULL, 1798674082056, 0, NULL),
-	(30, 21, 'loom.notify-resume.v1', 'conformance/dump-9ea7c1cc85fa', '{"namespace" : "conformance", "execution" : "dump-9ea7c1cc85fa", "incarnation" : "2252896204778355396", "queue" : "queue-46d13b601f37", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798674082068, 0, NULL),
-	(31, 22, 'loom.notify-resume.v1', 'conformance/dump-0d701c9a4275', '{"namespace" : "conformance", "execution" : "dump-0d701c9a4275", "incarnation" : "6213932985258458840", "queue" : "queue-46d13b601f37", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798674082070, 0, NULL),
-	(32, 22, 'loom.execution-parked.v1', 'conformance/dump-0d701c9a4275', '{"namespace" : "conformance", "execution" : "dump-0d701c9a4275", "incarnation" : "6213932985258458840", "park_seq" : 2, "wait_kinds" : ["timer"]}', NULL, 1798674082073, 0, NULL),
-	(33, 23, 'loom.notify-resume.v1', 'conformance/dump-47336c837ddb', '{"namespace" : "conformance", "execution" : "dump-47336c837ddb", "incarnation" : "3473477190325263255", "queue" : "queue-46d13b601f37", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798674082087, 0, NULL),
-	(34, 23, 'loom.execution-parked.v1', 'conformance/dump-47336c837ddb', '{"namespace":"conformance","execution":"dump-47336c837ddb","incarnation":"3473477190325263255","park_seq":2,"wait_kinds":["timer"]}', NULL, 1798674082098, 0, NULL),
-	(35, 0, 'loom.execution-parked.v1', 'dumped/nightly~schedule', '{"namespace":"dumped","execution":"nightly~schedule","incarnation":"0","park_seq":0,"wait_kinds":["schedule"]}', NULL, 1798674082105, 0, NULL),
-	(36, 25, 'loom.notify-resume.v1', 'dumped/nightly~run-e33b5e73fea7', '{"namespace":"dumped","execution":"nightly~run-e33b5e73fea7","incarnation":"5167506313515179642","queue":"q","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798674082117, 0, NULL),
-	(37, 22, 'loom.execution-parked.v1', 'conformance/dump-0d701c9a4275', '{"namespace":"conformance","execution":"dump-0d701c9a4275","incarnation":"6213932985258458840","park_seq":2,"wait_kinds":["timer"]}', NULL, 1798674082140, 0, NULL);
+	(1, 1, 'loom.notify-resume.v1', 'conformance/dump-643d267e0e5f', '{"namespace" : "conformance", "execution" : "dump-643d267e0e5f", "incarnation" : "8347895470651911375", "queue" : "queue-b99d2517df2b", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798674935921, 0, NULL),
+	(2, 3, 'loom.notify-resume.v1', 'conformance/lanes-d9e95e957163', '{"namespace" : "conformance", "execution" : "lanes-d9e95e957163", "incarnation" : "568932109456400462", "queue" : "queue-d33dd3ed9f6c", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798674935941, 0, NULL),
+	(3, 4, 'loom.notify-resume.v1', 'conformance/lanes-49451ae49488', '{"namespace" : "conformance", "execution" : "lanes-49451ae49488", "incarnation" : "4726877469366147912", "queue" : "queue-d33dd3ed9f6c", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798674935959, 0, NULL),
+	(4, 5, 'loom.notify-resume.v1', 'conformance/dump-aeb1a5d5e962', '{"namespace" : "conformance", "execution" : "dump-aeb1a5d5e962", "incarnation" : "4594099699798279018", "queue" : "queue-b99d2517df2b", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798674935963, 0, NULL),
+	(5, 6, 'loom.notify-resume.v1', 'conformance/dump-aeb1a5d5e962~c5oo2qc5s5r5in5rjgxcbc7n4jy', '{"namespace":"conformance","execution":"dump-aeb1a5d5e962~c5oo2qc5s5r5in5rjgxcbc7n4jy","incarnation":"8066109481791581578","queue":"queue-b99d2517df2b","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798674935999, 0, NULL),
+	(6, 7, 'loom.notify-resume.v1', 'conformance/dump-aeb1a5d5e962~ces2gfpzyicgv3s5vfvqmqiyc2j', '{"namespace":"conformance","execution":"dump-aeb1a5d5e962~ces2gfpzyicgv3s5vfvqmqiyc2j","incarnation":"3377617930856009197","queue":"queue-b99d2517df2b","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798674936008, 0, NULL),
+	(7, 6, 'loom.child-done.v1', 'conformance/dump-aeb1a5d5e962', '{"namespace" : "conformance", "parent" : "dump-aeb1a5d5e962", "parent_incarnation" : "4594099699798279018", "child_key" : "done", "child" : "dump-aeb1a5d5e962~c5oo2qc5s5r5in5rjgxcbc7n4jy", "child_incarnation" : "8066109481791581578", "status" : "completed", "sequence" : 2}', NULL, 1798674936025, 0, NULL),
+	(8, 5, 'loom.execution-parked.v1', 'conformance/dump-aeb1a5d5e962', '{"namespace" : "conformance", "execution" : "dump-aeb1a5d5e962", "incarnation" : "4594099699798279018", "park_seq" : 5, "wait_kinds" : ["child","message"]}', NULL, 1798674936045, 0, NULL),
+	(9, 8, 'loom.notify-resume.v1', 'conformance/dump-9aa45f01fdcd', '{"namespace" : "conformance", "execution" : "dump-9aa45f01fdcd", "incarnation" : "4754131020830338939", "queue" : "queue-b99d2517df2b", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798674936070, 0, NULL),
+	(10, 8, 'loom.execution-parked.v1', 'conformance/dump-9aa45f01fdcd', '{"namespace" : "conformance", "execution" : "dump-9aa45f01fdcd", "incarnation" : "4754131020830338939", "park_seq" : 2, "wait_kinds" : ["message"]}', NULL, 1798674936074, 0, NULL),
+	(11, 8, 'loom.notify-resume.v1', 'conformance/dump-9aa45f01fdcd', '{"namespace" : "conformance", "execution" : "dump-9aa45f01fdcd", "incarnation" : "4754131020830338939", "queue" : "queue-b99d2517df2b", "workflow" : "conformance", "reason" : "send", "sequence" : 4}', NULL, 1798674936075, 0, NULL),
+	(12, 9, 'loom.notify-resume.v1', 'conformance/dump-cc1413bb9b40', '{"namespace" : "conformance", "execution" : "dump-cc1413bb9b40", "incarnation" : "1785283188456470340", "queue" : "queue-b99d2517df2b", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798674936077, 0, NULL),
+	(13, 9, 'loom.execution-parked.v1', 'conformance/dump-cc1413bb9b40', '{"namespace" : "conformance", "execution" : "dump-cc1413bb9b40", "incarnation" : "1785283188456470340", "park_seq" : 2, "wait_kinds" : ["timer"]}', NULL, 1798674936080, 0, NULL),
+	(14, 9, 'loom.execution-parked.v1', 'conformance/dump-cc1413bb9b40', '{"namespace":"conformance","execution":"dump-cc1413bb9b40","incarnation":"1785283188456470340","park_seq":2,"wait_kinds":[]}', NULL, 1798674936081, 0, NULL),
+	(15, 9, 'loom.notify-resume.v1', 'conformance/dump-cc1413bb9b40', '{"namespace":"conformance","execution":"dump-cc1413bb9b40","incarnation":"1785283188456470340","queue":"queue-b99d2517df2b","workflow":"conformance","reason":"cancel","sequence":4}', NULL, 1798674936081, 0, NULL),
+	(16, 10, 'loom.notify-resume.v1', 'conformance/dump-8ba603362ed7', '{"namespace" : "conformance", "execution" : "dump-8ba603362ed7", "incarnation" : "8339544067893796312", "queue" : "queue-b99d2517df2b", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798674936084, 0, NULL),
+	(17, 11, 'loom.notify-resume.v1', 'conformance/dump-e24ad3652399', '{"namespace" : "conformance", "execution" : "dump-e24ad3652399", "incarnation" : "2665701796615522663", "queue" : "queue-b99d2517df2b", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798674936088, 0, NULL),
+	(18, 12, 'loom.notify-resume.v1', 'conformance/dump-03bdaa3a80b4', '{"namespace" : "conformance", "execution" : "dump-03bdaa3a80b4", "incarnation" : "7153940386007666157", "queue" : "queue-b99d2517df2b", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798674936092, 0, NULL),
+	(19, 12, 'loom.notify-resume.v1', 'conformance/dump-03bdaa3a80b4', '{"namespace":"conformance","execution":"dump-03bdaa3a80b4","incarnation":"7153940386007666157","queue":null,"workflow":"conformance","reason":"cancel","sequence":2}', NULL, 1798674936094, 0, NULL),
+	(20, 13, 'loom.notify-resume.v1', 'conformance/dump-af50846477d1', '{"namespace" : "conformance", "execution" : "dump-af50846477d1", "incarnation" : "6903935326719552005", "queue" : "queue-b99d2517df2b", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798674936101, 0, NULL),
+	(21, 14, 'loom.notify-resume.v1', 'conformance/dump-571571c39cc9', '{"namespace" : "conformance", "execution" : "dump-571571c39cc9", "incarnation" : "6909438572551850864", "queue" : "queue-b99d2517df2b", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798674936107, 0, NULL),
+	(22, 15, 'loom.notify-resume.v1', 'conformance/serial', '{"namespace":"conformance","execution":"serial","incarnation":"6244965264574159218","queue":"serial","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798674936119, 0, NULL),
+	(23, 16, 'loom.notify-resume.v1', 'conformance/serial', '{"namespace":"conformance","execution":"serial","incarnation":"6238992076604638854","queue":"serial","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798674936122, 0, NULL),
+	(24, 17, 'loom.notify-resume.v1', 'conformance/dump-dbffd5b956f2', '{"namespace" : "conformance", "execution" : "dump-dbffd5b956f2", "incarnation" : "2050479090632283692", "queue" : "queue-b99d2517df2b", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798674936128, 0, NULL),
+	(25, 18, 'loom.notify-resume.v1', 'conformance/dump-dbffd5b956f2~cn3t46xxdzqtk6i73t64dq64wmb', '{"namespace":"conformance","execution":"dump-dbffd5b956f2~cn3t46xxdzqtk6i73t64dq64wmb","incarnation":"7671146768654013056","queue":"queue-b99d2517df2b","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798674936132, 0, NULL),
+	(26, 17, 'loom.notify-resume.v1', 'conformance/dump-dbffd5b956f2', '{"namespace" : "conformance", "execution" : "dump-dbffd5b956f2", "incarnation" : "2050479090632283692", "queue" : null, "workflow" : "conformance", "reason" : "send", "sequence" : 2}', NULL, 1798674936136, 0, NULL),
+	(27, 19, 'loom.notify-resume.v1', 'conformance/dump-dbffd5b956f2', '{"namespace":"conformance","execution":"dump-dbffd5b956f2","incarnation":"4253689233625199934","queue":"queue-b99d2517df2b","workflow":"conformance","reason":"continued","sequence":1}', NULL, 1798674936142, 0, NULL),
+	(28, 20, 'loom.notify-resume.v1', 'conformance/dump-568f2038919d', '{"namespace" : "conformance", "execution" : "dump-568f2038919d", "incarnation" : "1241275647889755370", "queue" : "queue-b99d2517df2b", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798674936148, 0, NULL),
+	(29, 20, 'loom.notify-resume.v1', 'conformance/dump-568f2038919d', '{"namespace" : "conformance", "execution" : "dump-568f2038919d", "incarnation" : "1241275647889755370", "queue" : "queue-b99d2517df2b", "workflow" : "conformance", "reason" : "released", "sequence" : 1}', NULL, 1798674936154, 0, NULL),
+	(30, 21, 'loom.notify-resume.v1', 'conformance/dump-49b40436e80f', '{"namespace" : "conformance", "execution" : "dump-49b40436e80f", "incarnation" : "8875377946541962111", "queue" : "queue-b99d2517df2b", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798674936165, 0, NULL),
+	(31, 22, 'loom.notify-resume.v1', 'conformance/dump-3c49ac7816d4', '{"namespace" : "conformance", "execution" : "dump-3c49ac7816d4", "incarnation" : "4130098934730527614", "queue" : "queue-b99d2517df2b", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798674936167, 0, NULL),
+	(32, 22, 'loom.execution-parked.v1', 'conformance/dump-3c49ac7816d4', '{"namespace" : "conformance", "execution" : "dump-3c49ac7816d4", "incarnation" : "4130098934730527614", "park_seq" : 2, "wait_kinds" : ["timer"]}', NULL, 1798674936169, 0, NULL),
+	(33, 23, 'loom.notify-resume.v1', 'conformance/dump-6a2e2481c2ca', '{"namespace" : "conformance", "execution" : "dump-6a2e2481c2ca", "incarnation" : "8029767276266885119", "queue" : "queue-b99d2517df2b", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798674936181, 0, NULL),
+	(34, 23, 'loom.execution-parked.v1', 'conformance/dump-6a2e2481c2ca', '{"namespace":"conformance","execution":"dump-6a2e2481c2ca","incarnation":"8029767276266885119","park_seq":2,"wait_kinds":["timer"]}', NULL, 1798674936190, 0, NULL),
+	(35, 0, 'loom.execution-parked.v1', 'dumped/nightly~schedule', '{"namespace":"dumped","execution":"nightly~schedule","incarnation":"0","park_seq":0,"wait_kinds":["schedule"]}', NULL, 1798674936196, 0, NULL),
+	(36, 25, 'loom.notify-resume.v1', 'dumped/nightly~run-d37be3efb037', '{"namespace":"dumped","execution":"nightly~run-d37be3efb037","incarnation":"2339125846595249476","queue":"q","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798674936205, 0, NULL),
+	(37, 22, 'loom.execution-parked.v1', 'conformance/dump-3c49ac7816d4', '{"namespace":"conformance","execution":"dump-3c49ac7816d4","incarnation":"4130098934730527614","park_seq":2,"wait_kinds":["timer"]}', NULL, 1798674936224, 0, NULL);
 INSERT INTO event_store.pins VALUES
 	(13, 'operator', 'to be looked at', NULL);
 INSERT INTO event_store.placements VALUES
 	('dumped', 'main');
 INSERT INTO event_store.polls VALUES
-	('conformance', 'queue-9ad5a07b9c14', 'conformance@0', 'owner-ecf886242ac0', 1798674081870, NULL, NULL),
-	('dumped', 'q', 'conformance@0', 'worker', 1798674082066, NULL, NULL);
+	('conformance', 'queue-d33dd3ed9f6c', 'conformance@0', 'owner-58756f852823', 1798674935956, NULL, NULL),
+	('dumped', 'q', 'conformance@0', 'worker', 1798674936163, NULL, NULL);
 INSERT INTO event_store.queues VALUES
-	('conformance', 'queue-9ad5a07b9c14', true, 1798674081874, NULL, 0);
+	('conformance', 'queue-d33dd3ed9f6c', true, 1798674935961, NULL, 0);
 INSERT INTO event_store.rates VALUES
-	('conformance', 'rate-2aa96181673b', '', 1798674082084000, 1000000000000000, 0, 1798674082084, 2798674140000, '{}', 0);
+	('conformance', 'rate-88073e5df38d', '', 1798674936178000, 1000000000000000, 0, 1798674936178, 2798674980000, '{}', 0);
 INSERT INTO event_store.refusals VALUES
-	(1, 20, 4294967297, 'events', 'stale', 4294967298, 1, 1798674082061, 1798674082061);
+	(1, 20, 4294967297, 'events', 'stale', 4294967298, 1, 1798674936158, 1798674936158);
 INSERT INTO event_store.repairs OVERRIDING SYSTEM VALUE VALUES
-	(1, 22, 1798674082140, NULL, '["head-behind: wake_at is 1 in the head, but 1798674082073 by the log"]', '{"head":{"wake_at":1},"edges":[]}', NULL);
+	(1, 22, 1798674936224, NULL, '["head-behind: wake_at is 1 in the head, but 1798674936169 by the log"]', '{"head":{"wake_at":1},"edges":[]}', NULL);
 INSERT INTO event_store.reports OVERRIDING SYSTEM VALUE VALUES
-	(1, 5, 'answer', 0, '["The","cat"]', 4294967297, 1798674081905);
+	(1, 5, 'answer', 0, '["The","cat"]', 4294967297, 1798674935992);
 INSERT INTO event_store.reservations VALUES
-	('conformance', 'c4e7e0466c9da118606029793570c440', 3473477190325263255, 4294967297, 0, '7.5');
+	('conformance', '188369ac29a26cca0451dfba0fb1e17f', 8029767276266885119, 4294967297, 0, '7.5');
 INSERT INTO event_store.restores VALUES
-	(2, 'dumped', 'postgres', 1798674082233);
+	(2, 'dumped', 'postgres', 1798674936284);
 INSERT INTO event_store.schedules VALUES
-	('dumped', 'nightly', 7796269717074880100, 3, '0 3 * * *', 'Europe/Berlin', NULL, 0, 'skip', 'latest', '{"workflow":"conformance","queue":"q","recreate":false}', 1798674082105, NULL, true, 'so that it stays as it is', NULL, NULL, NULL, 1798674082124, NULL, 1, 'nightly~run-e33b5e73fea7', false, NULL, 0, NULL, NULL, NULL, NULL, false, NULL, NULL, 'null', NULL, NULL, NULL, NULL, NULL);
+	('dumped', 'nightly', 1798187601091988637, 3, '0 3 * * *', 'Europe/Berlin', NULL, 0, 'skip', 'latest', '{"workflow":"conformance","queue":"q","recreate":false}', 1798674936196, NULL, true, 'so that it stays as it is', NULL, NULL, NULL, 1798674936211, NULL, 1, 'nightly~run-d37be3efb037', false, NULL, 0, NULL, NULL, NULL, NULL, false, NULL, NULL, 'null', NULL, NULL, NULL, NULL, NULL);
 INSERT INTO event_store.seen_keys VALUES
-	('conformance', 'serial', 'call first', 4267280935087212491, 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', '{"execution":{"namespace":"conformance","execution_id":"serial","incarnation":"4267280935087212491"},"chain":"4267280935087212491","token":"0","status":"pending","created":true}', 1798674082013),
-	('conformance', 'serial', 'chain 4267280935087212491', 4267280935087212491, NULL, NULL, 1798674082018),
-	('conformance', 'serial', 'call replacement', 1233452796173109533, 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', '{"execution":{"namespace":"conformance","execution_id":"serial","incarnation":"1233452796173109533"},"chain":"1233452796173109533","token":"0","status":"pending","created":true}', 1798674082018);
+	('conformance', 'serial', 'call first', 6244965264574159218, 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', '{"execution":{"namespace":"conformance","execution_id":"serial","incarnation":"6244965264574159218"},"chain":"6244965264574159218","token":"0","status":"pending","created":true}', 1798674936119),
+	('conformance', 'serial', 'chain 6244965264574159218', 6244965264574159218, NULL, NULL, 1798674936122),
+	('conformance', 'serial', 'call replacement', 6238992076604638854, 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', '{"execution":{"namespace":"conformance","execution_id":"serial","incarnation":"6238992076604638854"},"chain":"6238992076604638854","token":"0","status":"pending","created":true}', 1798674936122);
 INSERT INTO event_store.shards VALUES
 	('main', 'http://127.0.0.1:7300', true);
 INSERT INTO event_store.splits VALUES
 	('b', '1', 'main', '{dumped}', 'planned', NULL, NULL, NULL);
 INSERT INTO event_store.store VALUES
-	(true, 2, '{flow-control,redrives,replay-2,replay-3,replay-4,replay-5,replay-6,replay-7,replay-8,replay-9,schedules,shards,workflow-policies}', 7725246353662351550, 1, '2026-12-30 23:41:21.493449+00', '{}');
+	(true, 2, '{flow-control,redrives,replay-2,replay-3,replay-4,replay-5,replay-6,replay-7,replay-8,replay-9,schedules,shards,workflow-policies}', 7725250019656158622, 1, '2026-12-30 23:55:35.29284+00', '{}');
 INSERT INTO event_store.tallies VALUES
-	(60000, 'conformance', 'conformance', 1798674060000, 'cancelled', 0, 2, 0),
-	(60000, 'conformance', '', 1798674060000, 'cancelled', 0, 2, 0),
-	(60000, '', '', 1798674060000, 'cancelled', 0, 2, 0),
+	(60000, 'conformance', 'conformance', 1798674900000, 'cancelled', 0, 2, 0),
+	(60000, 'conformance', '', 1798674900000, 'cancelled', 0, 2, 0),
+	(60000, '', '', 1798674900000, 'cancelled', 0, 2, 0),
 	(1800000, 'conformance', 'conformance', 1798673400000, 'cancelled', 0, 2, 0),
 	(1800000, 'conformance', '', 1798673400000, 'cancelled', 0, 2, 0),
 	(1800000, '', '', 1798673400000, 'cancelled', 0, 2, 0),
-	(60000, 'conformance', 'conformance', 1798674060000, 'completed', 10, 1, 19),
-	(60000, 'conformance', '', 1798674060000, 'completed', 0, 4, 28),
-	(60000, '', '', 1798674060000, 'completed', 0, 4, 28),
-	(1800000, 'conformance', 'conformance', 1798673400000, 'completed', 10, 1, 19),
-	(1800000, 'conformance', '', 1798673400000, 'completed', 0, 4, 28),
-	(1800000, '', '', 1798673400000, 'completed', 0, 4, 28),
-	(60000, 'conformance', 'conformance', 1798674060000, 'completed', 3, 3, 9),
+	(60000, 'conformance', 'conformance', 1798674900000, 'completed', 20, 1, 26),
+	(60000, 'conformance', '', 1798674900000, 'completed', 0, 4, 35),
+	(60000, '', '', 1798674900000, 'completed', 0, 4, 35),
+	(1800000, 'conformance', 'conformance', 1798673400000, 'completed', 20, 1, 26),
+	(1800000, 'conformance', '', 1798673400000, 'completed', 0, 4, 35),
+	(1800000, '', '', 1798673400000, 'completed', 0, 4, 35),
+	(60000, 'conformance', 'conformance', 1798674900000, 'completed', 3, 3, 9),
 	(1800000, 'conformance', 'conformance', 1798673400000, 'completed', 3, 3, 9),
-	(60000, 'conformance', 'conformance', 1798674060000, 'failed', 0, 1, 0),
-	(60000, 'conformance', '', 1798674060000, 'failed', 0, 1, 0),
-	(60000, '', '', 1798674060000, 'failed', 0, 1, 0),
+	(60000, 'conformance', 'conformance', 1798674900000, 'failed', 0, 1, 0),
+	(60000, 'conformance', '', 1798674900000, 'failed', 0, 1, 0),
+	(60000, '', '', 1798674900000, 'failed', 0, 1, 0),
 	(1800000, 'conformance', 'conformance', 1798673400000, 'failed', 0, 1, 0),
 	(1800000, 'conformance', '', 1798673400000, 'failed', 0, 1, 0),
 	(1800000, '', '', 1798673400000, 'failed', 0, 1, 0),
-	(60000, 'conformance', 'conformance', 1798674060000, 'started', 0, 22, 0),
-	(60000, 'conformance', '', 1798674060000, 'started', 0, 22, 0),
-	(60000, '', '', 1798674060000, 'started', 0, 23, 0),
+	(60000, 'conformance', 'conformance', 1798674900000, 'started', 0, 22, 0),
+	(60000, 'conformance', '', 1798674900000, 'started', 0, 22, 0),
+	(60000, '', '', 1798674900000, 'started', 0, 23, 0),
 	(1800000, 'conformance', 'conformance', 1798673400000, 'started', 0, 22, 0),
 	(1800000, 'conformance', '', 1798673400000, 'started', 0, 22, 0),
 	(1800000, '', '', 1798673400000, 'started', 0, 23, 0),
-	(60000, 'dumped', 'conformance', 1798674060000, 'started', 0, 1, 0),
-	(60000, 'dumped', '', 1798674060000, 'started', 0, 1, 0),
+	(60000, 'dumped', 'conformance', 1798674900000, 'started', 0, 1, 0),
+	(60000, 'dumped', '', 1798674900000, 'started', 0, 1, 0),
 	(1800000, 'dumped', 'conformance', 1798673400000, 'started', 0, 1, 0),
 	(1800000, 'dumped', '', 1798673400000, 'started', 0, 1, 0),
-	(60000, 'conformance', '', 1798674060000, 'waiting', 0, 9, 0),
-	(60000, 'dumped', '', 1798674060000, 'waiting', 0, 1, 0),
-	(60000, '', '', 1798674060000, 'waiting', 0, 10, 0),
+	(60000, 'conformance', '', 1798674900000, 'waiting', 0, 9, 0),
+	(60000, 'dumped', '', 1798674900000, 'waiting', 0, 1, 0),
+	(60000, '', '', 1798674900000, 'waiting', 0, 10, 0),
 	(1800000, 'conformance', '', 1798673400000, 'waiting', 0, 9, 0),
 	(1800000, 'dumped', '', 1798673400000, 'waiting', 0, 1, 0),
 	(1800000, '', '', 1798673400000, 'waiting', 0, 10, 0);
 INSERT INTO event_store.tally_cursor VALUES
-	(true, 1798674082155, '{"conformance": 9, "dumped": 1, "": 10}', '96f8546dee48504a');
+	(true, 1798674936237, '{"conformance": 9, "dumped": 1, "": 10}', '4e3a10322582889d');
 INSERT INTO event_store.troubles VALUES
-	(11, 6859748744345932341, 0, 'conformance', 'f05de1efbe7cca16', 'conformance', 'failed', 1798674081983, false, '{"error": "failed", "message": "", "place": "", "source": "", "through": []}');
+	(11, 2665701796615522663, 0, 'conformance', 'f05de1efbe7cca16', 'conformance', 'failed', 1798674936090, false, '{"error": "failed", "message": "", "place": "", "source": "", "through": []}');
 INSERT INTO event_store.value_uses VALUES
 	(5, 'conformance', '8dd8c429f56aeaccae1c540f78a366e07f80c0a73bb128291b6bca3ba349abc9');
 INSERT INTO event_store.versions VALUES
-	('conformance', 'queue-9ad5a07b9c14', 'conformance', '0', 1798674081871),
-	('dumped', 'q', 'conformance', '0', 1798674082067);
+	('conformance', 'queue-d33dd3ed9f6c', 'conformance', '0', 1798674935958),
+	('dumped', 'q', 'conformance', '0', 1798674936164);
 INSERT INTO loom.migrations VALUES
-	('event_store', 1, '0001_event_store', '7064fd02befef122a8009acc7fc7a1ae58ae5a9ffa5a1e7b1a63f3a5f7350f7c', '2026-12-30 23:41:21.627961+00'),
-	('event_store', 2, '0002_records', '237e576b7c0c14b1b61aef5097d2278bcf911ab8936fbdfca64917f17e8f1fbb', '2026-12-30 23:41:21.637853+00'),
-	('event_store', 3, '0003_lists', '2aa29979f7077ce36e80ad5f3dce8ae77d0cb3046637f8207afe3311c86c68fa', '2026-12-30 23:41:21.640118+00'),
-	('event_store', 4, '0004_reports', '71998c14109dbafa5798d9fe0e21bd6eb0f3888bd621d8da56d59f03f59f9df3', '2026-12-30 23:41:21.642188+00'),
-	('event_store', 5, '0005_versions', 'ec498d9cdc6c395fa541cfabed0956a653a5de7d8ddcc5c7e3234cf770293bcf', '2026-12-30 23:41:21.644759+00'),
-	('event_store', 6, '0006_append_v1', 'b37be9aa257f5a0933d9208d67e5305a5324262189f6704f609fe23d6a018162', '2026-12-30 23:41:21.646969+00'),
-	('event_store', 7, '0007_reads', '2f1b979a3b122c0364d83bdebb9c9a54c4e8b9b6a4d6c74092390c304482535c', '2026-12-30 23:41:21.647608+00'),
-	('event_store', 8, '0008_sets', '28cba0ff600ccfc3b94bd4370b77ba47408126e46add1a5b6e48a657b4b7927b', '2026-12-30 23:41:21.648264+00'),
-	('event_store', 9, '0009_prefixes', 'b6c5f5238bfe985cf4980d910cfc4ae8b175053763addbb4d5a7f2464f4ca19b', '2026-12-30 23:41:21.649584+00'),
-	('event_store', 10, '0010_server', '6be4e12d2a61928d40193c49858ee8bc89e93617b27733e4491cfb014776d49a', '2026-12-30 23:41:21.655232+00'),
-	('event_store', 11, '0011_types', 'f0b02f36a1c328b0022fde9609759bf0d15675e353f7d26774b34da5be632637', '2026-12-30 23:41:21.657406+00'),
-	('event_store', 12, '0012_heads', '1fa5167e49378cfd9d9ba1b686942a04b8376c30fe9dca3ed06580759cce27b2', '2026-12-30 23:41:21.659662+00'),
-	('event_store', 13, '0013_expiring', '5537f1d354c26d862929b7a1c6841bd8eb306036e95341767e0b5264bf6a5dfa', '2026-12-30 23:41:21.662255+00'),
-	('event_store', 14, '0014_descriptions', 'a402ccf9889552f0110f61086904b571144fd9df8de1c2a9db465035a25f3894', '2026-12-30 23:41:21.663733+00'),
-	('event_store', 15, '0015_audits', 'c3cff30e66ea0c07bdc0edab8b349f9f8b98c0d52899fea860f03cf5d06166cf', '2026-12-30 23:41:21.667036+00'),
-	('event_store', 16, '0016_approvals', '1a8b46c7cae8b72d66519c4aa80b702024f391d3e5af553194ab0bb894bf6e46', '2026-12-30 23:41:21.677188+00'),
-	('event_store', 17, '0017_awaited', '1c83ad74ed4797de3fbb578b6653636744dfd10b8ae998e116297ad6b061c132', '2026-12-30 23:41:21.679196+00'),
-	('event_store', 18, '0018_awaited_indexes', '36424bcc4d43da10c92aded6172590ed6d02c35b16be60d5d888ffd49cf7e6e4', '2026-12-30 23:41:21.681216+00'),
-	('event_store', 19, '0019_groups', 'b1d4968616d49095404b49e7aa740b7b43ae7e0955d7497a3863ecfca3ade2b7', '2026-12-30 23:41:21.691159+00'),
-	('event_store', 20, '0020_troubles', 'cc6c64015ecb6b48ecbeddac28dffe86ff8c594d3958dc1c2b82c10eb1e37d8c', '2026-12-30 23:41:21.693608+00'),
-	('event_store', 21, '0021_earlier_troubles', 'cbe8a0e33629f47d350de5528477726a4bf810fc1916509126c33059bca2a726', '2026-12-30 23:41:21.696883+00'),
-	('event_store', 22, '0022_lists', '4c773abcb9ab84a9fe1e6102d73d495f32cabdd41baad3714a6bd3d7826f2638', '2026-12-30 23:41:21.703718+00'),
-	('event_store', 23, '0023_rates', '09105196783fc41927116d0214e78d1560d487cb7c49f721bbaf411ae1d8099c', '2026-12-30 23:41:21.706631+00'),
-	('event_store', 24, '0024_schedules', '69aad8786f602d88edd311577b368db9a20da25a945e09c8f0f81e6d18bad9e2', '2026-12-30 23:41:21.709865+00'),
-	('event_store', 25, '0025_lane_indexes', '34f0784ead2af546f7bf6e2492691f5a588f3400fa1fa460e8ad8dfbe8ed9541', '2026-12-30 23:41:21.716068+00'),
-	('event_store', 26, '0026_rate_lines', '7c83835e2c95b22e2c3d2c466f75322f7c9892f5365df70eabda8d5a72466eb1', '2026-12-30 23:41:21.718035+00'),
-	('event_store', 27, '0027_schedule_limits', '3f03910eb7f673a7890a6ec53c3d45b025a2e887227d4814303668d384c6feef', '2026-12-30 23:41:21.71995+00'),
-	('event_store', 28, '0028_successors', '401685ecf562aab552cdb851fedaeadcf19b051a56354058bce838acfa50283c', '2026-12-30 23:41:21.723136+00'),
-	('event_store', 29, '0029_costs_and_heartbeats', '84856435d89226a5b008c6fa057b4c5d385210340b8cc3f8ef10b3d2685b83f0', '2026-12-30 23:41:21.726155+00'),
-	('event_store', 30, '0030_objects', '17e218649df93495205bcb4116818b669ef30735a3c5e624bf354e83e423fd3e', '2026-12-30 23:41:21.729007+00'),
-	('event_store', 31, '0031_budgets', '7d1e599dcfc962b59bd2e5c2dabdc9792c76288669a129bb41bae2bec03d63e7', '2026-12-30 23:41:21.733802+00'),
-	('event_store', 32, '0032_shards', '1d50330c255e71a4852fa8e8853f0d340dc6effc9d4db3ada531764b81924b01', '2026-12-30 23:41:21.736441+00'),
-	('event_store', 33, '0033_erasure', '1a607d25405c2657debbe8f00703a8c094aa499128c0d60fd831636d79d3dd64', '2026-12-30 23:41:21.74149+00'),
-	('event_store', 34, '0034_debts', '1646fc38fc7da9f3e2322ef06479ad97717698211d38d9389a04897ddb3a279b', '2026-12-30 23:41:21.743347+00'),
-	('event_store', 35, '0035_debt_indexes', '65f7bfeae0651d498ad34f777f4538cf3f0244738b838cb758c1124fc0ef0424', '2026-12-30 23:41:21.746549+00'),
-	('event_store', 36, '0036_forced_runs', '40c151ec1ec900cce9a22bce175de51d8034257d0fb519d06afc60ccc57faac0', '2026-12-30 23:41:21.748446+00'),
-	('event_store', 37, '0037_cancelled_parents', 'b721d4eedbd184920d779ebbad4449f54c04e153c2c0e1553ff325bdde7ee026', '2026-12-30 23:41:21.750335+00'),
-	('event_store', 38, '0038_full_leases', '3773051185ce8d48b0ed0b0bf2e5b90ba871b5edb6f57888b0444a6068f60554', '2026-12-30 23:41:21.75114+00'),
-	('event_store', 39, '0039_timeouts', 'c578927b001a3ac49184de792448de377bbe3effe269fa9b9bce0dcfcaff2616', '2026-12-30 23:41:21.751985+00'),
-	('event_store', 40, '0040_attention', '3a51293e1366c1aa0176f9364ab8818f9caf4e578cb2e3a8a64e996433c5cb79', '2026-12-30 23:41:21.755724+00'),
-	('event_store', 41, '0041_outcomes', '5774da0c38c3b0f35f47eea4a8ff945c43b5d52b7e73679d8755b1701bbadf3f', '2026-12-30 23:41:21.756339+00'),
-	('event_store', 42, '0042_gates', 'e15cae0313d56d055f2451f2f47fc97349a0d5a98bed42b3d533a91c9a393881', '2026-12-30 23:41:21.758195+00'),
-	('event_store', 43, '0043_unawaited', 'c21823f7ad44a12d6377b5d490dfcbf8675ec5179adbc65eaac74bf4b9f7a688', '2026-12-30 23:41:21.760036+00'),
-	('event_store', 44, '0044_unawaited_index', '4c1b715f25fc1a3e64c1ec16bfbb99a47b3758081f3dc67d8d01428bf741eea5', '2026-12-30 23:41:21.761758+00'),
-	('event_store', 45, '0045_heirs', 'fe82af48ab0a662829e45319d1cd16b5c815710d31c4f88ff0a071604b6c9b05', '2026-12-30 23:41:21.763729+00'),
-	('event_store', 46, '0046_debt_kinds', '5ae25b619496573d134336d3e037f017f51824d56f59fb35b537b96814454b13', '2026-12-30 23:41:21.765656+00'),
-	('event_store', 47, '0047_debt_kind_indexes', 'e39d55151022f4f1ab82f2cd57cb176ed3ec4b55535ba0f0f1362e4808784e5f', '2026-12-30 23:41:21.768854+00'),
-	('event_store', 48, '0048_past_messages', 'ca53e117e2f38008c2388963b41d0f333e49315a0f8e3835e9fd643395c77a9f', '2026-12-30 23:41:21.770675+00'),
-	('retention', 1, '0001_policies_sweeps_archives', 'a2e3d6aa3592591d8f3fed74c3c615c1963b3b7aa5dd4ec12f85df1057fbbb6f', '2026-12-30 23:41:21.774171+00'),
-	('retention', 2, '0002_batches', 'a5d84baca4b74d7a2f83acdc188ce220b19aff49ca59c3b7e124ae9db23135c9', '2026-12-30 23:41:21.776855+00'),
-	('retention', 3, '0003_sweep_keys', 'f220c60288f48ca6e12a9ef89199ee6e37eee2a5eb61997032212b07a6d10c70', '2026-12-30 23:41:21.77868+00'),
-	('event_store', 49, '0049_optimistic', '07d55f28a61e28170d06bc1a07347ddcf7062e4eca65fed08c021af33981467f', '2026-12-30 23:41:21.77985+00'),
-	('timers', 1, '0001_timers', '1d0aca609213c92ef782d663ad08d3f1ec10bc4ab157edb0db09ef80a55a1988', '2026-12-30 23:41:21.781721+00'),
-	('retention', 4, '0004_erasures', '509d95cf8b0e7a6fb802910ee451c93c310f6f34680c60d53b2b1722ba4bedc6', '2026-12-30 23:41:21.785887+00');
+	('event_store', 1, '0001_event_store', '7064fd02befef122a8009acc7fc7a1ae58ae5a9ffa5a1e7b1a63f3a5f7350f7c', '2026-12-30 23:55:35.559234+00'),
+	('event_store', 2, '0002_records', '237e576b7c0c14b1b61aef5097d2278bcf911ab8936fbdfca64917f17e8f1fbb', '2026-12-30 23:55:35.569788+00'),
+	('event_store', 3, '0003_lists', '2aa29979f7077ce36e80ad5f3dce8ae77d0cb3046637f8207afe3311c86c68fa', '2026-12-30 23:55:35.572507+00'),
+	('event_store', 4, '0004_reports', '71998c14109dbafa5798d9fe0e21bd6eb0f3888bd621d8da56d59f03f59f9df3', '2026-12-30 23:55:35.579078+00'),
+	('event_store', 5, '0005_versions', 'ec498d9cdc6c395fa541cfabed0956a653a5de7d8ddcc5c7e3234cf770293bcf', '2026-12-30 23:55:35.581493+00'),
+	('event_store', 6, '0006_append_v1', 'b37be9aa257f5a0933d9208d67e5305a5324262189f6704f609fe23d6a018162', '2026-12-30 23:55:35.585704+00'),
+	('event_store', 7, '0007_reads', '2f1b979a3b122c0364d83bdebb9c9a54c4e8b9b6a4d6c74092390c304482535c', '2026-12-30 23:55:35.586344+00'),
+	('event_store', 8, '0008_sets', '28cba0ff600ccfc3b94bd4370b77ba47408126e46add1a5b6e48a657b4b7927b', '2026-12-30 23:55:35.586954+00'),
+	('event_store', 9, '0009_prefixes', 'b6c5f5238bfe985cf4980d910cfc4ae8b175053763addbb4d5a7f2464f4ca19b', '2026-12-30 23:55:35.59085+00'),
+	('event_store', 10, '0010_server', '6be4e12d2a61928d40193c49858ee8bc89e93617b27733e4491cfb014776d49a', '2026-12-30 23:55:35.596976+00'),
+	('event_store', 11, '0011_types', 'f0b02f36a1c328b0022fde9609759bf0d15675e353f7d26774b34da5be632637', '2026-12-30 23:55:35.600822+00'),
+	('event_store', 12, '0012_heads', '1fa5167e49378cfd9d9ba1b686942a04b8376c30fe9dca3ed06580759cce27b2', '2026-12-30 23:55:35.604188+00'),
+	('event_store', 13, '0013_expiring', '5537f1d354c26d862929b7a1c6841bd8eb306036e95341767e0b5264bf6a5dfa', '2026-12-30 23:55:35.614008+00'),
+	('event_store', 14, '0014_descriptions', 'a402ccf9889552f0110f61086904b571144fd9df8de1c2a9db465035a25f3894', '2026-12-30 23:55:35.619067+00'),
+	('event_store', 15, '0015_audits', 'c3cff30e66ea0c07bdc0edab8b349f9f8b98c0d52899fea860f03cf5d06166cf', '2026-12-30 23:55:35.625873+00'),
+	('event_store', 16, '0016_approvals', '1a8b46c7cae8b72d66519c4aa80b702024f391d3e5af553194ab0bb894bf6e46', '2026-12-30 23:55:35.635041+00'),
+	('event_store', 17, '0017_awaited', '1c83ad74ed4797de3fbb578b6653636744dfd10b8ae998e116297ad6b061c132', '2026-12-30 23:55:35.639382+00'),
+	('event_store', 18, '0018_awaited_indexes', '36424bcc4d43da10c92aded6172590ed6d02c35b16be60d5d888ffd49cf7e6e4', '2026-12-30 23:55:35.648068+00'),
+	('event_store', 19, '0019_groups', 'b1d4968616d49095404b49e7aa740b7b43ae7e0955d7497a3863ecfca3ade2b7', '2026-12-30 23:55:35.667262+00'),
+	('event_store', 20, '0020_troubles', 'cc6c64015ecb6b48ecbeddac28dffe86ff8c594d3958dc1c2b82c10eb1e37d8c', '2026-12-30 23:55:35.669878+00'),
+	('event_store', 21, '0021_earlier_troubles', 'cbe8a0e33629f47d350de5528477726a4bf810fc1916509126c33059bca2a726', '2026-12-30 23:55:35.675376+00'),
+	('event_store', 22, '0022_lists', '4c773abcb9ab84a9fe1e6102d73d495f32cabdd41baad3714a6bd3d7826f2638', '2026-12-30 23:55:35.684572+00'),
+	('event_store', 23, '0023_rates', '09105196783fc41927116d0214e78d1560d487cb7c49f721bbaf411ae1d8099c', '2026-12-30 23:55:35.69039+00'),
+	('event_store', 24, '0024_schedules', '69aad8786f602d88edd311577b368db9a20da25a945e09c8f0f81e6d18bad9e2', '2026-12-30 23:55:35.695365+00'),
+	('event_store', 25, '0025_lane_indexes', '34f0784ead2af546f7bf6e2492691f5a588f3400fa1fa460e8ad8dfbe8ed9541', '2026-12-30 23:55:35.707431+00'),
+	('event_store', 26, '0026_rate_lines', '7c83835e2c95b22e2c3d2c466f75322f7c9892f5365df70eabda8d5a72466eb1', '2026-12-30 23:55:35.709564+00'),
+	('event_store', 27, '0027_schedule_limits', '3f03910eb7f673a7890a6ec53c3d45b025a2e887227d4814303668d384c6feef', '2026-12-30 23:55:35.713918+00'),
+	('event_store', 28, '0028_successors', '401685ecf562aab552cdb851fedaeadcf19b051a56354058bce838acfa50283c', '2026-12-30 23:55:35.72082+00'),
+	('event_store', 29, '0029_costs_and_heartbeats', '84856435d89226a5b008c6fa057b4c5d385210340b8cc3f8ef10b3d2685b83f0', '2026-12-30 23:55:35.727579+00'),
+	('event_store', 30, '0030_objects', '17e218649df93495205bcb4116818b669ef30735a3c5e624bf354e83e423fd3e', '2026-12-30 23:55:35.735611+00'),
+	('event_store', 31, '0031_budgets', '7d1e599dcfc962b59bd2e5c2dabdc9792c76288669a129bb41bae2bec03d63e7', '2026-12-30 23:55:35.745067+00'),
+	('event_store', 32, '0032_shards', '1d50330c255e71a4852fa8e8853f0d340dc6effc9d4db3ada531764b81924b01', '2026-12-30 23:55:35.750916+00'),
+	('event_store', 33, '0033_erasure', '1a607d25405c2657debbe8f00703a8c094aa499128c0d60fd831636d79d3dd64', '2026-12-30 23:55:35.759124+00'),
+	('event_store', 34, '0034_debts', '1646fc38fc7da9f3e2322ef06479ad97717698211d38d9389a04897ddb3a279b', '2026-12-30 23:55:35.762578+00'),
+	('event_store', 35, '0035_debt_indexes', '65f7bfeae0651d498ad34f777f4538cf3f0244738b838cb758c1124fc0ef0424', '2026-12-30 23:55:35.767373+00'),
+	('event_store', 36, '0036_forced_runs', '40c151ec1ec900cce9a22bce175de51d8034257d0fb519d06afc60ccc57faac0', '2026-12-30 23:55:35.77103+00'),
+	('event_store', 37, '0037_cancelled_parents', 'b721d4eedbd184920d779ebbad4449f54c04e153c2c0e1553ff325bdde7ee026', '2026-12-30 23:55:35.776089+00'),
+	('event_store', 38, '0038_full_leases', '3773051185ce8d48b0ed0b0bf2e5b90ba871b5edb6f57888b0444a6068f60554', '2026-12-30 23:55:35.776569+00'),
+	('event_store', 39, '0039_timeouts', 'c578927b001a3ac49184de792448de377bbe3effe269fa9b9bce0dcfcaff2616', '2026-12-30 23:55:35.777313+00'),
+	('event_store', 40, '0040_attention', '3a51293e1366c1aa0176f9364ab8818f9caf4e578cb2e3a8a64e996433c5cb79', '2026-12-30 23:55:35.783174+00'),
+	('event_store', 41, '0041_outcomes', '5774da0c38c3b0f35f47eea4a8ff945c43b5d52b7e73679d8755b1701bbadf3f', '2026-12-30 23:55:35.783736+00'),
+	('event_store', 42, '0042_gates', 'e15cae0313d56d055f2451f2f47fc97349a0d5a98bed42b3d533a91c9a393881', '2026-12-30 23:55:35.787752+00'),
+	('event_store', 43, '0043_unawaited', 'c21823f7ad44a12d6377b5d490dfcbf8675ec5179adbc65eaac74bf4b9f7a688', '2026-12-30 23:55:35.789521+00'),
+	('event_store', 44, '0044_unawaited_index', '4c1b715f25fc1a3e64c1ec16bfbb99a47b3758081f3dc67d8d01428bf741eea5', '2026-12-30 23:55:35.791399+00'),
+	('event_store', 45, '0045_heirs', 'fe82af48ab0a662829e45319d1cd16b5c815710d31c4f88ff0a071604b6c9b05', '2026-12-30 23:55:35.793307+00'),
+	('event_store', 46, '0046_debt_kinds', '5ae25b619496573d134336d3e037f017f51824d56f59fb35b537b96814454b13', '2026-12-30 23:55:35.795914+00'),
+	('event_store', 47, '0047_debt_kind_indexes', 'e39d55151022f4f1ab82f2cd57cb176ed3ec4b55535ba0f0f1362e4808784e5f', '2026-12-30 23:55:35.799848+00'),
+	('event_store', 48, '0048_past_messages', 'ca53e117e2f38008c2388963b41d0f333e49315a0f8e3835e9fd643395c77a9f', '2026-12-30 23:55:35.801457+00'),
+	('event_store', 49, '0049_optimistic', '07d55f28a61e28170d06bc1a07347ddcf7062e4eca65fed08c021af33981467f', '2026-12-30 23:55:35.802036+00'),
+	('event_store', 50, '0050_tallies', '5083f5fe1c10c49d9a1cca7b2846a21d4aa9c4590540bd7d7a07c95122ef6362', '2026-12-30 23:55:35.803941+00'),
+	('retention', 1, '0001_policies_sweeps_archives', 'a2e3d6aa3592591d8f3fed74c3c615c1963b3b7aa5dd4ec12f85df1057fbbb6f', '2026-12-30 23:55:35.812686+00'),
+	('retention', 2, '0002_batches', 'a5d84baca4b74d7a2f83acdc188ce220b19aff49ca59c3b7e124ae9db23135c9', '2026-12-30 23:55:35.815378+00'),
+	('retention', 3, '0003_sweep_keys', 'f220c60288f48ca6e12a9ef89199ee6e37eee2a5eb61997032212b07a6d10c70', '2026-12-30 23:55:35.819775+00'),
+	('event_store', 51, '0051_tally_indexes', 'ae3725af40997a103ce9db507c20db90bfe913da0494d0f3a6ec4011eef09c7b', '2026-12-30 23:55:35.820904+00'),
+	('timers', 1, '0001_timers', '1d0aca609213c92ef782d663ad08d3f1ec10bc4ab157edb0db09ef80a55a1988', '2026-12-30 23:55:35.822476+00'),
+	('retention', 4, '0004_erasures', '509d95cf8b0e7a6fb802910ee451c93c310f6f34680c60d53b2b1722ba4bedc6', '2026-12-30 23:55:35.827716+00');
 INSERT INTO retention.archive_copies VALUES
 	('n/batch', 7, 'n', 'e', 7, NULL, 1, '[]', '', '', false);
 INSERT INTO retention.archives VALUES
@@ -4629,7 +4637,7 @@ INSERT INTO retention.erasure_notes VALUES
 INSERT INTO retention.erasures VALUES
 	('e', 'n', 'nobody', 3, '{"id":"e","namespace":"n","subject":"nobody","execution_id":null,"root":null,"reason":null,"force":false,"requested_by":null,"requested_at":3,"is_repeat":false,"state":"running","done_at":null,"executions":0,"archived":0,"large_values":0,"schedules":0,"remaining":{},"remnants":[],"beyond_reach":[],"debt_count":0,"debts":[]}', NULL, 0, 0);
 INSERT INTO retention.installation VALUES
-	('3684439982752039');
+	('46007148447448976');
 INSERT INTO retention.new_batches VALUES
 	('n/batch', 1, 2, false);
 INSERT INTO retention.policies VALUES
@@ -4639,8 +4647,8 @@ INSERT INTO retention.searched_batches VALUES
 INSERT INTO retention.sweeps VALUES
 	(1, false, '{"started_at":1,"dry_run":false,"finished":true,"counts":{},"items":[]}', 0);
 INSERT INTO timers.timers VALUES
-	('n', 'e', 7, 4, 'timer', 'redrive', 1798674082186, 0, NULL, 0, NULL, 1798674082186),
-	('n', 'e', 7, 2, 'timer', 'wake', 1798674082183, 0, 'claim', 1798674083187, NULL, 1798674082183);
+	('n', 'e', 7, 4, 'timer', 'redrive', 1798674936258, 0, NULL, 0, NULL, 1798674936258),
+	('n', 'e', 7, 2, 'timer', 'wake', 1798674936257, 0, 'claim', 1798674937259, NULL, 1798674936257);
 SELECT pg_catalog.setval('event_store.approvals_number_seq', 1, true);
 SELECT pg_catalog.setval('event_store.edges_edge_seq', 3, true);
 SELECT pg_catalog.setval('event_store.heads_head_seq', 25, true);
@@ -4781,6 +4789,7 @@ CREATE INDEX budgets_shared ON event_store.budgets USING btree (namespace, id, n
 CREATE INDEX budgets_watched ON event_store.budgets USING btree (namespace, id) WHERE is_watched;
 CREATE INDEX edges_awaited ON event_store.edges USING btree (parent_head, parent_incarnation, status, edge) WHERE (awaited AND (consumed_at_seq IS NULL));
 CREATE INDEX edges_by_child ON event_store.edges USING btree (child_incarnation, child_namespace, child_id, edge);
+CREATE INDEX edges_counted ON event_store.edges USING btree (parent_incarnation) WHERE (tally IS NOT NULL);
 CREATE INDEX edges_ended ON event_store.edges USING btree (parent_head, parent_incarnation) WHERE ((status <> 'open'::text) AND (consumed_at_seq IS NULL) AND (NOT ignored));
 CREATE INDEX edges_in_order ON event_store.edges USING btree (parent_head, parent_incarnation, edge);
 CREATE INDEX edges_open ON event_store.edges USING btree (parent_head, parent_incarnation) WHERE (status = 'open'::text);
@@ -4819,6 +4828,7 @@ CREATE INDEX heads_slots ON event_store.heads USING btree ((((namespace || '/'::
 CREATE INDEX heads_unwinding ON event_store.heads USING btree (namespace, head) WHERE ((status = 'parked'::text) AND (waits @? '$[*]."id"?(@ like_regex "~cancelled children")'::jsonpath));
 CREATE INDEX heads_unwinding_by_workflow ON event_store.heads USING btree ((((namespace || ' '::text) || workflow)), status_at, head) WHERE ((status = 'parked'::text) AND (waits @? '$[*]."id"?(@ like_regex "~cancelled children")'::jsonpath) AND (debts IS NOT NULL));
 CREATE INDEX heads_waiting ON event_store.heads USING btree ((((namespace || '/'::text) || queue)), COALESCE("group", ''::text), hashtextextended(((workflow || '@'::text) || code_version), (((((((replay * 1024) + COALESCE(priority, 0)) * 8) + (((quarantined_at IS NOT NULL))::integer * 4)) + ((((lease_ms IS NULL) AND (shares_slot IS NULL)))::integer * 2)) + ((not_before IS NOT NULL))::integer))::bigint), COALESCE(not_before, created_at), head) WHERE ((status = ANY (ARRAY['pending'::text, 'running'::text])) AND (queue IS NOT NULL) AND (grant_hash IS NULL) AND (NOT unknown_tail) AND (("group" IS NOT NULL) OR (priority IS NOT NULL)));
+CREATE INDEX heads_with_failed_items ON event_store.heads USING btree (ended_at) WHERE ((substr(item_tally, 2, 1) <> '0'::text) AND (rerun_as IS NULL));
 CREATE INDEX heads_without_message ON event_store.heads USING btree (status_at, head) WHERE ((status = 'parked'::text) AND (waits @? '$[*]."message"'::jsonpath));
 CREATE INDEX inbox_by_sender ON event_store.inbox USING btree (sender) WHERE (sender IS NOT NULL);
 CREATE INDEX inbox_for_next_run ON event_store.inbox USING btree (head) WHERE ((consumed_at_seq IS NULL) AND (next_start IS NOT NULL));

@@ -1,0 +1,75 @@
+"""The items of a batch: those of the execution, of its completed children, and of its running descendants."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterator, Sequence
+from contextlib import suppress
+from dataclasses import replace
+
+from loom.ids import Incarnation
+from loom.kernel.calls import Reason
+from loom.kernel.explain.origins import OriginView
+from loom.kernel.model.heads import LIVE, Head, Status
+from loom.kernel.model.raw_json import NULL, RawJson
+from loom.kernel.model.replay_rules import rules_of
+from loom.kernel.model.tallies import Tally, add_tallies, read_tally
+from loom.kernel.store import map_progress
+
+DEPTH_MAX = 3  # generations of descendants
+RUNNING_MAX = 200  # in each generation; the items of further children are estimated
+
+_STATUSES = (Status.RUNNING, Status.PARKED, Status.PENDING)
+
+
+def count_items(view: OriginView, head: Head, mapped: int) -> Tally | None:
+    """Return the tally, or None if nothing is counted. `mapped`: the size of the execution's running map, or 0."""
+    if head.status not in LIVE or not rules_of(head.replay_rules).counts_items:
+        return head.tally
+    return _count_generation(view, [head], DEPTH_MAX, mapped)[head.incarnation]
+
+
+def list_uncounted(view: OriginView, head: Head) -> Iterator[Reason]:
+    """Yield a reason if a completed run has had a map, but is too old to have a tally."""
+    if head.status is Status.COMPLETED and not rules_of(head.replay_rules).counts_items:
+        events = view.last_events(head.row_id, map_progress.EVENTS_READ)
+        if any(map_progress.list_progress([event]) for event in events):
+            yield Reason(code="not-counted")
+
+
+def _count_generation(
+    view: OriginView, heads: Sequence[Head], depth: int, mapped: int = 0
+) -> dict[Incarnation, Tally | None]:
+    """Count with three reads for each generation."""
+    runs, share = tuple(head.incarnation for head in heads), RUNNING_MAX // len(heads) + 1
+    own, ended = view.last_progress(tuple(head.row_id for head in heads)), view.child_tallies(runs)
+    live = view.newest_children(heads[0].namespace, runs, _STATUSES, share) if depth else ()
+    chosen = sorted(live, key=lambda child: (_STATUSES.index(child.status), child.row_id))[:RUNNING_MAX]
+    below = _count_generation(view, chosen, depth - 1) if chosen else {}
+    parts: defaultdict[Incarnation | None, list[Tally | None]] = defaultdict(list)
+    for parent, tally in (*ended, *((child.parent_incarnation, below.get(child.incarnation)) for child in live)):
+        parts[parent].append(tally)
+    waiting = {child.parent_incarnation for child in live}
+    return {
+        run: _add_parts(_read_own(own.get(head.row_id, NULL)), parts[run], mapped, is_waiting=run in waiting)
+        for run, head in zip(runs, heads, strict=True)
+    }
+
+
+def _read_own(payload: RawJson) -> Tally | None:
+    with suppress(ValueError, RecursionError):
+        if isinstance(form := payload.parse(), dict):
+            return read_tally(form.get("tally"))
+    return None
+
+
+def _add_parts(own: Tally | None, parts: Sequence[Tally | None], mapped: int, *, is_waiting: bool) -> Tally | None:
+    """The open items of a parent that waits for parts are those parts. Unknown ones get the size of the others."""
+    if not (known := list(filter(None, parts))):
+        return own
+    theirs, own = add_tallies(known), own or Tally()
+    if is_waiting:
+        own, expected = replace(own, total=own.done + own.failed, running=0), max(mapped, len(parts))
+        if expected > len(known):
+            theirs = replace(theirs, total=theirs.total * expected // len(known), is_estimate=True)
+    return add_tallies((own, theirs))

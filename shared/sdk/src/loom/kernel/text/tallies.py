@@ -1,0 +1,35 @@
+"""Tallies in words."""
+
+from __future__ import annotations
+
+from loom.kernel.model.tallies import Tally
+
+RERUN_ADVICE = "Remove the cause, and rerun the execution. Only the failed items run again, after a preview."
+LOST_ITEMS = "of the failed items won't run again"
+
+
+def format_failed(tally: Tally) -> str:
+    """Count the failed items: `10 of 200 items failed`."""
+    return f"{tally.failed:,} of {_format_total(tally)} failed"
+
+
+def format_tally(tally: Tally) -> str:
+    """Count the items in each state: `120 of about 200 items done, 3 failed, 10 running`."""
+    running = f", {tally.running:,} running" if tally.running else ""
+    return f"{tally.done:,} of {_format_total(tally)} done, {tally.failed:,} failed{running}"
+
+
+def format_causes(tally: Tally) -> str:
+    """Name the causes: `parse: KeyError (7), fetch: TimeoutError (3)`."""
+    return ", ".join(f"{cause} ({count:,})" for cause, count in list_causes(tally))
+
+
+def list_causes(tally: Tally) -> list[tuple[str, int]]:
+    """Return each cause with its number of items. The numbers add up to all failed items."""
+    named = [(f"{cause.step}: {cause.error}", cause.count) for cause in tally.causes]
+    others = tally.failed - sum(count for _, count in named)
+    return named + [("other causes", others)] * (others > 0)
+
+
+def _format_total(tally: Tally) -> str:
+    return f"{'about ' * tally.is_estimate}{tally.total:,} item{'s' * (tally.total != 1)}"

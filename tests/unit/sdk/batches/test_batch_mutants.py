@@ -1,0 +1,60 @@
+"""Each guard of failed items has a test that fails without the guard."""
+
+from functools import partial
+
+import pytest
+
+from loom.client.reruns import apply_plan
+from loom.kernel.explain.tallies import _add_parts
+from loom.kernel.reruns import failed_items, rules, takes, undos
+from loom.kernel.reruns.effects import Effects
+from loom.worker.commands.maps import Maps
+from loom.worker.commands.tallies import Items
+from loom.worker.replay.shelves import Shelf
+from loom.worker.run.keeping import Keeper
+from tests.fixtures.mutants.rewriting import rewrite_in_place
+from tests.unit.sdk.batches import test_failed_items as reruns
+from tests.unit.sdk.batches import test_tallies as counts
+
+
+def handled(kind):
+    """Return the check that a rerun keeps this kind of handled failure."""
+    return partial(reruns.test_handled_failure_is_neither_counted_nor_rerun, kind)
+
+
+descend = partial(reruns.test_rerun_descends_and_repeats_only_failed_items, "collect", "")
+deleted = partial(reruns.test_deleted_part_is_named_and_not_started_again, 3)
+threshold = counts.test_map_past_its_threshold_blocks_until_a_resume
+
+MUTANTS = [
+    (takes._needs_rerun, "is_same_part or ", "", descend),
+    (Items.count_end, "branch in self._containers", "False", descend),
+    (failed_items._mark_recovered, "effects, inf", "effects, 0", handled("step")),
+    (failed_items._mark_failure, "each.start.seq for each in earlier", "0 for each in earlier", handled("step")),
+    (failed_items.mark_children, "key in handled", "False", handled("child")),
+    (Keeper.take, "item.is_given_up", "False", handled("timeout")),
+    (Keeper._make_failure, "(await self._log.values.read_event(old))", "old", handled("step")),
+    (rules._make_plan, "- handled | named", "| named", handled("saga")),
+    (undos.list_undos, '"undone_in" in start', "False", reruns.test_kept_payment_is_still_known_as_refunded),
+    (Effects._list_independent, " and not failure.is_handled", "", handled("saga")),
+    (
+        Shelf._choose,
+        "self._ask(command, None, OTHER_WAY)",
+        "pass",
+        reruns.test_item_that_leaves_its_fallback_asks_first,
+    ),
+    (failed_items.mark_children, " and can_go_on(child)", "", partial(deleted, False)),
+    (takes._keeps_outcome, "_locate_newest(view, kept) is None", "False", partial(deleted, True)),
+    (apply_plan, "if each.child", "if False", partial(reruns.test_one_answer_counts_for_all_parts, "keep", [0, 3, 6])),
+    (Maps.locate_failing, "each.is_past_threshold", "False", threshold),
+    (Maps.apply_block, "0, False", "progress.failed, False", threshold),
+    (Maps._describe_progress, "self._counts_items and ", "", counts.test_old_run_is_not_counted),
+    (_add_parts, "if is_waiting", "if False", partial(counts.test_progress_adds_up_ended_and_running_parts, "collect")),
+]
+
+
+@pytest.mark.parametrize(("function", "old", "new", "check"), MUTANTS, ids=[each[1] for each in MUTANTS])
+def test_mutant_is_caught(function, old, new, check):
+    """The checks pass on the real code as tests of their own."""
+    with rewrite_in_place(function, old, new), pytest.raises(AssertionError):
+        check()
