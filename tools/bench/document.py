@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import os
 import platform
 import sys
 import time
@@ -10,22 +9,21 @@ from collections.abc import Iterable, Iterator, Sequence
 from importlib.metadata import version
 
 from tests.fixtures.paths import ROOT
-from tools.bench.peers.machine import describe_cpu
+from tools.bench.peers.machine import count_busy_cores, describe_cpu
 
 BENCHMARKS = ROOT / "docs" / "benchmarks.md"
 SIZING = ROOT / "docs" / "sizing.md"
-QUIET_LOAD = 1.0
-QUIET_WAIT_S = 180  # the load of the last minute needs about half of this to forget an earlier benchmark
+QUIET_CORES = 0.3
+QUIET_S, QUIET_WAIT_S = 3, 180
 
 
 def wait_until_quiet() -> bool:
     """Wait until other programs leave the machine alone. Return False if they don't within QUIET_WAIT_S."""
-    for waited_s in range(QUIET_WAIT_S):
-        if (load := os.getloadavg()[0]) <= QUIET_LOAD:
+    for waited_s in range(0, QUIET_WAIT_S, QUIET_S):
+        if (busy := count_busy_cores(QUIET_S)) <= QUIET_CORES:
             return True
         if waited_s == 0:
-            print(f"waiting for the load to fall from {load:.1f} to {QUIET_LOAD:g}", file=sys.stderr)
-        time.sleep(1)
+            print(f"waiting for the cores in use to fall from {busy:.1f} to {QUIET_CORES:g}", file=sys.stderr)
     print("the machine is still busy, so this run only prints its results", file=sys.stderr)
     return False
 

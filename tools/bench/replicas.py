@@ -22,9 +22,10 @@ from loom.ids import ExecutionId, Incarnation, Namespace
 from loom.ids import Sequence as Number
 from loom.kernel.model.hints import NotifyResume
 from loom.kernel.model.raw_json import encode
-from tests.fixtures.cpu_time import TICKS_PER_S, read_cpu_s
+from tests.fixtures.cpu_time import read_cpu_s
 from tests.fixtures.stack import running_stack
 from tools.bench.document import SIZING, wait_until_quiet
+from tools.bench.peers.machine import read_idle_s
 from tools.bench.peers.programs import running_programs
 from tools.bench.peers.systems import running_event_stores
 from tools.bench.peers.turn import Turn
@@ -82,12 +83,6 @@ def measure(turn: Turn, row: Row, options: argparse.Namespace) -> Row:
         cores_s = (time.monotonic() - began) * (os.cpu_count() or 1)
         row.add(found.rate, found.cpu_ms, busy=1 - (read_idle_s() - idle_s) / cores_s)
     return row
-
-
-def read_idle_s() -> float:
-    """Return how long the cores of this machine have been idle in total."""
-    _, _, _, _, idle, waiting, *_ = Path("/proc/stat").read_text().split()
-    return (int(idle) + int(waiting)) / TICKS_PER_S
 
 
 def measure_messages() -> Messages:

@@ -2,6 +2,7 @@
 
 import sys
 from contextlib import ExitStack, nullcontext
+from dataclasses import replace
 
 import pytest
 
@@ -82,3 +83,16 @@ def test_a_turn_that_hangs_is_ended(rounds, monkeypatch, capsys):
 
     assert rounds.failures == {"temporal": 1}
     assert "ProgramHung" in capsys.readouterr().err
+
+
+def test_some_systems_and_shapes_only_run_in_the_first_round(rounds):
+    """So a run fits into less time."""
+    rounds = replace(rounds, plan=replace(rounds.plan, long_rounds=2, once=["dbos", "sleep"]))
+
+    with ExitStack() as opened:
+        for name in ("dbos", "loom"):
+            rounds.start(name, system_of(WORKS), opened)
+        for number in (1, 2):
+            rounds.run_round(number)
+
+    assert {key for key, count in count_results(rounds).items() if count == 2} == {("loom", "fanout")}

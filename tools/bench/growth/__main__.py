@@ -116,9 +116,14 @@ def main(options: argparse.Namespace) -> None:
     parts = options.only.split(",")
     if "events" in parts:
         measure_events(options)
-    if "retention" in parts:
+    if "retention" in parts or "disks" in parts:
         is_full = all(getattr(options, name) == parser.get_default(name) for name in ("rounds", "seconds"))
-        retention.main(rounds=min(options.rounds, 3), seconds=2 * options.seconds, is_full=is_full)
+        retention.main(
+            rounds=min(options.rounds, 3),
+            seconds=2 * options.seconds,
+            is_full=is_full,
+            with_steady="retention" in parts,
+        )
     if "audit" in parts:
         audit.main(rounds=min(options.rounds, 4), seconds=2.5 * options.seconds)
 
@@ -136,5 +141,9 @@ if __name__ == "__main__":
     parser.add_argument("--executions", type=int, default=500_000, help="executions with 20 events (default: 500000)")
     parser.add_argument("--rounds", type=int, default=5, help="rounds (default: 5)")
     parser.add_argument("--seconds", type=float, default=4, help="seconds of each measurement (default: 4)")
-    parser.add_argument("--only", default="events,retention,audit", help="parts to run (default: %(default)s)")
+    parser.add_argument(
+        "--only",
+        default="events,retention,audit",
+        help="parts to run; disks is the first half of retention (default: %(default)s)",
+    )
     main(parser.parse_args())

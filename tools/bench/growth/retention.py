@@ -215,10 +215,11 @@ def _median(bench: Bench, name: str) -> float:
     return statistics.median(bench.series[name].values)
 
 
-def main(*, rounds: int, seconds: float, is_full: bool) -> None:
+def main(*, rounds: int, seconds: float, is_full: bool, with_steady: bool) -> None:
     """Measure, and print the tables. `seconds`: how long workflows run before a sweep.
 
-    `is_full`: the run has the default size, so it writes its table of disks into docs/sizing.md.
+    `is_full`: the run has the default size, so it writes its table of disks into docs/sizing.md. That table
+    doesn't need the steady load.
     """
     writes = is_full and wait_until_quiet()
     with running_installation() as loom:
@@ -228,9 +229,11 @@ def main(*, rounds: int, seconds: float, is_full: bool) -> None:
             found = measure_round(bench, loom, archives=True) | measure_round(bench, loom, archives=False)
             for name, value in found.items():
                 bench.add(name, value)
-        print("retention: a steady load", file=sys.stderr)
-        steady = measure_steady(bench, loom, 12 * seconds)
+        if with_steady:
+            print("retention: a steady load", file=sys.stderr)
+            steady = measure_steady(bench, loom, 12 * seconds)
+            print(format_targets(TARGETS, bench.series, with_values=True), steady, "", sep="\n\n")
     sections = format_sections(bench)
-    print(format_targets(TARGETS, bench.series, with_values=True), steady, *sections.values(), sep="\n\n")
+    print(*sections.values(), sep="\n\n")
     if writes:
         write_sections(sections, SIZING)

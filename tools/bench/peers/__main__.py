@@ -20,50 +20,66 @@ from pathlib import Path
 
 from tests.fixtures.conda import NoPackage
 from tools.bench.document import wait_until_quiet
-from tools.bench.peers.document import keep
+from tools.bench.peers.databases import DATABASES, LOCAL
+from tools.bench.peers.document import format_sections, keep
 from tools.bench.peers.machine import describe_run
 from tools.bench.peers.network import NoNamespace, leave_network
 from tools.bench.peers.protocol import POINTS
-from tools.bench.peers.ratios import format_headline, format_ratios
 from tools.bench.peers.results import Results
 from tools.bench.peers.rounds import Plan, Rounds
 from tools.bench.peers.systems import SYSTEMS, install_systems
-from tools.bench.peers.tables import format_latencies, format_shapes
 
 
 def main(options: argparse.Namespace) -> int:
     """Start the systems, measure them and print the results. Return 1 if a system has failed.
 
-    The page keeps the results of a quiet run of all systems and shapes. It gets them after each round, so that an
-    interrupted run isn't lost.
+    The page keeps the results of a quiet run of all systems, shapes and databases. It gets them after each round, so
+    that an interrupted run isn't lost.
     """
     install_systems(options.only)
     leave_network()
-    writes = set(options.only) == set(SYSTEMS) and set(options.shapes) == set(POINTS) and wait_until_quiet()
+    choices = ((options.only, SYSTEMS), (options.shapes, POINTS), (options.databases, DATABASES))
+    writes = all(set(chosen) == set(known) for chosen, known in choices) and wait_until_quiet()
+    with ExitStack() as opened:
+        folder = Path(opened.enter_context(tempfile.TemporaryDirectory(prefix="loom-peers-")))
+        results = Results(facts=describe_run(folder, sys.argv[1:]))
+        opened.callback(print_results, results)
+        failures = [
+            measure_on(name, options, folder, results, writes) for name in DATABASES if name in options.databases
+        ]
+    return 1 if any(failures) else 0
+
+
+def measure_on(name: str, options: argparse.Namespace, folder: Path, results: Results, writes: bool) -> int:
+    """Run all rounds on one database, and return the number of failures."""
+    database = DATABASES[name]
     plan = Plan(
-        shapes=options.shapes,
+        shapes=[shape for shape in options.shapes if shape in database.shapes],
         workers=options.workers,
         seconds=options.seconds,
         in_flight=options.in_flight,
         long_rounds=options.long_rounds or options.rounds,
+        once=options.once,
     )
+    systems = [system for system in options.only if system in database.systems]
+    if not systems or not plan.shapes:
+        return 0
+    print(f"database: {name}", file=sys.stderr)
+    own = results if name == LOCAL else results.elsewhere.setdefault(name, Results(facts={}))
+    rounds = Rounds(plan=plan, folder=folder / name, results=own)
     with ExitStack() as opened:
-        folder = Path(opened.enter_context(tempfile.TemporaryDirectory(prefix="loom-peers-")))
-        rounds = Rounds(plan=plan, folder=folder, results=Results(facts=describe_run(folder, sys.argv[1:])))
-        opened.callback(print_results, rounds.results)
-        for name in options.only:
-            rounds.start(name, SYSTEMS[name], opened)
+        for system in systems:
+            rounds.start(system, database.systems[system], opened)
         for number in range(1, options.rounds + 1):
             rounds.run_round(number)
             if writes:
-                keep(rounds.results)
-    return 1 if rounds.failures else 0
+                keep(results)
+    return rounds.failures.total()
 
 
 def print_results(results: Results) -> None:
-    """Print the tables of the page."""
-    tables = [*format_shapes(results).values(), format_latencies(results), format_ratios(results)]
-    print(*tables, format_headline(results), sep="\n\n")
+    """Print the sections of the page."""
+    print(*filter(None, format_sections(results).values()), sep="\n\n")
 
 
 def _words(of: Sequence[str]) -> Callable[[str], list[str]]:
@@ -84,6 +100,10 @@ if __name__ == "__main__":
     parser = argparse.ArgumentParser(description="Measure Loom beside other durable-execution systems.")
     parser.add_argument("--only", type=_words([*SYSTEMS]), default=[*SYSTEMS], help="systems, such as loom,dbos")
     parser.add_argument("--shapes", type=_words([*POINTS]), default=[*POINTS], help="shapes, such as three,message")
+    parser.add_argument("--databases", type=_words([*DATABASES]), default=[*DATABASES], help="local, distant, sqlite")
+    parser.add_argument(
+        "--once", type=_words([*SYSTEMS, *POINTS]), default=[], help="systems and shapes for round 1 only"
+    )
     parser.add_argument("--workers", type=_numbers, default=[1, 2], help="numbers of workers (default: 1,2)")
     parser.add_argument("--rounds", type=int, default=3, help="rounds (default: 3)")
     parser.add_argument("--long-rounds", type=int, help="rounds that have the long shapes (default: all)")

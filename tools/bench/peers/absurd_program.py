@@ -15,6 +15,7 @@ import psycopg
 from absurd_sdk import AsyncAbsurd
 from absurdctl import BUNDLED_SCHEMA_SQL
 
+from tools.bench.peers.catalogue import CATALOGUE, Article, make_catalogue
 from tools.bench.peers.protocol import (
     CHILDREN,
     MANY_CHILDREN,
@@ -23,6 +24,7 @@ from tools.bench.peers.protocol import (
     converse,
     do_step,
     mark,
+    pile_up,
     reply,
     take_orders,
 )
@@ -91,6 +93,28 @@ async def conversation(params: Any, ctx: Any) -> None:
         await ctx.step(f"reply-{number}", partial(answer, number))
 
 
+async def backlog(params: Any, ctx: Any) -> None:
+    """Reply to messages that have all arrived."""
+    await ctx.await_event(f"begin-{params['id']}")
+    await conversation(params, ctx)
+
+
+async def models(params: Any, ctx: Any) -> None:
+    """Run three steps, of which one returns a catalogue and two receive it. Absurd only stores plain JSON."""
+
+    async def load_catalogue() -> Any:
+        await do_step(params["id"], "first")
+        return CATALOGUE.dump_python(make_catalogue(params["id"]), mode="json")
+
+    async def count_articles(point: str, articles: list[Article]) -> int:
+        await do_step(params["id"], point)
+        return len(articles)
+
+    articles = CATALOGUE.validate_python(await ctx.step("first", load_catalogue))
+    for point in ("second", "third"):
+        await ctx.step(point, partial(count_articles, point, articles))
+
+
 async def run_step(ctx: Any, id: str, point: str) -> None:
     """Do the work of a step."""
 
@@ -117,7 +141,7 @@ async def work(url: str) -> None:
     workers = []
     for _ in range(CONNECTIONS):
         parents, leaves = AsyncAbsurd(url, queue_name=QUEUE), AsyncAbsurd(url, queue_name=CHILD_QUEUE)
-        for task in (three, parent, children, sleep, message, fanout, conversation):
+        for task in (three, parent, children, sleep, message, fanout, conversation, backlog, models):
             parents.register_task(task.__name__)(task)
         leaves.register_task("child")(child)
         workers += [parents, leaves]
@@ -137,6 +161,9 @@ async def start_workflows(url: str) -> None:
             await client.emit_event(f"go-{id}", {})
         if order.shape == "conversation":
             await converse(id, lambda number: client.emit_event(f"go-{id}-{number}", {}))
+        if order.shape == "backlog":
+            begin = partial(client.emit_event, f"begin-{id}", {})
+            await pile_up(id, lambda number: client.emit_event(f"go-{id}-{number}", {}), begin)
         await client.await_task_result(started["task_id"])
 
     await take_orders(run)

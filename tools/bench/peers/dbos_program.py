@@ -7,6 +7,7 @@ import sys
 
 from dbos import DBOS, SetEnqueueOptions, SetWorkflowID
 
+from tools.bench.peers.catalogue import Article, make_catalogue
 from tools.bench.peers.protocol import (
     CHILDREN,
     MANY_CHILDREN,
@@ -16,6 +17,7 @@ from tools.bench.peers.protocol import (
     converse,
     do_step,
     mark,
+    pile_up,
     reply,
     take_orders,
     tenant_of,
@@ -34,6 +36,20 @@ async def leave_mark(workflow: str, point: str) -> None:
 async def answer(workflow: str, number: int) -> None:
     """Reply to a message."""
     reply(workflow, number)
+
+
+@DBOS.step()
+async def load_catalogue(workflow: str) -> list[Article]:
+    """Return many models."""
+    await do_step(workflow, "first")
+    return make_catalogue(workflow)
+
+
+@DBOS.step()
+async def count_articles(workflow: str, point: str, articles: list[Article]) -> int:
+    """Receive many models."""
+    await do_step(workflow, point)
+    return len(articles)
 
 
 @DBOS.workflow()
@@ -95,13 +111,35 @@ async def fanout(id: str) -> None:
 
 @DBOS.workflow()
 async def conversation(id: str) -> None:
+    """Reply to messages as they arrive."""
+    await answer_all(id)
+
+
+async def answer_all(id: str) -> None:
     """Reply to each message with a step."""
     for number in range(MESSAGES):
         await DBOS.recv_async("go", timeout_seconds=60)
         await answer(id, number)
 
 
-WORKFLOWS = {each.__name__: each for each in (three, parent, children, sleep, message, fanout, conversation)}
+@DBOS.workflow()
+async def backlog(id: str) -> None:
+    """Reply to messages that have all arrived."""
+    await DBOS.recv_async("begin", timeout_seconds=60)
+    await answer_all(id)
+
+
+@DBOS.workflow()
+async def models(id: str) -> None:
+    """Run three steps, of which one returns a catalogue and two receive it."""
+    articles = await load_catalogue(id)
+    await count_articles(id, "second", articles)
+    await count_articles(id, "third", articles)
+
+
+WORKFLOWS = {
+    each.__name__: each for each in (three, parent, children, sleep, message, fanout, conversation, backlog, models)
+}
 
 
 async def run(order: Order, id: str) -> None:
@@ -109,11 +147,13 @@ async def run(order: Order, id: str) -> None:
     if order.shape == "tenants":
         return await enqueue(id)
     with SetWorkflowID(id):
-        if order.shape not in ("message", "conversation"):
+        if order.shape not in ("message", "conversation", "backlog"):
             return await WORKFLOWS[order.shape](id)
         handle = await DBOS.start_workflow_async(WORKFLOWS[order.shape], id)
     if order.shape == "conversation":
         await converse(id, lambda number: DBOS.send_async(id, None, "go"))
+    elif order.shape == "backlog":
+        await pile_up(id, lambda number: DBOS.send_async(id, None, "go"), lambda: DBOS.send_async(id, None, "begin"))
     else:
         await asyncio.sleep(order.pause_ms / 1000)
         mark(id, "sent")

@@ -12,7 +12,9 @@ from pydantic import TypeAdapter
 
 from tests.fixtures.paths import ROOT
 from tools.bench.document import BENCHMARKS
+from tools.bench.peers.databases import DATABASES, LOCAL
 from tools.bench.peers.plots import draw_costs, draw_latencies, draw_rates
+from tools.bench.peers.ranks import format_ranks
 from tools.bench.peers.ratios import format_headline, format_ratios
 from tools.bench.peers.results import Results
 from tools.bench.peers.tables import format_facts, format_latencies, format_shapes
@@ -33,13 +35,32 @@ def keep(results: Results) -> None:
 def update_document(page: Path = BENCHMARKS, readme: Path = README) -> None:
     """Write the tables and plots of the results that were kept."""
     results = _RESULTS.validate_json(KEPT.read_bytes())
-    tables = {"facts": format_facts(results), "latencies": format_latencies(results), **format_shapes(results)}
-    headline = {"headline": format_headline(results)}
-    write_sections({**headline, "ratios": format_ratios(results), **tables}, page)
+    sections = format_sections(results)
+    write_sections(sections, page)
     if "<!-- generated: headline -->" in readme.read_text():
-        write_sections(headline, readme)
+        write_sections({"headline": sections["headline"]}, readme)
     for name, draw in PLOTS.items():
         (page.parent / "images" / f"benchmarks-{name}.svg").write_text(draw(results))
+
+
+def format_sections(results: Results) -> dict[str, str]:
+    """Return the page's sections by name. That of a database without results is empty."""
+    return {
+        **format_shapes(results),
+        "latencies": format_latencies(results),
+        "ratios": format_ratios(results),
+        "ranks": format_ranks(results),
+        **{name: _format_database(name, results.elsewhere.get(name)) for name in DATABASES if name != LOCAL},
+        "facts": format_facts(results),
+        "headline": format_headline(results),
+    }
+
+
+def _format_database(name: str, results: Results | None) -> str:
+    if results is None:
+        return ""
+    tables = (format_ranks(results), *format_shapes(results).values(), format_latencies(results))
+    return "\n\n".join((DATABASES[name].introduction, *tables, format_facts(results)))
 
 
 if __name__ == "__main__":

@@ -10,7 +10,7 @@ from tools.bench.peers.loom_program import WORKFLOWS, child, start_workflows
 
 
 async def run_workflows(url: str, concurrency: int) -> None:
-    """Be client, worker and all services on the Postgres of this URL."""
+    """Be client, worker and all services on the Postgres of this URL, or on SQLite in this folder."""
     async with loom.embedded(url, [*WORKFLOWS.values(), child], concurrency=concurrency) as client:
         await start_workflows(client)
 

@@ -8,6 +8,7 @@ import sys
 import loom
 from loom.client.executions import Execution
 from loom.flow import Limit
+from tools.bench.peers.catalogue import Article, make_catalogue
 from tools.bench.peers.protocol import (
     CHILDREN,
     MANY_CHILDREN,
@@ -17,6 +18,7 @@ from tools.bench.peers.protocol import (
     converse,
     do_step,
     mark,
+    pile_up,
     reply,
     take_orders,
     tenant_of,
@@ -33,6 +35,27 @@ async def leave_mark(workflow: str, point: str) -> None:
 async def answer(workflow: str, number: int) -> None:
     """Reply to a message."""
     reply(workflow, number)
+
+
+@loom.step
+async def load_catalogue(workflow: str) -> list[Article]:
+    """Return many models."""
+    await do_step(workflow, "first")
+    return make_catalogue(workflow)
+
+
+@loom.step
+async def count_articles(workflow: str, point: str, articles: list[Article]) -> int:
+    """Receive many models."""
+    await do_step(workflow, point)
+    return len(articles)
+
+
+@loom.step(reserve={"usd": 0.05})
+async def spend(workflow: str, point: str) -> None:
+    """Do the work of a step, for less than its reservation."""
+    await do_step(workflow, point)
+    loom.this_step().spend(usd=0.01)
 
 
 @loom.workflow
@@ -110,8 +133,46 @@ async def conversation(ctx: loom.Context, id: str) -> None:
         await answer(id, number)
 
 
+@loom.workflow
+async def backlog(ctx: loom.Context, id: str) -> None:
+    """Reply to messages that have all arrived."""
+    await ctx.receive("begin")
+    await conversation.function(ctx, id)
+
+
+@loom.workflow
+async def models(ctx: loom.Context, id: str) -> None:
+    """Run three steps, of which one returns a catalogue and two receive it."""
+    articles = await load_catalogue(id)
+    await count_articles(id, "second", articles)
+    await count_articles(id, "third", articles)
+
+
+@loom.workflow
+async def budget(ctx: loom.Context, id: str) -> None:
+    """Run three steps on a budget that all workflows share, each with a status."""
+    ctx.budget(1_000_000, "usd", name="tenant", key="acme")
+    for point in ("first", "second", "third"):
+        ctx.set_status(point)
+        await spend(id, point)
+
+
 WORKFLOWS = {
-    each.name: each for each in (three, strict, tenants, parent, children, sleep, message, fanout, conversation)
+    each.name: each
+    for each in (
+        three,
+        strict,
+        budget,
+        models,
+        tenants,
+        parent,
+        children,
+        sleep,
+        message,
+        fanout,
+        conversation,
+        backlog,
+    )
 }
 
 
@@ -133,6 +194,8 @@ async def start_workflows(client: loom.Client) -> None:
             await client.send(id, "go")
         if order.shape == "conversation":
             await converse(id, lambda number: client.send(id, "go"))
+        if order.shape == "backlog":
+            await pile_up(id, lambda number: client.send(id, "go"), lambda: client.send(id, "begin"))
         await wait_for_result(execution)
 
     await take_orders(run)

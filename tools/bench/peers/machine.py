@@ -14,6 +14,7 @@ from collections.abc import Sequence
 from importlib.metadata import version
 from pathlib import Path
 
+from tests.fixtures.cpu_time import TICKS_PER_S
 from tests.fixtures.paths import ROOT
 from tests.fixtures.postgres import locate
 from tools.bench.peers.environment import LOCK, RESTATE, TEMPORAL
@@ -45,6 +46,19 @@ def describe_run(folder: Path, arguments: Sequence[str]) -> dict[str, str]:
 def describe_cpu() -> str:
     """Return the number of cores and their model."""
     return f"{os.cpu_count()} cores, {_find('/proc/cpuinfo', 'model name') or platform.machine()}"
+
+
+def read_idle_s() -> float:
+    """Return how long the cores of this machine have been idle in total."""
+    _, _, _, _, idle, waiting, *_ = Path("/proc/stat").read_text().split()
+    return (int(idle) + int(waiting)) / TICKS_PER_S
+
+
+def count_busy_cores(seconds: float) -> float:
+    """Watch the machine for so long, and return the mean number of cores in use."""
+    idle_s, began = read_idle_s(), time.monotonic()
+    time.sleep(seconds)
+    return (os.cpu_count() or 1) - (read_idle_s() - idle_s) / (time.monotonic() - began)
 
 
 def measure_sync_ms(folder: Path) -> float:

@@ -60,6 +60,11 @@ def check_tenants(marks: Marks) -> None:
         raise LimitExceeded(f"a tenant ran {most} workflows at a time, although its limit is {TENANT_LIMIT}")
 
 
+def read_backlog_s(marks: Marks) -> float:
+    """Return the seconds from the signal to begin until the last reply, without the sending of the backlog."""
+    return max(found[POINTS["backlog"][-1]] - found["sent"] for found in marks.values())
+
+
 def read_latencies(marks: Marks, span: str) -> list[float]:
     """Return the milliseconds that passed in each workflow."""
     _, pairs = SPANS[span]

@@ -29,6 +29,8 @@ GC_THRESHOLDS = (50_000, 20, 100)  # those of `loom run`
 POINTS = {
     "three": ("first", "second", "third"),
     "strict": ("first", "second", "third"),
+    "budget": ("first", "second", "third"),
+    "models": ("first", "second", "third"),
     "tenants": ("first", "second", "third"),
     "children": (*(f"child-{number}" for number in range(CHILDREN)), "parent"),
     "slow": (*(f"child-{number}" for number in range(CHILDREN)), "parent"),
@@ -36,6 +38,7 @@ POINTS = {
     "sleep": ("slept",),
     "message": ("woken", "received"),
     "conversation": tuple(f"reply-{number}" for number in range(MESSAGES)),
+    "backlog": ("sent", *(f"reply-{number}" for number in range(MESSAGES))),
     "fanout": (*(f"child-{number}" for number in range(MANY_CHILDREN)), "parent"),
 }
 """The shapes of workflows, and the marks that each workflow must leave. `slow` has the code of `children`."""
@@ -95,7 +98,7 @@ def tenant_of(workflow: str) -> str:
 def reply(workflow: str, number: int) -> None:
     """Do the work of a step in a conversation: leave a mark, and tell the client, past the system."""
     mark(workflow, f"reply-{number}")
-    with socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM) as line, suppress(ConnectionRefusedError):  # a late repeat
+    with socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM) as line, suppress(ConnectionRefusedError):  # nobody waits
         line.sendto(b"%d" % number, _address_of(workflow))
 
 
@@ -108,6 +111,16 @@ async def converse(workflow: str, send: Callable[[int], Awaitable[object]]) -> N
             await send(number)
             while int(await asyncio.get_running_loop().sock_recv(line, 16)) < number:
                 pass  # a step has run again
+
+
+async def pile_up(
+    workflow: str, send: Callable[[int], Awaitable[object]], begin: Callable[[], Awaitable[object]]
+) -> None:
+    """Send the messages of a backlog by their numbers, and then let the workflow begin."""
+    for number in range(MESSAGES):
+        await send(number)
+    mark(workflow, "sent")
+    await begin()
 
 
 def _address_of(workflow: str) -> str:

@@ -73,5 +73,6 @@ def _describe_worst_shape(results: Results, form: str) -> str:
         if each.system not in FORMS and (own := results.locate_throughput(form, each.workers, each.shape))
     )
     lead, peer, shape = max(each for each in leads if each[1] != "pgqueuer")  # a queue runs no workflow
-    title = (SHAPES | LONG_SHAPES)[shape].lower()
+    title = (SHAPES | LONG_SHAPES)[shape]
+    title = title[0].lower() + title[1:]
     return f"Loom's worst case was {title}, where {IN_HEADLINE[peer]} was {lead:.1f} times as fast." if lead > 1 else ""

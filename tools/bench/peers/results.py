@@ -55,6 +55,7 @@ class Results:
     facts: dict[str, str]
     throughput: list[Throughput] = field(default_factory=list)
     latencies: list[Latency] = field(default_factory=list)
+    elsewhere: dict[str, Results] = field(default_factory=dict)  # on the databases other than the local Postgres
 
     def throughput_of(self, system: str, workers: int, shape: str) -> Throughput:
         """Return the entry to which rounds are added. The first time, create it."""

@@ -5,20 +5,21 @@ from __future__ import annotations
 import sys
 import traceback
 from collections import Counter
-from collections.abc import Callable, Iterator, Sequence
-from contextlib import AbstractContextManager, ExitStack, contextmanager
+from collections.abc import Iterator, Sequence
+from contextlib import ExitStack, contextmanager
 from dataclasses import dataclass, field
 from itertools import product
 from pathlib import Path
 
-from tools.bench.peers.marks import SPANS, read_latencies
+from tools.bench.peers.marks import SPANS, read_backlog_s, read_latencies
 from tools.bench.peers.results import Results
-from tools.bench.peers.systems import System
+from tools.bench.peers.systems import Runner, System
 from tools.bench.peers.tables import LONG_SHAPES, NAMES, SHAPES
 from tools.bench.peers.turn import Turn, run_turn
 
 PAUSE_MS = 150  # before a message, so that the workflow already waits for it
 ONE_S = 0.1  # long enough to start one workflow, and too short for a long one to end
+LATENCY_S = 1.0  # at least, or the pauses would leave too few messages for a median
 SLOW_WORKERS = 2
 FAILURES_MAX = 2  # then a system gets no more turns, because each hang costs minutes
 
@@ -35,6 +36,7 @@ class Plan:
     seconds: float
     in_flight: int
     long_rounds: int
+    once: Sequence[str] = ()  # systems and shapes that only take part in the first round
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -47,24 +49,28 @@ class Rounds:
     systems: dict[str, System] = field(default_factory=dict)
     failures: Counter[str] = field(default_factory=Counter)
 
-    def start(self, name: str, run: Callable[[Path, int], AbstractContextManager[System]], opened: ExitStack) -> None:
+    def start(self, name: str, run: Runner, opened: ExitStack) -> None:
         """Run the servers of a system until `opened` is closed."""
-        (self.folder / name).mkdir()
+        (self.folder / name).mkdir(parents=True)
         with self._surviving(name):
             self.systems[name] = opened.enter_context(run(self.folder / name, self.plan.in_flight))
 
     def run_round(self, number: int) -> None:
         """Give each system a turn with each number of workers."""
+        planned = [shape for shape in self.plan.shapes if self._takes_part(shape, number)]
         for workers, name in product(self.plan.workers, self.systems):
-            if self.failures[name] < FAILURES_MAX:
+            if self._takes_part(name, number) and workers <= self.systems[name].workers_max:
                 print(f"round {number}: {NAMES[name]}, workers: {workers}", file=sys.stderr)
                 with self._surviving(name):
-                    self._take_turn(name, workers, with_long=number <= self.plan.long_rounds)
-        for name, system in self.systems.items() if "slow" in self.plan.shapes else ():
-            if "slow" in system.shapes and self.failures[name] < FAILURES_MAX:
+                    self._take_turn(name, workers, planned, with_long=number <= self.plan.long_rounds)
+        for name, system in self.systems.items() if "slow" in planned else ():
+            if "slow" in system.shapes and self._takes_part(name, number):
                 with self._surviving(name):
                     self._take_slow_turn(name)
         self.results.facts["rounds"] = str(number)
+
+    def _takes_part(self, name: str, number: int) -> bool:
+        return self.failures[name] < FAILURES_MAX and (number == 1 or name not in self.plan.once)
 
     @contextmanager
     def _surviving(self, name: str) -> Iterator[None]:
@@ -77,9 +83,11 @@ class Rounds:
             counts = (f"{count} of {NAMES[each]}" for each, count in self.failures.items())
             self.results.facts["failed starts and turns"] = ", ".join(counts)
 
-    def _take_turn(self, name: str, workers: int, *, with_long: bool) -> None:
+    def _take_turn(self, name: str, workers: int, planned: Sequence[str], *, with_long: bool) -> None:
         system = self.systems[name]
-        shapes = [shape for shape in self.plan.shapes if shape in system.shapes and shape != "slow"]
+        shapes = [shape for shape in planned if shape in system.shapes and shape != "slow"]
+        if not shapes:
+            return
         short = [shape for shape in shapes if shape not in LONG_SHAPES] or system.shapes[:1]
         in_flight = min(self.plan.in_flight, system.in_flight_max)
         with run_turn(system, workers, self.folder / name) as turn:
@@ -106,7 +114,7 @@ class Rounds:
     def _measure_latencies(self, turn: Turn, name: str, shapes: Sequence[str]) -> None:
         """Measure one workflow at a time."""
         for shape in sorted({shape for shape, _ in SPANS.values()} & set(shapes)):
-            found = turn.measure(shape, seconds=self.plan.seconds / 2, in_flight=1, pause_ms=PAUSE_MS)
+            found = turn.measure(shape, seconds=max(LATENCY_S, self.plan.seconds / 2), in_flight=1, pause_ms=PAUSE_MS)
             for span, (of, _) in SPANS.items():
                 if of == shape:
                     self.results.latency_of(name, span).took_ms.extend(read_latencies(found.marks, span))
@@ -115,4 +123,5 @@ class Rounds:
         """Measure one long workflow of each shape."""
         for shape in [shape for shape in LONG_SHAPES if shape in shapes]:
             found = turn.measure(shape, seconds=ONE_S, in_flight=1)
-            self.results.throughput_of(*of, shape).add(found.rate, found.cpu_ms)
+            rate = 1 / read_backlog_s(found.marks) if shape == "backlog" else found.rate
+            self.results.throughput_of(*of, shape).add(rate, found.cpu_ms)

@@ -9,23 +9,27 @@ import signal
 import subprocess
 import sys
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
-from contextlib import AbstractContextManager, contextmanager
+from contextlib import AbstractContextManager, ExitStack, contextmanager, nullcontext
 from dataclasses import dataclass, field, replace
 from pathlib import Path
 
 from loom.wire.scopes import Scope
 from loom_servicekit.access.judge import Allowance, Caller
 from loom_servicekit.access.keys import new_key
+from loom_servicekit.database.migrations import APPLICATION
 from tests.fixtures.doubles.collector import running_collector
 from tests.fixtures.paths import ROOT
 from tests.fixtures.ports import keepable_ports
 from tests.fixtures.postgres import DURABLE, Postgres, running_postgres
 from tests.fixtures.reaper import killed_with_parent
 from tests.fixtures.stack import Stack, running_stack
+from tools.bench.peers.distance import at_distance
 from tools.bench.peers.environment import install_peers, install_restate, install_temporal
 from tools.bench.peers.protocol import POINTS
 
 PROGRAM = "tools.bench.peers.loom_program"
+EMBEDDED = "tools.bench.peers.embedded_program"
+DBOS = "tools.bench.peers.dbos_program"
 
 PREPARE_S = 60
 
@@ -39,8 +43,10 @@ TEMPORAL_SETTINGS = {
     "matching.numTaskqueueWritePartitions": 1,
 }
 
-OF_PEERS = tuple(shape for shape in POINTS if shape != "strict")
+OF_PEERS = tuple(shape for shape in POINTS if shape not in ("strict", "budget"))
 WITHOUT_LIMITS = tuple(shape for shape in OF_PEERS if shape != "tenants")
+WITHOUT_POSTGRES = tuple(shape for shape in WITHOUT_LIMITS if shape not in ("models", "backlog"))
+OF_TEMPORAL = tuple(shape for shape in WITHOUT_POSTGRES if shape != "fanout")  # it would take most of a minute
 
 Servers = Mapping[str, tuple[int, ...]]
 """The process ids of each group."""
@@ -61,28 +67,40 @@ class System:
     environ: Mapping[str, str] = field(default_factory=dict)
     shapes: Sequence[str] = tuple(POINTS)
     in_flight_max: int = sys.maxsize
+    workers_max: int = sys.maxsize
+
+
+Runner = Callable[[Path, int], AbstractContextManager[System]]
+"""Runs the servers of a system in this folder, for so many workflows in flight."""
 
 
 @contextmanager
-def running_loom(folder: Path, in_flight: int) -> Iterator[System]:
+def running_loom(folder: Path, in_flight: int, *, is_distant: bool = False) -> Iterator[System]:
     """Run Loom with a process of each service."""
-    with running_event_stores(folder, in_flight, 1) as (system,):
+    with running_event_stores(folder, in_flight, 1, is_distant=is_distant) as (system,):
         yield system
 
 
 @contextmanager
-def running_event_stores(folder: Path, in_flight: int, number: int) -> Iterator[tuple[System, ...]]:
+def running_event_stores(
+    folder: Path, in_flight: int, number: int, *, is_distant: bool = False
+) -> Iterator[tuple[System, ...]]:
     """Run Loom as in production: Postgres, Kafka, all services, access control and sampled tracing.
 
     Yield a system for each event store. They have the same servers, and programs that use this event store.
     """
     roles = {"event-store": number, "supervisor": 1, "timers": 1}
     with (
+        ExitStack() as proxies,
         running_collector() as collector,
         running_stack(
             replicas=roles, environ=configure_services(folder, collector.url), folder=folder, start=False
         ) as stack,
     ):
+        if is_distant:
+            distant = proxies.enter_context(at_distance(stack.postgres, stack.database))
+            for replica in (*stack.of("event-store"), *stack.of("timers")):
+                replica.environ = {**replica.environ, "LOOM_DB_URL": distant.database_url(stack.database, APPLICATION)}
         event_stores = stack.of("event-store")
         _start_services(stack, event_stores[0].url)
         assert stack.kafka is not None
@@ -133,25 +151,38 @@ def _start_services(stack: Stack, url: str) -> None:
 
 
 @contextmanager
-def running_embedded(folder: Path, in_flight: int) -> Iterator[System]:
+def running_embedded(folder: Path, in_flight: int, *, is_distant: bool = False) -> Iterator[System]:
     """Run a Postgres for Loom as a library, whose program creates the schemas."""
-    with _running_database() as (servers, database):
-        program = "tools.bench.peers.embedded_program"
-        yield System(servers=servers, client=(sys.executable, "-m", program, database, str(in_flight)))
+    with _running_database(is_distant=is_distant) as (servers, database):
+        yield System(servers=servers, client=(sys.executable, "-m", EMBEDDED, database, str(in_flight)))
 
 
 @contextmanager
-def running_dbos(folder: Path, in_flight: int) -> Iterator[System]:
+def running_dbos(folder: Path, in_flight: int, *, is_distant: bool = False) -> Iterator[System]:
     """Run a Postgres for DBOS, which has no services."""
-    with _running_database() as (servers, database):
-        client = (str(install_peers()), "-m", "tools.bench.peers.dbos_program", database)
+    with _running_database(is_distant=is_distant) as (servers, database):
+        client = (str(install_peers()), "-m", DBOS, database)
         yield System(servers=servers, client=client, shapes=OF_PEERS)
 
 
 @contextmanager
-def running_absurd(folder: Path, in_flight: int) -> Iterator[System]:
+def embedded_on_sqlite(folder: Path, in_flight: int) -> Iterator[System]:
+    """Describe Loom as a library on a folder, which needs no server."""
+    client = (sys.executable, "-m", EMBEDDED, str(folder / "data"), str(in_flight))
+    yield System(servers={}, client=client, workers_max=1)
+
+
+@contextmanager
+def dbos_on_sqlite(folder: Path, in_flight: int) -> Iterator[System]:
+    """Describe DBOS on a file, which needs no server."""
+    client = (str(install_peers()), "-m", DBOS, f"sqlite:///{folder / 'dbos.sqlite'}")
+    yield System(servers={}, client=client, shapes=OF_PEERS, workers_max=1)
+
+
+@contextmanager
+def running_absurd(folder: Path, in_flight: int, *, is_distant: bool = False) -> Iterator[System]:
     """Run a Postgres with the schema of absurd, which has no services."""
-    with _running_database() as (servers, database):
+    with _running_database(is_distant=is_distant) as (servers, database):
         yield _prepare(servers, "tools.bench.peers.absurd_program", database)
 
 
@@ -173,10 +204,12 @@ def _prepare(servers: Servers, program: str, address: str, shapes: Sequence[str]
 
 
 @contextmanager
-def _running_database() -> Iterator[tuple[Servers, str]]:
+def _running_database(*, is_distant: bool = False) -> Iterator[tuple[Servers, str]]:
     """Run a Postgres with the settings of Loom's. Yield its process id and the URL of a new database."""
     with running_postgres(DURABLE) as postgres:
-        yield {"Postgres": (pid_of(postgres),)}, postgres.database_url(asyncio.run(postgres.create_database()))
+        database = asyncio.run(postgres.create_database())
+        with at_distance(postgres, database) if is_distant else nullcontext(postgres) as reached:
+            yield {"Postgres": (pid_of(postgres),)}, reached.database_url(database)
 
 
 @contextmanager
@@ -200,7 +233,7 @@ def running_restate(folder: Path, in_flight: int) -> Iterator[System]:
             servers=servers,
             client=(*command, "client", f"http://127.0.0.1:{ingress}"),
             worker=(*command, "worker", f"http://127.0.0.1:{admin}"),
-            shapes=WITHOUT_LIMITS,
+            shapes=WITHOUT_POSTGRES,
         )
 
 
@@ -214,7 +247,7 @@ def running_temporal(folder: Path, in_flight: int) -> Iterator[System]:
         *(f"--dynamic-config-value={name}={json.dumps(value)}" for name, value in TEMPORAL_SETTINGS.items()),
     ]
     with _running_server(command, os.environ, folder / "server") as servers:
-        system = _prepare(servers, "tools.bench.peers.temporal_program", f"127.0.0.1:{port}")
+        system = _prepare(servers, "tools.bench.peers.temporal_program", f"127.0.0.1:{port}", OF_TEMPORAL)
         yield replace(system, in_flight_max=TEMPORAL_IN_FLIGHT)
 
 
@@ -250,7 +283,7 @@ def install_systems(names: Collection[str]) -> None:
         install_temporal()
 
 
-SYSTEMS: dict[str, Callable[[Path, int], AbstractContextManager[System]]] = {
+SYSTEMS: dict[str, Runner] = {
     "loom": running_loom,
     "embedded": running_embedded,
     "dbos": running_dbos,

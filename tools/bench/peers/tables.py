@@ -21,6 +21,8 @@ NAMES = {
 SHAPES = {
     "three": "Three steps",
     "strict": "Three steps with strict=True",
+    "budget": "Three steps with a budget and a status",
+    "models": "Three steps with 100 KB of models",
     "children": "A parent with five children",
     "sleep": "A sleep of 0",
     "message": "A message",
@@ -31,6 +33,7 @@ SHAPES = {
 
 LONG_SHAPES = {
     "conversation": f"A conversation of {MESSAGES} messages",
+    "backlog": f"A backlog of {MESSAGES} messages",
     "fanout": f"A parent with {MANY_CHILDREN} children",
 }
 """The shapes of which one workflow is timed, with their titles."""
@@ -43,7 +46,8 @@ def format_throughput(results: Results, shape: str) -> str:
 
 
 def _format_row(each: Throughput, results: Results) -> Iterator[str]:
-    loom = results.locate_throughput("loom", each.workers, each.shape)
+    forms = (results.locate_throughput(form, each.workers, each.shape) for form in ("loom", "embedded"))
+    loom = next(filter(None, forms), None)
     yield from (NAMES[each.system], str(each.workers), f"{each.rate:.1f}")
     yield f"{min(each.rates):.1f} to {max(each.rates):.1f}"
     yield f"{each.rate / loom.rate:.2f}" if loom else ""

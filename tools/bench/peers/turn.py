@@ -15,10 +15,11 @@ from tools.bench.peers.protocol import Order, Report
 from tools.bench.peers.results import GROUPS
 from tools.bench.peers.systems import System
 
-WARM_S = 1.0
+WARM_S = 0.25
 WARM_MARKS = 10  # for each workflow in flight, so that a slow system or machine warms up for longer
 WARM_UPS = 10
 WARM_IN_FLIGHT = 64
+MODELS_IN_FLIGHT = 8  # they keep a worker busy, and more would only make each measurement longer
 
 
 class WorkerIdle(Exception):
@@ -47,7 +48,7 @@ class Turn:
         batch = secrets.token_hex(4)
         before = self._read_cpu()
         reports = self._carry_out(
-            Order(shape=shape, batch=batch, seconds=seconds, in_flight=in_flight, pause_ms=pause_ms)
+            Order(shape=shape, batch=batch, seconds=seconds, in_flight=_limit(shape, in_flight), pause_ms=pause_ms)
         )
         after = self._read_cpu()
         number = sum(report.workflows for report in reports)
@@ -84,9 +85,13 @@ class Turn:
         raise WorkerIdle(f"a worker has run nothing, see its log: {self.clients[0].log.read_text()[-4000:]}")
 
     def _warm_shape(self, shape: str, in_flight: int) -> None:
-        missing = WARM_MARKS * in_flight
+        missing = WARM_MARKS * _limit(shape, in_flight)
         while missing > 0:
             missing -= sum(map(len, self.measure(shape, seconds=WARM_S, in_flight=in_flight).marks.values()))
+
+
+def _limit(shape: str, in_flight: int) -> int:
+    return min(in_flight, MODELS_IN_FLIGHT) if shape == "models" else in_flight
 
 
 @contextmanager

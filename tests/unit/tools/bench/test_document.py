@@ -67,12 +67,11 @@ def test_the_benchmarks_of_sizes_write_every_section_of_their_page():
     assert "deletes 1,234 of them" in page
 
 
-@pytest.mark.parametrize(("loads", "is_quiet"), [([0.9], True), ([3, 2, 1], True), ([1.1] * 180, False)])
+@pytest.mark.parametrize(("loads", "is_quiet"), [([0.1], True), ([2, 1, 0.3], True), ([0.4] * 60, False)])
 def test_only_a_run_on_a_quiet_machine_may_write_a_page(monkeypatch, loads, is_quiet):
-    """The load of an earlier benchmark fades, so the next one waits for that."""
+    """A benchmark waits a while for other programs to end."""
     readings = iter(loads)
-    monkeypatch.setattr(document.os, "getloadavg", lambda: (next(readings), 0, 0))
-    monkeypatch.setattr(document.time, "sleep", lambda seconds: None)
+    monkeypatch.setattr(document, "count_busy_cores", lambda seconds: next(readings))
 
     assert wait_until_quiet() is is_quiet
 
