@@ -16,9 +16,9 @@ OVERSIZED = {
     "shared/sdk/src/loom/client/executions.py": 771,
     "shared/sdk/src/loom/kernel/explain/text.py::format_reason": 117,
     "shared/sdk/src/loom/kernel/explain/text.py::format_next": 114,
-    "shared/sdk/src/loom/stores/memory.py": 804,
+    "shared/sdk/src/loom/stores/memory.py": 796,
     "shared/sdk/src/loom/worker/context.py": 708,
-    "shared/sdk/src/loom/worker/replay/instance.py": 952,
+    "shared/sdk/src/loom/worker/replay/instance.py": 947,
     "tools/drills/fuzz/calls.py": 812,
     "tools/drills/interleavings/offers.py": 778,
 }

@@ -35,6 +35,7 @@ WAITS = (
 )
 START = c.Start(**NAME, **NEW)
 POLL = c.ClaimRunnable(namespace="n", queue="q", workflows=("w@0",), max=1, **GRANT)
+BACKLOG = c.WorkerBacklog(kinds=(c.KindOfWork(workflow_key="w@0"),))
 CALLS = [
     START,
     c.StartChild(**OWNED, **NEW, child_key="k"),
@@ -111,7 +112,7 @@ def test_every_function_and_listed_class_gets_a_new_member():
     """Add a call to CALLS for a new function."""
     listed = {cls for each in COVERAGES.values() for cls in each.members}
 
-    assert listed | CALLS_WITH_FUNCTION == list_classes((*CALLS, POLL)) | {c.RenewBatch}
+    assert listed | CALLS_WITH_FUNCTION == list_classes((*CALLS, POLL, BACKLOG)) | {c.RenewBatch}
 
 
 async def test_member_of_an_append_is_only_dropped_if_it_is_wrongly_listed(store, monkeypatch):

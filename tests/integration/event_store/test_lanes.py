@@ -34,7 +34,7 @@ pytestmark = pytest.mark.asyncio(loop_scope="module")
 
 STEPS = 150
 FUNCTIONS = SCHEMA.read("functions/flow_control_v1.sql")
-CLAIM = f"SELECT execution_id FROM event_store.claims_v1($1, $2, '{{{WORKFLOW}@0}}', 1, $3, 'rival', 60000)"
+CLAIM = f"SELECT execution_id FROM event_store.claims_v2($1, $2, '{{{WORKFLOW}@0}}', 1, $3, 'rival', 60000)"
 WAITS = "SELECT count(*) FROM pg_stat_activity WHERE datname = current_database() AND wait_event_type = 'Lock'"
 ADMITTED = """
 SELECT count(*) FROM event_store.outbox WHERE body::jsonb ->> 'namespace' = $1 AND body::jsonb ->> 'reason' = 'admitted'

@@ -260,7 +260,7 @@ async def test_a_poll_retried_at_once_gets_the_same_claims(
     )
     grant_secret = GrantSecret("n" * 32)
     twin = f"""
-        SELECT token FROM event_store.claims_v1(
+        SELECT token FROM event_store.claims_v2(
             p_namespace => 'n', p_queue => 'q', p_workflows => ARRAY['w@0'], p_max => 1,
             p_grant_hash => '{grant_hash(grant_secret)}', p_owner => 'me', p_ttl_ms => 60000
         )

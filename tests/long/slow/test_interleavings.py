@@ -148,6 +148,7 @@ def test_every_sql_function_has_marks_between_its_statements() -> None:
     unmarked = [name for name, text in FUNCTIONS.items() if "event_store.mark()" not in add_marks(text)]
 
     assert unmarked == [
+        "backlogs_v1",
         "debts_v1",
         "edges_v1",
         "fence",

@@ -23,7 +23,7 @@ grant_hash, lease_until, not_before ) SELECT 'n', $1::text || number, number, nu
 number
 """
 POLL = """
-SELECT * FROM event_store.claims_v1(
+SELECT * FROM event_store.claims_v2(
     p_namespace => 'n', p_queue => 'q', p_workflows => ARRAY['w@0', 'v@0'], p_max => 10, p_grant_hash => 'mine',
     p_owner => 'me', p_ttl_ms => 10000
 )

@@ -25,10 +25,11 @@ LIMITS = """
 INSERT INTO event_store.limits (namespace, queue, "group", running, open, set_at)
 SELECT 'n', 'q', 'g' || number, 1 + number % 2, 5, 0 FROM generate_series($1::bigint, $2::bigint) AS number
 """
-POLL = "SELECT * FROM event_store.claims_v1('n', 'q', '{%s}', 2, 'mine', 'me', 1000)"
+POLL = "SELECT * FROM event_store.claims_v2('n', 'q', '{%s}', 2, 'mine', 'me', 1000)"
 CALLS = {
     "claim": POLL % "w@0",
     "empty poll": POLL % "other@0",
+    "above all lanes": (POLL % "w@0").replace(")", """, p_backlog => '{"priority":1,"kinds":[]}')"""),
     "freed slot": "UPDATE event_store.heads SET status = 'parked' WHERE incarnation = 13",
 }
 

@@ -74,7 +74,7 @@ CALLS = {
     "start with tags": """start_tagged_v1(ARRAY[('n', 'new', '(n,new,999999999,w,0,q,{},,,b,d,,,,,)', '{"(new,{t})"}'
     )::event_store.tagged_start_v1])""",
     "claim": "claim_v2(ARRAY[('n', 'pending100001', NULL, TOKEN, 'mine', 'me', 1000)::event_store.claim_call_v2])",
-    "claims": "claims_v1('n', 'pending', '{w@0}', 1, 'mine', 'me', 1000)",
+    "claims": "claims_v2('n', 'pending', '{w@0}', 1, 'mine', 'me', 1000)",
     "hand over": """hand_over_v1(('n', '{pending100001}', '{"(pending,{w@0},1,mine,me,1000,5,)"}', 9, 9, 999))""",
     "append": APPEND.replace("STATUS", "NULL"),
     "complete": APPEND.replace("STATUS", "'completed'"),

@@ -162,10 +162,10 @@ def retry_unneeded_steps(patch: pytest.MonkeyPatch) -> None:
 def retry_polls_with_a_new_grant_secret(patch: pytest.MonkeyPatch) -> None:
     poll = Worker._poll
 
-    async def forgetful(worker: Worker, namespace: str, most: int, wait_ms: int) -> c.Claims:
+    async def forgetful(worker: Worker, namespace: str, most: int, wait_ms: int, **terms) -> c.Claims:
         while True:
             try:
-                return await asyncio.wait_for(poll(worker, namespace, most, wait_ms), 0.001)
+                return await asyncio.wait_for(poll(worker, namespace, most, wait_ms, **terms), 0.001)
             except TimeoutError:
                 continue
 

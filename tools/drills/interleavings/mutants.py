@@ -309,7 +309,7 @@ MUTANTS = (
     Mutant(
         "candidates claimed together without their locks",
         tuple(meetings_of("claim_runnable", "claim_runnable", 3)),
-        functions=partial(_replace_in, what="FOR UPDATE SKIP LOCKED", by="", of="claims_v1"),
+        functions=partial(_replace_in, what="FOR UPDATE SKIP LOCKED", by="", of="claims_v2"),
     ),
     Mutant(
         "shared statement without locks",

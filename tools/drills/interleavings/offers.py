@@ -250,9 +250,9 @@ def claim_runnable(scenario: Scenario) -> Iterator[Any]:
         "workflows": ("w@0",),
         "grant_secret": scenario.grant_secret(),
     }
-    yield c.ClaimRunnable(**given, max=2, owner="poller", ttl_ms=10_000)
-    yield c.ClaimRunnable(**given, max=2, owner="poller", ttl_ms=10_000, spares_expired=True)
-    yield c.ClaimRunnable(**given, max=2, owner="poller", ttl_ms=10_000, cancelled=True)
+    poll = c.ClaimRunnable(**given, max=2, owner="poller", ttl_ms=10_000)
+    yield from (poll, replace(poll, spares_expired=True), replace(poll, cancelled=True))
+    yield replace(poll, backlog=c.WorkerBacklog(priority=1))
 
 
 @_offer

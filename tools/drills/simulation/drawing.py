@@ -12,6 +12,7 @@ from typing import Any
 from tools.drills.simulation import programs as p
 from tools.drills.simulation import stories as s
 from tools.drills.simulation.errands import draw_errands
+from tools.drills.simulation.floods import draw_floods
 from tools.drills.simulation.upgrades import add_upgrade
 
 PARTS_MAX = 7  # after so many, a program gets no further blocks
@@ -106,6 +107,7 @@ class _Author:
             routed=Random(f"routed {self._seed}").choices(["", "always", "even", "odd"], [17, 1, 1, 1])[0],
             transactions=Random(f"transactions {self._seed}").random() < 0.12,
             errands=draw_errands(self._seed),
+            floods=draw_floods(self._seed),
             seed=self._seed,
         )
 

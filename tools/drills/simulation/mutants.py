@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from dataclasses import dataclass, replace
+from functools import partial
 from typing import Any
 
 from loom import clock
@@ -29,9 +30,11 @@ from loom.worker.event_log.key_samples import KeySamples
 from loom.worker.replay.old_undos import OldUndos
 from loom.worker.run import steps
 from loom.worker.run.receipts import Receipts
+from loom.worker.step_calls.places import Places
 from loom_timers.sweep import OverdueParks
 from tests.fixtures.mutants.mutant import always_false, always_true, no_op
 from tests.fixtures.mutants.patches import Patch, combine, patch_decision, patch_function
+from tests.fixtures.mutants.rewriting import rewrite
 
 
 @dataclass(frozen=True)
@@ -164,6 +167,17 @@ MUTANTS = {
     "permit for everybody": Mutant("the_rate_holds", 5, patch_function("decide_turn", _grant_every_permit, rates)),
     "one line for all priorities": Mutant(
         "priorities_hold_at_the_rate", 1714, patch_function("rank_of", lambda *_: 0, rates)
+    ),
+    "places for the oldest line": Mutant(
+        "nobody_starves", 286, partial(rewrite, Places, "sort", "line.held or line.is_surplus", "False")
+    ),
+    "hand-back that drops running steps": Mutant(
+        "floods_repeat_no_step",
+        286,
+        combine(
+            patch_function("all_wait_for_places", always_true, steps.Steps),
+            patch_function("plan_drain", no_op, steps.Steps),
+        ),
     ),
     "no sweep of timers": Mutant("nothing_stands_still", 55, patch_function("wake", _leave_parked, OverdueParks)),
     "time that has passed as an error": Mutant("only_programs_fail", 51, patch_function("tolerate", _raise, clock)),

@@ -190,6 +190,15 @@ class Errand(Action):
 
 
 @dataclass(frozen=True)
+class Flood(Action):
+    """A job with more steps than the workers have places. `limit`: that of its map, or 0 for a gather."""
+
+    limit: int = 0
+    priority: int = 0
+    group: str = "bulk"
+
+
+@dataclass(frozen=True)
 class Story:
     """The actions, and the Loom that they meet.
 
@@ -201,6 +210,7 @@ class Story:
     `ship` and `charge` and their undos have a queue.
     `transactions`: each step commits with a receipt, unless steps are routed.
     `errands`: the calls of a customer, beside the actions.
+    `floods`: the jobs of other tenants, beside the actions. Workers then have few places.
     `bucket`: every coded value becomes an object.
     `budget`: the amount for each family, or 0 for no budgets. All families together have twice as much.
     `local`: workers take every child for short, so that children begin on their parent's worker.
@@ -219,6 +229,7 @@ class Story:
     routed: Literal["", "always", "even", "odd"] = ""
     transactions: bool = False
     errands: tuple[Errand, ...] = ()
+    floods: tuple[Flood, ...] = ()
     bucket: bool = False
     budget: int = 0
     local: bool = False

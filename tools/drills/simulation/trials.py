@@ -13,6 +13,7 @@ from tests.fixtures.mutants.mutant import always_true
 from tools.drills.simulation.budgets import raise_budgets
 from tools.drills.simulation.embedded import EmbeddedWorld, isolate_processes
 from tools.drills.simulation.errands import run_errands, wait_for_errands
+from tools.drills.simulation.floods import run_floods
 from tools.drills.simulation.ledger import Ledger
 from tools.drills.simulation.objects import store_all_apart
 from tools.drills.simulation.operator import Operator
@@ -40,12 +41,14 @@ def play(story: Story) -> Trial:
         await world.start()
         try:
             errands = world.spawn(run_errands(story.errands, world.client, ledger))
+            floods = world.spawn(run_floods(story.floods, world.make_client(world.store), ledger))
             if story.budget:
                 world.spawn(raise_budgets(world.client, ledger))
             for action in story.actions:
                 await operator.act(action)
             await operator.finish()
             await errands
+            await floods
             await wait_for_errands(ledger)
             return await read_reports(world, ledger)
         finally:

@@ -168,8 +168,12 @@ class _Interpreter:
             await self._run_body(body, place)
             return
         self._diary.failed.add(place)
-        async with self._ctx.saga():
-            await self._run_body(body, place)
+        try:
+            async with self._ctx.saga():
+                await self._run_body(body, place)
+        except (asyncio.CancelledError, *FAILURES):
+            self._diary.failed.add(place)  # a rerun may have made the first note in the copied part of its log
+            raise
         self._diary.failed.remove(place)
         if not any(is_within(place, outer) for outer in self._diary.failed):
             self._diary.final.add(place)

@@ -40,6 +40,7 @@ from loom_timers.settings import TimersSettings
 from tests.fixtures.doubles.buckets import MemoryBucket
 from tools.drills.simulation.database import Database
 from tools.drills.simulation.errands import errand
+from tools.drills.simulation.floods import PLACES, build_flood
 from tools.drills.simulation.ledger import Crashed, Ledger, read_time
 from tools.drills.simulation.objects import PADDING, FlakyBucket
 from tools.drills.simulation.store import Link, WatchedStore, draw
@@ -72,6 +73,7 @@ class World:
         reader = ArchiveReader(None, tables.archives)
         self.erasures = ErasureRequests(self.store, tables.erasures, tables.copies, None, reader, self._wake_retention)
         self._retentions: list[Service] = []
+        self._floods = [build_flood(ledger)] if story.floods else []
         self._deploys = 0
         self._processes = count()
         self._workers: list[tuple[loom.Worker, Link, asyncio.Task[None]]] = []
@@ -149,9 +151,9 @@ class World:
     def _build_worker(self, store: EventStore) -> loom.Worker:
         return loom.Worker(
             store,
-            [self.shop.build_workflow(self._deploys), *self.shop.list_routed(), errand],
+            [self.shop.build_workflow(self._deploys), *self.shop.list_routed(), errand, *self._floods],
             ttl_ms=LEASE_MS,
-            concurrency=100,
+            concurrency=PLACES if self._floods else 100,
             poll_wait_ms=SWEEP_MS,
             codec=self.codec,
             large_values=FlakyBucket(self.bucket) if self.bucket else "",

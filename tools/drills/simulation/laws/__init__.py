@@ -8,6 +8,7 @@ from tools.drills.simulation.laws import (
     cleanups,
     effects,
     erasure,
+    floods,
     inputs,
     limits,
     progress,
@@ -23,7 +24,7 @@ Law = Callable[[Trial], Iterator[str]]
 
 LAWS: dict[str, Law] = {
     law.__name__: law
-    for module in (effects, reruns, cleanups, inputs, limits, progress, successors, erasure, upgrades, twins)
+    for module in (effects, reruns, cleanups, inputs, limits, progress, floods, successors, erasure, upgrades, twins)
     for law in module.LAWS
 }
 

@@ -9,6 +9,7 @@ from itertools import pairwise
 from tools.drills.simulation import stories as s
 from tools.drills.simulation.budgets import RESERVED, USED, Raised
 from tools.drills.simulation.ledger import Acted, Attempt, Claimed, Recorded, Reran, Run, family_of
+from tools.drills.simulation.operator import GROUP
 from tools.drills.simulation.trials import Trial
 from tools.drills.simulation.workflows import RATE_S
 
@@ -29,7 +30,7 @@ def limits_hold(trial: Trial) -> Iterator[str]:
         if isinstance(entry, Acted) and isinstance(limit := entry.action, s.SetLimit):
             running, open = limit.running or running, limit.open or open
             older |= seen if limit.open else set()
-        elif isinstance(entry, Claimed) and entry.run.head.group is not None:
+        elif isinstance(entry, Claimed) and entry.run.head.group == GROUP:
             family, families = entry.run.family, {run.family for run in entry.open}
             seen.add(family)
             if running and len(entry.running) >= running:

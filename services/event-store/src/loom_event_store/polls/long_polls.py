@@ -110,7 +110,7 @@ class LongPolls:
 
     async def ask(self, call: Any, receive: Receive) -> Any:
         """Return the response once it has content, or never will. Claims nothing for a caller that hung up."""
-        is_held = call.wait_ms and not (type(call) is c.ClaimRunnable and call.cancelled)
+        is_held = call.wait_ms and not (type(call) is c.ClaimRunnable and (call.cancelled or call.backlog))
         found = await (self._hold(call, receive) if is_held else self._store.ask(call))
         if isinstance(found, c.Claims):
             self._note_grouped(call, found)

@@ -15,7 +15,9 @@ from loom.ids import Instant
 from loom.kernel import calls as c
 from loom.kernel.model.events import Event
 from loom.kernel.model.heads import Head
+from loom.kernel.model.raw_json import encode
 from loom.kernel.model.store_limits import Limits
+from loom.kernel.rules import backlogs
 from loom.kernel.rules.cancelled_parents import SEARCHED_MAX, choose_unheard, claim_unheard
 from loom.kernel.rules.polls import add_logs, add_pending, choose_short_logs, claim_from, free, list_unspared
 from loom.kernel.rules.resume import build_claimed
@@ -50,8 +52,31 @@ async def claim_runnable(connection: Connection, call: c.ClaimRunnable) -> c.Cla
         ttl_ms=call.ttl_ms,
         replay=call.replay,
         quarantined=call.quarantined,
+        backlog=call.backlog and _encode_backlog(call.backlog),
     )
     return add_logs(found, await read_logs(statements, call, found))
+
+
+def _encode_backlog(backlog: c.WorkerBacklog) -> str:
+    kinds = [{"workflow_key": kind.workflow_key, "group": kind.group or ""} for kind in backlog.kinds]
+    return encode({"priority": backlog.priority, "kinds": kinds})
+
+
+async def claim_despite_backlog(
+    connection: Connection, call: c.ClaimRunnable, limits: Limits, incarnations: Incarnations
+) -> Change | Refusal:
+    """Claim a cancelled execution for a full worker that has got nothing else."""
+    at = Statements(connection)
+    found = await at.all(
+        "waiting_cancels", rows.head_from, namespace=call.namespace, queue=call.queue, limit=backlogs.CANCELS_READ
+    )
+    chosen = backlogs.choose_cancelled(call, found, Instant(await at.number("instant"))) if found else ()
+    if not chosen:
+        return Change((), c.Claims(items=()))
+    locks = Locks(frozenset((head.namespace, head.execution_id) for head in chosen))
+    return await change_under(
+        connection, locks, lambda view, tx: backlogs.claim_cancelled(view, call, chosen, tx), limits, incarnations
+    )
 
 
 async def claim_cancelled(

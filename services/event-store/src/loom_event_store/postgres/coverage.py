@@ -109,5 +109,11 @@ PERMIT = Coverage({c.RequestPermit: f"{_OWNED} rate key interval_us overdue_ms c
 
 HAND_OVER = Coverage({c.ClaimRunnable: _POLL})
 """A poll that isn't covered is woken, and claims for itself."""
-POLL = Coverage({c.ClaimRunnable: f"{_POLL} quarantined cancelled"})
+POLL = Coverage(
+    {
+        c.ClaimRunnable: f"{_POLL} quarantined cancelled backlog",
+        c.WorkerBacklog: "priority kinds",
+        c.KindOfWork: "workflow_key group",
+    }
+)
 """The kernel can't search a queue, so a poll that isn't covered fails an assertion."""

@@ -20,6 +20,7 @@ from loom.kernel.failures.rows import Trouble
 from loom.kernel.model.heads import RefusalRow
 from loom.kernel.model.hints import Envelope
 from loom.kernel.model.store_limits import Limits
+from loom.kernel.rules.backlogs import may_take_cancelled
 from loom.kernel.rules.park import append_stamped
 from loom.kernel.rules.start import VERSION_SEEN_MS
 from loom.kernel.rules.sweeps import Unmet
@@ -31,7 +32,7 @@ from loom_event_store.postgres import coverage
 from loom_event_store.postgres.batches import QUEUED_S
 from loom_event_store.postgres.calls import awaits_messages, is_recognised, renew_batch
 from loom_event_store.postgres.canary import does_fence_hold
-from loom_event_store.postgres.claims import claim_cancelled, claim_runnable, free_expired
+from loom_event_store.postgres.claims import claim_cancelled, claim_despite_backlog, claim_runnable, free_expired
 from loom_event_store.postgres.epochs import adopt_server
 from loom_event_store.postgres.frequent import FrequentCalls
 from loom_event_store.postgres.kernel_decisions import Locks, change_under, decide_with_kernel, name_budget_locks
@@ -142,7 +143,10 @@ class PostgresEventStore(SqlEventStore):
             if self._sweep_limiter.take((call.namespace, call.queue)):
                 self._sweep_limiter.forget()
                 await free_expired(connection, call, ContextSource(self._limits, self._incarnations))
-            return Change((), await claim_runnable(connection, call))
+            claims = await claim_runnable(connection, call)
+            if call.backlog and may_take_cancelled(call, claims):
+                return await claim_despite_backlog(connection, call, self._limits, self._incarnations)
+            return Change((), claims)
         renewed = await renew_batch(connection, call) if isinstance(call, c.RenewBatch) else None
         if renewed is not None:
             return Change((), renewed)

@@ -2,7 +2,9 @@
 
 -- name: claim_runnable (postgres)
 SELECT claimed.*, pending.*
-  FROM own.claims_v1(:namespace, :queue, :workflows, :max, :grant_hash, :owner, :ttl_ms, :replay, :quarantined) AS claimed,
+  FROM own.claims_v2(
+           :namespace, :queue, :workflows, :max, :grant_hash, :owner, :ttl_ms, :replay, :quarantined, :backlog::text::jsonb
+       ) AS claimed,
        own.pending_v1(claimed.head, claimed.incarnation) AS pending;
 
 -- name: runnable (sqlite)
@@ -31,6 +33,12 @@ SELECT * FROM (
    AND (SELECT 1 FROM own.grants
          WHERE head = h.head AND rule = 'claim'
            AND token > (SELECT fence FROM own.events WHERE head = h.head AND seq = h.cancel_seq) LIMIT 1) IS NULL;
+
+-- name: waiting_cancels
+SELECT * FROM own.heads
+ WHERE namespace = :namespace AND queue = :queue
+   AND status IN ('pending', 'running') AND grant_hash IS NULL AND cancel_seq IS NOT NULL
+ ORDER BY cancel_requested_at DESC LIMIT :limit;
 
 -- name: claimed_logs (postgres)
 SELECT * FROM own.logs_v1(:heads, :tokens);

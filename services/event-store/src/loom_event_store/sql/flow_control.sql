@@ -166,9 +166,11 @@ UPDATE lanes SET due_at = 0 WHERE rowid IN (
 );
 
 -- name: next_lane (sqlite)
+-- above :priority, or at it and not of these :groups
 SELECT * FROM lanes INDEXED BY lanes_in_turn
  WHERE place = :place AND workflow = :workflow AND quarantined = :quarantined AND due_at = 0 AND turn > 0
-   AND (:replay IS NULL OR replay <= :replay)
+   AND (:replay IS NULL OR replay <= :replay) AND -priority <= -:priority
+   AND (priority > :priority OR "group" NOT IN (SELECT value FROM json_each(:groups)))
  ORDER BY -priority, turn LIMIT 1;
 
 -- name: write_turns (sqlite)

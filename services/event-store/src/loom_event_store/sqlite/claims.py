@@ -9,6 +9,7 @@ from itertools import product
 
 from loom.kernel import calls as c
 from loom.kernel.model.heads import Head
+from loom.kernel.rules import backlogs
 from loom.kernel.rules.cancelled_parents import SEARCHED_MAX, choose_unheard, claim_unheard
 from loom.kernel.rules.polls import claim_runnable, free, is_still_held, list_still_held, list_unspared, place_in_queue
 from loom.kernel.store.change import Change
@@ -33,6 +34,7 @@ def has_work_for(at: Snapshot, call: c.ClaimRunnable) -> bool:
     place, lanes = QueueRef(call.namespace, call.queue), SqliteLanes(at.statements)
     has_plain = any(True for _ in _runnable(at, replace(call, max=1)))
     has_work = has_plain or (lanes.needs_lanes(place, at.tx.now) and lanes.has_work_for(call, at.tx.now))
+    has_work = has_work or (call.backlog is not None and bool(_find_cancelled(at, call)))
     return has_work and at.view.queue_state(place).paused_at is None
 
 
@@ -44,6 +46,14 @@ def decide_claims(at: Snapshot, call: c.ClaimRunnable) -> Change:
     if call.cancelled:
         return claim_unheard(at.view, call, _find_unheard(at, call), at.tx)
     apply(at.statements, free(list_unspared(call, _find_lost(at, call, FREED_MAX)), at.tx).writes)
+    change = _claim_in_order(at, call)
+    if not (call.backlog and backlogs.may_take_cancelled(call, change.answer)):
+        return change
+    apply(at.statements, change.writes)
+    return backlogs.claim_cancelled(at.view, call, _find_cancelled(at, call), at.tx)
+
+
+def _claim_in_order(at: Snapshot, call: c.ClaimRunnable) -> Change:
     place, lanes = QueueRef(call.namespace, call.queue), SqliteLanes(at.statements)
     if at.view.queue_state(place).paused_at is not None:
         return Change((), c.Claims(items=()))
@@ -64,6 +74,13 @@ def _find_unheard(at: Snapshot, call: c.ClaimRunnable) -> list[Head]:
     return choose_unheard(call, found, at.tx.now)
 
 
+def _find_cancelled(at: Snapshot, call: c.ClaimRunnable) -> tuple[Head, ...]:
+    found = at.statements.all(
+        "waiting_cancels", rows.head_from, namespace=call.namespace, queue=call.queue, limit=backlogs.CANCELS_READ
+    )
+    return backlogs.choose_cancelled(call, found, at.tx.now)
+
+
 def _find_lost(at: Snapshot, call: c.ClaimRunnable, limit: int) -> tuple[Head, ...]:
     clock = {"now": at.tx.now, "least_token": at.tx.epoch << 32}
     return at.statements.all("lost", rows.head_from, namespace=call.namespace, queue=call.queue, limit=limit, **clock)
@@ -71,7 +88,7 @@ def _find_lost(at: Snapshot, call: c.ClaimRunnable, limit: int) -> tuple[Head, .
 
 def _runnable(at: Snapshot, call: c.ClaimRunnable) -> Iterator[Head]:
     """Yield the runnable executions of all workflows, oldest first."""
-    looks = product(sorted(set(call.workflows)), (False, True))
+    looks = product(sorted(set(backlogs.list_plain_workflows(call))), (False, True))
     return merge(*(_runnable_of(at, call, workflow, delayed) for workflow, delayed in looks), key=place_in_queue)
 
 

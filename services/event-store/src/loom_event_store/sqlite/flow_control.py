@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 from collections.abc import Iterable, Iterator
 from dataclasses import fields
 from sqlite3 import Row
@@ -9,7 +10,7 @@ from sqlite3 import Row
 from loom.ids import Instant
 from loom.kernel import calls as c
 from loom.kernel.model.heads import Head
-from loom.kernel.store.flow_control import EVERY_GROUP, Lane, QueueRef, Slot, WriteLimits, track_of
+from loom.kernel.store.flow_control import EVERY_GROUP, PRIORITY_MAX, Lane, QueueRef, Slot, WriteLimits, track_of
 from loom.stores.flow_control import LaneChange
 from loom_event_store.sqlite.statements import Statements
 from loom_event_store.storage import rows
@@ -78,13 +79,21 @@ class SqliteLanes:
         self._at.run("wake_lanes", place=str(queue_ref), now=now)
 
     def next_lane(self, call: c.ClaimRunnable) -> Lane | None:
-        poll = {
-            "place": str(QueueRef(call.namespace, call.queue)),
-            "quarantined": call.quarantined,
-            "replay": call.replay,
-        }
-        firsts = (self._at.first("next_lane", _lane_from, **poll, workflow=workflow) for workflow in call.workflows)
+        firsts = (self._next_lane_of(call, workflow) for workflow in call.workflows)
         return min(filter(None, firsts), key=lambda lane: (-lane.priority, lane.turn), default=None)
+
+    def _next_lane_of(self, call: c.ClaimRunnable, workflow: str) -> Lane | None:
+        backlog = call.backlog or c.WorkerBacklog(priority=-PRIORITY_MAX)
+        return self._at.first(
+            "next_lane",
+            _lane_from,
+            place=str(QueueRef(call.namespace, call.queue)),
+            workflow=workflow,
+            quarantined=call.quarantined,
+            replay=call.replay,
+            priority=backlog.priority,
+            groups=json.dumps([kind.group or "" for kind in backlog.kinds if kind.workflow_key == workflow]),
+        )
 
     def turns(self, queue_ref: QueueRef) -> tuple[int, int]:
         return self._at.first("queue_state", lambda row: (row["turn"], row["last_turn"]), **name_queue(queue_ref)) or (

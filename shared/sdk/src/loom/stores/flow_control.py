@@ -9,6 +9,7 @@ from typing import NamedTuple, Protocol
 from loom.ids import Instant
 from loom.kernel import calls as c
 from loom.kernel.model.heads import Head, Status
+from loom.kernel.rules import backlogs
 from loom.kernel.rules.flow_control import hint_queue
 from loom.kernel.rules.leases import claim
 from loom.kernel.rules.polls import build_claims, claim_from, place_in_queue
@@ -107,9 +108,10 @@ def note_head(tables: LaneTables, before: Head | None, head: Head, now: Instant)
 
 
 def fits(lane: Lane, call: c.ClaimRunnable) -> bool:
-    """Return whether the poll can run the lane's executions."""
+    """Return whether the poll can run the lane's executions, and wants them."""
     is_known = lane.workflow in call.workflows and (call.replay is None or lane.replay <= call.replay)
-    return is_known and lane.quarantined == call.quarantined
+    is_left = call.backlog and backlogs.covers(call.backlog, lane.workflow, lane.group or None, lane.priority)
+    return is_known and lane.quarantined == call.quarantined and not is_left
 
 
 class LanedClaim:

@@ -31,6 +31,7 @@ from loom.kernel.model.parks import Edge, children_of
 from loom.kernel.model.pins import Ties
 from loom.kernel.model.records import Meta, StepReport, Transcript
 from loom.kernel.model.store_limits import TOGETHER_MAX, Limits
+from loom.kernel.rules import backlogs
 from loom.kernel.rules.cancelled_parents import choose_unheard, claim_unheard, is_unheard
 from loom.kernel.rules.lists import matches
 from loom.kernel.rules.park import append_stamped
@@ -81,7 +82,7 @@ from loom.kernel.store.change import (
     WriteTranscript,
     WriteValue,
 )
-from loom.kernel.store.flow_control import QueueRef, Waiter, WriteLimits, WriteQueue, is_laned
+from loom.kernel.store.flow_control import QueueRef, Waiter, WriteLimits, WriteQueue
 from loom.kernel.store.turns import cut_in_turns, take_turns
 from loom.kernel.store.validation import check_wellformed
 from loom.kernel.store.view import PendingItems, StoreRow, T, Ts, UncheckedEdge
@@ -89,7 +90,7 @@ from loom.stores.flow_control import LanedClaim
 from loom.stores.memory_budgets import BudgetRows
 from loom.stores.memory_erasure import ErasureRows
 from loom.stores.memory_failures import FailureRows
-from loom.stores.memory_flow_control import is_free
+from loom.stores.memory_flow_control import is_free, is_runnable
 from loom.stores.memory_messages import MessageRows
 from loom.stores.memory_rates import RateRows
 from loom.stores.memory_schedules import ScheduleRows
@@ -705,11 +706,19 @@ class MemoryEventStore:
         if held.items:
             return Change((), held)
         queue = QueueRef(call.namespace, call.queue)
-        queued = (head for head in self.rows.list_for_polls() if (head.namespace, head.queue) == queue)
+        queued = [head for head in self.rows.list_for_polls() if (head.namespace, head.queue) == queue]
         if call.cancelled:
             unheard = (head for head in queued if head.status in LIVE and is_unheard(self.rows, head))
             return claim_unheard(self.rows, call, choose_unheard(call, unheard, tx.now), tx)
         self.commit(free(list_unspared(call, queued), tx))
+        change = self._claim_in_order(call, queue, tx)
+        if not (call.backlog and backlogs.may_take_cancelled(call, change.answer)):
+            return change
+        self.commit(change)
+        freed = (self.rows.heads[head.row_id] for head in queued)
+        return backlogs.claim_cancelled(self.rows, call, backlogs.choose_cancelled(call, freed, tx.now), tx)
+
+    def _claim_in_order(self, call: c.ClaimRunnable, queue: QueueRef, tx: TxContext) -> Change:
         runnable = (head for head in self.rows.list_for_polls() if is_runnable(head, call, tx))
         in_order = sorted(runnable, key=place_in_queue)
         if self.rows.queue_state(queue).paused_at is not None:
@@ -769,23 +778,6 @@ class MemoryEventStore:
     async def raise_epoch(self) -> int:
         self.rows.epoch += 1
         return self.rows.epoch
-
-
-def is_runnable(head: Head, call: c.ClaimRunnable, tx: TxContext) -> bool:
-    """Return whether this poll can claim the execution as a plain one."""
-    return (
-        head.namespace == call.namespace
-        and not is_laned(head)
-        and head.queue == call.queue
-        and not head.unfenced
-        and not head.unknown_tail
-        and head.status in (Status.PENDING, Status.RUNNING)
-        and (call.replay is None or head.replay <= call.replay)
-        and head.grant_hash is None
-        and (head.not_before is None or head.not_before <= tx.now)
-        and head.workflow_key in call.workflows
-        and (head.quarantined_at is not None) is call.quarantined
-    )
 
 
 def has_unread_outcome(edge: Edge) -> bool:

@@ -11,8 +11,9 @@ from typing import Literal
 from loom.ids import Instant, Namespace
 from loom.kernel import calls as c
 from loom.kernel.model.heads import LIVE, Head, Status
+from loom.kernel.rules import backlogs
 from loom.kernel.rules.polls import place_in_queue
-from loom.kernel.store.change import WriteHint
+from loom.kernel.store.change import TxContext, WriteHint
 from loom.kernel.store.flow_control import (
     EVERY_GROUP,
     FREED_MS,
@@ -210,3 +211,21 @@ class LaneRows:
 def is_free(head: Head, now: Instant) -> bool:
     """Return whether neither a lease nor a delay keeps workers from the execution."""
     return (head.lease_until is None or head.lease_until <= now) and (head.not_before is None or head.not_before <= now)
+
+
+def is_runnable(head: Head, call: c.ClaimRunnable, tx: TxContext) -> bool:
+    """Return whether this poll can claim the execution as a plain one."""
+    return (
+        head.namespace == call.namespace
+        and not is_laned(head)
+        and head.queue == call.queue
+        and not head.unfenced
+        and not head.unknown_tail
+        and head.status in (Status.PENDING, Status.RUNNING)
+        and (call.replay is None or head.replay <= call.replay)
+        and head.grant_hash is None
+        and (head.not_before is None or head.not_before <= tx.now)
+        and head.workflow_key in call.workflows
+        and not (call.backlog and backlogs.covers(call.backlog, head.workflow_key, None, 0))
+        and (head.quarantined_at is not None) is call.quarantined
+    )

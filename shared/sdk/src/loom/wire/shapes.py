@@ -59,6 +59,7 @@ def _longest(cls: type[Any], name: str, limits: Limits) -> int:
         (c.CancelChildren, "keys"): limits.append_events,
         (c.DescribeWorkflows, "items"): c.DESCRIPTIONS_MAX,
         (c.DeclareSchedules, "items"): c.DECLARATIONS_MAX,
+        (c.WorkerBacklog, "kinds"): TOGETHER_MAX,
         (c.DeclareLimits, "limits"): TOGETHER_MAX,
         (c.DeclareBudgets, "budgets"): BUDGETS_MAX,
         (c.Reserve, "shares"): BUDGETS_MAX,

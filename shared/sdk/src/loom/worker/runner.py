@@ -12,7 +12,7 @@ from contextvars import copy_context
 from dataclasses import replace
 from functools import partial
 from random import Random, SystemRandom
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from loom.buckets.opening import Place
 from loom.client.event_store import HttpEventStore
@@ -30,7 +30,6 @@ from loom.kernel.model.store_limits import Limits
 from loom.stores.event_store import EventStore, SharedStore
 from loom.stores.surfaces import why_unguarded
 from loom.worker.event_log.gates import Gates
-from loom.worker.isolation.quarantine import Quarantine
 from loom.worker.isolation.trial import Trial, is_trial, open_trial
 from loom.worker.leases.names import WorkerName
 from loom.worker.leases.outages import Outage, take_back
@@ -45,6 +44,7 @@ from loom.worker.process.step_workflows import Work, list_workflows
 from loom.worker.registry import register, warn_of_constraints
 from loom.worker.replay.log_records import mark_log_records
 from loom.worker.retry import DEFAULT_RETRY, Retry, read_retry
+from loom.worker.run.backlogs import Backlogs
 from loom.worker.run.exits import RunResult
 from loom.worker.run.local_children import STAY_S, ChildHost
 from loom.worker.run.rescued_results import RescuedResults
@@ -55,6 +55,9 @@ from loom.worker.step_calls.forks import default_signals_in_forks
 from loom.worker.step_calls.places import Places, Seat
 from loom.worker.step_calls.threads import StepThreads
 from loom.worker.warm import DEFAULT_WARM, Warm
+
+if TYPE_CHECKING:
+    from loom.worker.isolation.quarantine import Quarantine
 
 CLAIMS_MAX = 1_000  # the most that a store returns for one poll
 WAITING_MAX = 1_000  # executions held in memory beyond `concurrency`: they wait, but can't park yet
@@ -139,7 +142,6 @@ class Worker:
         self._namespaces = choose_namespaces(store, namespace)
         self._ttl_ms = ttl_ms
         self._concurrency = concurrency
-        self._places = Places(concurrency, self._release_runs)
         self._drain_ms = drain_ms
         self._poll_wait_ms = poll_wait_ms
         self._idle_ms = idle_ms
@@ -158,6 +160,8 @@ class Worker:
         }
         self._outages = {each: Outage() for each in self._namespaces}
         self._runs: dict[asyncio.Task[None], Run] = {}
+        self._backlogs = Backlogs(self._runs.values(), concurrency)
+        self._places = Places(concurrency, self._release_runs, self._backlogs.review_soon)
         self._in_line: set[asyncio.Task[None]] = set()  # claimed executions that wait for a place
         self._quarantine: Quarantine | None = None
         self._stopping = asyncio.Event()
@@ -280,6 +284,8 @@ class Worker:
         if self._name:
             await self._name.shorten_old_leases(self._store, runtime.limits.lease_min_ms)
         if runtime.tries_alone:
+            from loom.worker.isolation.quarantine import Quarantine
+
             self._quarantine = Quarantine(runtime)
             await self._quarantine.start()
         async with asyncio.TaskGroup() as tasks:
@@ -435,19 +441,28 @@ class Worker:
     async def _claim_for_free_place(self, namespace: Namespace, runtime: WorkerRuntime) -> None:
         """Poll once, without waiting, for an execution that can have the place that has just become free."""
         loop, seat = asyncio.get_running_loop(), Seat(self._places)
-        requested_at = loop.time()
+        requested_at, seat.is_invited = loop.time(), True
+        backlog = self._backlogs.describe(namespace) if self._places.is_wanted and self._gates.has_replay_9 else None
         with ExitStack() as stack:
             if len(self._namespaces) > 1:
                 stack.callback(loop.call_later(RESERVED_S, seat.keep, False).cancel)
-            claims = await self._poll(namespace, 1, wait_ms=0)
+            claims = await self._poll(namespace, 1, wait_ms=0, backlog=backlog)
         for claimed in claims.items:
             await self._dispatch(claimed, requested_at, runtime, seat)
         if not claims.items:
             seat.keep(False)
             if not self._places.free and not runtime.host.is_busy:
-                await self._pause(self._idle_ms * self._rng.uniform(0.5, 1.5))
+                await self._pause_while_full(self._idle_ms * self._rng.uniform(0.5, 1.5))
 
-    async def _poll(self, namespace: Namespace, most: int, wait_ms: int, *, cancelled: bool = False) -> c.Claims:
+    async def _poll(
+        self,
+        namespace: Namespace,
+        most: int,
+        wait_ms: int,
+        *,
+        cancelled: bool = False,
+        backlog: c.WorkerBacklog | None = None,
+    ) -> c.Claims:
         """Poll once and return the claimed executions. Retry after any error, until the worker is stopped.
 
         Each retry has the same grant secret, so it returns what an attempt claimed whose response was lost.
@@ -455,15 +470,18 @@ class Worker:
         call = self._make_claim_call(namespace, most, wait_ms)
         if cancelled:
             call = replace(call, cancelled=True, tails_from=None)
+        elif backlog:
+            call = replace(call, backlog=backlog)
         attempt, outage = 0, self._outages[namespace]
         while True:
             try:
                 await self._gates.refresh()
                 claims = await self._store.ask(call)
             except Exception as error:
-                if isinstance(error, Invalid) and (cancelled or call.spares_expired or call.tails_from is not None):
+                needs_gate = cancelled or call.spares_expired or call.tails_from is not None or call.backlog
+                if isinstance(error, Invalid) and needs_gate:
                     self._gates.forget()  # an older store has come back
-                    call = replace(call, tails_from=None)
+                    call = replace(call, tails_from=None, backlog=None)
                 if self._stopping.is_set() or (cancelled and not self._gates.has_replay_8):
                     return c.Claims(items=())
                 outage.note_failure()
@@ -627,6 +645,13 @@ class Worker:
                 await self._stopping.wait()
         except TimeoutError:
             pass
+
+    async def _pause_while_full(self, ms: float) -> None:
+        """End early for a free place, because the queue may have work that the backlog has kept out."""
+        self._places.has_spare.clear()
+        with suppress(TimeoutError):
+            async with asyncio.timeout(ms / 1000):
+                await self._wait_unless_stopping(self._places.has_spare.wait())
 
     async def _wait_unless_stopping(self, awaited: Coroutine[Any, Any, object]) -> bool:
         """Return True when `awaited` has finished. If `stop` comes first, cancel it and return False."""

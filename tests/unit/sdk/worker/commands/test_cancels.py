@@ -21,7 +21,6 @@ from loom.worker.commands import cancels
 from loom.worker.event_loop.blocks import Block
 from loom.worker.replay import child_waits
 from loom.worker.run import cancelled_steps
-from loom.worker.step_calls.places import Seat
 from loom.worker.warm import Warm
 from tests.fixtures.audits import assert_consistent
 from tests.fixtures.mutants.mutant import always_false, always_true, no_op
@@ -946,10 +945,6 @@ MUTANTS = {
         lambda: test_a_timeout_spares_other_children(shielded),
     ),
     "no abandon": ((end, "_is_abandoned", always_false), test_a_cancelled_fork_spares_the_child_of_its_original),
-    "no urgent cleanup": (
-        (Seat, "is_urgent", property(always_false, no_op), False),
-        lambda: test_a_cleanup_does_not_wait_for_a_place_behind_other_steps(1),
-    ),
     "timeout of shared children": (
         (cancels.Cancels, "_plan", plan_for_all),
         lambda: test_a_timeout_spares_other_children(by_handle_and_key),

@@ -92,7 +92,7 @@ def test_worker_runs_at_most_one_step_per_slot():
             await env.until("fan", "running")
             await asyncio.sleep(0.5)
             await env.client.start(child.options(id="child"))
-            await asyncio.sleep(1)
+            await asyncio.sleep(0.2)  # no step has ended yet
             alone = (await env.client.get("child")).display_status
             idle = env.work(child)
             owner = (await env.until("child", "running")).owner

@@ -141,14 +141,15 @@ BEGIN
 END
 $$;
 
--- Return true if a poll can run the lane's executions.
+-- Return true if a poll can run the lane's executions, and wants them.
 CREATE OR REPLACE FUNCTION event_store.fits(
-    lane event_store.lanes, p_workflows text[], p_replay integer, p_quarantined boolean
+    lane event_store.lanes, p_workflows text[], p_replay integer, p_quarantined boolean, p_backlog jsonb
 ) RETURNS boolean
-LANGUAGE sql IMMUTABLE AS $$
+LANGUAGE sql STABLE AS $$
     SELECT (
         lane.workflow = ANY (p_workflows) AND (p_replay IS NULL OR lane.replay <= p_replay)
         AND lane.quarantined = p_quarantined
+        AND NOT event_store.covers(p_backlog, lane.workflow, lane."group", lane.priority)
     ) IS TRUE
 $$;
 
@@ -187,7 +188,7 @@ $$;
 -- statement to the index `lanes_in_turn` or `lane_changes_in_order` (H56).
 CREATE OR REPLACE FUNCTION event_store.claim_in_turn(
     p_namespace text, p_queue text, p_workflows text[], p_max integer, p_grant_hash text, p_owner text, p_ttl_ms bigint,
-    p_replay integer, p_quarantined boolean, generation bigint
+    p_replay integer, p_quarantined boolean, p_backlog jsonb, generation bigint
 ) RETURNS SETOF event_store.heads
 LANGUAGE plpgsql VOLATILE SET enable_bitmapscan = off SET enable_sort = off SET enable_incremental_sort = off
 SET jit = off AS $$
@@ -200,6 +201,8 @@ DECLARE
     no_priority CONSTANT integer := -freed_priority; -- of a missing lane, and below that of any change
 
     own_place text := p_namespace || '/' || p_queue;
+    least_priority integer := coalesce((p_backlog->'priority')::integer, no_priority); -- no lower lane is read
+    plain_workflows text[] := list_plain_workflows(p_workflows, p_backlog);
     is_paused boolean;
     plain_turn bigint;
     has_plain boolean := true; -- until a search finds none
@@ -249,8 +252,8 @@ BEGIN
             SELECT first.* INTO lane FROM unnest(p_workflows) AS named (workflow) CROSS JOIN LATERAL (
                 SELECT * FROM lanes AS l
                  WHERE place = own_place AND hashtextextended(workflow, 0) = hashtextextended(named.workflow, 0)
-                   AND quarantined = p_quarantined AND due_at = 0 AND turn > 0
-                   AND fits(l, p_workflows, p_replay, p_quarantined) AND "group" <> ALL (locked_groups)
+                   AND quarantined = p_quarantined AND due_at = 0 AND turn > 0 AND -priority <= -least_priority
+                   AND fits(l, p_workflows, p_replay, p_quarantined, p_backlog) AND "group" <> ALL (locked_groups)
                  ORDER BY -priority, turn LIMIT 1
             ) AS first ORDER BY -priority, turn LIMIT 1;
             is_plain := has_plain AND (lane.turn IS NULL OR (-plain_priority, plain_turn) < (-lane.priority, lane.turn));
@@ -274,7 +277,7 @@ BEGIN
         IF is_plain THEN
             -- The oldest one that isn't locked. The list starts at its beginning (0, 0), and is one longer than the
             -- locked ones.
-            SELECT * INTO front FROM list_plain(p_namespace, p_queue, p_workflows, p_replay, p_quarantined, now, 0, 0,
+            SELECT * INTO front FROM list_plain(p_namespace, p_queue, plain_workflows, p_replay, p_quarantined, now, 0, 0,
                                                 cardinality(locked_plain) + 1)
              WHERE head <> ALL (locked_plain) ORDER BY at, head LIMIT 1;
             has_plain := FOUND;
@@ -289,7 +292,7 @@ BEGIN
                  WHERE place = l.place AND "group" = l."group" AND track = l.track ORDER BY at, head LIMIT 1
             ) AS first
              WHERE l.place = own_place AND l."group" = lane."group" AND l.priority = lane.priority
-               AND fits(l, p_workflows, p_replay, p_quarantined) AND coalesce(not_before, 0) <= now
+               AND fits(l, p_workflows, p_replay, p_quarantined, p_backlog) AND coalesce(not_before, 0) <= now
                AND room.may_run AND (room.may_open OR NOT l.is_new)
              ORDER BY at, head LIMIT 1;
             IF NOT FOUND THEN -- the lane is empty, delayed or full by now, and the next round must not choose it again
@@ -340,7 +343,7 @@ BEGIN
             UPDATE lanes AS l -- a lane of other workers keeps its turn, or it might never be first
                SET turn = coalesce(next_turn, lane.turn), served = CASE WHEN next_turn IS NULL THEN lane.served + 1 ELSE 0 END
              WHERE place = own_place AND "group" = lane."group" AND priority = lane.priority
-               AND fits(l, p_workflows, p_replay, p_quarantined);
+               AND fits(l, p_workflows, p_replay, p_quarantined, p_backlog);
         END IF;
     END LOOP;
 

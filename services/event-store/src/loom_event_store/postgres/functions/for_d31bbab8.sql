@@ -10,3 +10,21 @@ BEGIN
     RETURN QUERY SELECT item, first_seq, last_seq, messages, outcomes, cancel_seq FROM consume_v2(p_calls);
 END
 $$;
+
+CREATE OR REPLACE FUNCTION event_store.claims_v1(
+    p_namespace text, p_queue text, p_workflows text[], p_max integer, p_grant_hash text, p_owner text, p_ttl_ms bigint,
+    p_replay integer DEFAULT NULL, p_quarantined boolean DEFAULT false
+) RETURNS SETOF event_store.heads
+LANGUAGE plpgsql VOLATILE SECURITY DEFINER SET search_path = event_store, pg_temp AS $$
+BEGIN
+    PERFORM check_isolation();
+    RETURN QUERY SELECT * FROM claims_v2(
+        p_namespace, p_queue, p_workflows, p_max, p_grant_hash, p_owner, p_ttl_ms, p_replay, p_quarantined
+    );
+END
+$$;
+
+-- Only the former text of `claims_v1` has called these.
+DROP FUNCTION IF EXISTS
+    event_store.claim_in_turn(text, text, text[], integer, text, text, bigint, integer, boolean, bigint),
+    event_store.fits(event_store.lanes, text[], integer, boolean);

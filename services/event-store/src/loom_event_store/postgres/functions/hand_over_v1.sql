@@ -1,9 +1,9 @@
 -- Claim for polls that wait, in the transaction of a write that may have made the executions `ids` runnable (ADR 16).
 -- Each of these goes to the poll of its last owner, who may still have the workflow in memory, or else to the first poll
--- that can run it. `claims_v1` decides what that poll gets, as it does for any other, so older executions come first.
+-- that can run it. `claims_v2` decides what that poll gets, as it does for any other, so older executions come first.
 -- Returns a JSON array of the claimed heads, each with the number of its poll from 1, its pending work, and its log or
 -- tail while there is room. Null if there are none.
--- Locking: that of `claims_v1`. It waits for no head, because this transaction has locked one that it can claim. It
+-- Locking: that of `claims_v2`. It waits for no head, because this transaction has locked one that it can claim. It
 -- skips a queue that `needs_lanes`, because it must not wait for the queue's lock while it holds a head.
 
 DO $$ BEGIN
@@ -46,7 +46,7 @@ BEGIN
          LIMIT 1;
         CONTINUE WHEN NOT FOUND OR needs_lanes(p_offer.namespace, chosen.queue, instant());
         served := served || chosen.ordinality;
-        FOR claimed IN SELECT * FROM claims_v1(
+        FOR claimed IN SELECT * FROM claims_v2(
             p_offer.namespace, chosen.queue, chosen.workflows, chosen.max, chosen.grant_hash, chosen.owner,
             chosen.ttl_ms, chosen.replay
         ) LOOP

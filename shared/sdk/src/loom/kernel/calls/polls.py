@@ -18,6 +18,22 @@ class Claims:
 
 
 @strict_dataclass
+class KindOfWork:
+    """The executions of one workflow in one group, or without a group. `workflow_key`: its `name@version`."""
+
+    workflow_key: str
+    group: str | None = None
+
+
+@strict_dataclass
+class WorkerBacklog:
+    """The steps that wait in a full worker. `priority`: their highest. `kinds`: those of that priority with many."""
+
+    priority: int = 0
+    kinds: tuple[KindOfWork, ...] = ()
+
+
+@strict_dataclass
 class ClaimRunnable(Call[Claims]):
     """Claim up to `max` runnable executions of `workflows` (`name@version`), oldest first.
 
@@ -42,6 +58,10 @@ class ClaimRunnable(Call[Claims]):
 
     `spares_expired`: leave executions whose lease has expired to their last owners. Send it for some seconds after an
     outage, because these may have results to record. It needs the gate `replay-8`.
+
+    `backlog`: claim nothing of a lower priority, and nothing of the backlog's kinds at the same priority. If nothing
+    else is runnable, claim one such execution that has a cancel request. This call never waits, and needs the gate
+    `replay-9`.
     """
 
     namespace: Namespace
@@ -57,3 +77,4 @@ class ClaimRunnable(Call[Claims]):
     tails_from: int | None = None
     cancelled: bool = False
     spares_expired: bool = False
+    backlog: WorkerBacklog | None = None

@@ -95,6 +95,7 @@ class News(TypedDict, total=False):
     limits: Sequence[Any]  # of maps: id, finished items, and the new limit
     maps: list[list[str | int]]  # the running ones: name, finished items, and all items
     tally: list[Any]  # with `maps`: of the run's own items, without those of its children
+    handed_back: bool  # the owner releases the execution next, and none of the open steps is running
     cause: list[str] | None  # in the first undo, as in `ExecutionFailed`, because the run may block before its end
 
 

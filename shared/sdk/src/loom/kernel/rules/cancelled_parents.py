@@ -41,12 +41,13 @@ def claim_unheard(view: View, call: c.ClaimRunnable, unheard: Sequence[Head], tx
 
 
 def choose_unheard(call: c.ClaimRunnable, unheard: Iterable[Head], now: Instant) -> list[Head]:
-    """Return up to `max` of these parents that the poll can run, the oldest first."""
-    return sorted((head for head in unheard if _fits(head, call, now)), key=place_in_queue)[: call.max]
+    """Return up to `max` of these parents, the oldest first. A new one would keep an `open` slot after its release."""
+    fitting = (head for head in unheard if can_hear(head, call, now) and not is_new(head))
+    return sorted(fitting, key=place_in_queue)[: call.max]
 
 
-def _fits(head: Head, call: c.ClaimRunnable, now: Instant) -> bool:
-    """A new execution would keep an `open` slot after its release."""
-    is_free = is_waiting(head) and not head.unfenced and (head.not_before or 0) <= now and not is_new(head)
+def can_hear(head: Head, call: c.ClaimRunnable, now: Instant) -> bool:
+    """Return whether a cancelled execution waits for a worker, and the poll can run the execution."""
+    is_free = is_waiting(head) and not head.unfenced and (head.not_before or 0) <= now
     is_known = head.workflow_key in call.workflows and (call.replay is None or head.replay <= call.replay)
     return is_free and is_known and head.quarantined_at is None

@@ -73,6 +73,7 @@ from loom.worker.replay.causes import list_causes
 from loom.worker.replay.child_waits import WAIT_IDS, ChildWaits
 from loom.worker.replay.children import list_with_undo, read_child_failure, settle_child
 from loom.worker.replay.leftovers import Leftovers
+from loom.worker.replay.lost_owners import LostOwners
 from loom.worker.replay.old_undos import OldUndos
 from loom.worker.replay.once import EarlierCalls, keep_question
 from loom.worker.replay.receipts import OpenReceipts
@@ -149,7 +150,7 @@ class WorkflowInstance:
         self._children: set[str] = set()  # keys of children that are started or attached
         self.left_over: set[str] = set()  # keys of children that groups didn't need at the last resume
         self._indexed = 0  # how many of the new commands are in the tables above
-        self._counted_from = Token(0)  # the first owner after the last park or eviction
+        self._lost_owners = LostOwners()
         self._misfits: dict[Sequence, StepFailed] = {}  # by MESSAGE_CONSUMED: messages that didn't fit
         self.taken_messages: message_batches.Taken = {}
         self.unfit_requests: dict[Sequence, str] = {}  # by MESSAGE_CONSUMED: the ids of requests among them
@@ -213,6 +214,8 @@ class WorkflowInstance:
         self.state.patches.seq = event.seq
         payload = self._parse(event)
         self.state.maps.observe(payload if event.kind in _WITH_PROGRESS else None)
+        if self._lost_owners.handed_back_by is not None:
+            self._lost_owners.follow_hand_back(event)
         try:
             self._dispatch(event, payload)
             if not self.done or self.loop.is_halted:  # after the return, other tasks could change the returned object
@@ -244,6 +247,8 @@ class WorkflowInstance:
                 self._mark_begun(event, payload)
             case EventKind.STEP_COMPLETED if payload["type"] not in _NO_COMMANDS:
                 self._complete_command(event, payload)
+            case EventKind.STEP_COMPLETED if "handed_back" in payload:
+                self._lost_owners.handed_back_by = event.fence
             case EventKind.STEP_FAILED:
                 self._fail_command(event, payload)
             case EventKind.MESSAGE_CONSUMED:
@@ -268,7 +273,7 @@ class WorkflowInstance:
             case EventKind.EXECUTION_RERUN:
                 self._begin_rerun(event, payload)
             case EventKind.ANNOTATED if isinstance(payload, dict) and "evicted" in payload:
-                self._reset_lost_owners(event)
+                self._lost_owners.reset(event)
             case EventKind.CANCEL_HEARD if self.rules.hears_cancels:
                 self._hear_cancel(payload)
             case EventKind.EXECUTION_CANCEL_REQUESTED if not self.rules.hears_cancels:
@@ -352,13 +357,7 @@ class WorkflowInstance:
         """Return how many owners before `own` in a row were lost while the same step was running."""
         steps = [each for each in self.commands.by_id.values() if isinstance(each.request, RunStep) and each.open]
         here = [step for step in steps if step not in self.blocked_steps and step.id not in self.routed.open]
-        return max([self._count_lost_during(step, own) for step in here], default=0)
-
-    def _count_lost_during(self, step: Command, own: Token) -> int:
-        """Count also those before a park for a rate, or a step that kills its workers could do so at each turn."""
-        if step.demand is not None:  # no attempt was under way
-            return step.lost_owners
-        return step.lost_owners + own.counter - max(step.tried_by or own, self._counted_from).counter
+        return max([self._lost_owners.count(step, own) for step in here], default=0)
 
     def repeats(self, bug: BaseException) -> bool:
         """Return whether a replay repeats this bug, or the function's reaction to it, even with fixed code.
@@ -546,7 +545,7 @@ class WorkflowInstance:
         command = self._locate(payload["command"], RunStep.TYPE, event)
         if debt := self.debts.by_step.get(command.id):
             self.debts.apply_delay(debt, event, payload)
-        command.lost_owners = self._count_lost_during(command, event.fence)
+        command.lost_owners = self._lost_owners.count(command, event.fence)
         command.tried_by = event.fence
         command.held_by, command.retry_at = payload.get("rate"), payload["until"]
         command.demand = budget_waits.Demand.parse(payload.get("budget") or "")
@@ -830,7 +829,7 @@ class WorkflowInstance:
             self._end_question(payload, event.recorded_at - self._asked_at)
         if payload.get("by") == "operator":
             self._give_up_turns()
-        self._reset_lost_owners(event)
+        self._lost_owners.reset(event)
         for group in self._settle_groups():
             if payload["wait"] in WAIT_IDS:
                 self.left_over |= self.child_waits.list_unneeded(group)
@@ -846,10 +845,6 @@ class WorkflowInstance:
         for command in self.commands.by_id.values():
             if command.open and command.wake_at is not None and name_in(command.id) != "sleep":
                 command.wake_at = Instant(command.wake_at + max(0, waited_ms))
-
-    def _reset_lost_owners(self, event: Event) -> None:
-        """Stop counting the owners before this event as lost: they parked the execution, or it was evicted."""
-        self._counted_from = event.fence.next(event.fence.epoch)
 
     def _hear_cancel(self, payload: p.CancelHeard) -> None:
         self.old_undos.is_idle = "idle" in payload

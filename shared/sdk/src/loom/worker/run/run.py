@@ -69,7 +69,8 @@ class Run:
         self._log = log = owned.log
         self._instance = owned.instance
         self._stopping = asyncio.Event()
-        self._seat = seat
+        self.head, self.seat = claimed.head, seat
+        seat.line.priority, seat.line.is_surplus, seat.line.is_closed = claimed.head.priority or 0, False, False
         announcer = Announcer(log, runtime.gates, claimed.head.replay)
         self._ends = ends = StepEnds(log, owned.instance, runtime, owned.now, blocks_on_bug=workflow.on_bug == "block")
         self._others = OtherExecutions(owned, ends)
@@ -91,6 +92,27 @@ class Run:
             self._log.retries.stop_after(self._owned.runtime.drain_ms / 1000)
         self._log.wake.set()
 
+    @property
+    def needs_others(self) -> bool:
+        """True if the execution waits for a child or a message."""
+        return self._waits.need_others
+
+    def can_leave(self) -> bool:
+        """Return whether only steps would be delayed in the queue, and no timer, message, cleanup or end.
+
+        Under older rules the next owner would take a waiting step with an undo for begun.
+        """
+        instance = self._instance
+        is_ending = instance.done or instance.unwindings.active or self._log.cancel_seq is not None
+        return instance.rules.records_waits and not is_ending and not self._waits.are_open
+
+    def set_surplus(self, is_surplus: bool) -> None:
+        """Set whether the execution goes back to its queue when its running steps have ended."""
+        if self.seat.line.is_surplus != is_surplus:
+            self.seat.line.is_surplus = is_surplus
+            self.seat.places.sort(self.seat.line)
+            self._log.wake.set()
+
     async def execute(self) -> RunResult:
         """Run the execution until it parks, ends or can't continue here. Raises only CancelledError."""
         own, result, loss = self._log.credential, RunResult.LOST, None
@@ -110,7 +132,7 @@ class Run:
         finally:
             self._owned.local.is_listening = False
             if (head := self._owned.head).parent_key is not None:
-                self._owned.runtime.host.leave(head, has_ended=self._exits.has_ended, steps_s=self._seat.steps_s)
+                self._owned.runtime.host.leave(head, has_ended=self._exits.has_ended, steps_s=self.seat.steps_s)
             self._log.close()
             self._steps.detach()
             if not self._owned.is_kept:
@@ -136,7 +158,7 @@ class Run:
                 await self._owned.replay()
                 if self._log.credential.incarnation in self._owned.runtime.rescued.by_run:
                     await self._record_rescued()
-                result = await self._exits.turn_away() if self._seat.is_admitted else None  # a trial runs steps
+                result = await self._exits.turn_away() if self.seat.is_admitted else None  # a trial runs steps
                 return await self._advance(result or await self._take_over())
             except (NonDeterminism, NotReplaySafe) as error:
                 return await self._advance(await self._exits.refuse_replay(error))
@@ -181,7 +203,7 @@ class Run:
             await once.record_verdicts(self._owned)
         if self._instance.taken_messages:
             await self._waits.end_batches()
-        return WORKING if self._seat.is_admitted else await self._pass_cancel_on()
+        return WORKING if self.seat.is_admitted else await self._pass_cancel_on()
 
     async def _pass_cancel_on(self) -> Stop:
         """Cancel the awaited children and routed steps. The cleanup waits for an owner that has a place and a slot."""
@@ -262,6 +284,8 @@ class Run:
             await log.record(event_factory.progress_made(maps.events, news))
         elif log.has_unwritten and (steps.are_busy() or not log.can_carry):
             await steps.catch_up()  # the response may report new messages or outcomes
+        elif self.seat.line.is_surplus and self.can_leave() and steps.all_wait_for_places():
+            return await self._hand_back()
         elif steps.are_busy():
             await self._wait(self._count_due_s(with_batches=True))
         elif self._keeper.due_at is not None:  # the child may need this worker, or its group's slot, to clean up
@@ -271,6 +295,12 @@ class Run:
         else:
             return await self._exits.park()
         return WORKING
+
+    async def _hand_back(self) -> Stop:
+        """Leave the waiting steps to any worker. The event shows later owners that this one wasn't lost."""
+        self.seat.close()
+        await self._log.append(event_factory.progress_made(self._instance.state.maps.events, {"handed_back": True}))
+        return Stop()
 
     def _count_due_s(self, *, with_batches: bool) -> float:
         """Return the seconds until a wait, a step or a child is due, or infinity."""

@@ -148,6 +148,13 @@ class Steps:
         """True while this worker has an attempt whose end isn't recorded."""
         return bool(self._attempted)
 
+    def all_wait_for_places(self) -> bool:
+        """Return whether steps wait for places, and no function runs. One that ignores its cancel needs no place."""
+        line = self._seat.line
+        if line.held or not line.waiters or self._attempts.outlived:
+            return False
+        return not any(attempt.has_begun for attempt in self._attempted.values())
+
     @property
     def are_pausing(self) -> bool:
         """True while a step waits for its next attempt, or for room in a budget."""

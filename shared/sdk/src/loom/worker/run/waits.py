@@ -6,6 +6,7 @@ import logging
 from collections.abc import Iterable, Iterator
 from itertools import chain
 from operator import attrgetter
+from typing import TYPE_CHECKING
 
 from loom.errors import IllegalTransition, StepFailed
 from loom.ids import Instant, Sequence
@@ -23,9 +24,11 @@ from loom.worker.run.announcing import Announcer
 from loom.worker.run.ended_children import EndedChildren
 from loom.worker.run.inbox import Inbox
 from loom.worker.run.local_children import STAY_S
-from loom.worker.run.message_batches import MessageBatch
 from loom.worker.run.open_waits import OpenWaits
 from loom.worker.run.owned_execution import OwnedExecution
+
+if TYPE_CHECKING:
+    from loom.worker.run.message_batches import MessageBatch
 
 logger = logging.getLogger("loom.worker.run")
 
@@ -56,6 +59,11 @@ class Waits:
         """A warm execution has its waits for children from the beginning. They count from when a replay has them."""
         return self.have_begun and bool(self._open or self._children.started)
 
+    @property
+    def need_others(self) -> bool:
+        """True if a wait is for a child or a message."""
+        return any(not isinstance(wait.request, Sleep) for wait in self)
+
     def __iter__(self) -> Iterator[Command]:
         return chain(self._open.values(), self._children.started.values())
 
@@ -78,6 +86,8 @@ class Waits:
             if wait.wake_at is None:
                 self.undated.append((wait, due_at))
         elif isinstance(wait.request, AwaitBatch):
+            from loom.worker.run.message_batches import MessageBatch
+
             self._batches[wait] = MessageBatch(wait, wait.request, self._log, self._runtime.limits)
 
     def date_sleeps(self) -> list[NewEvent]:

@@ -3,57 +3,124 @@
 from __future__ import annotations
 
 import asyncio
-from collections import deque
+from collections import OrderedDict
 from collections.abc import Callable
-from itertools import chain
+from dataclasses import dataclass, field
 
 from loom import metrics
 
 STUCK_S = 5.0  # for hung threads to notice that their attempt has ended, before a worker counts as stuck
 
 
-class Places:
-    """The places of one worker. Steps and claims that find none free get one in the order in which they asked.
+@dataclass(slots=True, eq=False)
+class Line:
+    """The steps of one execution that wait for places, oldest first. A claim is a line of one."""
 
-    `on_stuck` is called if hung threads have had all places for a while.
+    waiters: OrderedDict[asyncio.Future[None], None] = field(default_factory=OrderedDict)
+    since: float = 0.0  # when it was last empty, on the loop's clock
+    held: int = 0  # places that the execution's steps have got
+    priority: int = 0
+    is_surplus: bool = False  # the execution is handed back when it has no place left
+    is_closed: bool = False  # that has begun, so no step may get a place
+
+
+def _rank(line: Line) -> tuple[bool, int, int]:
+    return line.is_surplus, -line.priority, line.held
+
+
+class Places:
+    """The places of one worker.
+
+    A place that becomes free goes to the first of these (ADR 29):
+
+    1. The steps of cancelled executions, in the order in which they asked.
+    2. Claims, and executions without a place, in turns.
+    3. The execution with the highest priority, and among equals the one with the fewest places.
+    4. An execution that the worker is about to hand back.
+
+    `on_stuck` is called if hung threads have had all places for a while, `on_line` if a step begins to wait.
     """
 
-    def __init__(self, most: int, on_stuck: Callable[[], None] = lambda: None) -> None:
+    def __init__(self, most: int, on_stuck: Callable[[], None], on_line: Callable[[], None]) -> None:
         self.most = most
-        self.free = most  # 0 while the queue isn't empty
-        self._queue: deque[asyncio.Future[None]] = deque()
-        self._urgent: deque[asyncio.Future[None]] = deque()  # the front of the queue
+        self.free = most  # 0 while anything waits
+        self.has_spare = asyncio.Event()  # set when nothing has wanted a place that was put back
+        self._urgent: OrderedDict[asyncio.Future[None], Line] = OrderedDict()
+        self._first: dict[Line, None] = {}  # in the order of their turns
+        self._further: dict[Line, None] = {}
         self._hung: set[object] = set()
         self._on_stuck = on_stuck
+        self._on_line = on_line
         self._count()
 
     @property
     def is_wanted(self) -> bool:
         """True if a step or a claim is waiting for a place."""
-        return any(not waiter.done() for waiter in chain(self._urgent, self._queue))
+        return bool(self._first or self._further)
 
-    async def take(self, *, is_urgent: bool = False) -> None:
-        """Take a place. Waits until one is free and all earlier requests have theirs, or all earlier urgent ones."""
-        if self.free:
+    async def take(self, line: Line | None = None, *, is_urgent: bool = False) -> None:
+        """Take a place for a step of an execution's `line`, or else for a claim. Waits until it is their turn."""
+        if self.free and not (line and line.is_closed):
             self.free -= 1
+            if line:
+                line.held += 1
             return self._count()
-        waiter: asyncio.Future[None] = asyncio.get_running_loop().create_future()
-        (self._urgent if is_urgent else self._queue).append(waiter)
+        if line:
+            self._on_line()
+        await self._wait(line or Line(), is_urgent=is_urgent)
+
+    async def _wait(self, line: Line, *, is_urgent: bool) -> None:
+        loop = asyncio.get_running_loop()
+        waiter: asyncio.Future[None] = loop.create_future()
+        if not line.waiters:
+            line.since = loop.time()
+        line.waiters[waiter] = None
+        if is_urgent:
+            self._urgent[waiter] = line
+        self.sort(line)
         try:
             await waiter
         except asyncio.CancelledError:
-            if not waiter.cancelled():  # it got the place at the same moment
+            if waiter.cancelled():
+                self._remove(waiter, line)
+            else:  # it got the place at the same moment
+                line.held -= 1
+                self.sort(line)
                 self.put_back()
             raise
 
+    def _remove(self, waiter: asyncio.Future[None], line: Line) -> None:
+        line.waiters.pop(waiter, None)
+        self._urgent.pop(waiter, None)
+        self.sort(line)
+
+    def sort(self, line: Line) -> None:
+        """Put a line where it belongs after a change. If it stays among the same lines, it keeps its turn."""
+        own = self._further if line.held or line.is_surplus else self._first
+        for lines in (self._first, self._further):
+            if lines is own and line.waiters and not line.is_closed:
+                lines.setdefault(line)
+            else:
+                lines.pop(line, None)
+
     def put_back(self) -> None:
-        """Return a place. The next request in the queue gets it."""
-        while self._urgent or self._queue:
-            waiter = (self._urgent or self._queue).popleft()
-            if not waiter.done():
+        """Return a place, and pass it to the step or claim whose turn it is."""
+        while self._first or self._further:
+            waiter, line = self._choose()
+            if is_waiting := not waiter.done():
+                line.held += 1
+            self._remove(waiter, line)
+            if is_waiting:
                 return waiter.set_result(None)
         self.free += 1
+        self.has_spare.set()
         self._count()
+
+    def _choose(self) -> tuple[asyncio.Future[None], Line]:
+        if self._urgent:
+            return next(iter(self._urgent.items()))
+        line = next(iter(self._first), None) or min(self._further, key=_rank)
+        return next(iter(line.waiters)), line
 
     def add_hung(self, attempt: object) -> None:
         """Note that the thread of this attempt keeps its place, perhaps for ever."""
@@ -90,7 +157,8 @@ class Seat:
         self.places = places
         self._on_steps = on_steps
         self._steps: list[str] = []
-        self._waiting = 0  # steps in the queue for a place
+        self.line = Line()
+        self.is_invited = False  # the worker has claimed the execution although it was full
         self.is_urgent = False
         self.steps_s = 0.0  # for which its steps have had places
         self._taken_at = 0.0
@@ -99,7 +167,7 @@ class Seat:
 
     def count_free(self) -> int:
         """Return how many steps would get a place at once."""
-        return self.places.free + self._is_free
+        return 0 if self.line.is_closed else self.places.free + self._is_free
 
     def keep(self, wanted: bool) -> None:
         """Set whether the execution keeps its place between steps."""
@@ -112,34 +180,36 @@ class Seat:
         """Take a place for a step: the one that the execution has kept, or else wait for one."""
         if self._is_free:
             self._is_free = False
+            self.line.held += 1
         else:
-            await self._wait_for_place()
+            await self.places.take(self.line, is_urgent=self.is_urgent)
         if not self._steps:
             self._taken_at = asyncio.get_running_loop().time()
         self._steps.append(step)
-        self._report_steps()
+        if self._on_steps:
+            self._on_steps(tuple(self._steps))
 
-    async def _wait_for_place(self) -> None:
-        self._waiting += 1
-        try:
-            await self.places.take(is_urgent=self.is_urgent)
-        finally:
-            self._waiting -= 1
+    def close(self) -> None:
+        """Give no further step a place."""
+        self.line.is_closed = True
+        self.places.sort(self.line)
 
     def put_back(self, step: str) -> None:
         """Return the place of a step that has ended, or keep it for the next step.
 
         Don't keep it while own steps are in the queue. They can't get it, and all places might be kept like this.
+        Only keep a second place if nothing waits, or a map would pass all its places from item to item.
         """
         self._steps.remove(step)
         if not self._steps:
             self.steps_s += asyncio.get_running_loop().time() - self._taken_at
-        self._report_steps()
-        if self._is_kept and not self._is_free and not self._waiting:
+        if self._on_steps:
+            self._on_steps(tuple(self._steps))
+        self.line.held -= 1
+        if self.line.waiters:
+            self.places.sort(self.line)
+            self.places.put_back()
+        elif self._is_kept and not self._is_free and not (self.line.held and self.places.is_wanted):
             self._is_free = True
         else:
             self.places.put_back()
-
-    def _report_steps(self) -> None:
-        if self._on_steps:
-            self._on_steps(tuple(self._steps))

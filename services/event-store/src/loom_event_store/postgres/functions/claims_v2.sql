@@ -1,14 +1,15 @@
 -- Claim up to p_max executions without an owner, of the workflows in p_workflows (name@version), oldest first. If the
 -- same poll was sent before, return what it still owns instead. If it is sent twice at once, the advisory lock on
 -- p_grant_hash makes the second one wait. `flow_control_v1.sql` takes over if groups, priorities or a pause have a say.
+-- p_backlog is the kernel's `WorkerBacklog`, with '' for no group.
 -- Locking: candidates are read without a lock, then locked one by one if they haven't changed, and claimed together.
 -- Skips locked ones. But if it would return nothing because of that, it waits for the first of them. Nobody announces
 -- again that it is runnable. Only one poll waits for each execution, or a stuck transaction would soon use up the
 -- connections of all calls.
 
-CREATE OR REPLACE FUNCTION event_store.claims_v1(
+CREATE OR REPLACE FUNCTION event_store.claims_v2(
     p_namespace text, p_queue text, p_workflows text[], p_max integer, p_grant_hash text, p_owner text, p_ttl_ms bigint,
-    p_replay integer DEFAULT NULL, p_quarantined boolean DEFAULT false
+    p_replay integer DEFAULT NULL, p_quarantined boolean DEFAULT false, p_backlog jsonb DEFAULT NULL
 ) RETURNS SETOF event_store.heads
 LANGUAGE plpgsql VOLATILE SECURITY DEFINER
 SET search_path = event_store, pg_temp SET plan_cache_mode = force_generic_plan SET enable_seqscan = off
@@ -36,9 +37,12 @@ BEGIN
         RETURN;
     ELSIF needs_lanes(p_namespace, p_queue, now) THEN
         RETURN QUERY SELECT * FROM claim_in_turn(
-            p_namespace, p_queue, p_workflows, p_max, p_grant_hash, p_owner, p_ttl_ms, p_replay, p_quarantined, generation
+            p_namespace, p_queue, p_workflows, p_max, p_grant_hash, p_owner, p_ttl_ms, p_replay, p_quarantined, p_backlog,
+            generation
         );
         RETURN;
+    ELSIF p_backlog IS NOT NULL THEN
+        p_workflows := list_plain_workflows(p_workflows, p_backlog);
     END IF;
     LOOP
         looked := 0;

@@ -1,0 +1,33 @@
+"""The owners that were lost while a step ran, by the tokens in the log. Several show that the step kills workers."""
+
+from __future__ import annotations
+
+from loom.ids import Token
+from loom.kernel.model.events import Event
+from loom.worker.commands.commands import Command
+
+
+class LostOwners:
+    """Counts from the last park, eviction or hand-back.
+
+    After a hand-back, full workers may claim and release the execution. So the count begins with the first owner that
+    writes an event. The store itself counts the owners that are lost before that.
+    """
+
+    counted_from = Token(0)
+    handed_back_by: Token | None = None
+
+    def reset(self, event: Event) -> None:
+        """Stop counting the owners before this event as lost: they parked the execution, or it was evicted."""
+        self.counted_from, self.handed_back_by = event.fence.next(event.fence.epoch), None
+
+    def follow_hand_back(self, event: Event) -> None:
+        """Begin to count if this is the first event of a later owner."""
+        if event.fence != self.handed_back_by:
+            self.counted_from, self.handed_back_by = event.fence, None
+
+    def count(self, step: Command, own: Token) -> int:
+        """Count also those before a park for a rate, or a step that kills its workers could do so at each turn."""
+        if step.demand is not None or self.handed_back_by is not None:  # no attempt was under way
+            return step.lost_owners
+        return step.lost_owners + own.counter - max(step.tried_by or own, self.counted_from).counter

@@ -1,0 +1,76 @@
+"""The steps that wait for a worker's places. They decide what the worker claims, and what it hands back (ADR 29)."""
+
+from __future__ import annotations
+
+import asyncio
+from collections import Counter
+from collections.abc import Collection, Iterator
+from contextvars import Context
+
+from loom.ids import Namespace
+from loom.kernel import calls as c
+from loom.worker.run.run import Run
+
+REVIEW_S = 1.0  # between the searches for surplus executions; a younger line may end too soon to be worth a replay
+SURPLUS_ROUNDS = 2  # waiting steps for each place; must exceed the one round at which the worker ceases to claim
+SURPLUS_STEPS_MIN = 5  # an execution with fewer waiting steps stays
+KINDS_MAX = 100
+
+
+class Backlogs:
+    """Looks at the fan-outs among a worker's `runs`, which is a live view."""
+
+    def __init__(self, runs: Collection[Run], places: int) -> None:
+        self._runs = runs
+        self._places = places
+        self._is_review_due = False
+
+    def describe(self, namespace: Namespace) -> c.WorkerBacklog | None:
+        """Return the condition for a claim, or None if the worker takes any work."""
+        fan_outs = [run for run in self._list_fan_outs() if run.head.namespace == namespace]
+        if not fan_outs:
+            return None
+        priority, waiting = max(run.seat.line.priority for run in fan_outs), Counter[tuple[str, str | None]]()
+        for run in fan_outs:
+            if run.seat.line.priority == priority:
+                waiting[run.head.workflow_key, run.head.group] += len(run.seat.line.waiters)
+        many = (kind for kind, steps in waiting.most_common(KINDS_MAX) if steps >= self._places)
+        kinds = tuple(c.KindOfWork(workflow_key=key, group=group) for key, group in many)
+        return c.WorkerBacklog(priority=priority, kinds=kinds)
+
+    def _list_fan_outs(self) -> Iterator[Run]:
+        """Leave out those that need other executions, which the worker must go on claiming."""
+        for run in self._runs:
+            line = run.seat.line
+            if line.waiters and line.held + len(line.waiters) > 1 and not run.needs_others:
+                yield run
+
+    def review_soon(self) -> None:
+        """Look for surplus executions from now on, as long as any step waits."""
+        if not self._is_review_due:
+            self._is_review_due = True
+            asyncio.get_running_loop().call_later(REVIEW_S, self._review, context=Context())  # not that of a step
+
+    def _review(self) -> None:
+        self._is_review_due = False
+        surplus = set(self._choose_surplus(asyncio.get_running_loop().time() - REVIEW_S))
+        for run in self._runs:
+            run.set_surplus(run in surplus)
+            if run.seat.line.waiters:
+                self.review_soon()
+
+    def _choose_surplus(self, begun_by: float) -> Iterator[Run]:
+        """Yield the fan-outs behind a long line of their like.
+
+        One that was claimed for a free place also yields to other workflows and groups, because the worker couldn't
+        know its size. If no other worker takes it, this one claims it again, and then keeps it.
+        """
+        ahead = Counter[object]()
+        for run in sorted(self._list_fan_outs(), key=lambda run: run.seat.line.since):
+            line, head = run.seat.line, run.head
+            level, kind = line.priority, (line.priority, head.namespace, head.workflow_key, head.group)
+            is_behind = ahead[kind if run.seat.is_invited else level] >= SURPLUS_ROUNDS * self._places
+            if is_behind and len(line.waiters) >= SURPLUS_STEPS_MIN and line.since <= begun_by and run.can_leave():
+                yield run
+            else:
+                ahead.update(dict.fromkeys((level, kind), len(line.waiters)))
