@@ -27,7 +27,21 @@ from tools.drills.simulation.upgrades import EARLIER
 
 UPGRADES = (95, 268, 455, 324, 102, 363)
 SEEDS = sorted(
-    {*range(40), *UPGRADES, 421, 577, 636, 1129, 1486, 1689, 1833, 2153, *(mutant.seed for mutant in MUTANTS.values())}
+    {
+        *range(40),
+        *UPGRADES,
+        421,
+        577,
+        636,
+        1129,
+        1486,
+        1689,
+        1833,
+        1834,
+        2153,
+        2805,
+        *(mutant.seed for mutant in MUTANTS.values()),
+    }
 )
 ERRANDS = (Errand(after=3), Errand())  # their calls set the times of the worker's renewals
 PRINT_LOGS = """

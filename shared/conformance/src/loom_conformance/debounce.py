@@ -151,3 +151,17 @@ async def a_debounced_start_needs_fitting_members_and_its_gate(harness: Harness)
         await check_refused(Invalid, harness.store.ask(_next(first, 1, **members)))
     async with harness.gate_off(REPLAY_7):
         await check_refused(FleetBehind, harness.store.ask(first))
+
+
+@SUITE.case
+async def a_replacement_also_cancels_the_run_that_follows_an_unbegun_one(harness: Harness) -> None:
+    """I71: the unbegun run ends at once. Its follower must not take the id, and must not wait for it for ever."""
+    unbegun = await harness.start()
+    follower = await _start(harness, _first(harness, execution_id=unbegun.ref.execution_id))
+
+    newest = await harness.start(execution_id=unbegun.ref.execution_id, if_exists="replace")
+
+    for replaced in (unbegun, follower):
+        head = await replaced.ended_link.head()
+        check_equal((head.status, head.successor), ("cancelled", newest.ref.incarnation))
+    await newest.claim()

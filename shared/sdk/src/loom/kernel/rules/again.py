@@ -78,9 +78,18 @@ def _find_repeat(view: View, named: Head | None, call: c.Start) -> c.Started | N
     return started
 
 
-def _start_now(view: View, call: c.Start, tx: TxContext, ended: ChangeBuilder | None, window: Window | None) -> Change:
+def _start_now(
+    view: View,
+    call: c.Start,
+    tx: TxContext,
+    ended: ChangeBuilder | None,
+    window: Window | None,
+    follower: Head | None = None,
+) -> Change:
     changes = open_run(view, tx, call, call).with_idempotency_key(call.batch_id, digest_of(call))
     if ended is not None:
+        if follower is not None:
+            _cancel_follower(ended, follower, changes.head)
         hand_over(ended, changes)
     if window is not None:
         set_beginning(changes, window)
@@ -121,10 +130,13 @@ def _replace(old: ChangeBuilder, call: c.Start, window: Window | None = None) ->
     """Cancel the open run. One that has a cancel request already keeps it, and its time to clean up."""
     check_known_tail(old.head)
     is_over = is_unbegun(old.head)
+    follower = lock_replacement(old.view, old.head) if is_over else None
+    if follower is not None:
+        old.update_head(successor=None)  # or the end would give it the id
     if old.head.cancel_seq is None:
         request_cancel(old, "request", REPLACED, None)
     if is_over:
-        return _start_now(old.view, call, old.tx, old, window)
+        return _start_now(old.view, call, old.tx, old, window, follower)
     return old.change(_describe(add_replacement(old, call), call, created=True))
 
 
@@ -135,13 +147,17 @@ def add_replacement(old: ChangeBuilder, call: c.Start, window: Window | None = N
     changes.update_head(execution_id=ended_link_id(changes.head.ref), not_before=LAST, delay_ms=None)
     record_start(changes, call, follows={"execution": old.head.ref, "delay_ms": call.delay_ms}, window=window)
     if earlier := lock_replacement(view, old.head):
-        loser = ChangeBuilder(view, tx, earlier)
-        end(loser, EventKind.EXECUTION_CANCELLED, cancelled_payload("request", REPLACED))
-        loser.update_head(successor=changes.head.incarnation)
-        old.followers.append(loser)
+        _cancel_follower(old, earlier, changes.head)
     old.update_head(successor=changes.head.incarnation, inbox_mark=old.head.inbox_mark or BY_REQUEST)
     old.followers.append(changes)
     return changes.head
+
+
+def _cancel_follower(old: ChangeBuilder, follower: Head, winner: Head) -> None:
+    loser = ChangeBuilder(old.view, old.tx, follower)
+    end(loser, EventKind.EXECUTION_CANCELLED, cancelled_payload("request", REPLACED))
+    loser.update_head(successor=winner.incarnation)
+    old.followers.append(loser)
 
 
 def _describe(head: Head, call: c.Start, *, created: bool) -> c.Started:
