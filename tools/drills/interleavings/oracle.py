@@ -303,6 +303,7 @@ BROKE = (
     (scenarios.rerun_with_failed_child, ("start_child", 2), ("start_child", 2)),
     (scenarios.rerun_with_failed_child, ("start_child", 2), ("delete", 1)),
     (scenarios.edge_without_outcome, ("continue_as_new", 0), ("repair", 1)),  # the edge moves during its repair
+    (scenarios.last_slot_and_a_cancel, ("claim_runnable", 0), ("claim_runnable", 3)),
     (scenarios.resumed_execution, ("claim_runnable", 0), ("migrate", 0)),  # the version changes, but not the token
 )
 """Races in which a store once failed. They are run whether their order matters or not."""

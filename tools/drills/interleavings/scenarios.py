@@ -357,6 +357,14 @@ def last_slot(scenario: Scenario) -> None:
     scenario.put(it=scenario.start("a", group="g"), other=scenario.start("b", group="g"))
 
 
+def last_slot_and_a_cancel(scenario: Scenario) -> None:
+    """Cancel the younger of these two after its hand-back, so that a full worker wants the slot, too."""
+    last_slot(scenario)
+    other = scenario.executions["other"].claim(**LONG)
+    other.release()
+    other.cancel(deadline_ms=2_000_000)
+
+
 def full_group(scenario: Scenario) -> None:
     """Let one execution have the only slot of its group, while another waits for it."""
     last_slot(scenario)
