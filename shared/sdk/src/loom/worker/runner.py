@@ -12,7 +12,7 @@ from contextvars import copy_context
 from dataclasses import replace
 from functools import partial
 from random import Random, SystemRandom
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from loom.buckets.opening import Place
 from loom.client.event_store import HttpEventStore
@@ -30,6 +30,7 @@ from loom.kernel.model.store_limits import Limits
 from loom.stores.event_store import EventStore, SharedStore
 from loom.stores.surfaces import why_unguarded
 from loom.worker.event_log.gates import Gates
+from loom.worker.isolation.quarantine import Quarantine
 from loom.worker.isolation.trial import Trial, is_trial, open_trial
 from loom.worker.leases.names import WorkerName
 from loom.worker.leases.outages import Outage, take_back
@@ -55,9 +56,6 @@ from loom.worker.step_calls.forks import default_signals_in_forks
 from loom.worker.step_calls.places import Places, Seat
 from loom.worker.step_calls.threads import StepThreads
 from loom.worker.warm import DEFAULT_WARM, Warm
-
-if TYPE_CHECKING:
-    from loom.worker.isolation.quarantine import Quarantine
 
 CLAIMS_MAX = 1_000  # the most that a store returns for one poll
 WAITING_MAX = 1_000  # executions held in memory beyond `concurrency`: they wait, but can't park yet
@@ -284,8 +282,6 @@ class Worker:
         if self._name:
             await self._name.shorten_old_leases(self._store, runtime.limits.lease_min_ms)
         if runtime.tries_alone:
-            from loom.worker.isolation.quarantine import Quarantine
-
             self._quarantine = Quarantine(runtime)
             await self._quarantine.start()
         async with asyncio.TaskGroup() as tasks:
