@@ -1,4 +1,4 @@
-"""docs/recovery.md and docs/debts.md, typed against `loom dev`."""
+"""docs/recovery.md, docs/debts.md and docs/batches.md, typed against `loom dev`."""
 
 import re
 import shlex
@@ -20,10 +20,10 @@ def list_commands(page):
 
 
 @contextmanager
-def type_page(name, tmp_path):
+def type_page(name, tmp_path, code=None):
     """Run every command of the page, and check that it prints what the page shows. Then yield the server."""
     page = (DOCS / name).read_text()
-    (tmp_path / "shop.py").write_text(re.findall(r"```python\n(.*?)```", page, re.DOTALL)[-1])
+    (tmp_path / "shop.py").write_text(code or re.findall(r"```python\n(.*?)```", page, re.DOTALL)[-1])
     with loom_dev(tmp_path, "shop.py", "--port", "0") as (_, started):
         for (program, *words), shown in list_commands(page):
             if program == "loom":
@@ -55,3 +55,13 @@ def test_every_command_of_the_page_on_reruns_prints_what_it_shows(tmp_path):
         audit = loom("audit", cwd=tmp_path, LOOM_URL=started["url"])
 
     assert (again.returncode, old.stdout.count("failed, rerun"), audit.returncode) == (0, 1, 0)
+
+
+def test_every_command_of_the_page_on_batches_prints_what_it_shows(tmp_path):
+    """The page quotes its example."""
+    code = (DOCS.parent / "examples/pipeline.py").read_text()
+
+    with type_page("batches.md", tmp_path, code):
+        assert len(list((tmp_path / "stored").iterdir())) == 200
+
+    assert re.findall(r"```python\n(.*?)```", (DOCS / "batches.md").read_text(), re.DOTALL)[0] in code

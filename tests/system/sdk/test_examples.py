@@ -52,6 +52,14 @@ def test_hello_example_greets():
     assert play("hello", "hello") == "Hello, world!"
 
 
+def test_pipeline_example_stores_the_good_documents(tmp_path, monkeypatch):
+    """examples/pipeline.py runs."""
+    monkeypatch.chdir(tmp_path)
+
+    assert play("pipeline", "pipeline", "monday") is None
+    assert len(list((tmp_path / "stored").iterdir())) == 190
+
+
 def test_orders_example_charges_or_compensates(monkeypatch: pytest.MonkeyPatch):
     """examples/orders.py runs. Its warehouse fails at random, and could do so in all five attempts."""
     monkeypatch.setattr("random.random", cycle([0.0, 0.9, 0.9]).__next__)
