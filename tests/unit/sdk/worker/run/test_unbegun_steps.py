@@ -211,7 +211,31 @@ def test_no_payment_begins_if_the_response_to_its_start_reports_a_cancel():
     assert play(order, script=script) == End("cancelled", [])
 
 
+@pytest.mark.parametrize(("is_awaited", "rest"), [(False, []), (True, ["charge b", "refund b"])])
+def test_a_payment_that_gets_its_place_during_the_cleanup_waits_too(is_awaited, rest):
+    async def order(ctx):
+        first, second = pay("a", MINUTE), pay("b")
+        try:
+            await first
+        finally:
+            await do("notice")
+            if is_awaited:
+                await second
+
+    end = play(order, script=cancel_after(10), concurrency=1)
+
+    assert end == End("cancelled", ["charge a", "notice", *rest, "refund a"])
+
+
 MUTANTS = {
+    "a waiting payment passes": (
+        (Cancels, "find_late_payments", " or self._debts.is_waiting(each)", ""),
+        partial(test_a_payment_that_gets_its_place_during_the_cleanup_waits_too, False, []),
+    ),
+    "a deferred payment is forgotten": (
+        (Steps, "_record", "attempt.is_deferred", "False"),
+        partial(test_a_payment_that_gets_its_place_during_the_cleanup_waits_too, True, ["charge b", "refund b"]),
+    ),
     "a payment overtakes a reported cancel": (
         (Steps, "_must_hear_cancel", "self._log.has_unseen_cancel()", "False"),
         test_no_payment_begins_if_the_response_to_its_start_reports_a_cancel,
@@ -233,7 +257,7 @@ MUTANTS = {
         test_a_cleanup_may_wait_for_the_payment_of_another_task,
     ),
     "a shielded payment is held": (
-        (Cancels, "_find_late_payments", ", self._loop.shielded", ""),
+        (Cancels, "find_late_payments", ", self._loop.shielded", ""),
         test_a_shielded_task_pays_during_the_cleanup,
     ),
     "no wait is recorded": (

@@ -74,6 +74,7 @@ class RunningAttempt:
     variables: Context
     seat: Seat  # of the claim under which it has begun
     task: asyncio.Future[object] = field(init=False)  # for a straggler, a future with the end that the worker gave it
+    is_deferred: bool = False  # withdrawn before its beginning, until the cleanup of a cancel is over
     may_begin: asyncio.Future[None] | None = None  # if it must be announced: done when the log has its beginning
     has_begun: bool = False
     began_at: float = 0.0  # on the loop's clock

@@ -102,7 +102,7 @@ class Cancels:
         self._awaits: dict[Awaiting, None] = {}  # the open ones, oldest first
         self._stops: dict[_Stop, None] = {}
         self.is_requested = False
-        self.held: list[Command] = []  # by `let_pass`
+        self.held: list[Command] = []  # `let_pass` returns each when its wait is over
         self._calls: deque[Command] = deque()
         self._last_wait: WorkflowTask | None = None
 
@@ -257,20 +257,21 @@ class Cancels:
             return commands
         waiting_ones = sorted((*self.held, *commands), key=lambda command: command.future.number)
         passed: list[Command] = []
-        self.held, late = [], self._find_late_payments(waiting_ones)
+        self.held, late = [], self.find_late_payments(waiting_ones)
         for command in waiting_ones:
             if command.open:
                 (self.held if command in late or self.is_held(command) else passed).append(command)
         return passed
 
-    def _find_late_payments(self, commands: list[Command]) -> set[Command]:
-        """Return the new calls with an undo that wait for a cancel's cleanup, whose end will cancel their tasks."""
+    def find_late_payments(self, commands: list[Command]) -> set[Command]:
+        """Return the unbegun calls with an undo that wait for a cancel's cleanup, whose end cancels their tasks."""
         if not (self.is_requested and self._commands.rules.holds_payments):
             return set()
         payments = (each for each in commands if each.has_undo or each.id in self._debts.of_children)
-        unprotected = (each for each in payments if not (each.is_logged or each.is_spared or each.is_of_failed_saga))
+        unbegun = (each for each in payments if not each.is_logged or self._debts.is_waiting(each))
+        unprotected = (each for each in unbegun if not (each.is_spared or each.is_of_failed_saga))
         late = {each for each in unprotected if _FUNCTION.has(each.branch, self._loop.shielded)}
-        return late if late and self._has_working_cleanup() else set()
+        return late if late and (self._stops or self._has_working_cleanup()) else set()
 
     def _has_working_cleanup(self) -> bool:
         """A cleanup that only waits may wait for such a payment, unless it waits for a child of its own."""

@@ -257,7 +257,11 @@ class Steps:
 
     async def _let_begin(self) -> None:
         await self.catch_up()
-        await once.let_begin(self._owned, self._attempts.beginning.popleft())
+        attempt = self._attempts.beginning.popleft()
+        if not attempt.cancels and self._instance.cancels.find_late_payments([attempt.command]):
+            attempt.is_deferred = True
+            return self._attempts.withdraw(attempt)
+        await once.let_begin(self._owned, attempt)
 
     async def _record(self, attempt: RunningAttempt) -> None:
         step = attempt.command
@@ -278,6 +282,8 @@ class Steps:
         if is_recorded and step.open and step not in self._instance.blocked_steps:
             self._hold(step)
             self._waits.note.mark_changed()
+        elif attempt.is_deferred:
+            self._instance.cancels.held.append(step)
 
     async def admit(self) -> bool:
         """Begin the steps whose wait for a budget is over. Return whether there were any."""
