@@ -189,8 +189,15 @@ def customers_are_heard(story: s.Story, ledger: Ledger) -> Iterator[str]:
         for effect in _list_unheeded(id, at, ledger, story.places):
             step = effect.request.step
             goes_on = (id, at) in ledger.cancels and story.has(*(each for each in UNAWAITED if each.startswith(step)))
-            if not goes_on and not (step == "charge" and effect.request.order in ledger.unprotected):
+            if not goes_on and not _is_unknown_payment(effect, story, ledger):
                 yield f"a {step} of {effect.request.sale} begins {effect.began_at - at:.0f} s after the cancel"
+
+
+def _is_unknown_payment(effect: Effect, story: s.Story, ledger: Ledger) -> bool:
+    """Without an undo, Loom neither records that a step waits, nor holds it back in a task that no cancel reaches."""
+    request = effect.request
+    is_unreached = not request.has_undo and story.has("charge doubled")
+    return request.step == "charge" and (is_unreached or request.order in ledger.unprotected)
 
 
 def _list_lost(id: str, at: float, ledger: Ledger) -> list[int]:
