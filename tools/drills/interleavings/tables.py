@@ -35,8 +35,7 @@ from loom.kernel.store.change import (
     WriteSeenKey,
 )
 from loom.kernel.store.flow_control import QueueRef, WriteLimits, WriteQueue
-from loom.kernel.store.past_messages import PastMessage
-from loom.kernel.store.seen_keys import SeenKey
+from loom.kernel.store.seen_keys import PastMessage, SeenKey
 from loom.stores.memory import Rows
 from loom_event_store.storage import rows
 from loom_event_store.storage.flow_control import limit_from, state_from

@@ -25,9 +25,8 @@ from loom.kernel.model.records import Meta, StepReport, Transcript
 from loom.kernel.model.tallies import Tally, read_tally, write_tally
 from loom.kernel.store.budgets import BudgetRow, ReservationRow
 from loom.kernel.store.change import RememberMessages, WriteHint
-from loom.kernel.store.past_messages import PastMessage
 from loom.kernel.store.rates import RateRow
-from loom.kernel.store.seen_keys import SeenKey
+from loom.kernel.store.seen_keys import PastMessage, SeenKey
 
 T = TypeVar("T")
 Parameters = dict[str, Any]

@@ -20,9 +20,8 @@ from loom.kernel.model.raw_json import RawJson
 from loom.kernel.model.records import Meta, StepReport, Transcript
 from loom.kernel.rules.lists import choose_index
 from loom.kernel.store.change import ForgetTombstones, ForgetValues
-from loom.kernel.store.past_messages import PastMessage
 from loom.kernel.store.rates import RateRow
-from loom.kernel.store.seen_keys import SeenKey
+from loom.kernel.store.seen_keys import PastMessage, SeenKey
 from loom.kernel.store.view import PendingItems, StoreRow, Ts, UncheckedEdge
 from loom_event_store.storage import rows
 from loom_event_store.storage.budgets import SqlBudgetView

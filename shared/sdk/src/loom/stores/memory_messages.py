@@ -11,7 +11,7 @@ from loom.kernel.model.heads import Head, InboxMessage, Status
 from loom.kernel.model.large_values import has_references, list_digests
 from loom.kernel.rules.sizes import size_of
 from loom.kernel.store.change import LeaveMessages, MoveMessages, RememberMessages
-from loom.kernel.store.past_messages import PastMessage
+from loom.kernel.store.seen_keys import PastMessage
 from loom.stores.memory_seen_keys import SeenKeyRows
 
 _COPIED = {field.name for field in fields(PastMessage)} & {field.name for field in fields(InboxMessage)}

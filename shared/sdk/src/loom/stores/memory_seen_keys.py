@@ -11,8 +11,7 @@ from loom.kernel.model.approvals import DECISION
 from loom.kernel.model.heads import InboxMessage
 from loom.kernel.model.raw_json import encode
 from loom.kernel.store.change import RememberMessages
-from loom.kernel.store.past_messages import PastMessage
-from loom.kernel.store.seen_keys import MESSAGE, SeenKey
+from loom.kernel.store.seen_keys import MESSAGE, PastMessage, SeenKey
 
 
 class SeenKeyRows:

@@ -23,7 +23,7 @@ from loom.kernel.rules.start import record_start, start_if_absent
 from loom.kernel.rules.successors import BY_REQUEST, hand_over, open_run
 from loom.kernel.store.change import Change, TxContext
 from loom.kernel.store.digests import chain_id
-from loom.kernel.store.past_messages import PastMessage
+from loom.kernel.store.seen_keys import PastMessage
 from loom.kernel.store.view import View
 
 

@@ -8,9 +8,8 @@ from loom.kernel.model.gates import REPLAY_9
 from loom.kernel.model.heads import Head, InboxMessage
 from loom.kernel.model.large_values import has_references
 from loom.kernel.store.change import LeaveMessages, MoveMessages, TxContext, Write
-from loom.kernel.store.past_messages import PastMessage
 from loom.kernel.store.sameness import digest_value, has_digest, is_same_value
-from loom.kernel.store.seen_keys import KEPT_MS
+from loom.kernel.store.seen_keys import KEPT_MS, PastMessage
 from loom.kernel.store.view import View
 
 DIGESTS_MAX, DIGESTED_BYTES = 1_000, 4_096

@@ -20,7 +20,7 @@ from loom.kernel.rules.fence import of_chain
 from loom.kernel.rules.messages import choose_chain
 from loom.kernel.rules.past_messages import locate_message
 from loom.kernel.store.change import Change, TxContext
-from loom.kernel.store.past_messages import PastMessage
+from loom.kernel.store.seen_keys import PastMessage
 from loom.kernel.store.view import View
 
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, Protocol, Self, TypeVar, TypeVarTuple
+from typing import Protocol, Self, TypeVar, TypeVarTuple
 
 from loom.ids import Chain, ExecutionId, ExecutionRef, Incarnation, Instant, Namespace, Sequence, Token
 from loom.kernel import calls as c
@@ -19,10 +19,7 @@ from loom.kernel.store.budgets import BudgetView
 from loom.kernel.store.change import ForgetTombstones, ForgetValues
 from loom.kernel.store.flow_control import FlowControlView, Waiter
 from loom.kernel.store.rates import RateRow
-from loom.kernel.store.seen_keys import SeenKey
-
-if TYPE_CHECKING:
-    from loom.kernel.store.past_messages import PastMessage
+from loom.kernel.store.seen_keys import PastMessage, SeenKey
 
 T = TypeVar("T")
 Ts = TypeVarTuple("Ts")
