@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import json
-import sqlite3
 from collections.abc import Callable, Mapping
 from dataclasses import asdict, fields
 from functools import cache
@@ -61,11 +60,11 @@ def _make_reader(cls: type[T], columns: Mapping[str, str], **convert: Callable[[
 
     @cache
     def pick_by_place(*names: str) -> Callable[[Any], Any]:
-        """SQLite would compare each wanted name with all names of the row."""
+        """A row of SQLite is no mapping, and would compare each wanted name with all of its names."""
         return itemgetter(*map(names.index, columns.values()))
 
     def read_row(row: Row) -> T:
-        pick = pick_by_place(*row.keys()) if type(row) is sqlite3.Row else pick_by_name
+        pick = pick_by_name if hasattr(row, "get") else pick_by_place(*cast(Any, row).keys())
         values = dict(zip(columns, pick(row), strict=True))
         for name, make in convert.items():
             values[name] = defaults[name] if values[name] is None else make(values[name])
