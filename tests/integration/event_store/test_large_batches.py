@@ -5,6 +5,7 @@ import threading
 
 import pytest
 
+import loom
 from loom.kernel import calls as c
 from loom.kernel.reruns import rules
 from loom_conformance import Subject
@@ -13,6 +14,7 @@ from loom_conformance.tallies import counted
 from loom_event_store.postgres import long_decisions
 from loom_event_store.postgres.statements import Statements
 from loom_event_store.postgres.store import PostgresEventStore
+from tests.fixtures import batches
 from tests.fixtures.event_stores import migrated_database
 
 
@@ -105,3 +107,22 @@ async def test_why_reads_as_often_for_1000_parts_as_for_10(harness, monkeypatch)
 
     assert (tally.total, tally.failed, tally.causes[0].count) == (2_000, 1_000, 1_000)
     assert counts[0] == counts[1]
+
+
+@pytest.mark.exhaustive
+@pytest.mark.parametrize("kind", ["postgres", "sqlite"])
+async def test_batch_is_rerun_on_a_database(kind, postgres, tmp_path):
+    """The copy has started the first part, and the last one comes from the shelf."""
+    size = 120
+    batches.reset(down=[1, 3 * size - 2])
+    async with migrated_database(postgres) as database:
+        place = database.application if kind == "postgres" else tmp_path
+        async with loom.embedded(place, workflows=[batches.batch, batches.part]) as client:
+            await (await client.start(batches.batch.options(id="day1"), 3, size)).result()
+            batches.WORLD.down = set()
+
+            preview = (await client.rerun("day1")).preview
+
+            assert (preview.failed_items, await client.result("day1")) == (2, 3 * size)
+            assert (await client.get("day1")).tally.done == 3 * size
+    assert batches.done("download") == batches.done("store") == list(range(3 * size))

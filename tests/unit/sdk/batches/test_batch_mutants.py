@@ -7,7 +7,7 @@ import pytest
 from loom.client.reruns import apply_plan
 from loom.kernel.explain.tallies import _add_parts
 from loom.kernel.reruns import failed_items, rules, takes, undos
-from loom.kernel.reruns.effects import Effects
+from loom.kernel.reruns.effects import Effects, _split_by_task
 from loom.worker.commands.maps import Maps
 from loom.worker.commands.tallies import Items
 from loom.worker.replay.shelves import Shelf
@@ -36,6 +36,7 @@ MUTANTS = [
     (Keeper._make_failure, "(await self._log.values.read_event(old))", "old", handled("step")),
     (rules._make_plan, "- handled | named", "| named", handled("saga")),
     (undos.list_undos, '"undone_in" in start', "False", reruns.test_kept_payment_is_still_known_as_refunded),
+    (_split_by_task, "place == item or ", "", reruns.test_items_may_begin_with_different_steps),
     (Effects._list_independent, " and not failure.is_handled", "", handled("saga")),
     (
         Shelf._choose,

@@ -8,6 +8,7 @@ import pytest
 
 import loom
 from loom.kernel import calls as c
+from loom.reruns import DryReplay
 from tests.fixtures.batches import ONCE, WORLD, batch, done, fetch, make_step, part, reset, running, store, virtual
 
 fallback, refund = make_step("fallback"), make_step("refund")
@@ -285,3 +286,64 @@ async def test_part_that_was_rerun_alone_only_passes_on_its_result():
         await repair(env)
 
         assert (done("store"), (await env.client.get("day1")).tally.done) == (list(range(8)), 8)
+
+
+@loom.workflow
+async def by_turns(ctx, has_undo: bool):
+    """Run one part after the other, without a map."""
+    child = part.options(undo=make_step("drop")) if has_undo else part
+    return [await ctx.run_child(child, [first, first + 2]) for first in (0, 2, 4)]
+
+
+@pytest.mark.parametrize("has_undo", [False, True])
+@virtual
+async def test_parts_in_a_loop_are_rerun_and_not_undone(has_undo):
+    """The good part may depend on the first one, so it needs an answer."""
+    reset(down=[0, 5])
+    async with running(by_turns, has_undo) as env:
+        assert "2 failed items run again" in await repair(env, "--keep part")
+
+        assert (done("store"), done("drop")) == (list(range(6)), [])
+        assert "Nothing needs you" in await env.loom("needs")
+
+
+@virtual
+async def test_items_may_begin_with_different_steps():
+    """The failed item is the only one of its kind."""
+
+    async def item(ctx, n):
+        await store(await (fallback if n else fetch)(n))
+
+    reset(down=[0], item=item, limit=2)
+    async with running(batch, 1, 6) as env:
+        await repair(env)
+
+        assert done("store") == list(range(6))
+
+
+@pytest.mark.parametrize("options", [{"new_id": "day2"}, {"code": DryReplay(batch, part)}])
+@virtual
+async def test_fork_and_dry_replay_repeat_only_failed_items(options):
+    """A fork leaves the original's parts as they are."""
+    reset(down=[0, 7])
+    async with running(batch, 4, 2) as env:
+        WORLD.down = set()
+
+        new = (await env.client.rerun("day1", **options)).execution
+
+        assert (await env.client.result(new.execution_id), done("store")) == (8, list(range(8)))
+
+
+@pytest.mark.parametrize("verb", ["cancel", "terminate"])
+@virtual
+async def test_rerun_that_was_stopped_halfway_can_be_rerun(verb):
+    """The handled failures are still kept."""
+    reset(down=range(0, 12, 2), item=with_fallback(ATTEMPTS["step"]), limit=1)
+    async with running(batch, 3, 4) as env:
+        WORLD.down, WORLD.pause = set(), 100
+        await env.loom("rerun day1 --yes", wait=50)
+        await env.loom(f"{verb} day1", wait=600)
+
+        await repair(env)
+
+        assert (done("store"), done("primary")) == (list(range(12)), list(range(0, 12, 2)))

@@ -67,21 +67,23 @@ def _print_purged(execution: str, purged: RetentionState, session: Session) -> E
     return Exit.NOT_FOUND
 
 
-def _describe_items(why: c.Why) -> Iterator[tuple[str, str]]:
+def _describe_items(why: c.Why) -> Iterator[Block]:
     """The sentence about a completed execution already has its failed items."""
     if why.tally and why.head.status is not Status.COMPLETED:
-        yield from (("items", format_items(why.tally)), ("failed", format_causes(why.tally)))
+        fields = ("items", format_items(why.tally)), ("failed", format_causes(why.tally))
+        yield FieldsBlock(tuple((name, text) for name, text in fields if text))
 
 
 def _format_why(why: c.Why, kept: RetentionState, commands: Commands) -> Iterator[Block]:
     """Yield the sentences, and the command that ends the wait of the execution that holds up the others."""
-    fields = ("why", why.sentence), *_describe_items(why), *kept.fields, ("next", why.next)
+    fields = ("why", why.sentence), *kept.fields, ("next", why.next)
     yield FieldsBlock(tuple((name, text) for name, text in fields if text))
     way, reason = locate_culprit(why.explained)
     culprit = way[-1].head
     for_debts = (*list_debt_commands(commands, culprit), *list_debt_commands(commands, why.head))
     if lines := dict.fromkeys((*commands.list_remedies(culprit, reason, culprit.queue), *for_debts)):
         yield TextBlock("\n".join(f"      {line}" for line in lines))
+    yield from _describe_items(why)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -90,7 +90,7 @@ class Effects:
         for running in self._maps[failure.seq] if command else ():
             assert command is not None
             during = [effect for effect in effects if running in self._maps[effect.start.seq]]
-            items = {} if running in outer else _split_by_task(during, branch_in(command))
+            items = {} if running in outer else _split_by_task(during, branch_in(command), failure.item)
             if not items and (running not in outer or running.name == name_in(command)):
                 series = series_of(command)
                 items = {each.command: [each] for each in during if series_of(each.command) == series}
@@ -99,8 +99,11 @@ class Effects:
         return None, {}
 
 
-def _split_by_task(effects: list[Effect], branch: str) -> _Items:
-    """Group the effects by the tasks beside the one with this branch. Empty unless one of them begins as that does."""
+def _split_by_task(effects: list[Effect], branch: str, item: str | None) -> _Items:
+    """Group the effects by the tasks beside the one with this branch.
+
+    Empty unless the task is the recorded `item` of a map, or one of the others begins as it does.
+    """
     parts = branch.split(".")
     for depth in range(1, len(parts)):
         tasks: dict[str, list[Effect]] = defaultdict(list)
@@ -109,8 +112,8 @@ def _split_by_task(effects: list[Effect], branch: str) -> _Items:
             if len(other) > depth and other[:depth] == parts[:depth]:
                 tasks[".".join(other[: depth + 1])].append(effect)
         names = [task[0].start.name for task in tasks.values()]
-        own = tasks.get(".".join(parts[: depth + 1]))
-        if len(tasks) > 1 and names.count(own[0].start.name if own else names[0]) > 1:
+        own = tasks.get(place := ".".join(parts[: depth + 1]))
+        if len(tasks) > 1 and (place == item or names.count(own[0].start.name if own else names[0]) > 1):
             return tasks
     return {}
 

@@ -55,7 +55,7 @@ class Entry:
     """An event with its parsed payload. `child` is a child's key, and `type` that of the command.
 
     `routed`: the step whose child the event is about. Such an entry has no kind, because the step's own events count.
-    The last four members are the marks of `failed_items.py`.
+    The members from `item` on are the marks of `failed_items.py`.
     """
 
     event: Event
@@ -64,6 +64,7 @@ class Entry:
     type: str | None = None
     child: str | None = None
     routed: str | None = None
+    item: str | None = None  # the innermost item of a map that it belongs to
     fails_item: bool = False  # a failed item goes on from here, or this is the outcome of a child with such items
     is_handled: bool = False  # its item has got over this failed, cancelled or undone work
     undone_in: str | None = None  # the block that has undone this handled step

@@ -42,6 +42,7 @@ def read_marked(events: Iterable[Event]) -> list[Entry]:
         command = effects.locate_command(entry) or ""
         entry.fails_item = bool(command) and entry.has_failed_items
         if id := next((each for each in (command, *iterate_branches(branch_in(command))) if each in items), None):
+            entry.item = id
             grouped[id].append(entry)
     for id, entries in grouped.items():
         own = [by_start[entry] for entry in entries if entry in by_start]

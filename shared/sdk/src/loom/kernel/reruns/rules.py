@@ -308,6 +308,8 @@ def _make_preview(plan: _Plan, aftermath: Aftermath, forks: tuple[ExecutionId, .
     consumed = plan.selection.number(K.CHILD_OUTCOME, "key")
     waited = [child for key, child in plan.children.items() if key not in consumed]
     waited += (plan.relatives.children[each.id] for each in groups["again"] if each.id in statuses and each.is_rerun)
+    later = (plan.relatives.children[each.id] for each in groups["behind"] if each.id in statuses and each.is_rerun)
+    waited += (child for child in later if child.is_part)
     stopped = (each for each in waited if not each.is_sound and each.now.status != "removed")
     children = tuple(dict.fromkeys(chain_id(each.now.child) for each in stopped))
     parts = {chain_id(each.now.child): failed_items.count_in(each) for each in waited if each.is_part}
