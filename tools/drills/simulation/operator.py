@@ -23,6 +23,7 @@ from loom.kernel.model.gates import REPLAY_5, REPLAY_7, UNAWAITED_STEPS
 from loom.kernel.model.heads import LIVE, Status
 from loom.kernel.model.questions import is_about_key, locate_question
 from loom.kernel.model.tallies import count_failed
+from loom.kernel.text.tallies import LOST_ITEMS
 from loom.retention.erasures import Erase
 from loom_cli.frame.command import Server
 from loom_cli.running import run as run_command
@@ -205,7 +206,8 @@ class Operator:
         top = run.family if action.relatives == "parent" else run.id
         for name in names:
             self._ledger.add(Answered(execution_id=new_id or top, name=name, repeat=action.answer == "repeat"))
-        await rerun(**{action.answer or "keep": names})
+        notes = (await rerun(**{action.answer or "keep": names})).preview.notes
+        self._ledger.met_deleted |= any(LOST_ITEMS in note for note in notes)
 
     async def _rerun_failed(self, action: s.RerunFailed) -> None:
         @asynccontextmanager
