@@ -49,7 +49,7 @@ class Stage(Harness):
         super().__init__(subject, "races")
         self.connection, self.rival_store = connection, PostgresEventStore(self)
 
-    async def run(self, work, *, again=False):
+    async def run(self, work, **_):
         return await work(self.connection)
 
     def rival(self, execution):
