@@ -4,10 +4,12 @@ from dataclasses import replace
 
 import pytest
 
+from loom.kernel.debts import reasons
 from loom.kernel.reruns import cuts
 from loom.kernel.rules.debts import record_cut_off
 from loom.worker.run.cancelled_steps import CancelledSteps
 from loom.worker.run.steps import Steps
+from loom.worker.runner import Worker
 from tests.fixtures.mutants.mutant import no_op
 from tests.fixtures.mutants.patches import combine, patch_function
 from tests.fixtures.mutants.rewriting import rewrite_in_place
@@ -219,4 +221,27 @@ def test_a_refund_by_hand_that_the_deadline_cuts_off_is_listed():
     assert "a cleanup to check" in play(story).looks[-1].listed["order-1"]
     assert judge(story, play(story)) == {}
     with rewrite_in_place(record_cut_off, "head.keeps_debts", "False"):
+        assert judge(story, play(story))
+
+
+IN_CHILDREN = ("order child", "order split")
+GUARDS = {
+    "a cancel from an outage reaches the children before their next payment": (
+        Story((Order(items=2), Away(60, when="charge", first_only=True), Cancel(when="charge")), IN_CHILDREN),
+        (Worker._run_again, "claimed.head.parent_key is not None", "False"),
+    ),
+    "`loom why` names a kept payment although the run has ended its children since": (
+        Story((Order(items=2), Down("ship")), ("order lenient", "ship children")),
+        (reasons._explain_final, "any(map(read_changes, events))", "False"),
+    ),
+}
+
+
+@pytest.mark.parametrize("name", GUARDS)
+def test_a_story_needs_its_guard(name):
+    """The name says what the guard does."""
+    story, change = GUARDS[name]
+
+    assert judge(story, play(story)) == {}
+    with rewrite_in_place(*change):
         assert judge(story, play(story))

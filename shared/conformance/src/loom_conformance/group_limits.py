@@ -12,7 +12,16 @@ from loom.kernel.model.hints import NotifyResume
 from loom_conformance.case import Suite
 from loom_conformance.checks import check, check_equal, check_refused, run_concurrently
 from loom_conformance.flow import TENANT, check_polled, place, poll
-from loom_conformance.harness import FAILURE, SHORT_LEASE_MS, WORKFLOW, Execution, Harness, mint, mint_grant_secret
+from loom_conformance.harness import (
+    FAILURE,
+    FIRST_DELAY_MS,
+    SHORT_LEASE_MS,
+    WORKFLOW,
+    Execution,
+    Harness,
+    mint,
+    mint_grant_secret,
+)
 from loom_conformance.waits import message
 
 SUITE = Suite("group-limits")
@@ -413,3 +422,21 @@ async def a_cancelled_parent_is_claimed_once_beyond_its_limit(harness: Harness) 
     check_equal(await poll_cancelled(), [], "the claims after the release")
     await _limit(harness, running=1)
     await check_polled(harness, parent)
+
+
+@SUITE.case
+async def a_cancelled_parent_is_claimed_again_after_its_owner_dies(harness: Harness) -> None:
+    """I57: full workers only poll for cancels, so that poll must free the lease, too."""
+    (parent,) = await _start(harness, 1)
+    await parent.claim()
+    await parent.start_child("a")
+    await parent.park(message("mail"))
+    await parent.cancel()
+    await parent.claim(ttl_ms=SHORT_LEASE_MS)
+    await harness.pass_time(SHORT_LEASE_MS + FIRST_DELAY_MS)
+
+    claimed = await poll(harness, cancelled=True)
+    check_equal([each.ref for each in claimed], [parent.ref], "the claims")
+    await claimed[0].release()
+
+    check_equal(list(await poll(harness, cancelled=True)), [], "the claims after the release")

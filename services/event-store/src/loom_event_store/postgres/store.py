@@ -138,11 +138,11 @@ class PostgresEventStore(SqlEventStore):
     async def _decide_on(self, connection: Connection, call: c.Call[Any]) -> Change | Refusal:
         if isinstance(call, c.ClaimRunnable):
             assert coverage.POLL.covers(call), "the poll has a new member: use it in claims.py, and list it in POLL"
-            if call.cancelled:
-                return await claim_cancelled(connection, call, self._limits, self._incarnations)
             if self._sweep_limiter.take((call.namespace, call.queue)):
                 self._sweep_limiter.forget()
                 await free_expired(connection, call, ContextSource(self._limits, self._incarnations))
+            if call.cancelled:
+                return await claim_cancelled(connection, call, self._limits, self._incarnations)
             claims = await claim_runnable(connection, call)
             if call.backlog and may_take_cancelled(call, claims):
                 return await claim_despite_backlog(connection, call, self._limits, self._incarnations)

@@ -21,7 +21,7 @@ SELECT * FROM heads
 
 -- name: unheard_parents
 -- Parents with an open child, and without a claim since their cancel request. As joins, the subqueries might read whole
--- tables (H56).
+-- tables (H56). `is_unheard` explains the delay.
 SELECT * FROM (
     SELECT * FROM own.heads
      WHERE namespace = :namespace AND queue = :queue
@@ -31,7 +31,7 @@ SELECT * FROM (
  WHERE (SELECT 1 FROM own.edges
          WHERE parent_head = h.head AND parent_incarnation = h.incarnation AND status = 'open' LIMIT 1) IS NOT NULL
    AND (SELECT 1 FROM own.grants
-         WHERE head = h.head AND rule = 'claim'
+         WHERE head = h.head AND rule = 'claim' AND h.delay_ms IS NULL
            AND token > (SELECT fence FROM own.events WHERE head = h.head AND seq = h.cancel_seq) LIMIT 1) IS NULL;
 
 -- name: waiting_cancels

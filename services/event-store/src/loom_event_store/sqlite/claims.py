@@ -43,9 +43,9 @@ def decide_claims(at: Snapshot, call: c.ClaimRunnable) -> Change:
     held = list_still_held(at.view, call, _list_granted(at, call), at.tx)
     if held.items:
         return Change((), held)
+    apply(at.statements, free(list_unspared(call, _find_lost(at, call, FREED_MAX)), at.tx).writes)
     if call.cancelled:
         return claim_unheard(at.view, call, _find_unheard(at, call), at.tx)
-    apply(at.statements, free(list_unspared(call, _find_lost(at, call, FREED_MAX)), at.tx).writes)
     change = _claim_in_order(at, call)
     if not (call.backlog and backlogs.may_take_cancelled(call, change.answer)):
         return change

@@ -707,15 +707,15 @@ class MemoryEventStore:
             return Change((), held)
         queue = QueueRef(call.namespace, call.queue)
         queued = [head for head in self.rows.list_for_polls() if (head.namespace, head.queue) == queue]
-        if call.cancelled:
-            unheard = (head for head in queued if head.status in LIVE and is_unheard(self.rows, head))
-            return claim_unheard(self.rows, call, choose_unheard(call, unheard, tx.now), tx)
         self.commit(free(list_unspared(call, queued), tx))
+        freed = (self.rows.heads[head.row_id] for head in queued)
+        if call.cancelled:
+            unheard = (head for head in freed if head.status in LIVE and is_unheard(self.rows, head))
+            return claim_unheard(self.rows, call, choose_unheard(call, unheard, tx.now), tx)
         change = self._claim_in_order(call, queue, tx)
         if not (call.backlog and backlogs.may_take_cancelled(call, change.answer)):
             return change
         self.commit(change)
-        freed = (self.rows.heads[head.row_id] for head in queued)
         return backlogs.claim_cancelled(self.rows, call, backlogs.choose_cancelled(call, freed, tx.now), tx)
 
     def _claim_in_order(self, call: c.ClaimRunnable, queue: QueueRef, tx: TxContext) -> Change:

@@ -156,6 +156,7 @@ class Worker:
         self._declarations = {
             each: Declaration(self._store, each, queue, self._workflows.values()) for each in self._namespaces
         }
+        self._claiming_cancelled = {namespace: asyncio.Lock() for namespace in self._namespaces}
         self._outages = {each: Outage() for each in self._namespaces}
         self._runs: dict[asyncio.Task[None], Run] = {}
         self._backlogs = Backlogs(self._runs.values(), concurrency)
@@ -399,18 +400,26 @@ class Worker:
 
     async def _pass_cancels_on(self, namespace: Namespace, runtime: WorkerRuntime) -> None:
         """Claim cancelled parents while this worker is full or holds slots. Their own children may hold them up."""
-        claims = c.Claims(items=())
         while await self._wait_unless_stopping(self._is_crowded.wait()):
-            await self._pause(CANCELS_MS / 10 if claims.items else CANCELS_MS)
+            await self._pause(CANCELS_MS)
             if self._stopping.is_set():
                 return
             if self._places.free and not self._grouped:
                 self._is_crowded.clear()
-            elif self._gates.has_replay_8:
+            else:
+                await self._claim_cancelled(namespace, runtime)
+
+    async def _claim_cancelled(self, namespace: Namespace, runtime: WorkerRuntime) -> None:
+        """Return when no cancelled parent is left, and the last ones have had a moment to cancel their children."""
+        async with self._claiming_cancelled[namespace]:
+            while self._gates.has_replay_8 and not self._stopping.is_set():
                 requested_at = asyncio.get_running_loop().time()
                 claims = await self._poll(namespace, CANCELS_MAX, wait_ms=0, cancelled=True)
+                if not claims.items:
+                    return
                 for claimed in claims.items:
                     await self._dispatch(claimed, requested_at, runtime, Seat(self._places, is_admitted=False))
+                await self._pause(CANCELS_MS / 10)
 
     async def _claim_for_free_places(self, namespace: Namespace, runtime: WorkerRuntime) -> None:
         """Poll for the namespace's share of the free places, and wait for work.
@@ -551,7 +560,7 @@ class Worker:
                 seat.keep(False)
                 await self._quarantine.try_alone(claimed)
             elif run.has_lapsed and not is_trial():  # the worker of a trial watches its lease
-                await self._run_again(claimed, replace(runtime, tries_alone=False), seat)
+                await self._run_again(claimed, runtime, seat)
             if self._name:  # not after a cancel, which leaves the lease for the name's next worker to shorten
                 self._name.forget(claimed.credential)
         finally:
@@ -568,7 +577,10 @@ class Worker:
             claimed, requested_at = taken
             if claimed.head.workflow_key != lost.head.workflow_key:  # an operator has given it another version
                 return await self._release(claimed, None)
-            run = Run(self._workflows[lost.head.workflow_key], claimed, requested_at, runtime, seat)
+            if claimed.head.parent_key is not None:  # a cancel from the outage must arrive before the next payment
+                await self._claim_cancelled(claimed.head.namespace, runtime)
+            workflow = self._workflows[lost.head.workflow_key]
+            run = Run(workflow, claimed, requested_at, replace(runtime, tries_alone=False), seat)
             run.follow(self._runs[task])
             self._runs[task] = run
             if self._stopping.is_set():

@@ -66,11 +66,13 @@ def _explain_open(view: View, head: Head) -> Iterator[Reason]:
 
 
 def _explain_final(view: View, head: Head) -> Iterator[Reason]:
-    """Name the payments of a workflow that has returned after a failure. Its worker has recorded them last."""
+    """Name the payments of a workflow that has returned after a failure. Its worker records them at the return."""
     events = view.last_events(head.row_id, LAST_EVENTS)
-    if events and events[-1].kind not in TERMINAL_KINDS:  # an operator has acted since
-        events = view.last_events(head.row_id, EVENTS_READ)
-    changes = (change for event in events for change in read_changes(event))
+    if any(map(read_changes, events)) or (events and events[-1].kind not in TERMINAL_KINDS):
+        events = view.last_events(head.row_id, EVENTS_READ)  # the run may have unwound since, or an operator has acted
+    copied = max((event.fence for event in events if event.kind == K.EXECUTION_RERUN), default=0)
+    own = (event for event in events if event.fence > copied and event.kind != K.STEP_STARTED)
+    changes = (change for event in own for change in read_changes(event))
     if final := [each for each in changes if each["state"] == DebtState.FINAL and each.get("reason")]:
         names = format_tally(name_in(each["step"]) for each in final)
         text = f"has returned after {final[0]['reason']} failed, and has kept {names}"

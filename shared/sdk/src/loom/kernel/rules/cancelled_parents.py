@@ -22,12 +22,16 @@ SEARCHED_MAX = 2_000
 
 
 def is_unheard(view: View, head: Head) -> bool:
-    """Return whether a parent has open children, and no claim since its cancel request. See `unheard_parents`."""
+    """Return whether a parent has open children, and no claim since its cancel request. See `unheard_parents`.
+
+    A claim whose lease has expired doesn't count. It leaves a delay, if only of 0, which a plain release clears.
+    """
     if head.cancel_seq is None:
         return False
     (request,) = view.events(head.row_id, head.cancel_seq, 1)
     was_claimed = any(grant.rule == "claim" and grant.token > request.fence for grant in view.grants(head.row_id))
-    return not was_claimed and any(not edge.ended for edge in view.edges_of_parent(head.ref))
+    is_heard = was_claimed and head.delay_ms is None
+    return not is_heard and any(not edge.ended for edge in view.edges_of_parent(head.ref))
 
 
 def claim_unheard(view: View, call: c.ClaimRunnable, unheard: Sequence[Head], tx: TxContext) -> Change:
