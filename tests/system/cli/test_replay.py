@@ -172,7 +172,7 @@ async def test_each_kind_of_finding_has_its_line(desk):
     }
     assert groups["loop"]["place"]["function"] == "order"
     assert (ran.exit, ran.document["counts"]["fits"], ran.document["starts"]) == (1, 3, {"step load": 1})
-    assert ran.document["patches"] == [{"name": "ahead", "old_branch": [], "can_go": False}]
+    assert ran.document["patches"] == [{"name": "ahead", "old_branch": [], "can_go": False, "failed_items": []}]
     assert (without_codec.exit, without_codec.out.splitlines()[-1]) == (1, "11 weren't checked")
     assert "--codec" in without_codec.out
     assert "foreign: the code lacks this workflow" in without_codec.out
@@ -217,7 +217,7 @@ async def test_executions_that_go_on_during_the_rehearsal(desk):
     assert (ran.exit, ran.document["moved"], list(ran.document["not_moved"])) == (1, ["chain"], ["grows"])
     assert ran.document["counts"]["skipped"] == 1
     assert "no worker has order@2" in ran.err
-    assert ran.document["patches"] == [{"name": "ahead", "old_branch": [], "can_go": True}]
+    assert ran.document["patches"] == [{"name": "ahead", "old_branch": [], "can_go": True, "failed_items": []}]
     assert ((await client.get("chain")).link, (await client.get("chain")).code_version) == (2, "2")
 
 
@@ -329,3 +329,30 @@ async def test_another_order_in_the_source_is_found_wherever_it_would_block(desk
     assert "the arguments of step pay: `source` may reach the wrong parameter" in ran.out
     assert "Verdict has changed since source = 1 was stored: give the old members their old values" in ran.out
     assert re.findall(r"set the schedule (\w+) again", ran.err) == ["rent"]
+
+
+BATCH = """
+import loom
+
+@loom.step(raises=[KeyError])
+async def parse(name: str) -> int:
+    return {"good": 1}[name]
+
+@loom.workflow
+async def part(ctx, name: str) -> None:
+    async def handle(name):
+        pass
+        await parse(name)
+
+    await ctx.map(handle, [name], on_error="collect")
+"""
+
+
+async def test_patch_stays_while_failed_items_need_it(desk):
+    """A completed batch without failed items needs no patch."""
+    await start(desk, write(BATCH)["part"], "good", "bad")
+    write(BATCH.replace("pass", 'if ctx.patched("scan"): await parse("good")'))
+
+    ran = await desk("replay", "orders.py")
+
+    assert "patch scan: keep it until you have rerun the failed items of bad\n" in ran.out

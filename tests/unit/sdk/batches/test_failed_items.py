@@ -153,7 +153,7 @@ async def test_item_that_leaves_its_fallback_asks_first():
 
         await env.loom("rerun day1 --yes", wait=60)
 
-        assert "is new to an item that has handled a failure" in await env.loom("why day1")
+        assert "is new to an item that had finished" in await env.loom("why day1")
         assert done("ship") == []
 
 

@@ -1,6 +1,7 @@
 """Failed items are counted by cause and shown everywhere, and too many of them stop their map."""
 
 import asyncio
+import re
 
 import pydantic
 import pytest
@@ -111,6 +112,31 @@ async def test_map_past_its_threshold_blocks_until_a_resume():
         await env.loom("resume day1", wait=60)
         await env.loom("rerun day1 --yes", wait=60)
         assert done("download") == done("store") == list(range(30))
+
+
+@virtual
+async def test_one_command_resumes_all_blocked_parts():
+    """No item counts as running meanwhile."""
+    reset(down=range(20), limit=2, max_failures=3)
+    async with running(batch, 2, 10) as env:
+        why, command, WORLD.down = await env.loom("why day1"), "resume --blocked --workflow part", set()
+        assert command in why
+        assert command in await env.loom("needs")
+        assert "running" not in why
+
+        await env.loom(command, wait=60)
+
+        assert (await env.client.get("day1")).status == "completed"
+
+
+@virtual
+async def test_labels_name_the_failed_items_of_a_large_part():
+    """The failures lie far from both ends of the log."""
+    reset(down=range(300, 700, 10), item=lambda ctx, n: fetch.options(label=f"doc-{n}")(n))
+    async with running(part, [0, 1000]) as env:
+        shown = await env.loom("show day1 --all")
+
+        assert re.findall(r"fetch: doc-(\d+) failed ConnectionError", shown) == list(map(str, range(300, 700, 10)))
 
 
 @virtual

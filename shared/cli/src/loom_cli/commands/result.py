@@ -19,6 +19,7 @@ from loom.kernel import calls as c
 from loom.kernel.model import payloads
 from loom.kernel.model.events import Event
 from loom.kernel.model.heads import Head, Status
+from loom.kernel.model.questions import locate_question
 from loom.kernel.model.raw_json import NULL, RawJson
 from loom.kernel.rules.fence import require_not_deleted
 from loom.kernel.text.events import format_event, format_wait, why_blocked
@@ -116,6 +117,14 @@ def _print_end(output: Output, result: WaitResult, outcome: RawJson) -> None:
         output.hint(output.commands.format("show", head.execution_id))
     else:
         output.note(f"loom: {head.execution_id} is blocked: {why_blocked(head.waits)}")
+        _suggest_resume(output, head)
+
+
+def _suggest_resume(output: Output, head: Head) -> None:
+    if name := locate_question(head.waits):
+        for answer in ("keep", "repeat"):
+            output.hint(output.commands.format("resume", head.execution_id, **{answer: name}))
+    else:
         others = "or loom undo" if head.undos_ahead else "or loom fail, cancel, terminate"
         output.hint(output.commands.format("resume", head.execution_id), others)
 

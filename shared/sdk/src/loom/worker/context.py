@@ -627,7 +627,7 @@ class Context:
         branch, patches = self._commands.branch(of_ids=True), self._state.patches
         if ran is not None:
             patches.recognise(check_name(name), ran if isinstance(ran, str) else ran.name, branch, self._commands.by_id)
-        return patches.decide(check_name(name))
+        return patches.decide_for_user(check_name(name), is_in_map=self._state.maps.is_inside(branch))
 
     def unchecked(self) -> AbstractContextManager[None]:
         """Allow calls that Loom would report as mistakes: `with ctx.unchecked(): started = time.monotonic()`.

@@ -14,7 +14,7 @@ from loom.kernel import calls as c
 from loom.kernel.model.heads import Head, Status
 from loom.kernel.model.routed_steps import read_route
 from loom.stores.event_store import EventStore
-from loom_cli.commands.replay.logs import list_open_heads
+from loom_cli.commands.replay.logs import list_open_heads, list_with_failed_items
 from loom_cli.commands.replay.processes import NotImported, Replayer
 from loom_cli.commands.replay.replay_check import ReplayCheck, choose_workflow
 from loom_cli.commands.replay.report import Report
@@ -91,11 +91,14 @@ async def _check_code(
     check = ReplayCheck(store, replayers[: 1 + len(heads) // LOGS_PER_PROCESS], code.workflows, codec, moves=args.move)
     with output.progress(lines=False) as show:
         findings = await check.check_all(heads, show)
+        names = {WorkflowKey.parse(key)[0] for key in code.workflows} if code.patches and args.queue is None else ()
+        ended = [head for name in names for head in await list_with_failed_items(store, args.namespace, name)]
+        batches = await ReplayCheck(store, replayers[:1], code.workflows, codec, moves=False).check_all(ended, show)
     async for warning in list_unfit_schedules(store, args.namespace, args.queue, replayers[0], code.workflows, codec):
         output.warn(warning)
     # A routed step counts as a part of its caller, unless the stored call doesn't fit.
     shown = [each for each in findings if not read_route(each.head.parent_key) or each.verdict.result is Result.DIFFERS]
-    return Report(shown, code.patches, is_whole=args.queue is None)
+    return Report(shown, code.patches, is_whole=args.queue is None, batches=batches)
 
 
 async def _read_one(args: Namespace, store: EventStore, workflows: Sequence[str]) -> Head:

@@ -10,10 +10,12 @@ from loom.ids import Sequence
 from loom.kernel import calls as c
 from loom.kernel.model.events import Event, kind_of
 from loom.kernel.model.heads import LIVE, Head, Status
+from loom.kernel.model.tallies import count_failed
 from loom.stores.event_store import EventStore
 from loom_cli.commands.list import iterate_heads
 from loom_cli.frame.values import open_values
 
+ENDED_SEARCHED, ENDED_REPLAYED = 2_000, 100  # for each workflow
 RUNS_MAX = 5  # how often to follow a chain that continues while it is read
 
 
@@ -29,6 +31,16 @@ async def list_open_heads(store: EventStore, namespace: str) -> list[Head]:
             break
         heads[head.execution_id] = head
     return list(heads.values())
+
+
+async def list_with_failed_items(store: EventStore, namespace: str, workflow: str) -> list[Head]:
+    """Return the oldest executions with failed items that can be rerun, among the workflow's latest ended ones."""
+    heads: list[Head] = []
+    async for head, _ in iterate_heads(store, namespace, ("completed", "failed", "cancelled"), workflow=workflow):
+        heads.append(head)
+        if len(heads) == ENDED_SEARCHED:
+            break
+    return [head for head in heads if count_failed(head.tally) and head.is_rerunnable][-ENDED_REPLAYED:]
 
 
 async def read_newest_run(store: EventStore, head: Head) -> tuple[Head, list[Event]]:

@@ -36,17 +36,27 @@ class SimilarFindings:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PatchUse:
-    """The executions that take the old branch of a patch. `can_go`: there are none, and all were checked."""
+    """The executions that take the old branch of a patch. `can_go`: there are none, and all were checked.
+
+    `failed_items`: the ended executions whose rerun needs the old branch. These keep the patch, too.
+    """
 
     name: str
     old_branch: tuple[str, ...]
     can_go: bool
+    failed_items: tuple[str, ...]
 
 
 class Report:
-    """`patches`: the names in the source. `is_whole`: the findings cover all open executions of the workflows."""
+    """`patches`: the names in the source. `is_whole`: the findings cover all open executions of the workflows.
 
-    def __init__(self, findings: Sequence[Finding], patches: Iterable[str], *, is_whole: bool) -> None:
+    `batches`: the findings about ended executions with failed items, which only count for the patches.
+    """
+
+    def __init__(
+        self, findings: Sequence[Finding], patches: Iterable[str], *, is_whole: bool, batches: Sequence[Finding] = ()
+    ) -> None:
+        self._batches = batches
         self.findings = findings
         self.stops_deploy = any(finding.verdict.result.stops_deploy for finding in findings)
         self._counts = Counter(finding.verdict.result for finding in findings)
@@ -57,8 +67,11 @@ class Report:
         self._patches = [self._trace_patch(name, is_sure=is_whole and not self.stops_deploy) for name in names]
 
     def _trace_patch(self, name: str, *, is_sure: bool) -> PatchUse:
-        old = tuple(each.head.execution_id for each in self.findings if each.verdict.patches.get(name) is False)
-        return PatchUse(name=name, old_branch=old, can_go=is_sure and not old)
+        old, ended = (
+            tuple(each.head.execution_id for each in findings if each.verdict.patches.get(name) is False)
+            for findings in (self.findings, self._batches)
+        )
+        return PatchUse(name=name, old_branch=old, can_go=is_sure and not old and not ended, failed_items=ended)
 
     def as_document(self) -> dict[str, Any]:
         """Return the report for --json, which names all executions."""
@@ -132,6 +145,8 @@ def _format_group(group: SimilarFindings) -> Iterator[str]:
 def _format_patch(patch: PatchUse) -> str | None:
     if patch.old_branch:
         return f"patch {patch.name}: {len(patch.old_branch):,} on the old branch: {_name_some(patch.old_branch)}"
+    if patch.failed_items:
+        return f"patch {patch.name}: keep it until you have rerun the failed items of {_name_some(patch.failed_items)}"
     advice = "you can remove it once all workers have the patch"
     return f"patch {patch.name}: no open execution is on the old branch; {advice}" if patch.can_go else None
 

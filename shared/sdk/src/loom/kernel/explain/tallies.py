@@ -1,4 +1,4 @@
-"""The items of a batch: those of the execution, of its completed children, and of its running descendants."""
+"""The items of a batch: those of the execution, of its completed children, and of its other descendants."""
 
 from __future__ import annotations
 
@@ -20,12 +20,16 @@ DEPTH_MAX = 3  # generations of descendants
 RUNNING_MAX = 200  # in each generation; the items of further children are estimated
 
 _STATUSES = (Status.RUNNING, Status.PARKED, Status.PENDING)
+_STOPPED = (Status.FAILED, Status.CANCELLED)  # such children only count once their parent has stopped, too
 
 
 def count_items(view: OriginView, head: Head, mapped: int) -> Tally | None:
     """Return the tally, or None if nothing is counted. `mapped`: the size of the execution's running map, or 0."""
-    if head.status not in LIVE or not rules_of(head.replay_rules).counts_items:
+    if head.status not in (*LIVE, *_STOPPED) or not rules_of(head.replay_rules).counts_items:
         return head.tally
+    if head.ended:
+        events = view.last_events(head.row_id, map_progress.EVENTS_READ)
+        mapped = next((each.total or 0 for event in events[::-1] for each in map_progress.list_progress([event])), 0)
     return _count_generation(view, [head], DEPTH_MAX, mapped)[head.incarnation]
 
 
@@ -43,23 +47,29 @@ def _count_generation(
     """Count with three reads for each generation."""
     runs, share = tuple(head.incarnation for head in heads), RUNNING_MAX // len(heads) + 1
     own, ended = view.last_progress(tuple(head.row_id for head in heads)), view.child_tallies(runs)
-    live = view.newest_children(heads[0].namespace, runs, _STATUSES, share) if depth else ()
-    chosen = sorted(live, key=lambda child: (_STATUSES.index(child.status), child.row_id))[:RUNNING_MAX]
+    stopped = {head.incarnation for head in heads if head.ended}
+    statuses = (*_STATUSES, *_STOPPED) if stopped else _STATUSES
+    found = view.newest_children(heads[0].namespace, runs, statuses, share) if depth else ()
+    others = [child for child in found if not child.ended or child.parent_incarnation in stopped]
+    chosen = sorted(others, key=lambda child: (statuses.index(child.status), child.row_id))[:RUNNING_MAX]
     below = _count_generation(view, chosen, depth - 1) if chosen else {}
     parts: defaultdict[Incarnation | None, list[Tally | None]] = defaultdict(list)
-    for parent, tally in (*ended, *((child.parent_incarnation, below.get(child.incarnation)) for child in live)):
+    for parent, tally in (*ended, *((child.parent_incarnation, below.get(child.incarnation)) for child in others)):
         parts[parent].append(tally)
-    waiting = {child.parent_incarnation for child in live}
+    waiting = {child.parent_incarnation for child in others}
+    with_parts = {child.parent_incarnation for child in others if below.get(child.incarnation)}
     return {
-        run: _add_parts(_read_own(own.get(head.row_id, NULL)), parts[run], mapped, is_waiting=run in waiting)
+        run: head.tally
+        if head.ended and head.tally and run not in with_parts
+        else _add_parts(_read_own(head, own.get(head.row_id, NULL)), parts[run], mapped, is_waiting=run in waiting)
         for run, head in zip(runs, heads, strict=True)
     }
 
 
-def _read_own(payload: RawJson) -> Tally | None:
+def _read_own(head: Head, payload: RawJson) -> Tally | None:
     with suppress(ValueError, RecursionError):
-        if isinstance(form := payload.parse(), dict):
-            return read_tally(form.get("tally"))
+        if isinstance(form := payload.parse(), dict) and (tally := read_tally(form.get("tally"))):
+            return replace(tally, running=0) if head.ended or head.display_status == "blocked" else tally
     return None
 
 

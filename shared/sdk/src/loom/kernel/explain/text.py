@@ -19,7 +19,7 @@ from loom.kernel.text.budgets import is_spent
 from loom.kernel.text.commands import needs_new_code
 from loom.kernel.text.debts import format_number
 from loom.kernel.text.missed_messages import format_message, format_never_read, format_unanswered
-from loom.kernel.text.tallies import RERUN_ADVICE, format_causes, format_failed
+from loom.kernel.text.tallies import NEW_WORK, NEW_WORK_ADVICE, RERUN_ADVICE, format_causes, format_failed
 from loom.kernel.text.times import show_duration, show_second
 
 MESSAGES_SHOWN = 20
@@ -244,12 +244,7 @@ def format_next(head: Head, reason: Reason, now: Instant, parents: Sequence[Head
     times = [(at, each.execution_id) for each in parents for at in (each.wake_at, each.deadline_at) if at and at > now]
     match reason.code:
         case "blocked" if reason.key:
-            if is_about_key(head.waits):
-                return (
-                    f"Keep the old idempotency key of {reason.key} if its effect may still stand. "
-                    "With a new key, the effect happens again."
-                )
-            return f"Keep the old result of {reason.key} if it is still right. Otherwise repeat the work."
+            return _advise_on_question(head, reason)
         case "blocked" if needs_new_code(reason):
             return AFTER_MISMATCH + " To give the execution up instead, run its undos." * bool(head.undos_ahead)
         case "blocked" if head.undos_ahead:
@@ -350,6 +345,17 @@ def format_next(head: Head, reason: Reason, now: Instant, parents: Sequence[Head
         case "owned":
             return f"If {reason.owner} dies, another worker takes over."
     return _NEXT.get(reason.code, "")
+
+
+def _advise_on_question(head: Head, reason: Reason) -> str:
+    if NEW_WORK in (reason.detail or ""):
+        return NEW_WORK_ADVICE
+    if is_about_key(head.waits):
+        return (
+            f"Keep the old idempotency key of {reason.key} if its effect may still stand. "
+            "With a new key, the effect happens again."
+        )
+    return f"Keep the old result of {reason.key} if it is still right. Otherwise repeat the work."
 
 
 def advise_on_debts(cause: Cause) -> Iterator[str]:

@@ -282,6 +282,7 @@ class ExecutionRerun(Answers):
     undone: NotRequired[list[str]]  # the ids of the steps that were undone, and so run again without a question
     unsure: NotRequired[list[str]]  # the keys of steps that may have had their effect; the run asks before they change
     settled: NotRequired[list[str]]  # those of steps whose doubt was dismissed; the run asks before it uses them
+    finished: NotRequired[list[str]]  # the items with a result, named as in `ItemsCounted`; they ask before new work
     outdated: NotRequired[list[str]]  # the keys of approvals that the workflow must ask again under a new key
 
 

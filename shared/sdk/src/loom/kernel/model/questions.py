@@ -23,7 +23,7 @@ def describe_question(waits: Iterable[Wait]) -> str | None:
     """Return why a blocked rerun asks, with the command's name and without the flags that answer it, or None."""
     for wait in waits:
         if isinstance(wait, OperatorWait) and (name := locate_question([wait])):
-            return wait.operator.reason.partition(": resume with --keep")[0].replace(wait.operator.at or name, name, 1)
+            return wait.operator.reason.partition(": resume with --")[0].replace(wait.operator.at or name, name, 1)
     return None
 
 

@@ -68,7 +68,15 @@ def choose_cut(
             raise Invalid(f"{head.execution_id} has completed, and no step has failed: name the step to start at")
     changed = (entry.seq for entry in log if entry.is_end and entry.command in replaced)
     turn = min(wanted.seq, end, _locate_cancel(head, log) or end, *changed)
-    return _avoid_undos(log, Cut(turn, wanted.start_at, turn), replaced, lost, {*named, *settled})
+    cut = Cut(turn, wanted.start_at, turn)
+    if start_at is None and not replaced and (item := locate_failed_item(log, turn)):
+        cut = Cut(item.seq, item.command or item.child, item.seq)
+    return _avoid_undos(log, cut, replaced, lost, {*named, *settled})
+
+
+def locate_failed_item(log: Sequence[Entry], before: int) -> Entry | None:
+    """Return the first entry before this event from which a failed item goes on."""
+    return next((entry for entry in log[: before - 1] if entry.fails_item), None)
 
 
 def _avoid_undos(

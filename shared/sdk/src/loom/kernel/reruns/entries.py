@@ -68,7 +68,6 @@ class Entry:
     fails_item: bool = False  # a failed item goes on from here, or this is the outcome of a child with such items
     is_handled: bool = False  # its item has got over this failed, cancelled or undone work
     undone_in: str | None = None  # the block that has undone this handled step
-    recovered_item: str | None = None  # the branch of its item, if that has got over something and has a result
 
     def read(self, shape: builtins.type[_Payload]) -> _Payload:
         """Return the payload for the type checker, as the class in `payloads.py` that belongs to its kind."""

@@ -11,12 +11,13 @@ from dataclasses import replace
 from math import inf
 
 from loom.kernel.model import payloads as p
-from loom.kernel.model.command_ids import branch_in, iterate_branches
+from loom.kernel.model.command_ids import branch_in, iterate_branches, series_of
 from loom.kernel.model.events import Event
 from loom.kernel.model.events import EventKind as K
 from loom.kernel.model.heads import Head
 from loom.kernel.model.tallies import count_failed, read_tally
 from loom.kernel.reruns.causes import read_error
+from loom.kernel.reruns.cuts import locate_failed_item, locate_failure
 from loom.kernel.reruns.effects import Effect, Effects
 from loom.kernel.reruns.entries import NAMES_SHOWN, SAGA, Entry, read_entries
 from loom.kernel.reruns.failed_children import can_go_on
@@ -26,7 +27,7 @@ from loom.kernel.store.digests import chain_id
 from loom.kernel.text.tallies import LOST_ITEMS
 
 
-def read_marked(events: Iterable[Event]) -> list[Entry]:
+def read_marked(head: Head, events: Iterable[Event]) -> list[Entry]:
     """Return the entries with their marks. A run that has undone all its work has none, because it begins anew."""
     log = read_entries(events)
     records = [entry.read(p.ItemsCounted) for entry in log if entry.kind == K.EXECUTION_ITEMS_COUNTED]
@@ -49,11 +50,34 @@ def read_marked(events: Iterable[Event]) -> list[Entry]:
         if items[id] is not None:
             _mark_handled(entries, own, _mark_failure(entries, own, _read_ids(items[id])))
         elif raised.isdisjoint(entry.command or entry.child for entry in entries):
-            _mark_recovered(id, entries, own)
+            _mark_handled(entries, own, inf)
     if grouped and not any(entry.fails_item for entry in log):
         # An item that has failed before its first command has no event. Nothing depends on the end of another item.
         next(iter(grouped.values()))[-1].fails_item = count_failed(read_tally(records[-1]["tally"])) > 0
+    if locate_failed_item(log, stop := locate_failure(head, log, effects) or len(log)):
+        _mark_interrupted(log, effects, items, stop)
     return log
+
+
+def list_finished(log: Sequence[Entry]) -> list[str] | None:
+    """Return the branches of the items that have a result and no failure inside, also from earlier runs.
+
+    An item that is only a step has the id of that step. None if the run is no batch, or begins anew.
+    """
+    reruns = [each.read(p.ExecutionRerun) for each in log if each.kind == K.EXECUTION_RERUN and not each.is_undo_run]
+    pages = [entry.read(p.ItemsCounted)["items"] for entry in log if entry.kind == K.EXECUTION_ITEMS_COUNTED]
+    if reruns and "finished" in reruns[-1]:
+        pages.insert(0, dict.fromkeys(reruns[-1]["finished"]))
+    if not pages or locate_first_undo(log):
+        return None
+    items = {id: causes for page in pages for id, causes in page.items()}
+    failed = [id for id, causes in items.items() if causes is not None]
+    failed += (entry.item for entry in log if entry.item and entry.is_failure)
+    unfinished = {*failed, *(branch for id in failed for branch in iterate_branches(branch_in(id)))}
+    series = {series_of(id) for id in failed if id != branch_in(id)}
+    completed = (entry.command for entry in log if entry.kind == K.STEP_COMPLETED and entry.command)
+    items |= dict.fromkeys(id for id in completed if series_of(id) in series)
+    return [id for id in items if id not in unfinished]
 
 
 def _read_ids(form: object) -> set[str]:
@@ -69,11 +93,18 @@ def _mark_failure(entries: Sequence[Entry], effects: Sequence[Effect], causes: s
     return next((each.start.seq for each in earlier if each.end is cause), earlier[-1].start.seq if earlier else 0)
 
 
-def _mark_recovered(branch: str, entries: Sequence[Entry], effects: Sequence[Effect]) -> None:
-    _mark_handled(entries, effects, inf)
-    if any(entry.is_handled for entry in entries):
-        for effect in effects:
-            effect.start.recovered_item = branch
+def _mark_interrupted(log: Sequence[Entry], effects: Effects, ended: Iterable[str], stop: int) -> None:
+    """Mark what the open items, and the code outside of maps, had got over when the run failed or was cancelled."""
+    mapping = {id.rpartition(".")[0] for id in ended} - {""}
+    by_start, grouped = {effect.start: effect for effect in effects.all}, defaultdict(list)
+    for entry in log[: stop - 1]:
+        if entry.item is None and (command := effects.locate_command(entry)):
+            branches = iterate_branches(branch_in(command))
+            grouped[next((each for each in branches if each.rpartition(".")[0] in mapping), None)].append(entry)
+    for item, entries in grouped.items():
+        own = [by_start[entry] for entry in entries if entry in by_start]
+        last = max((each.start.seq for each in own if "undoes" not in each.start.form), default=0)
+        _mark_handled(entries, [each for each in own if item or each.end], last)
 
 
 def _mark_handled(entries: Sequence[Entry], effects: Sequence[Effect], before: float) -> None:
@@ -115,6 +146,13 @@ def count_own(old: Head, log: Sequence[Entry], children: Iterable[Child], cut: i
     theirs = sum(count_failed(edge.tally) for edge in edges if edge.status == "completed")
     copied = sum(entry.fails_item and not entry.has_failed_items for entry in log[: cut - 1])
     return max(0, count_failed(old.tally) - theirs - copied)
+
+
+def count_interrupted(log: Sequence[Entry], children: Iterable[Child]) -> int:
+    """Return the failed items of the children that haven't completed. A collected child is one item of its parent."""
+    collected = {entry.child for entry in log if entry.fails_item}
+    stopped = (child.now for child in children if not child.is_sound and not child.is_part)
+    return sum(count_failed(edge.tally) for edge in stopped if edge.child_key not in collected)
 
 
 def explain_lost_parts(children: Iterable[Child]) -> Iterator[str]:

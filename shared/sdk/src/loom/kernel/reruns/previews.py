@@ -131,6 +131,9 @@ def list_after_failure(
         }
     handled = () if cut is None else list_after_handled(log, effects, cut)
     later = {effect.begun or effect.start for effect in (*list_later(head, log, effects), *handled)}
+    earlier = (effect for effect in effects.all if (effect.begun or effect.start) not in later)
+    if any(entry.fails_item for entry in log) and all(each.end and "tally" in each.end.form for each in earlier):
+        return ()  # only completed parts came before, so the run has no step to name as undone
     return tuple(effect for entry, effect in _list_effects(log, children) if entry in later and not effect.is_undone)
 
 

@@ -116,7 +116,8 @@ def rerun(view: View, call: c.Rerun, tx: TxContext, *, is_for_heir: bool = False
     forks = list_forks(view, old) if call.dry_run else ()
     new = None if call.dry_run else _make_head(old, call, tx)
     is_batch = old.tally is not None and guards(call) and not call.undo
-    log = (failed_items.read_marked if is_batch else read_entries)(view.whole_logs((old.row_id,))[old.row_id])
+    events = view.whole_logs((old.row_id,))[old.row_id]
+    log = failed_items.read_marked(old, events) if is_batch else read_entries(events)
     relatives = failed_items.mark_children(relatives, log) if is_batch else relatives
     _check_agreement(old, log)
     routed_steps.check_ended(old, relatives.routed)
@@ -314,6 +315,7 @@ def _make_preview(plan: _Plan, aftermath: Aftermath, forks: tuple[ExecutionId, .
     children = tuple(dict.fromkeys(chain_id(each.now.child) for each in stopped))
     parts = {chain_id(each.now.child): failed_items.count_in(each) for each in waited if each.is_part}
     own = failed_items.count_own(plan.old, plan.log, plan.relatives.children.values(), plan.cut.seq)
+    interrupted = failed_items.count_interrupted(plan.log, {each.edge.child_key: each for each in waited}.values())
     theirs = tuple(aftermath.list_effects(children))
     replaced = (each for each in groups["kept"] if each.is_replaced)
     return c.RerunPreview(
@@ -330,7 +332,7 @@ def _make_preview(plan: _Plan, aftermath: Aftermath, forks: tuple[ExecutionId, .
         undone=tuple(each for each in (*replaced, *groups["again"], *theirs) if each.is_undone),
         children=children,
         parts=tuple(parts),
-        failed_items=own + sum(parts.values()) if guards(plan.call) else 0,
+        failed_items=own + interrupted + sum(parts.values()) if guards(plan.call) else 0,
         notes=(*_list_notes(plan), *[UNCHECKED] * aftermath.is_partial),
         unread=inbox.list_unread(inbox.list_messages(plan.log, plan.selection, plan.messages)),
         forks=forks,
@@ -355,7 +357,10 @@ def _list_notes(plan: _Plan) -> Iterator[str]:
     if plan.cut.start_at is None and (
         failed := next(filter(lambda each: each.is_failure, plan.selection.copied), None)
     ):
-        yield f"the failure of {failed.name} is kept: start at {failed.command or failed.child} to try it again"
+        advice = f"start at {failed.command or failed.child} to try it again"
+        if any("tally" in entry.form for entry in plan.log):  # a start there would repeat the good items
+            advice = "if the new run completes with failed items, rerun it once more"
+        yield f"the failure of {failed.name} is kept: {advice}"
     yield from failed_items.explain_lost_parts(plan.relatives.children.values())
     yield from inbox.explain_late_withdrawals(plan.selection, plan.messages)
     if plan.shelving.unsure and plan.shelving.undone:
@@ -455,6 +460,8 @@ def _copy_log(following: ChangeBuilder, plan: _Plan, result: c.RerunResult) -> N
         payload |= {"undo": True, "wakes": {}}
     elif renews_approvals:
         payload["outdated"] = outdated
+    if guards(plan.call) and not plan.call.undo and (finished := failed_items.list_finished(plan.log)) is not None:
+        payload["finished"] = finished
     if plan.call.steps:
         payload["named"] = sorted(plan.debts.chosen or ())
     if begun := list_begun(plan.log, plan.selection.copied):

@@ -131,7 +131,6 @@ class Shelver:
             arguments=arguments if isinstance(arguments, dict) and "parameters" in arguments else None,
             is_handled=start.is_handled,
             undone_in=start.undone_in,
-            recovered_item=start.recovered_item,
         )
         if effect.begun is not None:
             child = self.children.get(effect.begun.read(p.ChildStarted)["key"])

@@ -64,7 +64,6 @@ class Item:
     is_given_up: bool = False
     is_part: bool = False
     undone_in: str | None = None  # as in STEP_STARTED
-    recovered_item: str | None = None  # the branch of its item, which asks before any work that isn't on the shelf
     tally: Any = None  # of a child, as in CHILD_OUTCOME
 
 

@@ -49,6 +49,8 @@ class Commands:
         if needs_new_code(reason):
             return [commands.format("replay", "FILE"), commands.format("resume", id)]
         plain = self.format_remedy(execution, reason, queue)
+        if plain and _name_block(reason) == "TooManyFailures" and (workflow := _name_parts(execution, reason)):
+            return [commands.format("resume", blocked=True, workflow=workflow), plain]
         if plain and isinstance(execution, Head) and isinstance(reason, Reason) and reason.after:
             return [commands.format("rerun", id, undone="STEP", **_choose_rerun(execution)), plain]
         return [plain] if plain else []
@@ -124,8 +126,20 @@ class Commands:
 
 def needs_new_code(reason: Reason | Need) -> bool:
     """Return whether the execution is blocked because the workers' code doesn't fit its event log."""
+    return _name_block(reason) == NonDeterminism.__name__
+
+
+def _name_block(reason: Reason | Need) -> str | None:
+    """Return the class of the error that blocks the execution, or None for another reason."""
     error = reason.detail if isinstance(reason, Reason) else reason.failure.error if reason.failure else None
-    return reason.code == "blocked" and (error or "").partition(":")[0] == NonDeterminism.__name__
+    return (error or "").partition(":")[0].partition(" at ")[0] if reason.code == "blocked" else None
+
+
+def _name_parts(execution: ExecutionRef | Head, reason: Reason | Need) -> str | None:
+    """Return the workflow if the same outage may have blocked several of its executions."""
+    if isinstance(reason, Need):
+        return reason.workflow if reason.count > 1 else None
+    return execution.workflow if isinstance(execution, Head) and execution.parent_key else None
 
 
 def _choose_rerun(failed: Head) -> dict[str, Option]:

@@ -5,6 +5,12 @@ from __future__ import annotations
 from loom.kernel.model.tallies import Tally
 
 RERUN_ADVICE = "Remove the cause, and rerun the execution. Only the failed items run again, after a preview."
+NEW_WORK = "is new to an item that had finished in the old run"
+NEW_WORK_ADVICE = (
+    "To leave the finished items alone, put the change under ctx.patched, deploy, and resume with --keep. "
+    "If failed items have begun the new work, deploy code that skips it only for the finished items. "
+    "With --repeat, the finished items get the new work, too."
+)
 LOST_ITEMS = "of the failed items won't run again"
 
 

@@ -102,6 +102,10 @@ class Maps:
         for progress in self._iterate_around(branch):
             self.room.count(progress, type_name, command)
 
+    def is_inside(self, branch: str) -> bool:
+        """Return whether this branch belongs to a running map."""
+        return any(self._iterate_around(branch))
+
     def _iterate_around(self, branch: str) -> Iterator[Progress]:
         """Yield the maps of this branch and of those above it, the innermost first."""
         while branch and self._running:

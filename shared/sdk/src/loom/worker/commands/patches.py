@@ -33,6 +33,7 @@ class Patches:
         self._recorded: set[str] = set()
         self.new: list[str] = []  # those that are on, but not in the log
         self._bound_until = 0
+        self._had_items = self._had_completed = False  # in the rerun of a batch: how far the old run got
         self.replayed: Sequence[Event] = ()  # until the replay has ended
         self.may_tolerate = True  # false while older workers may run, which lack that patch
         self._is_tolerant: bool | None = None
@@ -53,6 +54,12 @@ class Patches:
             event.payload.parse() for event in events if event.kind == EventKind.EXECUTION_PATCHED
         ]
         self._recorded |= {payload["name"] for payload in patched}
+        reruns: list[p.ExecutionRerun] = [
+            event.payload.parse() for event in events if event.kind == EventKind.EXECUTION_RERUN
+        ]
+        for rerun in (each for each in reruns if not each.get("undo")):
+            self._had_items = bool(rerun.get("finished"))
+            self._had_completed = "finished" in rerun and rerun.get("succeeded", False)
         self.replayed = events
         self._bound_until = max(self._bound_until, locate_last_binding(events))
 
@@ -73,6 +80,12 @@ class Patches:
             later = (event for event in self.replayed if event.seq > self.seq)
             if called in _name_next_calls(later, branch, made):
                 self.decided[name] = True
+
+    def decide_for_user(self, name: str, *, is_in_map: bool) -> bool:
+        """Decide a `ctx.patched`. The old run of a batch counts as having got past it, even behind the copied log."""
+        if self._had_completed or (self._had_items and is_in_map):
+            self.decided.setdefault(name, name in self._recorded)
+        return self.decide(name)
 
     def is_tolerant(self) -> bool:
         """Return whether the run has the patch TOLERANT. The first call decides, as in `decide`."""

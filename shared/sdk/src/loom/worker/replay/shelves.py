@@ -17,6 +17,7 @@ from loom.kernel.model.events import Event
 from loom.kernel.model.parks import Operator
 from loom.kernel.store.digests import digest_of_text
 from loom.kernel.store.shelves import Item, read_items
+from loom.kernel.text.tallies import NEW_WORK
 from loom.worker.commands.commands import BeginChild, Command, RunStep, SendMessage
 from loom.worker.commands.debts import Debts
 from loom.worker.replay.old_undos import OldUndos
@@ -33,7 +34,6 @@ OTHER_ARGUMENTS = "has other arguments than in the old run"
 SETTLED = "may have been reversed, because its debt was dismissed or went to another run"
 NEW_KEY = f"{OTHER_ARGUMENTS}, where it got no result but may have had its effect"
 HIDDEN_ARGUMENTS = "has completed in the old run, but the workflow has changed and a closure hides its arguments"
-OTHER_WAY = "is new to an item that has handled a failure in the old run, and so may have had its fallback"
 OTHER_PLACE = "has completed in the old run with the same arguments, but in another place"
 
 
@@ -44,10 +44,10 @@ class Question(Exception):
         flag = shlex.quote(name_in(command.id))
         is_about_key = code in (BlockCode.KEY, BlockCode.KEY_OF_OTHER_CALL)
         keep, repeat = ("idempotency key", "get a new one") if is_about_key else ("outcome", "run it again")
-        super().__init__(
-            f"{command.label} {problem}: resume with --keep {flag} to use the old {keep}, "
-            f"or with --repeat {flag} to {repeat}"
-        )
+        advice = f"resume with --keep {flag} to use the old {keep}, or with --repeat {flag} to {repeat}"
+        if problem is NEW_WORK:
+            advice = f"resume with --repeat {flag} to run it for such items, or put the change under ctx.patched"
+        super().__init__(f"{command.label} {problem}: {advice}")
         self.command = command.id
         self.code = code
 
@@ -68,7 +68,7 @@ class Shelf:
         self._unused: dict[str, Item] = {}
         self._alike: dict[_Likeness, dict[str, Item]] = defaultdict(dict)
         self._counts: Counter[str] = Counter()  # of the items, by name
-        self._is_used = False  # the old run has left an item or a key
+        self._is_used = False  # the old run has left an outcome, a key or a finished item
         self._same_tasks: set[str] = set()  # branches that have made a call of the old run in its place
         self._is_patched = False
         self._asking: set[str] = set()  # names
@@ -79,7 +79,7 @@ class Shelf:
         self._unsure: set[str | None] = set()  # keys, as in EXECUTION_RERUN
         self._settled: set[str | None] = set()
         self._undone: set[str] = set()  # commands
-        self._recovered: set[str | None] = set()  # branches of items that have got over a failure
+        self._finished: dict[str, list[str]] = {}  # by branch: the items that had a result, as in EXECUTION_RERUN
         self._keeps: dict[str, bool] = {}  # the answers, by name
         self._warned: set[str] = set()  # names whose last question was about other arguments
 
@@ -100,7 +100,6 @@ class Shelf:
                 continue
             self._unused[item.id] = item
             self._counts[item.name] += 1
-            self._recovered.add(item.recovered_item)
             self._asking.update([item.name] if item.asks else ())
             for likeness in _list_likenesses(item):
                 self._alike[likeness][item.id] = item
@@ -112,7 +111,9 @@ class Shelf:
             self._keys_alike[name_in(id), digest][id] = None
         self._undone = {*payload.get("undone", ())}
         self._unsure, self._settled = {*payload.get("unsure", ())}, {*payload.get("settled", ())}
-        self._is_used = bool(self.places or self._keys)
+        for id in payload.get("finished", ()):
+            self._finished.setdefault(branch_in(id), []).append(id)
+        self._is_used = bool(self.places or self._keys or self._finished)
         if payload.get("undo"):  # it only has the shelf to pass it on to a later rerun
             self._is_used = False
             self.stopped.clear()
@@ -200,8 +201,8 @@ class Shelf:
             self._ask_about_arguments(command, own)
         elif name in self._asking and command.id not in self._undone:
             self._ask(command, None, AFTER_FAILURE)
-        if command.kept is None and not self._recovered.isdisjoint(iterate_branches(branch)):
-            self._ask(command, None, OTHER_WAY)
+        if command.kept is None and self._is_of_finished(branch, is_known=bool(key_id or self._counts[name])):
+            self._ask_about_new_work(command)
         if command.kept is None and (key_id := self._choose_key(command, key_id)):
             command.key = self._keys[key_id][1]
             self._drop_key(key_id)
@@ -240,11 +241,28 @@ class Shelf:
             raise Question(command, OTHER_ARGUMENTS, BlockCode.OUTCOME_OF_OTHER_CALL)
         self._ask(command, item, OTHER_ARGUMENTS)
 
+    def _ask_about_new_work(self, command: Command) -> None:
+        """A finished item has no outcome of this command, so `keep` only answers a question about other calls."""
+        name = name_in(command.id)
+        is_answered = self.repeats(command) or (name in self._asking and name in self._keeps)
+        if not (is_answered or command.is_undo or command.id in self._undone):
+            raise Question(command, NEW_WORK, BlockCode.OUTCOME)
+
     def repeats(self, command: Command) -> bool:
         """Return whether the operator wants this command to run again."""
         return self._keeps.get(name_in(command.id)) is False
 
     # Find.
+
+    def _is_of_finished(self, branch: str, *, is_known: bool) -> bool:
+        """Return whether a call may belong to a finished item. `is_known`: the old run has such a step.
+
+        An item that is only a step has no branch. An unknown step may stand for one whose outcome is still unused.
+        """
+        around = {each: self._finished[each] for each in iterate_branches(branch) if each in self._finished}
+        steps = (self._unused.get(id) for ids in around.values() for id in ids)
+        is_replacement = not is_known and any(step and not step.asks for step in steps)
+        return is_replacement or any(each in ids for each, ids in around.items())
 
     def _locate_own(self, command: Command) -> Item | None:
         """Return the unused item at the command's place. Note if the old run had other arguments there."""

@@ -15,6 +15,7 @@ from loom.worker.replay.causes import index_causes
 from loom.worker.workflow_state import WorkflowState
 
 CHARS_MAX = 64 << 10  # of the ids in one event
+IDLE_MAX = 10_000  # items without a command, whose number no limit of the log bounds
 
 logger = logging.getLogger("loom.worker.run")
 
@@ -47,10 +48,12 @@ def _list_pages(state: WorkflowState) -> Iterator[dict[str, list[str] | None]]:
 
 
 def _list_items(state: WorkflowState) -> Iterator[tuple[str, list[str] | None]]:
-    """Yield the items that have made a command. No limit bounds the number of the others."""
+    """Yield the items that have made a command, and the first of the others."""
     commands = state.commands.by_id
     ids: dict[object, str] = {each: each for id in commands for each in iterate_branches(branch_in(id))}
     ids |= {command.future: id for id, command in commands.items()}
+    idle = [item for item in state.maps.items.ended if isinstance(item, str) and item not in ids]
+    ids |= {item: item for item in idle[:IDLE_MAX]}
     list_causes = index_causes(commands.values(), state.list_outcomes())
     for item, error in state.maps.items.ended.items():
         if item in ids:
