@@ -5,7 +5,7 @@ from dataclasses import replace
 import pytest
 
 from loom.kernel.debts import reasons
-from loom.kernel.reruns import cuts
+from loom.kernel.reruns import cuts, rules
 from loom.kernel.rules.debts import record_cut_off
 from loom.worker.run.cancelled_steps import CancelledSteps
 from loom.worker.run.steps import Steps
@@ -18,7 +18,7 @@ from tools.drills.shop.drawing import draw_story
 from tools.drills.shop.laws import LAWS, judge
 from tools.drills.shop.ledger import Look
 from tools.drills.shop.mutants import MUTANTS
-from tools.drills.shop.stories import Away, Cancel, Crash, Down, Order, Reject, Slow, Story, Terminate, is_correct
+from tools.drills.shop.stories import Away, Cancel, Crash, Down, Lose, Order, Reject, Slow, Story, Terminate, is_correct
 from tools.drills.shop.themes import THEMES
 from tools.drills.shop.trials import play
 from tools.drills.shop.words import tell
@@ -226,6 +226,10 @@ def test_a_refund_by_hand_that_the_deadline_cuts_off_is_listed():
 
 IN_CHILDREN = ("order child", "order split")
 GUARDS = {
+    "a preview promises no undo of a cancelled child": (
+        Story((Order(), Lose("ship"), Terminate(when="ship")), ("ship child", "ship once"), settles="named"),
+        (rules._preview_undos, "each.id not in stopped", "True"),
+    ),
     "a cancel from an outage reaches the children before their next payment": (
         Story((Order(items=2), Away(60, when="charge", first_only=True), Cancel(when="charge")), IN_CHILDREN),
         (Worker._run_again, "claimed.head.parent_key is not None", "False"),

@@ -341,9 +341,13 @@ def _make_preview(plan: _Plan, aftermath: Aftermath, forks: tuple[ExecutionId, .
 
 
 def _preview_undos(plan: _Plan, forks: tuple[ExecutionId, ...], now: Instant) -> c.RerunPreview:
+    """A child that has ended without a result has undone or listed its own steps, so the parent's undo doesn't run."""
     book, chosen = plan.debts.book, plan.debts.chosen or ()
     notes = tuple(undo_runs.list_notes(plan.old, plan.call, book, chosen, now))
-    undos = undo_runs.list_undos(book, plan.log, chosen)
+    stopped = {key.rpartition("@")[0] for key, it in plan.children.items() if it.status in ("failed", "cancelled")}
+    listed = undo_runs.list_undos(book, plan.log, chosen)
+    undos = tuple(each for each in listed if each.status == "completed" or each.id not in stopped)
+    notes += () if undos else (undo_runs.NOTHING_DUE,)
     return c.RerunPreview(kept=(), again=(), behind=(), children=(), notes=notes, forks=forks, undos=undos)
 
 

@@ -26,6 +26,7 @@ from loom.kernel.rules.change_builder import ChangeBuilder
 from loom.kernel.store.digests import chain_id, undo_id
 
 SUCCEEDED = (Status.COMPLETED, Status.CONTINUED)
+NOTHING_DUE = "the listed work has left nothing to undo, so the new run only clears its doubts"
 
 _DUE = (S.BEGUN, S.OWED, S.STRANDED, S.UNRECEIVED)
 _IF_NAMED = (*_DUE, S.KEPT, S.DOUBT)
