@@ -194,9 +194,9 @@ def customers_are_heard(story: s.Story, ledger: Ledger) -> Iterator[str]:
 
 
 def _is_unknown_payment(effect: Effect, story: s.Story, ledger: Ledger) -> bool:
-    """Without an undo, Loom neither records that a step waits, nor holds it back in a task that no cancel reaches."""
+    """Without an undo, Loom neither records that a step waits, nor holds back a step that no cancel reaches."""
     request = effect.request
-    is_unreached = not request.has_undo and story.has("charge doubled")
+    is_unreached = not request.has_undo and story.has("charge doubled", "charge early", "charge raced")
     return request.step == "charge" and (is_unreached or request.order in ledger.unprotected)
 
 
