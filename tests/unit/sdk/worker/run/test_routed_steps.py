@@ -31,6 +31,8 @@ from loom.worker.commands.routed_calls import apply_options
 from loom.worker.process import step_workflows
 from loom.worker.replay.routed_steps import RoutedSteps
 from loom.worker.run import routed_steps as routing
+from loom.worker.run.cancelled_steps import CancelledSteps
+from loom.worker.run.step_ends import StepEnds
 from loom.worker.run.steps import Steps
 from loom.worker.warm import Warm
 from loom_cli.frame.command import Server
@@ -482,6 +484,71 @@ async def test_a_cleanup_begins_when_the_step_has_stopped(env, by, warm):
     assert (await read_rows(env))[0][2] == "cancelled"
 
 
+async def start_in_one_slot(env, by):
+    """Return the worker of a step that waits for its retry. The step and its caller share one `running` slot."""
+    step = train.options(queue="default", retry=loom.Retry(2, initial=HOUR, cap=HOUR, jitter=False))
+
+    async def job(ctx):
+        if by == "failure":
+            await asyncio.gather(step("a"), fail_later(ctx))
+        try:
+            async with ctx.timeout(100 if by == "timeout" else HOUR):
+                await step("a")
+        finally:
+            await note("cleanup")
+
+    async def fail_later(ctx):
+        await ctx.sleep(100)
+        raise loom.Fatal("late")
+
+    broken.add("a down")
+    await env.client.set_limit(Limit(running=1))
+    env.work(make(job))
+    worker = env.work(step)
+    await env.client.start(make(job).options(id="job", group="acme"))
+    await asyncio.sleep(99)
+    return worker
+
+
+@pytest.mark.parametrize(("by", "within"), [("cancel", 15), ("timeout", 15), ("failure", 50)])
+@virtually
+async def test_a_caller_leaves_its_slot_to_the_step_that_it_has_cancelled(env, by, within):
+    await start_in_one_slot(env, by)
+    if by == "cancel":
+        await env.client.cancel("job")
+
+    await asyncio.sleep(within)
+
+    assert (await env.client.get("job")).ended
+    assert [edge.status for edge in await list_children(env)] == ["cancelled"]
+    assert ledger == ([] if by == "failure" else ["cleanup"])
+
+
+@virtually
+async def test_a_caller_takes_its_slot_back_from_a_step_without_a_worker(env):
+    await env.stop(await start_in_one_slot(env, "cancel"))
+
+    await env.client.cancel("job")
+    await asyncio.sleep(600)
+
+    assert ledger == ["cleanup"]
+
+
+@virtually
+async def test_a_step_without_a_worker_does_not_use_up_the_time_of_a_cancel(env):
+    broken.add("a down")
+    worker = env.work(train)
+    env.work(make_with(train))
+    await env.client.start(make_with(train).options(id="job"))
+    await until_begun()
+    await env.stop(worker)
+
+    await env.client.cancel("job", deadline=40)
+    await asyncio.sleep(30)
+
+    assert (await env.client.get("job")).status == "cancelled"
+
+
 @virtually
 async def test_a_step_that_times_out_without_a_worker_never_runs(env):
     async def job(ctx):
@@ -573,6 +640,55 @@ async def test_a_rerun_treats_it_as_a_step_even_after_its_child_is_deleted(env, 
     assert ledger == again
     assert {each.type for each in (*rerun.preview.kept, *rerun.preview.again)} == {"step"}
     assert list_keys().count(failed_key) == 1 + (set(options) <= {"keep", "repeat", "code"})
+
+
+@pytest.mark.parametrize("is_handled", [False, True])
+@pytest.mark.parametrize("verb", ["cancel", "terminate"])
+@virtually
+async def test_a_rerun_starts_at_a_step_whose_child_an_operator_has_ended(env, verb, is_handled):
+    async def job(ctx):
+        try:
+            return await train("a", 100)
+        except loom.StepFailed:
+            await note("refund")
+            if not is_handled:
+                raise
+
+    await start(env, job, train)
+    await until_begun()
+    await getattr(env.client, verb)((await list_children(env))[0].child.execution_id)
+    await env.until("job", "failed", "completed")
+
+    rerun = await env.client.rerun("job")
+
+    assert [each.name for each in rerun.preview.after_failure] == ["note"]
+    assert await env.client.result("job") == "A"
+    assert list_keys()[0] == list_keys()[-1]
+
+
+@virtually
+async def test_a_rerun_keeps_the_fallback_of_an_item_whose_step_an_operator_has_ended(env):
+    async def item(what):
+        await note(what, 1 if what == "a" else 50)
+        try:
+            return await train(what, 100)
+        except loom.StepFailed:
+            return await note("fallback")
+
+    async def job(ctx):
+        return list(map(str, await ctx.map(item, ["a", "b"], on_error="collect")))
+
+    broken.add("a fatal")
+    await start(env, job, train)
+    await until_begun(3)
+    await env.client.terminate((await list_children(env))[0].child.execution_id)
+    await env.until("job", "completed")
+    broken.clear()
+
+    await env.client.rerun("job")
+
+    assert await env.client.result("job") == ["A", "FALLBACK"]
+    assert ledger.count("fallback") == 1
 
 
 @virtually
@@ -674,7 +790,27 @@ async def do_nothing(*_, **__):
     pass
 
 
+async def choose_never(_):
+    return 2**60
+
+
 MUTANTS = {
+    "slot that the caller keeps": (
+        (routing.Router, "needs_slot", do_nothing),
+        lambda: test_a_caller_leaves_its_slot_to_the_step_that_it_has_cancelled(by="failure", within=50),
+    ),
+    "slot that stays free": (
+        (routing, "YIELD_MAX_MS", 2**60),
+        test_a_caller_takes_its_slot_back_from_a_step_without_a_worker,
+    ),
+    "wait beyond the deadline": (
+        (CancelledSteps, "choose_go_on_time", choose_never),
+        test_a_step_without_a_worker_does_not_use_up_the_time_of_a_cancel,
+    ),
+    "ended child that is no failure": (
+        (StepEnds, "_is_cancelled_by_others", always_false),
+        lambda: test_a_rerun_starts_at_a_step_whose_child_an_operator_has_ended(verb="terminate", is_handled=False),
+    ),
     "no wait at the end": (
         (Steps, "_is_dropped", lambda *_: True),
         test_an_unawaited_step_ends_before_its_execution_and_in_each_run,

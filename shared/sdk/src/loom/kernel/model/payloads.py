@@ -87,6 +87,7 @@ class OfAttempt(TypedDict, total=False):
     ran_ms: int  # before that, the step has waited for a worker or a place
     ran_under: str  # the token as text, if the attempt has outlasted that claim
     in_doubt: bool  # the step may have had its effect; in a STEP_RETRIED, its transaction may commit
+    wanted: bool  # of the failure `Cancelled`: the workflow hasn't given the step up, and gets StepFailed
 
 
 class News(TypedDict, total=False):

@@ -116,8 +116,8 @@ class Entry:
 
     @property
     def has_failed(self) -> bool:
-        """Whether a step has failed by itself, or a child hasn't completed."""
-        is_of_step = self.kind == K.STEP_FAILED and not self.is_cancelled
+        """Whether a step has failed without a cancel by its workflow, or a child hasn't completed."""
+        is_of_step = self.kind == K.STEP_FAILED and (not self.is_cancelled or "wanted" in self.form)
         return is_of_step or (self.kind == K.CHILD_OUTCOME and self.read(p.ChildOutcome)["status"] != "completed")
 
     @property

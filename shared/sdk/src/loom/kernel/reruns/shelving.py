@@ -231,9 +231,9 @@ def _first(effect: Effect) -> Entry:
 
 
 def _add_failure(item: Item, end: Entry | None) -> Item:
-    if end is None or end.is_cancelled:
+    if end is None or not end.has_failed:
         return replace(item, status="cancelled", is_given_up=True)
-    failure = {name: end.form[name] for name in ("failure", "bug", "in_doubt") if name in end.form}
+    failure = {name: end.form[name] for name in ("failure", "bug", "in_doubt", "wanted") if name in end.form}
     return replace(item, status="failed", result=encode(failure))
 
 

@@ -79,6 +79,10 @@ class CancelledSteps:
         is_child = head.parent_key is not None and read_route(head.parent_key) is None
         if not (head.is_serial or (is_child and has_failed and self._instance.rules.ends_in_order)):
             return Instant(0)
+        return await self.choose_go_on_time()
+
+    async def choose_go_on_time(self) -> Instant:
+        """Return the end of a wait for them that begins now. After a cancel, that is well before the deadline."""
         if self._instance.seen_cancel_seq is None:
             return Instant(self._now() + WAIT_MAX_MS)
         return await self._choose_cleanup_time()

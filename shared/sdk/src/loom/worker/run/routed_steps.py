@@ -9,7 +9,7 @@ from typing import Any
 from loom.client.values.converter import Converter, Packed
 from loom.client.values.failures import RAISED_BY_USERS, describe, read_failure
 from loom.client.values.storage import INLINE_BYTES
-from loom.errors import Contended, Invalid, OwnershipLost, Refused, StepFailed
+from loom.errors import Contended, Invalid, NotFound, OwnershipLost, Refused, StepFailed
 from loom.ids import ExecutionId, Instant
 from loom.kernel import calls as c
 from loom.kernel.model import payloads
@@ -32,6 +32,8 @@ from loom.worker.run.runtime import WorkerRuntime
 from loom.worker.run.step_ends import StepEnds
 
 CANCEL_REASON = "its caller no longer needs the step"
+LOOK_MS = 3_000  # between two looks at a child that may need its caller's slot
+YIELD_MAX_MS = 300_000  # a child that hasn't taken a free slot for so long has no worker
 
 
 class Router:
@@ -58,6 +60,7 @@ class Router:
         self._is_marked = head.replay >= ReplayFor.ROUTED_STEPS
         self._retry = retry
         self._now = now
+        self._look_at = 0
 
     # Start.
 
@@ -173,6 +176,20 @@ class Router:
             return False
         call = c.ReadHead(namespace=self._own.namespace, execution_id=ExecutionId(step.child_id))
         return (await self._log.ask(call)).owner is not None
+
+    async def needs_slot(self) -> bool:
+        """Return whether a child that must end first waits for a `running` slot, of which its caller holds one."""
+        if self._now() < self._look_at:
+            return False
+        self._look_at = self._now() + LOOK_MS
+        near = (step for step in self._steps.open.values() if step.route.queue == self._head.queue)
+        if (step := next((each for each in near if each.is_given_up or each in self._steps.leaving), None)) is None:
+            return False
+        try:
+            why = await self._log.ask(c.ReadWhy(namespace=self._own.namespace, execution_id=ExecutionId(step.child_id)))
+        except NotFound:  # its outcome is on its edge
+            return False
+        return why.now - why.head.status_at < YIELD_MAX_MS and any(each.code == "running-limit" for each in why.reasons)
 
     # End.
 

@@ -37,6 +37,7 @@ from loom.worker.run.other_executions import OtherExecutions
 from loom.worker.run.owned_execution import OwnedExecution
 from loom.worker.run.phases import WORKING, AwaitingQueues, AwaitingThreads, Draining, End, Phase, Stop, Working
 from loom.worker.run.receipts import InDoubt
+from loom.worker.run.routed_steps import LOOK_MS
 from loom.worker.run.runtime import WorkerRuntime
 from loom.worker.run.starter import Starter
 from loom.worker.run.step_ends import StepEnds
@@ -275,7 +276,7 @@ class Run:
         elif await steps.advance_routed() or await waits.advance(now) or await steps.advance(now):
             pass
         elif wait_ms := await steps.cancelled.count_wait_ms():
-            await self._wait(min(wait_ms / 1000, self._count_due_s(with_batches=False)))
+            return await self._await_cancelled(WORKING, min(wait_ms / 1000, self._count_due_s(with_batches=False)))
         elif (commands := instance.take_new_commands()) or not waits.have_begun:
             await self._starter.start(commands)
         elif debts.changed or (instance.unwindings.active and await self._unwinder.advance()):
@@ -301,6 +302,16 @@ class Run:
         self.seat.close()
         await self._log.append(event_factory.progress_made(self._instance.state.maps.events, {"handed_back": True}))
         return Stop()
+
+    async def _await_cancelled(self, phase: Phase, seconds: float) -> Next:
+        """Wait for cancelled steps, or leave the group's slot to a routed one. The delay lets its child go first."""
+        if self.head.group is not None and self._steps.are_routed:
+            await self._steps.catch_up()
+            if await self._steps.must_yield_slot():
+                return await self._exits.release(LOOK_MS)
+            seconds = min(seconds, LOOK_MS / 1000)
+        await self._wait(seconds)
+        return phase
 
     def _count_due_s(self, *, with_batches: bool) -> float:
         """Return the seconds until a wait, a step or a child is due, or infinity."""
@@ -391,10 +402,12 @@ class Run:
         elif wanted:
             await self._wait((phase.give_up_at - now) / 1000)
         else:
-            phase.go_on_at = phase.go_on_at or Instant(now + WAIT_MAX_MS)
+            phase.go_on_at = phase.go_on_at or min(
+                Instant(now + WAIT_MAX_MS), await steps.cancelled.choose_go_on_time()
+            )
             if self._instance.routed.has_undos or now >= phase.go_on_at:  # the undos wait for their steps themselves
                 return await self._undo_or_end(end)
-            await self._wait((phase.go_on_at - now) / 1000)
+            return await self._await_cancelled(phase, (phase.go_on_at - now) / 1000)
         return phase
 
     async def _undo_or_end(self, end: End) -> Next:

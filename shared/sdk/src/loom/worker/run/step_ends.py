@@ -149,6 +149,8 @@ class StepEnds:
         in the step, unless the error is of a group whose other tasks may have had their effects.
         """
         invariants.check_result(command)
+        if event.kind == EventKind.STEP_FAILED and self._is_cancelled_by_others(command, event):
+            event = event_factory.add_to_end(event, {"wanted": True})
         await self._log.record(event)
         if command.failure is not None:
             self._instance.findings.check_handlers(command.failure)
@@ -161,6 +163,11 @@ class StepEnds:
             return True
         command.failure = None
         return False
+
+    def _is_cancelled_by_others(self, command: Command, failed: NewEvent) -> bool:
+        """Return whether the function still waits for a cancelled step, as after a terminate of the step's child."""
+        is_wanted = command.open and not self._instance.done and self._instance.seen_cancel_seq is None
+        return is_wanted and not command.is_repeat and failed.payload.parse()["failure"]["type"] == "Cancelled"
 
     def _has_traces(self, running: RunningAttempt) -> bool:
         """Return whether any attempt at the step, perhaps of another worker, may have left reports or a checkpoint."""

@@ -332,6 +332,11 @@ class Steps:
         self._log.pending = self._routed_report = pending or c.PendingWork(messages=True, outcomes=True)
         return await self._waits.consume_outcomes()
 
+    async def must_yield_slot(self) -> bool:
+        """Return whether nothing runs here, and a cancelled step can only end in the execution's `running` slot."""
+        is_busy = self.are_attempted or self.cancelled.have_threads or self._instance.receipts.unwanted
+        return not is_busy and await self._router.needs_slot()
+
     # Cancelled steps.
 
     async def hear_cancel(self) -> None:
