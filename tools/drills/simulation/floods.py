@@ -67,7 +67,7 @@ async def run_floods(floods: tuple[Flood, ...], client: loom.Client, ledger: Led
     for number, each in enumerate(floods):
         if each.after:  # otherwise one poll gets several jobs
             await asyncio.sleep(each.after)
-        await client.start(flood.options(id=f"f{number}", group=each.group, priority=each.priority), STEPS, each.limit)
+        await client.start(flood.options(id=f"b{number}", group=each.group, priority=each.priority), STEPS, each.limit)
     for number in range(len(floods)):
         await asyncio.sleep(3.17)
         neighbour = await client.start(flood.options(id=f"n{number}", group="neighbour"), 1, 0)

@@ -136,6 +136,10 @@ class Run:
         own = f"{self.id}@{int(self.head.incarnation)}"
         return {form["label"]: form.get("key", f"{own}/{seq}") for seq, form in starts if "label" in form}
 
+    def has_step(self, key: str) -> bool:
+        """Return whether it has started the step with this idempotency key, perhaps for its parent."""
+        return key in (*self.read_keys().values(), *(form.get("key") for form in self.read(EventKind.STEP_STARTED)))
+
     def read_results(self) -> list[str]:
         """Return the `what` of the steps that have a result, in the order of the log."""
         whats = self.read_effects()
@@ -169,6 +173,7 @@ class Attempt(Entry):
     undo: str | None = None
     undoes: str | None = None
     is_billed: bool = False  # a message costs nothing
+    follows_cancel: bool = False  # its execution has a cancel request
 
     @property
     def receipt(self) -> str:

@@ -206,8 +206,10 @@ class Operator:
         top = run.family if action.relatives == "parent" else run.id
         for name in names:
             self._ledger.add(Answered(execution_id=new_id or top, name=name, repeat=action.answer == "repeat"))
-        notes = (await rerun(**{action.answer or "keep": names})).preview.notes
-        self._ledger.met_deleted |= any(LOST_ITEMS in note for note in notes)
+        preview = (await rerun(**{action.answer or "keep": names})).preview
+        self._ledger.met_deleted |= any(LOST_ITEMS in note for note in preview.notes)
+        asked = {run.read_children().get(each.id) for each in preview.asks if each.status != "completed"}
+        self._ledger.met_deleted |= any(each.is_deleted and each.id in asked for each in self._ledger.list_newest())
 
     async def _rerun_failed(self, action: s.RerunFailed) -> None:
         @asynccontextmanager

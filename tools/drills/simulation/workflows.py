@@ -76,7 +76,7 @@ class Shop:
         step = loom.this_step()
         takes, trouble = job.pop("takes"), job.pop("trouble")
         run = self.ledger.list_runs(step.execution_id)[-1]
-        job["is_billed"] = True
+        job |= {"is_billed": True, "follows_cancel": run.head.cancel_seq is not None}
         attempt = Attempt(execution_id=step.execution_id, name=step.name, key=step.idempotency_key, **job)
         self.ledger.add(attempt)
         if attempt.pace == "hung" and step.attempt == 1:

@@ -32,7 +32,11 @@ def cleanups_come_last(trial: Trial) -> Iterator[str]:
             case Applied(attempt=Attempt(cleans=None, undoes=None) as work):
                 for cleanup in begun:
                     is_late = _is_undone_by(work, cleanup) and not _may_go_on(trial.ledger, work, cleanup)
-                    if is_late and not _was_in_doubt(trial, work, cleanup):
+                    if (
+                        is_late
+                        and not _was_in_doubt(trial, work, cleanup)
+                        and not _was_cut_off(trial.ledger, work, cleanup)
+                    ):
                         yield f"{work.name} {work.what} had its effect after {cleanup.name} {cleanup.what}"
 
 
@@ -103,11 +107,19 @@ def _was_in_doubt(trial: Trial, work: Attempt, cleanup: Attempt) -> bool:
     return is_settled and (had_begun or not all(run.rules.records_waits for run in runs))
 
 
+def _was_cut_off(ledger: Ledger, work: Attempt, cleanup: Attempt) -> bool:
+    """Return whether the operator has terminated the child in which the attempt was already under way."""
+    runs = (run for run in ledger.runs.values() if run.is_child and run.end.get("by") == "terminate")
+    return work.at <= cleanup.at and any(run.id != cleanup.execution_id and run.has_step(work.key) for run in runs)
+
+
 def _may_be_deleted(trial: Trial, work: Attempt) -> bool:
-    """Return whether the user has let a debt go: by a forced erasure, or by the deletion of a run with a doubt."""
+    """Return whether the user has let a debt go: by a forced erasure, or by deleting a doubt or a kept payment."""
     forced = {each.subject for each in trial.reports.erasures if each.force}
     runs = (run for run in trial.ledger.list_runs(work.execution_id) if run.is_deleted)
-    return any(run.head.subject in forced or work.what not in run.diary.results for run in runs)
+    return any(
+        run.head.subject in forced or work.what not in run.diary.results or _stands(run, work.what) for run in runs
+    )
 
 
 def _predates_debts(ledger: Ledger, work: Attempt) -> bool:

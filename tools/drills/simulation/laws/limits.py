@@ -77,13 +77,17 @@ def priorities_hold_at_the_rate(trial: Trial) -> Iterator[str]:
         own = [each.at for each in attempts if each.execution_id == run.id and each.at < attempt.at]
         own += [each.at for each in trial.ledger.select(Reran) if each.new.id == run.id and each.at < attempt.at]
         asked_at = max([*own, *(each.at for each in starts if each.effect == attempt.effect and each.at <= attempt.at)])
-        between = [each for each in attempts if asked_at < each.at < attempt.at and not each.cleans]
+        between = [each for each in attempts if asked_at < each.at < attempt.at and not _is_cleanup(each)]
         lower = [each for each in between if _priority_of(newest[each.execution_id]) < _priority_of(run)]
         if len(lower) > OVERTAKERS_MAX + sum(_priority_of(each) >= _priority_of(run) for each in cancelled):
             yield f"{attempt.what} has waited behind {len(lower)} steps of a lower priority"
 
 
 LAWS = (limits_hold, budgets_hold, the_rate_holds, priorities_hold_at_the_rate)
+
+
+def _is_cleanup(attempt: Attempt) -> bool:
+    return bool(attempt.cleans or attempt.undoes or attempt.follows_cancel)
 
 
 def _priority_of(run: Run) -> int:
