@@ -9,18 +9,18 @@ import pytest
 import loom
 from loom.kernel import calls as c
 from loom.reruns import DryReplay
-from tests.fixtures.batches import ONCE, WORLD, batch, done, fetch, make_step, part, reset, running, store, virtual
-
-fallback, refund = make_step("fallback"), make_step("refund")
-charge = make_step("charge", undo=refund)
-
-
-async def repair(env, flags="", down=()):
-    """End the outage, rerun the batch, and return the preview."""
-    WORLD.down = set(down)
-    preview = await env.loom(f"rerun day1 --yes {flags}", wait=3600)
-    assert (await env.client.get("day1")).display_status == "completed", await env.loom("why day1")
-    return preview
+from tests.fixtures.batch_repairs import (
+    ATTEMPTS,
+    charge,
+    fallback,
+    in_saga,
+    in_time,
+    primary,
+    primary_child,
+    repair,
+    with_fallback,
+)
+from tests.fixtures.batches import WORLD, batch, done, fetch, make_step, part, reset, running, store, virtual
 
 
 async def list_parts(env):
@@ -65,65 +65,6 @@ async def test_rerun_descends_through_generations(is_picky):
         assert "3 failed items run again" in await repair(env)
 
         assert done("store") == [0, 0, 1, 1, 2, 2, 3, 4, 5]
-
-
-class Refusal(Exception):
-    """An error with an attribute, which a codec covers."""
-
-    def __init__(self, item):
-        self.item = item
-
-
-@loom.step(retry=ONCE, raises=[Refusal])
-async def primary(n: int, hangs: bool = False) -> int:
-    """Fail or hang for odd items, as long as any service is down."""
-    if n % 2 and WORLD.down:
-        await asyncio.sleep(100 * hangs)
-        raise Refusal(n)
-    WORLD.ledger["primary", n] += 1
-    return n
-
-
-@loom.workflow
-async def primary_child(ctx, n: int, hangs: bool = False):
-    """Run the step in a child."""
-    return await primary(n, hangs)
-
-
-async def in_time(ctx, begin):
-    """Give the work five seconds."""
-    async with ctx.timeout(5):
-        await begin()
-
-
-async def in_saga(ctx, n, step=primary):
-    """Pay first, and get a refund after a failure."""
-    async with ctx.saga():
-        await step(await charge(n))
-
-
-ATTEMPTS = {
-    "step": lambda ctx, n: primary(n),
-    "step with an undo": lambda ctx, n: primary.options(undo=refund)(n),
-    "child": lambda ctx, n: ctx.run_child(primary_child, n),
-    "timeout": lambda ctx, n: in_time(ctx, lambda: primary(n, True)),
-    "timeout of a child": lambda ctx, n: in_time(ctx, lambda: ctx.run_child(primary_child, n, True)),
-    "timeout with an undo": lambda ctx, n: in_time(ctx, lambda: primary.options(undo=refund)(n, True)),
-    "saga": in_saga,
-}
-
-
-def with_fallback(attempt):
-    """Return an item that handles the failure of this attempt."""
-
-    async def item(ctx, n):
-        try:
-            await attempt(ctx, n)
-        except (loom.StepFailed, loom.ChildFailed, TimeoutError) as error:
-            await fallback(error.item if isinstance(error, loom.StepFailed) else n)
-        return await store(await fetch(n))
-
-    return item
 
 
 @pytest.mark.parametrize("kind", ATTEMPTS)

@@ -1,10 +1,13 @@
 """A rerun leaves the finished items alone, also after a deploy, a cancel or a failure of the batch (I67)."""
 
+from unittest.mock import patch
+
 import pytest
 
 import loom
+from loom.worker.event_log.owned_log import OwnedLog
+from tests.fixtures.batch_repairs import ATTEMPTS, primary_child, repair, with_fallback
 from tests.fixtures.batches import WORLD, batch, done, fetch, make_step, part, report, reset, running, store, virtual
-from tests.unit.sdk.batches.test_failed_items import ATTEMPTS, primary_child, repair, with_fallback
 
 scan = make_step("scan")
 
@@ -198,3 +201,15 @@ async def test_cleanup_after_a_cancel_is_not_taken_for_the_work():
         await env.loom("cancel day1", wait=60)
 
         assert "gets to report, the run blocks and asks" in await env.loom("rerun day1")
+
+
+@virtual
+async def test_kept_steps_share_their_appends():
+    """The old run needed one for each of its 150 steps."""
+    reset(down=[0], limit=1)
+    async with running(part, [0, 50]) as env:
+        with patch.object(OwnedLog, "_write", autospec=True, side_effect=OwnedLog._write) as write:
+            await repair(env)
+
+        assert write.call_count <= 10
+        assert done("store") == list(range(50))

@@ -89,8 +89,13 @@ class Starter:
         for command in commands:
             if isinstance(command.request, WAITS):
                 self._waits.add(command)
+        has_waits = bool(self._waits.undated or self._waits.ignored_children)
         groups = list(self._make_start_events(commands))
-        if not await self._begin_children_with(groups, commands):
+        is_idle = self._instance.shelf.places and all(map(_only_takes_result, commands))
+        if is_idle and self._instance.rules.counts_items and not has_waits:
+            for (event,) in groups:
+                await self._log.record(event)
+        elif not await self._begin_children_with(groups, commands):
             for events in split_into_batches(groups, self._runtime.limits):
                 await self._log.append(*events, ignore_outcomes=self._waits.take_ignored())
         for starts_child, group in groupby(put_approvals_first(commands), _starts_child):
@@ -158,6 +163,12 @@ class Starter:
 
 def _is_step(command: Command) -> bool:
     return isinstance(command.request, RunStep)
+
+
+def _only_takes_result(command: Command) -> bool:
+    """Such a step has no effect, no debt and no new key, so its start can be written later."""
+    is_kept = command.kept is not None and command.kept.status == "completed" and command.key is not None
+    return is_kept and _is_step(command) and not (command.has_undo or command.is_undo)
 
 
 def _has_rate(command: Command) -> bool:
