@@ -177,11 +177,17 @@ class Operator:
             if any(each["child"] == child and each["name"] in REVERSED for each in preview["after_failure"]):
                 await self._rerun(["rerun", child])
         words += [word for step in self._list_undone(preview) for word in ("--undone", step)]
+        words = await self._confirm_names(words)
         if (preview := await self._preview(words)) is None or _warns(preview, is_only_way="--as" in advice):
             self._note(f"the preview keeps the operator from: loom {shlex.join(words)}")
             return False
         self._ledger.reruns.append((name_order(id), read_time()))
         return await self._apply(words, preview)
+
+    async def _confirm_names(self, words: list[str]) -> list[str]:
+        """Confirm that one cleanup has reversed all calls of a step, if Loom asks. A recall covers the whole sale."""
+        names = re.findall(r"If all calls are reversed, add --repeat (\w+)", "".join((await self._run(*words))[1:]))
+        return [*words, "--repeat", names[0]] if names and not self._world.story.has("order split") else words
 
     async def _apply(self, words: list[str], preview: dict[str, Any]) -> bool:
         """Carry out a rerun or `loom undo`, and note what its preview has promised."""
