@@ -176,7 +176,7 @@ def test_unique_index_on_terminal_events_covers_every_terminal_kind(path: Path, 
 def test_every_sql_statement_is_used_and_complete(database: str):
     """No statement in the `.sql` files is left over from deleted code."""
     package = files("loom_event_store")
-    entries = [*(package / "storage").iterdir(), *(package / database).iterdir()]
+    entries = [*(package / "storage").iterdir(), *(package / database).rglob("*.py")]
     texts = [entry.read_text() for entry in entries if entry.name.endswith(".py")]
     used = set(re.findall(r'"([a-z_]+)"', "".join(texts)))
     derived = {f"due_{about}" for about in ("overdue", "cancels", "deadlines", "closes")}

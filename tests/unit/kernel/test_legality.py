@@ -51,6 +51,7 @@ STEP_DELAYED                r      -       -         pr             -        -  
 STEP_BEGUN                  r      -       -         pr             -        -      -
 DEBTS_CHANGED               r      -       -         pr             -        prke   -
 UNWINDING                   r      -       -         pr             -        -      -
+ITEMS_COUNTED               r      -       -         pr             -        -      -
 (any-other)                 r      k       -         prk            -        -      -
 """
 """Statuses: p pending, r running, k parked, e ended. Store: events written by start, park, resume, send, cancel, claim.

@@ -18,7 +18,7 @@ ADDED = {
     "blocks_begun_maps",
     8: "keeps_debts renews_with_appends ends_in_order binds_arguments calls_approved_once",
     9: "keeps_doubts lists_iterables follows_names converts_libraries records_waits lists_kept numbers_agents "
-    "holds_payments",
+    "holds_payments counts_items",
 }
 
 

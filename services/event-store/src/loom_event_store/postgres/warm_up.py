@@ -31,4 +31,6 @@ async def _run_frequent(connection: Connection) -> None:
         await at.make(name, [], offer=None)
     for name in _READS:
         await at.run(name, namespaces=[], ids=[])
-    await at.run("claim_runnable", **_NOBODY, workflows=[], max=0, ttl_ms=0, replay=None, quarantined=False)
+    await at.run(
+        "claim_runnable", **_NOBODY, workflows=[], max=0, ttl_ms=0, replay=None, quarantined=False, backlog=None
+    )
