@@ -283,6 +283,22 @@ async def test_owners_that_are_lost_after_a_hand_back_count(site):
     assert (site.list_handed_back(), lost) == ([second.id], [1])
 
 
+@on_site
+async def test_a_rolling_deploy_loses_no_owner(site):
+    lost, count = [], WorkflowInstance.count_lost_owners
+    jobs = await site.start(flood, 50)
+
+    with patch_function("count_lost_owners", lambda *given: lost.append(count(*given)) or 0, WorkflowInstance)():
+        for _ in range(2):
+            site.work()
+            await asyncio.sleep(STEP_S - 0.5)
+            await site.env.stop(site.workers[-1])
+        site.work()
+        await site.finish(jobs)
+
+    assert lost == [0, 0, 0]
+
+
 @pytest.mark.parametrize("groups", ["aaaa", "abcd"])
 @on_site
 async def test_a_single_worker_hands_each_job_back_once_and_wastes_no_place(site, groups):
@@ -444,7 +460,9 @@ MUTANTS = (
     (Run, "_work", "steps.all_wait_for_places()", "True", partial(SHARE, arrival="together")),
     (Run, "can_leave", "self._waits.are_open", "False", partial(STAY, job=(hurried, 50))),
     (Run, "can_leave", "instance.rules.records_waits", "True", GATE),
-    (Run, "_hand_back", '"handed_back": True', "", partial(SHARE, arrival="together")),
+    (Run, "_drain", "if is_orderly and", "if False and", test_a_rolling_deploy_loses_no_owner),
+    (Run, "_drain", "not phase.is_grace and ", "", test_owners_that_are_lost_after_a_hand_back_count),
+    (Run, "_record_hand_back", '"handed_back": True', "", partial(SHARE, arrival="together")),
     (LostOwners, "follow_hand_back", "event.fence !=", "None ==", test_owners_that_are_lost_after_a_hand_back_count),
     (Worker, "_claim_for_free_place", "self._gates.has_replay_9", "True", GATE),
     (Worker, "_claim_for_free_place", "_while_full", "", test_a_worker_claims_again_as_soon_as_its_backlog_ends),

@@ -254,7 +254,7 @@ class Run:
         if (debts.changed or debts.given_up) and await self._unwinder.keep_books():
             return WORKING
         if self._stopping.is_set():
-            return Stop()
+            return Stop(leaves_waiting=instance.rules.records_waits and steps.have_unbegun)
         if instance.state.sagas.completed:
             await self._others.check_completed()
         await self._starter.declare(now)
@@ -298,10 +298,14 @@ class Run:
         return WORKING
 
     async def _hand_back(self) -> Stop:
-        """Leave the waiting steps to any worker. The event shows later owners that this one wasn't lost."""
+        """Leave the waiting steps to any worker."""
         self.seat.close()
-        await self._log.append(event_factory.progress_made(self._instance.state.maps.events, {"handed_back": True}))
+        await self._record_hand_back()
         return Stop()
+
+    async def _record_hand_back(self) -> None:
+        """Show later owners that this one wasn't lost. Otherwise a rolling deploy would quarantine every fan-out."""
+        await self._log.append(event_factory.progress_made(self._instance.state.maps.events, {"handed_back": True}))
 
     async def _await_cancelled(self, phase: Phase, seconds: float) -> Next:
         """Wait for cancelled steps, or leave the group's slot to a routed one. The delay lets its child go first."""
@@ -368,6 +372,9 @@ class Run:
             return phase
         turn_s, left_s = steps.count_turn_s(phase.turns_until), phase.ends_at - loop.time()
         is_drained = turn_s == math.inf and not steps.are_attempted
+        is_orderly = is_drained and not phase.is_grace and not steps.cancelled.have_threads
+        if is_orderly and isinstance(phase.after, Stop) and phase.after.leaves_waiting:
+            await self._record_hand_back()
         if is_drained or (phase.is_grace and left_s <= 0):
             return await self._after_drain(phase.after)
         if left_s > 0:

@@ -148,6 +148,11 @@ class Steps:
         """True while this worker has an attempt whose end isn't recorded."""
         return bool(self._attempted)
 
+    @property
+    def have_unbegun(self) -> bool:
+        """True while an attempt waits for its place or permit."""
+        return not all(attempt.has_begun for attempt in self._attempted.values())
+
     def all_wait_for_places(self) -> bool:
         """Return whether steps wait for places, and no function runs. One that ignores its cancel needs no place."""
         line = self._seat.line
