@@ -12,8 +12,8 @@ from statistics import median
 
 import loom
 from tests.fixtures.stack import running_stack
-from tools.drills.batch.ledger import Effect, list_violations, parse_ledger
-from tools.drills.batch.worker import CONCURRENCY, is_bad, order, pipeline
+from tools.drills.batch.ledger import Effect, count_repeats, list_violations, parse_ledger
+from tools.drills.batch.worker import PARTS_AT_ONCE, is_bad, order, pipeline
 from tools.drills.findings import Findings
 from tools.drills.waiting import wait_for
 from tools.drills.workers import Worker, running_workers
@@ -55,6 +55,7 @@ class Course:
         self._workers = workers
         self._items = items
         self._findings = findings
+        self._killed_at = 0  # the number of effects by then
         self._why_s: list[float] = []
 
     async def run(self, part: int) -> None:
@@ -81,6 +82,7 @@ class Course:
         (self._folder / "down").unlink()
         await self._reach(0.1)
         self._workers[0].restart()
+        self._killed_at = len(self._read_ledger())
         await self._reach(0.2)
         for worker in self._workers:
             await asyncio.to_thread(worker.stop)
@@ -120,13 +122,14 @@ class Course:
     async def _check_counts(self, effects: list[Effect]) -> int:
         """Compare Loom's counts with the ledger, and return the number of failed items."""
         failed = set(range(self._items)) - {each.item for each in effects if each.step == "store"}
-        bad, repeats = sum(map(is_bad, failed)), len(effects) - len(set(effects))
+        bad, repeats = sum(map(is_bad, failed)), count_repeats(effects)
         self._findings.counts.update({BAD: bad, UNREACHED: len(failed) - bad, "steps repeated after the kill": repeats})
         tally = (await self._client.get(ID)).tally
         causes = {(each.step, each.error): each.count for each in tally.causes}
         wanted = {("download", "ValidationError"): bad, ("classify", "ConnectionError"): len(failed) - bad}
         self._check((tally.total, tally.failed, causes) == (self._items, len(failed), wanted), f"Loom counts {tally}")
-        self._check(repeats <= 2 * CONCURRENCY, f"{repeats} steps ran again, more than one worker can lose")
+        self._check(repeats <= PARTS_AT_ONCE * LIMIT, f"{repeats} steps ran again, more than were open at the kill")
+        self._check(not count_repeats(effects[self._killed_at :]), "a step that began after the kill ran twice")
         return len(failed)
 
     async def _rerun(self, failed: int) -> None:

@@ -20,6 +20,11 @@ def parse_ledger(text: str) -> list[Effect]:
     return [Effect(step, int(item), key) for step, item, key in map(str.split, text.splitlines())]
 
 
+def count_repeats(effects: Sequence[Effect]) -> int:
+    """Return how many effects have happened again with the same key."""
+    return len(effects) - len(set(effects))
+
+
 def list_violations(first: Sequence[Effect], rerun: Sequence[Effect], items: int) -> Iterator[str]:
     """Each step of each item has one effect. Only the killed worker of the first run may repeat one, with its key."""
     counts = Counter((each.step, each.item) for each in (*set(first), *rerun))
