@@ -72,6 +72,8 @@ async def fill_store(store: Any) -> None:
         await store.ask(c.Start(**serial, batch_id=key, queue="serial", if_exists="replace"))
     chain = await harness.start_owned()
     await chain.start_child("kept", scope="chain")
+    await chain.send("mail", message_id="read")
+    await chain.append(NewEvent(kind="MESSAGE_CONSUMED", message_id="read"))
     await chain.send("mail")
     await chain.continue_as_new()
     late = await harness.start_owned()

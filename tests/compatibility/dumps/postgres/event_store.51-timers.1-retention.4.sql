@@ -1094,7 +1094,7 @@ BEGIN
     RETURN claims;
 END
 $$;
-CREATE FUNCTION event_store.claim_in_turn(p_namespace text, p_queue text, p_workflows text[], p_max integer, p_grant_hash text, p_owner text, p_ttl_ms bigint, p_replay integer, p_quarantined boolean, generation bigint) RETURNS SETOF event_store.heads
+CREATE FUNCTION event_store.claim_in_turn(p_namespace text, p_queue text, p_workflows text[], p_max integer, p_grant_hash text, p_owner text, p_ttl_ms bigint, p_replay integer, p_quarantined boolean, p_backlog jsonb, generation bigint) RETURNS SETOF event_store.heads
     LANGUAGE plpgsql
     SET enable_bitmapscan TO 'off'
     SET enable_sort TO 'off'
@@ -1109,6 +1109,8 @@ DECLARE
     plain_priority CONSTANT integer := 0;
     no_priority CONSTANT integer := -freed_priority; -- of a missing lane, and below that of any change
     own_place text := p_namespace || '/' || p_queue;
+    least_priority integer := coalesce((p_backlog->'priority')::integer, no_priority); -- no lower lane is read
+    plain_workflows text[] := list_plain_workflows(p_workflows, p_backlog);
     is_paused boolean;
     plain_turn bigint;
     has_plain boolean := true; -- until a search finds none
@@ -1155,8 +1157,8 @@ BEGIN
             SELECT first.* INTO lane FROM unnest(p_workflows) AS named (workflow) CROSS JOIN LATERAL (
                 SELECT * FROM lanes AS l
                  WHERE place = own_place AND hashtextextended(workflow, 0) = hashtextextended(named.workflow, 0)
-                   AND quarantined = p_quarantined AND due_at = 0 AND turn > 0
-                   AND fits(l, p_workflows, p_replay, p_quarantined) AND "group" <> ALL (locked_groups)
+                   AND quarantined = p_quarantined AND due_at = 0 AND turn > 0 AND -priority <= -least_priority
+                   AND fits(l, p_workflows, p_replay, p_quarantined, p_backlog) AND "group" <> ALL (locked_groups)
                  ORDER BY -priority, turn LIMIT 1
             ) AS first ORDER BY -priority, turn LIMIT 1;
             is_plain := has_plain AND (lane.turn IS NULL OR (-plain_priority, plain_turn) < (-lane.priority, lane.turn));
@@ -1178,7 +1180,7 @@ BEGIN
         IF is_plain THEN
             -- The oldest one that isn't locked. The list starts at its beginning (0, 0), and is one longer than the
             -- locked ones.
-            SELECT * INTO front FROM list_plain(p_namespace, p_queue, p_workflows, p_replay, p_quarantined, now, 0, 0,
+            SELECT * INTO front FROM list_plain(p_namespace, p_queue, plain_workflows, p_replay, p_quarantined, now, 0, 0,
                                                 cardinality(locked_plain) + 1)
              WHERE head <> ALL (locked_plain) ORDER BY at, head LIMIT 1;
             has_plain := FOUND;
@@ -1193,7 +1195,7 @@ BEGIN
                  WHERE place = l.place AND "group" = l."group" AND track = l.track ORDER BY at, head LIMIT 1
             ) AS first
              WHERE l.place = own_place AND l."group" = lane."group" AND l.priority = lane.priority
-               AND fits(l, p_workflows, p_replay, p_quarantined) AND coalesce(not_before, 0) <= now
+               AND fits(l, p_workflows, p_replay, p_quarantined, p_backlog) AND coalesce(not_before, 0) <= now
                AND room.may_run AND (room.may_open OR NOT l.is_new)
              ORDER BY at, head LIMIT 1;
             IF NOT FOUND THEN -- the lane is empty, delayed or full by now, and the next round must not choose it again
@@ -1241,7 +1243,7 @@ BEGIN
             UPDATE lanes AS l -- a lane of other workers keeps its turn, or it might never be first
                SET turn = coalesce(next_turn, lane.turn), served = CASE WHEN next_turn IS NULL THEN lane.served + 1 ELSE 0 END
              WHERE place = own_place AND "group" = lane."group" AND priority = lane.priority
-               AND fits(l, p_workflows, p_replay, p_quarantined);
+               AND fits(l, p_workflows, p_replay, p_quarantined, p_backlog);
         END IF;
     END LOOP;
     -- The claim was cut short, so work may be left that nobody will announce. Wake the next poll, which goes on. A hint
@@ -1303,6 +1305,17 @@ $$;
 CREATE FUNCTION event_store.claims_v1(p_namespace text, p_queue text, p_workflows text[], p_max integer, p_grant_hash text, p_owner text, p_ttl_ms bigint, p_replay integer DEFAULT NULL::integer, p_quarantined boolean DEFAULT false) RETURNS SETOF event_store.heads
     LANGUAGE plpgsql SECURITY DEFINER
     SET search_path TO 'event_store', 'pg_temp'
+    AS $$
+BEGIN
+    PERFORM check_isolation();
+    RETURN QUERY SELECT * FROM claims_v2(
+        p_namespace, p_queue, p_workflows, p_max, p_grant_hash, p_owner, p_ttl_ms, p_replay, p_quarantined
+    );
+END
+$$;
+CREATE FUNCTION event_store.claims_v2(p_namespace text, p_queue text, p_workflows text[], p_max integer, p_grant_hash text, p_owner text, p_ttl_ms bigint, p_replay integer DEFAULT NULL::integer, p_quarantined boolean DEFAULT false, p_backlog jsonb DEFAULT NULL::jsonb) RETURNS SETOF event_store.heads
+    LANGUAGE plpgsql SECURITY DEFINER
+    SET search_path TO 'event_store', 'pg_temp'
     SET plan_cache_mode TO 'force_generic_plan'
     SET enable_seqscan TO 'off'
     SET jit TO 'off'
@@ -1330,9 +1343,12 @@ BEGIN
         RETURN;
     ELSIF needs_lanes(p_namespace, p_queue, now) THEN
         RETURN QUERY SELECT * FROM claim_in_turn(
-            p_namespace, p_queue, p_workflows, p_max, p_grant_hash, p_owner, p_ttl_ms, p_replay, p_quarantined, generation
+            p_namespace, p_queue, p_workflows, p_max, p_grant_hash, p_owner, p_ttl_ms, p_replay, p_quarantined, p_backlog,
+            generation
         );
         RETURN;
+    ELSIF p_backlog IS NOT NULL THEN
+        p_workflows := list_plain_workflows(p_workflows, p_backlog);
     END IF;
     LOOP
         looked := 0;
@@ -1537,6 +1553,15 @@ BEGIN
         format('{"begun":%s,"owed":%s,"stranded":0,"doubt":0,"unreceived":0,"abandoned":0}', begun, owed)
     END;
 END
+$$;
+CREATE FUNCTION event_store.covers(p_backlog jsonb, p_workflow text, p_group text, p_priority integer) RETURNS boolean
+    LANGUAGE sql STABLE
+    AS $$
+    SELECT p_backlog IS NOT NULL AND (
+        p_priority < (p_backlog->'priority')::integer
+        OR p_priority = (p_backlog->'priority')::integer
+           AND p_backlog->'kinds' @> jsonb_build_array(jsonb_build_object('workflow_key', p_workflow, 'group', p_group))
+    )
 $$;
 CREATE FUNCTION event_store.deliver(given event_store.send_call_v3, locked bigint[], generation bigint) RETURNS TABLE(inbox_seq bigint, resumed boolean)
     LANGUAGE plpgsql
@@ -1808,12 +1833,13 @@ CREATE TABLE event_store.lanes (
     served integer NOT NULL
 )
 WITH (autovacuum_vacuum_scale_factor='0', autovacuum_vacuum_threshold='2000');
-CREATE FUNCTION event_store.fits(lane event_store.lanes, p_workflows text[], p_replay integer, p_quarantined boolean) RETURNS boolean
-    LANGUAGE sql IMMUTABLE
+CREATE FUNCTION event_store.fits(lane event_store.lanes, p_workflows text[], p_replay integer, p_quarantined boolean, p_backlog jsonb) RETURNS boolean
+    LANGUAGE sql STABLE
     AS $$
     SELECT (
         lane.workflow = ANY (p_workflows) AND (p_replay IS NULL OR lane.replay <= p_replay)
         AND lane.quarantined = p_quarantined
+        AND NOT event_store.covers(p_backlog, lane.workflow, lane."group", lane.priority)
     ) IS TRUE
 $$;
 CREATE FUNCTION event_store.force_audit(p_row jsonb) RETURNS void
@@ -1964,7 +1990,7 @@ BEGIN
          LIMIT 1;
         CONTINUE WHEN NOT FOUND OR needs_lanes(p_offer.namespace, chosen.queue, instant());
         served := served || chosen.ordinality;
-        FOR claimed IN SELECT * FROM claims_v1(
+        FOR claimed IN SELECT * FROM claims_v2(
             p_offer.namespace, chosen.queue, chosen.workflows, chosen.max, chosen.grant_hash, chosen.owner,
             chosen.ttl_ms, chosen.replay
         ) LOOP
@@ -2231,6 +2257,13 @@ CREATE FUNCTION event_store.list_plain(p_namespace text, p_queue text, p_workflo
            AND NOT unfenced AND NOT unknown_tail AND (p_replay IS NULL OR replay <= p_replay)
          ORDER BY coalesce(not_before, created_at), head LIMIT p_max
     ) AS candidate
+$$;
+CREATE FUNCTION event_store.list_plain_workflows(p_workflows text[], p_backlog jsonb) RETURNS text[]
+    LANGUAGE plpgsql STABLE
+    AS $$
+BEGIN
+    RETURN ARRAY(SELECT name FROM unnest(p_workflows) AS name WHERE NOT event_store.covers(p_backlog, name, '', 0));
+END
 $$;
 CREATE FUNCTION event_store.lock_free(p_calls anyarray) RETURNS bigint[]
     LANGUAGE plpgsql
@@ -4327,307 +4360,314 @@ CREATE TABLE timers.timers (
     made_at bigint DEFAULT 0 NOT NULL
 );
 INSERT INTO event_store.approvals OVERRIDING SYSTEM VALUE VALUES
-	(1, 21, 'conformance', 'dump-49b40436e80f', 8875377946541962111, 8875377946541962111, 'conformance', 'refund', 'null', '{}', '[]', NULL, 'open', 1798674936171, NULL, NULL, NULL, NULL, NULL);
+	(1, 21, 'conformance', 'dump-4ebbf14bca90', 4378552713854682934, 4378552713854682934, 'conformance', 'refund', 'null', '{}', '[]', NULL, 'open', 1798678645216, NULL, NULL, NULL, NULL, NULL);
 INSERT INTO event_store.audit_cursors VALUES
 	('all', 2);
 INSERT INTO event_store.audits VALUES
-	(1, 1, 8347895470651911375, true, 1, '4786cdfac5b0216bead879da6f20adbda5f9f72d55122290b98d4adf6e3551f1', '{"port_version":16,"fold":{"last_seq":1},"digest":"4786cdfac5b0216bead879da6f20adbda5f9f72d55122290b98d4adf6e3551f1","size":116,"workflow":"conformance"}', NULL, NULL, NULL),
-	(2, 1, 6027015003794151297, true, 1, 'dede27fc865576483c97997a7387a26699b56d598fae712dbf0a0342de956bdb', '{"port_version":16,"fold":{"last_seq":1},"digest":"dede27fc865576483c97997a7387a26699b56d598fae712dbf0a0342de956bdb","size":100,"workflow":"conformance"}', NULL, NULL, NULL),
-	(22, 1, 4130098934730527614, true, 2, 'c640229c68c1a3e5afd49e431ed00e3573a83efbc3c6ddef9ef91b9eeaae77f7', '{"port_version":16,"fold":{"status":"parked","last_seq":2,"park_seq":2,"greatest_fence":"4294967297"},"digest":"c640229c68c1a3e5afd49e431ed00e3573a83efbc3c6ddef9ef91b9eeaae77f7","size":215,"has_begun":true,"workflow":"conformance"}', '[{"id":"timer","timer":{"wake_at":1798674936169,"delay_ms":null}}]', NULL, NULL);
+	(1, 1, 6595159283813990797, true, 1, '6c88d4929d35a7ca006305eb07538b31eb6abe7704608c54c669d3ea98b6b1b7', '{"port_version":16,"fold":{"last_seq":1},"digest":"6c88d4929d35a7ca006305eb07538b31eb6abe7704608c54c669d3ea98b6b1b7","size":116,"workflow":"conformance"}', NULL, NULL, NULL),
+	(2, 1, 4909044272556860783, true, 1, 'c9b7d3a5bace5edd0ea459a689babcea4d0bc1cf78bf1022f5356cdf66f53dfd', '{"port_version":16,"fold":{"last_seq":1},"digest":"c9b7d3a5bace5edd0ea459a689babcea4d0bc1cf78bf1022f5356cdf66f53dfd","size":100,"workflow":"conformance"}', NULL, NULL, NULL),
+	(22, 1, 2123360101169583029, true, 2, '424fbb5cee50d4922a9705abb42e253f1df9a96a043cb81e6ad691cd08d2d8dc', '{"port_version":16,"fold":{"status":"parked","last_seq":2,"park_seq":2,"greatest_fence":"4294967297"},"digest":"424fbb5cee50d4922a9705abb42e253f1df9a96a043cb81e6ad691cd08d2d8dc","size":215,"has_begun":true,"workflow":"conformance"}', '[{"id":"timer","timer":{"wake_at":1798678645213,"delay_ms":null}}]', NULL, NULL);
 INSERT INTO event_store.blobs VALUES
 	(5, 'turns/1', 4294967297, '40aff2e9d2d8922e47afd4648e6967497158785fbd1da870e7110266bf944880', '\x000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff');
 INSERT INTO event_store.budget_waits VALUES
-	('conformance', '188369ac29a26cca0451dfba0fb1e17f', 8029767276266885119, false, 2, 5, 1798674936190);
+	('conformance', 'a93c8891044a1b7dfcaf5fc283ad43b7', 4101511233616078593, false, 2, 5, 1798678645255);
 INSERT INTO event_store.budgets VALUES
-	('conformance', '188369ac29a26cca0451dfba0fb1e17f', 'budget-8596856ac1df', 'acme', 'usd', NULL, '10', NULL, '7.5', 2.5, false, NULL, NULL);
+	('conformance', 'a93c8891044a1b7dfcaf5fc283ad43b7', 'budget-37b0bfd36f98', 'acme', 'usd', NULL, '10', NULL, '7.5', 2.5, false, NULL, NULL);
 INSERT INTO event_store.descriptions VALUES
 	('dumped', 'q', 'conformance', '0', 'Does nothing.', NULL, NULL);
 INSERT INTO event_store.edges OVERRIDING SYSTEM VALUE VALUES
-	(2, 5, 4594099699798279018, 'open', 'conformance', 'dump-aeb1a5d5e962~ces2gfpzyicgv3s5vfvqmqiyc2j', 3377617930856009197, 'open', NULL, 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, false, NULL),
-	(1, 5, 4594099699798279018, 'done', 'conformance', 'dump-aeb1a5d5e962~c5oo2qc5s5r5in5rjgxcbc7n4jy', 8066109481791581578, 'completed', '{"paid":3}', 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, false, NULL),
-	(3, 19, 4253689233625199934, 'kept', 'conformance', 'dump-dbffd5b956f2~cn3t46xxdzqtk6i73t64dq64wmb', 7671146768654013056, 'open', NULL, 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, NULL, NULL);
+	(2, 5, 7653768903664088820, 'open', 'conformance', 'dump-e2cb47b6b9bc~cdrdq2icofpsgx2gpwmagezyp6j', 1388466224054148631, 'open', NULL, 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, false, NULL),
+	(1, 5, 7653768903664088820, 'done', 'conformance', 'dump-e2cb47b6b9bc~cana2vnxn4a4hcelp4srtv376xm', 6551060896252253797, 'completed', '{"paid":3}', 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, false, NULL),
+	(3, 19, 3957826398000589629, 'kept', 'conformance', 'dump-c389e6ba5d1b~cro52iz3q2fyhmddwwklog5hqzd', 2483314442366180346, 'open', NULL, 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, NULL, NULL);
 INSERT INTO event_store.events VALUES
-	(1, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-b99d2517df2b","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-e98714097003', '318786a9bbf53c2cbca895c012a9be370d6ac94d0929c15eb5134ceb232328fa', NULL, 1798674935921, NULL),
-	(2, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":null,"input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-7ad4529a3684', 'ab21e19c288ba3450d0335073f4f507adbcc792aebbbe5c1737de46faaf24257', NULL, 1798674935931, NULL),
-	(3, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-d33dd3ed9f6c","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-c8f4cc1d8d4d', 'a496a459b82cb425906b0af7f49b7f91e40421e1bd5c1a278fabaa5d71bbdaf6', NULL, 1798674935941, NULL),
-	(4, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-d33dd3ed9f6c","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-f3a571f83e6f', '3806dcccfa7234397c73e4c4670e9d5c6a877f1571dbfab96c1565f00a67e1ab', NULL, 1798674935959, NULL),
-	(5, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-b99d2517df2b","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-b6918b3e9141', 'ad4682735d7d8bcb703bedfa46892e257d9ade66091567b854b41a69d6230c10', NULL, 1798674935963, NULL),
-	(5, 2, 'loaded', '{"loom.value":"8dd8c429f56aeaccae1c540f78a366e07f80c0a73bb128291b6bca3ba349abc9","bytes":7}', NULL, 4294967297, false, NULL, NULL, 'key-43df0eae0bcd', 'bd693f41492119afd5f248e4d588eb5608d74659f10808aca3c28a943526f3c1', NULL, 1798674935988, NULL),
-	(6, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-b99d2517df2b","input":null,"parent":{"namespace":"conformance","execution_id":"dump-aeb1a5d5e962","incarnation":"4594099699798279018","key":"done"},"cancel":false}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798674935999, NULL),
-	(5, 3, 'CHILD_STARTED', '{"key":"done","child":{"namespace":"conformance","execution_id":"dump-aeb1a5d5e962~c5oo2qc5s5r5in5rjgxcbc7n4jy","incarnation":"8066109481791581578"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-5a1fd7b9fbe7', '04d1d7e45936f18a7111e0b8f694d509520dbe321da618204691e226a5e13643', NULL, 1798674935999, NULL),
-	(7, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-b99d2517df2b","input":null,"parent":{"namespace":"conformance","execution_id":"dump-aeb1a5d5e962","incarnation":"4594099699798279018","key":"open"},"cancel":false}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798674936008, NULL),
-	(5, 4, 'CHILD_STARTED', '{"key":"open","child":{"namespace":"conformance","execution_id":"dump-aeb1a5d5e962~ces2gfpzyicgv3s5vfvqmqiyc2j","incarnation":"3377617930856009197"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-0990ca3d2ba3', '22735d85519ddad35a9ff9dc466304f26aad27e2696a07d9155115678c3d6ca2', NULL, 1798674936008, NULL),
-	(6, 2, 'EXECUTION_COMPLETED', '{"paid":3}', NULL, 4294967297, true, NULL, NULL, 'key-453cbbb3bd7f', '022c752cd2221f1de1ce3a5871e0a884f9029e4f5bc06d4bfd95e95b1d1cdd21', NULL, 1798674936025, NULL),
-	(5, 5, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"open","child":{"key":"open"}},{"id":"mail","message":{"name":"mail","key":"k"}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-139d502a76e1', 'e3f9d3d5516c92d90b511aca3b0c78c51d8b7e82004d7da8c699bdb3e7dd7b57', NULL, 1798674936045, NULL),
-	(8, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-b99d2517df2b","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-389aec4d30b1', 'c0e43873b3ca460ba410ab41d749e77a1e8654179410ec3a237a6419431184c4', NULL, 1798674936070, NULL),
-	(8, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"mail","message":{"name":"mail","key":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-5e8bf21e834d', '13a8617bbd95f3729527d1deb44500445fbfb202a23636a3616fa7a8f113e1e2', NULL, 1798674936074, NULL),
-	(8, 3, 'MESSAGE_CONSUMED', '{"message_id":"message-a9a38c595102","name":"mail","key":null,"payload":{"text":"é\\u0000"},"wait":"mail"}', NULL, 4294967298, true, NULL, NULL, NULL, NULL, NULL, 1798674936075, NULL),
-	(8, 4, 'EXECUTION_RESUMED', '{"wait":"mail","keys":null,"by":"send"}', NULL, 4294967298, true, NULL, 2, NULL, NULL, NULL, 1798674936075, NULL),
-	(9, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-b99d2517df2b","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-ea005f68fbb5', '3d3eb8a1ef768ba432db0148941be51337b997940c55fb9c97edc688b0d25dc0', NULL, 1798674936077, NULL),
-	(9, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"timer","timer":{"wake_at":1798678536080,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-62798d76397b', '92cfecb80712aa5387141f54e1f9981ab8f4850b89cdfaa03d63704a791bf565', NULL, 1798674936080, NULL),
-	(9, 3, 'EXECUTION_CANCEL_REQUESTED', '{"by":"request","reason":null}', NULL, 4294967297, true, NULL, NULL, NULL, NULL, NULL, 1798674936081, NULL),
-	(9, 4, 'EXECUTION_RESUMED', '{"wait":null,"keys":null,"by":"cancel"}', NULL, 4294967298, true, NULL, 2, NULL, NULL, NULL, 1798674936081, NULL),
-	(10, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-b99d2517df2b","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-e70bb0677430', '7d41584f8a416d6aa0aeec44b0d90162662d954c13896e9a6ece9b9cb1589133', NULL, 1798674936084, NULL),
-	(10, 2, 'EXECUTION_COMPLETED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-a07b4ba49e30', '2dea8d3bf286367865c03010a9fb7ef2735191d88314351747ba213fa5698ca1', NULL, 1798674936087, NULL),
-	(11, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-b99d2517df2b","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-a81439b0194e', 'd7747a06fe66153b74c26109460b1d1c19679dbedbfc74f8d539d18dd27714b4', NULL, 1798674936088, NULL),
-	(11, 2, 'EXECUTION_FAILED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-f22a1196d213', '37ec9dc2dc12c8c977571602c1d1c11cc89a3c96b4466d37b05e0a56f2536573', NULL, 1798674936090, NULL),
-	(12, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-b99d2517df2b","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-40fd165c45de', 'c415331b16ccb40377409688b1578c655bb4ba2a69b550a9c9339c0376e37993', NULL, 1798674936092, NULL),
-	(12, 2, 'EXECUTION_CANCEL_REQUESTED', '{"by":"request","reason":null}', NULL, 4294967297, true, NULL, NULL, NULL, NULL, NULL, 1798674936094, NULL),
-	(12, 3, 'EXECUTION_CANCELLED', '{"by":"request","reason":null,"detail":null}', NULL, 4294967297, true, NULL, NULL, 'key-d39a5824f245', '2ce486127ebece5091fca6d6b0142510493bd233f2598bfce46d34c3a997f937', NULL, 1798674936098, NULL),
-	(13, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-b99d2517df2b","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-4ed9337fce8c', '2e28730a102ee4a3ac73fc787e70247c1f7d66d6c254eaaff8d78e203f3c5d1f', NULL, 1798674936101, NULL),
-	(13, 2, 'EXECUTION_COMPLETED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-653d46022583', '81d4db2d9427968d7e589606f39ee28f7f954b2bd2fcd18bc59a7ede5047e45b', NULL, 1798674936104, NULL),
-	(15, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"serial","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'first', 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', NULL, 1798674936119, NULL),
-	(15, 2, 'EXECUTION_CANCELLED', '{"by":"request","reason":"a later start has replaced it","detail":null}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798674936122, NULL),
-	(16, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"serial","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'replacement', 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', NULL, 1798674936122, NULL),
-	(17, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-b99d2517df2b","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-d85582cf9d50', 'f6ccb2178ba4621df741a482ec7f497526ed9979eb842064666d116bea000da5', NULL, 1798674936128, NULL),
-	(18, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-b99d2517df2b","input":null,"parent":{"namespace":"conformance","execution_id":"dump-dbffd5b956f2","incarnation":"2050479090632283692","key":"kept"},"cancel":false}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798674936132, NULL),
-	(17, 2, 'CHILD_STARTED', '{"key":"kept","child":{"namespace":"conformance","execution_id":"dump-dbffd5b956f2~cn3t46xxdzqtk6i73t64dq64wmb","incarnation":"7671146768654013056"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-ffad50da8e26', 'a60ed8e59a4dad5c436ab74279cc1eeee1e2bc2e369115a1e6cd7f4fa013fceb', NULL, 1798674936132, NULL),
-	(17, 3, 'EXECUTION_CONTINUED', '{"next":{"namespace":"conformance","execution_id":"dump-dbffd5b956f2","incarnation":"4253689233625199934"}}', NULL, 4294967297, true, NULL, NULL, 'key-7e07c4c15d3e', '967219d2e808ea0c3ba395b545af009d633d69a62734ae4ef4fbff39e791561b', NULL, 1798674936142, NULL),
-	(19, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-b99d2517df2b","input":null,"parent":null,"cancel":false}', NULL, 4294967297, true, NULL, NULL, 'start of the chain key-d85582cf9d50', NULL, NULL, 1798674936142, NULL),
-	(20, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-b99d2517df2b","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-dd71a200e232', 'bba37baca5a667ccb086fbe5fb556b88ab997b6006e6f1439d24e8868eb232fd', NULL, 1798674936148, NULL),
-	(21, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-b99d2517df2b","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-a6d79df92765', 'd51efc0fea51cfbaecaaeb79103534f776f2d25205762cb23d2925a9b7bbdb7e', NULL, 1798674936165, NULL),
-	(22, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-b99d2517df2b","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-abc11d8f31e3', '3a0538e01f617ab3b2f7fafc964583635bb99b0574448b5438febc974d3cf7eb', NULL, 1798674936167, NULL),
-	(22, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"timer","timer":{"wake_at":1798674936169,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-c04b920f33df', 'a517d03816858d8424b641dd655878a28940a7725f5501f96d4c9d5ce1a8512d', NULL, 1798674936169, NULL),
-	(21, 2, 'EXECUTION_APPROVAL_REQUESTED', '{"key":"refund"}', NULL, 4294967297, true, NULL, NULL, 'key-763f36fda5e3', 'd7582142fce50b2ca17ab6d409f23b56e034a5ada446b1c3b91e454ea5ff34a3', NULL, 1798674936171, NULL),
-	(23, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-b99d2517df2b","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-0d85e9933b63', '9db34aaa2622d87f44764a13b7b605f74614b4a4154d053d057044d2a572a1ab', NULL, 1798674936181, NULL),
-	(23, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"~budget 188369ac29a26cca0451dfba0fb1e17f 5 wait","timer":{"wake_at":null,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-adce8e43d5d3', '4410802eafaa1d7fb45fe514269852d8a408b3b6c73d5ebd51d688fa8b29289a', NULL, 1798674936190, NULL),
-	(25, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"q","input":null,"parent":null,"cancel":false,"schedule":{"name":"nightly","time":1798674936000,"offset_s":3600,"zone":"Europe/Berlin","rules":"VFppZjIAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAQAAAAEAAAAAAAAAVFppZjIAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA8AAAABAAAABL/////b6Jh+P////+bDBdg/////5vV2vD/////nNmukP////+dpLWQ/////565kJD/////n4SXkP/////ICXGQ/////8znSxD/////zakXkP/////OokMQ/////8+SNBD/////0IIlEP/////RchYQ/////9G2lgD/////0li+gP/////SoU8Q/////9NjG5D/////1EsjkP/////VOdEg/////9Vn55D/////1ahzAP/////WKbQQ/////9csGhD/////2AmWEP/////ZAsGQ/////9npeBAAAAAAE01EEAAAAAAUM/qQAAAAABUj65AAAAAAFhPckAAAAAAXA82QAAAAABfzvpAAAAAAGOOvkAAAAAAZ06CQAAAAABrDkZAAAAAAG7y9EAAAAAAcrK4QAAAAAB2cnxAAAAAAHoyQEAAAAAAffIEQAAAAACBschAAAAAAIVxjEAAAAAAiTFQQAAAAACM8RRAAAAAAJCw2EAAAAAAlHCcQAAAAACYMGBAAAAAAJwVDkAAAAAAn9TSQAAAAACjlJZAAAAAAKdUWkAAAAAAqxQeQAAAAACu0+JAAAAAALKTpkAAAAAAtlNqQAAAAAC6Ey5AAAAAAL3S8kAAAAAAwZK2QAAAAADFd2RACAQIBAgECAQIBAgECAQMBAgECAQMBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgEAAAyIAAAAABwgAQQAAA4QAAkAACowAQ1MTVQAQ0VTVABDRVQAQ0VNVAAKQ0VULTFDRVNULE0zLjUuMCxNMTAuNS4wLzMK"}}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798674936205, NULL);
+	(1, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-04dbb0959052","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-3af1895543a2', '5840271b1885c2deef3a56f09fa50c757ecb6d66f023e7a3c8abdfe786098a1f', NULL, 1798678644743, NULL),
+	(2, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":null,"input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-2b761baa5154', '2fbd150eac9e93657657b08caa18c75917c9e51c1fa8d202c92a0f3bafe11784', NULL, 1798678644748, NULL),
+	(3, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-49a32d28e05e","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-6a665b3c0a67', 'ee0f09546aed42d1132b6146daabe7c18d5f7c7736c4bb89e7e3589d27dd6067', NULL, 1798678644763, NULL),
+	(4, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-49a32d28e05e","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-3f73b7cdc34b', '83d5f1a23fce4a9b10b4b8ecc8b32929a0ae41dbe9f4431eae302940ac98bfe7', NULL, 1798678644802, NULL),
+	(5, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-04dbb0959052","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-d9a65fce7c6f', '03a7677f0f37c5864ad567f1c2975d3a9ccf52dc1613f9eb1c831eaa1b72f003', NULL, 1798678644809, NULL),
+	(5, 2, 'loaded', '{"loom.value":"8dd8c429f56aeaccae1c540f78a366e07f80c0a73bb128291b6bca3ba349abc9","bytes":7}', NULL, 4294967297, false, NULL, NULL, 'key-5e20fedfc4e6', 'c238e2d7626ce5147f48c157dcb1dc8f3496d64980133d4bd9c3e96e791da723', NULL, 1798678644871, NULL),
+	(6, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-04dbb0959052","input":null,"parent":{"namespace":"conformance","execution_id":"dump-e2cb47b6b9bc","incarnation":"7653768903664088820","key":"done"},"cancel":false}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798678644916, NULL),
+	(5, 3, 'CHILD_STARTED', '{"key":"done","child":{"namespace":"conformance","execution_id":"dump-e2cb47b6b9bc~cana2vnxn4a4hcelp4srtv376xm","incarnation":"6551060896252253797"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-13a0b7fdf8a9', '8785be608d2c64598155fe96f0be4ad2e4e449f8076b83836687efd5e4cc5f10', NULL, 1798678644916, NULL),
+	(7, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-04dbb0959052","input":null,"parent":{"namespace":"conformance","execution_id":"dump-e2cb47b6b9bc","incarnation":"7653768903664088820","key":"open"},"cancel":false}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798678644934, NULL),
+	(5, 4, 'CHILD_STARTED', '{"key":"open","child":{"namespace":"conformance","execution_id":"dump-e2cb47b6b9bc~cdrdq2icofpsgx2gpwmagezyp6j","incarnation":"1388466224054148631"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-a49e12c306f4', 'bd37221876666f8d8cabf6d3e87046070bab25d5e604718b007be80f1c94f518', NULL, 1798678644934, NULL),
+	(6, 2, 'EXECUTION_COMPLETED', '{"paid":3}', NULL, 4294967297, true, NULL, NULL, 'key-c539b7a00d7e', '10a97d4a42a2276b4f52c9d15dc237c921ac1e936f9fbe550e1a6c566cc3ca16', NULL, 1798678644962, NULL),
+	(5, 5, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"open","child":{"key":"open"}},{"id":"mail","message":{"name":"mail","key":"k"}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-5b50237d852f', 'cae23a111d8efb958b96fcf5e5c5eb03e3916b86e397b2a2c711baea51cf8452', NULL, 1798678644998, NULL),
+	(8, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-04dbb0959052","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-9582f1e85051', '51e4a847a745e49fe58b1f2e3cf899270e9ec8639d26aef1e8decf8798fd8f05', NULL, 1798678645019, NULL),
+	(8, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"mail","message":{"name":"mail","key":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-04a9c1d09c18', '6be37bff503572a10ceb2af5b85505258f74d24a9860f36a011a4db252eeb419', NULL, 1798678645023, NULL),
+	(8, 3, 'MESSAGE_CONSUMED', '{"message_id":"message-0835febb486f","name":"mail","key":null,"payload":{"text":"é\\u0000"},"wait":"mail"}', NULL, 4294967298, true, NULL, NULL, NULL, NULL, NULL, 1798678645027, NULL),
+	(8, 4, 'EXECUTION_RESUMED', '{"wait":"mail","keys":null,"by":"send"}', NULL, 4294967298, true, NULL, 2, NULL, NULL, NULL, 1798678645027, NULL),
+	(9, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-04dbb0959052","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-fdabf3263fe1', 'ba7987e48d2d3035abc54dd8480dc496663069a74f66942f7f3b23486d04bbfd', NULL, 1798678645029, NULL),
+	(9, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"timer","timer":{"wake_at":1798682245034,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-df57797e70d3', '47f04959eb335d394801abe981f667a5677f55a09558aecc4856c65aad171f2e', NULL, 1798678645034, NULL),
+	(9, 3, 'EXECUTION_CANCEL_REQUESTED', '{"by":"request","reason":null}', NULL, 4294967297, true, NULL, NULL, NULL, NULL, NULL, 1798678645039, NULL),
+	(9, 4, 'EXECUTION_RESUMED', '{"wait":null,"keys":null,"by":"cancel"}', NULL, 4294967298, true, NULL, 2, NULL, NULL, NULL, 1798678645039, NULL),
+	(10, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-04dbb0959052","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-56df9bed320e', '611cb37120de6b1905b5e02f2c916451fa9523df1ebc53a11d35b211d3c3053f', NULL, 1798678645043, NULL),
+	(10, 2, 'EXECUTION_COMPLETED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-d602c8092f9f', '77afd32e343748c0a4bc9b340823e60fa3f61dbc752aa3a072fdc243c7557c1a', NULL, 1798678645048, NULL),
+	(11, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-04dbb0959052","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-216ad28d218d', '8e3fbd62423b82f57ba2e4b026faa5f99e7e070b7536c71011bd1a779bc21b1a', NULL, 1798678645049, NULL),
+	(11, 2, 'EXECUTION_FAILED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-5eeec24d4b13', 'ecd94cda9d559a3fa8b95cc836516cf40e6b280dcd61795f1f59dd859f52ace9', NULL, 1798678645055, NULL),
+	(12, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-04dbb0959052","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-1d83d17d30ce', 'cd9a1ec755f442466c6d224faab687d15271e7efb5ed178f0073d6a4be908cd0', NULL, 1798678645059, NULL),
+	(12, 2, 'EXECUTION_CANCEL_REQUESTED', '{"by":"request","reason":null}', NULL, 4294967297, true, NULL, NULL, NULL, NULL, NULL, 1798678645062, NULL),
+	(12, 3, 'EXECUTION_CANCELLED', '{"by":"request","reason":null,"detail":null}', NULL, 4294967297, true, NULL, NULL, 'key-3fcf87c4a659', 'fffd73b625b083e8e15c378aeecaccaee4b08247694d79ace754f2b90f95f70c', NULL, 1798678645071, NULL),
+	(13, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-04dbb0959052","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-47523c265eae', '512c075433dafcad2a7671fc87ac397f825d5fe69d96b015d21fe99bb10490b6', NULL, 1798678645074, NULL),
+	(13, 2, 'EXECUTION_COMPLETED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-4944b765e251', 'fa1e1ba264b52eda41e45aac78be06b6626383c249398a5d4be07d87c53e34f4', NULL, 1798678645076, NULL),
+	(15, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"serial","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'first', 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', NULL, 1798678645104, NULL),
+	(15, 2, 'EXECUTION_CANCELLED', '{"by":"request","reason":"a later start has replaced it","detail":null}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798678645109, NULL),
+	(16, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"serial","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'replacement', 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', NULL, 1798678645109, NULL),
+	(17, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-04dbb0959052","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-0a1eab6bc6fe', '8da7ec9a9510bc2f6d273ea020fc339a20d473f1e41fa1a499aa056f403b5935', NULL, 1798678645119, NULL),
+	(18, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-04dbb0959052","input":null,"parent":{"namespace":"conformance","execution_id":"dump-c389e6ba5d1b","incarnation":"7934747741992986173","key":"kept"},"cancel":false}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798678645126, NULL),
+	(17, 2, 'CHILD_STARTED', '{"key":"kept","child":{"namespace":"conformance","execution_id":"dump-c389e6ba5d1b~cro52iz3q2fyhmddwwklog5hqzd","incarnation":"2483314442366180346"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-926fa5fbd5fb', '48e757cc18dc7aba9c81818c767c3cdbe0832ea4f30bc46a031c2081690cd13c', NULL, 1798678645126, NULL),
+	(17, 3, 'MESSAGE_CONSUMED', '{"message_id":"read","name":"mail","key":null,"payload":null,"wait":null}', NULL, 4294967297, true, NULL, NULL, 'key-55868a864f07', '4d8f8f2dac5feea32f26fbf47b1910f9c25249416cd401d76d27dd5cd16c8450', NULL, 1798678645144, NULL),
+	(17, 4, 'EXECUTION_CONTINUED', '{"next":{"namespace":"conformance","execution_id":"dump-c389e6ba5d1b","incarnation":"3957826398000589629"}}', NULL, 4294967297, true, NULL, NULL, 'key-60709242aa1c', 'f041d222618d033fba7bc2562f6fab9332be3afb0ebdbe9307ce3a65628ddf40', NULL, 1798678645156, NULL),
+	(19, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-04dbb0959052","input":null,"parent":null,"cancel":false}', NULL, 4294967297, true, NULL, NULL, 'start of the chain key-0a1eab6bc6fe', NULL, NULL, 1798678645156, NULL),
+	(20, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-04dbb0959052","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-2708980fed71', '72fae60838847f3374a4fae5dc8e24fe8abed1b67e33cbf5ab81db92807681d2', NULL, 1798678645171, NULL),
+	(21, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-04dbb0959052","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-633ff2fc8530', '7cb636230573bb6c1fb1b8e0a5ebe0c2081d362c0f8249144ef0a7001b4ede8c', NULL, 1798678645206, NULL),
+	(22, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-04dbb0959052","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-66850421dcf4', 'beaa999e09cec0a2e54004f653e4b905991ea04242841a16d7b3a8ff6a02ce34', NULL, 1798678645211, NULL),
+	(22, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"timer","timer":{"wake_at":1798678645213,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-a7448405cef9', '67c7453db37d663ca777cd533f5b876cda3051367649b076de35cfee82c66c5e', NULL, 1798678645213, NULL),
+	(21, 2, 'EXECUTION_APPROVAL_REQUESTED', '{"key":"refund"}', NULL, 4294967297, true, NULL, NULL, 'key-26b7e65ec096', 'fa7fc9a6b5fb73b2c400faf4bb23483e64527b9ed0bd65dffb426c2750e31f98', NULL, 1798678645216, NULL),
+	(23, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-04dbb0959052","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-ccdf4e8a855a', '9d922d692ed7eeaefacb25591ec8e457a301523e20f3a98cfc0426eea1a09b48', NULL, 1798678645237, NULL),
+	(23, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"~budget a93c8891044a1b7dfcaf5fc283ad43b7 5 wait","timer":{"wake_at":null,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-9c55379df524', '0871105609a8af0d55ddb3524f52a08291ca5ce7e97f8e68f141ac285f1f9238', NULL, 1798678645255, NULL),
+	(25, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"q","input":null,"parent":null,"cancel":false,"schedule":{"name":"nightly","time":1798678645000,"offset_s":3600,"zone":"Europe/Berlin","rules":"VFppZjIAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAQAAAAEAAAAAAAAAVFppZjIAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA8AAAABAAAABL/////b6Jh+P////+bDBdg/////5vV2vD/////nNmukP////+dpLWQ/////565kJD/////n4SXkP/////ICXGQ/////8znSxD/////zakXkP/////OokMQ/////8+SNBD/////0IIlEP/////RchYQ/////9G2lgD/////0li+gP/////SoU8Q/////9NjG5D/////1EsjkP/////VOdEg/////9Vn55D/////1ahzAP/////WKbQQ/////9csGhD/////2AmWEP/////ZAsGQ/////9npeBAAAAAAE01EEAAAAAAUM/qQAAAAABUj65AAAAAAFhPckAAAAAAXA82QAAAAABfzvpAAAAAAGOOvkAAAAAAZ06CQAAAAABrDkZAAAAAAG7y9EAAAAAAcrK4QAAAAAB2cnxAAAAAAHoyQEAAAAAAffIEQAAAAACBschAAAAAAIVxjEAAAAAAiTFQQAAAAACM8RRAAAAAAJCw2EAAAAAAlHCcQAAAAACYMGBAAAAAAJwVDkAAAAAAn9TSQAAAAACjlJZAAAAAAKdUWkAAAAAAqxQeQAAAAACu0+JAAAAAALKTpkAAAAAAtlNqQAAAAAC6Ey5AAAAAAL3S8kAAAAAAwZK2QAAAAADFd2RACAQIBAgECAQIBAgECAQMBAgECAQMBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgEAAAyIAAAAABwgAQQAAA4QAAkAACowAQ1MTVQAQ0VTVABDRVQAQ0VNVAAKQ0VULTFDRVNULE0zLjUuMCxNMTAuNS4wLzMK"}}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798678645279, NULL);
 INSERT INTO event_store.firings VALUES
-	(1798187601091988637, 1, 1798674936000, NULL, 1798674936205, 'run', 'started', 'nightly~run-d37be3efb037', NULL);
+	(4991768287411115430, 1, 1798678645000, NULL, 1798678645279, 'run', 'started', 'nightly~run-e6ba5e15d844', NULL);
 INSERT INTO event_store.grants VALUES
-	(5, 4294967297, 'claim', 'owner-285ca466605d', 1798674935970),
-	(6, 4294967297, 'claim', 'owner-3443bc0a96df', 1798674936017),
-	(8, 4294967297, 'claim', 'owner-f018d2fbf4ee', 1798674936072),
-	(9, 4294967297, 'claim', 'owner-fb3c2b533623', 1798674936078),
-	(10, 4294967297, 'claim', 'owner-2ec1d36522db', 1798674936085),
-	(11, 4294967297, 'claim', 'owner-0acdd5154f42', 1798674936089),
-	(12, 4294967297, 'claim', 'owner-b2749069fa87', 1798674936093),
-	(13, 4294967297, 'claim', 'owner-e41a1e3f2992', 1798674936103),
-	(17, 4294967297, 'claim', 'owner-5fabb72188d3', 1798674936130),
-	(20, 4294967297, 'claim', 'owner-0f047456ba00', 1798674936149),
-	(20, 4294967298, 'claim', 'owner-de7bec34c18e', 1798674936156),
-	(21, 4294967297, 'claim', 'owner-8e8988bf5106', 1798674936166),
-	(22, 4294967297, 'claim', 'owner-a087201a2df2', 1798674936168),
-	(23, 4294967297, 'claim', 'owner-18bb0eb302b5', 1798674936182);
+	(5, 4294967297, 'claim', 'owner-f7e810a02379', 1798678644832),
+	(6, 4294967297, 'claim', 'owner-dff6a290d1d9', 1798678644944),
+	(8, 4294967297, 'claim', 'owner-e666c2a61226', 1798678645022),
+	(9, 4294967297, 'claim', 'owner-0114b3081dcc', 1798678645033),
+	(10, 4294967297, 'claim', 'owner-274410263653', 1798678645047),
+	(11, 4294967297, 'claim', 'owner-8ad5d0ed8430', 1798678645051),
+	(12, 4294967297, 'claim', 'owner-affa86e66b94', 1798678645060),
+	(13, 4294967297, 'claim', 'owner-a81a3e61ba35', 1798678645075),
+	(17, 4294967297, 'claim', 'owner-6ae0e058f7f0', 1798678645123),
+	(20, 4294967297, 'claim', 'owner-65f74d872821', 1798678645173),
+	(20, 4294967298, 'claim', 'owner-70b1d2f58b31', 1798678645186),
+	(21, 4294967297, 'claim', 'owner-1d8a07163cbd', 1798678645207),
+	(22, 4294967297, 'claim', 'owner-452d152849df', 1798678645212),
+	(23, 4294967297, 'claim', 'owner-7eb99b246ac1', 1798678645239);
 INSERT INTO event_store.heads VALUES
-	(1, 'conformance', 'dump-643d267e0e5f', 8347895470651911375, 8347895470651911375, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-b99d2517df2b', NULL, NULL, NULL, NULL, NULL, 8347895470651911375, NULL, NULL, NULL, 0, NULL, 116, 1798674935921, 1798674935921, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(2, 'conformance', 'dump-8d4739d11359', 6027015003794151297, 6027015003794151297, 1, true, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', NULL, NULL, 1798678535931, NULL, NULL, NULL, 6027015003794151297, NULL, NULL, NULL, 0, NULL, 100, 1798674935931, 1798674935931, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(3, 'conformance', 'lanes-d9e95e957163', 568932109456400462, 568932109456400462, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-d33dd3ed9f6c', NULL, NULL, NULL, NULL, NULL, 568932109456400462, NULL, NULL, NULL, 0, NULL, 116, 1798674935941, 1798674935941, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 'acme', 1, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(4, 'conformance', 'lanes-49451ae49488', 4726877469366147912, 4726877469366147912, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-d33dd3ed9f6c', NULL, NULL, NULL, NULL, NULL, 4726877469366147912, NULL, NULL, NULL, 0, NULL, 116, 1798674935959, 1798674935959, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 'globex', NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(7, 'conformance', 'dump-aeb1a5d5e962~ces2gfpzyicgv3s5vfvqmqiyc2j', 3377617930856009197, 3377617930856009197, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-b99d2517df2b', NULL, NULL, 5, 4594099699798279018, 'open', 4594099699798279018, NULL, NULL, NULL, 0, NULL, 223, 1798674936008, 1798674936008, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(6, 'conformance', 'dump-aeb1a5d5e962~c5oo2qc5s5r5in5rjgxcbc7n4jy', 8066109481791581578, 8066109481791581578, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-b99d2517df2b', NULL, NULL, 5, 4594099699798279018, 'done', 4594099699798279018, NULL, NULL, NULL, 0, NULL, 233, 1798674935999, 1798674936025, 1798674936025, 'completed', 'fa6e5718bd5d9417beaa3c279f83459c1c26d04df67ecbcdd5a0083389af72ab', NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(5, 'conformance', 'dump-aeb1a5d5e962', 4594099699798279018, 4594099699798279018, 1, false, 4294967297, '893e25e59da0576107021196e41f00c71ad106e18ae88f0dc90e88ec7c6ae513', NULL, 1798674995970, 'parked', 5, NULL, 5, '[{"id": "open", "child": {"key": "open"}}, {"id": "mail", "message": {"key": "k", "name": "mail"}}]', NULL, false, 'conformance', '0', 'queue-b99d2517df2b', NULL, NULL, NULL, NULL, NULL, 4594099699798279018, NULL, NULL, NULL, 0, NULL, 710, 1798674935963, 1798674936045, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(8, 'conformance', 'dump-9aa45f01fdcd', 4754131020830338939, 4754131020830338939, 1, false, 4294967298, NULL, NULL, NULL, 'running', 4, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-b99d2517df2b', NULL, NULL, NULL, NULL, NULL, 4754131020830338939, NULL, NULL, NULL, 0, NULL, 347, 1798674936070, 1798674936075, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(9, 'conformance', 'dump-cc1413bb9b40', 1785283188456470340, 1785283188456470340, 1, false, 4294967298, NULL, NULL, NULL, 'running', 4, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-b99d2517df2b', NULL, NULL, NULL, NULL, NULL, 1785283188456470340, 1798674936081, 3, 1798675536081, 0, NULL, 284, 1798674936077, 1798674936081, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(10, 'conformance', 'dump-8ba603362ed7', 8339544067893796312, 8339544067893796312, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-b99d2517df2b', NULL, NULL, NULL, NULL, NULL, 8339544067893796312, NULL, NULL, NULL, 0, NULL, 120, 1798674936084, 1798674936087, 1798674936087, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(11, 'conformance', 'dump-e24ad3652399', 2665701796615522663, 2665701796615522663, 1, false, 4294967297, NULL, NULL, NULL, 'failed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-b99d2517df2b', NULL, NULL, NULL, NULL, NULL, 2665701796615522663, NULL, NULL, NULL, 0, NULL, 120, 1798674936088, 1798674936090, 1798674936090, 'failed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(12, 'conformance', 'dump-03bdaa3a80b4', 7153940386007666157, 7153940386007666157, 1, false, 4294967297, NULL, NULL, NULL, 'cancelled', 3, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-b99d2517df2b', NULL, NULL, NULL, NULL, NULL, 7153940386007666157, 1798674936094, 2, NULL, 0, NULL, 190, 1798674936092, 1798674936098, 1798674936098, 'cancelled', 'a723364d1fcd892c771c8d912aed4007e60b5995ed3239220993916027c3b112', NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(13, 'conformance', 'dump-af50846477d1', 6903935326719552005, 6903935326719552005, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-b99d2517df2b', NULL, NULL, NULL, NULL, NULL, 6903935326719552005, NULL, NULL, NULL, 0, NULL, 120, 1798674936101, 1798674936104, 1798674936104, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(14, 'conformance', 'dump-571571c39cc9', 6909438572551850864, 6909438572551850864, 1, false, 4294967297, NULL, NULL, NULL, 'deleted', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-b99d2517df2b', NULL, NULL, NULL, NULL, NULL, 6909438572551850864, NULL, NULL, NULL, 0, NULL, 0, 1798674936107, 1798674936112, 1798674936110, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, 'a request of a client', NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(15, 'conformance', 'serial~6244965264574159218', 6244965264574159218, 6244965264574159218, 1, false, 0, NULL, NULL, NULL, 'cancelled', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'serial', NULL, NULL, NULL, NULL, NULL, 6244965264574159218, NULL, NULL, NULL, 0, NULL, 175, 1798674936119, 1798674936122, 1798674936122, 'cancelled', '4cfd92ec61b574b658c6e2b96f6b26bb57a57ff7a9a94a1d853e54d15e06f8d9', NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 6238992076604638854, '', NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(16, 'conformance', 'serial', 6238992076604638854, 6238992076604638854, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'serial', NULL, NULL, NULL, NULL, NULL, 6238992076604638854, NULL, NULL, NULL, 0, NULL, 104, 1798674936122, 1798674936122, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, '', NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(18, 'conformance', 'dump-dbffd5b956f2~cn3t46xxdzqtk6i73t64dq64wmb', 7671146768654013056, 7671146768654013056, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-b99d2517df2b', NULL, NULL, 17, 2050479090632283692, 'kept', 2050479090632283692, NULL, NULL, NULL, 0, NULL, 223, 1798674936132, 1798674936132, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(21, 'conformance', 'dump-49b40436e80f', 8875377946541962111, 8875377946541962111, 1, false, 4294967297, 'dcf7d3c25d5bedaceb5cd63a20e0caf0ebe3e5e42fe1deedac526ddb6c183685', 'owner-8e8988bf5106', 1798674996166, 'running', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-b99d2517df2b', NULL, NULL, NULL, NULL, NULL, 8875377946541962111, NULL, NULL, NULL, 0, NULL, 132, 1798674936165, 1798674936166, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(17, 'conformance', 'dump-dbffd5b956f2~2050479090632283692', 2050479090632283692, 2050479090632283692, 1, false, 4294967297, NULL, NULL, NULL, 'continued', 3, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-b99d2517df2b', NULL, NULL, NULL, NULL, NULL, 2050479090632283692, NULL, NULL, NULL, 0, NULL, 414, 1798674936128, 1798674936142, 1798674936142, 'continued', '54e7952fc94b412c0ca5b02e8f76a85bc490d288048d70f67e4629c8fdbd4a47', NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(19, 'conformance', 'dump-dbffd5b956f2', 4253689233625199934, 2050479090632283692, 2, false, 4294967297, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-b99d2517df2b', NULL, NULL, NULL, NULL, NULL, 2050479090632283692, NULL, NULL, NULL, 0, NULL, 116, 1798674936142, 1798674936142, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(20, 'conformance', 'dump-568f2038919d', 1241275647889755370, 1241275647889755370, 1, false, 4294967298, 'e2cfb5a4383d0a0da9c220924610d12ee45d1247139211fb99d47257f4f5d7fc', 'owner-de7bec34c18e', 1798674996156, 'running', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-b99d2517df2b', NULL, NULL, NULL, NULL, NULL, 1241275647889755370, NULL, NULL, NULL, 1, NULL, 116, 1798674936148, 1798674936149, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(23, 'conformance', 'dump-6a2e2481c2ca', 8029767276266885119, 8029767276266885119, 1, false, 4294967297, 'a1a2a2eab5e8d0bf14f3a71102ceb410ab4b93c7a4e0a608ecbb67f2b9170bf7', NULL, 1798674996182, 'parked', 2, NULL, 2, '[{"id": "~budget 188369ac29a26cca0451dfba0fb1e17f 5 wait", "timer": {"wake_at": null, "delay_ms": null}}]', NULL, false, 'conformance', '0', 'queue-b99d2517df2b', NULL, NULL, NULL, NULL, NULL, 8029767276266885119, NULL, NULL, NULL, 0, NULL, 248, 1798674936181, 1798674936190, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, '[{"id":"188369ac29a26cca0451dfba0fb1e17f","unit":"usd","amount":"10","name":"budget-8596856ac1df","key":"acme","chain":null,"then":"wait"}]', NULL, NULL, NULL, NULL, NULL, NULL),
-	(25, 'dumped', 'nightly~run-d37be3efb037', 2339125846595249476, 2339125846595249476, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'q', NULL, NULL, NULL, NULL, NULL, 2339125846595249476, NULL, NULL, NULL, 0, NULL, 1140, 1798674936205, 1798674936205, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(22, 'conformance', 'dump-3c49ac7816d4', 4130098934730527614, 4130098934730527614, 1, false, 4294967297, NULL, NULL, NULL, 'parked', 2, NULL, 2, '[{"id": "timer", "timer": {"wake_at": 1798674936169, "delay_ms": null}}]', 1798674936169, false, 'conformance', '0', 'queue-b99d2517df2b', NULL, NULL, NULL, NULL, NULL, 4130098934730527614, NULL, NULL, NULL, 0, NULL, 215, 1798674936167, 1798674936169, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL);
+	(1, 'conformance', 'dump-ead3e9388ee2', 6595159283813990797, 6595159283813990797, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-04dbb0959052', NULL, NULL, NULL, NULL, NULL, 6595159283813990797, NULL, NULL, NULL, 0, NULL, 116, 1798678644743, 1798678644743, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(2, 'conformance', 'dump-1405f08a9b23', 4909044272556860783, 4909044272556860783, 1, true, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', NULL, NULL, 1798682244748, NULL, NULL, NULL, 4909044272556860783, NULL, NULL, NULL, 0, NULL, 100, 1798678644748, 1798678644748, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(3, 'conformance', 'lanes-5b8a84384cd6', 3314112289751510382, 3314112289751510382, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-49a32d28e05e', NULL, NULL, NULL, NULL, NULL, 3314112289751510382, NULL, NULL, NULL, 0, NULL, 116, 1798678644763, 1798678644763, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 'acme', 1, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(4, 'conformance', 'lanes-24ebd8ba9d2d', 7218456090671967419, 7218456090671967419, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-49a32d28e05e', NULL, NULL, NULL, NULL, NULL, 7218456090671967419, NULL, NULL, NULL, 0, NULL, 116, 1798678644802, 1798678644802, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 'globex', NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(7, 'conformance', 'dump-e2cb47b6b9bc~cdrdq2icofpsgx2gpwmagezyp6j', 1388466224054148631, 1388466224054148631, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-04dbb0959052', NULL, NULL, 5, 7653768903664088820, 'open', 7653768903664088820, NULL, NULL, NULL, 0, NULL, 223, 1798678644934, 1798678644934, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(6, 'conformance', 'dump-e2cb47b6b9bc~cana2vnxn4a4hcelp4srtv376xm', 6551060896252253797, 6551060896252253797, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-04dbb0959052', NULL, NULL, 5, 7653768903664088820, 'done', 7653768903664088820, NULL, NULL, NULL, 0, NULL, 233, 1798678644916, 1798678644962, 1798678644962, 'completed', 'fa6e5718bd5d9417beaa3c279f83459c1c26d04df67ecbcdd5a0083389af72ab', NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(5, 'conformance', 'dump-e2cb47b6b9bc', 7653768903664088820, 7653768903664088820, 1, false, 4294967297, '156453ae2d41d6bd27f5a75ad4c8f4048387d47fa6c9d181805a97fde4bf6b7e', NULL, 1798678704832, 'parked', 5, NULL, 5, '[{"id": "open", "child": {"key": "open"}}, {"id": "mail", "message": {"key": "k", "name": "mail"}}]', NULL, false, 'conformance', '0', 'queue-04dbb0959052', NULL, NULL, NULL, NULL, NULL, 7653768903664088820, NULL, NULL, NULL, 0, NULL, 710, 1798678644809, 1798678644998, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(8, 'conformance', 'dump-aa151d9583c2', 86954214297644774, 86954214297644774, 1, false, 4294967298, NULL, NULL, NULL, 'running', 4, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-04dbb0959052', NULL, NULL, NULL, NULL, NULL, 86954214297644774, NULL, NULL, NULL, 0, NULL, 347, 1798678645019, 1798678645027, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(9, 'conformance', 'dump-3cbbe53dd6e3', 1949018963185008771, 1949018963185008771, 1, false, 4294967298, NULL, NULL, NULL, 'running', 4, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-04dbb0959052', NULL, NULL, NULL, NULL, NULL, 1949018963185008771, 1798678645039, 3, 1798679245039, 0, NULL, 284, 1798678645029, 1798678645039, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(10, 'conformance', 'dump-1d9e2e10a305', 2524370425967974060, 2524370425967974060, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-04dbb0959052', NULL, NULL, NULL, NULL, NULL, 2524370425967974060, NULL, NULL, NULL, 0, NULL, 120, 1798678645043, 1798678645048, 1798678645048, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(11, 'conformance', 'dump-49a6f0ba2aa0', 6937726677353555456, 6937726677353555456, 1, false, 4294967297, NULL, NULL, NULL, 'failed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-04dbb0959052', NULL, NULL, NULL, NULL, NULL, 6937726677353555456, NULL, NULL, NULL, 0, NULL, 120, 1798678645049, 1798678645055, 1798678645055, 'failed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(12, 'conformance', 'dump-6e2f58ad824a', 1837973280305873497, 1837973280305873497, 1, false, 4294967297, NULL, NULL, NULL, 'cancelled', 3, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-04dbb0959052', NULL, NULL, NULL, NULL, NULL, 1837973280305873497, 1798678645062, 2, NULL, 0, NULL, 190, 1798678645059, 1798678645071, 1798678645071, 'cancelled', 'a723364d1fcd892c771c8d912aed4007e60b5995ed3239220993916027c3b112', NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(13, 'conformance', 'dump-b4b98c0264c1', 7508719926231112444, 7508719926231112444, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-04dbb0959052', NULL, NULL, NULL, NULL, NULL, 7508719926231112444, NULL, NULL, NULL, 0, NULL, 120, 1798678645074, 1798678645076, 1798678645076, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(14, 'conformance', 'dump-67d943e1ec2f', 4280155636039428044, 4280155636039428044, 1, false, 4294967297, NULL, NULL, NULL, 'deleted', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-04dbb0959052', NULL, NULL, NULL, NULL, NULL, 4280155636039428044, NULL, NULL, NULL, 0, NULL, 0, 1798678645087, 1798678645093, 1798678645092, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, 'a request of a client', NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(15, 'conformance', 'serial~1922116955263512729', 1922116955263512729, 1922116955263512729, 1, false, 0, NULL, NULL, NULL, 'cancelled', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'serial', NULL, NULL, NULL, NULL, NULL, 1922116955263512729, NULL, NULL, NULL, 0, NULL, 175, 1798678645104, 1798678645109, 1798678645109, 'cancelled', '4cfd92ec61b574b658c6e2b96f6b26bb57a57ff7a9a94a1d853e54d15e06f8d9', NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 4225853119321500215, '', NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(16, 'conformance', 'serial', 4225853119321500215, 4225853119321500215, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'serial', NULL, NULL, NULL, NULL, NULL, 4225853119321500215, NULL, NULL, NULL, 0, NULL, 104, 1798678645109, 1798678645109, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, '', NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(18, 'conformance', 'dump-c389e6ba5d1b~cro52iz3q2fyhmddwwklog5hqzd', 2483314442366180346, 2483314442366180346, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-04dbb0959052', NULL, NULL, 17, 7934747741992986173, 'kept', 7934747741992986173, NULL, NULL, NULL, 0, NULL, 223, 1798678645126, 1798678645126, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(21, 'conformance', 'dump-4ebbf14bca90', 4378552713854682934, 4378552713854682934, 1, false, 4294967297, 'a8ad31e6d3a660c8304844d774b9a0f712851f0b62b97d55ea9fd21b697940fc', 'owner-1d8a07163cbd', 1798678705207, 'running', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-04dbb0959052', NULL, NULL, NULL, NULL, NULL, 4378552713854682934, NULL, NULL, NULL, 0, NULL, 132, 1798678645206, 1798678645207, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(17, 'conformance', 'dump-c389e6ba5d1b~7934747741992986173', 7934747741992986173, 7934747741992986173, 1, false, 4294967297, NULL, NULL, NULL, 'continued', 4, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-04dbb0959052', NULL, NULL, NULL, NULL, NULL, 7934747741992986173, NULL, NULL, NULL, 0, NULL, 487, 1798678645119, 1798678645156, 1798678645156, 'continued', '4cd381d8e029f908d137e17e51b528a48e15aa822073098eef8a3309ff6a9a62', NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(19, 'conformance', 'dump-c389e6ba5d1b', 3957826398000589629, 7934747741992986173, 2, false, 4294967297, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-04dbb0959052', NULL, NULL, NULL, NULL, NULL, 7934747741992986173, NULL, NULL, NULL, 0, NULL, 116, 1798678645156, 1798678645156, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(20, 'conformance', 'dump-4e27cda39ad5', 2926365352739772780, 2926365352739772780, 1, false, 4294967298, '245f604279d1bd07273b6f1b3fa7ca0a629adce8bb9e8953c997075526513ded', 'owner-70b1d2f58b31', 1798678705186, 'running', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-04dbb0959052', NULL, NULL, NULL, NULL, NULL, 2926365352739772780, NULL, NULL, NULL, 1, NULL, 116, 1798678645171, 1798678645173, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(23, 'conformance', 'dump-c6a4f39a38be', 4101511233616078593, 4101511233616078593, 1, false, 4294967297, '726817bc09f2c1accd3ba442afe942ac5a232d38848a9766bd5d72f2e7c3b0d2', NULL, 1798678705239, 'parked', 2, NULL, 2, '[{"id": "~budget a93c8891044a1b7dfcaf5fc283ad43b7 5 wait", "timer": {"wake_at": null, "delay_ms": null}}]', NULL, false, 'conformance', '0', 'queue-04dbb0959052', NULL, NULL, NULL, NULL, NULL, 4101511233616078593, NULL, NULL, NULL, 0, NULL, 248, 1798678645237, 1798678645255, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, '[{"id":"a93c8891044a1b7dfcaf5fc283ad43b7","unit":"usd","amount":"10","name":"budget-37b0bfd36f98","key":"acme","chain":null,"then":"wait"}]', NULL, NULL, NULL, NULL, NULL, NULL),
+	(22, 'conformance', 'dump-1fa4fadd82f7', 2123360101169583029, 2123360101169583029, 1, false, 4294967297, NULL, NULL, NULL, 'parked', 2, NULL, 2, '[{"id": "timer", "timer": {"wake_at": 1798678645213, "delay_ms": null}}]', 1798678645213, false, 'conformance', '0', 'queue-04dbb0959052', NULL, NULL, NULL, NULL, NULL, 2123360101169583029, NULL, NULL, NULL, 0, NULL, 215, 1798678645211, 1798678645213, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(25, 'dumped', 'nightly~run-e6ba5e15d844', 6214701293566160836, 6214701293566160836, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'q', NULL, NULL, NULL, NULL, NULL, 6214701293566160836, NULL, NULL, NULL, 0, NULL, 1140, 1798678645279, 1798678645279, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL);
 INSERT INTO event_store.inbox VALUES
-	(5, 'message-014ef256be81', 1, 'mail', 'other', '{"x":1}', NULL, 1798674936068, false, NULL, NULL, '{"x":"Decimal"}', NULL, NULL, NULL, NULL),
-	(8, 'message-a9a38c595102', 1, 'mail', NULL, '{"text":"é\\u0000"}', NULL, 1798674936075, true, 3, 1798674936075, NULL, NULL, NULL, NULL, NULL),
-	(19, 'message-35547d335b4f', 1, 'mail', NULL, 'null', NULL, 1798674936136, false, NULL, NULL, NULL, NULL, NULL, NULL, NULL);
+	(5, 'message-f3d73d562e42', 1, 'mail', 'other', '{"x":1}', NULL, 1798678645011, false, NULL, NULL, '{"x":"Decimal"}', NULL, NULL, NULL, NULL),
+	(8, 'message-0835febb486f', 1, 'mail', NULL, '{"text":"é\\u0000"}', NULL, 1798678645027, true, 3, 1798678645027, NULL, NULL, NULL, NULL, NULL),
+	(17, 'read', 1, 'mail', NULL, 'null', NULL, 1798678645133, false, 3, 1798678645144, NULL, NULL, NULL, NULL, NULL),
+	(19, 'message-1a8d97a41488', 2, 'mail', NULL, 'null', NULL, 1798678645145, false, NULL, NULL, NULL, NULL, NULL, NULL, NULL);
 INSERT INTO event_store.lane_changes OVERRIDING SYSTEM VALUE VALUES
-	(2, 'conformance/queue-d33dd3ed9f6c', 'globex', 0, NULL);
+	(2, 'conformance/queue-49a32d28e05e', 'globex', 0, NULL);
 INSERT INTO event_store.lanes VALUES
-	('conformance/queue-d33dd3ed9f6c', 'acme', 6932379615709089839, 'conformance@0', 9, false, 1, true, NULL, 1, 0);
+	('conformance/queue-49a32d28e05e', 'acme', 6932379615709089839, 'conformance@0', 9, false, 1, true, NULL, 1, 0);
 INSERT INTO event_store.large_values VALUES
 	('conformance', '8dd8c429f56aeaccae1c540f78a366e07f80c0a73bb128291b6bca3ba349abc9', '\x226c6172676522', NULL, NULL, NULL);
 INSERT INTO event_store.leader_leases VALUES
-	('dumped', 'somebody', 1, 1798674937242, NULL, 1000);
+	('dumped', 'somebody', 1, 1798678646359, NULL, 1000);
 INSERT INTO event_store.limits OVERRIDING SYSTEM VALUE VALUES
-	(1, 'conformance', 'queue-d33dd3ed9f6c', '*', NULL, 0, NULL, NULL, NULL, 1798674935936);
+	(1, 'conformance', 'queue-49a32d28e05e', '*', NULL, 0, NULL, NULL, NULL, 1798678644751);
 INSERT INTO event_store.metas VALUES
 	(5, 1, 4294967297, '{"step":2}', 'nightly', '{a,b}', 'loading');
 INSERT INTO event_store.namespaces VALUES
 	('dumped', NULL, false);
 INSERT INTO event_store.nodes VALUES
-	('timers.old', 'timers', '0.1.0', '{redrives}', 1798674936243);
+	('timers.old', 'timers', '0.1.0', '{redrives}', 1798678645361);
 INSERT INTO event_store.outbox OVERRIDING SYSTEM VALUE VALUES
-	(1, 1, 'loom.notify-resume.v1', 'conformance/dump-643d267e0e5f', '{"namespace" : "conformance", "execution" : "dump-643d267e0e5f", "incarnation" : "8347895470651911375", "queue" : "queue-b99d2517df2b", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798674935921, 0, NULL),
-	(2, 3, 'loom.notify-resume.v1', 'conformance/lanes-d9e95e957163', '{"namespace" : "conformance", "execution" : "lanes-d9e95e957163", "incarnation" : "568932109456400462", "queue" : "queue-d33dd3ed9f6c", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798674935941, 0, NULL),
-	(3, 4, 'loom.notify-resume.v1', 'conformance/lanes-49451ae49488', '{"namespace" : "conformance", "execution" : "lanes-49451ae49488", "incarnation" : "4726877469366147912", "queue" : "queue-d33dd3ed9f6c", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798674935959, 0, NULL),
-	(4, 5, 'loom.notify-resume.v1', 'conformance/dump-aeb1a5d5e962', '{"namespace" : "conformance", "execution" : "dump-aeb1a5d5e962", "incarnation" : "4594099699798279018", "queue" : "queue-b99d2517df2b", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798674935963, 0, NULL),
-	(5, 6, 'loom.notify-resume.v1', 'conformance/dump-aeb1a5d5e962~c5oo2qc5s5r5in5rjgxcbc7n4jy', '{"namespace":"conformance","execution":"dump-aeb1a5d5e962~c5oo2qc5s5r5in5rjgxcbc7n4jy","incarnation":"8066109481791581578","queue":"queue-b99d2517df2b","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798674935999, 0, NULL),
-	(6, 7, 'loom.notify-resume.v1', 'conformance/dump-aeb1a5d5e962~ces2gfpzyicgv3s5vfvqmqiyc2j', '{"namespace":"conformance","execution":"dump-aeb1a5d5e962~ces2gfpzyicgv3s5vfvqmqiyc2j","incarnation":"3377617930856009197","queue":"queue-b99d2517df2b","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798674936008, 0, NULL),
-	(7, 6, 'loom.child-done.v1', 'conformance/dump-aeb1a5d5e962', '{"namespace" : "conformance", "parent" : "dump-aeb1a5d5e962", "parent_incarnation" : "4594099699798279018", "child_key" : "done", "child" : "dump-aeb1a5d5e962~c5oo2qc5s5r5in5rjgxcbc7n4jy", "child_incarnation" : "8066109481791581578", "status" : "completed", "sequence" : 2}', NULL, 1798674936025, 0, NULL),
-	(8, 5, 'loom.execution-parked.v1', 'conformance/dump-aeb1a5d5e962', '{"namespace" : "conformance", "execution" : "dump-aeb1a5d5e962", "incarnation" : "4594099699798279018", "park_seq" : 5, "wait_kinds" : ["child","message"]}', NULL, 1798674936045, 0, NULL),
-	(9, 8, 'loom.notify-resume.v1', 'conformance/dump-9aa45f01fdcd', '{"namespace" : "conformance", "execution" : "dump-9aa45f01fdcd", "incarnation" : "4754131020830338939", "queue" : "queue-b99d2517df2b", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798674936070, 0, NULL),
-	(10, 8, 'loom.execution-parked.v1', 'conformance/dump-9aa45f01fdcd', '{"namespace" : "conformance", "execution" : "dump-9aa45f01fdcd", "incarnation" : "4754131020830338939", "park_seq" : 2, "wait_kinds" : ["message"]}', NULL, 1798674936074, 0, NULL),
-	(11, 8, 'loom.notify-resume.v1', 'conformance/dump-9aa45f01fdcd', '{"namespace" : "conformance", "execution" : "dump-9aa45f01fdcd", "incarnation" : "4754131020830338939", "queue" : "queue-b99d2517df2b", "workflow" : "conformance", "reason" : "send", "sequence" : 4}', NULL, 1798674936075, 0, NULL),
-	(12, 9, 'loom.notify-resume.v1', 'conformance/dump-cc1413bb9b40', '{"namespace" : "conformance", "execution" : "dump-cc1413bb9b40", "incarnation" : "1785283188456470340", "queue" : "queue-b99d2517df2b", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798674936077, 0, NULL),
-	(13, 9, 'loom.execution-parked.v1', 'conformance/dump-cc1413bb9b40', '{"namespace" : "conformance", "execution" : "dump-cc1413bb9b40", "incarnation" : "1785283188456470340", "park_seq" : 2, "wait_kinds" : ["timer"]}', NULL, 1798674936080, 0, NULL),
-	(14, 9, 'loom.execution-parked.v1', 'conformance/dump-cc1413bb9b40', '{"namespace":"conformance","execution":"dump-cc1413bb9b40","incarnation":"1785283188456470340","park_seq":2,"wait_kinds":[]}', NULL, 1798674936081, 0, NULL),
-	(15, 9, 'loom.notify-resume.v1', 'conformance/dump-cc1413bb9b40', '{"namespace":"conformance","execution":"dump-cc1413bb9b40","incarnation":"1785283188456470340","queue":"queue-b99d2517df2b","workflow":"conformance","reason":"cancel","sequence":4}', NULL, 1798674936081, 0, NULL),
-	(16, 10, 'loom.notify-resume.v1', 'conformance/dump-8ba603362ed7', '{"namespace" : "conformance", "execution" : "dump-8ba603362ed7", "incarnation" : "8339544067893796312", "queue" : "queue-b99d2517df2b", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798674936084, 0, NULL),
-	(17, 11, 'loom.notify-resume.v1', 'conformance/dump-e24ad3652399', '{"namespace" : "conformance", "execution" : "dump-e24ad3652399", "incarnation" : "2665701796615522663", "queue" : "queue-b99d2517df2b", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798674936088, 0, NULL),
-	(18, 12, 'loom.notify-resume.v1', 'conformance/dump-03bdaa3a80b4', '{"namespace" : "conformance", "execution" : "dump-03bdaa3a80b4", "incarnation" : "7153940386007666157", "queue" : "queue-b99d2517df2b", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798674936092, 0, NULL),
-	(19, 12, 'loom.notify-resume.v1', 'conformance/dump-03bdaa3a80b4', '{"namespace":"conformance","execution":"dump-03bdaa3a80b4","incarnation":"7153940386007666157","queue":null,"workflow":"conformance","reason":"cancel","sequence":2}', NULL, 1798674936094, 0, NULL),
-	(20, 13, 'loom.notify-resume.v1', 'conformance/dump-af50846477d1', '{"namespace" : "conformance", "execution" : "dump-af50846477d1", "incarnation" : "6903935326719552005", "queue" : "queue-b99d2517df2b", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798674936101, 0, NULL),
-	(21, 14, 'loom.notify-resume.v1', 'conformance/dump-571571c39cc9', '{"namespace" : "conformance", "execution" : "dump-571571c39cc9", "incarnation" : "6909438572551850864", "queue" : "queue-b99d2517df2b", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798674936107, 0, NULL),
-	(22, 15, 'loom.notify-resume.v1', 'conformance/serial', '{"namespace":"conformance","execution":"serial","incarnation":"6244965264574159218","queue":"serial","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798674936119, 0, NULL),
-	(23, 16, 'loom.notify-resume.v1', 'conformance/serial', '{"namespace":"conformance","execution":"serial","incarnation":"6238992076604638854","queue":"serial","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798674936122, 0, NULL),
-	(24, 17, 'loom.notify-resume.v1', 'conformance/dump-dbffd5b956f2', '{"namespace" : "conformance", "execution" : "dump-dbffd5b956f2", "incarnation" : "2050479090632283692", "queue" : "queue-b99d2517df2b", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798674936128, 0, NULL),
-	(25, 18, 'loom.notify-resume.v1', 'conformance/dump-dbffd5b956f2~cn3t46xxdzqtk6i73t64dq64wmb', '{"namespace":"conformance","execution":"dump-dbffd5b956f2~cn3t46xxdzqtk6i73t64dq64wmb","incarnation":"7671146768654013056","queue":"queue-b99d2517df2b","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798674936132, 0, NULL),
-	(26, 17, 'loom.notify-resume.v1', 'conformance/dump-dbffd5b956f2', '{"namespace" : "conformance", "execution" : "dump-dbffd5b956f2", "incarnation" : "2050479090632283692", "queue" : null, "workflow" : "conformance", "reason" : "send", "sequence" : 2}', NULL, 1798674936136, 0, NULL),
-	(27, 19, 'loom.notify-resume.v1', 'conformance/dump-dbffd5b956f2', '{"namespace":"conformance","execution":"dump-dbffd5b956f2","incarnation":"4253689233625199934","queue":"queue-b99d2517df2b","workflow":"conformance","reason":"continued","sequence":1}', NULL, 1798674936142, 0, NULL),
-	(28, 20, 'loom.notify-resume.v1', 'conformance/dump-568f2038919d', '{"namespace" : "conformance", "execution" : "dump-568f2038919d", "incarnation" : "1241275647889755370", "queue" : "queue-b99d2517df2b", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798674936148, 0, NULL),
-	(29, 20, 'loom.notify-resume.v1', 'conformance/dump-568f2038919d', '{"namespace" : "conformance", "execution" : "dump-568f2038919d", "incarnation" : "1241275647889755370", "queue" : "queue-b99d2517df2b", "workflow" : "conformance", "reason" : "released", "sequence" : 1}', NULL, 1798674936154, 0, NULL),
-	(30, 21, 'loom.notify-resume.v1', 'conformance/dump-49b40436e80f', '{"namespace" : "conformance", "execution" : "dump-49b40436e80f", "incarnation" : "8875377946541962111", "queue" : "queue-b99d2517df2b", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798674936165, 0, NULL),
-	(31, 22, 'loom.notify-resume.v1', 'conformance/dump-3c49ac7816d4', '{"namespace" : "conformance", "execution" : "dump-3c49ac7816d4", "incarnation" : "4130098934730527614", "queue" : "queue-b99d2517df2b", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798674936167, 0, NULL),
-	(32, 22, 'loom.execution-parked.v1', 'conformance/dump-3c49ac7816d4', '{"namespace" : "conformance", "execution" : "dump-3c49ac7816d4", "incarnation" : "4130098934730527614", "park_seq" : 2, "wait_kinds" : ["timer"]}', NULL, 1798674936169, 0, NULL),
-	(33, 23, 'loom.notify-resume.v1', 'conformance/dump-6a2e2481c2ca', '{"namespace" : "conformance", "execution" : "dump-6a2e2481c2ca", "incarnation" : "8029767276266885119", "queue" : "queue-b99d2517df2b", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798674936181, 0, NULL),
-	(34, 23, 'loom.execution-parked.v1', 'conformance/dump-6a2e2481c2ca', '{"namespace":"conformance","execution":"dump-6a2e2481c2ca","incarnation":"8029767276266885119","park_seq":2,"wait_kinds":["timer"]}', NULL, 1798674936190, 0, NULL),
-	(35, 0, 'loom.execution-parked.v1', 'dumped/nightly~schedule', '{"namespace":"dumped","execution":"nightly~schedule","incarnation":"0","park_seq":0,"wait_kinds":["schedule"]}', NULL, 1798674936196, 0, NULL),
-	(36, 25, 'loom.notify-resume.v1', 'dumped/nightly~run-d37be3efb037', '{"namespace":"dumped","execution":"nightly~run-d37be3efb037","incarnation":"2339125846595249476","queue":"q","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798674936205, 0, NULL),
-	(37, 22, 'loom.execution-parked.v1', 'conformance/dump-3c49ac7816d4', '{"namespace":"conformance","execution":"dump-3c49ac7816d4","incarnation":"4130098934730527614","park_seq":2,"wait_kinds":["timer"]}', NULL, 1798674936224, 0, NULL);
+	(1, 1, 'loom.notify-resume.v1', 'conformance/dump-ead3e9388ee2', '{"namespace" : "conformance", "execution" : "dump-ead3e9388ee2", "incarnation" : "6595159283813990797", "queue" : "queue-04dbb0959052", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798678644743, 0, NULL),
+	(2, 3, 'loom.notify-resume.v1', 'conformance/lanes-5b8a84384cd6', '{"namespace" : "conformance", "execution" : "lanes-5b8a84384cd6", "incarnation" : "3314112289751510382", "queue" : "queue-49a32d28e05e", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798678644763, 0, NULL),
+	(3, 4, 'loom.notify-resume.v1', 'conformance/lanes-24ebd8ba9d2d', '{"namespace" : "conformance", "execution" : "lanes-24ebd8ba9d2d", "incarnation" : "7218456090671967419", "queue" : "queue-49a32d28e05e", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798678644802, 0, NULL),
+	(4, 5, 'loom.notify-resume.v1', 'conformance/dump-e2cb47b6b9bc', '{"namespace" : "conformance", "execution" : "dump-e2cb47b6b9bc", "incarnation" : "7653768903664088820", "queue" : "queue-04dbb0959052", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798678644809, 0, NULL),
+	(5, 6, 'loom.notify-resume.v1', 'conformance/dump-e2cb47b6b9bc~cana2vnxn4a4hcelp4srtv376xm', '{"namespace":"conformance","execution":"dump-e2cb47b6b9bc~cana2vnxn4a4hcelp4srtv376xm","incarnation":"6551060896252253797","queue":"queue-04dbb0959052","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798678644916, 0, NULL),
+	(6, 7, 'loom.notify-resume.v1', 'conformance/dump-e2cb47b6b9bc~cdrdq2icofpsgx2gpwmagezyp6j', '{"namespace":"conformance","execution":"dump-e2cb47b6b9bc~cdrdq2icofpsgx2gpwmagezyp6j","incarnation":"1388466224054148631","queue":"queue-04dbb0959052","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798678644934, 0, NULL),
+	(7, 6, 'loom.child-done.v1', 'conformance/dump-e2cb47b6b9bc', '{"namespace" : "conformance", "parent" : "dump-e2cb47b6b9bc", "parent_incarnation" : "7653768903664088820", "child_key" : "done", "child" : "dump-e2cb47b6b9bc~cana2vnxn4a4hcelp4srtv376xm", "child_incarnation" : "6551060896252253797", "status" : "completed", "sequence" : 2}', NULL, 1798678644962, 0, NULL),
+	(8, 5, 'loom.execution-parked.v1', 'conformance/dump-e2cb47b6b9bc', '{"namespace" : "conformance", "execution" : "dump-e2cb47b6b9bc", "incarnation" : "7653768903664088820", "park_seq" : 5, "wait_kinds" : ["child","message"]}', NULL, 1798678644998, 0, NULL),
+	(9, 8, 'loom.notify-resume.v1', 'conformance/dump-aa151d9583c2', '{"namespace" : "conformance", "execution" : "dump-aa151d9583c2", "incarnation" : "86954214297644774", "queue" : "queue-04dbb0959052", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798678645019, 0, NULL),
+	(10, 8, 'loom.execution-parked.v1', 'conformance/dump-aa151d9583c2', '{"namespace" : "conformance", "execution" : "dump-aa151d9583c2", "incarnation" : "86954214297644774", "park_seq" : 2, "wait_kinds" : ["message"]}', NULL, 1798678645023, 0, NULL),
+	(11, 8, 'loom.notify-resume.v1', 'conformance/dump-aa151d9583c2', '{"namespace" : "conformance", "execution" : "dump-aa151d9583c2", "incarnation" : "86954214297644774", "queue" : "queue-04dbb0959052", "workflow" : "conformance", "reason" : "send", "sequence" : 4}', NULL, 1798678645027, 0, NULL),
+	(12, 9, 'loom.notify-resume.v1', 'conformance/dump-3cbbe53dd6e3', '{"namespace" : "conformance", "execution" : "dump-3cbbe53dd6e3", "incarnation" : "1949018963185008771", "queue" : "queue-04dbb0959052", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798678645029, 0, NULL),
+	(13, 9, 'loom.execution-parked.v1', 'conformance/dump-3cbbe53dd6e3', '{"namespace" : "conformance", "execution" : "dump-3cbbe53dd6e3", "incarnation" : "1949018963185008771", "park_seq" : 2, "wait_kinds" : ["timer"]}', NULL, 1798678645034, 0, NULL),
+	(14, 9, 'loom.execution-parked.v1', 'conformance/dump-3cbbe53dd6e3', '{"namespace":"conformance","execution":"dump-3cbbe53dd6e3","incarnation":"1949018963185008771","park_seq":2,"wait_kinds":[]}', NULL, 1798678645039, 0, NULL),
+	(15, 9, 'loom.notify-resume.v1', 'conformance/dump-3cbbe53dd6e3', '{"namespace":"conformance","execution":"dump-3cbbe53dd6e3","incarnation":"1949018963185008771","queue":"queue-04dbb0959052","workflow":"conformance","reason":"cancel","sequence":4}', NULL, 1798678645039, 0, NULL),
+	(16, 10, 'loom.notify-resume.v1', 'conformance/dump-1d9e2e10a305', '{"namespace" : "conformance", "execution" : "dump-1d9e2e10a305", "incarnation" : "2524370425967974060", "queue" : "queue-04dbb0959052", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798678645043, 0, NULL),
+	(17, 11, 'loom.notify-resume.v1', 'conformance/dump-49a6f0ba2aa0', '{"namespace" : "conformance", "execution" : "dump-49a6f0ba2aa0", "incarnation" : "6937726677353555456", "queue" : "queue-04dbb0959052", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798678645049, 0, NULL),
+	(18, 12, 'loom.notify-resume.v1', 'conformance/dump-6e2f58ad824a', '{"namespace" : "conformance", "execution" : "dump-6e2f58ad824a", "incarnation" : "1837973280305873497", "queue" : "queue-04dbb0959052", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798678645059, 0, NULL),
+	(19, 12, 'loom.notify-resume.v1', 'conformance/dump-6e2f58ad824a', '{"namespace":"conformance","execution":"dump-6e2f58ad824a","incarnation":"1837973280305873497","queue":null,"workflow":"conformance","reason":"cancel","sequence":2}', NULL, 1798678645062, 0, NULL),
+	(20, 13, 'loom.notify-resume.v1', 'conformance/dump-b4b98c0264c1', '{"namespace" : "conformance", "execution" : "dump-b4b98c0264c1", "incarnation" : "7508719926231112444", "queue" : "queue-04dbb0959052", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798678645074, 0, NULL),
+	(21, 14, 'loom.notify-resume.v1', 'conformance/dump-67d943e1ec2f', '{"namespace" : "conformance", "execution" : "dump-67d943e1ec2f", "incarnation" : "4280155636039428044", "queue" : "queue-04dbb0959052", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798678645087, 0, NULL),
+	(22, 15, 'loom.notify-resume.v1', 'conformance/serial', '{"namespace":"conformance","execution":"serial","incarnation":"1922116955263512729","queue":"serial","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798678645104, 0, NULL),
+	(23, 16, 'loom.notify-resume.v1', 'conformance/serial', '{"namespace":"conformance","execution":"serial","incarnation":"4225853119321500215","queue":"serial","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798678645109, 0, NULL),
+	(24, 17, 'loom.notify-resume.v1', 'conformance/dump-c389e6ba5d1b', '{"namespace" : "conformance", "execution" : "dump-c389e6ba5d1b", "incarnation" : "7934747741992986173", "queue" : "queue-04dbb0959052", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798678645119, 0, NULL),
+	(25, 18, 'loom.notify-resume.v1', 'conformance/dump-c389e6ba5d1b~cro52iz3q2fyhmddwwklog5hqzd', '{"namespace":"conformance","execution":"dump-c389e6ba5d1b~cro52iz3q2fyhmddwwklog5hqzd","incarnation":"2483314442366180346","queue":"queue-04dbb0959052","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798678645126, 0, NULL),
+	(26, 17, 'loom.notify-resume.v1', 'conformance/dump-c389e6ba5d1b', '{"namespace" : "conformance", "execution" : "dump-c389e6ba5d1b", "incarnation" : "7934747741992986173", "queue" : null, "workflow" : "conformance", "reason" : "send", "sequence" : 2}', NULL, 1798678645133, 0, NULL),
+	(27, 17, 'loom.notify-resume.v1', 'conformance/dump-c389e6ba5d1b', '{"namespace" : "conformance", "execution" : "dump-c389e6ba5d1b", "incarnation" : "7934747741992986173", "queue" : null, "workflow" : "conformance", "reason" : "send", "sequence" : 3}', NULL, 1798678645145, 0, NULL),
+	(28, 19, 'loom.notify-resume.v1', 'conformance/dump-c389e6ba5d1b', '{"namespace":"conformance","execution":"dump-c389e6ba5d1b","incarnation":"3957826398000589629","queue":"queue-04dbb0959052","workflow":"conformance","reason":"continued","sequence":1}', NULL, 1798678645156, 0, NULL),
+	(29, 20, 'loom.notify-resume.v1', 'conformance/dump-4e27cda39ad5', '{"namespace" : "conformance", "execution" : "dump-4e27cda39ad5", "incarnation" : "2926365352739772780", "queue" : "queue-04dbb0959052", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798678645171, 0, NULL),
+	(30, 20, 'loom.notify-resume.v1', 'conformance/dump-4e27cda39ad5', '{"namespace" : "conformance", "execution" : "dump-4e27cda39ad5", "incarnation" : "2926365352739772780", "queue" : "queue-04dbb0959052", "workflow" : "conformance", "reason" : "released", "sequence" : 1}', NULL, 1798678645183, 0, NULL),
+	(31, 21, 'loom.notify-resume.v1', 'conformance/dump-4ebbf14bca90', '{"namespace" : "conformance", "execution" : "dump-4ebbf14bca90", "incarnation" : "4378552713854682934", "queue" : "queue-04dbb0959052", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798678645206, 0, NULL),
+	(32, 22, 'loom.notify-resume.v1', 'conformance/dump-1fa4fadd82f7', '{"namespace" : "conformance", "execution" : "dump-1fa4fadd82f7", "incarnation" : "2123360101169583029", "queue" : "queue-04dbb0959052", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798678645211, 0, NULL),
+	(33, 22, 'loom.execution-parked.v1', 'conformance/dump-1fa4fadd82f7', '{"namespace" : "conformance", "execution" : "dump-1fa4fadd82f7", "incarnation" : "2123360101169583029", "park_seq" : 2, "wait_kinds" : ["timer"]}', NULL, 1798678645213, 0, NULL),
+	(34, 23, 'loom.notify-resume.v1', 'conformance/dump-c6a4f39a38be', '{"namespace" : "conformance", "execution" : "dump-c6a4f39a38be", "incarnation" : "4101511233616078593", "queue" : "queue-04dbb0959052", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798678645237, 0, NULL),
+	(35, 23, 'loom.execution-parked.v1', 'conformance/dump-c6a4f39a38be', '{"namespace":"conformance","execution":"dump-c6a4f39a38be","incarnation":"4101511233616078593","park_seq":2,"wait_kinds":["timer"]}', NULL, 1798678645255, 0, NULL),
+	(36, 0, 'loom.execution-parked.v1', 'dumped/nightly~schedule', '{"namespace":"dumped","execution":"nightly~schedule","incarnation":"0","park_seq":0,"wait_kinds":["schedule"]}', NULL, 1798678645268, 0, NULL),
+	(37, 25, 'loom.notify-resume.v1', 'dumped/nightly~run-e6ba5e15d844', '{"namespace":"dumped","execution":"nightly~run-e6ba5e15d844","incarnation":"6214701293566160836","queue":"q","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798678645279, 0, NULL),
+	(38, 22, 'loom.execution-parked.v1', 'conformance/dump-1fa4fadd82f7', '{"namespace":"conformance","execution":"dump-1fa4fadd82f7","incarnation":"2123360101169583029","park_seq":2,"wait_kinds":["timer"]}', NULL, 1798678645323, 0, NULL);
+INSERT INTO event_store.past_messages VALUES
+	('conformance', 7934747741992986173, 7934747741992986173, '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', 'read', 1, 'mail', NULL, NULL, false, 1798678645144, NULL, NULL, NULL);
 INSERT INTO event_store.pins VALUES
 	(13, 'operator', 'to be looked at', NULL);
 INSERT INTO event_store.placements VALUES
 	('dumped', 'main');
 INSERT INTO event_store.polls VALUES
-	('conformance', 'queue-d33dd3ed9f6c', 'conformance@0', 'owner-58756f852823', 1798674935956, NULL, NULL),
-	('dumped', 'q', 'conformance@0', 'worker', 1798674936163, NULL, NULL);
+	('conformance', 'queue-49a32d28e05e', 'conformance@0', 'owner-f5f9d2eab5a5', 1798678644799, NULL, NULL),
+	('dumped', 'q', 'conformance@0', 'worker', 1798678645204, NULL, NULL);
 INSERT INTO event_store.queues VALUES
-	('conformance', 'queue-d33dd3ed9f6c', true, 1798674935961, NULL, 0);
+	('conformance', 'queue-49a32d28e05e', true, 1798678644807, NULL, 0);
 INSERT INTO event_store.rates VALUES
-	('conformance', 'rate-88073e5df38d', '', 1798674936178000, 1000000000000000, 0, 1798674936178, 2798674980000, '{}', 0);
+	('conformance', 'rate-7f072762a0c1', '', 1798678645233000, 1000000000000000, 0, 1798678645233, 2798678700000, '{}', 0);
 INSERT INTO event_store.refusals VALUES
-	(1, 20, 4294967297, 'events', 'stale', 4294967298, 1, 1798674936158, 1798674936158);
+	(1, 20, 4294967297, 'events', 'stale', 4294967298, 1, 1798678645195, 1798678645195);
 INSERT INTO event_store.repairs OVERRIDING SYSTEM VALUE VALUES
-	(1, 22, 1798674936224, NULL, '["head-behind: wake_at is 1 in the head, but 1798674936169 by the log"]', '{"head":{"wake_at":1},"edges":[]}', NULL);
+	(1, 22, 1798678645323, NULL, '["head-behind: wake_at is 1 in the head, but 1798678645213 by the log"]', '{"head":{"wake_at":1},"edges":[]}', NULL);
 INSERT INTO event_store.reports OVERRIDING SYSTEM VALUE VALUES
-	(1, 5, 'answer', 0, '["The","cat"]', 4294967297, 1798674935992);
+	(1, 5, 'answer', 0, '["The","cat"]', 4294967297, 1798678644882);
 INSERT INTO event_store.reservations VALUES
-	('conformance', '188369ac29a26cca0451dfba0fb1e17f', 8029767276266885119, 4294967297, 0, '7.5');
+	('conformance', 'a93c8891044a1b7dfcaf5fc283ad43b7', 4101511233616078593, 4294967297, 0, '7.5');
 INSERT INTO event_store.restores VALUES
-	(2, 'dumped', 'postgres', 1798674936284);
+	(2, 'dumped', 'postgres', 1798678645453);
 INSERT INTO event_store.schedules VALUES
-	('dumped', 'nightly', 1798187601091988637, 3, '0 3 * * *', 'Europe/Berlin', NULL, 0, 'skip', 'latest', '{"workflow":"conformance","queue":"q","recreate":false}', 1798674936196, NULL, true, 'so that it stays as it is', NULL, NULL, NULL, 1798674936211, NULL, 1, 'nightly~run-d37be3efb037', false, NULL, 0, NULL, NULL, NULL, NULL, false, NULL, NULL, 'null', NULL, NULL, NULL, NULL, NULL);
+	('dumped', 'nightly', 4991768287411115430, 3, '0 3 * * *', 'Europe/Berlin', NULL, 0, 'skip', 'latest', '{"workflow":"conformance","queue":"q","recreate":false}', 1798678645268, NULL, true, 'so that it stays as it is', NULL, NULL, NULL, 1798678645295, NULL, 1, 'nightly~run-e6ba5e15d844', false, NULL, 0, NULL, NULL, NULL, NULL, false, NULL, NULL, 'null', NULL, NULL, NULL, NULL, NULL);
 INSERT INTO event_store.seen_keys VALUES
-	('conformance', 'serial', 'call first', 6244965264574159218, 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', '{"execution":{"namespace":"conformance","execution_id":"serial","incarnation":"6244965264574159218"},"chain":"6244965264574159218","token":"0","status":"pending","created":true}', 1798674936119),
-	('conformance', 'serial', 'chain 6244965264574159218', 6244965264574159218, NULL, NULL, 1798674936122),
-	('conformance', 'serial', 'call replacement', 6238992076604638854, 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', '{"execution":{"namespace":"conformance","execution_id":"serial","incarnation":"6238992076604638854"},"chain":"6238992076604638854","token":"0","status":"pending","created":true}', 1798674936122);
+	('conformance', 'serial', 'call first', 1922116955263512729, 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', '{"execution":{"namespace":"conformance","execution_id":"serial","incarnation":"1922116955263512729"},"chain":"1922116955263512729","token":"0","status":"pending","created":true}', 1798678645104),
+	('conformance', 'serial', 'chain 1922116955263512729', 1922116955263512729, NULL, NULL, 1798678645109),
+	('conformance', 'serial', 'call replacement', 4225853119321500215, 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', '{"execution":{"namespace":"conformance","execution_id":"serial","incarnation":"4225853119321500215"},"chain":"4225853119321500215","token":"0","status":"pending","created":true}', 1798678645109);
 INSERT INTO event_store.shards VALUES
 	('main', 'http://127.0.0.1:7300', true);
 INSERT INTO event_store.splits VALUES
 	('b', '1', 'main', '{dumped}', 'planned', NULL, NULL, NULL);
 INSERT INTO event_store.store VALUES
-	(true, 2, '{flow-control,redrives,replay-2,replay-3,replay-4,replay-5,replay-6,replay-7,replay-8,replay-9,schedules,shards,workflow-policies}', 7725250019656158622, 1, '2026-12-30 23:55:35.29284+00', '{}');
+	(true, 2, '{flow-control,redrives,replay-2,replay-3,replay-4,replay-5,replay-6,replay-7,replay-8,replay-9,schedules,shards,workflow-policies}', 7725265944388379942, 1, '2026-12-31 00:57:23.961421+00', '{}');
 INSERT INTO event_store.tallies VALUES
-	(60000, 'conformance', 'conformance', 1798674900000, 'cancelled', 0, 2, 0),
-	(60000, 'conformance', '', 1798674900000, 'cancelled', 0, 2, 0),
-	(60000, '', '', 1798674900000, 'cancelled', 0, 2, 0),
-	(1800000, 'conformance', 'conformance', 1798673400000, 'cancelled', 0, 2, 0),
-	(1800000, 'conformance', '', 1798673400000, 'cancelled', 0, 2, 0),
-	(1800000, '', '', 1798673400000, 'cancelled', 0, 2, 0),
-	(60000, 'conformance', 'conformance', 1798674900000, 'completed', 20, 1, 26),
-	(60000, 'conformance', '', 1798674900000, 'completed', 0, 4, 35),
-	(60000, '', '', 1798674900000, 'completed', 0, 4, 35),
-	(1800000, 'conformance', 'conformance', 1798673400000, 'completed', 20, 1, 26),
-	(1800000, 'conformance', '', 1798673400000, 'completed', 0, 4, 35),
-	(1800000, '', '', 1798673400000, 'completed', 0, 4, 35),
-	(60000, 'conformance', 'conformance', 1798674900000, 'completed', 3, 3, 9),
-	(1800000, 'conformance', 'conformance', 1798673400000, 'completed', 3, 3, 9),
-	(60000, 'conformance', 'conformance', 1798674900000, 'failed', 0, 1, 0),
-	(60000, 'conformance', '', 1798674900000, 'failed', 0, 1, 0),
-	(60000, '', '', 1798674900000, 'failed', 0, 1, 0),
-	(1800000, 'conformance', 'conformance', 1798673400000, 'failed', 0, 1, 0),
-	(1800000, 'conformance', '', 1798673400000, 'failed', 0, 1, 0),
-	(1800000, '', '', 1798673400000, 'failed', 0, 1, 0),
-	(60000, 'conformance', 'conformance', 1798674900000, 'started', 0, 22, 0),
-	(60000, 'conformance', '', 1798674900000, 'started', 0, 22, 0),
-	(60000, '', '', 1798674900000, 'started', 0, 23, 0),
-	(1800000, 'conformance', 'conformance', 1798673400000, 'started', 0, 22, 0),
-	(1800000, 'conformance', '', 1798673400000, 'started', 0, 22, 0),
-	(1800000, '', '', 1798673400000, 'started', 0, 23, 0),
-	(60000, 'dumped', 'conformance', 1798674900000, 'started', 0, 1, 0),
-	(60000, 'dumped', '', 1798674900000, 'started', 0, 1, 0),
-	(1800000, 'dumped', 'conformance', 1798673400000, 'started', 0, 1, 0),
-	(1800000, 'dumped', '', 1798673400000, 'started', 0, 1, 0),
-	(60000, 'conformance', '', 1798674900000, 'waiting', 0, 9, 0),
-	(60000, 'dumped', '', 1798674900000, 'waiting', 0, 1, 0),
-	(60000, '', '', 1798674900000, 'waiting', 0, 10, 0),
-	(1800000, 'conformance', '', 1798673400000, 'waiting', 0, 9, 0),
-	(1800000, 'dumped', '', 1798673400000, 'waiting', 0, 1, 0),
-	(1800000, '', '', 1798673400000, 'waiting', 0, 10, 0);
+	(60000, 'conformance', 'conformance', 1798678620000, 'cancelled', 0, 2, 0),
+	(60000, 'conformance', '', 1798678620000, 'cancelled', 0, 2, 0),
+	(60000, '', '', 1798678620000, 'cancelled', 0, 2, 0),
+	(1800000, 'conformance', 'conformance', 1798677000000, 'cancelled', 0, 2, 0),
+	(1800000, 'conformance', '', 1798677000000, 'cancelled', 0, 2, 0),
+	(1800000, '', '', 1798677000000, 'cancelled', 0, 2, 0),
+	(60000, 'conformance', 'conformance', 1798678620000, 'completed', 2, 1, 2),
+	(60000, 'conformance', '', 1798678620000, 'completed', 0, 4, 58),
+	(60000, '', '', 1798678620000, 'completed', 0, 4, 58),
+	(1800000, 'conformance', 'conformance', 1798677000000, 'completed', 2, 1, 2),
+	(1800000, 'conformance', '', 1798677000000, 'completed', 0, 4, 58),
+	(1800000, '', '', 1798677000000, 'completed', 0, 4, 58),
+	(60000, 'conformance', 'conformance', 1798678620000, 'completed', 40, 1, 46),
+	(1800000, 'conformance', 'conformance', 1798677000000, 'completed', 40, 1, 46),
+	(60000, 'conformance', 'conformance', 1798678620000, 'completed', 5, 2, 10),
+	(1800000, 'conformance', 'conformance', 1798677000000, 'completed', 5, 2, 10),
+	(60000, 'conformance', 'conformance', 1798678620000, 'failed', 0, 1, 0),
+	(60000, 'conformance', '', 1798678620000, 'failed', 0, 1, 0),
+	(60000, '', '', 1798678620000, 'failed', 0, 1, 0),
+	(1800000, 'conformance', 'conformance', 1798677000000, 'failed', 0, 1, 0),
+	(1800000, 'conformance', '', 1798677000000, 'failed', 0, 1, 0),
+	(1800000, '', '', 1798677000000, 'failed', 0, 1, 0),
+	(60000, 'conformance', 'conformance', 1798678620000, 'started', 0, 22, 0),
+	(60000, 'conformance', '', 1798678620000, 'started', 0, 22, 0),
+	(60000, '', '', 1798678620000, 'started', 0, 23, 0),
+	(1800000, 'conformance', 'conformance', 1798677000000, 'started', 0, 22, 0),
+	(1800000, 'conformance', '', 1798677000000, 'started', 0, 22, 0),
+	(1800000, '', '', 1798677000000, 'started', 0, 23, 0),
+	(60000, 'dumped', 'conformance', 1798678620000, 'started', 0, 1, 0),
+	(60000, 'dumped', '', 1798678620000, 'started', 0, 1, 0),
+	(1800000, 'dumped', 'conformance', 1798677000000, 'started', 0, 1, 0),
+	(1800000, 'dumped', '', 1798677000000, 'started', 0, 1, 0),
+	(60000, 'conformance', '', 1798678620000, 'waiting', 0, 9, 0),
+	(60000, 'dumped', '', 1798678620000, 'waiting', 0, 1, 0),
+	(60000, '', '', 1798678620000, 'waiting', 0, 10, 0),
+	(1800000, 'conformance', '', 1798677000000, 'waiting', 0, 9, 0),
+	(1800000, 'dumped', '', 1798677000000, 'waiting', 0, 1, 0),
+	(1800000, '', '', 1798677000000, 'waiting', 0, 10, 0);
 INSERT INTO event_store.tally_cursor VALUES
-	(true, 1798674936237, '{"conformance": 9, "dumped": 1, "": 10}', '4e3a10322582889d');
+	(true, 1798678645352, '{"conformance": 9, "dumped": 1, "": 10}', '48e9b53a9a18c132');
 INSERT INTO event_store.troubles VALUES
-	(11, 2665701796615522663, 0, 'conformance', 'f05de1efbe7cca16', 'conformance', 'failed', 1798674936090, false, '{"error": "failed", "message": "", "place": "", "source": "", "through": []}');
+	(11, 6937726677353555456, 0, 'conformance', 'f05de1efbe7cca16', 'conformance', 'failed', 1798678645055, false, '{"error": "failed", "message": "", "place": "", "source": "", "through": []}');
 INSERT INTO event_store.value_uses VALUES
 	(5, 'conformance', '8dd8c429f56aeaccae1c540f78a366e07f80c0a73bb128291b6bca3ba349abc9');
 INSERT INTO event_store.versions VALUES
-	('conformance', 'queue-d33dd3ed9f6c', 'conformance', '0', 1798674935958),
-	('dumped', 'q', 'conformance', '0', 1798674936164);
+	('conformance', 'queue-49a32d28e05e', 'conformance', '0', 1798678644800),
+	('dumped', 'q', 'conformance', '0', 1798678645205);
 INSERT INTO loom.migrations VALUES
-	('event_store', 1, '0001_event_store', '7064fd02befef122a8009acc7fc7a1ae58ae5a9ffa5a1e7b1a63f3a5f7350f7c', '2026-12-30 23:55:35.559234+00'),
-	('event_store', 2, '0002_records', '237e576b7c0c14b1b61aef5097d2278bcf911ab8936fbdfca64917f17e8f1fbb', '2026-12-30 23:55:35.569788+00'),
-	('event_store', 3, '0003_lists', '2aa29979f7077ce36e80ad5f3dce8ae77d0cb3046637f8207afe3311c86c68fa', '2026-12-30 23:55:35.572507+00'),
-	('event_store', 4, '0004_reports', '71998c14109dbafa5798d9fe0e21bd6eb0f3888bd621d8da56d59f03f59f9df3', '2026-12-30 23:55:35.579078+00'),
-	('event_store', 5, '0005_versions', 'ec498d9cdc6c395fa541cfabed0956a653a5de7d8ddcc5c7e3234cf770293bcf', '2026-12-30 23:55:35.581493+00'),
-	('event_store', 6, '0006_append_v1', 'b37be9aa257f5a0933d9208d67e5305a5324262189f6704f609fe23d6a018162', '2026-12-30 23:55:35.585704+00'),
-	('event_store', 7, '0007_reads', '2f1b979a3b122c0364d83bdebb9c9a54c4e8b9b6a4d6c74092390c304482535c', '2026-12-30 23:55:35.586344+00'),
-	('event_store', 8, '0008_sets', '28cba0ff600ccfc3b94bd4370b77ba47408126e46add1a5b6e48a657b4b7927b', '2026-12-30 23:55:35.586954+00'),
-	('event_store', 9, '0009_prefixes', 'b6c5f5238bfe985cf4980d910cfc4ae8b175053763addbb4d5a7f2464f4ca19b', '2026-12-30 23:55:35.59085+00'),
-	('event_store', 10, '0010_server', '6be4e12d2a61928d40193c49858ee8bc89e93617b27733e4491cfb014776d49a', '2026-12-30 23:55:35.596976+00'),
-	('event_store', 11, '0011_types', 'f0b02f36a1c328b0022fde9609759bf0d15675e353f7d26774b34da5be632637', '2026-12-30 23:55:35.600822+00'),
-	('event_store', 12, '0012_heads', '1fa5167e49378cfd9d9ba1b686942a04b8376c30fe9dca3ed06580759cce27b2', '2026-12-30 23:55:35.604188+00'),
-	('event_store', 13, '0013_expiring', '5537f1d354c26d862929b7a1c6841bd8eb306036e95341767e0b5264bf6a5dfa', '2026-12-30 23:55:35.614008+00'),
-	('event_store', 14, '0014_descriptions', 'a402ccf9889552f0110f61086904b571144fd9df8de1c2a9db465035a25f3894', '2026-12-30 23:55:35.619067+00'),
-	('event_store', 15, '0015_audits', 'c3cff30e66ea0c07bdc0edab8b349f9f8b98c0d52899fea860f03cf5d06166cf', '2026-12-30 23:55:35.625873+00'),
-	('event_store', 16, '0016_approvals', '1a8b46c7cae8b72d66519c4aa80b702024f391d3e5af553194ab0bb894bf6e46', '2026-12-30 23:55:35.635041+00'),
-	('event_store', 17, '0017_awaited', '1c83ad74ed4797de3fbb578b6653636744dfd10b8ae998e116297ad6b061c132', '2026-12-30 23:55:35.639382+00'),
-	('event_store', 18, '0018_awaited_indexes', '36424bcc4d43da10c92aded6172590ed6d02c35b16be60d5d888ffd49cf7e6e4', '2026-12-30 23:55:35.648068+00'),
-	('event_store', 19, '0019_groups', 'b1d4968616d49095404b49e7aa740b7b43ae7e0955d7497a3863ecfca3ade2b7', '2026-12-30 23:55:35.667262+00'),
-	('event_store', 20, '0020_troubles', 'cc6c64015ecb6b48ecbeddac28dffe86ff8c594d3958dc1c2b82c10eb1e37d8c', '2026-12-30 23:55:35.669878+00'),
-	('event_store', 21, '0021_earlier_troubles', 'cbe8a0e33629f47d350de5528477726a4bf810fc1916509126c33059bca2a726', '2026-12-30 23:55:35.675376+00'),
-	('event_store', 22, '0022_lists', '4c773abcb9ab84a9fe1e6102d73d495f32cabdd41baad3714a6bd3d7826f2638', '2026-12-30 23:55:35.684572+00'),
-	('event_store', 23, '0023_rates', '09105196783fc41927116d0214e78d1560d487cb7c49f721bbaf411ae1d8099c', '2026-12-30 23:55:35.69039+00'),
-	('event_store', 24, '0024_schedules', '69aad8786f602d88edd311577b368db9a20da25a945e09c8f0f81e6d18bad9e2', '2026-12-30 23:55:35.695365+00'),
-	('event_store', 25, '0025_lane_indexes', '34f0784ead2af546f7bf6e2492691f5a588f3400fa1fa460e8ad8dfbe8ed9541', '2026-12-30 23:55:35.707431+00'),
-	('event_store', 26, '0026_rate_lines', '7c83835e2c95b22e2c3d2c466f75322f7c9892f5365df70eabda8d5a72466eb1', '2026-12-30 23:55:35.709564+00'),
-	('event_store', 27, '0027_schedule_limits', '3f03910eb7f673a7890a6ec53c3d45b025a2e887227d4814303668d384c6feef', '2026-12-30 23:55:35.713918+00'),
-	('event_store', 28, '0028_successors', '401685ecf562aab552cdb851fedaeadcf19b051a56354058bce838acfa50283c', '2026-12-30 23:55:35.72082+00'),
-	('event_store', 29, '0029_costs_and_heartbeats', '84856435d89226a5b008c6fa057b4c5d385210340b8cc3f8ef10b3d2685b83f0', '2026-12-30 23:55:35.727579+00'),
-	('event_store', 30, '0030_objects', '17e218649df93495205bcb4116818b669ef30735a3c5e624bf354e83e423fd3e', '2026-12-30 23:55:35.735611+00'),
-	('event_store', 31, '0031_budgets', '7d1e599dcfc962b59bd2e5c2dabdc9792c76288669a129bb41bae2bec03d63e7', '2026-12-30 23:55:35.745067+00'),
-	('event_store', 32, '0032_shards', '1d50330c255e71a4852fa8e8853f0d340dc6effc9d4db3ada531764b81924b01', '2026-12-30 23:55:35.750916+00'),
-	('event_store', 33, '0033_erasure', '1a607d25405c2657debbe8f00703a8c094aa499128c0d60fd831636d79d3dd64', '2026-12-30 23:55:35.759124+00'),
-	('event_store', 34, '0034_debts', '1646fc38fc7da9f3e2322ef06479ad97717698211d38d9389a04897ddb3a279b', '2026-12-30 23:55:35.762578+00'),
-	('event_store', 35, '0035_debt_indexes', '65f7bfeae0651d498ad34f777f4538cf3f0244738b838cb758c1124fc0ef0424', '2026-12-30 23:55:35.767373+00'),
-	('event_store', 36, '0036_forced_runs', '40c151ec1ec900cce9a22bce175de51d8034257d0fb519d06afc60ccc57faac0', '2026-12-30 23:55:35.77103+00'),
-	('event_store', 37, '0037_cancelled_parents', 'b721d4eedbd184920d779ebbad4449f54c04e153c2c0e1553ff325bdde7ee026', '2026-12-30 23:55:35.776089+00'),
-	('event_store', 38, '0038_full_leases', '3773051185ce8d48b0ed0b0bf2e5b90ba871b5edb6f57888b0444a6068f60554', '2026-12-30 23:55:35.776569+00'),
-	('event_store', 39, '0039_timeouts', 'c578927b001a3ac49184de792448de377bbe3effe269fa9b9bce0dcfcaff2616', '2026-12-30 23:55:35.777313+00'),
-	('event_store', 40, '0040_attention', '3a51293e1366c1aa0176f9364ab8818f9caf4e578cb2e3a8a64e996433c5cb79', '2026-12-30 23:55:35.783174+00'),
-	('event_store', 41, '0041_outcomes', '5774da0c38c3b0f35f47eea4a8ff945c43b5d52b7e73679d8755b1701bbadf3f', '2026-12-30 23:55:35.783736+00'),
-	('event_store', 42, '0042_gates', 'e15cae0313d56d055f2451f2f47fc97349a0d5a98bed42b3d533a91c9a393881', '2026-12-30 23:55:35.787752+00'),
-	('event_store', 43, '0043_unawaited', 'c21823f7ad44a12d6377b5d490dfcbf8675ec5179adbc65eaac74bf4b9f7a688', '2026-12-30 23:55:35.789521+00'),
-	('event_store', 44, '0044_unawaited_index', '4c1b715f25fc1a3e64c1ec16bfbb99a47b3758081f3dc67d8d01428bf741eea5', '2026-12-30 23:55:35.791399+00'),
-	('event_store', 45, '0045_heirs', 'fe82af48ab0a662829e45319d1cd16b5c815710d31c4f88ff0a071604b6c9b05', '2026-12-30 23:55:35.793307+00'),
-	('event_store', 46, '0046_debt_kinds', '5ae25b619496573d134336d3e037f017f51824d56f59fb35b537b96814454b13', '2026-12-30 23:55:35.795914+00'),
-	('event_store', 47, '0047_debt_kind_indexes', 'e39d55151022f4f1ab82f2cd57cb176ed3ec4b55535ba0f0f1362e4808784e5f', '2026-12-30 23:55:35.799848+00'),
-	('event_store', 48, '0048_past_messages', 'ca53e117e2f38008c2388963b41d0f333e49315a0f8e3835e9fd643395c77a9f', '2026-12-30 23:55:35.801457+00'),
-	('event_store', 49, '0049_optimistic', '07d55f28a61e28170d06bc1a07347ddcf7062e4eca65fed08c021af33981467f', '2026-12-30 23:55:35.802036+00'),
-	('event_store', 50, '0050_tallies', '5083f5fe1c10c49d9a1cca7b2846a21d4aa9c4590540bd7d7a07c95122ef6362', '2026-12-30 23:55:35.803941+00'),
-	('retention', 1, '0001_policies_sweeps_archives', 'a2e3d6aa3592591d8f3fed74c3c615c1963b3b7aa5dd4ec12f85df1057fbbb6f', '2026-12-30 23:55:35.812686+00'),
-	('retention', 2, '0002_batches', 'a5d84baca4b74d7a2f83acdc188ce220b19aff49ca59c3b7e124ae9db23135c9', '2026-12-30 23:55:35.815378+00'),
-	('retention', 3, '0003_sweep_keys', 'f220c60288f48ca6e12a9ef89199ee6e37eee2a5eb61997032212b07a6d10c70', '2026-12-30 23:55:35.819775+00'),
-	('event_store', 51, '0051_tally_indexes', 'ae3725af40997a103ce9db507c20db90bfe913da0494d0f3a6ec4011eef09c7b', '2026-12-30 23:55:35.820904+00'),
-	('timers', 1, '0001_timers', '1d0aca609213c92ef782d663ad08d3f1ec10bc4ab157edb0db09ef80a55a1988', '2026-12-30 23:55:35.822476+00'),
-	('retention', 4, '0004_erasures', '509d95cf8b0e7a6fb802910ee451c93c310f6f34680c60d53b2b1722ba4bedc6', '2026-12-30 23:55:35.827716+00');
+	('event_store', 1, '0001_event_store', '7064fd02befef122a8009acc7fc7a1ae58ae5a9ffa5a1e7b1a63f3a5f7350f7c', '2026-12-31 00:57:24.263301+00'),
+	('event_store', 2, '0002_records', '237e576b7c0c14b1b61aef5097d2278bcf911ab8936fbdfca64917f17e8f1fbb', '2026-12-31 00:57:24.269989+00'),
+	('event_store', 3, '0003_lists', '2aa29979f7077ce36e80ad5f3dce8ae77d0cb3046637f8207afe3311c86c68fa', '2026-12-31 00:57:24.275038+00'),
+	('event_store', 4, '0004_reports', '71998c14109dbafa5798d9fe0e21bd6eb0f3888bd621d8da56d59f03f59f9df3', '2026-12-31 00:57:24.277337+00'),
+	('event_store', 5, '0005_versions', 'ec498d9cdc6c395fa541cfabed0956a653a5de7d8ddcc5c7e3234cf770293bcf', '2026-12-31 00:57:24.280364+00'),
+	('event_store', 6, '0006_append_v1', 'b37be9aa257f5a0933d9208d67e5305a5324262189f6704f609fe23d6a018162', '2026-12-31 00:57:24.282524+00'),
+	('event_store', 7, '0007_reads', '2f1b979a3b122c0364d83bdebb9c9a54c4e8b9b6a4d6c74092390c304482535c', '2026-12-31 00:57:24.287314+00'),
+	('event_store', 8, '0008_sets', '28cba0ff600ccfc3b94bd4370b77ba47408126e46add1a5b6e48a657b4b7927b', '2026-12-31 00:57:24.287854+00'),
+	('event_store', 9, '0009_prefixes', 'b6c5f5238bfe985cf4980d910cfc4ae8b175053763addbb4d5a7f2464f4ca19b', '2026-12-31 00:57:24.28904+00'),
+	('event_store', 10, '0010_server', '6be4e12d2a61928d40193c49858ee8bc89e93617b27733e4491cfb014776d49a', '2026-12-31 00:57:24.296745+00'),
+	('event_store', 11, '0011_types', 'f0b02f36a1c328b0022fde9609759bf0d15675e353f7d26774b34da5be632637', '2026-12-31 00:57:24.299064+00'),
+	('event_store', 12, '0012_heads', '1fa5167e49378cfd9d9ba1b686942a04b8376c30fe9dca3ed06580759cce27b2', '2026-12-31 00:57:24.301327+00'),
+	('event_store', 13, '0013_expiring', '5537f1d354c26d862929b7a1c6841bd8eb306036e95341767e0b5264bf6a5dfa', '2026-12-31 00:57:24.311501+00'),
+	('event_store', 14, '0014_descriptions', 'a402ccf9889552f0110f61086904b571144fd9df8de1c2a9db465035a25f3894', '2026-12-31 00:57:24.313062+00'),
+	('event_store', 15, '0015_audits', 'c3cff30e66ea0c07bdc0edab8b349f9f8b98c0d52899fea860f03cf5d06166cf', '2026-12-31 00:57:24.317075+00'),
+	('event_store', 16, '0016_approvals', '1a8b46c7cae8b72d66519c4aa80b702024f391d3e5af553194ab0bb894bf6e46', '2026-12-31 00:57:24.322311+00'),
+	('event_store', 17, '0017_awaited', '1c83ad74ed4797de3fbb578b6653636744dfd10b8ae998e116297ad6b061c132', '2026-12-31 00:57:24.325463+00'),
+	('event_store', 18, '0018_awaited_indexes', '36424bcc4d43da10c92aded6172590ed6d02c35b16be60d5d888ffd49cf7e6e4', '2026-12-31 00:57:24.328687+00'),
+	('event_store', 19, '0019_groups', 'b1d4968616d49095404b49e7aa740b7b43ae7e0955d7497a3863ecfca3ade2b7', '2026-12-31 00:57:24.347923+00'),
+	('event_store', 20, '0020_troubles', 'cc6c64015ecb6b48ecbeddac28dffe86ff8c594d3958dc1c2b82c10eb1e37d8c', '2026-12-31 00:57:24.350995+00'),
+	('event_store', 21, '0021_earlier_troubles', 'cbe8a0e33629f47d350de5528477726a4bf810fc1916509126c33059bca2a726', '2026-12-31 00:57:24.353801+00'),
+	('event_store', 22, '0022_lists', '4c773abcb9ab84a9fe1e6102d73d495f32cabdd41baad3714a6bd3d7826f2638', '2026-12-31 00:57:24.367267+00'),
+	('event_store', 23, '0023_rates', '09105196783fc41927116d0214e78d1560d487cb7c49f721bbaf411ae1d8099c', '2026-12-31 00:57:24.370393+00'),
+	('event_store', 24, '0024_schedules', '69aad8786f602d88edd311577b368db9a20da25a945e09c8f0f81e6d18bad9e2', '2026-12-31 00:57:24.373848+00'),
+	('event_store', 25, '0025_lane_indexes', '34f0784ead2af546f7bf6e2492691f5a588f3400fa1fa460e8ad8dfbe8ed9541', '2026-12-31 00:57:24.387302+00'),
+	('event_store', 26, '0026_rate_lines', '7c83835e2c95b22e2c3d2c466f75322f7c9892f5365df70eabda8d5a72466eb1', '2026-12-31 00:57:24.389784+00'),
+	('event_store', 27, '0027_schedule_limits', '3f03910eb7f673a7890a6ec53c3d45b025a2e887227d4814303668d384c6feef', '2026-12-31 00:57:24.391812+00'),
+	('event_store', 28, '0028_successors', '401685ecf562aab552cdb851fedaeadcf19b051a56354058bce838acfa50283c', '2026-12-31 00:57:24.394964+00'),
+	('event_store', 29, '0029_costs_and_heartbeats', '84856435d89226a5b008c6fa057b4c5d385210340b8cc3f8ef10b3d2685b83f0', '2026-12-31 00:57:24.400938+00'),
+	('event_store', 30, '0030_objects', '17e218649df93495205bcb4116818b669ef30735a3c5e624bf354e83e423fd3e', '2026-12-31 00:57:24.404854+00'),
+	('event_store', 31, '0031_budgets', '7d1e599dcfc962b59bd2e5c2dabdc9792c76288669a129bb41bae2bec03d63e7', '2026-12-31 00:57:24.42017+00'),
+	('event_store', 32, '0032_shards', '1d50330c255e71a4852fa8e8853f0d340dc6effc9d4db3ada531764b81924b01', '2026-12-31 00:57:24.427076+00'),
+	('event_store', 33, '0033_erasure', '1a607d25405c2657debbe8f00703a8c094aa499128c0d60fd831636d79d3dd64', '2026-12-31 00:57:24.432517+00'),
+	('event_store', 34, '0034_debts', '1646fc38fc7da9f3e2322ef06479ad97717698211d38d9389a04897ddb3a279b', '2026-12-31 00:57:24.439246+00'),
+	('event_store', 35, '0035_debt_indexes', '65f7bfeae0651d498ad34f777f4538cf3f0244738b838cb758c1124fc0ef0424', '2026-12-31 00:57:24.443259+00'),
+	('event_store', 36, '0036_forced_runs', '40c151ec1ec900cce9a22bce175de51d8034257d0fb519d06afc60ccc57faac0', '2026-12-31 00:57:24.448898+00'),
+	('event_store', 37, '0037_cancelled_parents', 'b721d4eedbd184920d779ebbad4449f54c04e153c2c0e1553ff325bdde7ee026', '2026-12-31 00:57:24.451144+00'),
+	('event_store', 38, '0038_full_leases', '3773051185ce8d48b0ed0b0bf2e5b90ba871b5edb6f57888b0444a6068f60554', '2026-12-31 00:57:24.451661+00'),
+	('event_store', 39, '0039_timeouts', 'c578927b001a3ac49184de792448de377bbe3effe269fa9b9bce0dcfcaff2616', '2026-12-31 00:57:24.452533+00'),
+	('event_store', 40, '0040_attention', '3a51293e1366c1aa0176f9364ab8818f9caf4e578cb2e3a8a64e996433c5cb79', '2026-12-31 00:57:24.456884+00'),
+	('event_store', 41, '0041_outcomes', '5774da0c38c3b0f35f47eea4a8ff945c43b5d52b7e73679d8755b1701bbadf3f', '2026-12-31 00:57:24.459332+00'),
+	('event_store', 42, '0042_gates', 'e15cae0313d56d055f2451f2f47fc97349a0d5a98bed42b3d533a91c9a393881', '2026-12-31 00:57:24.461646+00'),
+	('event_store', 43, '0043_unawaited', 'c21823f7ad44a12d6377b5d490dfcbf8675ec5179adbc65eaac74bf4b9f7a688', '2026-12-31 00:57:24.467353+00'),
+	('event_store', 44, '0044_unawaited_index', '4c1b715f25fc1a3e64c1ec16bfbb99a47b3758081f3dc67d8d01428bf741eea5', '2026-12-31 00:57:24.472433+00'),
+	('event_store', 45, '0045_heirs', 'fe82af48ab0a662829e45319d1cd16b5c815710d31c4f88ff0a071604b6c9b05', '2026-12-31 00:57:24.475191+00'),
+	('event_store', 46, '0046_debt_kinds', '5ae25b619496573d134336d3e037f017f51824d56f59fb35b537b96814454b13', '2026-12-31 00:57:24.477476+00'),
+	('event_store', 47, '0047_debt_kind_indexes', 'e39d55151022f4f1ab82f2cd57cb176ed3ec4b55535ba0f0f1362e4808784e5f', '2026-12-31 00:57:24.484857+00'),
+	('event_store', 48, '0048_past_messages', 'ca53e117e2f38008c2388963b41d0f333e49315a0f8e3835e9fd643395c77a9f', '2026-12-31 00:57:24.491039+00'),
+	('event_store', 49, '0049_optimistic', '07d55f28a61e28170d06bc1a07347ddcf7062e4eca65fed08c021af33981467f', '2026-12-31 00:57:24.491793+00'),
+	('event_store', 50, '0050_tallies', '5083f5fe1c10c49d9a1cca7b2846a21d4aa9c4590540bd7d7a07c95122ef6362', '2026-12-31 00:57:24.493681+00'),
+	('retention', 1, '0001_policies_sweeps_archives', 'a2e3d6aa3592591d8f3fed74c3c615c1963b3b7aa5dd4ec12f85df1057fbbb6f', '2026-12-31 00:57:24.505801+00'),
+	('retention', 2, '0002_batches', 'a5d84baca4b74d7a2f83acdc188ce220b19aff49ca59c3b7e124ae9db23135c9', '2026-12-31 00:57:24.508905+00'),
+	('retention', 3, '0003_sweep_keys', 'f220c60288f48ca6e12a9ef89199ee6e37eee2a5eb61997032212b07a6d10c70', '2026-12-31 00:57:24.51114+00'),
+	('event_store', 51, '0051_tally_indexes', 'ae3725af40997a103ce9db507c20db90bfe913da0494d0f3a6ec4011eef09c7b', '2026-12-31 00:57:24.512368+00'),
+	('timers', 1, '0001_timers', '1d0aca609213c92ef782d663ad08d3f1ec10bc4ab157edb0db09ef80a55a1988', '2026-12-31 00:57:24.514281+00'),
+	('retention', 4, '0004_erasures', '509d95cf8b0e7a6fb802910ee451c93c310f6f34680c60d53b2b1722ba4bedc6', '2026-12-31 00:57:24.524284+00');
 INSERT INTO retention.archive_copies VALUES
 	('n/batch', 7, 'n', 'e', 7, NULL, 1, '[]', '', '', false);
 INSERT INTO retention.archives VALUES
@@ -4637,7 +4677,7 @@ INSERT INTO retention.erasure_notes VALUES
 INSERT INTO retention.erasures VALUES
 	('e', 'n', 'nobody', 3, '{"id":"e","namespace":"n","subject":"nobody","execution_id":null,"root":null,"reason":null,"force":false,"requested_by":null,"requested_at":3,"is_repeat":false,"state":"running","done_at":null,"executions":0,"archived":0,"large_values":0,"schedules":0,"remaining":{},"remnants":[],"beyond_reach":[],"debt_count":0,"debts":[]}', NULL, 0, 0);
 INSERT INTO retention.installation VALUES
-	('46007148447448976');
+	('32604035625162653');
 INSERT INTO retention.new_batches VALUES
 	('n/batch', 1, 2, false);
 INSERT INTO retention.policies VALUES
@@ -4647,14 +4687,14 @@ INSERT INTO retention.searched_batches VALUES
 INSERT INTO retention.sweeps VALUES
 	(1, false, '{"started_at":1,"dry_run":false,"finished":true,"counts":{},"items":[]}', 0);
 INSERT INTO timers.timers VALUES
-	('n', 'e', 7, 4, 'timer', 'redrive', 1798674936258, 0, NULL, 0, NULL, 1798674936258),
-	('n', 'e', 7, 2, 'timer', 'wake', 1798674936257, 0, 'claim', 1798674937259, NULL, 1798674936257);
+	('n', 'e', 7, 4, 'timer', 'redrive', 1798678645397, 0, NULL, 0, NULL, 1798678645397),
+	('n', 'e', 7, 2, 'timer', 'wake', 1798678645395, 0, 'claim', 1798678646405, NULL, 1798678645395);
 SELECT pg_catalog.setval('event_store.approvals_number_seq', 1, true);
 SELECT pg_catalog.setval('event_store.edges_edge_seq', 3, true);
 SELECT pg_catalog.setval('event_store.heads_head_seq', 25, true);
 SELECT pg_catalog.setval('event_store.lane_changes_id_seq', 2, true);
 SELECT pg_catalog.setval('event_store.limits_id_seq', 1, true);
-SELECT pg_catalog.setval('event_store.outbox_id_seq', 37, true);
+SELECT pg_catalog.setval('event_store.outbox_id_seq', 38, true);
 SELECT pg_catalog.setval('event_store.refusals_refusal_seq', 1, true);
 SELECT pg_catalog.setval('event_store.repairs_repair_seq', 1, true);
 SELECT pg_catalog.setval('event_store.reports_number_seq', 1, true);

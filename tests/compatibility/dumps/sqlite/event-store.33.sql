@@ -20,7 +20,7 @@ CREATE TABLE approvals (
     decided_by   TEXT,
     batch_id     TEXT -- of the decision
 ) STRICT;
-INSERT INTO "approvals" VALUES(1,21,'conformance','dump-2dca11a01859',5686901034302463370,5686901034302463370,'conformance','refund','null','{}','[]',NULL,'open',1798674936984,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "approvals" VALUES(1,21,'conformance','dump-6bd6a31595e6',3033296351693999633,3033296351693999633,'conformance','refund','null','{}','[]',NULL,'open',1798678646323,NULL,NULL,NULL,NULL,NULL);
 CREATE TABLE audit_cursors (
     lane TEXT PRIMARY KEY,
     head INTEGER NOT NULL -- the last one that the continuous audit has visited
@@ -38,9 +38,9 @@ CREATE TABLE audits (
     findings    TEXT, -- JSON: the open ones; null if there are none
     accepted    TEXT  -- JSON: the evidence of suspect findings that an operator has accepted
 ) STRICT;
-INSERT INTO "audits" VALUES(1,1,3781030416161030486,1,1,'13ca3425d4625a8d302bfc25d1bbdbecf75ee0c4fb8a0cdf65adebeeffa8ff2e','{"port_version":16,"fold":{"last_seq":1},"digest":"13ca3425d4625a8d302bfc25d1bbdbecf75ee0c4fb8a0cdf65adebeeffa8ff2e","size":116,"workflow":"conformance"}',NULL,NULL,NULL);
-INSERT INTO "audits" VALUES(2,1,819404106153507123,1,1,'5f0f78d5320bb63695d46384d0ada6084adb073057934b0f49ff4ec34b05910c','{"port_version":16,"fold":{"last_seq":1},"digest":"5f0f78d5320bb63695d46384d0ada6084adb073057934b0f49ff4ec34b05910c","size":100,"workflow":"conformance"}',NULL,NULL,NULL);
-INSERT INTO "audits" VALUES(22,1,1339832475728270594,1,2,'30fb687598b1503ca9f005e3b32cf079f78795b3a4b6a8a83d72d2ccc12829f3','{"port_version":16,"fold":{"status":"parked","last_seq":2,"park_seq":2,"greatest_fence":"4294967297"},"digest":"30fb687598b1503ca9f005e3b32cf079f78795b3a4b6a8a83d72d2ccc12829f3","size":215,"has_begun":true,"workflow":"conformance"}','[{"id":"timer","timer":{"wake_at":1798674936983,"delay_ms":null}}]',NULL,NULL);
+INSERT INTO "audits" VALUES(1,1,6563727059328997820,1,1,'3f40e2a191b47756d73d5f54b792fc5e409ebcb51e5e057fee2f535ea0813b7f','{"port_version":16,"fold":{"last_seq":1},"digest":"3f40e2a191b47756d73d5f54b792fc5e409ebcb51e5e057fee2f535ea0813b7f","size":116,"workflow":"conformance"}',NULL,NULL,NULL);
+INSERT INTO "audits" VALUES(2,1,5213566371914819962,1,1,'d959a7b69f0752cfba01751871a07a7b03c9427df26c9fb2c5c3e9970dfefef2','{"port_version":16,"fold":{"last_seq":1},"digest":"d959a7b69f0752cfba01751871a07a7b03c9427df26c9fb2c5c3e9970dfefef2","size":100,"workflow":"conformance"}',NULL,NULL,NULL);
+INSERT INTO "audits" VALUES(22,1,7219363758137700554,1,2,'40ad5a0da6a904cbb0bbb9a2eb5fa96486f2c268147c715a813dcdcce3234a97','{"port_version":16,"fold":{"status":"parked","last_seq":2,"park_seq":2,"greatest_fence":"4294967297"},"digest":"40ad5a0da6a904cbb0bbb9a2eb5fa96486f2c268147c715a813dcdcce3234a97","size":215,"has_begun":true,"workflow":"conformance"}','[{"id":"timer","timer":{"wake_at":1798678646320,"delay_ms":null}}]',NULL,NULL);
 CREATE TABLE blobs (
     head   INTEGER NOT NULL,
     ref    TEXT    NOT NULL,
@@ -60,7 +60,7 @@ CREATE TABLE budget_waits (
     since       INTEGER NOT NULL,
     PRIMARY KEY (incarnation, budget_id, raises)
 ) STRICT;
-INSERT INTO "budget_waits" VALUES('conformance','5c0ad202878c0354ee15a490c4148841',8793250350273070480,0,2,5.0,1798674937010);
+INSERT INTO "budget_waits" VALUES('conformance','15b364346a007c1536b0f7fa721c80e3',4421185109925896593,0,2,5.0,1798678646356);
 CREATE TABLE budgets (
     namespace    TEXT NOT NULL,
     id           TEXT NOT NULL,
@@ -77,9 +77,9 @@ CREATE TABLE budgets (
     check_at     INTEGER,
     PRIMARY KEY (namespace, id)
 ) STRICT;
-INSERT INTO "budgets" VALUES('conformance','5c0ad202878c0354ee15a490c4148841','budget-92cd8d7460fb','acme','usd',NULL,'10',NULL,'7.5',2.5,0,NULL,NULL);
+INSERT INTO "budgets" VALUES('conformance','15b364346a007c1536b0f7fa721c80e3','budget-b515f59c0615','acme','usd',NULL,'10',NULL,'7.5',2.5,0,NULL,NULL);
 CREATE TABLE clock (only INTEGER PRIMARY KEY CHECK (only = 1), seen_at INTEGER NOT NULL);
-INSERT INTO "clock" VALUES(1,1798674937066);
+INSERT INTO "clock" VALUES(1,1798678646431);
 CREATE TABLE descriptions (
     namespace     TEXT NOT NULL,
     queue         TEXT NOT NULL,
@@ -111,9 +111,9 @@ CREATE TABLE edges (
     orphaned           INTEGER NOT NULL DEFAULT 0, types TEXT, awaited INTEGER, tally TEXT, -- the parent ended first, and the child must be ended too
     UNIQUE (parent_head, parent_incarnation, child_key)
 ) STRICT;
-INSERT INTO "edges" VALUES(1,5,4306548750033457051,'done','conformance','dump-71cfc0108b50~cbpe5rrpa7fh5rwyjgjs5fwd63w',9113119798986412368,'completed','{"paid":3}','cancel','chain',0,NULL,'conformance@0','74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b',0,0,NULL,0,NULL);
-INSERT INTO "edges" VALUES(2,5,4306548750033457051,'open','conformance','dump-71cfc0108b50~cb5urmsacwfnhshyizeejnibbpf',2949961249375991444,'open',NULL,'cancel','chain',0,NULL,'conformance@0','74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b',0,0,NULL,0,NULL);
-INSERT INTO "edges" VALUES(3,19,7202418126047216262,'kept','conformance','dump-274658c4b287~c3ex4iwd7sclqz232pn62rh5imk',8935560049382401829,'open',NULL,'cancel','chain',0,NULL,'conformance@0','74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b',0,0,NULL,0,NULL);
+INSERT INTO "edges" VALUES(1,5,9159321361027304906,'done','conformance','dump-cbcd2473cfcc~cheeaql2sizvysh3bhn3bgec7w7',4803170682897563043,'completed','{"paid":3}','cancel','chain',0,NULL,'conformance@0','74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b',0,0,NULL,0,NULL);
+INSERT INTO "edges" VALUES(2,5,9159321361027304906,'open','conformance','dump-cbcd2473cfcc~ctyvdz4fm6b3z26tpbgxuxuo372',8979335989482119355,'open',NULL,'cancel','chain',0,NULL,'conformance@0','74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b',0,0,NULL,0,NULL);
+INSERT INTO "edges" VALUES(3,19,5747253731306604134,'kept','conformance','dump-b17cb65c30d1~cvlqgnwq3bn6q7u4u2xlz7ox5jr',3453851510002762772,'open',NULL,'cancel','chain',0,NULL,'conformance@0','74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b',0,0,NULL,0,NULL);
 CREATE TABLE events (
     head         INTEGER NOT NULL,
     seq          INTEGER NOT NULL,
@@ -130,51 +130,52 @@ CREATE TABLE events (
     recorded_at  INTEGER NOT NULL, types TEXT,
     PRIMARY KEY (head, seq)
 ) STRICT, WITHOUT ROWID;
-INSERT INTO "events" VALUES(1,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-042686015fd4","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-1ad9d6f13e82','62e5fe96abd0aa3096b89315c2efc5b0715dfe094671b600b948fb8fefac62b1',NULL,1798674936747,NULL);
-INSERT INTO "events" VALUES(2,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":null,"input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-dc0cc0589cc0','9a46d1cccfe46dc12c29b93f4c1d4d6bf2368b9705e9109259ec0cf915efb3d7',NULL,1798674936753,NULL);
-INSERT INTO "events" VALUES(3,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-621d915ee182","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-566691d55a3e','15137cc9191f32e4bf484343f86cb4fe3cca31b49067930134c267c911ad7c85',NULL,1798674936763,NULL);
-INSERT INTO "events" VALUES(4,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-621d915ee182","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-e83e27a04135','2ccf324d1d491eb5ba79e8ce9e88e9872b0b64a337bcddfc6e85442b6ca6e833',NULL,1798674936775,NULL);
-INSERT INTO "events" VALUES(5,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-042686015fd4","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-4463c0a99ada','fdf3251152356bb224af70fd312b4ddfb6d487c47e1d21b2599e37a4a5ee6378',NULL,1798674936780,NULL);
-INSERT INTO "events" VALUES(5,2,'loaded','{"loom.value":"8dd8c429f56aeaccae1c540f78a366e07f80c0a73bb128291b6bca3ba349abc9","bytes":7}',NULL,4294967297,0,NULL,NULL,'key-8cf0da648719','bdec62dd3a0262acf2caff8e9ad5b7d6b49fc062a96fec67dff6ab1fdded8479',NULL,1798674936796,NULL);
-INSERT INTO "events" VALUES(5,3,'CHILD_STARTED','{"key":"done","child":{"namespace":"conformance","execution_id":"dump-71cfc0108b50~cbpe5rrpa7fh5rwyjgjs5fwd63w","incarnation":"9113119798986412368"},"workflow":"conformance","attached":false}',NULL,4294967297,1,NULL,NULL,'key-4f38d4766ef5','3cbb59a7829d78232d3552ad3c8840dd087c47f2d2c3ba8caa5d98ffb9b4fbdb',NULL,1798674936801,NULL);
-INSERT INTO "events" VALUES(5,4,'CHILD_STARTED','{"key":"open","child":{"namespace":"conformance","execution_id":"dump-71cfc0108b50~cb5urmsacwfnhshyizeejnibbpf","incarnation":"2949961249375991444"},"workflow":"conformance","attached":false}',NULL,4294967297,1,NULL,NULL,'key-5cf636a68de3','025ce50a61cb2b97efd3f0d4c2edce7fccbfc7ece3bd2a3006aac2736fa7a455',NULL,1798674936807,NULL);
-INSERT INTO "events" VALUES(5,5,'EXECUTION_SUSPENDED','{"waits":[{"id":"open","child":{"key":"open"}},{"id":"mail","message":{"name":"mail","key":"k"}}],"seen_cancel_seq":null}',NULL,4294967297,1,NULL,NULL,'key-fa7c319c56b0','abc15ac2529ebb16eb09dd8e65afffb20fa95c45635e40b6c0159d39f509f040',NULL,1798674936822,NULL);
-INSERT INTO "events" VALUES(6,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-042686015fd4","input":null,"parent":{"namespace":"conformance","execution_id":"dump-71cfc0108b50","incarnation":"4306548750033457051","key":"done"},"cancel":false}',NULL,0,1,NULL,NULL,NULL,NULL,NULL,1798674936801,NULL);
-INSERT INTO "events" VALUES(6,2,'EXECUTION_COMPLETED','{"paid":3}',NULL,4294967297,1,NULL,NULL,'key-b0ebe337b7a6','bac83039efd7de0f8564377439dde6705cbb8602617fa3ad2495c47f043063bc',NULL,1798674936819,NULL);
-INSERT INTO "events" VALUES(7,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-042686015fd4","input":null,"parent":{"namespace":"conformance","execution_id":"dump-71cfc0108b50","incarnation":"4306548750033457051","key":"open"},"cancel":false}',NULL,0,1,NULL,NULL,NULL,NULL,NULL,1798674936807,NULL);
-INSERT INTO "events" VALUES(8,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-042686015fd4","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-459e64108fbd','a7fb78421e23a2d4632d54d1a98111b3051af7f1b1f0394bf22d7cc4e0234064',NULL,1798674936831,NULL);
-INSERT INTO "events" VALUES(8,2,'EXECUTION_SUSPENDED','{"waits":[{"id":"mail","message":{"name":"mail","key":null}}],"seen_cancel_seq":null}',NULL,4294967297,1,NULL,NULL,'key-5767297e24fe','d110712e1d893a0c2d4ec70b768d8a4983782205852ce9bb4be165be141d199a',NULL,1798674936839,NULL);
-INSERT INTO "events" VALUES(8,3,'MESSAGE_CONSUMED','{"message_id":"message-9196a8ceb016","name":"mail","key":null,"payload":{"text":"é\\u0000"},"wait":"mail"}',NULL,4294967298,1,NULL,NULL,NULL,NULL,NULL,1798674936843,NULL);
-INSERT INTO "events" VALUES(8,4,'EXECUTION_RESUMED','{"wait":"mail","keys":null,"by":"send"}',NULL,4294967298,1,NULL,2,NULL,NULL,NULL,1798674936843,NULL);
-INSERT INTO "events" VALUES(9,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-042686015fd4","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-d7c3338e0998','63d8a6efc20665ce36674230a5cfb817e2b7fd2c9cbe7edfeb87be730211daa4',NULL,1798674936845,NULL);
-INSERT INTO "events" VALUES(9,2,'EXECUTION_SUSPENDED','{"waits":[{"id":"timer","timer":{"wake_at":1798678536854,"delay_ms":null}}],"seen_cancel_seq":null}',NULL,4294967297,1,NULL,NULL,'key-b6e12701a300','702e8916010d98995c1bce0fd3e7ab4508027470b6f602a97038ac892dd00128',NULL,1798674936854,NULL);
-INSERT INTO "events" VALUES(9,3,'EXECUTION_CANCEL_REQUESTED','{"by":"request","reason":null}',NULL,4294967297,1,NULL,NULL,NULL,NULL,NULL,1798674936859,NULL);
-INSERT INTO "events" VALUES(9,4,'EXECUTION_RESUMED','{"wait":null,"keys":null,"by":"cancel"}',NULL,4294967298,1,NULL,2,NULL,NULL,NULL,1798674936859,NULL);
-INSERT INTO "events" VALUES(10,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-042686015fd4","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-8ecb58f5fb3a','6a5169fb4ca72f3744c71dcf480a17c5381144a1551b70f7833864f56a614d5f',NULL,1798674936863,NULL);
-INSERT INTO "events" VALUES(10,2,'EXECUTION_COMPLETED','null',NULL,4294967297,1,NULL,NULL,'key-167f6d1205d5','0d6ffad2ef97154956cca537a2a1ca92921ba08e271fde76f8cf4fd3eda16f26',NULL,1798674936871,NULL);
-INSERT INTO "events" VALUES(11,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-042686015fd4","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-e611b067e557','fb47ab9e90a32e12f3c5ba56060b79e9c624378aeec86a978b843a3b6bf297f3',NULL,1798674936873,NULL);
-INSERT INTO "events" VALUES(11,2,'EXECUTION_FAILED','null',NULL,4294967297,1,NULL,NULL,'key-c55757077fd6','48ceab7e6c259d953992f12d4df70c57a37fa924c468a3d0ca8f6cca622fbf29',NULL,1798674936883,NULL);
-INSERT INTO "events" VALUES(12,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-042686015fd4","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-ba2493da4ecf','9405ddd442b0adb443db5cee426cd38bfb1065ab780bd7689aabdde9275c7398',NULL,1798674936886,NULL);
-INSERT INTO "events" VALUES(12,2,'EXECUTION_CANCEL_REQUESTED','{"by":"request","reason":null}',NULL,4294967297,1,NULL,NULL,NULL,NULL,NULL,1798674936895,NULL);
-INSERT INTO "events" VALUES(12,3,'EXECUTION_CANCELLED','{"by":"request","reason":null,"detail":null}',NULL,4294967297,1,NULL,NULL,'key-ea39a0a49e63','94838be411cbb7f809fb4f0cf15e8d82f6663eab91f965201e9490f6db0fbed6',NULL,1798674936899,NULL);
-INSERT INTO "events" VALUES(13,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-042686015fd4","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-bec634c833ea','2b4b97fe1789f6d70734f46a4475a0e1148c881d1696ef2337836a76fc2b36ef',NULL,1798674936902,NULL);
-INSERT INTO "events" VALUES(13,2,'EXECUTION_COMPLETED','null',NULL,4294967297,1,NULL,NULL,'key-270243cb24dc','8a5efe8e5c5cf28fd2774b0a0a1202f668cf71ceb28ac34f184ce943ea15bc8b',NULL,1798674936911,NULL);
-INSERT INTO "events" VALUES(15,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"serial","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'first','ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062',NULL,1798674936932,NULL);
-INSERT INTO "events" VALUES(15,2,'EXECUTION_CANCELLED','{"by":"request","reason":"a later start has replaced it","detail":null}',NULL,0,1,NULL,NULL,NULL,NULL,NULL,1798674936934,NULL);
-INSERT INTO "events" VALUES(16,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"serial","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'replacement','ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062',NULL,1798674936934,NULL);
-INSERT INTO "events" VALUES(17,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-042686015fd4","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-de256e94b40d','b6fffeb3746c8a598d417154a51e83fe3632358fc261a4156dad9f798ffb0b24',NULL,1798674936938,NULL);
-INSERT INTO "events" VALUES(17,2,'CHILD_STARTED','{"key":"kept","child":{"namespace":"conformance","execution_id":"dump-274658c4b287~c3ex4iwd7sclqz232pn62rh5imk","incarnation":"8935560049382401829"},"workflow":"conformance","attached":false}',NULL,4294967297,1,NULL,NULL,'key-fd3765811239','188bec80a3ddeb298c53122a0e775d1f4454fea295424957174bf28f30369ec0',NULL,1798674936941,NULL);
-INSERT INTO "events" VALUES(17,3,'EXECUTION_CONTINUED','{"next":{"namespace":"conformance","execution_id":"dump-274658c4b287","incarnation":"7202418126047216262"}}',NULL,4294967297,1,NULL,NULL,'key-e7414b3475d0','9aaac90d819494e2b071bae2d7a47c75522bb4d1898ebd8b749ff03110ad36f8',NULL,1798674936946,NULL);
-INSERT INTO "events" VALUES(18,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-042686015fd4","input":null,"parent":{"namespace":"conformance","execution_id":"dump-274658c4b287","incarnation":"7091584900106647633","key":"kept"},"cancel":false}',NULL,0,1,NULL,NULL,NULL,NULL,NULL,1798674936941,NULL);
-INSERT INTO "events" VALUES(19,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-042686015fd4","input":null,"parent":null,"cancel":false}',NULL,4294967297,1,NULL,NULL,'start of the chain key-de256e94b40d',NULL,NULL,1798674936946,NULL);
-INSERT INTO "events" VALUES(20,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-042686015fd4","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-79d7c31aa413','b43a4548a2c1eba695823085caa786b0d40a55cfc05ecc38dce46c99c49dedb5',NULL,1798674936949,NULL);
-INSERT INTO "events" VALUES(21,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-042686015fd4","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-12938cbb5308','b9476a796fa87addd9cf6d2ba013527032dde85921242d5446122372963b5fe2',NULL,1798674936967,NULL);
-INSERT INTO "events" VALUES(21,2,'EXECUTION_APPROVAL_REQUESTED','{"key":"refund"}',NULL,4294967297,1,NULL,NULL,'key-690878b83b9b','d1f5abb2f31ba57f08edbffc3a4f4fa49cb95e399b17fc4c1835f529f8d9b278',NULL,1798674936984,NULL);
-INSERT INTO "events" VALUES(22,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-042686015fd4","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-9bd63b197758','a1534205e70cf314a3269546aa487987922548c0104dc7d8b1eb17cef58473a2',NULL,1798674936974,NULL);
-INSERT INTO "events" VALUES(22,2,'EXECUTION_SUSPENDED','{"waits":[{"id":"timer","timer":{"wake_at":1798674936983,"delay_ms":null}}],"seen_cancel_seq":null}',NULL,4294967297,1,NULL,NULL,'key-b74a3ab401b7','23517b45dcff15f42502b1b7a1ab10e5e89dba3323069d3c9d967fb6377731f7',NULL,1798674936983,NULL);
-INSERT INTO "events" VALUES(23,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-042686015fd4","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-79b4b02e0f25','a4b42f4011ca4b90ae1d9bc2cd62610bf93e699613fb901261ddd4cfe897bde6',NULL,1798674936995,NULL);
-INSERT INTO "events" VALUES(23,2,'EXECUTION_SUSPENDED','{"waits":[{"id":"~budget 5c0ad202878c0354ee15a490c4148841 5 wait","timer":{"wake_at":null,"delay_ms":null}}],"seen_cancel_seq":null}',NULL,4294967297,1,NULL,NULL,'key-c323942b6fee','1a6fba1efc54b6f489c16b8cab45fd2c5d73bf4f9b7ad29b2f233add10fda6f4',NULL,1798674937010,NULL);
-INSERT INTO "events" VALUES(24,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"q","input":null,"parent":null,"cancel":false,"schedule":{"name":"nightly","time":1798674937000,"offset_s":3600,"zone":"Europe/Berlin","rules":"VFppZjIAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAQAAAAEAAAAAAAAAVFppZjIAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA8AAAABAAAABL/////b6Jh+P////+bDBdg/////5vV2vD/////nNmukP////+dpLWQ/////565kJD/////n4SXkP/////ICXGQ/////8znSxD/////zakXkP/////OokMQ/////8+SNBD/////0IIlEP/////RchYQ/////9G2lgD/////0li+gP/////SoU8Q/////9NjG5D/////1EsjkP/////VOdEg/////9Vn55D/////1ahzAP/////WKbQQ/////9csGhD/////2AmWEP/////ZAsGQ/////9npeBAAAAAAE01EEAAAAAAUM/qQAAAAABUj65AAAAAAFhPckAAAAAAXA82QAAAAABfzvpAAAAAAGOOvkAAAAAAZ06CQAAAAABrDkZAAAAAAG7y9EAAAAAAcrK4QAAAAAB2cnxAAAAAAHoyQEAAAAAAffIEQAAAAACBschAAAAAAIVxjEAAAAAAiTFQQAAAAACM8RRAAAAAAJCw2EAAAAAAlHCcQAAAAACYMGBAAAAAAJwVDkAAAAAAn9TSQAAAAACjlJZAAAAAAKdUWkAAAAAAqxQeQAAAAACu0+JAAAAAALKTpkAAAAAAtlNqQAAAAAC6Ey5AAAAAAL3S8kAAAAAAwZK2QAAAAADFd2RACAQIBAgECAQIBAgECAQMBAgECAQMBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgEAAAyIAAAAABwgAQQAAA4QAAkAACowAQ1MTVQAQ0VTVABDRVQAQ0VNVAAKQ0VULTFDRVNULE0zLjUuMCxNMTAuNS4wLzMK"}}',NULL,0,1,NULL,NULL,NULL,NULL,NULL,1798674937025,NULL);
+INSERT INTO "events" VALUES(1,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-2b3dc0d0c644","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-ef7bf95c6ace','b3396d0c3fc39d8acd6428867edaf08bc73192b8d8a58feabdf775934c1fc894',NULL,1798678646054,NULL);
+INSERT INTO "events" VALUES(2,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":null,"input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-3a07d8497166','e5d9c4c9899dfec1c54ae7d187bb1b46dafa2e4aabddb287cd89adf0a4e4a4b1',NULL,1798678646103,NULL);
+INSERT INTO "events" VALUES(3,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-1dd4f3851557","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-7f1398b32158','d89978872bec11ec193a504db97cde6b3758138035b552bf8f217990b5e5533f',NULL,1798678646115,NULL);
+INSERT INTO "events" VALUES(4,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-1dd4f3851557","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-ed17090ac7fd','6810afa3a017acf15963f0afe182ec664d5d6f87e11540470475dbeef4fd4216',NULL,1798678646125,NULL);
+INSERT INTO "events" VALUES(5,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-2b3dc0d0c644","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-83777ce0cd06','4f4c37371c6fc86a9509400344298fba5f8d4d9268e741f1a7ff08ba8c1a7f49',NULL,1798678646130,NULL);
+INSERT INTO "events" VALUES(5,2,'loaded','{"loom.value":"8dd8c429f56aeaccae1c540f78a366e07f80c0a73bb128291b6bca3ba349abc9","bytes":7}',NULL,4294967297,0,NULL,NULL,'key-75a3a1710067','abc7c74ddd82fcf07cf19da2fd4dd36975472cfe2519119c544849239e7a74d9',NULL,1798678646141,NULL);
+INSERT INTO "events" VALUES(5,3,'CHILD_STARTED','{"key":"done","child":{"namespace":"conformance","execution_id":"dump-cbcd2473cfcc~cheeaql2sizvysh3bhn3bgec7w7","incarnation":"4803170682897563043"},"workflow":"conformance","attached":false}',NULL,4294967297,1,NULL,NULL,'key-845f50f4c2b0','862e86167303deb5d96ed2cb3e829531ba50b67f1a5a09a2a1bff3e5e4230108',NULL,1798678646144,NULL);
+INSERT INTO "events" VALUES(5,4,'CHILD_STARTED','{"key":"open","child":{"namespace":"conformance","execution_id":"dump-cbcd2473cfcc~ctyvdz4fm6b3z26tpbgxuxuo372","incarnation":"8979335989482119355"},"workflow":"conformance","attached":false}',NULL,4294967297,1,NULL,NULL,'key-b93e7bb6d1a9','5786b5f985470b4fc99ac845c522eb16fe0163e888a4e208b6bec6207c717720',NULL,1798678646151,NULL);
+INSERT INTO "events" VALUES(5,5,'EXECUTION_SUSPENDED','{"waits":[{"id":"open","child":{"key":"open"}},{"id":"mail","message":{"name":"mail","key":"k"}}],"seen_cancel_seq":null}',NULL,4294967297,1,NULL,NULL,'key-bf0b346cea5e','ec165b6fe7d09ce20cdb6a340563a3f01f454f3b64048253782e4efe6235a814',NULL,1798678646156,NULL);
+INSERT INTO "events" VALUES(6,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-2b3dc0d0c644","input":null,"parent":{"namespace":"conformance","execution_id":"dump-cbcd2473cfcc","incarnation":"9159321361027304906","key":"done"},"cancel":false}',NULL,0,1,NULL,NULL,NULL,NULL,NULL,1798678646144,NULL);
+INSERT INTO "events" VALUES(6,2,'EXECUTION_COMPLETED','{"paid":3}',NULL,4294967297,1,NULL,NULL,'key-5766b20a81ec','96ef0043b2b0f6e59ebaf6a78948a8edee8df2a7a887ba53cc68ef1ca45afb49',NULL,1798678646154,NULL);
+INSERT INTO "events" VALUES(7,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-2b3dc0d0c644","input":null,"parent":{"namespace":"conformance","execution_id":"dump-cbcd2473cfcc","incarnation":"9159321361027304906","key":"open"},"cancel":false}',NULL,0,1,NULL,NULL,NULL,NULL,NULL,1798678646151,NULL);
+INSERT INTO "events" VALUES(8,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-2b3dc0d0c644","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-dad1ac134195','b143f99086c60274b367f34c314747895fc5ab2bfcf3cfd0af9fe365ffe3004f',NULL,1798678646160,NULL);
+INSERT INTO "events" VALUES(8,2,'EXECUTION_SUSPENDED','{"waits":[{"id":"mail","message":{"name":"mail","key":null}}],"seen_cancel_seq":null}',NULL,4294967297,1,NULL,NULL,'key-34d488c99c6e','115edefd6f7a1b9ed069767a7d446cbccd2c507cda0a90dcc57eb9057c2dfe53',NULL,1798678646164,NULL);
+INSERT INTO "events" VALUES(8,3,'MESSAGE_CONSUMED','{"message_id":"message-cf79acae4a35","name":"mail","key":null,"payload":{"text":"é\\u0000"},"wait":"mail"}',NULL,4294967298,1,NULL,NULL,NULL,NULL,NULL,1798678646167,NULL);
+INSERT INTO "events" VALUES(8,4,'EXECUTION_RESUMED','{"wait":"mail","keys":null,"by":"send"}',NULL,4294967298,1,NULL,2,NULL,NULL,NULL,1798678646167,NULL);
+INSERT INTO "events" VALUES(9,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-2b3dc0d0c644","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-177e5f7403d1','7d29a3e35ef3a15603ff992bc063af0e931f37a8795980d38a5fa3fba5934953',NULL,1798678646170,NULL);
+INSERT INTO "events" VALUES(9,2,'EXECUTION_SUSPENDED','{"waits":[{"id":"timer","timer":{"wake_at":1798682246173,"delay_ms":null}}],"seen_cancel_seq":null}',NULL,4294967297,1,NULL,NULL,'key-4d16a16ca83d','977d5edb38d76099203eade60ffdba9d33e7c289607a68cc36f6e3caf7473914',NULL,1798678646173,NULL);
+INSERT INTO "events" VALUES(9,3,'EXECUTION_CANCEL_REQUESTED','{"by":"request","reason":null}',NULL,4294967297,1,NULL,NULL,NULL,NULL,NULL,1798678646174,NULL);
+INSERT INTO "events" VALUES(9,4,'EXECUTION_RESUMED','{"wait":null,"keys":null,"by":"cancel"}',NULL,4294967298,1,NULL,2,NULL,NULL,NULL,1798678646174,NULL);
+INSERT INTO "events" VALUES(10,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-2b3dc0d0c644","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-c3f9163034c5','48f27f8804cf0119ee97e94339096dce946924de1adfaa9c1061dcb2f6227b1c',NULL,1798678646179,NULL);
+INSERT INTO "events" VALUES(10,2,'EXECUTION_COMPLETED','null',NULL,4294967297,1,NULL,NULL,'key-9b2fbbb10c94','8e5cb52e9bbbd0377ff7363c8d8f75bd68cc211942d286b608d1d09ebcdd4489',NULL,1798678646181,NULL);
+INSERT INTO "events" VALUES(11,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-2b3dc0d0c644","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-64373a8fb04d','e526c4b707d772e1d5e8f612f9cf6f4f4e1686d0e5538767b190e6b0dfe59117',NULL,1798678646183,NULL);
+INSERT INTO "events" VALUES(11,2,'EXECUTION_FAILED','null',NULL,4294967297,1,NULL,NULL,'key-29107dcba834','f410a02fab8b660e03e9dc76bcd2ce24f56db8de7381fa064ef9d81c46f96fac',NULL,1798678646188,NULL);
+INSERT INTO "events" VALUES(12,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-2b3dc0d0c644","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-18fbbf162ff8','2b7f952a84e4ed4a32a41e31194848b56d38618d8d9c934f575f3dbfdd7484d4',NULL,1798678646189,NULL);
+INSERT INTO "events" VALUES(12,2,'EXECUTION_CANCEL_REQUESTED','{"by":"request","reason":null}',NULL,4294967297,1,NULL,NULL,NULL,NULL,NULL,1798678646195,NULL);
+INSERT INTO "events" VALUES(12,3,'EXECUTION_CANCELLED','{"by":"request","reason":null,"detail":null}',NULL,4294967297,1,NULL,NULL,'key-4951514f0d40','2be657abe83ee39b09383a2b4fd59e26b42df013d24e7e9ec06c2fb5a36dcac6',NULL,1798678646196,NULL);
+INSERT INTO "events" VALUES(13,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-2b3dc0d0c644","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-5f73940f1c35','35f94f08d5ddb4b5ba2484a409360eb3bd25e038944fef91d7a46de4615edce7',NULL,1798678646198,NULL);
+INSERT INTO "events" VALUES(13,2,'EXECUTION_COMPLETED','null',NULL,4294967297,1,NULL,NULL,'key-1aa18e31bd50','a15aaa9091ab2731eca82d2488a51aefedd03e23d35c0bef406478e2238b2fa4',NULL,1798678646204,NULL);
+INSERT INTO "events" VALUES(15,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"serial","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'first','ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062',NULL,1798678646219,NULL);
+INSERT INTO "events" VALUES(15,2,'EXECUTION_CANCELLED','{"by":"request","reason":"a later start has replaced it","detail":null}',NULL,0,1,NULL,NULL,NULL,NULL,NULL,1798678646220,NULL);
+INSERT INTO "events" VALUES(16,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"serial","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'replacement','ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062',NULL,1798678646220,NULL);
+INSERT INTO "events" VALUES(17,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-2b3dc0d0c644","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-851ab07bb381','4e77fca638ee574974259c492a7d1fb1ad39168009d232c6b938dd5ce2e1d048',NULL,1798678646235,NULL);
+INSERT INTO "events" VALUES(17,2,'CHILD_STARTED','{"key":"kept","child":{"namespace":"conformance","execution_id":"dump-b17cb65c30d1~cvlqgnwq3bn6q7u4u2xlz7ox5jr","incarnation":"3453851510002762772"},"workflow":"conformance","attached":false}',NULL,4294967297,1,NULL,NULL,'key-329b55895263','a59d02d3f90492d93c4b35a2d6c91e051037e6396dd539ccc0aaf2883d5025c6',NULL,1798678646258,NULL);
+INSERT INTO "events" VALUES(17,3,'MESSAGE_CONSUMED','{"message_id":"read","name":"mail","key":null,"payload":null,"wait":null}',NULL,4294967297,1,NULL,NULL,'key-b455547f42fe','79c2c2368f51d188253183ca783e54d0bf2ac1dc01208f3de817473b43ee0db7',NULL,1798678646275,NULL);
+INSERT INTO "events" VALUES(17,4,'EXECUTION_CONTINUED','{"next":{"namespace":"conformance","execution_id":"dump-b17cb65c30d1","incarnation":"5747253731306604134"}}',NULL,4294967297,1,NULL,NULL,'key-7f1dc323b24e','f79d48b38a37299cc220a11be666700ec9daab5b3c4639cadc9a1176e7e0b823',NULL,1798678646277,NULL);
+INSERT INTO "events" VALUES(18,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-2b3dc0d0c644","input":null,"parent":{"namespace":"conformance","execution_id":"dump-b17cb65c30d1","incarnation":"6423149853130632070","key":"kept"},"cancel":false}',NULL,0,1,NULL,NULL,NULL,NULL,NULL,1798678646258,NULL);
+INSERT INTO "events" VALUES(19,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-2b3dc0d0c644","input":null,"parent":null,"cancel":false}',NULL,4294967297,1,NULL,NULL,'start of the chain key-851ab07bb381',NULL,NULL,1798678646277,NULL);
+INSERT INTO "events" VALUES(20,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-2b3dc0d0c644","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-0d63bd2fc89b','9d76509c71acf1d11c2df125fd9159c97380cad4531b45afa78817a72aa696c2',NULL,1798678646283,NULL);
+INSERT INTO "events" VALUES(21,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-2b3dc0d0c644","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-e0ebb7cf5a14','572c3691366f94782c8b2d29fcd8717e2964dc94d66bd097dba18ff687cb776f',NULL,1798678646311,NULL);
+INSERT INTO "events" VALUES(21,2,'EXECUTION_APPROVAL_REQUESTED','{"key":"refund"}',NULL,4294967297,1,NULL,NULL,'key-8273bf1530ec','5bda7d784aa78663dfffcb1322fd736235532a539a536aa8a792179bc1ee3e6b',NULL,1798678646323,NULL);
+INSERT INTO "events" VALUES(22,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-2b3dc0d0c644","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-1b963bfbe526','4b112502f3314babbdd1f5afbc18537e848f1f421139a3a13f405dc6f4b0e9f2',NULL,1798678646314,NULL);
+INSERT INTO "events" VALUES(22,2,'EXECUTION_SUSPENDED','{"waits":[{"id":"timer","timer":{"wake_at":1798678646320,"delay_ms":null}}],"seen_cancel_seq":null}',NULL,4294967297,1,NULL,NULL,'key-ec7c79966c2b','df0f3f449ad44b586f10cab0b529137b1ea2919a9303f48f2d87fac28318957d',NULL,1798678646320,NULL);
+INSERT INTO "events" VALUES(23,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"queue-2b3dc0d0c644","input":null,"parent":null,"cancel":false}',NULL,0,1,NULL,NULL,'key-30bccd3d3fbe','9599dc1115288d429a3de98e84d73e89c0feb6c1752a89abe612e601fb80b43d',NULL,1798678646330,NULL);
+INSERT INTO "events" VALUES(23,2,'EXECUTION_SUSPENDED','{"waits":[{"id":"~budget 15b364346a007c1536b0f7fa721c80e3 5 wait","timer":{"wake_at":null,"delay_ms":null}}],"seen_cancel_seq":null}',NULL,4294967297,1,NULL,NULL,'key-3e2674f2389a','ff551219fe32a166d5e898d0adfc812f618fa2c39336c04af8097bbc5d5f1303',NULL,1798678646356,NULL);
+INSERT INTO "events" VALUES(24,1,'EXECUTION_STARTED','{"workflow":"conformance","code_version":"0","queue":"q","input":null,"parent":null,"cancel":false,"schedule":{"name":"nightly","time":1798678646000,"offset_s":3600,"zone":"Europe/Berlin","rules":"VFppZjIAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAQAAAAEAAAAAAAAAVFppZjIAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA8AAAABAAAABL/////b6Jh+P////+bDBdg/////5vV2vD/////nNmukP////+dpLWQ/////565kJD/////n4SXkP/////ICXGQ/////8znSxD/////zakXkP/////OokMQ/////8+SNBD/////0IIlEP/////RchYQ/////9G2lgD/////0li+gP/////SoU8Q/////9NjG5D/////1EsjkP/////VOdEg/////9Vn55D/////1ahzAP/////WKbQQ/////9csGhD/////2AmWEP/////ZAsGQ/////9npeBAAAAAAE01EEAAAAAAUM/qQAAAAABUj65AAAAAAFhPckAAAAAAXA82QAAAAABfzvpAAAAAAGOOvkAAAAAAZ06CQAAAAABrDkZAAAAAAG7y9EAAAAAAcrK4QAAAAAB2cnxAAAAAAHoyQEAAAAAAffIEQAAAAACBschAAAAAAIVxjEAAAAAAiTFQQAAAAACM8RRAAAAAAJCw2EAAAAAAlHCcQAAAAACYMGBAAAAAAJwVDkAAAAAAn9TSQAAAAACjlJZAAAAAAKdUWkAAAAAAqxQeQAAAAACu0+JAAAAAALKTpkAAAAAAtlNqQAAAAAC6Ey5AAAAAAL3S8kAAAAAAwZK2QAAAAADFd2RACAQIBAgECAQIBAgECAQMBAgECAQMBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgEAAAyIAAAAABwgAQQAAA4QAAkAACowAQ1MTVQAQ0VTVABDRVQAQ0VNVAAKQ0VULTFDRVNULE0zLjUuMCxNMTAuNS4wLzMK"}}',NULL,0,1,NULL,NULL,NULL,NULL,NULL,1798678646377,NULL);
 CREATE TABLE firings (
     schedule     INTEGER NOT NULL, -- its incarnation
     number       INTEGER NOT NULL,
@@ -187,7 +188,7 @@ CREATE TABLE firings (
     found        TEXT,
     PRIMARY KEY (schedule, number)
 ) STRICT, WITHOUT ROWID;
-INSERT INTO "firings" VALUES(4508408664294603344,1,1798674937000,NULL,1798674937025,'run','started','nightly~run-542eb32b1fe4',NULL);
+INSERT INTO "firings" VALUES(8643075431914969645,1,1798678646000,NULL,1798678646377,'run','started','nightly~run-3a1234a4da22',NULL);
 CREATE TABLE grants (
     head  INTEGER NOT NULL,
     token INTEGER NOT NULL,
@@ -196,20 +197,20 @@ CREATE TABLE grants (
     at    INTEGER NOT NULL,
     PRIMARY KEY (head, token)
 ) STRICT, WITHOUT ROWID;
-INSERT INTO "grants" VALUES(5,4294967297,'claim','owner-8fafedc1c182',1798674936785);
-INSERT INTO "grants" VALUES(6,4294967297,'claim','owner-4ca441eabd8d',1798674936816);
-INSERT INTO "grants" VALUES(8,4294967297,'claim','owner-6bcf9b48845e',1798674936835);
-INSERT INTO "grants" VALUES(9,4294967297,'claim','owner-1d509840cda5',1798674936851);
-INSERT INTO "grants" VALUES(10,4294967297,'claim','owner-cab33085f39b',1798674936867);
-INSERT INTO "grants" VALUES(11,4294967297,'claim','owner-9e7d5344e183',1798674936879);
-INSERT INTO "grants" VALUES(12,4294967297,'claim','owner-bd84611613a7',1798674936891);
-INSERT INTO "grants" VALUES(13,4294967297,'claim','owner-adcdac04be0f',1798674936907);
-INSERT INTO "grants" VALUES(17,4294967297,'claim','owner-2190aa2adac2',1798674936940);
-INSERT INTO "grants" VALUES(20,4294967297,'claim','owner-3ac6241a2222',1798674936951);
-INSERT INTO "grants" VALUES(20,4294967298,'claim','owner-50e855f0a67e',1798674936957);
-INSERT INTO "grants" VALUES(21,4294967297,'claim','owner-a8a4f5039563',1798674936971);
-INSERT INTO "grants" VALUES(22,4294967297,'claim','owner-c2353cefff77',1798674936979);
-INSERT INTO "grants" VALUES(23,4294967297,'claim','owner-32e7ea115665',1798674936999);
+INSERT INTO "grants" VALUES(5,4294967297,'claim','owner-023a4d19c8ab',1798678646132);
+INSERT INTO "grants" VALUES(6,4294967297,'claim','owner-91ba359a0169',1798678646153);
+INSERT INTO "grants" VALUES(8,4294967297,'claim','owner-75f800a190af',1798678646163);
+INSERT INTO "grants" VALUES(9,4294967297,'claim','owner-2dd7162640e2',1798678646172);
+INSERT INTO "grants" VALUES(10,4294967297,'claim','owner-a63fc3f66961',1798678646180);
+INSERT INTO "grants" VALUES(11,4294967297,'claim','owner-914db062d09f',1798678646187);
+INSERT INTO "grants" VALUES(12,4294967297,'claim','owner-6be1494fd486',1798678646191);
+INSERT INTO "grants" VALUES(13,4294967297,'claim','owner-a8d01a71865d',1798678646203);
+INSERT INTO "grants" VALUES(17,4294967297,'claim','owner-64a988053329',1798678646251);
+INSERT INTO "grants" VALUES(20,4294967297,'claim','owner-b9405922f80c',1798678646286);
+INSERT INTO "grants" VALUES(20,4294967298,'claim','owner-411ddc1b27b6',1798678646290);
+INSERT INTO "grants" VALUES(21,4294967297,'claim','owner-b9c05bb9c002',1798678646313);
+INSERT INTO "grants" VALUES(22,4294967297,'claim','owner-e4b6f9bb028d',1798678646318);
+INSERT INTO "grants" VALUES(23,4294967297,'claim','owner-50f269ac3e2e',1798678646331);
 CREATE TABLE heads (
     head                INTEGER PRIMARY KEY,
     namespace           TEXT    NOT NULL,
@@ -259,30 +260,30 @@ CREATE TABLE heads (
     delay_ms            INTEGER, rules INTEGER, subject TEXT, postponed_until INTEGER, deletion TEXT, rerun_of TEXT, rerun_as INTEGER, "group" TEXT, priority INTEGER, shares_slot INTEGER, successor INTEGER, inbox_mark TEXT, budgets TEXT, debts TEXT, debt_list TEXT, skips_unawaited INTEGER, heir INTEGER, debt_kinds TEXT, item_tally TEXT,
     UNIQUE (namespace, execution_id)
 ) STRICT;
-INSERT INTO "heads" VALUES(1,'conformance','dump-58d483b281b1',3781030416161030486,3781030416161030486,1,0,0,NULL,NULL,NULL,'pending',1,NULL,NULL,NULL,NULL,0,'conformance','0','queue-042686015fd4',NULL,NULL,NULL,NULL,NULL,3781030416161030486,NULL,NULL,NULL,0,NULL,116,1798674936747,1798674936747,NULL,NULL,NULL,NULL,9,NULL,0,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(2,'conformance','dump-d57480db5bdc',819404106153507123,819404106153507123,1,1,0,NULL,NULL,NULL,'pending',1,NULL,NULL,NULL,NULL,0,'conformance','0',NULL,NULL,1798678536753,NULL,NULL,NULL,819404106153507123,NULL,NULL,NULL,0,NULL,100,1798674936753,1798674936753,NULL,NULL,NULL,NULL,9,NULL,0,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(3,'conformance','lanes-ac4423b82c21',4335252372924798784,4335252372924798784,1,0,0,NULL,NULL,NULL,'pending',1,NULL,NULL,NULL,NULL,0,'conformance','0','queue-621d915ee182',NULL,NULL,NULL,NULL,NULL,4335252372924798784,NULL,NULL,NULL,0,NULL,116,1798674936763,1798674936763,NULL,NULL,NULL,NULL,9,NULL,0,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,'acme',1,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(4,'conformance','lanes-0f102eb1453b',2564923157574944839,2564923157574944839,1,0,0,NULL,NULL,NULL,'pending',1,NULL,NULL,NULL,NULL,0,'conformance','0','queue-621d915ee182',NULL,NULL,NULL,NULL,NULL,2564923157574944839,NULL,NULL,NULL,0,NULL,116,1798674936775,1798674936775,NULL,NULL,NULL,NULL,9,NULL,0,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,'globex',NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(5,'conformance','dump-71cfc0108b50',4306548750033457051,4306548750033457051,1,0,4294967297,'fe0dd7da5d743936bddd4090603da3b4b158810e207f0d12ce8b220eaaf5a0a1',NULL,1798674996785,'parked',5,NULL,5,'[{"id":"open","child":{"key":"open"}},{"id":"mail","message":{"name":"mail","key":"k"}}]',NULL,0,'conformance','0','queue-042686015fd4',NULL,NULL,NULL,NULL,NULL,4306548750033457051,NULL,NULL,NULL,0,NULL,710,1798674936780,1798674936822,NULL,NULL,NULL,NULL,9,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(6,'conformance','dump-71cfc0108b50~cbpe5rrpa7fh5rwyjgjs5fwd63w',9113119798986412368,9113119798986412368,1,0,4294967297,NULL,NULL,NULL,'completed',2,NULL,NULL,NULL,NULL,0,'conformance','0','queue-042686015fd4',NULL,NULL,5,4306548750033457051,'done',4306548750033457051,NULL,NULL,NULL,0,NULL,233,1798674936801,1798674936819,1798674936819,'completed','fa6e5718bd5d9417beaa3c279f83459c1c26d04df67ecbcdd5a0083389af72ab',NULL,9,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(7,'conformance','dump-71cfc0108b50~cb5urmsacwfnhshyizeejnibbpf',2949961249375991444,2949961249375991444,1,0,0,NULL,NULL,NULL,'pending',1,NULL,NULL,NULL,NULL,0,'conformance','0','queue-042686015fd4',NULL,NULL,5,4306548750033457051,'open',4306548750033457051,NULL,NULL,NULL,0,NULL,223,1798674936807,1798674936807,NULL,NULL,NULL,NULL,9,NULL,0,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(8,'conformance','dump-9393b3f6f4f6',3252412085215377803,3252412085215377803,1,0,4294967298,NULL,NULL,NULL,'running',4,NULL,NULL,NULL,NULL,0,'conformance','0','queue-042686015fd4',NULL,NULL,NULL,NULL,NULL,3252412085215377803,NULL,NULL,NULL,0,NULL,347,1798674936831,1798674936843,NULL,NULL,NULL,NULL,9,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(9,'conformance','dump-3aca02489e77',376910225376744007,376910225376744007,1,0,4294967298,NULL,NULL,NULL,'running',4,NULL,NULL,NULL,NULL,0,'conformance','0','queue-042686015fd4',NULL,NULL,NULL,NULL,NULL,376910225376744007,1798674936859,3,1798675536859,0,NULL,284,1798674936845,1798674936859,NULL,NULL,NULL,NULL,9,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(10,'conformance','dump-a494fc792ca7',1025375557606699638,1025375557606699638,1,0,4294967297,NULL,NULL,NULL,'completed',2,NULL,NULL,NULL,NULL,0,'conformance','0','queue-042686015fd4',NULL,NULL,NULL,NULL,NULL,1025375557606699638,NULL,NULL,NULL,0,NULL,120,1798674936863,1798674936871,1798674936871,'completed','74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b',NULL,9,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(11,'conformance','dump-e249414a844f',5359995412821030075,5359995412821030075,1,0,4294967297,NULL,NULL,NULL,'failed',2,NULL,NULL,NULL,NULL,0,'conformance','0','queue-042686015fd4',NULL,NULL,NULL,NULL,NULL,5359995412821030075,NULL,NULL,NULL,0,NULL,120,1798674936873,1798674936883,1798674936883,'failed','74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b',NULL,9,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(12,'conformance','dump-a4cbec67a1c3',1053535786372948807,1053535786372948807,1,0,4294967297,NULL,NULL,NULL,'cancelled',3,NULL,NULL,NULL,NULL,0,'conformance','0','queue-042686015fd4',NULL,NULL,NULL,NULL,NULL,1053535786372948807,1798674936895,2,NULL,0,NULL,190,1798674936886,1798674936899,1798674936899,'cancelled','a723364d1fcd892c771c8d912aed4007e60b5995ed3239220993916027c3b112',NULL,9,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(13,'conformance','dump-071fae6d50de',1522617123428347444,1522617123428347444,1,0,4294967297,NULL,NULL,NULL,'completed',2,NULL,NULL,NULL,NULL,0,'conformance','0','queue-042686015fd4',NULL,NULL,NULL,NULL,NULL,1522617123428347444,NULL,NULL,NULL,0,NULL,120,1798674936902,1798674936911,1798674936911,'completed','74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b',NULL,9,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(14,'conformance','dump-278da69a5416',8346751921569740557,8346751921569740557,1,0,4294967297,NULL,NULL,NULL,'deleted',2,NULL,NULL,NULL,NULL,0,'conformance','0','queue-042686015fd4',NULL,NULL,NULL,NULL,NULL,8346751921569740557,NULL,NULL,NULL,0,NULL,0,1798674936919,1798674936931,1798674936927,'completed','74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b',NULL,9,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,'a request of a client',NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(15,'conformance','serial~8173323037514456965',8173323037514456965,8173323037514456965,1,0,0,NULL,NULL,NULL,'cancelled',2,NULL,NULL,NULL,NULL,0,'conformance','0','serial',NULL,NULL,NULL,NULL,NULL,8173323037514456965,NULL,NULL,NULL,0,NULL,175,1798674936932,1798674936934,1798674936934,'cancelled','4cfd92ec61b574b658c6e2b96f6b26bb57a57ff7a9a94a1d853e54d15e06f8d9',NULL,9,NULL,0,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,5611816580001656103,'',NULL,NULL,NULL,NULL,NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(16,'conformance','serial',5611816580001656103,5611816580001656103,1,0,0,NULL,NULL,NULL,'pending',1,NULL,NULL,NULL,NULL,0,'conformance','0','serial',NULL,NULL,NULL,NULL,NULL,5611816580001656103,NULL,NULL,NULL,0,NULL,104,1798674936934,1798674936934,NULL,NULL,NULL,NULL,9,NULL,0,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,'',NULL,NULL,NULL,NULL,NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(17,'conformance','dump-274658c4b287~7091584900106647633',7091584900106647633,7091584900106647633,1,0,4294967297,NULL,NULL,NULL,'continued',3,NULL,NULL,NULL,NULL,0,'conformance','0','queue-042686015fd4',NULL,NULL,NULL,NULL,NULL,7091584900106647633,NULL,NULL,NULL,0,NULL,414,1798674936938,1798674936946,1798674936946,'continued','5142521037c87d328d6bef137f14f60b434245925bd843b0c901fb75039bbc65',NULL,9,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(18,'conformance','dump-274658c4b287~c3ex4iwd7sclqz232pn62rh5imk',8935560049382401829,8935560049382401829,1,0,0,NULL,NULL,NULL,'pending',1,NULL,NULL,NULL,NULL,0,'conformance','0','queue-042686015fd4',NULL,NULL,17,7091584900106647633,'kept',7091584900106647633,NULL,NULL,NULL,0,NULL,223,1798674936941,1798674936941,NULL,NULL,NULL,NULL,9,NULL,0,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(19,'conformance','dump-274658c4b287',7202418126047216262,7091584900106647633,2,0,4294967297,NULL,NULL,NULL,'pending',1,NULL,NULL,NULL,NULL,0,'conformance','0','queue-042686015fd4',NULL,NULL,NULL,NULL,NULL,7091584900106647633,NULL,NULL,NULL,0,NULL,116,1798674936946,1798674936946,NULL,NULL,NULL,NULL,9,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(20,'conformance','dump-07b38b618330',3743855345932956842,3743855345932956842,1,0,4294967298,'06f8145aaa9cff84c729a4a5cdf523df421daad79687e76b92da58db3c4a978e','owner-50e855f0a67e',1798674996957,'running',1,NULL,NULL,NULL,NULL,0,'conformance','0','queue-042686015fd4',NULL,NULL,NULL,NULL,NULL,3743855345932956842,NULL,NULL,NULL,1,NULL,116,1798674936949,1798674936951,NULL,NULL,NULL,NULL,9,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(21,'conformance','dump-2dca11a01859',5686901034302463370,5686901034302463370,1,0,4294967297,'0335ff97d463ac01b81c983596f7c3b030eb93d85656af85294e9bc41a139108','owner-a8a4f5039563',1798674996971,'running',2,NULL,NULL,NULL,NULL,0,'conformance','0','queue-042686015fd4',NULL,NULL,NULL,NULL,NULL,5686901034302463370,NULL,NULL,NULL,0,NULL,132,1798674936967,1798674936971,NULL,NULL,NULL,NULL,9,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(22,'conformance','dump-b2858b586fe8',1339832475728270594,1339832475728270594,1,0,4294967297,NULL,NULL,NULL,'parked',2,NULL,2,'[{"id":"timer","timer":{"wake_at":1798674936983,"delay_ms":null}}]',1798674936983,0,'conformance','0','queue-042686015fd4',NULL,NULL,NULL,NULL,NULL,1339832475728270594,NULL,NULL,NULL,0,NULL,215,1798674936974,1798674936983,NULL,NULL,NULL,NULL,9,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(23,'conformance','dump-9ceb4e1dd307',8793250350273070480,8793250350273070480,1,0,4294967297,'c2f36b726d24e67f8cc0386d0dc713067b463ea82cc287a7ffe719987c87f800',NULL,1798674996999,'parked',2,NULL,2,'[{"id":"~budget 5c0ad202878c0354ee15a490c4148841 5 wait","timer":{"wake_at":null,"delay_ms":null}}]',NULL,0,'conformance','0','queue-042686015fd4',NULL,NULL,NULL,NULL,NULL,8793250350273070480,NULL,NULL,NULL,0,NULL,248,1798674936995,1798674937010,NULL,NULL,NULL,NULL,9,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,'[{"id":"5c0ad202878c0354ee15a490c4148841","unit":"usd","amount":"10","name":"budget-92cd8d7460fb","key":"acme","chain":null,"then":"wait"}]',NULL,NULL,NULL,NULL,NULL,NULL);
-INSERT INTO "heads" VALUES(24,'dumped','nightly~run-542eb32b1fe4',6866200469457664668,6866200469457664668,1,0,0,NULL,NULL,NULL,'pending',1,NULL,NULL,NULL,NULL,0,'conformance','0','q',NULL,NULL,NULL,NULL,NULL,6866200469457664668,NULL,NULL,NULL,0,NULL,1140,1798674937025,1798674937025,NULL,NULL,NULL,NULL,9,NULL,0,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(1,'conformance','dump-60bb15755895',6563727059328997820,6563727059328997820,1,0,0,NULL,NULL,NULL,'pending',1,NULL,NULL,NULL,NULL,0,'conformance','0','queue-2b3dc0d0c644',NULL,NULL,NULL,NULL,NULL,6563727059328997820,NULL,NULL,NULL,0,NULL,116,1798678646054,1798678646054,NULL,NULL,NULL,NULL,9,NULL,0,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(2,'conformance','dump-01f8d2effa8f',5213566371914819962,5213566371914819962,1,1,0,NULL,NULL,NULL,'pending',1,NULL,NULL,NULL,NULL,0,'conformance','0',NULL,NULL,1798682246103,NULL,NULL,NULL,5213566371914819962,NULL,NULL,NULL,0,NULL,100,1798678646103,1798678646103,NULL,NULL,NULL,NULL,9,NULL,0,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(3,'conformance','lanes-d9956cf29eba',2168300662405995716,2168300662405995716,1,0,0,NULL,NULL,NULL,'pending',1,NULL,NULL,NULL,NULL,0,'conformance','0','queue-1dd4f3851557',NULL,NULL,NULL,NULL,NULL,2168300662405995716,NULL,NULL,NULL,0,NULL,116,1798678646115,1798678646115,NULL,NULL,NULL,NULL,9,NULL,0,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,'acme',1,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(4,'conformance','lanes-99d5c19da54b',3798950235523836088,3798950235523836088,1,0,0,NULL,NULL,NULL,'pending',1,NULL,NULL,NULL,NULL,0,'conformance','0','queue-1dd4f3851557',NULL,NULL,NULL,NULL,NULL,3798950235523836088,NULL,NULL,NULL,0,NULL,116,1798678646125,1798678646125,NULL,NULL,NULL,NULL,9,NULL,0,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,'globex',NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(5,'conformance','dump-cbcd2473cfcc',9159321361027304906,9159321361027304906,1,0,4294967297,'19b1ffdcada956650b79837728601368da52e7bb09b8d89cc27159a866b3e34c',NULL,1798678706132,'parked',5,NULL,5,'[{"id":"open","child":{"key":"open"}},{"id":"mail","message":{"name":"mail","key":"k"}}]',NULL,0,'conformance','0','queue-2b3dc0d0c644',NULL,NULL,NULL,NULL,NULL,9159321361027304906,NULL,NULL,NULL,0,NULL,710,1798678646130,1798678646156,NULL,NULL,NULL,NULL,9,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(6,'conformance','dump-cbcd2473cfcc~cheeaql2sizvysh3bhn3bgec7w7',4803170682897563043,4803170682897563043,1,0,4294967297,NULL,NULL,NULL,'completed',2,NULL,NULL,NULL,NULL,0,'conformance','0','queue-2b3dc0d0c644',NULL,NULL,5,9159321361027304906,'done',9159321361027304906,NULL,NULL,NULL,0,NULL,233,1798678646144,1798678646154,1798678646154,'completed','fa6e5718bd5d9417beaa3c279f83459c1c26d04df67ecbcdd5a0083389af72ab',NULL,9,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(7,'conformance','dump-cbcd2473cfcc~ctyvdz4fm6b3z26tpbgxuxuo372',8979335989482119355,8979335989482119355,1,0,0,NULL,NULL,NULL,'pending',1,NULL,NULL,NULL,NULL,0,'conformance','0','queue-2b3dc0d0c644',NULL,NULL,5,9159321361027304906,'open',9159321361027304906,NULL,NULL,NULL,0,NULL,223,1798678646151,1798678646151,NULL,NULL,NULL,NULL,9,NULL,0,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(8,'conformance','dump-fe25a683940d',7242117605292716537,7242117605292716537,1,0,4294967298,NULL,NULL,NULL,'running',4,NULL,NULL,NULL,NULL,0,'conformance','0','queue-2b3dc0d0c644',NULL,NULL,NULL,NULL,NULL,7242117605292716537,NULL,NULL,NULL,0,NULL,347,1798678646160,1798678646167,NULL,NULL,NULL,NULL,9,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(9,'conformance','dump-bdb93f65ac16',241834513283367570,241834513283367570,1,0,4294967298,NULL,NULL,NULL,'running',4,NULL,NULL,NULL,NULL,0,'conformance','0','queue-2b3dc0d0c644',NULL,NULL,NULL,NULL,NULL,241834513283367570,1798678646174,3,1798679246174,0,NULL,284,1798678646170,1798678646174,NULL,NULL,NULL,NULL,9,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(10,'conformance','dump-e80b89e067f5',8103478345867867073,8103478345867867073,1,0,4294967297,NULL,NULL,NULL,'completed',2,NULL,NULL,NULL,NULL,0,'conformance','0','queue-2b3dc0d0c644',NULL,NULL,NULL,NULL,NULL,8103478345867867073,NULL,NULL,NULL,0,NULL,120,1798678646179,1798678646181,1798678646181,'completed','74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b',NULL,9,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(11,'conformance','dump-d817e6bc707a',2879342592671484238,2879342592671484238,1,0,4294967297,NULL,NULL,NULL,'failed',2,NULL,NULL,NULL,NULL,0,'conformance','0','queue-2b3dc0d0c644',NULL,NULL,NULL,NULL,NULL,2879342592671484238,NULL,NULL,NULL,0,NULL,120,1798678646183,1798678646188,1798678646188,'failed','74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b',NULL,9,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(12,'conformance','dump-5c6008456251',7773423590728176305,7773423590728176305,1,0,4294967297,NULL,NULL,NULL,'cancelled',3,NULL,NULL,NULL,NULL,0,'conformance','0','queue-2b3dc0d0c644',NULL,NULL,NULL,NULL,NULL,7773423590728176305,1798678646195,2,NULL,0,NULL,190,1798678646189,1798678646196,1798678646196,'cancelled','a723364d1fcd892c771c8d912aed4007e60b5995ed3239220993916027c3b112',NULL,9,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(13,'conformance','dump-6f91528600fb',5942653359460101518,5942653359460101518,1,0,4294967297,NULL,NULL,NULL,'completed',2,NULL,NULL,NULL,NULL,0,'conformance','0','queue-2b3dc0d0c644',NULL,NULL,NULL,NULL,NULL,5942653359460101518,NULL,NULL,NULL,0,NULL,120,1798678646198,1798678646204,1798678646204,'completed','74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b',NULL,9,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(14,'conformance','dump-78ba3f2a976b',7993253910580504671,7993253910580504671,1,0,4294967297,NULL,NULL,NULL,'deleted',2,NULL,NULL,NULL,NULL,0,'conformance','0','queue-2b3dc0d0c644',NULL,NULL,NULL,NULL,NULL,7993253910580504671,NULL,NULL,NULL,0,NULL,0,1798678646206,1798678646217,1798678646216,'completed','74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b',NULL,9,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,'a request of a client',NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(15,'conformance','serial~6874390717688441924',6874390717688441924,6874390717688441924,1,0,0,NULL,NULL,NULL,'cancelled',2,NULL,NULL,NULL,NULL,0,'conformance','0','serial',NULL,NULL,NULL,NULL,NULL,6874390717688441924,NULL,NULL,NULL,0,NULL,175,1798678646219,1798678646220,1798678646220,'cancelled','4cfd92ec61b574b658c6e2b96f6b26bb57a57ff7a9a94a1d853e54d15e06f8d9',NULL,9,NULL,0,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,6948943470644208729,'',NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(16,'conformance','serial',6948943470644208729,6948943470644208729,1,0,0,NULL,NULL,NULL,'pending',1,NULL,NULL,NULL,NULL,0,'conformance','0','serial',NULL,NULL,NULL,NULL,NULL,6948943470644208729,NULL,NULL,NULL,0,NULL,104,1798678646220,1798678646220,NULL,NULL,NULL,NULL,9,NULL,0,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,'',NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(17,'conformance','dump-b17cb65c30d1~6423149853130632070',6423149853130632070,6423149853130632070,1,0,4294967297,NULL,NULL,NULL,'continued',4,NULL,NULL,NULL,NULL,0,'conformance','0','queue-2b3dc0d0c644',NULL,NULL,NULL,NULL,NULL,6423149853130632070,NULL,NULL,NULL,0,NULL,487,1798678646235,1798678646277,1798678646277,'continued','641508a7fd6e7ae6dbdd5f24e53e31b77abb97eb7a82cbe94704f81c42c33823',NULL,9,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(18,'conformance','dump-b17cb65c30d1~cvlqgnwq3bn6q7u4u2xlz7ox5jr',3453851510002762772,3453851510002762772,1,0,0,NULL,NULL,NULL,'pending',1,NULL,NULL,NULL,NULL,0,'conformance','0','queue-2b3dc0d0c644',NULL,NULL,17,6423149853130632070,'kept',6423149853130632070,NULL,NULL,NULL,0,NULL,223,1798678646258,1798678646258,NULL,NULL,NULL,NULL,9,NULL,0,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(19,'conformance','dump-b17cb65c30d1',5747253731306604134,6423149853130632070,2,0,4294967297,NULL,NULL,NULL,'pending',1,NULL,NULL,NULL,NULL,0,'conformance','0','queue-2b3dc0d0c644',NULL,NULL,NULL,NULL,NULL,6423149853130632070,NULL,NULL,NULL,0,NULL,116,1798678646277,1798678646277,NULL,NULL,NULL,NULL,9,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(20,'conformance','dump-697c06cacf9f',2379277284854814693,2379277284854814693,1,0,4294967298,'4a9584cd400589deb076b531a944ac1577245508049f98146b71d113ce38f44f','owner-411ddc1b27b6',1798678706290,'running',1,NULL,NULL,NULL,NULL,0,'conformance','0','queue-2b3dc0d0c644',NULL,NULL,NULL,NULL,NULL,2379277284854814693,NULL,NULL,NULL,1,NULL,116,1798678646283,1798678646286,NULL,NULL,NULL,NULL,9,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(21,'conformance','dump-6bd6a31595e6',3033296351693999633,3033296351693999633,1,0,4294967297,'818f86a2052db5bdc2e2bb74aa9df45661c0bf95b6d28eefd55eb68671082a20','owner-b9c05bb9c002',1798678706313,'running',2,NULL,NULL,NULL,NULL,0,'conformance','0','queue-2b3dc0d0c644',NULL,NULL,NULL,NULL,NULL,3033296351693999633,NULL,NULL,NULL,0,NULL,132,1798678646311,1798678646313,NULL,NULL,NULL,NULL,9,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(22,'conformance','dump-ca0af1b0e3ed',7219363758137700554,7219363758137700554,1,0,4294967297,NULL,NULL,NULL,'parked',2,NULL,2,'[{"id":"timer","timer":{"wake_at":1798678646320,"delay_ms":null}}]',1798678646320,0,'conformance','0','queue-2b3dc0d0c644',NULL,NULL,NULL,NULL,NULL,7219363758137700554,NULL,NULL,NULL,0,NULL,215,1798678646314,1798678646320,NULL,NULL,NULL,NULL,9,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(23,'conformance','dump-56703b3ae515',4421185109925896593,4421185109925896593,1,0,4294967297,'6f2b6861c72a072051415c1e36a2606b5f195f56ca5d37eb3c825a1471aedc9c',NULL,1798678706331,'parked',2,NULL,2,'[{"id":"~budget 15b364346a007c1536b0f7fa721c80e3 5 wait","timer":{"wake_at":null,"delay_ms":null}}]',NULL,0,'conformance','0','queue-2b3dc0d0c644',NULL,NULL,NULL,NULL,NULL,4421185109925896593,NULL,NULL,NULL,0,NULL,248,1798678646330,1798678646356,NULL,NULL,NULL,NULL,9,NULL,0,NULL,NULL,60000,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,'[{"id":"15b364346a007c1536b0f7fa721c80e3","unit":"usd","amount":"10","name":"budget-b515f59c0615","key":"acme","chain":null,"then":"wait"}]',NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "heads" VALUES(24,'dumped','nightly~run-3a1234a4da22',5698231648848393837,5698231648848393837,1,0,0,NULL,NULL,NULL,'pending',1,NULL,NULL,NULL,NULL,0,'conformance','0','q',NULL,NULL,NULL,NULL,NULL,5698231648848393837,NULL,NULL,NULL,0,NULL,1140,1798678646377,1798678646377,NULL,NULL,NULL,NULL,9,NULL,0,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
 CREATE TABLE inbox (
     head            INTEGER NOT NULL,
     message_id      TEXT    NOT NULL,
@@ -297,9 +298,10 @@ CREATE TABLE inbox (
     consumed_at     INTEGER, types TEXT, reply_status TEXT, reply TEXT, reply_types TEXT, next_start TEXT,
     PRIMARY KEY (head, message_id)
 ) STRICT, WITHOUT ROWID;
-INSERT INTO "inbox" VALUES(5,'message-cd36a4d6c2d6',1,'mail','other','{"x":1}',NULL,1798674936827,0,NULL,NULL,'{"x":"Decimal"}',NULL,NULL,NULL,NULL);
-INSERT INTO "inbox" VALUES(8,'message-9196a8ceb016',1,'mail',NULL,'{"text":"é\\u0000"}',NULL,1798674936843,1,3,1798674936843,NULL,NULL,NULL,NULL,NULL);
-INSERT INTO "inbox" VALUES(19,'message-d6db3d11a0bb',1,'mail',NULL,'null',NULL,1798674936944,0,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "inbox" VALUES(5,'message-7b35f0238366',1,'mail','other','{"x":1}',NULL,1798678646159,0,NULL,NULL,'{"x":"Decimal"}',NULL,NULL,NULL,NULL);
+INSERT INTO "inbox" VALUES(8,'message-cf79acae4a35',1,'mail',NULL,'{"text":"é\\u0000"}',NULL,1798678646167,1,3,1798678646167,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "inbox" VALUES(17,'read',1,'mail',NULL,'null',NULL,1798678646271,0,3,1798678646275,NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "inbox" VALUES(19,'message-e5094c9040d8',2,'mail',NULL,'null',NULL,1798678646276,0,NULL,NULL,NULL,NULL,NULL,NULL,NULL);
 CREATE TABLE lane_changes (
     id       INTEGER PRIMARY KEY,
     place    TEXT NOT NULL,
@@ -307,7 +309,7 @@ CREATE TABLE lane_changes (
     priority INTEGER NOT NULL, -- the highest of the executions that it may concern
     freed_at INTEGER -- when a slot became free, or a limit changed
 );
-INSERT INTO "lane_changes" VALUES(1,'conformance/queue-621d915ee182','globex',0,NULL);
+INSERT INTO "lane_changes" VALUES(1,'conformance/queue-1dd4f3851557','globex',0,NULL);
 CREATE TABLE lanes (
     place       TEXT NOT NULL, -- namespace/queue
     "group"     TEXT NOT NULL, -- empty for executions that only have a priority
@@ -322,7 +324,7 @@ CREATE TABLE lanes (
     served      INTEGER NOT NULL, -- executions in this turn
     PRIMARY KEY (place, "group", track)
 );
-INSERT INTO "lanes" VALUES('conformance/queue-621d915ee182','acme','9 1 2 conformance@0','conformance@0',9,0,1,1,NULL,1,0);
+INSERT INTO "lanes" VALUES('conformance/queue-1dd4f3851557','acme','9 1 2 conformance@0','conformance@0',9,0,1,1,NULL,1,0);
 CREATE TABLE large_values (
     namespace    TEXT NOT NULL,
     digest       TEXT NOT NULL,
@@ -339,7 +341,7 @@ CREATE TABLE leader_leases (
     last_run INTEGER,
     ttl_ms   INTEGER
 ) STRICT, WITHOUT ROWID;
-INSERT INTO "leader_leases" VALUES('dumped','somebody',1,1798674938064,NULL,1000);
+INSERT INTO "leader_leases" VALUES('dumped','somebody',1,1798678647426,NULL,1000);
 CREATE TABLE limits (
     id        INTEGER PRIMARY KEY,
     namespace TEXT NOT NULL,
@@ -352,7 +354,7 @@ CREATE TABLE limits (
     set_by    TEXT,
     set_at    INTEGER NOT NULL
 );
-INSERT INTO "limits" VALUES(1,'conformance','queue-621d915ee182','*',NULL,0,NULL,NULL,NULL,1798674936756);
+INSERT INTO "limits" VALUES(1,'conformance','queue-1dd4f3851557','*',NULL,0,NULL,NULL,NULL,1798678646107);
 CREATE TABLE metas (
     head    INTEGER PRIMARY KEY,
     version INTEGER NOT NULL,
@@ -376,7 +378,7 @@ CREATE TABLE nodes (
     features TEXT    NOT NULL, -- a JSON array of the feature gates that it knows
     seen_at  INTEGER NOT NULL
 ) STRICT, WITHOUT ROWID;
-INSERT INTO "nodes" VALUES('timers.old','timers','0.1.0','["redrives"]',1798674937066);
+INSERT INTO "nodes" VALUES('timers.old','timers','0.1.0','["redrives"]',1798678646431);
 CREATE TABLE outbox (
     id          INTEGER PRIMARY KEY AUTOINCREMENT, -- never reused, so a late acknowledgement deletes no newer row
     head        INTEGER NOT NULL,
@@ -388,43 +390,44 @@ CREATE TABLE outbox (
     attempts    INTEGER NOT NULL DEFAULT 0,
     dead_at     INTEGER
 ) STRICT;
-INSERT INTO "outbox" VALUES(1,1,'loom.notify-resume.v1','conformance/dump-58d483b281b1','{"namespace":"conformance","execution":"dump-58d483b281b1","incarnation":"3781030416161030486","queue":"queue-042686015fd4","workflow":"conformance","reason":"started","sequence":1}',NULL,1798674936747,0,NULL);
-INSERT INTO "outbox" VALUES(2,3,'loom.notify-resume.v1','conformance/lanes-ac4423b82c21','{"namespace":"conformance","execution":"lanes-ac4423b82c21","incarnation":"4335252372924798784","queue":"queue-621d915ee182","workflow":"conformance","reason":"started","sequence":1}',NULL,1798674936763,0,NULL);
-INSERT INTO "outbox" VALUES(3,4,'loom.notify-resume.v1','conformance/lanes-0f102eb1453b','{"namespace":"conformance","execution":"lanes-0f102eb1453b","incarnation":"2564923157574944839","queue":"queue-621d915ee182","workflow":"conformance","reason":"started","sequence":1}',NULL,1798674936775,0,NULL);
-INSERT INTO "outbox" VALUES(4,5,'loom.notify-resume.v1','conformance/dump-71cfc0108b50','{"namespace":"conformance","execution":"dump-71cfc0108b50","incarnation":"4306548750033457051","queue":"queue-042686015fd4","workflow":"conformance","reason":"started","sequence":1}',NULL,1798674936780,0,NULL);
-INSERT INTO "outbox" VALUES(5,6,'loom.notify-resume.v1','conformance/dump-71cfc0108b50~cbpe5rrpa7fh5rwyjgjs5fwd63w','{"namespace":"conformance","execution":"dump-71cfc0108b50~cbpe5rrpa7fh5rwyjgjs5fwd63w","incarnation":"9113119798986412368","queue":"queue-042686015fd4","workflow":"conformance","reason":"started","sequence":1}',NULL,1798674936801,0,NULL);
-INSERT INTO "outbox" VALUES(6,7,'loom.notify-resume.v1','conformance/dump-71cfc0108b50~cb5urmsacwfnhshyizeejnibbpf','{"namespace":"conformance","execution":"dump-71cfc0108b50~cb5urmsacwfnhshyizeejnibbpf","incarnation":"2949961249375991444","queue":"queue-042686015fd4","workflow":"conformance","reason":"started","sequence":1}',NULL,1798674936807,0,NULL);
-INSERT INTO "outbox" VALUES(7,6,'loom.child-done.v1','conformance/dump-71cfc0108b50','{"namespace":"conformance","parent":"dump-71cfc0108b50","parent_incarnation":"4306548750033457051","child_key":"done","child":"dump-71cfc0108b50~cbpe5rrpa7fh5rwyjgjs5fwd63w","child_incarnation":"9113119798986412368","status":"completed","sequence":2}',NULL,1798674936819,0,NULL);
-INSERT INTO "outbox" VALUES(8,5,'loom.execution-parked.v1','conformance/dump-71cfc0108b50','{"namespace":"conformance","execution":"dump-71cfc0108b50","incarnation":"4306548750033457051","park_seq":5,"wait_kinds":["child","message"]}',NULL,1798674936822,0,NULL);
-INSERT INTO "outbox" VALUES(9,8,'loom.notify-resume.v1','conformance/dump-9393b3f6f4f6','{"namespace":"conformance","execution":"dump-9393b3f6f4f6","incarnation":"3252412085215377803","queue":"queue-042686015fd4","workflow":"conformance","reason":"started","sequence":1}',NULL,1798674936831,0,NULL);
-INSERT INTO "outbox" VALUES(10,8,'loom.execution-parked.v1','conformance/dump-9393b3f6f4f6','{"namespace":"conformance","execution":"dump-9393b3f6f4f6","incarnation":"3252412085215377803","park_seq":2,"wait_kinds":["message"]}',NULL,1798674936839,0,NULL);
-INSERT INTO "outbox" VALUES(11,8,'loom.notify-resume.v1','conformance/dump-9393b3f6f4f6','{"namespace":"conformance","execution":"dump-9393b3f6f4f6","incarnation":"3252412085215377803","queue":"queue-042686015fd4","workflow":"conformance","reason":"send","sequence":4}',NULL,1798674936843,0,NULL);
-INSERT INTO "outbox" VALUES(12,9,'loom.notify-resume.v1','conformance/dump-3aca02489e77','{"namespace":"conformance","execution":"dump-3aca02489e77","incarnation":"376910225376744007","queue":"queue-042686015fd4","workflow":"conformance","reason":"started","sequence":1}',NULL,1798674936845,0,NULL);
-INSERT INTO "outbox" VALUES(13,9,'loom.execution-parked.v1','conformance/dump-3aca02489e77','{"namespace":"conformance","execution":"dump-3aca02489e77","incarnation":"376910225376744007","park_seq":2,"wait_kinds":["timer"]}',NULL,1798674936854,0,NULL);
-INSERT INTO "outbox" VALUES(14,9,'loom.execution-parked.v1','conformance/dump-3aca02489e77','{"namespace":"conformance","execution":"dump-3aca02489e77","incarnation":"376910225376744007","park_seq":2,"wait_kinds":[]}',NULL,1798674936859,0,NULL);
-INSERT INTO "outbox" VALUES(15,9,'loom.notify-resume.v1','conformance/dump-3aca02489e77','{"namespace":"conformance","execution":"dump-3aca02489e77","incarnation":"376910225376744007","queue":"queue-042686015fd4","workflow":"conformance","reason":"cancel","sequence":4}',NULL,1798674936859,0,NULL);
-INSERT INTO "outbox" VALUES(16,10,'loom.notify-resume.v1','conformance/dump-a494fc792ca7','{"namespace":"conformance","execution":"dump-a494fc792ca7","incarnation":"1025375557606699638","queue":"queue-042686015fd4","workflow":"conformance","reason":"started","sequence":1}',NULL,1798674936863,0,NULL);
-INSERT INTO "outbox" VALUES(17,11,'loom.notify-resume.v1','conformance/dump-e249414a844f','{"namespace":"conformance","execution":"dump-e249414a844f","incarnation":"5359995412821030075","queue":"queue-042686015fd4","workflow":"conformance","reason":"started","sequence":1}',NULL,1798674936873,0,NULL);
-INSERT INTO "outbox" VALUES(18,12,'loom.notify-resume.v1','conformance/dump-a4cbec67a1c3','{"namespace":"conformance","execution":"dump-a4cbec67a1c3","incarnation":"1053535786372948807","queue":"queue-042686015fd4","workflow":"conformance","reason":"started","sequence":1}',NULL,1798674936886,0,NULL);
-INSERT INTO "outbox" VALUES(19,12,'loom.notify-resume.v1','conformance/dump-a4cbec67a1c3','{"namespace":"conformance","execution":"dump-a4cbec67a1c3","incarnation":"1053535786372948807","queue":null,"workflow":"conformance","reason":"cancel","sequence":2}',NULL,1798674936895,0,NULL);
-INSERT INTO "outbox" VALUES(20,13,'loom.notify-resume.v1','conformance/dump-071fae6d50de','{"namespace":"conformance","execution":"dump-071fae6d50de","incarnation":"1522617123428347444","queue":"queue-042686015fd4","workflow":"conformance","reason":"started","sequence":1}',NULL,1798674936902,0,NULL);
-INSERT INTO "outbox" VALUES(21,14,'loom.notify-resume.v1','conformance/dump-278da69a5416','{"namespace":"conformance","execution":"dump-278da69a5416","incarnation":"8346751921569740557","queue":"queue-042686015fd4","workflow":"conformance","reason":"started","sequence":1}',NULL,1798674936919,0,NULL);
-INSERT INTO "outbox" VALUES(22,15,'loom.notify-resume.v1','conformance/serial','{"namespace":"conformance","execution":"serial","incarnation":"8173323037514456965","queue":"serial","workflow":"conformance","reason":"started","sequence":1}',NULL,1798674936932,0,NULL);
-INSERT INTO "outbox" VALUES(23,16,'loom.notify-resume.v1','conformance/serial','{"namespace":"conformance","execution":"serial","incarnation":"5611816580001656103","queue":"serial","workflow":"conformance","reason":"started","sequence":1}',NULL,1798674936934,0,NULL);
-INSERT INTO "outbox" VALUES(24,17,'loom.notify-resume.v1','conformance/dump-274658c4b287','{"namespace":"conformance","execution":"dump-274658c4b287","incarnation":"7091584900106647633","queue":"queue-042686015fd4","workflow":"conformance","reason":"started","sequence":1}',NULL,1798674936938,0,NULL);
-INSERT INTO "outbox" VALUES(25,18,'loom.notify-resume.v1','conformance/dump-274658c4b287~c3ex4iwd7sclqz232pn62rh5imk','{"namespace":"conformance","execution":"dump-274658c4b287~c3ex4iwd7sclqz232pn62rh5imk","incarnation":"8935560049382401829","queue":"queue-042686015fd4","workflow":"conformance","reason":"started","sequence":1}',NULL,1798674936941,0,NULL);
-INSERT INTO "outbox" VALUES(26,17,'loom.notify-resume.v1','conformance/dump-274658c4b287','{"namespace":"conformance","execution":"dump-274658c4b287","incarnation":"7091584900106647633","queue":null,"workflow":"conformance","reason":"send","sequence":2}',NULL,1798674936944,0,NULL);
-INSERT INTO "outbox" VALUES(27,19,'loom.notify-resume.v1','conformance/dump-274658c4b287','{"namespace":"conformance","execution":"dump-274658c4b287","incarnation":"7202418126047216262","queue":"queue-042686015fd4","workflow":"conformance","reason":"continued","sequence":1}',NULL,1798674936946,0,NULL);
-INSERT INTO "outbox" VALUES(28,20,'loom.notify-resume.v1','conformance/dump-07b38b618330','{"namespace":"conformance","execution":"dump-07b38b618330","incarnation":"3743855345932956842","queue":"queue-042686015fd4","workflow":"conformance","reason":"started","sequence":1}',NULL,1798674936949,0,NULL);
-INSERT INTO "outbox" VALUES(29,20,'loom.notify-resume.v1','conformance/dump-07b38b618330','{"namespace":"conformance","execution":"dump-07b38b618330","incarnation":"3743855345932956842","queue":"queue-042686015fd4","workflow":"conformance","reason":"released","sequence":1}',NULL,1798674936954,0,NULL);
-INSERT INTO "outbox" VALUES(30,21,'loom.notify-resume.v1','conformance/dump-2dca11a01859','{"namespace":"conformance","execution":"dump-2dca11a01859","incarnation":"5686901034302463370","queue":"queue-042686015fd4","workflow":"conformance","reason":"started","sequence":1}',NULL,1798674936967,0,NULL);
-INSERT INTO "outbox" VALUES(31,22,'loom.notify-resume.v1','conformance/dump-b2858b586fe8','{"namespace":"conformance","execution":"dump-b2858b586fe8","incarnation":"1339832475728270594","queue":"queue-042686015fd4","workflow":"conformance","reason":"started","sequence":1}',NULL,1798674936974,0,NULL);
-INSERT INTO "outbox" VALUES(32,22,'loom.execution-parked.v1','conformance/dump-b2858b586fe8','{"namespace":"conformance","execution":"dump-b2858b586fe8","incarnation":"1339832475728270594","park_seq":2,"wait_kinds":["timer"]}',NULL,1798674936983,0,NULL);
-INSERT INTO "outbox" VALUES(33,23,'loom.notify-resume.v1','conformance/dump-9ceb4e1dd307','{"namespace":"conformance","execution":"dump-9ceb4e1dd307","incarnation":"8793250350273070480","queue":"queue-042686015fd4","workflow":"conformance","reason":"started","sequence":1}',NULL,1798674936995,0,NULL);
-INSERT INTO "outbox" VALUES(34,23,'loom.execution-parked.v1','conformance/dump-9ceb4e1dd307','{"namespace":"conformance","execution":"dump-9ceb4e1dd307","incarnation":"8793250350273070480","park_seq":2,"wait_kinds":["timer"]}',NULL,1798674937010,0,NULL);
-INSERT INTO "outbox" VALUES(35,0,'loom.execution-parked.v1','dumped/nightly~schedule','{"namespace":"dumped","execution":"nightly~schedule","incarnation":"0","park_seq":0,"wait_kinds":["schedule"]}',NULL,1798674937017,0,NULL);
-INSERT INTO "outbox" VALUES(36,24,'loom.notify-resume.v1','dumped/nightly~run-542eb32b1fe4','{"namespace":"dumped","execution":"nightly~run-542eb32b1fe4","incarnation":"6866200469457664668","queue":"q","workflow":"conformance","reason":"started","sequence":1}',NULL,1798674937025,0,NULL);
-INSERT INTO "outbox" VALUES(37,22,'loom.execution-parked.v1','conformance/dump-b2858b586fe8','{"namespace":"conformance","execution":"dump-b2858b586fe8","incarnation":"1339832475728270594","park_seq":2,"wait_kinds":["timer"]}',NULL,1798674937047,0,NULL);
+INSERT INTO "outbox" VALUES(1,1,'loom.notify-resume.v1','conformance/dump-60bb15755895','{"namespace":"conformance","execution":"dump-60bb15755895","incarnation":"6563727059328997820","queue":"queue-2b3dc0d0c644","workflow":"conformance","reason":"started","sequence":1}',NULL,1798678646054,0,NULL);
+INSERT INTO "outbox" VALUES(2,3,'loom.notify-resume.v1','conformance/lanes-d9956cf29eba','{"namespace":"conformance","execution":"lanes-d9956cf29eba","incarnation":"2168300662405995716","queue":"queue-1dd4f3851557","workflow":"conformance","reason":"started","sequence":1}',NULL,1798678646115,0,NULL);
+INSERT INTO "outbox" VALUES(3,4,'loom.notify-resume.v1','conformance/lanes-99d5c19da54b','{"namespace":"conformance","execution":"lanes-99d5c19da54b","incarnation":"3798950235523836088","queue":"queue-1dd4f3851557","workflow":"conformance","reason":"started","sequence":1}',NULL,1798678646125,0,NULL);
+INSERT INTO "outbox" VALUES(4,5,'loom.notify-resume.v1','conformance/dump-cbcd2473cfcc','{"namespace":"conformance","execution":"dump-cbcd2473cfcc","incarnation":"9159321361027304906","queue":"queue-2b3dc0d0c644","workflow":"conformance","reason":"started","sequence":1}',NULL,1798678646130,0,NULL);
+INSERT INTO "outbox" VALUES(5,6,'loom.notify-resume.v1','conformance/dump-cbcd2473cfcc~cheeaql2sizvysh3bhn3bgec7w7','{"namespace":"conformance","execution":"dump-cbcd2473cfcc~cheeaql2sizvysh3bhn3bgec7w7","incarnation":"4803170682897563043","queue":"queue-2b3dc0d0c644","workflow":"conformance","reason":"started","sequence":1}',NULL,1798678646144,0,NULL);
+INSERT INTO "outbox" VALUES(6,7,'loom.notify-resume.v1','conformance/dump-cbcd2473cfcc~ctyvdz4fm6b3z26tpbgxuxuo372','{"namespace":"conformance","execution":"dump-cbcd2473cfcc~ctyvdz4fm6b3z26tpbgxuxuo372","incarnation":"8979335989482119355","queue":"queue-2b3dc0d0c644","workflow":"conformance","reason":"started","sequence":1}',NULL,1798678646151,0,NULL);
+INSERT INTO "outbox" VALUES(7,6,'loom.child-done.v1','conformance/dump-cbcd2473cfcc','{"namespace":"conformance","parent":"dump-cbcd2473cfcc","parent_incarnation":"9159321361027304906","child_key":"done","child":"dump-cbcd2473cfcc~cheeaql2sizvysh3bhn3bgec7w7","child_incarnation":"4803170682897563043","status":"completed","sequence":2}',NULL,1798678646154,0,NULL);
+INSERT INTO "outbox" VALUES(8,5,'loom.execution-parked.v1','conformance/dump-cbcd2473cfcc','{"namespace":"conformance","execution":"dump-cbcd2473cfcc","incarnation":"9159321361027304906","park_seq":5,"wait_kinds":["child","message"]}',NULL,1798678646156,0,NULL);
+INSERT INTO "outbox" VALUES(9,8,'loom.notify-resume.v1','conformance/dump-fe25a683940d','{"namespace":"conformance","execution":"dump-fe25a683940d","incarnation":"7242117605292716537","queue":"queue-2b3dc0d0c644","workflow":"conformance","reason":"started","sequence":1}',NULL,1798678646160,0,NULL);
+INSERT INTO "outbox" VALUES(10,8,'loom.execution-parked.v1','conformance/dump-fe25a683940d','{"namespace":"conformance","execution":"dump-fe25a683940d","incarnation":"7242117605292716537","park_seq":2,"wait_kinds":["message"]}',NULL,1798678646164,0,NULL);
+INSERT INTO "outbox" VALUES(11,8,'loom.notify-resume.v1','conformance/dump-fe25a683940d','{"namespace":"conformance","execution":"dump-fe25a683940d","incarnation":"7242117605292716537","queue":"queue-2b3dc0d0c644","workflow":"conformance","reason":"send","sequence":4}',NULL,1798678646167,0,NULL);
+INSERT INTO "outbox" VALUES(12,9,'loom.notify-resume.v1','conformance/dump-bdb93f65ac16','{"namespace":"conformance","execution":"dump-bdb93f65ac16","incarnation":"241834513283367570","queue":"queue-2b3dc0d0c644","workflow":"conformance","reason":"started","sequence":1}',NULL,1798678646170,0,NULL);
+INSERT INTO "outbox" VALUES(13,9,'loom.execution-parked.v1','conformance/dump-bdb93f65ac16','{"namespace":"conformance","execution":"dump-bdb93f65ac16","incarnation":"241834513283367570","park_seq":2,"wait_kinds":["timer"]}',NULL,1798678646173,0,NULL);
+INSERT INTO "outbox" VALUES(14,9,'loom.execution-parked.v1','conformance/dump-bdb93f65ac16','{"namespace":"conformance","execution":"dump-bdb93f65ac16","incarnation":"241834513283367570","park_seq":2,"wait_kinds":[]}',NULL,1798678646174,0,NULL);
+INSERT INTO "outbox" VALUES(15,9,'loom.notify-resume.v1','conformance/dump-bdb93f65ac16','{"namespace":"conformance","execution":"dump-bdb93f65ac16","incarnation":"241834513283367570","queue":"queue-2b3dc0d0c644","workflow":"conformance","reason":"cancel","sequence":4}',NULL,1798678646174,0,NULL);
+INSERT INTO "outbox" VALUES(16,10,'loom.notify-resume.v1','conformance/dump-e80b89e067f5','{"namespace":"conformance","execution":"dump-e80b89e067f5","incarnation":"8103478345867867073","queue":"queue-2b3dc0d0c644","workflow":"conformance","reason":"started","sequence":1}',NULL,1798678646179,0,NULL);
+INSERT INTO "outbox" VALUES(17,11,'loom.notify-resume.v1','conformance/dump-d817e6bc707a','{"namespace":"conformance","execution":"dump-d817e6bc707a","incarnation":"2879342592671484238","queue":"queue-2b3dc0d0c644","workflow":"conformance","reason":"started","sequence":1}',NULL,1798678646183,0,NULL);
+INSERT INTO "outbox" VALUES(18,12,'loom.notify-resume.v1','conformance/dump-5c6008456251','{"namespace":"conformance","execution":"dump-5c6008456251","incarnation":"7773423590728176305","queue":"queue-2b3dc0d0c644","workflow":"conformance","reason":"started","sequence":1}',NULL,1798678646189,0,NULL);
+INSERT INTO "outbox" VALUES(19,12,'loom.notify-resume.v1','conformance/dump-5c6008456251','{"namespace":"conformance","execution":"dump-5c6008456251","incarnation":"7773423590728176305","queue":null,"workflow":"conformance","reason":"cancel","sequence":2}',NULL,1798678646195,0,NULL);
+INSERT INTO "outbox" VALUES(20,13,'loom.notify-resume.v1','conformance/dump-6f91528600fb','{"namespace":"conformance","execution":"dump-6f91528600fb","incarnation":"5942653359460101518","queue":"queue-2b3dc0d0c644","workflow":"conformance","reason":"started","sequence":1}',NULL,1798678646198,0,NULL);
+INSERT INTO "outbox" VALUES(21,14,'loom.notify-resume.v1','conformance/dump-78ba3f2a976b','{"namespace":"conformance","execution":"dump-78ba3f2a976b","incarnation":"7993253910580504671","queue":"queue-2b3dc0d0c644","workflow":"conformance","reason":"started","sequence":1}',NULL,1798678646206,0,NULL);
+INSERT INTO "outbox" VALUES(22,15,'loom.notify-resume.v1','conformance/serial','{"namespace":"conformance","execution":"serial","incarnation":"6874390717688441924","queue":"serial","workflow":"conformance","reason":"started","sequence":1}',NULL,1798678646219,0,NULL);
+INSERT INTO "outbox" VALUES(23,16,'loom.notify-resume.v1','conformance/serial','{"namespace":"conformance","execution":"serial","incarnation":"6948943470644208729","queue":"serial","workflow":"conformance","reason":"started","sequence":1}',NULL,1798678646220,0,NULL);
+INSERT INTO "outbox" VALUES(24,17,'loom.notify-resume.v1','conformance/dump-b17cb65c30d1','{"namespace":"conformance","execution":"dump-b17cb65c30d1","incarnation":"6423149853130632070","queue":"queue-2b3dc0d0c644","workflow":"conformance","reason":"started","sequence":1}',NULL,1798678646235,0,NULL);
+INSERT INTO "outbox" VALUES(25,18,'loom.notify-resume.v1','conformance/dump-b17cb65c30d1~cvlqgnwq3bn6q7u4u2xlz7ox5jr','{"namespace":"conformance","execution":"dump-b17cb65c30d1~cvlqgnwq3bn6q7u4u2xlz7ox5jr","incarnation":"3453851510002762772","queue":"queue-2b3dc0d0c644","workflow":"conformance","reason":"started","sequence":1}',NULL,1798678646258,0,NULL);
+INSERT INTO "outbox" VALUES(26,17,'loom.notify-resume.v1','conformance/dump-b17cb65c30d1','{"namespace":"conformance","execution":"dump-b17cb65c30d1","incarnation":"6423149853130632070","queue":null,"workflow":"conformance","reason":"send","sequence":2}',NULL,1798678646271,0,NULL);
+INSERT INTO "outbox" VALUES(27,17,'loom.notify-resume.v1','conformance/dump-b17cb65c30d1','{"namespace":"conformance","execution":"dump-b17cb65c30d1","incarnation":"6423149853130632070","queue":null,"workflow":"conformance","reason":"send","sequence":3}',NULL,1798678646276,0,NULL);
+INSERT INTO "outbox" VALUES(28,19,'loom.notify-resume.v1','conformance/dump-b17cb65c30d1','{"namespace":"conformance","execution":"dump-b17cb65c30d1","incarnation":"5747253731306604134","queue":"queue-2b3dc0d0c644","workflow":"conformance","reason":"continued","sequence":1}',NULL,1798678646277,0,NULL);
+INSERT INTO "outbox" VALUES(29,20,'loom.notify-resume.v1','conformance/dump-697c06cacf9f','{"namespace":"conformance","execution":"dump-697c06cacf9f","incarnation":"2379277284854814693","queue":"queue-2b3dc0d0c644","workflow":"conformance","reason":"started","sequence":1}',NULL,1798678646283,0,NULL);
+INSERT INTO "outbox" VALUES(30,20,'loom.notify-resume.v1','conformance/dump-697c06cacf9f','{"namespace":"conformance","execution":"dump-697c06cacf9f","incarnation":"2379277284854814693","queue":"queue-2b3dc0d0c644","workflow":"conformance","reason":"released","sequence":1}',NULL,1798678646288,0,NULL);
+INSERT INTO "outbox" VALUES(31,21,'loom.notify-resume.v1','conformance/dump-6bd6a31595e6','{"namespace":"conformance","execution":"dump-6bd6a31595e6","incarnation":"3033296351693999633","queue":"queue-2b3dc0d0c644","workflow":"conformance","reason":"started","sequence":1}',NULL,1798678646311,0,NULL);
+INSERT INTO "outbox" VALUES(32,22,'loom.notify-resume.v1','conformance/dump-ca0af1b0e3ed','{"namespace":"conformance","execution":"dump-ca0af1b0e3ed","incarnation":"7219363758137700554","queue":"queue-2b3dc0d0c644","workflow":"conformance","reason":"started","sequence":1}',NULL,1798678646314,0,NULL);
+INSERT INTO "outbox" VALUES(33,22,'loom.execution-parked.v1','conformance/dump-ca0af1b0e3ed','{"namespace":"conformance","execution":"dump-ca0af1b0e3ed","incarnation":"7219363758137700554","park_seq":2,"wait_kinds":["timer"]}',NULL,1798678646320,0,NULL);
+INSERT INTO "outbox" VALUES(34,23,'loom.notify-resume.v1','conformance/dump-56703b3ae515','{"namespace":"conformance","execution":"dump-56703b3ae515","incarnation":"4421185109925896593","queue":"queue-2b3dc0d0c644","workflow":"conformance","reason":"started","sequence":1}',NULL,1798678646330,0,NULL);
+INSERT INTO "outbox" VALUES(35,23,'loom.execution-parked.v1','conformance/dump-56703b3ae515','{"namespace":"conformance","execution":"dump-56703b3ae515","incarnation":"4421185109925896593","park_seq":2,"wait_kinds":["timer"]}',NULL,1798678646356,0,NULL);
+INSERT INTO "outbox" VALUES(36,0,'loom.execution-parked.v1','dumped/nightly~schedule','{"namespace":"dumped","execution":"nightly~schedule","incarnation":"0","park_seq":0,"wait_kinds":["schedule"]}',NULL,1798678646375,0,NULL);
+INSERT INTO "outbox" VALUES(37,24,'loom.notify-resume.v1','dumped/nightly~run-3a1234a4da22','{"namespace":"dumped","execution":"nightly~run-3a1234a4da22","incarnation":"5698231648848393837","queue":"q","workflow":"conformance","reason":"started","sequence":1}',NULL,1798678646377,0,NULL);
+INSERT INTO "outbox" VALUES(38,22,'loom.execution-parked.v1','conformance/dump-ca0af1b0e3ed','{"namespace":"conformance","execution":"dump-ca0af1b0e3ed","incarnation":"7219363758137700554","park_seq":2,"wait_kinds":["timer"]}',NULL,1798678646397,0,NULL);
 CREATE TABLE past_messages (
     namespace    TEXT NOT NULL,
     chain        INTEGER NOT NULL,
@@ -442,6 +445,7 @@ CREATE TABLE past_messages (
     reply_types  TEXT,
     PRIMARY KEY (chain, message_id)
 ) STRICT;
+INSERT INTO "past_messages" VALUES('conformance',6423149853130632070,6423149853130632070,'74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b','read',1,'mail',NULL,NULL,0,1798678646275,NULL,NULL,NULL);
 CREATE TABLE pins (
     head   INTEGER NOT NULL,
     owner  TEXT    NOT NULL,
@@ -460,15 +464,15 @@ CREATE TABLE polls (
     quarantine_seen_at INTEGER, -- when the worker last asked for quarantined executions
     PRIMARY KEY (namespace, queue, workflow, worker)
 ) STRICT, WITHOUT ROWID;
-INSERT INTO "polls" VALUES('conformance','queue-621d915ee182','conformance@0','owner-036f1697e1d4',1798674936773,NULL,NULL);
-INSERT INTO "polls" VALUES('dumped','q','conformance@0','worker',1798674936967,NULL,NULL);
+INSERT INTO "polls" VALUES('conformance','queue-1dd4f3851557','conformance@0','owner-020069575eca',1798678646124,NULL,NULL);
+INSERT INTO "polls" VALUES('dumped','q','conformance@0','worker',1798678646311,NULL,NULL);
 CREATE TABLE queues (
     namespace TEXT    NOT NULL,
     name      TEXT    NOT NULL,
     paused    INTEGER NOT NULL DEFAULT 0, paused_at INTEGER, paused_by TEXT, turn INTEGER NOT NULL DEFAULT 0, last_turn INTEGER NOT NULL DEFAULT 0,
     PRIMARY KEY (namespace, name)
 ) STRICT, WITHOUT ROWID;
-INSERT INTO "queues" VALUES('conformance','queue-621d915ee182',1,1798674936779,NULL,0,1);
+INSERT INTO "queues" VALUES('conformance','queue-1dd4f3851557',1,1798678646126,NULL,0,1);
 CREATE TABLE rates (
     namespace   TEXT NOT NULL,
     rate        TEXT NOT NULL,
@@ -480,7 +484,7 @@ CREATE TABLE rates (
     expires_at  INTEGER NOT NULL, ends_us TEXT, extra_us INTEGER,
     PRIMARY KEY (namespace, rate, key)
 ) STRICT;
-INSERT INTO "rates" VALUES('conformance','rate-381805b589fe','',1798674936990000,1000000000000000,0,1798674936990,2798674980000,'{}',0);
+INSERT INTO "rates" VALUES('conformance','rate-0cea39e859c9','',1798678646326000,1000000000000000,0,1798678646326,2798678700000,'{}',0);
 CREATE TABLE refusals (
     head          INTEGER NOT NULL,
     token         INTEGER NOT NULL,
@@ -492,7 +496,7 @@ CREATE TABLE refusals (
     last_at       INTEGER NOT NULL,
     PRIMARY KEY (head, token, surface) -- each refusal gets a new rowid, which orders them
 ) STRICT;
-INSERT INTO "refusals" VALUES(20,4294967297,'events','stale',4294967298,1,1798674936960,1798674936960);
+INSERT INTO "refusals" VALUES(20,4294967297,'events','stale',4294967298,1,1798678646306,1798678646306);
 CREATE TABLE repairs (
     repair     INTEGER PRIMARY KEY,
     head       INTEGER NOT NULL,
@@ -502,7 +506,7 @@ CREATE TABLE repairs (
     old_values TEXT, -- JSON; null for an acceptance
     reason     TEXT  -- of an acceptance
 ) STRICT;
-INSERT INTO "repairs" VALUES(1,22,1798674937047,NULL,'["head-behind: wake_at is 1 in the head, but 1798674936983 by the log"]','{"head":{"wake_at":1},"edges":[]}',NULL);
+INSERT INTO "repairs" VALUES(1,22,1798678646397,NULL,'["head-behind: wake_at is 1 in the head, but 1798678646320 by the log"]','{"head":{"wake_at":1},"edges":[]}',NULL);
 CREATE TABLE reports (
     number INTEGER PRIMARY KEY AUTOINCREMENT,
     head   INTEGER NOT NULL,
@@ -511,7 +515,7 @@ CREATE TABLE reports (
     "values" TEXT  NOT NULL, -- a JSON array
     fence  INTEGER NOT NULL -- the token of the writer
 , reported_at INTEGER) STRICT;
-INSERT INTO "reports" VALUES(1,5,'answer',0,'["The","cat"]',4294967297,1798674936799);
+INSERT INTO "reports" VALUES(1,5,'answer',0,'["The","cat"]',4294967297,1798678646143);
 CREATE TABLE reservations (
     namespace   TEXT NOT NULL,
     budget_id   TEXT NOT NULL,
@@ -521,7 +525,7 @@ CREATE TABLE reservations (
     amount      TEXT NOT NULL,
     PRIMARY KEY (incarnation, token, reservation, budget_id)
 ) STRICT;
-INSERT INTO "reservations" VALUES('conformance','5c0ad202878c0354ee15a490c4148841',8793250350273070480,4294967297,0,'7.5');
+INSERT INTO "reservations" VALUES('conformance','15b364346a007c1536b0f7fa721c80e3',4421185109925896593,4294967297,0,'7.5');
 CREATE TABLE schedules (
     namespace         TEXT NOT NULL,
     name              TEXT NOT NULL,
@@ -559,7 +563,7 @@ CREATE TABLE schedules (
     types             TEXT, start_within_ms INTEGER, next_offset_s INTEGER, yielded_id TEXT, overlapped_ids TEXT,
     PRIMARY KEY (namespace, name)
 ) STRICT;
-INSERT INTO "schedules" VALUES('dumped','nightly',4508408664294603344,3,'0 3 * * *','Europe/Berlin',NULL,0,'skip','latest','{"workflow":"conformance","queue":"q","recreate":false}',1798674937017,NULL,1,'so that it stays as it is',NULL,NULL,NULL,1798674937031,NULL,1,'nightly~run-542eb32b1fe4',0,NULL,0,NULL,NULL,NULL,NULL,0,NULL,NULL,'null',NULL,NULL,NULL,NULL,NULL);
+INSERT INTO "schedules" VALUES('dumped','nightly',8643075431914969645,3,'0 3 * * *','Europe/Berlin',NULL,0,'skip','latest','{"workflow":"conformance","queue":"q","recreate":false}',1798678646375,NULL,1,'so that it stays as it is',NULL,NULL,NULL,1798678646379,NULL,1,'nightly~run-3a1234a4da22',0,NULL,0,NULL,NULL,NULL,NULL,0,NULL,NULL,'null',NULL,NULL,NULL,NULL,NULL);
 CREATE TABLE seen_keys (
     namespace    TEXT NOT NULL,
     execution_id TEXT NOT NULL,
@@ -570,9 +574,9 @@ CREATE TABLE seen_keys (
     seen_at      INTEGER NOT NULL,
     PRIMARY KEY (namespace, execution_id, key)
 ) STRICT;
-INSERT INTO "seen_keys" VALUES('conformance','serial','call first',8173323037514456965,'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062','{"execution":{"namespace":"conformance","execution_id":"serial","incarnation":"8173323037514456965"},"chain":"8173323037514456965","token":"0","status":"pending","created":true}',1798674936932);
-INSERT INTO "seen_keys" VALUES('conformance','serial','chain 8173323037514456965',8173323037514456965,NULL,NULL,1798674936934);
-INSERT INTO "seen_keys" VALUES('conformance','serial','call replacement',5611816580001656103,'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062','{"execution":{"namespace":"conformance","execution_id":"serial","incarnation":"5611816580001656103"},"chain":"5611816580001656103","token":"0","status":"pending","created":true}',1798674936934);
+INSERT INTO "seen_keys" VALUES('conformance','serial','call first',6874390717688441924,'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062','{"execution":{"namespace":"conformance","execution_id":"serial","incarnation":"6874390717688441924"},"chain":"6874390717688441924","token":"0","status":"pending","created":true}',1798678646219);
+INSERT INTO "seen_keys" VALUES('conformance','serial','chain 6874390717688441924',6874390717688441924,NULL,NULL,1798678646220);
+INSERT INTO "seen_keys" VALUES('conformance','serial','call replacement',6948943470644208729,'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062','{"execution":{"namespace":"conformance","execution_id":"serial","incarnation":"6948943470644208729"},"chain":"6948943470644208729","token":"0","status":"pending","created":true}',1798678646220);
 CREATE TABLE store (
     only     INTEGER PRIMARY KEY CHECK (only = 1),
     epoch    INTEGER NOT NULL,
@@ -590,51 +594,51 @@ CREATE TABLE tallies (
     total_ms  INTEGER NOT NULL,
     PRIMARY KEY (width, namespace, workflow, at, measure, least_ms)
 ) STRICT, WITHOUT ROWID;
-INSERT INTO "tallies" VALUES(60000,'','',1798674900000,'cancelled',0,2,0);
-INSERT INTO "tallies" VALUES(60000,'','',1798674900000,'completed',0,4,43);
-INSERT INTO "tallies" VALUES(60000,'','',1798674900000,'failed',0,1,0);
-INSERT INTO "tallies" VALUES(60000,'','',1798674900000,'started',0,23,0);
-INSERT INTO "tallies" VALUES(60000,'','',1798674900000,'waiting',0,10,0);
-INSERT INTO "tallies" VALUES(60000,'conformance','',1798674900000,'cancelled',0,2,0);
-INSERT INTO "tallies" VALUES(60000,'conformance','',1798674900000,'completed',0,4,43);
-INSERT INTO "tallies" VALUES(60000,'conformance','',1798674900000,'failed',0,1,0);
-INSERT INTO "tallies" VALUES(60000,'conformance','',1798674900000,'started',0,22,0);
-INSERT INTO "tallies" VALUES(60000,'conformance','',1798674900000,'waiting',0,9,0);
-INSERT INTO "tallies" VALUES(60000,'conformance','conformance',1798674900000,'cancelled',0,2,0);
-INSERT INTO "tallies" VALUES(60000,'conformance','conformance',1798674900000,'completed',8,2,16);
-INSERT INTO "tallies" VALUES(60000,'conformance','conformance',1798674900000,'completed',9,1,9);
-INSERT INTO "tallies" VALUES(60000,'conformance','conformance',1798674900000,'completed',10,1,18);
-INSERT INTO "tallies" VALUES(60000,'conformance','conformance',1798674900000,'failed',0,1,0);
-INSERT INTO "tallies" VALUES(60000,'conformance','conformance',1798674900000,'started',0,22,0);
-INSERT INTO "tallies" VALUES(60000,'dumped','',1798674900000,'started',0,1,0);
-INSERT INTO "tallies" VALUES(60000,'dumped','',1798674900000,'waiting',0,1,0);
-INSERT INTO "tallies" VALUES(60000,'dumped','conformance',1798674900000,'started',0,1,0);
-INSERT INTO "tallies" VALUES(1800000,'','',1798673400000,'cancelled',0,2,0);
-INSERT INTO "tallies" VALUES(1800000,'','',1798673400000,'completed',0,4,43);
-INSERT INTO "tallies" VALUES(1800000,'','',1798673400000,'failed',0,1,0);
-INSERT INTO "tallies" VALUES(1800000,'','',1798673400000,'started',0,23,0);
-INSERT INTO "tallies" VALUES(1800000,'','',1798673400000,'waiting',0,10,0);
-INSERT INTO "tallies" VALUES(1800000,'conformance','',1798673400000,'cancelled',0,2,0);
-INSERT INTO "tallies" VALUES(1800000,'conformance','',1798673400000,'completed',0,4,43);
-INSERT INTO "tallies" VALUES(1800000,'conformance','',1798673400000,'failed',0,1,0);
-INSERT INTO "tallies" VALUES(1800000,'conformance','',1798673400000,'started',0,22,0);
-INSERT INTO "tallies" VALUES(1800000,'conformance','',1798673400000,'waiting',0,9,0);
-INSERT INTO "tallies" VALUES(1800000,'conformance','conformance',1798673400000,'cancelled',0,2,0);
-INSERT INTO "tallies" VALUES(1800000,'conformance','conformance',1798673400000,'completed',8,2,16);
-INSERT INTO "tallies" VALUES(1800000,'conformance','conformance',1798673400000,'completed',9,1,9);
-INSERT INTO "tallies" VALUES(1800000,'conformance','conformance',1798673400000,'completed',10,1,18);
-INSERT INTO "tallies" VALUES(1800000,'conformance','conformance',1798673400000,'failed',0,1,0);
-INSERT INTO "tallies" VALUES(1800000,'conformance','conformance',1798673400000,'started',0,22,0);
-INSERT INTO "tallies" VALUES(1800000,'dumped','',1798673400000,'started',0,1,0);
-INSERT INTO "tallies" VALUES(1800000,'dumped','',1798673400000,'waiting',0,1,0);
-INSERT INTO "tallies" VALUES(1800000,'dumped','conformance',1798673400000,'started',0,1,0);
+INSERT INTO "tallies" VALUES(60000,'','',1798678620000,'cancelled',0,2,0);
+INSERT INTO "tallies" VALUES(60000,'','',1798678620000,'completed',0,4,28);
+INSERT INTO "tallies" VALUES(60000,'','',1798678620000,'failed',0,1,0);
+INSERT INTO "tallies" VALUES(60000,'','',1798678620000,'started',0,23,0);
+INSERT INTO "tallies" VALUES(60000,'','',1798678620000,'waiting',0,10,0);
+INSERT INTO "tallies" VALUES(60000,'conformance','',1798678620000,'cancelled',0,2,0);
+INSERT INTO "tallies" VALUES(60000,'conformance','',1798678620000,'completed',0,4,28);
+INSERT INTO "tallies" VALUES(60000,'conformance','',1798678620000,'failed',0,1,0);
+INSERT INTO "tallies" VALUES(60000,'conformance','',1798678620000,'started',0,22,0);
+INSERT INTO "tallies" VALUES(60000,'conformance','',1798678620000,'waiting',0,9,0);
+INSERT INTO "tallies" VALUES(60000,'conformance','conformance',1798678620000,'cancelled',0,2,0);
+INSERT INTO "tallies" VALUES(60000,'conformance','conformance',1798678620000,'completed',2,1,2);
+INSERT INTO "tallies" VALUES(60000,'conformance','conformance',1798678620000,'completed',6,1,6);
+INSERT INTO "tallies" VALUES(60000,'conformance','conformance',1798678620000,'completed',10,2,20);
+INSERT INTO "tallies" VALUES(60000,'conformance','conformance',1798678620000,'failed',0,1,0);
+INSERT INTO "tallies" VALUES(60000,'conformance','conformance',1798678620000,'started',0,22,0);
+INSERT INTO "tallies" VALUES(60000,'dumped','',1798678620000,'started',0,1,0);
+INSERT INTO "tallies" VALUES(60000,'dumped','',1798678620000,'waiting',0,1,0);
+INSERT INTO "tallies" VALUES(60000,'dumped','conformance',1798678620000,'started',0,1,0);
+INSERT INTO "tallies" VALUES(1800000,'','',1798677000000,'cancelled',0,2,0);
+INSERT INTO "tallies" VALUES(1800000,'','',1798677000000,'completed',0,4,28);
+INSERT INTO "tallies" VALUES(1800000,'','',1798677000000,'failed',0,1,0);
+INSERT INTO "tallies" VALUES(1800000,'','',1798677000000,'started',0,23,0);
+INSERT INTO "tallies" VALUES(1800000,'','',1798677000000,'waiting',0,10,0);
+INSERT INTO "tallies" VALUES(1800000,'conformance','',1798677000000,'cancelled',0,2,0);
+INSERT INTO "tallies" VALUES(1800000,'conformance','',1798677000000,'completed',0,4,28);
+INSERT INTO "tallies" VALUES(1800000,'conformance','',1798677000000,'failed',0,1,0);
+INSERT INTO "tallies" VALUES(1800000,'conformance','',1798677000000,'started',0,22,0);
+INSERT INTO "tallies" VALUES(1800000,'conformance','',1798677000000,'waiting',0,9,0);
+INSERT INTO "tallies" VALUES(1800000,'conformance','conformance',1798677000000,'cancelled',0,2,0);
+INSERT INTO "tallies" VALUES(1800000,'conformance','conformance',1798677000000,'completed',2,1,2);
+INSERT INTO "tallies" VALUES(1800000,'conformance','conformance',1798677000000,'completed',6,1,6);
+INSERT INTO "tallies" VALUES(1800000,'conformance','conformance',1798677000000,'completed',10,2,20);
+INSERT INTO "tallies" VALUES(1800000,'conformance','conformance',1798677000000,'failed',0,1,0);
+INSERT INTO "tallies" VALUES(1800000,'conformance','conformance',1798677000000,'started',0,22,0);
+INSERT INTO "tallies" VALUES(1800000,'dumped','',1798677000000,'started',0,1,0);
+INSERT INTO "tallies" VALUES(1800000,'dumped','',1798677000000,'waiting',0,1,0);
+INSERT INTO "tallies" VALUES(1800000,'dumped','conformance',1798677000000,'started',0,1,0);
 CREATE TABLE tally_cursor (
     one           INTEGER PRIMARY KEY CHECK (one = 1),
     counted_until INTEGER NOT NULL,
     backlogs      TEXT   NOT NULL, -- JSON: by namespace, at that time
     round         TEXT   NOT NULL -- the id of the round that wrote this row
 ) STRICT;
-INSERT INTO "tally_cursor" VALUES(1,1798674937060,'{"conformance": 9, "dumped": 1, "": 10}','bf459e04dbf5510d');
+INSERT INTO "tally_cursor" VALUES(1,1798678646411,'{"conformance": 9, "dumped": 1, "": 10}','926d0585ea92e0de');
 CREATE TABLE troubles (
     head        INTEGER PRIMARY KEY,
     incarnation INTEGER NOT NULL,
@@ -647,7 +651,7 @@ CREATE TABLE troubles (
     is_child    INTEGER,
     origin      TEXT -- JSON
 ) STRICT;
-INSERT INTO "troubles" VALUES(11,5359995412821030075,0,'conformance','f05de1efbe7cca16','conformance','failed',1798674936883,0,'{"error": "failed", "message": "", "place": "", "source": "", "through": []}');
+INSERT INTO "troubles" VALUES(11,2879342592671484238,0,'conformance','f05de1efbe7cca16','conformance','failed',1798678646188,0,'{"error": "failed", "message": "", "place": "", "source": "", "through": []}');
 CREATE TABLE value_uses (
     head      INTEGER NOT NULL,
     namespace TEXT NOT NULL,
@@ -663,8 +667,8 @@ CREATE TABLE versions (
     first_seen_at INTEGER NOT NULL,
     PRIMARY KEY (namespace, queue, workflow, code_version)
 ) STRICT;
-INSERT INTO "versions" VALUES('conformance','queue-621d915ee182','conformance','0',1798674936773);
-INSERT INTO "versions" VALUES('dumped','q','conformance','0',1798674936967);
+INSERT INTO "versions" VALUES('conformance','queue-1dd4f3851557','conformance','0',1798678646124);
+INSERT INTO "versions" VALUES('dumped','q','conformance','0',1798678646311);
 CREATE INDEX heads_listed ON heads (namespace, head);
 CREATE INDEX heads_by_status ON heads (namespace, status);
 CREATE INDEX heads_runnable ON heads (namespace, queue, status_at, head)
@@ -830,7 +834,7 @@ CREATE INDEX past_messages_in_order ON past_messages (chain, inbox_seq);
 CREATE INDEX heads_with_failed_items ON heads (ended_at) WHERE substr(item_tally, 2, 1) <> '0' AND rerun_as IS NULL;
 CREATE INDEX edges_counted ON edges (parent_incarnation) WHERE tally IS NOT NULL;
 DELETE FROM "sqlite_sequence";
-INSERT INTO "sqlite_sequence" VALUES('outbox',37);
+INSERT INTO "sqlite_sequence" VALUES('outbox',38);
 INSERT INTO "sqlite_sequence" VALUES('reports',1);
 INSERT INTO "sqlite_sequence" VALUES('approvals',1);
 COMMIT;
