@@ -133,9 +133,12 @@ class Course:
         return len(failed)
 
     async def _rerun(self, failed: int) -> None:
+        """Rerun the batch, and kill a worker halfway."""
         (self._folder / "mended").touch()
-        began_at = time.monotonic()
+        began_at, size = time.monotonic(), (self._folder / "ledger").stat().st_size
         preview = (await self._client.rerun(ID)).preview
+        await wait_for(lambda: self._count_stored(size) >= failed / 2, STALL_S + self._items / 100, EVERY_S)
+        self._workers[1].restart()
         await self._client.result(ID, timeout=STALL_S + self._items / 100)
         print(f"the rerun of {failed:,} items took {time.monotonic() - began_at:.0f} s")
         tally = (await self._client.get(ID)).tally
@@ -165,6 +168,11 @@ class Course:
 
     def _read_ledger(self) -> list[Effect]:
         return parse_ledger((self._folder / "ledger").read_text())
+
+    def _count_stored(self, offset: int) -> int:
+        with (self._folder / "ledger").open("rb") as ledger:
+            ledger.seek(offset)
+            return sum(line.startswith(b"store ") for line in ledger)
 
     def _list_violations(self, first: list[Effect]) -> list[str]:
         return list(list_violations(first, self._read_ledger()[len(first) :], self._items))

@@ -26,8 +26,8 @@ def count_repeats(effects: Sequence[Effect]) -> int:
 
 
 def list_violations(first: Sequence[Effect], rerun: Sequence[Effect], items: int) -> Iterator[str]:
-    """Each step of each item has one effect. Only the killed worker of the first run may repeat one, with its key."""
-    counts = Counter((each.step, each.item) for each in (*set(first), *rerun))
+    """Each step of each item has one effect. A kill may repeat one with its key, but only within the same run."""
+    counts = Counter((each.step, each.item) for each in (*set(first), *set(rerun)))
     for item in range(items):
         yield from (
             f"{step} of item {item} has {counts[step, item]} effects" for step in STEPS if counts[step, item] != 1
