@@ -24,7 +24,7 @@ CREATE TABLE archives (
 , batch text);
 INSERT INTO "archives" VALUES(7,'n','e',3,2,'{"format":1,"namespace":"n","execution_id":"e","incarnation":"7","final_status":"completed","last_seq":3,"events":3,"edges":0,"messages":0,"bytes":10,"sha256":"0000000000000000000000000000000000000000000000000000000000000000","archived_at":2,"file":"7.jsonl.zst","offset":0,"more_frames":[],"log_digest":null,"location":null}','n/batch');
 CREATE TABLE clock (only INTEGER PRIMARY KEY CHECK (only = 1), seen_at INTEGER NOT NULL);
-INSERT INTO "clock" VALUES(1,1798674937159);
+INSERT INTO "clock" VALUES(1,1798530818548);
 CREATE TABLE erasure_notes (
     erasure text NOT NULL,
     kind    text NOT NULL,
@@ -45,7 +45,7 @@ CREATE TABLE erasures (
 );
 INSERT INTO "erasures" VALUES('e','n','nobody',3,'{"id":"e","namespace":"n","subject":"nobody","execution_id":null,"root":null,"reason":null,"force":false,"requested_by":null,"requested_at":3,"is_repeat":false,"state":"running","done_at":null,"executions":0,"archived":0,"large_values":0,"schedules":0,"remaining":{},"remnants":[],"beyond_reach":[],"debt_count":0,"debts":[]}',NULL,0,0);
 CREATE TABLE installation (name text PRIMARY KEY);
-INSERT INTO "installation" VALUES('65778187461865949');
+INSERT INTO "installation" VALUES('12310891306531949');
 CREATE TABLE new_batches (
     batch    text    PRIMARY KEY,
     objects  integer NOT NULL,
