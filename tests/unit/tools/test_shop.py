@@ -8,6 +8,7 @@ from loom.kernel.debts import reasons
 from loom.kernel.reruns import cuts, rules
 from loom.kernel.rules.debts import record_cut_off
 from loom.worker.run.cancelled_steps import CancelledSteps
+from loom.worker.run.starter import Starter
 from loom.worker.run.steps import Steps
 from loom.worker.runner import Worker
 from tests.fixtures.mutants.mutant import no_op
@@ -226,6 +227,10 @@ def test_a_refund_by_hand_that_the_deadline_cuts_off_is_listed():
 
 IN_CHILDREN = ("order child", "order split")
 GUARDS = {
+    "children that are claimed beside their cancelled parent ship nothing": (
+        Story((Order(items=2), Crash(down=1200, when="ship", nth=1), Cancel(after=200)), ("ship child",)),
+        (Starter.note_claim_of_child, "= is_late and", "= False and"),
+    ),
     "a preview promises no undo of a cancelled child": (
         Story((Order(), Lose("ship"), Terminate(when="ship")), ("ship child", "ship once"), settles="named"),
         (rules._preview_undos, "each.id not in stopped", "True"),

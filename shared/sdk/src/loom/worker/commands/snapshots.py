@@ -118,10 +118,8 @@ class CompletedSteps:
 
     @cached_property
     def _ids(self) -> set[str]:
-        ends, read = (
-            (each.payload for each in self._events if each.kind == EventKind.STEP_COMPLETED),
-            json.JSONDecoder().raw_decode,
-        )
+        read = json.JSONDecoder().raw_decode
+        ends = (each.payload for each in self._events if each.kind == EventKind.STEP_COMPLETED)
         return {read(end, len(_BEFORE_ID))[0] for end in ends if end.startswith(f'{_BEFORE_ID}"')}
 
 

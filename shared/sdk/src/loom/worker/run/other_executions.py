@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import asyncio
 import logging
 import math
 import secrets
@@ -26,6 +27,7 @@ from loom.worker.run.owned_execution import OwnedExecution
 from loom.worker.run.step_ends import StepEnds
 
 ANCESTORS_MAX = 20  # that a run looks at before its end
+CANCEL_LOOKS, CANCEL_LOOK_S = 10, 0.2  # longer than a full worker needs to claim a cancelled parent
 SAMPLES, EVENTS_READ = 3, 200  # of the children of one workflow, and of each log, in which a worker looks for undos
 HAS_UNDO = ", and has an undo for it"
 """The end of a cancel's reason, by which the child knows that its own payments need no listing."""
@@ -39,6 +41,7 @@ class OtherExecutions:
     def __init__(self, owned: OwnedExecution, ends: StepEnds) -> None:
         self._log = owned.log
         self._own = owned.log.credential
+        self._head = owned.head
         self._local = owned.local
         self._ends = ends
         self._limits = owned.runtime.limits
@@ -193,6 +196,22 @@ class OtherExecutions:
                 return True
             head = await self._locate_parent(head)
         return True
+
+    async def await_cancel(self) -> None:
+        """Give the cancel of an ancestor a moment to arrive. Only the ancestor's replay shows if it spares this run."""
+        for _ in range(CANCEL_LOOKS if await self._has_cancelled_ancestor() else 0):
+            if cancel_seq := (await self._log.read_head()).cancel_seq:
+                return self._log.on_pending_work(c.PendingWork(messages=True, outcomes=True, cancel_seq=cancel_seq))
+            await asyncio.sleep(CANCEL_LOOK_S)
+
+    async def _has_cancelled_ancestor(self) -> bool:
+        head = self._head
+        for _ in range(ANCESTORS_MAX):
+            if (parent := await self._locate_parent(head)) is None or parent.ended:
+                return False
+            if (head := parent).cancel_seq is not None:
+                return True
+        return False
 
     async def _locate_parent(self, child: Head) -> Head | None:
         if child.parent_incarnation is None:

@@ -198,6 +198,8 @@ class Run:
     async def _take_over(self) -> Working | Stop:
         """Pick up what the log has left half done: the reruns of children, verdicts, and a batch of a lost owner."""
         self._keeper.begin()
+        if self.head.parent_key is not None:
+            self._starter.note_claim_of_child()
         if self._instance.debts.is_undo_run:
             await in_callback(self._instance.unwindings.drop_unwanted)
         if self._instance.verdicts:

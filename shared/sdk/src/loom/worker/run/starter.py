@@ -33,6 +33,8 @@ from loom.worker.run.owned_execution import OwnedExecution
 from loom.worker.run.steps import Steps
 from loom.worker.run.waits import Waits
 
+LATE_CLAIM_MS = 10_000  # after which a child looks at its ancestors before its first step with an undo
+
 
 class Starter:
     """Records new commands, and passes each to the part that carries it out. Once `stopping` is set, none begins."""
@@ -57,6 +59,12 @@ class Starter:
         self._others = others
         self._keeper = keeper
         self._announcer = announcer
+        self._may_miss_cancel = False
+
+    def note_claim_of_child(self) -> None:
+        """If the child has long had no worker, its cancelled parent may only get one now, too."""
+        is_late = self._now() - self._log.last_event_at > LATE_CLAIM_MS
+        self._may_miss_cancel = is_late and self._instance.rules.holds_payments and self._log.cancel_seq is None
 
     async def declare(self, now: Instant) -> None:
         """Record the defaults, patches and budgets that are new. They must precede the commands that follow them."""
@@ -85,6 +93,9 @@ class Starter:
     async def start(self, commands: list[Command]) -> None:
         """Record new commands as started, in the order of their calls. Then begin all that are still wanted."""
         self._waits.have_begun = True
+        if self._may_miss_cancel and any(command.has_undo for command in commands):
+            self._may_miss_cancel = False
+            await self._others.await_cancel()
         self._instance.shelf.choose(commands)
         for command in commands:
             if isinstance(command.request, WAITS):
