@@ -168,7 +168,8 @@ def _is_cause(event: s.Event, story: s.Story) -> bool:
             )
             lost = sum(each.answers for each in story.select(s.Lose) if each.step == event.step)
             seconds = event.seconds if isinstance(event, s.Down) else lost * LOST_S
-            return not is_outlasted or gives_up or story.may_overrun(seconds)
+            seconds += _count_absence_s(story)  # which uses up the time for the repeats, too
+            return not is_outlasted or gives_up or story.may_overrun(seconds) or _outlasts_repeats(story, seconds)
         case s.Slow():
             is_stuck = event.seconds > THREAD_WAIT_S and story.has(f"{event.step} thread", f"{event.step} to_thread")
             return gives_up or is_stuck or story.may_overrun(event.seconds * story.items)
@@ -179,6 +180,16 @@ def _is_cause(event: s.Event, story: s.Story) -> bool:
         case s.Crash() | s.Away() | s.Deploy():
             return gives_up or any(trait.endswith(" unretried") for trait in story.traits)
     return False
+
+
+def _count_absence_s(story: s.Story) -> int:
+    return sum(each.seconds for each in story.select(s.Away)) + sum(each.down for each in story.select(s.Crash))
+
+
+def _outlasts_repeats(story: s.Story, seconds: int) -> bool:
+    """A rejection gives up the steps beside it, which are then only repeated for ten minutes."""
+    forms = (f"{step} {form}" for step in ("charge", "ship") for form in ("beside", "grouped", "early", "doubled"))
+    return seconds >= s.DEADLINE_S and bool(story.select(s.Reject)) and (story.items > 1 or story.has(*forms))
 
 
 def customers_are_heard(story: s.Story, ledger: Ledger) -> Iterator[str]:
