@@ -122,7 +122,8 @@ def _was_asked_for(effect: Effect, end: Effect, ledger: Ledger) -> bool:
     is_replaced = end.request.order != effect.request.order  # then a fork may also run beside the replacement
     if is_replaced and any(each == id and at <= end.at for each, at in ledger.terminates):
         return True
-    return any(each == id and (is_replaced or end.at <= at) and at <= effect.sent_at for each, at in ledger.reruns)
+    since = end.began_at if end.at <= effect.sent_at else end.at  # the rerun may have waited for a refund under way
+    return any(each == id and (is_replaced or since <= at) and at <= effect.sent_at for each, at in ledger.reruns)
 
 
 def nothing_listed_without_cause(story: s.Story, ledger: Ledger) -> Iterator[str]:
