@@ -14,7 +14,7 @@ from loom.worker.run.other_executions import OtherExecutions
 from loom.worker.run.unwinder import Unwinder
 from tests.fixtures.mutants.rewriting import rewrite
 from tests.fixtures.sdk import bank
-from tests.fixtures.sdk.bank import DAY, HOUR, MINUTE, Bank, End, cancel_after, deploy, pay, sold_out
+from tests.fixtures.sdk.bank import DAY, HOUR, MINUTE, Bank, End, cancel_after, deploy, pay, refund, sold_out
 
 warm_and_cold = pytest.mark.parametrize("options", [{}, {"warm": None}], ids=["warm", "cold"])
 broken = set()
@@ -236,3 +236,29 @@ def test_each_guard_is_needed(name):
 
     with rewrite(*change), pytest.raises(AssertionError):
         test()
+
+
+@pytest.mark.parametrize(("seconds", "debts"), [(60, {}), (600, {"stubborn": "kept"})])
+def test_a_timeout_only_lists_a_child_that_its_cancel_has_reached(seconds, debts):
+    """The parent has no worker from before its timeout until after the short child's end."""
+
+    @loom.workflow
+    async def stubborn(ctx) -> str:
+        with suppress(asyncio.CancelledError):
+            await ctx.sleep(seconds)
+        return "a"
+
+    async def order(ctx):
+        async with ctx.timeout(30):
+            await ctx.run_child(stubborn.options(undo=refund, queue="other"))
+
+    async def script(env):
+        env.work(stubborn, queue="other")
+        await asyncio.sleep(10)
+        await env.stop(env.worker)
+        await asyncio.sleep(100)
+        env.work(loom.workflow(name="order")(order))
+
+    assert play(order, script=script) == End("completed", [], debts)
+    with rewrite(OtherExecutions, "_has_completed_uncancelled", "return head.status", f"return {bool(debts)}  # "):
+        assert play(order, script=script).debts != debts

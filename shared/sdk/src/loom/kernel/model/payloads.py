@@ -144,6 +144,7 @@ class StepCompleted(OfCall, OfAttempt, News, total=False):
     kept: str
     replaced: bool  # an operator has given the result, in a rerun
     found: Any  # by a cancel or check of children
+    unreached: list[str]  # the keys of the children with an undo that had completed before this cancel
     set_aside: list[int]  # in a batch: the places of the messages that didn't fit
 
 

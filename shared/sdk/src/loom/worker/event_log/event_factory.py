@@ -81,9 +81,10 @@ def step_completed(command: Command, at: Instant, result: Packed | None = None) 
     )
 
 
-def children_found(command: Command, found: object, at: Instant) -> NewEvent:
+def children_found(command: Command, found: object, at: Instant, unreached: list[str]) -> NewEvent:
     """Build the event for a command that has cancelled or checked children. `found` is no value of the user's."""
-    return _completed({"command": command.id, "type": command.request.TYPE, "found": found, "at": at})
+    payload: p.StepCompleted = {"command": command.id, "type": command.request.TYPE, "found": found, "at": at}
+    return _completed(payload | {"unreached": unreached} if unreached else payload)
 
 
 def step_kept(command: Command, item: shelves.Item, at: Instant) -> NewEvent:

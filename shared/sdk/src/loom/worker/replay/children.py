@@ -30,6 +30,12 @@ def list_with_undo(debts: Debts, stop: StopRequest) -> dict[str, str]:
     return {key: id for key, id in ids.items() if id in debts.of_children}
 
 
+def list_interrupted(debts: Debts, stop: StopRequest, end: p.StepCompleted) -> list[str]:
+    """Return the ids of those commands whose children have got the cancel."""
+    unreached = set(end.get("unreached", ()))
+    return [id for key, id in list_with_undo(debts, stop).items() if key not in unreached]
+
+
 def settle_child(state: WorkflowState, start: Command, payload: p.ChildOutcome, copy_result: Callable[[], Any]) -> None:
     """Note a child's outcome for its undo. A child that hasn't completed has undone or listed its own steps."""
     debts, has_completed = state.debts, payload["status"] == "completed"

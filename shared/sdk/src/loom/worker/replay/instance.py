@@ -71,7 +71,7 @@ from loom.worker.replay.arguments import compare_arguments
 from loom.worker.replay.blocked_steps import BlockedSteps
 from loom.worker.replay.causes import list_causes
 from loom.worker.replay.child_waits import WAIT_IDS, ChildWaits
-from loom.worker.replay.children import list_with_undo, read_child_failure, settle_child
+from loom.worker.replay.children import list_interrupted, read_child_failure, settle_child
 from loom.worker.replay.leftovers import Leftovers
 from loom.worker.replay.lost_owners import LostOwners
 from loom.worker.replay.old_undos import OldUndos
@@ -602,7 +602,7 @@ class WorkflowInstance:
             items = self.taken_messages.pop(command, [])
             self._fulfil(command, message_batches.build_result(command, items, set(payload["set_aside"]), _at(event)))
         elif isinstance(command.request, StopRequest):
-            self.debts.kept.apply_cancel(list_with_undo(self.debts, command.request).values())
+            self.debts.kept.apply_cancel(list_interrupted(self.debts, command.request, payload))
             self._fulfil(command, payload["found"])
         elif isinstance(command.request, ChildRequest):
             self._fulfil_child(command, command.request, payload["result"])

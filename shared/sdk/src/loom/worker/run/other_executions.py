@@ -16,7 +16,7 @@ from loom.kernel import calls as c
 from loom.kernel.model import payloads as p
 from loom.kernel.model.debts import read_changes
 from loom.kernel.model.events import Event, EventKind, NewEvent, read_start, request_in
-from loom.kernel.model.heads import Head
+from loom.kernel.model.heads import Head, Status
 from loom.kernel.model.raw_json import encode
 from loom.worker.commands.commands import BeginChild, CancelChildren, CheckChildren, ChildRequest, Command, SendMessage
 from loom.worker.event_log import event_factory
@@ -132,7 +132,17 @@ class OtherExecutions:
         else:
             assert isinstance(command.request, CheckChildren)
             found = await self._are_stuck(command.request.ids)
-        await self._log.record(event_factory.children_found(command, found, self._now()))
+        timed_out = () if self._instance.was_cancelled else list_with_undo(self._instance.debts, command.request)
+        unreached = [key for key in timed_out if await self._has_completed_uncancelled(key)]
+        await self._log.record(event_factory.children_found(command, found, self._now(), unreached))
+
+    async def _has_completed_uncancelled(self, key: str) -> bool:
+        """Such a child can't have returned early because of the cancel, so its result is no kept payment."""
+        id = self._instance.state.starts[key][1].result().execution_id
+        with suppress(Refused):  # retention has deleted the child
+            head = await self._log.ask(c.ReadHead(namespace=self._own.namespace, execution_id=id))
+            return head.status is Status.COMPLETED and head.cancel_seq is None
+        return False
 
     async def cancel_children(self, request: CancelChildren) -> list[str]:
         """Request the cancels. Return the keys that have no child, or one that the store has spared."""
