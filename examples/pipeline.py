@@ -34,6 +34,16 @@ class Page(BaseModel):
     end: int
 
 
+def by_name(name: str) -> str:
+    """Label a step, so that `loom show` names its document."""
+    return name
+
+
+def by_title(document: Document) -> str:
+    """Label a step that gets the whole document."""
+    return document.title
+
+
 @loom.step
 async def list_pages(day: str) -> list[Page]:
     """Divide the documents of a day."""
@@ -46,27 +56,27 @@ async def list_documents(page: Page) -> list[str]:
     return [f"{page.day}-{number}" for number in range(page.first, page.end)]
 
 
-@loom.step(raises=[ValidationError], label=lambda name: name)
+@loom.step(raises=[ValidationError], label=by_name)
 def download(name: str) -> Document:
     """Fetch and check a document. Both are one step, so that a rerun fetches a bad document again."""
     is_bad = int(name.rpartition("-")[2]) % 20 == 7 and not Path("mended").exists()
     return Document.model_validate({"title": name, "text": None if is_bad else "an invoice for three looms"})
 
 
-@loom.step(label=lambda document: document.title)
+@loom.step(label=by_title)
 def count_words(document: Document) -> int:
     """Compute in a thread, because this function isn't async."""
     return len(document.text.split())
 
 
-@loom.step(rate=loom.Rate("classifier", 50), retry=loom.Retry(duration=600), label=lambda document: document.title)
+@loom.step(rate=loom.Rate("classifier", 50), retry=loom.Retry(duration=600), label=by_title)
 async def classify(document: Document) -> str:
     """Call an API that allows 50 requests a second, and may be down for some minutes."""
     await asyncio.sleep(0.05)
     return "invoice" if "invoice" in document.text else "other"
 
 
-@loom.step(label=lambda name: name)
+@loom.step(label=by_name)
 def store(name: str, words: int, kind: str) -> None:
     """Write under the document's name, so that a repeat after a crash does no harm."""
     Path("stored").mkdir(exist_ok=True)
