@@ -7,6 +7,7 @@ import pytest
 from loom.kernel.debts import reasons
 from loom.kernel.reruns import cuts, rules
 from loom.kernel.rules.debts import record_cut_off
+from loom.worker.replay.shelves import Shelf
 from loom.worker.run.cancelled_steps import CancelledSteps
 from loom.worker.run.starter import Starter
 from loom.worker.run.steps import Steps
@@ -227,6 +228,14 @@ def test_a_refund_by_hand_that_the_deadline_cuts_off_is_listed():
 
 IN_CHILDREN = ("order child", "order split")
 GUARDS = {
+    "a refund by hand gets a new key for a new payment": (
+        Story(
+            (Order(items=12), Cancel(when="ship", nth=9, after=1), Down("refund", 20, when="refund"), Down("charge")),
+            ("order hand", "order split"),
+            reruns=True,
+        ),
+        (Shelf._may_reverse_new_work, "bool(self._undone)", "False"),
+    ),
     "children that are claimed beside their cancelled parent ship nothing": (
         Story((Order(items=2), Crash(down=1200, when="ship", nth=1), Cancel(after=200)), ("ship child",)),
         (Starter.note_claim_of_child, "= is_late and", "= False and"),

@@ -30,6 +30,7 @@ _Likeness = tuple[str, str | None, str | None]  # a name, a digest of arguments,
 AFTER_FAILURE = "has completed in the old run, but may depend on what the rerun changes"
 UNDO_BEGUN = "may have been reversed, because its undo has begun but not ended"
 BY_HAND = "has completed in the old run, and may already have reversed the step that it would now undo"
+OLD_CLEANUP = "may have had its effect in the old run, and with that key wouldn't reverse the work that ran anew"
 OTHER_ARGUMENTS = "has other arguments than in the old run"
 SETTLED = "may have been reversed, because its debt was dismissed or went to another run"
 NEW_KEY = f"{OTHER_ARGUMENTS}, where it got no result but may have had its effect"
@@ -214,6 +215,10 @@ class Shelf:
         """
         id, name = alike or command.id, name_in(command.id)
         key = self._keys.get(id, (None, None))[1]
+        if command.key is None and alike and self._may_reverse_new_work(command, key):
+            if name not in self._keeps:
+                raise Question(command, OLD_CLEANUP, BlockCode.KEY)
+            return alike if self._keeps[name] else None
         if command.key is not None or (key not in self._settled and (alike or key not in self._unsure)):
             return alike
         keeps = self._keeps.get(name)
@@ -221,6 +226,11 @@ class Shelf:
             problems = [NEW_KEY] * (not alike) + [SETTLED] * (key in self._settled)
             raise Question(command, ", and ".join(problems), BlockCode.KEY if alike else BlockCode.KEY_OF_OTHER_CALL)
         return id if keeps else None
+
+    def _may_reverse_new_work(self, command: Command, key: str | None) -> bool:
+        """A refund by hand with its old key would count as a repeat, although the run has charged anew."""
+        is_cleanup = command.is_of_handler or command.is_cleanup
+        return is_cleanup and bool(self._undone) and key in self._unsure and self._debts.kept.rules.keeps_doubts
 
     def _ask(self, command: Command, item: Item | None, problem: str | None) -> None:
         """Take the item if there is no problem, or the answer is to keep it. Without an item the command runs."""
