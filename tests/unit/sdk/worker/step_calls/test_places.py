@@ -197,11 +197,12 @@ def test_a_stopping_worker_starts_no_queued_steps():
             await env.until("fan", "running")
             await asyncio.sleep(0.5)
             await env.stop(worker)
-            return (await env.client.get("fan")).display_status, await env.kinds("fan")
+            ends = [each.payload["type"] async for each in env.client.events("fan") if each.kind == "STEP_COMPLETED"]
+            return (await env.client.get("fan")).display_status, await env.kinds("fan"), ends
 
-    shown, kinds = run_virtually(scenario)
+    shown, kinds, ends = run_virtually(scenario)
 
-    assert (shown, begun, kinds.count("STEP_COMPLETED")) == ("runnable", [0], 1)
+    assert (shown, begun, ends) == ("runnable", [0], ["step", "progress"])  # the latter records the hand-back
     assert "STEP_FAILED" not in kinds
 
 
