@@ -96,12 +96,19 @@ def nothing_comes_late(story: s.Story, ledger: Ledger) -> Iterator[str]:
         }
         if request.step in ("charge", "ship", "mail") and request.sale in refunds:
             ends["its refund"] = refunds[request.sale]
-        if request.step == "refund" and not _has_other_payment(effect, ledger):
+        if request.step == "refund" and _ends_sale(effect, story, ledger):
             refunds[request.sale] = effect
         if not (request.is_abandoned or effect.is_lease_lost or named.intersection((number, request.of))):
             for name, end in ends.items():
                 if end.at < effect.at and not _was_asked_for(effect, end, ledger):
                     yield f"the {request.step} of {request.sale} arrives {effect.at - end.at:.0f} s after {name}"
+
+
+def _ends_sale(refund: Effect, story: s.Story, ledger: Ledger) -> bool:
+    """A child that has timed out refunds the first card itself, before the other card pays."""
+    is_of_first_card = all(ledger.effects[number].request.item == 0 for number in refund.reverses)
+    changes_card = is_of_first_card and story.has("charge replaced") and story.has("charge child")
+    return not (changes_card or _has_other_payment(refund, ledger))
 
 
 def _has_other_payment(refund: Effect, ledger: Ledger) -> bool:
