@@ -228,6 +228,10 @@ def test_a_refund_by_hand_that_the_deadline_cuts_off_is_listed():
 
 IN_CHILDREN = ("order child", "order split")
 GUARDS = {
+    "`loom why` names a kept payment although a cancel has come since": (
+        draw_story(1_100_489),
+        (reasons._explain_final, "event.kind in _AFTER_RETURN", "False"),
+    ),
     "a refund by hand gets a new key for a new payment": (
         Story(
             (Order(items=12), Cancel(when="ship", nth=9, after=1), Down("refund", 20, when="refund"), Down("charge")),

@@ -27,6 +27,7 @@ CODES = ("undo-owed", "undo-held", "undo-late", "doubt", "kept", "undone", "inte
 WHOLE_LOG_BYTES = 1 << 20
 EVENTS_READ = 200  # at the end of a longer log
 LAST_EVENTS = 4  # of a completed execution
+_AFTER_RETURN = (K.EXECUTION_CANCEL_REQUESTED, K.CANCEL_HEARD, K.EXECUTION_ITEMS_COUNTED, K.ANNOTATED)
 AFTER_HANDLED = "No undo runs after a return. If the order wasn't fulfilled, refund it by hand, or rerun it."
 
 
@@ -68,7 +69,8 @@ def _explain_open(view: View, head: Head) -> Iterator[Reason]:
 def _explain_final(view: View, head: Head) -> Iterator[Reason]:
     """Name the payments of a workflow that has returned after a failure. Its worker records them at the return."""
     events = view.last_events(head.row_id, LAST_EVENTS)
-    if any(map(read_changes, events)) or (events and events[-1].kind not in TERMINAL_KINDS):
+    is_delayed = any(map(read_changes, events)) or any(event.kind in _AFTER_RETURN for event in events)
+    if is_delayed or (events and events[-1].kind not in TERMINAL_KINDS):
         events = view.last_events(head.row_id, EVENTS_READ)  # the run may have unwound since, or an operator has acted
     copied = max((event.fence for event in events if event.kind == K.EXECUTION_RERUN), default=0)
     own = (event for event in events if event.fence > copied and event.kind != K.STEP_STARTED)
