@@ -17,7 +17,8 @@ ADDED = {
     7: "reads_base64 tolerates_data digests_inputs stops_children finishes_cleanups marks_cleanups records_zones "
     "blocks_begun_maps",
     8: "keeps_debts renews_with_appends ends_in_order binds_arguments calls_approved_once",
-    9: "keeps_doubts lists_iterables follows_names converts_libraries records_waits lists_kept numbers_agents "
+    9: "narrows_repeats "
+    "keeps_doubts lists_iterables follows_names converts_libraries records_waits lists_kept numbers_agents "
     "holds_payments counts_items",
 }
 

@@ -130,7 +130,14 @@ def _was_asked_for(effect: Effect, end: Effect, ledger: Ledger) -> bool:
     if is_replaced and any(each == id and at <= end.at for each, at in ledger.terminates):
         return True
     since = end.began_at if end.at <= effect.sent_at else end.at  # the rerun may have waited for a refund under way
+    refunded = [ledger.effects[number] for number in end.reverses]
+    if refunded and end.at <= effect.sent_at and _name_run(effect) not in map(_name_run, refunded):
+        since = max(each.at for each in refunded)  # or for a child's undos, before it has rerun that child
     return any(each == id and (is_replaced or since <= at) and at <= effect.sent_at for each, at in ledger.reruns)
+
+
+def _name_run(effect: Effect) -> str:
+    return effect.key.partition("/")[0]
 
 
 def nothing_listed_without_cause(story: s.Story, ledger: Ledger) -> Iterator[str]:

@@ -108,6 +108,9 @@ class ReplayRules:
     holds_payments: bool = _since(9)
     """A step with an undo waits for a reported cancel, and for its cleanup. Otherwise it would only be undone."""
 
+    narrows_repeats: bool = _since(9)
+    """In a rerun, the answer to run a call with other arguments doesn't also repeat the calls with the old ones."""
+
     lists_kept: bool = _since(9)
     """Kept payments and given-up steps are listed. Older event stores wouldn't count them."""
 

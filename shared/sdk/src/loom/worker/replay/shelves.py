@@ -69,6 +69,7 @@ class Shelf:
         self._unused: dict[str, Item] = {}
         self._alike: dict[_Likeness, dict[str, Item]] = defaultdict(dict)
         self._counts: Counter[str] = Counter()  # of the items, by name
+        self._call_counts: Counter[_Likeness] = Counter()
         self._is_used = False  # the old run has left an outcome, a key or a finished item
         self._same_tasks: set[str] = set()  # branches that have made a call of the old run in its place
         self._is_patched = False
@@ -83,6 +84,8 @@ class Shelf:
         self._finished: dict[str, list[str]] = {}  # by branch: the items that had a result, as in EXECUTION_RERUN
         self._keeps: dict[str, bool] = {}  # the answers, by name
         self._warned: set[str] = set()  # names whose last question was about other arguments
+        self._may_be_added: str | None = None  # the name in the open question, if that is about other arguments
+        self._added: set[str] = set()  # names whose calls with other arguments run, whatever the other answers are
 
     @cached_property
     def _undos(self) -> NewUndos:
@@ -104,6 +107,7 @@ class Shelf:
             self._asking.update([item.name] if item.asks else ())
             for likeness in _list_likenesses(item):
                 self._alike[likeness][item.id] = item
+                self._call_counts[likeness] += 1
 
     def apply_rerun(self, payload: p.ExecutionRerun) -> None:
         """Note the keys and the answers of this run's own EXECUTION_RERUN."""
@@ -129,12 +133,23 @@ class Shelf:
 
     def apply_question(self, question: Operator) -> None:
         """Note a park with a question."""
-        if read_code(question) in (BlockCode.OUTCOME_OF_OTHER_CALL, BlockCode.KEY_OF_OTHER_CALL):
-            self._warned.add(name_in(question.at or ""))
+        code, name = read_code(question), name_in(question.at or "")
+        if code in (BlockCode.OUTCOME_OF_OTHER_CALL, BlockCode.KEY_OF_OTHER_CALL):
+            self._warned.add(name)
+        is_narrow = code == BlockCode.OUTCOME_OF_OTHER_CALL and self._debts.kept.rules.narrows_repeats
+        self._may_be_added = name if is_narrow and name not in self._added else None
 
     def apply_answers(self, payload: p.Answers) -> None:
-        """Note the answers of a rerun or a resume. A later one replaces an earlier one."""
-        self._keeps |= dict.fromkeys(payload.get("keep", ()), True) | dict.fromkeys(payload.get("repeat", ()), False)
+        """Note the answers of a rerun or a resume. A later one replaces an earlier one.
+
+        A call with other arguments may be an added one, after which the old calls still come. So the answer to run it
+        says nothing about those.
+        """
+        answers = dict.fromkeys(payload.get("keep", ()), True) | dict.fromkeys(payload.get("repeat", ()), False)
+        if (name := self._may_be_added) and answers.get(name) is False:
+            self._added.add(name)
+            del answers[name]
+        self._keeps |= answers
 
     def apply_start(self, command: Command, payload: p.StepStarted) -> None:
         """Note a STEP_STARTED."""
@@ -196,8 +211,10 @@ class Shelf:
         elif key_id is not None:
             pass
         elif twin is not None:
-            problem = None if name in self._shifted and not _is_of_agent(command) else OTHER_PLACE
-            self._ask(command, twin, AFTER_FAILURE if twin.asks else problem)
+            is_sure = name in self._shifted and not (_is_of_agent(command) or self._is_ambiguous(command))
+            self._ask(command, twin, AFTER_FAILURE if twin.asks else None if is_sure else OTHER_PLACE)
+        elif name in self._added:
+            pass
         elif own is not None:
             self._ask_about_arguments(command, own)
         elif name in self._asking and command.id not in self._undone:
@@ -260,7 +277,7 @@ class Shelf:
 
     def repeats(self, command: Command) -> bool:
         """Return whether the operator wants this command to run again."""
-        return self._keeps.get(name_in(command.id)) is False
+        return self._keeps.get(name := name_in(command.id), name not in self._added) is False
 
     # Find.
 
@@ -296,13 +313,18 @@ class Shelf:
     def _locate_twin(self, command: Command, branch: str) -> Item | None:
         """Return an unused item with the same arguments. A task that goes on after its failure has no other's."""
         name = name_in(command.id)
-        if command.hides_arguments and self._counts[name] > 1 and not _is_of_agent(command):
-            return None
         arguments = _digest_arguments(command)
+        is_unique = name in self._shifted and self._call_counts[name, arguments, None] == 1
+        if self._is_ambiguous(command) and not is_unique:
+            return None
         if twin := next(iter(self._alike.get((name, arguments, branch), {}).values()), None):
             return twin
         twin = next(iter(self._alike.get((name, arguments, None), {}).values()), None)
         return twin if twin and (twin.asks or name in self._shifted or branch not in self._same_tasks) else None
+
+    def _is_ambiguous(self, command: Command) -> bool:
+        """Return whether a closure may make another call of the old run look like this one."""
+        return command.hides_arguments and self._counts[name_in(command.id)] > 1 and not _is_of_agent(command)
 
     def _locate_later_success(self, command: Command, branch: str) -> Item | None:
         """Return the outcome that the task got when it made the same call again, after this one had failed."""

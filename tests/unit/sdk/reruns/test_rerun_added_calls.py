@@ -1,0 +1,78 @@
+"""A rerun makes a call that the old run had left out, so the later calls of that step move by one place."""
+
+import asyncio
+from contextlib import suppress
+
+import pytest
+
+import loom
+from loom.kernel.model.questions import locate_question
+from loom.worker.replay.shelves import Shelf
+from tests.fixtures.mutants.rewriting import rewrite_in_place
+from tests.fixtures.sdk.reruns import call, scenario, world
+
+
+def send_parcel(month: int, carrier: str = "post") -> None:
+    world.call(f"ship {month}")
+
+
+async def ship(month: int) -> None:
+    send_parcel(month)
+
+
+def make_ship(carrier):
+    async def ship(month: int) -> None:
+        send_parcel(month, carrier)
+
+    return ship
+
+
+@loom.workflow
+async def payment(ctx, month: int):
+    await call(f"charge {month}")
+
+
+def list_parcels(function, answers):
+    """The first month fails, and is rerun after the third. `answers` has those for `ship`, in their order."""
+    step, answers = loom.step(function), list(answers)
+
+    @loom.workflow
+    async def subscription(ctx):
+        for month in (1, 2, 3):
+            with suppress(loom.ChildFailed):
+                await ctx.run_child(payment, month)
+                await step(month)
+
+    @scenario(subscription, payment, down=["charge 1"])
+    async def run(env, client):
+        await (await client.start(subscription.options(id="x"))).result()
+        world.down.clear()
+        await client.rerun((await anext(client.list(statuses=["failed"]))).execution_id, with_parent=True)
+        while name := await read_question(client):
+            await client.resume("x", **{answers.pop(0) if name == "ship" else "keep": [name]})
+
+    run()
+    return [name for name, _ in world.calls if name.startswith("ship")]
+
+
+async def read_question(client):
+    await asyncio.sleep(60)
+    head = await client.get("x")
+    return None if head.ended else locate_question(head.waits)
+
+
+@pytest.mark.parametrize("function", [ship, make_ship("dhl")])
+def test_only_the_added_call_runs(function):
+    assert list_parcels(function, ["repeat", "keep"]) == ["ship 2", "ship 3", "ship 1"]
+    with rewrite_in_place(Shelf.apply_answers, "del answers[name]", "pass"):
+        assert len(list_parcels(function, ["repeat", "keep"])) == 5
+
+
+def test_a_second_answer_repeats_the_old_calls():
+    assert list_parcels(ship, ["repeat", "repeat"]) == ["ship 2", "ship 3", "ship 1", "ship 2", "ship 3"]
+
+
+def test_a_kept_closure_is_found_in_its_new_place():
+    assert list_parcels(make_ship("dhl"), ["keep"]) == ["ship 2", "ship 3"]
+    with rewrite_in_place(Shelf._locate_twin, "and not is_unique", ""):
+        assert list_parcels(make_ship("dhl"), ["keep"]) == ["ship 2", "ship 3", "ship 3"]
