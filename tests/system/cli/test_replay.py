@@ -2,9 +2,7 @@
 
 import asyncio
 import re
-import runpy
 import shlex
-from contextlib import asynccontextmanager, suppress
 from pathlib import Path
 
 import pytest
@@ -13,27 +11,8 @@ import loom
 from loom.kernel import calls as c
 from loom.wire.paths import BY_CALL, READ
 from loom_cli.commands.replay.logs import list_open_heads
-from loom_cli.frame.command import Server
-from tests.fixtures.cli.shell import Shell
+from tests.fixtures.cli.desks import Desk, working, write
 from tests.fixtures.paths import ROOT
-
-
-class Desk(Shell):
-    """A shell that remembers the calls of its commands. `before` runs ahead of each."""
-
-    def __post_init__(self):
-        super().__post_init__()
-        self.calls, self.before = [], None
-
-    async def ask(self, call):
-        self.calls.append(call)
-        if self.before is not None:
-            await self.before(call)
-        return await self.store.ask(call)
-
-    @asynccontextmanager
-    async def connect(self, url):
-        yield Server(store=self, timers=self.timers)
 
 
 @pytest.fixture
@@ -41,26 +20,6 @@ def desk(tmp_path, monkeypatch):
     """Return the shell, in an empty folder."""
     monkeypatch.chdir(tmp_path)
     return Desk()
-
-
-def write(text, name="orders.py"):
-    """Write the file and return what it defines."""
-    Path(name).write_text(text)
-    return runpy.run_path(name)
-
-
-@asynccontextmanager
-async def working(desk, workflow, codec=None):
-    """Run a worker during the block, and yield its client."""
-    client = loom.Client(desk.store, codec=codec)
-    worker = loom.Worker(client, [workflow], idle_ms=5)
-    task = asyncio.create_task(worker.run())
-    try:
-        yield client
-    finally:
-        worker.stop()
-        with suppress(asyncio.CancelledError):
-            await task
 
 
 async def until_idle(client, *ids):

@@ -27,7 +27,7 @@ MENU = {
         "note": "add a note to an execution",
     },
     "Deploy and recover": {
-        "replay": "check new code against all open executions",
+        "replay": "check new code against open executions, or backtest it on ended ones",
         "workflows": "list the workflows of workers, with their arguments",
         "resume": "resume a blocked or parked execution",
         "rerun": "run a failed execution again, from the step that failed",

@@ -394,6 +394,8 @@ class NotReplaySafe(_Located):
 class NonDeterminism(_Located):
     """The workflow code no longer matches the event log. Blocks the execution until an operator decides."""
 
+    _arguments: tuple[str, ...] | None = None  # the names of those that differ; None if the call itself does
+
     def __init__(self, expected: str, actual: str, at: str) -> None:
         super().__init__(f"at {at} the event log has {expected}, but the code now has {actual}")
         self.expected = expected

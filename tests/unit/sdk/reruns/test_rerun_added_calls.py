@@ -13,14 +13,18 @@ from tests.fixtures.sdk.reruns import call, scenario, world
 
 
 def send_parcel(month: int, carrier: str = "post") -> None:
+    """Have the effect."""
     world.call(f"ship {month}")
 
 
 async def ship(month: int) -> None:
+    """Ship without a closure."""
     send_parcel(month)
 
 
 def make_ship(carrier):
+    """Return a function whose closure hides an argument."""
+
     async def ship(month: int) -> None:
         send_parcel(month, carrier)
 
@@ -29,6 +33,7 @@ def make_ship(carrier):
 
 @loom.workflow
 async def payment(ctx, month: int):
+    """Charge one month."""
     await call(f"charge {month}")
 
 
@@ -56,6 +61,7 @@ def list_parcels(function, answers):
 
 
 async def read_question(client):
+    """Return the name that the run asks about, or None at its end."""
     await asyncio.sleep(60)
     head = await client.get("x")
     return None if head.ended else locate_question(head.waits)
@@ -63,16 +69,19 @@ async def read_question(client):
 
 @pytest.mark.parametrize("function", [ship, make_ship("dhl")])
 def test_only_the_added_call_runs(function):
+    """With one answer for all calls, the operator could only drop month 1, or double the others."""
     assert list_parcels(function, ["repeat", "keep"]) == ["ship 2", "ship 3", "ship 1"]
     with rewrite_in_place(Shelf.apply_answers, "del answers[name]", "pass"):
         assert len(list_parcels(function, ["repeat", "keep"])) == 5
 
 
 def test_a_second_answer_repeats_the_old_calls():
+    """The operator can still ask for that."""
     assert list_parcels(ship, ["repeat", "repeat"]) == ["ship 2", "ship 3", "ship 1", "ship 2", "ship 3"]
 
 
 def test_a_kept_closure_is_found_in_its_new_place():
+    """Its visible arguments differ from those of all other calls."""
     assert list_parcels(make_ship("dhl"), ["keep"]) == ["ship 2", "ship 3"]
     with rewrite_in_place(Shelf._locate_twin, "and not is_unique", ""):
         assert list_parcels(make_ship("dhl"), ["keep"]) == ["ship 2", "ship 3", "ship 3"]

@@ -5,16 +5,19 @@ from __future__ import annotations
 import os
 from argparse import ArgumentParser, Namespace
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import AsyncIterator, Sequence
 
 from loom.client.values import Codec
 from loom.errors import Deleted, Invalid
-from loom.ids import WorkflowKey
+from loom.ids import Instant, WorkflowKey
 from loom.kernel import calls as c
 from loom.kernel.model.heads import Head, Status
 from loom.kernel.model.routed_steps import read_route
+from loom.kernel.model.times import read_moment
 from loom.stores.event_store import EventStore
-from loom_cli.commands.replay.logs import list_open_heads, list_with_failed_items
+from loom_cli.commands.replay.backtests import Backtest
+from loom_cli.commands.replay.child import Code
+from loom_cli.commands.replay.logs import iterate_ended, list_open_heads, list_with_failed_items
 from loom_cli.commands.replay.processes import NotImported, Replayer
 from loom_cli.commands.replay.replay_check import ReplayCheck, choose_workflow
 from loom_cli.commands.replay.report import Report
@@ -36,6 +39,14 @@ def _declare(parser: ArgumentParser) -> None:
     parser.add_argument(
         "--strict", action="store_true", help="also fail for open executions of workflows that FILE lacks"
     )
+    parser.add_argument(
+        "--ended",
+        action="store_true",
+        help="backtest: list the ended executions that FILE would have treated differently",
+    )
+    parser.add_argument(
+        "--since", metavar="TIME", help="with --ended: only executions started since: 30d, or 2026-03-10T14:00 in UTC"
+    )
     parser.add_argument("--queue", type=filled_text, help="only executions of this queue")
     parser.add_argument("--id", type=filled_text, help="only this execution, which may have ended")
     parser.add_argument("--locals", action="store_true", help="with --id: print the workflow's variables")
@@ -52,6 +63,10 @@ def _check_arguments(args: Namespace) -> None:
         raise Invalid("--locals needs --id")
     if args.at is not None and (not args.locals or args.move):
         raise Invalid("--at needs --locals, and can't be combined with --move")
+    if args.since is not None and (not args.ended or args.id):
+        raise Invalid("--since needs --ended, and can't be combined with --id")
+    if args.ended and (args.move or args.strict or args.locals):
+        raise Invalid("--ended can't be combined with --move, --strict or --locals")
     if args.timeout <= 0:
         raise Invalid("--timeout must be greater than 0")
 
@@ -62,7 +77,12 @@ async def _replay(args: Namespace, session: Session) -> Exit:
     replayers = [Replayer(args.targets, args.timeout / 1000) for _ in range(min(PROCESSES_MAX, os.cpu_count() or 1))]
     try:
         async with session.connect(args.url) as server:
-            report = await _check_code(args, server.store, replayers, codec, output)
+            code = await replayers[0].start()
+            for warning in code.warnings:
+                output.warn(warning)
+            if args.ended:
+                return await _backtest(args, server.store, replayers, code, codec, output)
+            report = await _check_code(args, server.store, replayers, code, codec, output)
             await _warn_of_missing_workers(report, server.store, output)
     except NotImported as error:
         for line in error.code.lines:
@@ -78,11 +98,8 @@ async def _replay(args: Namespace, session: Session) -> Exit:
 
 
 async def _check_code(
-    args: Namespace, store: EventStore, replayers: Sequence[Replayer], codec: Codec | None, output: Output
+    args: Namespace, store: EventStore, replayers: Sequence[Replayer], code: Code, codec: Codec | None, output: Output
 ) -> Report:
-    code = await replayers[0].start()
-    for warning in code.warnings:
-        output.warn(warning)
     if args.id is not None:
         head = await _read_one(args, store, code.workflows)
         check = ReplayCheck(store, replayers[:1], code.workflows, codec, moves=args.move)
@@ -93,12 +110,34 @@ async def _check_code(
         findings = await check.check_all(heads, show)
         names = {WorkflowKey.parse(key)[0] for key in code.workflows} if code.patches and args.queue is None else ()
         ended = [head for name in names for head in await list_with_failed_items(store, args.namespace, name)]
-        batches = await ReplayCheck(store, replayers[:1], code.workflows, codec, moves=False).check_all(ended, show)
+        batches = await ReplayCheck(store, replayers[:1], code.workflows, codec).check_all(ended, show)
     async for warning in list_unfit_schedules(store, args.namespace, args.queue, replayers[0], code.workflows, codec):
         output.warn(warning)
     # A routed step counts as a part of its caller, unless the stored call doesn't fit.
     shown = [each for each in findings if not read_route(each.head.parent_key) or each.verdict.result is Result.DIFFERS]
     return Report(shown, code.patches, is_whole=args.queue is None, batches=batches)
+
+
+async def _backtest(
+    args: Namespace, store: EventStore, replayers: Sequence[Replayer], code: Code, codec: Codec | None, output: Output
+) -> Exit:
+    backtest, check = Backtest(), ReplayCheck(store, replayers, code.workflows, codec, is_backtest=True)
+    with output.progress(lines=False) as show:
+        async for heads in _iterate_ended(args, store, code.workflows):
+            backtest.add(await check.check_all(heads, lambda _: show(f"replaying: {backtest.counts.total():,} done")))
+    output.result(backtest.as_document(), *(TextBlock(visible(line)) for line in backtest.format_lines()))
+    return Exit.FAILED if any(result.stops_deploy for result in backtest.counts) else Exit.COMPLETED
+
+
+async def _iterate_ended(args: Namespace, store: EventStore, workflows: Sequence[str]) -> AsyncIterator[list[Head]]:
+    if args.id is not None:
+        yield [await _read_one(args, store, workflows)]
+        return
+    since = None if args.since is None else read_moment(args.since, Instant((await store.ask(c.ReadStore())).now or 0))
+    for name in sorted({WorkflowKey.parse(key)[0] for key in workflows}):
+        async for heads in iterate_ended(store, args.namespace, name, since):
+            of_functions = (head for head in heads if not head.unfenced and not read_route(head.parent_key))
+            yield [head for head in of_functions if args.queue in (None, head.queue)]
 
 
 async def _read_one(args: Namespace, store: EventStore, workflows: Sequence[str]) -> Head:
@@ -107,6 +146,8 @@ async def _read_one(args: Namespace, store: EventStore, workflows: Sequence[str]
         raise Deleted(f"{args.id} was deleted with its event log", execution_id=args.id)
     if choose_workflow(head, workflows, prefers_newest=False) is None:
         raise Invalid(f"{args.id} is an execution of {head.workflow}: pass the file that has this workflow")
+    if args.ended and not head.ended:
+        raise Invalid(f"{args.id} hasn't ended: leave out --ended")
     if args.at is not None and not 1 <= args.at <= head.last_seq:
         raise Invalid(f"{args.id} has no event {args.at}: pass --at 1 to {head.last_seq}")
     return head

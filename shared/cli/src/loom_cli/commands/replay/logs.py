@@ -1,18 +1,21 @@
-"""The reading of open executions and their event logs for a replay check. It needs only the scope `read`."""
+"""The reading of executions and their event logs for a replay check. It needs only the scope `read`."""
 
 from __future__ import annotations
 
+from collections.abc import AsyncIterator
+from contextlib import suppress
 from dataclasses import replace
 
 from loom.client.values import Codec
-from loom.errors import Gone
-from loom.ids import Sequence
+from loom.errors import ExecutionGone, Gone
+from loom.ids import ExecutionRef, Instant, Sequence
 from loom.kernel import calls as c
-from loom.kernel.model.events import Event, kind_of
+from loom.kernel.model.events import Event, EventKind, kind_of
 from loom.kernel.model.heads import LIVE, Head, Status
 from loom.kernel.model.tallies import count_failed
+from loom.kernel.store.digests import ended_link_id
 from loom.stores.event_store import EventStore
-from loom_cli.commands.list import iterate_heads
+from loom_cli.commands.list import PAGE_MAX, iterate_heads
 from loom_cli.frame.values import open_values
 
 ENDED_SEARCHED, ENDED_REPLAYED = 2_000, 100  # for each workflow
@@ -31,6 +34,20 @@ async def list_open_heads(store: EventStore, namespace: str) -> list[Head]:
             break
         heads[head.execution_id] = head
     return list(heads.values())
+
+
+async def iterate_ended(
+    store: EventStore, namespace: str, workflow: str, since: Instant | None
+) -> AsyncIterator[list[Head]]:
+    """Yield the ended runs that have started since then, in pages. A rerun stands for the run that it has replaced."""
+    page: list[Head] = []
+    statuses = ("completed", "failed", "cancelled", "continued")
+    async for head, _ in iterate_heads(store, namespace, statuses, workflow=workflow, started_since=since):
+        page.append(head)
+        if len(page) == PAGE_MAX:
+            yield page
+            page = []
+    yield page
 
 
 async def list_with_failed_items(store: EventStore, namespace: str, workflow: str) -> list[Head]:
@@ -70,6 +87,17 @@ async def read_log(store: EventStore, head: Head) -> tuple[Head, list[Event]]:
         last = events[-1].seq if events else last
         if not log.events or last >= log.last_seq:
             return replace(head, status=log.status or head.status, last_seq=last), events
+
+
+async def read_next_start(store: EventStore, events: list[Event]) -> list[Event]:
+    """Return the first event of the run in which this log continues. Empty if there is none, or that run is deleted."""
+    ends = (event.payload.parse() for event in events if event.kind == EventKind.EXECUTION_CONTINUED)
+    for run in (ExecutionRef.decode(end["next"]) for end in ends):
+        for id in (run.execution_id, ended_link_id(run)):
+            with suppress(ExecutionGone):
+                call = c.ReadEvents(namespace=run.namespace, execution_id=id, incarnation=run.incarnation, limit=1)
+                return list((await store.ask(call)).events)
+    return []
 
 
 async def decode_values(store: EventStore, head: Head, events: list[Event], codec: Codec | None) -> tuple[Event, ...]:

@@ -78,12 +78,14 @@ class ReplayCheck:
         workflows: Sequence[str],
         codec: Codec | None,
         *,
-        moves: bool,
+        moves: bool = False,
+        is_backtest: bool = False,
     ) -> None:
         self._store = store
         self._workflows = workflows
         self._codec = codec
         self._moves = moves
+        self._is_backtest = is_backtest
         self._hangs: Counter[str] = Counter()
         self._idle: asyncio.Queue[Replayer] = asyncio.Queue()
         for replayer in replayers:
@@ -114,15 +116,17 @@ class ReplayCheck:
             head, events = await (logs.read_log if listed.ended else logs.read_newest_run)(self._store, listed)
         except ExecutionGone:
             return _skip(listed, Result.SKIPPED, "deleted meanwhile")
-        workflow = choose_workflow(head, self._workflows, prefers_newest=self._moves)
+        workflow = choose_workflow(head, self._workflows, prefers_newest=self._moves or self._is_backtest)
         if not events or (head.ended and not listed.ended):
             return _skip(head, Result.SKIPPED, "ended meanwhile")
         if workflow is None:
             return _skip(head, Result.UNCHECKED, "the code lacks this workflow")
         if head.replay > REPLAY:
             return _skip(head, Result.UNCHECKED, "a newer version of Loom wrote the event log: upgrade this one")
+        following = await logs.read_next_start(self._store, events) if self._is_backtest else []
         try:
             decoded = await logs.decode_values(self._store, head, events, self._codec)
+            next_start = next(iter(await logs.decode_values(self._store, head, following, self._codec)), None)
         except Shredded:
             return _skip(head, Result.SKIPPED, "its key was destroyed")
         except Exception as error:  # a codec may raise anything
@@ -131,8 +135,8 @@ class ReplayCheck:
             advice = "" if self._codec or isinstance(error, NotFound | UnsupportedValue) else " (--codec FILE:NAME)"
             return _skip(head, Result.UNCHECKED, f"a value can't be read: {type(error).__name__}: {error}{advice}")
         job = ReplayJob(workflow=workflow, head=head, events=decoded, has_codec=self._codec is not None)
-        verdict = await self._judge(replace(job, until=until, wants_scopes=wants_scopes))
-        finding = Finding(head=head, workflow=workflow, verdict=verdict)
+        job = replace(job, until=until, wants_scopes=wants_scopes, is_backtest=self._is_backtest, next_start=next_start)
+        finding = Finding(head=head, workflow=workflow, verdict=await self._judge(job))
         return await self._move(finding) if self._moves and finding.can_move else finding
 
     async def _judge(self, job: ReplayJob) -> Verdict:

@@ -99,7 +99,7 @@ class Report:
             yield f"{count:,} parked would start {start} when resumed"
         yield from filter(None, map(_format_patch, self._patches))
         yield from self._format_moves()
-        counts = (_count(self._counts[result], result) for result in Result if self._counts[result])
+        counts = (format_count(self._counts[result], result) for result in Result if self._counts[result])
         yield ", ".join(counts) or "no open executions of these workflows"
 
     def _format_moves(self) -> Iterator[str]:
@@ -134,7 +134,7 @@ def _group(findings: Iterable[Finding]) -> list[SimilarFindings]:
 
 def _format_group(group: SimilarFindings) -> Iterator[str]:
     place = group.place
-    yield f"{group.workflow}: {_count(len(group.executions), group.result)}" + (f" at {place}" if place else "")
+    yield f"{group.workflow}: {format_count(len(group.executions), group.result)}" + (f" at {place}" if place else "")
     if place and (source := linecache.getline(place.file, place.line).strip()):
         yield f"    {source}"
     yield f"  {group.executions[0]}: {group.detail}"
@@ -151,7 +151,8 @@ def _format_patch(patch: PatchUse) -> str | None:
     return f"patch {patch.name}: no open execution is on the old branch; {advice}" if patch.can_go else None
 
 
-def _count(number: int, result: Result) -> str:
+def format_count(number: int, result: Result) -> str:
+    """Return a number of executions with its verb, such as `3 differ`."""
     return f"{number:,} {_WORDS[result][number != 1]}"
 
 

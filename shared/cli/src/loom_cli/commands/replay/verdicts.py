@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from dataclasses import dataclass, field, replace
 from enum import StrEnum
 from typing import Any
@@ -9,7 +10,7 @@ from typing import Any
 from loom.client.values.converter import Converter, Packed
 from loom.client.values.parameters import MeaningChanged
 from loom.errors import NonDeterminism, NotReplaySafe, UnsupportedValue
-from loom.kernel.model.command_ids import branch_in_label, name_in
+from loom.kernel.model.command_ids import branch_in_label
 from loom.kernel.model.debounce import merge_starts
 from loom.kernel.model.events import Event
 from loom.kernel.model.heads import Head, Status
@@ -19,6 +20,7 @@ from loom.worker.mistakes.findings import take_warnings
 from loom.worker.registry import Workflow
 from loom.worker.replay import defaults
 from loom.worker.replay.instance import WorkflowInstance
+from loom_cli.commands.replay.differences import Comparison, Difference, name_call
 from loom_cli.commands.replay.frames import Frames, Scope, SourceLine, locate_error, shorten_path
 
 DETAIL_CHARS_MAX = 400
@@ -28,7 +30,7 @@ class Result(StrEnum):
     """The result for one execution."""
 
     FITS = "fits"
-    DIFFERS = "differs"  # a worker with this code would block it
+    DIFFERS = "differs"  # a worker with this code would block it, or in a backtest would have done something else
     HANGS = "hangs"  # the replay took too long, or ended its process
     UNCHECKED = "unchecked"  # its log can't be read, or too many others of its workflow hang
     STAYS_BLOCKED = "stays-blocked"  # it is blocked already, and the code still has a bug for it
@@ -49,6 +51,8 @@ class ReplayJob:
     has_codec: bool
     until: int | None = None
     wants_scopes: bool = False
+    is_backtest: bool = False
+    next_start: Event | None = None  # in the backtest of a run that has continued: the first event of the next run
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -71,6 +75,7 @@ class Verdict:
     starts: tuple[str, ...] = ()
     scopes: tuple[Scope, ...] = ()
     warnings: tuple[str, ...] = ()  # of mistakes that no earlier replay in this process has found
+    difference: Difference | None = None  # in a backtest
 
 
 def judge(workflow: Workflow[..., Any], job: ReplayJob) -> Verdict:
@@ -80,7 +85,9 @@ def judge(workflow: Workflow[..., Any], job: ReplayJob) -> Verdict:
     instance.watch_for_mistakes()
     frames = Frames(instance)
     try:
-        verdict = _decide(workflow, job.head, instance, frames, _replay(instance, job))
+        if job.is_backtest:
+            return _backtest(instance, frames, job)
+        verdict = _decide(workflow, job.head, instance, frames, _replay(instance, job, instance.apply))
         scopes = frames.list_scopes() if job.wants_scopes else ()
         verdict = replace(verdict, patches=dict(instance.state.patches.decided), scopes=scopes)
     finally:
@@ -98,14 +105,21 @@ def judge_input(workflow: Workflow[..., Any], job: InputJob) -> Verdict:
     return Verdict(result=Result.FITS)
 
 
-def _replay(instance: WorkflowInstance, job: ReplayJob) -> BaseException | None:
+def _backtest(instance: WorkflowInstance, frames: Frames, job: ReplayJob) -> Verdict:
+    comparison = Comparison(instance, job.head, job.next_start)
+    if difference := comparison.conclude(_replay(instance, job, comparison.apply)):
+        return Verdict(result=Result.DIFFERS, difference=difference, place=frames.locate(difference.branch))
+    return Verdict(result=Result.FITS)
+
+
+def _replay(instance: WorkflowInstance, job: ReplayJob, apply: Callable[[Event], None]) -> BaseException | None:
     """Return the error that stopped the replay, or None."""
     try:
         instance.state.preview(job.events)
         for event in filter(defaults.may_hold, job.events):
             instance.preview(event)
         for event in merge_starts(job.events)[: job.until]:
-            instance.apply(event)
+            apply(event)
     except (NonDeterminism, NotReplaySafe, UnsupportedValue) as error:
         return error
     return None
@@ -133,5 +147,4 @@ def _list_starts(instance: WorkflowInstance) -> tuple[str, ...]:
     """Return the kinds and names of the commands with effects that the log doesn't have, such as `step notify`."""
     new = (command for command in instance.take_new_commands() if not command.is_logged)
     effects = (command for command in new if isinstance(command.request, LoggedRequest | Emit))
-    names = ((command.request.TYPE, name_in(command.id)) for command in effects)
-    return tuple(dict.fromkeys(name if name.startswith(f"{kind} ") else f"{kind} {name}" for kind, name in names))
+    return tuple(dict.fromkeys(map(name_call, effects)))

@@ -573,6 +573,7 @@ class Commands:
         self.completed: Container[str] = ()  # the ids of the steps whose results a replay has
         self.cleanups = 0  # how many its tasks have begun
         self.on_new: Callable[[Command], None] | None = None  # gets each command that the function makes
+        self.on_call: Callable[[Command, dict[str, Any]], None] | None = None  # also gets the compared arguments
         self._counts: defaultdict[tuple[str, str], int] = defaultdict(int)
         loop.call_step = self.call_step
 
@@ -618,6 +619,8 @@ class Commands:
             command = Command(check_id(make_command_id(branch, name, nth)), task.branch, request, "", future)
             if compared is not None:
                 self._add_digest(command, compared)
+                if self.on_call is not None:
+                    self.on_call(command, compared)
             if (handled := locate_handled()) is not None:
                 command.handled_bug, command.is_of_handler = locate_bug(handled), True
                 self.loop.check_raised(handled)

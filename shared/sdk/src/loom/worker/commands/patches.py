@@ -36,6 +36,7 @@ class Patches:
         self._had_items = self._had_completed = False  # in the rerun of a batch: how far the old run got
         self.replayed: Sequence[Event] = ()  # until the replay has ended
         self.may_tolerate = True  # false while older workers may run, which lack that patch
+        self.takes_all = False  # a backtest asks what a new execution would do
         self._is_tolerant: bool | None = None
 
     @property
@@ -85,7 +86,7 @@ class Patches:
         """Decide a `ctx.patched`. The old run of a batch counts as having got past it, even behind the copied log."""
         if self._had_completed or (self._had_items and is_in_map):
             self.decided.setdefault(name, name in self._recorded)
-        return self.decide(name)
+        return self.takes_all or self.decide(name)
 
     def is_tolerant(self) -> bool:
         """Return whether the run has the patch TOLERANT. The first call decides, as in `decide`."""

@@ -17,8 +17,10 @@ def compare_arguments(command: Command, payload: p.OfCall, seq: int) -> None:
         differing = None if digest == command.digest else []
     if differing is None:
         return
-    names = " and ".join(dict.fromkeys(f"`{command.name_argument(key)}`" for key in differing))
-    actual = f"a different argument {names}" if names else "different arguments"
+    names = tuple(dict.fromkeys(map(command.name_argument, differing)))
+    actual = f"a different argument `{'` and `'.join(names)}`" if names else "different arguments"
     if old := fingerprint and fingerprint.locate_old_parameters(details):
         actual += f" (the parameters were `{old}`: restore those, or pass each value under its old name)"
-    raise NonDeterminism(command.label, f"{command.label} with {actual}", f"event {seq}")
+    error = NonDeterminism(command.label, f"{command.label} with {actual}", f"event {seq}")
+    error._arguments = names
+    raise error

@@ -1,0 +1,205 @@
+"""The first thing that new code would have done differently in an ended execution."""
+
+from __future__ import annotations
+
+import asyncio
+import re
+from collections.abc import Iterable
+from contextlib import suppress
+from dataclasses import dataclass, field
+from typing import Any
+
+from loom.client.values.failures import RAISED_BY_USERS, as_plain
+from loom.client.values.plain import dump_sorted, make_plain
+from loom.errors import NonDeterminism
+from loom.kernel.model.command_ids import FIRST_BRANCH, branch_in, branch_in_label, name_in
+from loom.kernel.model.debts import DebtState
+from loom.kernel.model.events import TERMINAL_KINDS, Event, EventKind
+from loom.kernel.model.heads import Head
+from loom.kernel.model.raw_json import RawJson
+from loom.worker.commands.commands import Command, RunStep
+from loom.worker.commands.outcomes import continuation_in
+from loom.worker.replay.instance import WorkflowInstance
+
+_ID = re.compile(r"\b\d[^ /]*/(.+)/\d\S*")  # of a command, with its name
+
+
+@dataclass(frozen=True, slots=True)
+class Difference:
+    """`change` is the same text for all executions that differ alike. `values`: the new ones, as parsed JSON."""
+
+    change: str
+    values: dict[str, Any] = field(default_factory=dict)
+    call: str | None = None  # the name of the step, child or message
+    arguments: tuple[str, ...] = ()  # those that differ
+    branch: str = FIRST_BRANCH
+
+
+class Comparison:
+    """Follows a replay, and also finds what a worker tolerates: further calls, other undos and another end.
+
+    The function takes the new branch of each patch, as a new execution would.
+    """
+
+    def __init__(self, instance: WorkflowInstance, head: Head, next_start: Event | None) -> None:
+        self._instance = instance
+        self._head = head
+        self._next_start = next_start
+        self._arguments: dict[Command, dict[str, Any]] = {}  # of the calls that the log hasn't had so far
+        self._fresh: list[Command] = []
+        self._due: list[Command] = []  # calls that a worker would have recorded by now
+        self._other_undo: Difference | None = None
+        self._cancels: list[object] = []
+        self._end: Event | None = None
+        self._is_over = False  # the rest of the log is the work of `loom undo`
+        instance.commands.on_call = self._note_call
+        instance.state.patches.takes_all = True
+
+    def apply(self, event: Event) -> None:
+        """Pass the event to the workflow function. Raises the errors of `WorkflowInstance.apply`."""
+        self._is_over |= event.kind == EventKind.EXECUTION_RERUN and "undo" in event.payload.parse()
+        if self._is_over:
+            return
+        self._instance.debts.is_undo_run = False  # which would ignore the differences in its copy of the old log
+        if event.kind == EventKind.STEP_STARTED or (event.kind == EventKind.EXECUTION_SUSPENDED and not _blocks(event)):
+            self._mark_due()
+        elif event.kind == EventKind.EXECUTION_CANCEL_REQUESTED:
+            self._cancels.append(_read_cause(event))
+        elif event.kind in TERMINAL_KINDS:
+            self._end = event
+        self._instance.apply(event)
+        if event.kind == EventKind.STEP_STARTED:
+            command = self._instance.commands.by_id[event.payload.parse()["command"]]
+            self._arguments.pop(command, None)
+            self._other_undo = self._other_undo or _compare_undo(command)
+
+    def conclude(self, error: BaseException | None) -> Difference | None:
+        """Return the difference, or None if there is none. `error` has stopped the replay."""
+        if isinstance(error, NonDeterminism):
+            return self._other_undo or self._explain(error)
+        if error is not None:
+            return Difference(f"would block with {type(error).__name__}", {"message": str(error)})
+        if self._end is None or self._is_imposed(self._end):
+            return self._other_undo
+        return self._other_undo or self._locate_added(self._end) or self._compare_end(self._end) or self._locate_undo()
+
+    def _is_imposed(self, end: Event) -> bool:
+        """Return whether an operator, a parent or a deadline has ended the run, wherever its function stood."""
+        if end.kind == EventKind.EXECUTION_CANCELLED:
+            return self._instance.seen_cancel_seq is None or _read_cause(end) not in self._cancels
+        return end.kind == EventKind.EXECUTION_FAILED and not end.payload.parse().get("traceback")
+
+    def _note_call(self, command: Command, arguments: dict[str, Any]) -> None:
+        self._fresh.append(command)
+        with suppress(*RAISED_BY_USERS):  # older replay rules allow arguments without JSON
+            self._arguments[command] = {command.name_argument(key): make_plain(each) for key, each in arguments.items()}
+
+    def _mark_due(self) -> None:
+        self._due += (each for each in self._fresh if each.open and not self._instance.cancels.is_held(each))
+        self._fresh.clear()
+
+    def _explain(self, error: NonDeterminism) -> Difference:
+        commands, branch = self._instance.commands.by_id, branch_in_label(error.expected)
+        if error._arguments is not None:
+            command, names = commands[error.expected.partition(" ")[2]], error._arguments
+            values = {
+                name: each for name, each in self._arguments.get(command, {}).items() if name in (names or [name])
+            }
+            change = f"would call {name_call(command)} with " + (
+                f"another {' and '.join(names)}" if names else "other arguments"
+            )
+            return Difference(change, values, name_in(command.id), names, branch)
+        logged = _ID.sub(r"\1", error.expected)
+        others = (each for each in reversed(commands.values()) if each.open and branch_in(each.id) == branch)
+        if other := _locate_unlogged(others):
+            return self._describe(other, f"would reach {name_call(other)} instead of {logged}")
+        if self._instance.done and isinstance(self._instance.outcome, Exception) and "undo of" not in logged:
+            failure = self._describe_end()
+            return Difference(f"{failure.change} without {logged}", failure.values)
+        return Difference(f"would leave out {logged}", branch=branch)
+
+    def _locate_added(self, end: Event) -> Difference | None:
+        if end.kind == EventKind.EXECUTION_COMPLETED:
+            self._mark_due()
+        awaited = (each for each in self._instance.commands.by_id.values() if each.open and not self._instance.done)
+        added = _locate_unlogged(self._due) or _locate_unlogged(awaited)
+        return self._describe(added, f"would add {name_call(added)}") if added else None
+
+    def _describe(self, command: Command, change: str) -> Difference:
+        return Difference(change, self._arguments.get(command, {}), name_in(command.id), branch=command.branch)
+
+    def _locate_undo(self) -> Difference | None:
+        """Return an undo that would have been due, but that the old code didn't have."""
+        debts, outcome = self._instance.debts, self._instance.outcome
+        has_failed = isinstance(outcome, BaseException) and continuation_in(outcome) is None
+        for debt in debts.list_due(self._instance.commands.by_id.values(), DebtState.OWED):
+            if debt.undo and (has_failed or debt.step.is_of_failed_saga):
+                name = debt.undo.step.name
+                return Difference(f"would undo {name_call(debt.step)} with {name}", call=name)
+        return None
+
+    def _compare_end(self, end: Event) -> Difference | None:
+        if not self._instance.done:
+            return Difference("would still wait")
+        new, payload = self._describe_end(), end.payload.parse()
+        match end.kind:
+            case EventKind.EXECUTION_COMPLETED:
+                old = _describe_return(payload)
+            case EventKind.EXECUTION_FAILED:
+                old = Difference(f"would raise {payload['type']}", new.values)  # a message may have an address
+            case EventKind.EXECUTION_CONTINUED:
+                if self._next_start is None:
+                    return None if continuation_in(self._instance.outcome) else new
+                start = self._next_start.payload.parse()
+                old = _describe_continuation(start["workflow"], start["input"])
+            case _:
+                old = Difference(f"would raise {asyncio.CancelledError.__name__}", new.values)
+        return None if (new.change, dump_sorted(new.values)) == (old.change, dump_sorted(old.values)) else new
+
+    def _describe_end(self) -> Difference:
+        outcome = self._instance.outcome
+        if continuation := continuation_in(outcome):
+            return _describe_continuation(
+                continuation.workflow or self._head.workflow, RawJson(continuation.input).parse()
+            )
+        try:
+            if not isinstance(outcome, BaseException):
+                return _describe_return(self._instance.pack_result(outcome).json.parse())
+        except RAISED_BY_USERS as error:
+            outcome = error
+        return Difference(f"would raise {type(as_plain(outcome)).__name__}", {"message": str(outcome)})
+
+
+def name_call(command: Command) -> str:
+    """Return the kind and the name of a command, such as `step notify`."""
+    kind, name = command.request.TYPE, name_in(command.id)
+    return name if f"{name} ".startswith(f"{kind} ") else f"{kind} {name}"
+
+
+def _describe_return(result: Any) -> Difference:
+    return Difference("would return another result", {"result": result})
+
+
+def _describe_continuation(workflow: str, input: Any) -> Difference:
+    return Difference(f"would continue as {workflow} with another input", {"input": input})
+
+
+def _compare_undo(command: Command) -> Difference | None:
+    if not isinstance(undo := command.request, RunStep) or undo.undoes is None:
+        return None
+    if name_in(command.id) == f"undo {undo.step.name}":
+        return None
+    return Difference(f"would undo step {name_in(undo.undoes)} with {undo.step.name}", call=undo.step.name)
+
+
+def _locate_unlogged(commands: Iterable[Command]) -> Command | None:
+    return next((each for each in commands if not each.is_logged and each.wake_at is None), None)
+
+
+def _read_cause(cancel: Event) -> object:
+    payload = cancel.payload.parse()
+    return payload["by"], payload["reason"]
+
+
+def _blocks(park: Event) -> bool:
+    return any("operator" in wait for wait in park.payload.parse()["waits"])
