@@ -144,6 +144,25 @@ def test_loom_undo_begins_no_payment_that_has_only_waited_in_its_queue():
     assert play(order, script=script) == End("cancelled", ["charge a", "charge b", "refund b", "refund a"])
 
 
+def test_a_cancelled_rerun_begins_no_payment_that_has_only_waited_in_its_queue():
+    async def order(ctx):
+        await ctx.gather(*(pay.options(queue="bank")(card, 10) for card in "abcd"))
+
+    async def script(env):
+        bank = env.work(charge, queue="bank", concurrency=1)
+        await asyncio.sleep(15)
+        await env.client.terminate("w")
+        await asyncio.sleep(HOUR)
+        await env.stop(bank)
+        await env.client.rerun("w", keep=["charge"])
+        await asyncio.sleep(5)
+        await env.client.cancel("w")
+        await asyncio.sleep(MINUTE)
+        env.work(charge, queue="bank", concurrency=1)
+
+    assert play(order, script=script) == End("cancelled", ["charge a", "charge b", "refund b", "refund a"])
+
+
 @loom.workflow
 async def payment(ctx) -> str:
     return await charge()
@@ -243,6 +262,10 @@ MUTANTS = {
     "a queued step counts as begun": (
         (routed_steps, "list_unbegun", "withdrawn - others", "set()"),
         test_loom_undo_begins_no_payment_that_has_only_waited_in_its_queue,
+    ),
+    "a rerun's key counts as used": (
+        (Debts, "has_used_key", "not debt.has_unused_key", "True"),
+        test_a_cancelled_rerun_begins_no_payment_that_has_only_waited_in_its_queue,
     ),
     "a begun step counts as queued": (
         (routed_steps, "list_unbegun", "if is_unbegun else", "if True else"),

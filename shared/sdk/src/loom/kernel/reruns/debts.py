@@ -83,7 +83,7 @@ class Handover:
 
     `offered`: the keys that steps of the new run may take. `undone`: the steps that the operator says are reversed.
     `is_owner`: false for a fork that leaves the debts with its original. `chosen`: in an undo run, the steps to undo.
-    `unbegun`: in an undo run, the steps that have had no effect, although the book has them as begun.
+    `unbegun`: the steps that have had no effect, although the book has them as begun.
     """
 
     book: Book
@@ -118,7 +118,7 @@ class Handover:
         for step, debt in self.book.items():
             state = debt["state"]
             if step in self.unbegun:
-                yield debt | {"state": S.VOID}
+                yield from [debt | {"state": S.VOID}] if step in copied else ()
             elif self.chosen is not None:
                 yield _choose_for_undo(debt, is_chosen=step in self.chosen)
             elif step in copied:

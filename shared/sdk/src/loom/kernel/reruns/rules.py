@@ -245,6 +245,7 @@ def _make_plan(call: c.Rerun, old: Head, log: list[Entry], relatives: Relatives,
     children = {key: child for key, child in relatives.children.items() if key in begun or key not in started}
     undos = pair_undos(log, cut.seq)
     handled = {entry.command for entry in log if entry.is_handled}  # these stay undone
+    queued = routed_steps.list_unbegun(log, relatives.routed) - {entry.command for entry in selection.copied}
     shelving = Shelver(
         call=replace(call, guarded=True) if cut.is_for_undo else call,  # the operator hasn't named what lies between
         old=old,
@@ -256,13 +257,15 @@ def _make_plan(call: c.Rerun, old: Head, log: list[Entry], relatives: Relatives,
         undone=(list_undone(log, cut.seq) | undos.keys()) - handled | named,  # an undo's key derives from its step's
         undoing=set(undos.values()) - handled,
         settled={debt.get("key") for debt in settled.values()},
-        unbegun={debt.get("key") for debt in book.values() if debt["state"] == DebtState.WAITING},
+        unbegun={
+            debt.get("key") for step, debt in book.items() if debt["state"] == DebtState.WAITING or step in queued
+        },
         final={debt.get("key") for debt in book.values() if debt["state"] == DebtState.FINAL},
         is_owner=is_owner,
         routed=routed_steps.list_results(log, relatives.routed),
     ).sort()
     offered = {key for _, key in shelving.keys.values()} | {item.key for item in shelving.all}
-    debts = Handover(book=book, selection=selection, offered=offered, undone=named, is_owner=is_owner)
+    debts = Handover(book=book, selection=selection, offered=offered, undone=named, is_owner=is_owner, unbegun=queued)
     plan = _Plan(call, old, log, cut, selection, relatives, children, lost, shelving, debts)
     _check_selection(plan, set(results))
     return plan

@@ -55,6 +55,7 @@ class Debt:
     was_asked: bool = False  # a repeat has made an attempt
     is_due: bool = False  # an unwinding has begun to settle it
     is_inherited: bool = False  # from an earlier run, in which the same key may have had its effect
+    has_unused_key: bool = False  # from an earlier run, in which the step has only waited
 
     @property
     def is_of_child(self) -> bool:
@@ -144,6 +145,10 @@ class Debts:
         is_held = debt.step.demand is not None or (debt.step.retry_at or 0) > now
         is_known = debt in self._untried and (self._untried[debt] == owner or is_held)
         return (debt.waits or is_known) and not debt.step.is_spent
+
+    def has_used_key(self, debt: Debt) -> bool:
+        """Return whether an earlier run may have made an attempt with the step's key."""
+        return bool(debt.step.key) and (self.is_undo_run or not debt.has_unused_key)
 
     def is_too_old(self, debt: Debt, now: Instant) -> bool:
         """Return whether a repeat for the step's undo could have a second effect, and no operator has asked for it."""
@@ -319,6 +324,7 @@ class Debts:
         moved = [change["was"] for change in payload.get("debts", ()) if change["state"] == DebtState.MOVED]
         debt.is_inherited = any(was != DebtState.DISMISSED for was in moved)
         is_sure = self._rules.keeps_doubts and not debt.is_inherited and bool(moved or key not in self._unsure)
+        debt.has_unused_key = is_sure and not moved and "key" in payload
         if debt.is_of_child:
             debt.key = ""
         elif "key" not in payload or not self.is_logged or is_sure:

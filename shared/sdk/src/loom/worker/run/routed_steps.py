@@ -21,6 +21,7 @@ from loom.kernel.model.raw_json import encode
 from loom.kernel.model.replay_rules import ReplayFor
 from loom.kernel.model.routed_steps import PATCH, WORKFLOW_PREFIX, Route, is_withdrawn
 from loom.worker.commands.commands import Command, RunStep
+from loom.worker.commands.debts import Debts
 from loom.worker.commands.routed_calls import pack_call
 from loom.worker.event_log import event_factory
 from loom.worker.event_log.batches import split_children
@@ -207,7 +208,7 @@ class Router:
                 self._steps.close(command)
                 return False
             event = event_factory.step_failed_elsewhere(command, _describe_failure(status, form), now, is_bug=is_bug)
-            if command.id in self._instance.debts.by_step and _leaves_doubt(command, status, form):
+            if _leaves_doubt(command, self._instance.debts, status, form):
                 is_given_up = status == "cancelled" and not command.open
                 event = event_factory.step_interrupted(command, now) if is_given_up else event_factory.add_doubt(event)
             elif (self._instance.rules.keeps_debts and isinstance(form, dict) and form.get("in_doubt")) or (
@@ -241,13 +242,15 @@ class Router:
         return Packed(split_payload(stored)["outcome"], stored.types)
 
 
-def _leaves_doubt(step: Command, status: str, form: Any) -> bool:
+def _leaves_doubt(step: Command, debts: Debts, status: str, form: Any) -> bool:
     """Return whether a step with an undo may have had its effect, although its child hasn't completed."""
+    if step.id not in debts.by_step:
+        return False
     if not isinstance(form, dict):
         return True
     if status == "failed":
         return bool(form.get("in_doubt", True))
-    return not is_withdrawn(form) or bool(step.attempts or step.key)
+    return not is_withdrawn(form) or step.attempts > 0 or debts.has_used_key(debts.by_step[step.id])
 
 
 def _has_moved(step: RoutedStep) -> bool:
