@@ -8,7 +8,7 @@ FILE_LINES_MAX = 700
 FUNCTION_LINES_MAX = 100
 
 OVERSIZED = {
-    "services/event-store/src/loom_event_store/sqlite/writes.py::_apply_one": 113,
+    "services/event-store/src/loom_event_store/sqlite/writes.py::_apply_one": 107,
     "shared/conformance/src/loom_conformance/chains.py": 756,
     "shared/conformance/src/loom_conformance/children.py": 788,
     "shared/conformance/src/loom_conformance/ownership.py": 1375,
@@ -16,11 +16,11 @@ OVERSIZED = {
     "shared/sdk/src/loom/client/executions.py": 771,
     "shared/sdk/src/loom/kernel/explain/text.py::format_reason": 117,
     "shared/sdk/src/loom/kernel/explain/text.py::format_next": 109,
-    "shared/sdk/src/loom/stores/memory.py": 796,
+    "shared/sdk/src/loom/stores/memory.py": 783,
     "shared/sdk/src/loom/worker/context.py": 708,
     "shared/sdk/src/loom/worker/replay/instance.py": 947,
-    "tools/drills/fuzz/calls.py": 812,
-    "tools/drills/interleavings/offers.py": 778,
+    "tools/drills/fuzz/calls.py": 740,
+    "tools/drills/interleavings/offers.py": 773,
 }
 """The lines of files and functions that are older than the limits. Never add an entry or raise a number."""
 

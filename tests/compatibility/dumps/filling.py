@@ -107,6 +107,7 @@ async def _fill_newer_tables(harness: Harness) -> None:
     await spending.park(Demand(spending.budgets[0].id, Fraction(5), raises=False).wait)
     description = c.WorkflowDescription(workflow=WORKFLOW, code_version="0", description="Does nothing.")
     await store.ask(c.DescribeWorkflows(namespace=Namespace("dumped"), queue="q", items=(description,)))
+    await store.ask(c.SetRollout(namespace="dumped", queue="q", workflow="rolled", code_version="2", force=True))
     nightly = {"namespace": Namespace("dumped"), "name": "nightly"}
     start = c.StartIfAbsent(workflow=WORKFLOW, queue="q")
     await store.ask(c.SetSchedule(**nightly, timing=c.Timing(cron="0 3 * * *", zone="Europe/Berlin"), start=start))

@@ -33,6 +33,7 @@ COMPARED = (
     - {c.DescribeWorkflows, c.Heartbeat, c.SwitchFeature}
 )
 COMPARED -= {c.SetLimit, c.UnsetLimit, c.DeclareLimits, c.PauseQueue, c.ResumeQueue}  # see test_lanes.py
+COMPARED -= {c.SetRollout, c.RollBack, c.UnsetRollout, c.FollowRollout}  # they read polls; see the suite `rollouts`
 
 
 @pytest.mark.exhaustive(every=5)

@@ -10,6 +10,7 @@ from loom.kernel.failures import attention
 from loom.kernel.failures.attention import LOOKED_MAX
 from loom_conformance.failures import failure
 from loom_conformance.harness import WORKFLOW, Harness, mint_grant_secret
+from loom_conformance.rollouts import choose
 from loom_conformance.waits import message, operator, timer
 from loom_event_store.app import build_service
 from loom_event_store.settings import EventStoreSettings
@@ -162,3 +163,16 @@ async def test_a_workflow_shows_its_versions_rates_and_causes_as_text(shop):
         assert text in words(page)
     assert "<script>alert" not in listed + page + await read(http, "/console")
     await read(http, f"/console/workflow/{shop.namespace}", 400)
+
+
+async def test_a_workflow_shows_its_rollout_with_links_to_the_lists_of_each_version(shop):
+    """The name of a version is the user's."""
+    old, new = await shop.start_ended("EXECUTION_FAILED"), await shop.start(code_version=HOSTILE)
+    await choose(shop, HOSTILE)
+
+    page = await read(browse(shop), f"/console/workflow/{shop.namespace}?name={WORKFLOW}")
+    listed = await read(browse(shop), re.search(r'href="([^"]*%400)"', page)[1])
+
+    assert f"{HOSTILE}100%no worker11000no: gets starts00%000010yes" in words(page)
+    assert "<script>alert" not in page
+    assert (old.ref.execution_id in listed, new.ref.execution_id in listed) == (True, False)

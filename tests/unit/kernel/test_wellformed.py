@@ -98,6 +98,10 @@ CALLS = (
     c.DeclareLimits(
         namespace=SHOP, queue="q", workflows=("w",), limits=(c.DeclaredLimit(workflow="w", group="*", open=1),)
     ),
+    c.SetRollout(namespace=SHOP, queue="q", workflow="w", code_version="2", percent=10),
+    c.RollBack(namespace=SHOP, queue="q", workflow="w"),
+    c.UnsetRollout(namespace=SHOP, queue="q", workflow="w"),
+    c.FollowRollout(**SEEN),
     c.PauseQueue(namespace=SHOP, queue="q"),
     c.ResumeQueue(namespace=SHOP, queue="q"),
     c.SwitchFeature(name="redrives", on=True),

@@ -3,43 +3,27 @@
 from __future__ import annotations
 
 import hashlib
-from collections.abc import Awaitable, Callable
 from typing import Any
 
 from loom.client.http import timers as t
-from loom.ids import Instant, Namespace, Sequence
+from loom.ids import Instant, Sequence
 from loom.kernel import calls as c
 from loom.kernel.model.gates import FEATURES, REDRIVES
 from loom.kernel.model.raw_json import RawJson
 from loom.kernel.schedules.firing_plans import plan_firing
-from loom.retention import archives, erasures, policies, sweeps
-from loom.retention import paths as r
-from loom.retention.policies import OwnPolicy
 from loom.stores.timer_store import WAKE, ReadTimers, Redrive, Retire, Schedule, TimerKey
-from loom.wire.paths import BY_CALL, Path
 from loom_conformance.approvals import decide_call, start_asking
 from loom_conformance.debts import start_owing
 from loom_conformance.expiring import read_logs, select_completed
 from loom_conformance.harness import LEASE_MS, WORKFLOW, Execution, Harness, event, mint, mint_budget, mint_grant_secret
 from loom_conformance.requests import ID, start_asked, start_replied
 from loom_conformance.reruns import start_failed
+from loom_conformance.rollouts import address_rollout, choose
 from loom_conformance.waits import message
 from loom_servicekit.background.retries import poll
-
-Make = Callable[[Harness], Awaitable[Any]]
-
-MAKERS: dict[Path, Make] = {}
-
-
-def makes(path: Path | type[Any]) -> Callable[[Make], Make]:
-    """Register a function that makes a call of this path."""
-
-    def register(make: Make) -> Make:
-        MAKERS[path if isinstance(path, Path) else BY_CALL[path]] = make
-        return make
-
-    return register
-
+from tools.drills.fuzz import retention_calls  # noqa: F401 - adds its makers
+from tools.drills.fuzz.makers import MAKERS as MAKERS
+from tools.drills.fuzz.makers import makes
 
 # --- the event store: starting and owning -----------------------------------------------------------------------------
 
@@ -481,6 +465,36 @@ async def _describe_workflows(harness: Harness) -> c.DescribeWorkflows:
     return c.DescribeWorkflows(namespace=harness.namespace, queue=harness.queue, items=(item,))
 
 
+@makes(c.SetRollout)
+async def _set_rollout(harness: Harness) -> c.SetRollout:
+    await choose(harness, "1")
+    return c.SetRollout(**address_rollout(harness), code_version="2", percent=10, force=True)
+
+
+@makes(c.RollBack)
+async def _roll_back(harness: Harness) -> c.RollBack:
+    await harness.store.ask(await _set_rollout(harness))
+    return c.RollBack(**address_rollout(harness), force=True)
+
+
+@makes(c.UnsetRollout)
+async def _unset_rollout(harness: Harness) -> c.UnsetRollout:
+    return c.UnsetRollout(**address_rollout(harness))
+
+
+@makes(c.ReadRollout)
+async def _read_rollout(harness: Harness) -> c.ReadRollout:
+    await harness.store.ask(await _set_rollout(harness))
+    return c.ReadRollout(**address_rollout(harness))
+
+
+@makes(c.FollowRollout)
+async def _follow_rollout(harness: Harness) -> c.FollowRollout:
+    execution = await harness.start(code_version=None)
+    await choose(harness, "1")
+    return c.FollowRollout(**execution.seen)
+
+
 @makes(c.ListWorkers)
 async def _list_workers(harness: Harness) -> c.ListWorkers:
     await _list_workflows(harness)
@@ -724,89 +738,3 @@ async def _read_timers(harness: Harness) -> ReadTimers:
 async def _redrive(harness: Harness) -> Redrive:
     execution = await park_on_message(harness)
     return Redrive(execution=execution.ref, park_seq=execution.park_seq, wait_id="paid", attempt=1)
-
-
-# --- retention --------------------------------------------------------------------------------------------------------
-
-
-@makes(r.READ_POLICIES)
-async def _read_policies(harness: Harness) -> policies.ReadPolicies:
-    return policies.ReadPolicies()
-
-
-@makes(r.WRITE_POLICY)
-async def _write_policy(harness: Harness) -> policies.WritePolicy:
-    return policies.WritePolicy(namespace=Namespace("shop"), keep=OwnPolicy(completed="30d"))
-
-
-@makes(r.REMOVE_POLICY)
-async def _remove_policy(harness: Harness) -> policies.RemovePolicy:
-    return policies.RemovePolicy(namespace=Namespace("shop"))
-
-
-@makes(r.READ_NAMESPACE_POLICIES)
-async def _read_namespace_policies(harness: Harness) -> policies.ReadNamespacePolicies:
-    return policies.ReadNamespacePolicies(namespace=Namespace("shop"))
-
-
-@makes(r.WRITE_WORKFLOW_POLICY)
-async def _write_workflow_policy(harness: Harness) -> policies.WriteWorkflowPolicy:
-    keep = OwnPolicy(completed="3653d")
-    return policies.WriteWorkflowPolicy(namespace=Namespace("shop"), workflow="invoice", keep=keep, dry_run=True)
-
-
-@makes(r.WRITE_DEFAULT_POLICY)
-async def _write_default_policy(harness: Harness) -> policies.WriteDefaultPolicy:
-    return policies.WriteDefaultPolicy(keep=OwnPolicy(completed="7d"), dry_run=True)
-
-
-@makes(r.READ_KEEPING)
-async def _read_keeping(harness: Harness) -> policies.ReadKeeping:
-    return policies.ReadKeeping(**(await harness.start_ended()).at)
-
-
-@makes(r.ERASE)
-async def _erase(harness: Harness) -> erasures.Erase:
-    await harness.start_ended(subject="customer-18")
-    return erasures.Erase(namespace=harness.namespace, subject="customer-18", reason="ticket 4411")
-
-
-@makes(r.READ_ERASURE)
-async def _read_erasure(harness: Harness) -> erasures.ReadErasure:
-    receipt = await harness.store.ask(erasures.Erase(namespace=harness.namespace, subject="customer-19", dry_run=False))
-    return erasures.ReadErasure(namespace=harness.namespace, erasure_id=receipt.id)
-
-
-@makes(r.LIST_ERASURES)
-async def _list_erasures(harness: Harness) -> erasures.ListErasures:
-    return erasures.ListErasures(namespace=(await _read_erasure(harness)).namespace, limit=1)
-
-
-@makes(r.READ_SWEEPS)
-async def _read_sweeps(harness: Harness) -> sweeps.ReadSweeps:
-    return sweeps.ReadSweeps()
-
-
-@makes(r.SWEEP)
-async def _sweep(harness: Harness) -> sweeps.SweepNow:
-    return sweeps.SweepNow()
-
-
-@makes(r.READ_ARCHIVES)
-async def _read_archives(harness: Harness) -> archives.ReadArchives:
-    return archives.ReadArchives(**(await harness.start_ended()).at)
-
-
-@makes(r.READ_ARCHIVE)
-async def _read_archive(harness: Harness) -> archives.ReadArchive:
-    ended = await harness.start_ended()
-    await harness.store.ask(policies.WritePolicy(namespace=harness.namespace, keep=OwnPolicy(completed=0)))
-    await harness.pass_time(2)
-    await harness.store.ask(sweeps.SweepNow(dry_run=False))
-    await harness.store.ask(policies.RemovePolicy(namespace=harness.namespace))
-    return archives.ReadArchive(**ended.seen)
-
-
-@makes(r.CHECK_ARCHIVE)
-async def _check_archive(harness: Harness) -> archives.CheckArchive:
-    return archives.CheckArchive()

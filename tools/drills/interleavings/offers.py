@@ -56,6 +56,7 @@ UNCOMPARED = {
     "list_workflows": "has the times of polls, which are recorded beside the calls",
     "list_namespace_needs": "depends on polls, which are recorded beside the calls",
     "list_workers": "depends on polls, which are recorded beside the calls",
+    "read_rollout": "depends on polls, which are recorded beside the calls",
     "list_failures": "sorts new failures in a transaction of its own, and is partial if a rival leaves one unsorted",
 }
 """Reads that depend on more than a scenario's rows. Their responses aren't compared, those of the other call are."""
@@ -620,28 +621,18 @@ def resume_queue(scenario: Scenario) -> Iterator[Any]:
 
 
 @_offer
-def list_workers(scenario: Scenario) -> Iterator[Any]:
-    yield c.ListWorkers(namespace=scenario.namespace)
+def set_rollout(scenario: Scenario) -> Iterator[Any]:
+    for version, percent in (("2", 100), ("3", 100), ("2", 50)):
+        yield c.SetRollout(**_queue(scenario), workflow="w", code_version=version, percent=percent, force=True)
 
 
 @_offer
-def list_workflows(scenario: Scenario) -> Iterator[Any]:
-    yield c.ListWorkflows(namespace=scenario.namespace)
+def follow_rollout(scenario: Scenario) -> Iterator[Any]:
+    return (c.FollowRollout(**driver.seen) for driver in _everybody(scenario) if scenario.store.rows.rollouts)
 
 
-@_offer
-def list_namespace_needs(scenario: Scenario) -> Iterator[Any]:
-    yield c.ListNamespaceNeeds(namespace=scenario.namespace)
-
-
-@_offer
-def list_failures(scenario: Scenario) -> Iterator[Any]:
-    yield c.ListFailures(namespace=scenario.namespace)
-
-
-@_offer
-def list_failed(scenario: Scenario) -> Iterator[Any]:
-    yield c.ListFailed(namespace=scenario.namespace, cause="unknown")
+_OFFERS["roll_back"] = lambda scenario: iter([c.RollBack(**_queue(scenario), workflow="w", force=True)])
+_OFFERS["unset_rollout"] = lambda scenario: iter([c.UnsetRollout(**_queue(scenario), workflow="w")])
 
 
 @_offer
@@ -761,6 +752,10 @@ _offer_read_of_execution("read_audit")
 _offer_read_of_execution("list_transcripts")
 _offer_read_of_store("list_executions", namespace=Scenario)
 _offer_read_of_store("count_executions", namespace=Scenario)
+for _name in ("list_workers", "list_workflows", "list_namespace_needs", "list_failures"):
+    _offer_read_of_store(_name, namespace=Scenario)
+_offer_read_of_store("list_failed", namespace=Scenario, cause="unknown")
+_offer_read_of_store("read_rollout", namespace=Scenario, queue="default", workflow="w")
 _offer_read_of_store("list_namespaces")
 _offer_read_of_store("list_due", kind="satisfied", limit=1)
 _offer_read_of_store("list_needs")

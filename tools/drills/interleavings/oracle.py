@@ -232,6 +232,8 @@ def _targets_of(call: Any) -> frozenset[str]:
     """Return what the call addresses: executions, a leader lease or the fleet."""
     if isinstance(call, c.DescribeWorkflows):
         return frozenset({"the descriptions"})
+    if isinstance(call, c.SetRollout | c.RollBack | c.UnsetRollout):
+        return frozenset({"the rollouts"})
     if isinstance(call, c.OfSchedules):
         return frozenset({"the schedules"})
     items = [item.execution_id for item in (*getattr(call, "items", ()), *getattr(call, "credentials", ()))]

@@ -10,6 +10,7 @@ from tools.drills.interleavings.plays import Found
 
 READS = frozenset(call.name for call in calls_of_port() if call.reads)
 OF_QUEUES = frozenset({"set_limit", "unset_limit", "declare_limits", "pause_queue", "resume_queue"})
+OF_QUEUES |= {"set_rollout", "roll_back", "unset_rollout"}
 
 
 def why_never_blocked(pair: tuple[str, str], founds: Sequence[Found]) -> str | None:
@@ -20,7 +21,7 @@ def why_never_blocked(pair: tuple[str, str], founds: Sequence[Found]) -> str | N
     if {"accept_findings", "accept_row"} & set(pair):
         return "an acceptance locks no head"
     if sum(name in OF_QUEUES for name in pair) == 1:
-        return "a limit or a pause locks its queue and no head, and only claims of groups need that lock"
+        return "a limit, pause or rollout locks its queue and no head, and only claims of groups need that lock"
     if all(apart(found.meeting) for found in founds):
         if _is_of_no_execution(pair):
             return "a leader lease, the fleet and an execution share no row"

@@ -377,6 +377,15 @@ def paused_queue(scenario: Scenario) -> None:
     scenario.do(c.PauseQueue(namespace=scenario.namespace, queue="default"))
 
 
+def withdrawn_version(scenario: Scenario) -> None:
+    """Make another version current than that of a pending execution."""
+    pending_execution(scenario)
+    for version in "01":
+        scenario.do(
+            c.SetRollout(namespace=scenario.namespace, queue="default", workflow="w", code_version=version, force=True)
+        )
+
+
 SCENARIOS: tuple[Callable[[Scenario], None], ...] = (
     no_execution,
     two_running_executions,
@@ -410,6 +419,7 @@ SCENARIOS: tuple[Callable[[Scenario], None], ...] = (
     free_schedule,
     due_schedule,
     cancelling_schedule,
+    withdrawn_version,
 )
 
 

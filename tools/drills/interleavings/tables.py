@@ -32,6 +32,7 @@ from loom.kernel.store.change import (
     WriteLeaderLease,
     WriteMessage,
     WritePin,
+    WriteRollout,
     WriteSeenKey,
 )
 from loom.kernel.store.flow_control import QueueRef, WriteLimits, WriteQueue
@@ -65,6 +66,7 @@ class Tables:
     schedules: list[WriteSchedule] = field(default_factory=list)  # each with all its firings
     limits: list[tuple[QueueRef, GroupLimit]] = field(default_factory=list)
     pauses: list[QueueState] = field(default_factory=list)
+    rollouts: list[WriteRollout] = field(default_factory=list)
     seen_keys: list[SeenKey] = field(default_factory=list)
     past_messages: list[PastMessage] = field(default_factory=list)  # no scenario begins with any
     budgets: list[BudgetRow] = field(default_factory=list)  # one at most
@@ -93,6 +95,7 @@ def from_memory(memory: Rows) -> Tables:
         hints=hints,
         limits=[(place, limit) for place, limits in memory.limit_rows.items() for limit in limits],
         pauses=list(memory.paused_queues(100)),
+        rollouts=[WriteRollout(*key, rollout) for key, rollout in memory.rollouts.items()],
         approvals=approvals,
         budgets=list(memory.budget_rows.values()),
         reservations=list(memory.reservation_rows),
@@ -127,6 +130,7 @@ def writes_of(tables: Tables, first: int) -> list[Write]:
     writes += [WriteHint(of(head), envelope) for head, envelopes in tables.hints.items() for envelope in envelopes]
     writes += [WriteLimits(place, limit.group, (limit,), (), limit.set_at) for place, limit in tables.limits]
     writes += [WriteBudget(row, tuple(tables.reservations), (), tuple(tables.budget_waits)) for row in tables.budgets]
+    writes += tables.rollouts
     writes += map(WriteQueue, tables.pauses)
     writes += map(WriteSeenKey, tables.seen_keys)
     writes += [WriteLeaderLease(leader_lease) for leader_lease in tables.leader_leases]
@@ -136,6 +140,7 @@ def writes_of(tables: Tables, first: int) -> list[Write]:
 _BY_NAMESPACE: dict[str, Callable[[Any], object]] = {
     "past_messages": rows.past_message_from,
     "seen_keys": rows.seen_key_from,
+    "rollouts": lambda row: WriteRollout(row["namespace"], row["queue"], row["workflow"], rows.rollout_from(row)),
     "budgets": rows.budget_from,
     "reservations": rows.reservation_from,
     "budget_waits": lambda row: WaitRow(**row),
@@ -224,7 +229,7 @@ def to_canonical_text(namespace: str, tables: Tables, answers: Iterable[Any], *,
     )
     lines += sorted(f"{places[row.incarnation]} needs {row.amount} at {row.park_seq}" for row in tables.budget_waits)
     lines += map(repr, sorted(tables.seen_keys, key=lambda row: (_LABELLED.sub("", row.key), places[row.incarnation])))
-    lines += sorted(map(repr, (*tables.limits, *tables.pauses)))
+    lines += sorted(map(repr, (*tables.limits, *tables.pauses, *tables.rollouts)))
     lines += map(repr, sorted(tables.schedules, key=lambda each: each.schedule.name))
     text = _replace_names(namespace, "\n".join(lines))
     return _INSTANT.sub("when", text) if timeless else text

@@ -13,6 +13,7 @@ from tools.drills.simulation import programs as p
 from tools.drills.simulation import stories as s
 from tools.drills.simulation.errands import draw_errands
 from tools.drills.simulation.floods import draw_floods
+from tools.drills.simulation.rollouts import draw_rolls
 from tools.drills.simulation.upgrades import add_upgrade
 
 PARTS_MAX = 7  # after so many, a program gets no further blocks
@@ -108,6 +109,7 @@ class _Author:
             transactions=Random(f"transactions {self._seed}").random() < 0.12,
             errands=draw_errands(self._seed),
             floods=draw_floods(self._seed),
+            rolls=draw_rolls(self._seed),
             seed=self._seed,
         )
 

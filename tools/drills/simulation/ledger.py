@@ -27,6 +27,7 @@ E = TypeVar("E", bound="Entry")
 BY_OPERATOR = "operator"  # the type of the failure with which the operator ends a run
 ERRAND = "errand"  # the workflow of the customer, whom the operator leaves alone
 FLOOD = "flood"  # the same for the tenants that fill the workers
+ROLLED = "rolled"  # and for the workflow of rollouts
 _CHILD = re.compile(r"~c[a-z2-7]{26}")
 
 
@@ -335,7 +336,7 @@ class Ledger:
 
     def list_newest(self) -> list[Run]:
         """Return the newest run of each order and child, in the order of their starts."""
-        return [run for run in self.runs.values() if run.is_newest and run.head.workflow not in (ERRAND, FLOOD)]
+        return [run for run in self.runs.values() if run.is_newest and run.head.workflow not in (ERRAND, FLOOD, ROLLED)]
 
     def list_runs(self, execution_id: str) -> list[Run]:
         """Return the runs of one execution, oldest first."""

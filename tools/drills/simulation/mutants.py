@@ -17,6 +17,7 @@ from loom.kernel.explain import queries
 from loom.kernel.reruns import copies, failed_items, inbox, shelving, slots
 from loom.kernel.reruns import rules as reruns
 from loom.kernel.retention import rules as retention
+from loom.kernel.rollouts import moves
 from loom.kernel.rules import again, approvals, budgets, cancel_deadlines, messages, outcomes, rates, start
 from loom.kernel.schedules import firing_plans
 from loom.kernel.store.change import Change
@@ -200,6 +201,12 @@ MUTANTS = {
     ),
     "unawaited undo without its gate": Mutant(
         "unawaited_steps_finish", 248, patch_function("is_always_awaited", always_false, steps)
+    ),
+    "rollback that changes nothing": Mutant(
+        "starts_get_the_chosen_version", 46, patch_decision(c.RollBack, _write_nothing)
+    ),
+    "move of every execution": Mutant(
+        "one_version_completes_each_start", 64, patch_function("_why_stays", no_op, moves)
     ),
     "deletion that takes the outcome": Mutant(
         "retention_changes_nothing", 2784, patch_function("release_edges", _empty_all_edges, retention)

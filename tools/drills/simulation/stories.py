@@ -199,6 +199,16 @@ class Flood(Action):
 
 
 @dataclass(frozen=True)
+class Roll(Action):
+    """An act of `loom rollout`, and then some starts. No worker has version 3. `moves`: run `move` beside the starts."""
+
+    act: Literal["set", "back"] = "set"
+    version: Literal["1", "2", "3"] = "2"
+    percent: int = 100
+    moves: bool = False
+
+
+@dataclass(frozen=True)
 class Story:
     """The actions, and the Loom that they meet.
 
@@ -211,6 +221,7 @@ class Story:
     `transactions`: each step commits with a receipt, unless steps are routed.
     `errands`: the calls of a customer, beside the actions.
     `floods`: the jobs of other tenants, beside the actions. Workers then have few places.
+    `rolls`: the rollouts of another workflow, beside the actions.
     `bucket`: every coded value becomes an object.
     `budget`: the amount for each family, or 0 for no budgets. All families together have twice as much.
     `local`: workers take every child for short, so that children begin on their parent's worker.
@@ -230,6 +241,7 @@ class Story:
     transactions: bool = False
     errands: tuple[Errand, ...] = ()
     floods: tuple[Flood, ...] = ()
+    rolls: tuple[Roll, ...] = ()
     bucket: bool = False
     budget: int = 0
     local: bool = False

@@ -18,6 +18,7 @@ from tools.drills.simulation.ledger import Ledger
 from tools.drills.simulation.objects import store_all_apart
 from tools.drills.simulation.operator import Operator
 from tools.drills.simulation.reports import Reports, read_reports
+from tools.drills.simulation.rollouts import run_rolls
 from tools.drills.simulation.stories import Story
 from tools.drills.simulation.world import World, isolate
 
@@ -42,6 +43,7 @@ def play(story: Story) -> Trial:
         try:
             errands = world.spawn(run_errands(story.errands, world.client, ledger))
             floods = world.spawn(run_floods(story.floods, world.make_client(world.store), ledger))
+            rolls = world.spawn(run_rolls(story.rolls, world.client, world.timers, ledger))
             if story.budget:
                 world.spawn(raise_budgets(world.client, ledger))
             for action in story.actions:
@@ -49,6 +51,7 @@ def play(story: Story) -> Trial:
             await operator.finish()
             await errands
             await floods
+            await rolls
             await wait_for_errands(ledger)
             return await read_reports(world, ledger)
         finally:

@@ -43,6 +43,7 @@ from tools.drills.simulation.errands import errand
 from tools.drills.simulation.floods import PLACES, build_flood
 from tools.drills.simulation.ledger import Crashed, Ledger, read_time
 from tools.drills.simulation.objects import PADDING, FlakyBucket
+from tools.drills.simulation.rollouts import build_rolled
 from tools.drills.simulation.store import Link, WatchedStore, draw
 from tools.drills.simulation.stories import Erase, KillWorker, Story
 from tools.drills.simulation.tables import MemoryTables
@@ -74,6 +75,7 @@ class World:
         self.erasures = ErasureRequests(self.store, tables.erasures, tables.copies, None, reader, self._wake_retention)
         self._retentions: list[Service] = []
         self._floods = [build_flood(ledger)] if story.floods else []
+        self._rolled = [build_rolled(ledger, version) for version in "12" if story.rolls]
         self._deploys = 0
         self._processes = count()
         self._workers: list[tuple[loom.Worker, Link, asyncio.Task[None]]] = []
@@ -151,7 +153,7 @@ class World:
     def _build_worker(self, store: EventStore) -> loom.Worker:
         return loom.Worker(
             store,
-            [self.shop.build_workflow(self._deploys), *self.shop.list_routed(), errand, *self._floods],
+            [self.shop.build_workflow(self._deploys), *self.shop.list_routed(), errand, *self._floods, *self._rolled],
             ttl_ms=LEASE_MS,
             concurrency=PLACES if self._floods else 100,
             poll_wait_ms=SWEEP_MS,

@@ -79,7 +79,7 @@ class Minutely:
 
 
 @asynccontextmanager
-async def _minutely(harness: Harness, *, is_set: bool = True, **timing: Any) -> AsyncIterator[Minutely]:
+async def open_minutely(harness: Harness, *, is_set: bool = True, **timing: Any) -> AsyncIterator[Minutely]:
     """Yield a schedule, and delete it afterwards. Needs a clock that can be moved, and so no timers service."""
     await harness.turn_clock(0)
     schedule = Minutely(harness)
@@ -94,7 +94,7 @@ async def _minutely(harness: Harness, *, is_set: bool = True, **timing: Any) -> 
 @SUITE.case
 async def a_time_starts_the_workflow_with_its_input_and_options(harness: Harness) -> None:
     """The id has the time, the first event names the schedule, and the schedule advances."""
-    async with _minutely(harness, is_set=False) as it:
+    async with open_minutely(harness, is_set=False) as it:
         given = {"input": RawJson('[ 1.10,"\\u0000é"]'), "types": RawJson('["Decimal"]'), "timeout_ms": 5 * MINUTE_MS}
         it.start = replace(it.start, **given, subject="ada", group="acme", priority=3)  # type: ignore[arg-type]
         time = (await it.set()).next_at or Instant(0)
@@ -113,7 +113,7 @@ async def a_time_starts_the_workflow_with_its_input_and_options(harness: Harness
 @SUITE.case
 async def of_rival_firings_only_one_counts(harness: Harness) -> None:
     """I70: two replicas, a retry and a late call start one execution and record one firing."""
-    async with _minutely(harness, overlap="allow") as it:
+    async with open_minutely(harness, overlap="allow") as it:
         call = await it.plan()
 
         results = await run_concurrently(harness.store.ask(call) for _ in range(3))
@@ -125,7 +125,7 @@ async def of_rival_firings_only_one_counts(harness: Harness) -> None:
 @SUITE.case
 async def a_firing_from_before_a_change_does_nothing(harness: Harness) -> None:
     """I70: it doesn't count after a pause, nor for a new schedule with the same name and revision."""
-    async with _minutely(harness) as it:
+    async with open_minutely(harness) as it:
         call = await it.plan()
         await harness.store.ask(c.PauseSchedule(**it.at))
         check_equal((await harness.store.ask(call)).outcome, "outdated")
@@ -138,7 +138,7 @@ async def a_firing_from_before_a_change_does_nothing(harness: Harness) -> None:
 @SUITE.case
 async def a_time_fires_neither_early_nor_backwards(harness: Harness) -> None:
     """The store's clock decides whether a time has come, and `next_at` only advances."""
-    async with _minutely(harness) as it:
+    async with open_minutely(harness) as it:
         schedule = (await it.show()).schedule
         early = plan_firing(schedule, schedule.next_at or Instant(0))
         await check_refused(NotYet, harness.store.ask(early))
@@ -151,7 +151,7 @@ async def a_time_fires_neither_early_nor_backwards(harness: Harness) -> None:
 @SUITE.case
 async def times_are_skipped_while_the_last_chain_runs(harness: Harness) -> None:
     """A next link and a rerun count as the same execution. Three skips in a row need action."""
-    async with _minutely(harness) as it:
+    async with open_minutely(harness) as it:
         await it.fire()
         await it.fire()
         link = await (await it.claim_last()).continue_as_new()
@@ -172,7 +172,7 @@ async def times_are_skipped_while_the_last_chain_runs(harness: Harness) -> None:
 @SUITE.case
 async def a_time_waits_for_the_last_execution(harness: Harness) -> None:
     """With `wait` nothing is recorded until that has ended, and then the latest time starts."""
-    async with _minutely(harness, overlap="wait") as it:
+    async with open_minutely(harness, overlap="wait") as it:
         await it.fire()
         check_equal([await it.fire(), await it.fire()], ["held", "held"])
         shown = await it.show()
@@ -187,7 +187,7 @@ async def a_time_waits_for_the_last_execution(harness: Harness) -> None:
 @SUITE.case
 async def a_time_cancels_the_last_execution_and_starts_after_its_end(harness: Harness) -> None:
     """One that has never run ends at once. One that runs may clean up first."""
-    async with _minutely(harness, overlap="cancel") as it:
+    async with open_minutely(harness, overlap="cancel") as it:
         await it.fire()
         unbegun = await it.last()
         check_equal((await it.fire(), (await unbegun.head()).status), ("started", "cancelled"))
@@ -203,7 +203,7 @@ async def a_time_cancels_the_last_execution_and_starts_after_its_end(harness: Ha
 @SUITE.case
 async def missed_times_are_recorded_as_one_firing(harness: Harness) -> None:
     """By default only the latest of them starts."""
-    async with _minutely(harness) as it:
+    async with open_minutely(harness) as it:
         first = (await it.show()).upcoming[0]
 
         await it.fire(5)
@@ -216,7 +216,7 @@ async def missed_times_are_recorded_as_one_firing(harness: Harness) -> None:
 async def all_missed_times_start_one_after_the_other(harness: Harness) -> None:
     """With `all` a missed time waits for the one before. A time that comes afterwards skips or cancels."""
     for overlap, afterwards in (("skip", "skipped"), ("cancel", "started")):
-        async with _minutely(harness, catch_up="all", overlap=overlap) as it:
+        async with open_minutely(harness, catch_up="all", overlap=overlap) as it:
             check_equal([await it.fire(2), await it.fire(0)], ["started", "held"])
 
             await (await it.last()).terminate()
@@ -227,7 +227,7 @@ async def all_missed_times_start_one_after_the_other(harness: Harness) -> None:
 @SUITE.case
 async def missed_times_wait_for_an_execution_from_before_the_outage(harness: Harness) -> None:
     """With `all` and `skip`, only a time that comes while Loom runs is skipped."""
-    async with _minutely(harness, catch_up="all") as it:
+    async with open_minutely(harness, catch_up="all") as it:
         check_equal([await it.fire(), await it.fire(3)], ["started", "held"])
 
         for _ in range(3):
@@ -240,7 +240,7 @@ async def missed_times_wait_for_an_execution_from_before_the_outage(harness: Har
 @SUITE.case
 async def a_pause_outlasts_a_new_definition_and_drops_its_times(harness: Harness) -> None:
     """A paused schedule isn't due, and after the resume it continues with the first time in the future."""
-    async with _minutely(harness, catch_up="all") as it:
+    async with open_minutely(harness, catch_up="all") as it:
         await harness.store.ask(c.PauseSchedule(**it.at, reason="audit"))
         await harness.turn_clock(5 * MINUTE_MS)
         paused = await it.set(every_ms=2 * MINUTE_MS)
@@ -254,7 +254,7 @@ async def a_pause_outlasts_a_new_definition_and_drops_its_times(harness: Harness
 @SUITE.case
 async def a_due_time_survives_new_arguments_and_a_resume(harness: Harness) -> None:
     """Only other times begin from now. Setting the same definition again changes nothing."""
-    async with _minutely(harness) as it:
+    async with open_minutely(harness) as it:
         before = (await it.show()).schedule
         await harness.turn_clock(MINUTE_MS)
         check_equal(await it.set(), before)
@@ -269,7 +269,7 @@ async def a_due_time_survives_new_arguments_and_a_resume(harness: Harness) -> No
 @SUITE.case
 async def a_run_by_hand_respects_the_overlap_unless_it_is_forced(harness: Harness) -> None:
     """A retry starts nothing, and the schedule's own times see the execution."""
-    async with _minutely(harness) as it:
+    async with open_minutely(harness) as it:
         call = c.RunSchedule(**it.at, batch_id=mint())
         check_equal(await harness.store.ask(call), await harness.store.ask(call))
 
@@ -284,7 +284,7 @@ async def a_run_by_hand_respects_the_overlap_unless_it_is_forced(harness: Harnes
 async def times_overlap_neither_a_forced_run_nor_those_beside_it(harness: Harness) -> None:
     """Whichever of the three ends last."""
     for order in ((2, 1, 0), (0, 1, 2), (0, 2, 1)):
-        async with _minutely(harness) as it:
+        async with open_minutely(harness) as it:
             runs = []
             for _ in order:
                 await harness.store.ask(c.RunSchedule(**it.at, force=True))
@@ -300,7 +300,7 @@ async def times_overlap_neither_a_forced_run_nor_those_beside_it(harness: Harnes
 @SUITE.case
 async def a_time_cancels_a_forced_run_and_the_one_beside_it(harness: Harness) -> None:
     """It starts when both have ended."""
-    async with _minutely(harness, overlap="cancel") as it:
+    async with open_minutely(harness, overlap="cancel") as it:
         await it.fire()
         own = await it.last()
         await harness.store.ask(c.RunSchedule(**it.at, force=True))
@@ -313,7 +313,7 @@ async def a_time_cancels_a_forced_run_and_the_one_beside_it(harness: Harness) ->
 @SUITE.case
 async def every_run_of_a_fork_has_the_scheduled_time(harness: Harness) -> None:
     """Neither its id nor its head shows that a later run stems from a schedule."""
-    async with _minutely(harness) as it:
+    async with open_minutely(harness) as it:
         await it.fire()
         original = await it.last()
         await original.terminate()
@@ -330,7 +330,7 @@ async def every_run_of_a_fork_has_the_scheduled_time(harness: Harness) -> None:
 @SUITE.case
 async def a_backfill_leaves_out_times_that_have_started(harness: Harness) -> None:
     """That includes one whose execution was deleted. The others start one at a time, with a low priority."""
-    async with _minutely(harness) as it:
+    async with open_minutely(harness) as it:
         first = (await it.show()).upcoming[0]
         await it.fire()
         await (await it.last()).terminate()
@@ -353,7 +353,7 @@ async def a_backfill_leaves_out_times_that_have_started(harness: Harness) -> Non
 @SUITE.case
 async def a_backfill_needs_a_limited_period_in_the_past(harness: Harness) -> None:
     """A schedule has one backfill at a time, which can be stopped."""
-    async with _minutely(harness) as it:
+    async with open_minutely(harness) as it:
         first = (await it.show()).upcoming[0]
         await check_refused(Invalid, harness.store.ask(it.backfill_call(first, 5)))
         await check_refused(TooLarge, harness.store.ask(it.backfill_call(Instant(0), c.BACKFILL_MAX + 1)))
@@ -369,7 +369,7 @@ async def a_backfill_needs_a_limited_period_in_the_past(harness: Harness) -> Non
 @SUITE.case
 async def the_worker_that_started_last_declares_the_schedule(harness: Harness) -> None:
     """An older worker takes over once the newer one's declaration has expired. No declaration ends a pause."""
-    async with _minutely(harness, is_set=False) as it:
+    async with open_minutely(harness, is_set=False) as it:
         await it.declare(1, running_ms=MINUTE_MS)
         await harness.store.ask(c.PauseSchedule(**it.at))
         await it.declare(2)
@@ -392,7 +392,7 @@ async def _poll(harness: Harness, version: str) -> None:
 @SUITE.case
 async def a_worker_of_an_older_version_declares_nothing(harness: Harness) -> None:
     """That is so although it has started later. A version that is yet to poll counts as the newest."""
-    async with _minutely(harness, is_set=False) as it:
+    async with open_minutely(harness, is_set=False) as it:
         for number, version in enumerate("12", 1):
             await it.declare(number, version=version)
             await _poll(harness, version)
@@ -407,7 +407,7 @@ async def a_worker_of_an_older_version_declares_nothing(harness: Harness) -> Non
 @SUITE.case
 async def a_schedule_that_was_set_by_hand_overrules_declarations(harness: Harness) -> None:
     """A declared one needs action once nobody declares it, and stays."""
-    async with _minutely(harness, is_set=False) as it:
+    async with open_minutely(harness, is_set=False) as it:
         await it.declare(2)
         await it.fire(6)
         check_equal(getattr((await it.show()).trouble, "code", None), "schedule-undeclared")
@@ -430,7 +430,7 @@ async def a_schedule_keeps_its_large_input(harness: Harness) -> None:
         await harness.store.ask(c.Purge())
         return not isinstance(await attempt(harness.store.ask(c.ReadValue(**at))), NotFound)
 
-    async with _minutely(harness, is_set=False) as it:
+    async with open_minutely(harness, is_set=False) as it:
         it.start = replace(it.start, input=(await harness.store.ask(c.PutValue(**at, data=data))).payload)
         await it.set()
         await it.fire()
@@ -449,7 +449,7 @@ async def only_due_schedules_are_listed_for_firing(harness: Harness) -> None:
             each for each in (await harness.store.ask(c.ListDueSchedules(limit=1000))).items if each.name == it.name
         ]
 
-    async with _minutely(harness, is_set=False) as it:
+    async with open_minutely(harness, is_set=False) as it:
         it.start = replace(it.start, input=RawJson("[1]"))
         await it.set()
         check_equal(await list_own(), [])
@@ -487,7 +487,7 @@ async def schedules_are_listed_by_name_and_refused_if_they_cannot_work(harness: 
 @SUITE.case
 async def waiting_times_outlast_a_definition_that_has_them_too(harness: Harness) -> None:
     """So does a backfill. The zone UTC, another spelling and a zone with the same minutes change nothing for them."""
-    async with _minutely(harness, every_ms=None, cron="* * * * *", catch_up="all") as it:
+    async with open_minutely(harness, every_ms=None, cron="* * * * *", catch_up="all") as it:
         await harness.turn_clock(5 * MINUTE_MS)
         before = (await harness.store.ask(it.backfill_call(Instant(0), 3))).schedule
 
@@ -501,7 +501,7 @@ async def waiting_times_outlast_a_definition_that_has_them_too(harness: Harness)
 @SUITE.case
 async def waiting_times_are_missed_after_other_times_or_a_pause(harness: Harness) -> None:
     """No time that has come vanishes without a firing, and neither does one of a backfill."""
-    async with _minutely(harness, catch_up="all") as it:
+    async with open_minutely(harness, catch_up="all") as it:
         first = (await it.show()).upcoming[0]
         await harness.turn_clock(5 * MINUTE_MS)
         await harness.store.ask(it.backfill_call(Instant(0), 3))
@@ -526,7 +526,7 @@ async def _claim_all(harness: Harness) -> list[ExecutionId]:
 @SUITE.case
 async def an_own_time_goes_before_a_backfill_that_has_no_worker(harness: Harness) -> None:
     """No worker gets the backfill's execution until that of the time has ended, so they don't overlap."""
-    async with _minutely(harness) as it:
+    async with open_minutely(harness) as it:
         await harness.store.ask(it.backfill_call(Instant(0), 1))
         check_equal([await it.fire(0), await it.fire(), await it.fire(0)], ["started", "started", "held"])
         own = await it.last()
@@ -543,7 +543,7 @@ async def an_own_time_goes_before_a_backfill_that_has_no_worker(harness: Harness
 @SUITE.case
 async def a_deleted_schedule_frees_the_execution_that_has_yielded(harness: Harness) -> None:
     """Nobody else would."""
-    async with _minutely(harness) as it:
+    async with open_minutely(harness) as it:
         await harness.store.ask(it.backfill_call(Instant(0), 1))
         check_equal([await it.fire(0), await it.fire()], ["started", "started"])
 
@@ -554,7 +554,7 @@ async def a_deleted_schedule_frees_the_execution_that_has_yielded(harness: Harne
 async def a_backfill_that_has_begun_gets_the_priority_of_a_waiting_time(harness: Harness) -> None:
     """Otherwise a busy queue would starve it after its next wait, and the schedule with it."""
     for priority in (50, None):
-        async with _minutely(harness, is_set=False) as it:
+        async with open_minutely(harness, is_set=False) as it:
             it.start = replace(it.start, priority=priority)
             await it.set()
             await harness.store.ask(it.backfill_call(Instant(0), 1))
@@ -572,7 +572,7 @@ async def a_backfill_that_has_begun_gets_the_priority_of_a_waiting_time(harness:
 @SUITE.case
 async def a_time_without_a_worker_is_dropped_after_its_limit(harness: Harness) -> None:
     """The next time drops it, or else its worker may. One that has begun in time goes on."""
-    async with _minutely(harness, start_within_ms=90_000) as it:
+    async with open_minutely(harness, start_within_ms=90_000) as it:
         await it.fire()
         waiting = await it.last()
         check_equal((await it.fire(2), (await waiting.head()).status), ("started", "cancelled"))
@@ -592,7 +592,7 @@ async def a_time_without_a_worker_is_dropped_after_its_limit(harness: Harness) -
 @SUITE.case
 async def a_time_that_is_past_its_limit_is_missed(harness: Harness) -> None:
     """A backfill has no limit."""
-    async with _minutely(harness, start_within_ms=MINUTE_MS, catch_up="all", overlap="allow") as it:
+    async with open_minutely(harness, start_within_ms=MINUTE_MS, catch_up="all", overlap="allow") as it:
         check_equal([await it.fire(3), await it.fire(0), await it.fire(0)], ["missed", "missed", "started"])
 
         await harness.store.ask(it.backfill_call((await it.firings())[0].time, 1))
@@ -604,7 +604,7 @@ async def a_time_that_is_past_its_limit_is_missed(harness: Harness) -> None:
 @SUITE.case
 async def a_limit_and_a_zone_wait_for_their_gate(harness: Harness) -> None:
     """An older store would erase the limit, and an older worker ignore it and the zone."""
-    async with _minutely(harness, every_ms=None, cron="* * * * *", zone="Europe/Berlin", overlap="allow") as it:
+    async with open_minutely(harness, every_ms=None, cron="* * * * *", zone="Europe/Berlin", overlap="allow") as it:
         await check_refused(Invalid, it.set(start_within_ms=0))
         async with harness.gate_off(REPLAY_7):
             await check_refused(FleetBehind, it.set(start_within_ms=MINUTE_MS))
@@ -619,7 +619,7 @@ async def a_limit_and_a_zone_wait_for_their_gate(harness: Harness) -> None:
 @SUITE.case
 async def the_zone_of_the_store_decides_the_next_time(harness: Harness) -> None:
     """A timers service with other rules would have the same day fire again an hour later."""
-    async with _minutely(harness, every_ms=None, cron="5 19 * * *", zone="Asia/Tokyo") as it:
+    async with open_minutely(harness, every_ms=None, cron="5 19 * * *", zone="Asia/Tokyo") as it:
         shown = await it.show()
         call = await it.plan((shown.upcoming[0] - shown.now) // MINUTE_MS + 1)
 

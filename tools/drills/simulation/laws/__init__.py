@@ -13,6 +13,7 @@ from tools.drills.simulation.laws import (
     limits,
     progress,
     reruns,
+    rollouts,
     successors,
     twins,
     upgrades,
@@ -24,7 +25,20 @@ Law = Callable[[Trial], Iterator[str]]
 
 LAWS: dict[str, Law] = {
     law.__name__: law
-    for module in (effects, reruns, cleanups, inputs, limits, progress, floods, successors, erasure, upgrades, twins)
+    for module in (
+        effects,
+        reruns,
+        cleanups,
+        inputs,
+        limits,
+        progress,
+        floods,
+        successors,
+        erasure,
+        upgrades,
+        rollouts,
+        twins,
+    )
     for law in module.LAWS
 }
 

@@ -42,6 +42,7 @@ STATUS = Parameter(
     _parse_status,
 )
 WORKFLOW = _filter("workflow", "List only executions of the workflow with this name.")
+VERSION = _filter("code_version", "List only executions with this version. Pages may then be short or empty.")
 ID_PREFIX = _filter("id_prefix", "List only executions whose id begins with this text.")
 TAG = tag("List only executions with this tag. If you repeat it, they must have all.")
 CURSOR = _filter("cursor", "The `cursor` of the last response, to get the next page.")
@@ -60,6 +61,7 @@ async def list_executions_briefly(backend: Backend, request: ClientRequest) -> d
         namespace=request.namespace,
         statuses=None if status is None else (STORED[status],),
         workflow=request.get(WORKFLOW),
+        code_version=request.get(VERSION),
         id_prefix=request.get(ID_PREFIX),
         tags=request.get_all(TAG),
         cursor=request.get(CURSOR),
@@ -117,6 +119,6 @@ LIST = Operation(
     act=list_executions_briefly,
     summary="List executions in short form",
     description="List executions, newest first, with five members each.",
-    parameters=(STATUS, WORKFLOW, ID_PREFIX, TAG, CURSOR, LIMIT),
+    parameters=(STATUS, WORKFLOW, VERSION, ID_PREFIX, TAG, CURSOR, LIMIT),
     responses={200: ("A page", refer_to("ShortList"))},
 )

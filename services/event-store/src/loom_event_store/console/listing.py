@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import asdict, dataclass, fields, replace
 
-from loom.client.lists import read_page
+from loom.client.lists import read_page, split_workflow
 from loom.errors import Invalid
 from loom.ids import ExecutionId, Instant, Namespace
 from loom.kernel import calls as c
@@ -98,7 +98,7 @@ async def _make_call(store: EventStore, namespace: Namespace, asked: Filter, now
         namespace=namespace,
         statuses=None if asked.scope == "all" and not asked.status else statuses,
         blocked=asked.status == "blocked",
-        workflow=asked.workflow or None,
+        **split_workflow(asked.workflow or None),
         group=asked.group or None,
         tags=(asked.tag,) if asked.tag else (),
         id_prefix=asked.prefix or None,

@@ -19,6 +19,7 @@ from loom_event_store.console import charts
 from loom_event_store.console.attention import show_failures
 from loom_event_store.console.buttons import Buttons
 from loom_event_store.console.links import WORKFLOWS, listing_of, queue_of, section_of, workflow_of
+from loom_event_store.console.rollouts import show_rollout
 from loom_event_store.console.visit import Visit
 from loom_event_store.console.workers import drop_gone, is_polling, judge, read_workers, show_best
 from loom_event_store.storage.stats import DAY, Tally
@@ -35,7 +36,7 @@ from loom_servicekit.pages.parts import (
 )
 
 VERSIONS_MAX, CAUSES_MAX = 1_000, 100  # that a page reads
-VERSIONS_SHOWN, WORKERS_NAMED = 20, 3
+VERSIONS_SHOWN, ROLLOUTS_SHOWN, WORKERS_NAMED = 20, 5, 3
 SUMMARY_CHARS_MAX, OWNER_CHARS_MAX = 120, 60
 
 _ALL_VERSIONS = ("There are more than this page shows. ", code["loom workflows"], " prints all.")
@@ -79,11 +80,13 @@ async def make_workflow(visit: Visit) -> Page:
         a(".button", href=listing_of(visit.namespace, workflow=name, scope="all"))["Executions"],
         Buttons(visit.request).to_start(visit.namespace, name, newest.queue if newest else None),
     )
+    queues = list(dict.fromkeys(item.queue for item in known.items))
     trail = [a(href=section_of(WORKFLOWS, visit.namespace))["Workflows"]]
     badge = await _show_workers(visit, known.items, await read_workers(visit))
     main = (
         show_header(name, trail=trail, badge=badge, about=summary, actions=actions),
         rest and show_card(None, div(".docstring")[rest], id="docstring"),
+        [await show_rollout(visit, name, queue) for queue in queues[:ROLLOUTS_SHOWN]],
         await _show_charts(visit, name, known.now),
         _show_causes(visit, failures),
         await _show_versions(visit, known),
@@ -174,9 +177,10 @@ async def _show_versions(visit: Visit, known: c.Workflows) -> Element:
     if not known.items:
         return show_card("Versions", p(".quiet")["No worker has polled for this workflow."], _show_run(visit))
     firsts = {item.queue: item for item in reversed(known.items)}
+    starting = [item for item in known.items if item.percent or item is firsts[item.queue]]
     rows = [
         tr[
-            td(".nowrap")[item.code_version, " ", item is firsts[item.queue] and span(".tag")["gets new starts"]],
+            td(".nowrap")[item.code_version, " ", item in starting and span(".tag")["gets new starts"]],
             td[a(href=queue_of(visit.namespace, item.queue))[item.queue]],
             td[await _name_workers(visit, item)],
             td["long ago" if item.polled_at is None else show_time(item.polled_at, known.now)],

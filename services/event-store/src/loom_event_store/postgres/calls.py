@@ -34,7 +34,7 @@ from loom.kernel.rules.children import describe_parent, encode_child_started
 from loom.kernel.rules.local_children import describe_claim
 from loom.kernel.rules.resume import build_claimed
 from loom.kernel.rules.sizes import size_of
-from loom.kernel.rules.start import encode_trace_length
+from loom.kernel.rules.start import encode_by_name, encode_trace_length
 from loom.kernel.rules.tags import encode_tags
 from loom.kernel.store.digests import child_id, digest_of, digest_of_input, grant_hash
 from loom.tracing import current, current_length
@@ -154,7 +154,7 @@ def prepare_start(
         return None
     described = {"workflow": call.workflow, "code_version": code_version, "queue": call.queue}
     incarnation = incarnations.take()
-    given = {"input": call.input, "parent": None, "cancel": False}
+    given = {"input": call.input, "parent": None, "cancel": False, **encode_by_name(call, call.queue)}
     made = _make(
         "make_starts",
         call,

@@ -13,7 +13,7 @@ from loom import acting, metrics
 from loom.errors import Busy
 from loom.kernel import calls as c
 from loom.kernel.model.store_limits import Limits
-from loom.kernel.rules.start import VERSION_SEEN_MS
+from loom.kernel.rules.start import VERSION_SEEN_MS, choose_version
 from loom_event_store.polls.waiting_claims import WaitingClaims
 from loom_event_store.postgres.appends import prepare_append
 from loom_event_store.postgres.batches import Batches
@@ -21,7 +21,7 @@ from loom_event_store.postgres.calls import FunctionCall, awaits_messages, prepa
 from loom_event_store.postgres.hand_overs import make_and_hand_over
 from loom_event_store.postgres.statements import Statements
 from loom_event_store.postgres.tx_context import Incarnations
-from loom_event_store.storage.rows import Row
+from loom_event_store.storage.rows import Row, rollout_from
 from loom_servicekit.database.postgres import Connection, Database
 from loom_servicekit.database.tables import Elsewhere
 
@@ -66,13 +66,14 @@ class FrequentCalls:
         return prepared.read(row)
 
     async def _choose_version(self, call: c.Start) -> str:
-        """Return the newest version of the workflow's workers, or 0."""
+        """Return the version for a start by name."""
 
         async def work(connection: Connection) -> str:
             at = Statements(connection)
             since = await at.number("instant") - VERSION_SEEN_MS
             place = {"namespace": call.namespace, "queue": call.queue, "workflow": call.workflow}
-            return await at.first("newest_version", lambda row: str(row["code_version"]), **place, since=since) or "0"
+            (rollout,) = await at.all("rollout", rollout_from, **place, since=since)
+            return choose_version(rollout, call.execution_id)
 
         return await self._database.run(work)
 

@@ -122,6 +122,8 @@ def locks_of(call: Any) -> Locks:
             return Locks(frozenset(), schedules=(f"{call.namespace}/{call.name}",))
         case c.SetLimit() | c.UnsetLimit() | c.DeclareLimits() | c.PauseQueue() | c.ResumeQueue():
             return Locks(frozenset())  # the decision locks its queue
+        case c.SetRollout() | c.RollBack() | c.UnsetRollout():
+            return Locks(frozenset())  # so do these
         case c.SetBudget():
             return Locks(frozenset(), call=call)
         case c.DeleteEnded() | c.Postpone():

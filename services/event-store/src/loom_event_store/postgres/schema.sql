@@ -703,6 +703,19 @@ CREATE TABLE event_store.descriptions (
     PRIMARY KEY (namespace, queue, workflow, code_version)
 );
 
+CREATE TABLE event_store.rollouts (
+    namespace text COLLATE "C" NOT NULL,
+    queue     text COLLATE "C" NOT NULL,
+    workflow  text COLLATE "C" NOT NULL,
+    "current" text COLLATE "C" NOT NULL,
+    candidate text COLLATE "C",
+    percent   integer NOT NULL,
+    previous  text COLLATE "C",
+    chosen_at bigint NOT NULL,
+    chosen_by text,
+    PRIMARY KEY (namespace, queue, workflow)
+);
+
 CREATE TABLE event_store.rates (
     namespace   text COLLATE "C" NOT NULL,
     rate        text COLLATE "C" NOT NULL,

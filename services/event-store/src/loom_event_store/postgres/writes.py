@@ -99,6 +99,8 @@ def _encode_write(write: JsonWrite) -> _Form:
             return _row("tombstones", {"heads": [head.row_id for head in heads], "deletion": heads[0].deletion})
         case k.WriteDescription(namespace=namespace, queue=queue, item=item):
             return _row("description", {"namespace": namespace, "queue": queue, **rows.plain_row(item)})
+        case k.WriteRollout():
+            return _row("rollout", rows.rollout_row(write))
         case k.WriteRate(row=rate):
             return _row("rate", rows.rate_row(rate))
         case k.ForgetRates():

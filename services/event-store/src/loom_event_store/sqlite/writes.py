@@ -9,6 +9,7 @@ from typing import assert_never, cast
 from loom.kernel.audit.rows import AuditRow, WriteAudit, WriteRepair
 from loom.kernel.decide import AnyWrite
 from loom.kernel.erasure.rows import RemoveValues
+from loom.kernel.model.heads import Head
 from loom.kernel.model.pins import AUDIT_OWNER
 from loom.kernel.schedules.rows import RemoveSchedule, WriteSchedule
 from loom.kernel.store import change as k
@@ -30,15 +31,7 @@ def apply(statements: Statements, writes: Iterable[k.Write]) -> None:
 def _apply_one(statements: Statements, write: AnyWrite) -> None:
     match write:
         case k.WriteHead(head=head):
-            row = rows.head_row(head)
-            if is_laned(head):
-                before = statements.first("head_of", rows.head_from, incarnation=head.incarnation)
-                apply(statements, note_head(SqliteLanes(statements), before, head, statements.now))
-            if not statements.run("move_head", **row):
-                statements.run("write_head", **row)
-            if head.ended:
-                statements.run("orphan_edges", head=head.row_id, incarnation=head.incarnation)
-                statements.run("close_approvals", head=head.row_id, at=head.ended_at)
+            _write_head(statements, head)
         case k.WriteEvents(head=head, events=events):
             for event in events:
                 statements.run("write_event", **rows.event_row(head, event))
@@ -115,6 +108,8 @@ def _apply_one(statements: Statements, write: AnyWrite) -> None:
                 apply(statements, (k.WriteHead(head), k.RemoveRows(head.row_id, head.ref, head.status_at)))
         case k.WriteDescription(namespace=namespace, queue=queue, item=item):
             statements.run("write_description", namespace=namespace, queue=queue, **rows.plain_row(item))
+        case k.WriteRollout():
+            statements.run("write_rollout" if write.rollout else "remove_rollout", **rows.rollout_row(write))
         case k.WriteRate(row=rate):
             statements.run("write_rate", **rows.rate_row(rate))
         case k.ForgetRates():
@@ -162,6 +157,18 @@ def _write_budget(statements: Statements, write: WriteBudget) -> None:
         statements.run("remove_budget_waits", **row)
     for row in map(rows.plain_row, write.waits):
         statements.run("write_budget_wait", **row)
+
+
+def _write_head(statements: Statements, head: Head) -> None:
+    row = rows.head_row(head)
+    if is_laned(head):
+        before = statements.first("head_of", rows.head_from, incarnation=head.incarnation)
+        apply(statements, note_head(SqliteLanes(statements), before, head, statements.now))
+    if not statements.run("move_head", **row):
+        statements.run("write_head", **row)
+    if head.ended:
+        statements.run("orphan_edges", head=head.row_id, incarnation=head.incarnation)
+        statements.run("close_approvals", head=head.row_id, at=head.ended_at)
 
 
 def _pass_on_messages(statements: Statements, write: k.MoveMessages | k.LeaveMessages) -> None:

@@ -23,7 +23,7 @@ from loom.kernel.model.raw_json import RawJson, encode
 from loom.kernel.model.records import Meta, StepReport, Transcript
 from loom.kernel.model.tallies import Tally, read_tally, write_tally
 from loom.kernel.store.budgets import BudgetRow, ReservationRow
-from loom.kernel.store.change import RememberMessages, WriteHint
+from loom.kernel.store.change import RememberMessages, WriteHint, WriteRollout
 from loom.kernel.store.rates import RateRow
 from loom.kernel.store.seen_keys import PastMessage, SeenKey
 
@@ -340,6 +340,17 @@ def names_in(column: str | list[str]) -> tuple[str, ...]:
 def plain_row(instance: Any) -> Parameters:
     """Return the columns of a dataclass whose fields have the same names."""
     return {name: getattr(instance, name) for name in _columns(type(instance))}
+
+
+def rollout_from(row: Row) -> c.Rollout:
+    """Read a row of `rollouts`."""
+    return c.Rollout(**{name: row[name] for name in _columns(c.Rollout)})
+
+
+def rollout_row(write: WriteRollout) -> Parameters:
+    """Return the columns of a row of `rollouts`, or only the key of the row to remove."""
+    key = {"namespace": write.namespace, "queue": write.queue, "workflow": write.workflow}
+    return key if write.rollout is None else key | plain_row(write.rollout)
 
 
 def rate_row(rate: RateRow) -> Parameters:

@@ -18,6 +18,7 @@ from loom.kernel.model.parks import Edge, children_of
 from loom.kernel.model.pins import Ties
 from loom.kernel.model.raw_json import RawJson
 from loom.kernel.model.records import Meta, StepReport, Transcript
+from loom.kernel.rollouts.rows import VersionCount
 from loom.kernel.rules.lists import choose_index
 from loom.kernel.store.change import ForgetTombstones, ForgetValues
 from loom.kernel.store.rates import RateRow
@@ -396,9 +397,18 @@ class SqlView(SqlBudgetView, SqlFlowControlView, SqlFailureView, SqlErasureView)
         at = {"namespace": head.namespace, "queue": head.queue}
         return self._all("known_workflows", lambda row: row["workflow"], **at, since=since)
 
-    def newest_version(self, namespace: Namespace, queue: str, workflow: str, since: Instant) -> str | None:
+    def rollout(self, namespace: Namespace, queue: str, workflow: str, since: Instant) -> c.Rollout:
         wanted = {"namespace": namespace, "queue": queue, "workflow": workflow}
-        return self._first("newest_version", lambda row: str(row["code_version"]), **wanted, since=since)
+        return self._all("rollout", rows.rollout_from, **wanted, since=since)[0]
+
+    def version_counts(self, call: c.ReadRollout, status: Status, limit: int) -> tuple[VersionCount, ...]:
+        return self._all("version_counts", _version_count_from, **rows.plain_row(call), status=str(status), limit=limit)
+
+    def indebted_versions(self, call: c.ReadRollout) -> tuple[str, ...]:
+        return self._all("indebted_versions", lambda row: row[0], **rows.plain_row(call))
+
+    def scheduled_versions(self, call: c.ReadRollout) -> tuple[str, ...]:
+        return self._all("scheduled_versions", lambda row: row[0], **rows.plain_row(call))
 
     def workflows(self, call: c.ListWorkflows, since: Instant, skipped: int, limit: int) -> tuple[c.KnownWorkflow, ...]:
         wanted = {"queue": call.queue, "workflow": call.workflow, "code_version": call.code_version, "since": since}
@@ -418,10 +428,14 @@ class SqlView(SqlBudgetView, SqlFlowControlView, SqlFailureView, SqlErasureView)
 
 def _workflow_from(row: Row) -> c.KnownWorkflow:
     members: dict[str, Any] = {
-        name: row[name] for name in ("workflow", "code_version", "queue", "polled_at", "description")
+        name: row[name] for name in ("workflow", "code_version", "queue", "polled_at", "description", "percent")
     }
     members |= {name: RawJson(row[name]) for name in ("input_schema", "result_schema") if row[name] is not None}
     return c.KnownWorkflow(**members)
+
+
+def _version_count_from(row: Row) -> VersionCount:
+    return VersionCount(row[0], row[1], row[2], row[3])
 
 
 def _worker_from(row: Row) -> c.KnownWorker:

@@ -9,7 +9,7 @@ from itertools import zip_longest
 from typing import Any
 
 from loom import ids
-from loom.client.lists import STORED, read_page
+from loom.client.lists import STORED, read_page, split_workflow
 from loom.kernel import calls as c
 from loom.kernel.model.heads import Head
 from loom.kernel.model.records import Meta
@@ -39,7 +39,7 @@ def declare_filters(parser: ArgumentParser, names: Collection[str]) -> None:
     parser.add_argument(
         "--status", action="append", choices=tuple(names), metavar="STATUS", help=f"{', '.join(names)}; repeatable"
     )
-    parser.add_argument("--workflow", help="only executions of this workflow")
+    parser.add_argument("--workflow", help="only executions of this workflow: name or name@version")
     parser.add_argument("--prefix", help="only IDs that start with this text")
     parser.add_argument("--tag", action="append", help="only executions with this tag; repeatable")
     parser.add_argument("--group", help="only executions of this group")
@@ -80,7 +80,7 @@ async def _read_heads(store: EventStore, args: Namespace) -> tuple[list[tuple[He
 
 async def read_filters(store: EventStore, args: Namespace) -> dict[str, Any]:
     """Return the members of ListExecutions for the filters, without `statuses`, and the `cause`."""
-    filters = {"workflow": args.workflow, "id_prefix": args.prefix, "tags": tuple(args.tag or ())}
+    filters = {**split_workflow(args.workflow), "id_prefix": args.prefix, "tags": tuple(args.tag or ())}
     for member, text in (("started_since", args.since), ("started_before", args.until)):
         if text is not None:
             filters[member] = read_moment(text, ids.Instant((await store.ask(c.ReadStore())).now or 0))

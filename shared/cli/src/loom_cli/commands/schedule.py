@@ -38,7 +38,7 @@ def _declare_name(parser: ArgumentParser) -> None:
 def _declare_set(parser: ArgumentParser) -> None:
     add = parser.add_argument
     _declare_name(parser)
-    add("workflow", metavar="WORKFLOW", help="name or name@version (default: the newest version)")
+    add("workflow", metavar="WORKFLOW", help="name or name@version (default: the current version)")
     declare_input(parser)
     add("--cron", metavar="EXPR", help="cron expression, such as '0 6 * * MON-FRI'")
     add("--zone", type=filled_text, help="time zone of --cron, such as Europe/Berlin (default: UTC)")

@@ -32,7 +32,7 @@ from loom_cli.loading.targets import declare_codec, load_codec
 
 
 def _declare(parser: ArgumentParser) -> None:
-    parser.add_argument("workflow", metavar="WORKFLOW", help="name or name@version (default: the newest version)")
+    parser.add_argument("workflow", metavar="WORKFLOW", help="name or name@version (default: the current version)")
     declare_input(parser)
     parser.add_argument("--id", type=filled_text, help="execution ID (default: workflow name and a random suffix)")
     parser.add_argument("--queue", default="default", help="queue of the execution's workers (default: default)")

@@ -22,7 +22,7 @@ from loom.client.event_logs import await_end, read_between
 from loom.client.event_store import HttpEventStore
 from loom.client.flow_control import QueueMethods
 from loom.client.following import Follower, StepUpdate
-from loom.client.lists import list_heads, locate_moment, read_statuses
+from loom.client.lists import list_heads, locate_moment, read_statuses, split_workflow
 from loom.client.once import add_verdict
 from loom.client.outages import PatientStore
 from loom.client.outgoing import Outgoing
@@ -623,7 +623,7 @@ class Client(ScheduleMethods, QueueMethods, BudgetMethods, DebtMethods, ErasureM
 
         `since` and `until` limit the time of the start. Pass a datetime with a time zone, or a timedelta that counts
         back from now. `roots` leaves out children, and `parent` lists only the children that the run with this id has
-        started. `cause` is the id of a group of failures.
+        started. `cause` is the id of a group of failures. `workflow` is a name, or `name@version`.
 
         `statuses` accepts the values of `Status`, and raises ValueError for `blocked` and `runnable`. To find blocked
         executions, pass `statuses=["parked"]` and check each `display_status`.
@@ -674,7 +674,7 @@ class Client(ScheduleMethods, QueueMethods, BudgetMethods, DebtMethods, ErasureM
     ) -> c.ListExecutions:
         return c.ListExecutions(
             namespace=self.namespace,
-            workflow=workflow,
+            **split_workflow(workflow),
             id_prefix=id_prefix,
             group=group,
             tags=(tags,) if isinstance(tags, str) else tuple(tags),

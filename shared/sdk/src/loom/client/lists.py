@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import AsyncIterator, Iterable
 from dataclasses import replace
 from datetime import datetime, timedelta
+from typing import Any
 
 from loom.clock import ms_of
 from loom.ids import Instant
@@ -28,6 +29,12 @@ def read_statuses(given: Iterable[Status | str]) -> tuple[Status, ...]:
         if name != STORED[name]:
             raise ValueError(f"{name!r} isn't stored: list '{STORED[name]}', and check each head's `display_status`")
     return tuple(map(Status, names))
+
+
+def split_workflow(key: str | None) -> dict[str, Any]:
+    """Return the members of ListExecutions for the filter `name` or `name@version`."""
+    name, at, version = (key or "").partition("@")
+    return {"workflow": name, "code_version": version} if at else {"workflow": key}
 
 
 async def read_page(store: EventStore, call: c.ListExecutions, cause: str | None) -> c.Executions:

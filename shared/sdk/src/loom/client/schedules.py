@@ -129,7 +129,7 @@ class ScheduleMethods:
         """Create or replace a schedule: `await client.schedule("sync-acme", loom.Every(900), sync, "acme")`.
 
         Setting the same schedule again changes nothing, and never ends a pause. The workflow may have options for each
-        execution, such as `queue`, `timeout` and `group`. Each execution gets the newest version of the workflow,
+        execution, such as `queue`, `timeout` and `group`. Each execution gets the current version of the workflow,
         unless you pass `name@version`.
 
         Raises TypeError if the arguments don't fit the workflow's function, and Invalid for a name that isn't made of

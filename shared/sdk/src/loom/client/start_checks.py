@@ -6,15 +6,16 @@ from collections.abc import AsyncIterator, Sequence
 from dataclasses import dataclass, replace
 from difflib import get_close_matches
 
-from loom.client.values.converter import split_input
 from loom.client.values.storage import Asker
 from loom.errors import LoomError, UnfitArguments, UnknownWorkflow
 from loom.ids import ExecutionId, Namespace, WorkflowKey
 from loom.kernel import calls as c
 from loom.kernel.explain.queries import POLL_SEEN_MS
-from loom.kernel.store.argument_check import check_arguments, format_parameters
+from loom.kernel.store.argument_check import check_arguments, format_parameters, split_input
+from loom.kernel.store.digests import is_in_share
 
 PAGES_MAX = 10  # of workflows, among which the nearest name is looked for
+_ANY_ID = ExecutionId("*")
 
 
 @dataclass(frozen=True, slots=True)
@@ -28,9 +29,10 @@ class Doubt:
 async def locate_doubt(ask: Asker, start: c.Start, *, is_typed: bool = False) -> Doubt | None:
     """Check a start whose input is plain JSON. `is_typed`: the arguments are the words of a command."""
     everything = c.ListWorkflows(namespace=start.namespace)
-    own = replace(everything, workflow=start.workflow, code_version=start.code_version, queue=start.queue, limit=1)
+    own = replace(everything, workflow=start.workflow, code_version=start.code_version, queue=start.queue, limit=2)
     if known := (await ask(own)).items:
-        return _doubt_arguments(known[0], start, is_typed=is_typed)
+        doubts = (_doubt_arguments(each, start, is_typed=is_typed) for each in _list_drawn(known, start.execution_id))
+        return max(filter(None, doubts), key=lambda doubt: doubt.refusal is not None, default=None)
     neighbours = [item async for item in _list_polled(ask, replace(everything, queue=start.queue))]
     elsewhere = [item async for item in _list_polled(ask, replace(own, queue=None, limit=everything.limit))]
     if not neighbours and not elsewhere:
@@ -43,8 +45,16 @@ async def doubt_schedule(
 ) -> Doubt | None:
     """Check the start that each time of a schedule makes, as `locate_doubt` does."""
     members = {name: getattr(start, name) for name in ("workflow", "code_version", "queue", "input")}
-    like = c.Start(namespace=namespace, execution_id=ExecutionId("any"), batch_id="any", **members)
+    like = c.Start(namespace=namespace, execution_id=_ANY_ID, batch_id="any", **members)
     return await locate_doubt(ask, like, is_typed=is_typed)
+
+
+def _list_drawn(known: Sequence[c.KnownWorkflow], id: ExecutionId) -> Sequence[c.KnownWorkflow]:
+    """Return the version that this id gets. During a share, the times of a schedule get both."""
+    last = known[-1]
+    if last.percent and id == _ANY_ID:
+        return known
+    return [last if last.percent and is_in_share(id, last.code_version, last.percent) else known[0]]
 
 
 def _doubt_arguments(known: c.KnownWorkflow, start: c.Start, *, is_typed: bool) -> Doubt | None:
@@ -58,9 +68,8 @@ def _doubt_arguments(known: c.KnownWorkflow, start: c.Start, *, is_typed: bool) 
     faults += warnings
     if not check_arguments(schema, [form], {}).faults and check_arguments(schema, [""], {}).faults:
         faults.append("to pass all this as one argument, put it into a list")
-    return Doubt(
-        f"the arguments don't fit {known.workflow}({format_parameters(schema)}): {'; '.join(faults)}", UnfitArguments
-    )
+    name = known.workflow if known.percent is None else WorkflowKey(known.workflow, known.code_version)
+    return Doubt(f"the arguments don't fit {name}({format_parameters(schema)}): {'; '.join(faults)}", UnfitArguments)
 
 
 async def _list_polled(ask: Asker, call: c.ListWorkflows) -> AsyncIterator[c.KnownWorkflow]:

@@ -47,7 +47,7 @@ class StartOptions(TypedDict, total=False):
 class WorkflowRef(Generic[P, R]):
     """A workflow's name and version, with the result's type and the start options.
 
-    Without a `version`, an execution gets the newest version of the workflow's workers.
+    Without a `version`, an execution gets the version that `loom rollout` has set, or else the newest one.
     """
 
     _definition: Callable[..., Any] | None = None  # the workflow function, if this program has it
@@ -198,7 +198,7 @@ def workflow_ref(key: str, *, type: Any = Any) -> WorkflowRef[..., Any]:
         order = loom.workflow_ref("order", type=Receipt)
         receipt = await (await client.start(order.options(id="order-17"), cart)).result()
 
-    `key`: `name@version`, or only the name for the newest version that a worker has. `type`: the type of the result.
+    `key`: `name@version`, or only the name for the current version. `type`: the type of the result.
     Without `type`, the result stays plain JSON.
     """
     name, _, version = key.partition("@")

@@ -30,6 +30,10 @@ from loom.kernel.reruns import rules as rerun_rules
 from loom.kernel.reruns import takes
 from loom.kernel.retention import exports
 from loom.kernel.retention import rules as retention_rules
+from loom.kernel.rollouts import moves
+from loom.kernel.rollouts import queries as rollout_queries
+from loom.kernel.rollouts import rules as rollout_rules
+from loom.kernel.rollouts.rows import RolloutView
 from loom.kernel.rules import (
     again,
     append,
@@ -67,7 +71,7 @@ from loom.kernel.store.flow_control import WriteLimits, WriteQueue
 A = TypeVar("A")
 
 
-class StoreView(AuditView, ErasureView, ScheduleView, FailureView, Protocol):
+class StoreView(AuditView, ErasureView, ScheduleView, FailureView, RolloutView, Protocol):
     """All reads that a store implements: those of the core, and those of the features."""
 
 
@@ -107,6 +111,10 @@ DECISIONS: dict[type, Callable[[StoreView, Any, TxContext], Change]] = {
     c.RemovePin: pins.remove_pin,
     c.SetNote: pins.set_note,
     c.Migrate: versions.migrate,
+    c.SetRollout: rollout_rules.set_rollout,
+    c.RollBack: rollout_rules.roll_back,
+    c.UnsetRollout: rollout_rules.unset_rollout,
+    c.FollowRollout: moves.follow_rollout,
     c.MarkArchived: pins.mark_archived,
     c.Repair: repair.repair,
     c.AcceptFindings: repair.accept_findings,
@@ -168,6 +176,7 @@ ANSWERS: dict[type, Callable[[StoreView, Any, Limits], Any]] = {
     c.ListFailed: failure_queries.list_failed,
     c.ListWorkflows: workers.list_workflows,
     c.ListWorkers: workers.list_workers,
+    c.ReadRollout: rollout_queries.show_rollout,
     c.ReadLoad: load.read_load,
     c.ListLimits: flow_control.list_limits,
     c.ListBudgets: budgets.list_budgets,
@@ -229,6 +238,7 @@ JsonWrite = (
     | change.RemoveRows
     | change.WriteTombstones
     | change.WriteDescription
+    | change.WriteRollout
     | change.WriteRate
     | change.ForgetRates
     | WriteBudget

@@ -77,6 +77,7 @@ from loom.kernel.store.change import (
     WritePin,
     WriteRate,
     WriteReport,
+    WriteRollout,
     WriteSeenKey,
     WriteTombstones,
     WriteTranscript,
@@ -94,13 +95,14 @@ from loom.stores.memory_flow_control import is_free, is_runnable
 from loom.stores.memory_messages import MessageRows
 from loom.stores.memory_rates import RateRows
 from loom.stores.memory_schedules import ScheduleRows
-from loom.stores.memory_workers import list_known, list_polling
+from loom.stores.memory_versions import VersionRows
+from loom.stores.memory_workers import list_polling
 from loom.tracing import current, current_length
 
 A = TypeVar("A")
 
 
-class Rows(BudgetRows, RateRows, MessageRows, ScheduleRows, ErasureRows, FailureRows):
+class Rows(VersionRows, BudgetRows, RateRows, MessageRows, ScheduleRows, ErasureRows, FailureRows):
     """The tables as dicts, with the methods of the kernel's `StoreView`."""
 
     def __init__(self, clock: Clock) -> None:
@@ -129,9 +131,6 @@ class Rows(BudgetRows, RateRows, MessageRows, ScheduleRows, ErasureRows, Failure
         self.nodes: dict[str, Node] = {}
         self.features_on: tuple[str, ...] = FEATURES
         self.kept_off: tuple[str, ...] = ()
-        self.polls: dict[tuple[Namespace, str, str, bool, str], tuple[Instant, int | None]] = {}
-        self.versions: dict[tuple[Namespace, str, str, str], Instant] = {}  # when the first worker polled for it
-        self.descriptions: dict[tuple[Namespace, str, str, str], c.WorkflowDescription] = {}
         self.last_outbox = 0
         self.hint_refusals: Counter[int] = Counter()
         self.dead_hints: set[int] = set()
@@ -349,18 +348,6 @@ class Rows(BudgetRows, RateRows, MessageRows, ScheduleRows, ErasureRows, Failure
         polled = {key[2] for key, (seen, _) in self.polls.items() if (*key[:2], key[3]) == place and seen > since}
         return tuple(sorted(polled)[:100])
 
-    def newest_version(self, namespace: Namespace, queue: str, workflow: str, since: Instant) -> str | None:
-        live = {key[2] for key, (seen, _) in self.polls.items() if key[:2] == (namespace, queue) and seen > since}
-        found = (
-            (str(WorkflowKey(workflow, version)) in live, first_seen_at, len(version), version)
-            for (*place, version), first_seen_at in self.versions.items()
-            if place == [namespace, queue, workflow]
-        )
-        return max(found, default=(False, 0, 0, None))[-1]
-
-    def workflows(self, call: c.ListWorkflows, since: Instant, skipped: int, limit: int) -> tuple[c.KnownWorkflow, ...]:
-        return list_known(self.versions, self.polls, self.descriptions, call, since)[skipped : skipped + limit]
-
     def workers(self, call: c.ListWorkers, now: Instant, span_ms: int, limit: int) -> tuple[c.KnownWorker, ...]:
         owned = (head for head in self._list_queued() if head.namespace == call.namespace and head.holds_lease(now))
         return list_polling(self.polls, owned, call, now, span_ms)[:limit]
@@ -550,8 +537,8 @@ class Rows(BudgetRows, RateRows, MessageRows, ScheduleRows, ErasureRows, Failure
                 for head in heads:
                     self._write_head(head)
                     self._remove(head.row_id, head.ref, head.status_at)
-            case WriteDescription(namespace, queue, item):
-                self.descriptions[namespace, queue, item.workflow, item.code_version] = item
+            case WriteDescription() | WriteRollout():
+                self.apply_to_versions(write)
             case WriteRate() | ForgetRates():
                 self.apply_to_rates(write)
             case WriteBudget():

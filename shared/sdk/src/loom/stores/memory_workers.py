@@ -20,19 +20,23 @@ def list_known(
     versions: Mapping[Version, Instant],
     polls: Polls,
     descriptions: Mapping[Version, c.WorkflowDescription],
+    rollouts: Mapping[tuple[Namespace, str, str], c.Rollout],
     call: c.ListWorkflows,
     since: Instant,
 ) -> tuple[c.KnownWorkflow, ...]:
     """Return everything that `View.workflows` has for the call."""
+    ranks = {(*place, each.current): 2 for place, each in rollouts.items()}
+    ranks |= {(*place, each.candidate): 1 for place, each in rollouts.items() if each.candidate}
+    versions = {**dict.fromkeys(ranks, Instant(0)), **versions}
     wanted = (call.namespace, call.queue, call.workflow, call.code_version)
     chosen = [key for key in versions if all(want in (None, part) for want, part in zip(wanted, key, strict=True))]
     polled_at = {key: _read_last_poll(polls, key) for key in chosen}
-    live = {key for key in chosen if (polled_at[key] or 0) > since}
-    chosen.sort(key=lambda key: (key in live, versions[key], len(key[3]), key[3]), reverse=True)
+    live = {key for key in chosen if (polled_at[key] or 0) > since or key in ranks}
+    chosen.sort(key=lambda key: (ranks.get(key, 0), key in live, versions[key], len(key[3]), key[3]), reverse=True)
     chosen.sort(key=lambda key: (key[2], key[1]))
     groups = (enumerate(keys) for _, keys in groupby(chosen, key=lambda key: key[:3]))
     listed = (key for group in groups for place, key in group if place == 0 or key in live)
-    return tuple(_build_item(key, polled_at[key], descriptions.get(key)) for key in listed)
+    return tuple(_build_item(key, polled_at[key], descriptions.get(key), rollouts.get(key[:3])) for key in listed)
 
 
 def list_polling(
@@ -68,6 +72,9 @@ def _read_last_poll(polls: Polls, version: Version) -> Instant | None:
     return max((seen for key, (seen, _) in polls.items() if key[:4] == polled), default=None)
 
 
-def _build_item(version: Version, polled_at: Instant | None, item: c.WorkflowDescription | None) -> c.KnownWorkflow:
+def _build_item(
+    version: Version, polled_at: Instant | None, item: c.WorkflowDescription | None, rollout: c.Rollout | None
+) -> c.KnownWorkflow:
     item = item or c.WorkflowDescription(workflow=version[2], code_version=version[3])
-    return c.KnownWorkflow(**asdict(item), queue=version[1], polled_at=polled_at)
+    percent = None if rollout is None else rollout.percent_of(version[3])
+    return c.KnownWorkflow(**asdict(item), queue=version[1], polled_at=polled_at, percent=percent)

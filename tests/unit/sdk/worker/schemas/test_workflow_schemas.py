@@ -14,8 +14,8 @@ from hypothesis import strategies as st
 from pydantic import AliasChoices, BaseModel, BeforeValidator, ConfigDict, Field, model_validator
 
 import loom
-from loom.client.values.converter import Converter, split_input
-from loom.kernel.store.argument_check import FAULTS_MAX, check_arguments, format_parameters
+from loom.client.values.converter import Converter
+from loom.kernel.store.argument_check import FAULTS_MAX, check_arguments, format_parameters, split_input
 from loom.worker.schemas.workflows import describe_workflow
 
 

@@ -218,6 +218,10 @@ BEGIN
                 = (new_row->>'namespace', new_row->>'queue', new_row->>'workflow', new_row->>'code_version')
             ON CONFLICT (namespace, queue, workflow, code_version) DO UPDATE SET (description, input_schema, result_schema)
                 = (excluded.description, excluded.input_schema, excluded.result_schema);
+        WHEN 'rollout' THEN -- under the lock of its queue
+            DELETE FROM rollouts
+             WHERE (namespace, queue, workflow) = (new_row->>'namespace', new_row->>'queue', new_row->>'workflow');
+            INSERT INTO rollouts SELECT * FROM jsonb_populate_record(NULL::rollouts, new_row) WHERE new_row ? 'current';
         WHEN 'limits' THEN
             PERFORM write_limits(new_row, at);
         WHEN 'queue' THEN

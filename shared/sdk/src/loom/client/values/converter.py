@@ -26,6 +26,7 @@ from loom.errors import UnsupportedValue
 from loom.kernel.model.canonical_json import make_canonical
 from loom.kernel.model.raw_json import RawJson
 from loom.kernel.model.replay_rules import ReplayRules
+from loom.kernel.store.argument_check import split_input
 from loom.kernel.store.digests import digest_of_text
 
 Function = Callable[..., Any]
@@ -266,18 +267,6 @@ def _hide_input(error: ValidationError) -> ValidationError:
     return ValidationError.from_exception_data(error.title, lines, hide_input=True)
 
 
-def split_input(form: Any) -> Arguments:
-    """Return the positional and the keyword arguments in the JSON of an input."""
-    match form:
-        case None:
-            return [], {}
-        case list():
-            return form, {}
-        case dict():
-            return [], form
-    return [form], {}
-
-
 def _convert_input(
     function: Function,
     form: Any,
@@ -287,7 +276,7 @@ def _convert_input(
 ) -> Arguments:
     """Call `convert` with the stored key of each argument, its JSON and the name of its parameter."""
     args, kwargs = split_input(form)
-    items: dict[Any, Any] = kwargs or dict(enumerate(args))
+    items: dict[Any, Any] = dict(enumerate(args)) if args else kwargs
     binding = _bind(function, tuple(items), names.get("parameters"), tuple(names.get("keywords", ())), has_context=True)
     values = {key: convert(key, item, binding.names[key]) for key, item in items.items()}
     if complete is not None:

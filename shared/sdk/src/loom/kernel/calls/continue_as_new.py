@@ -33,7 +33,8 @@ class ContinueAsNew(Call[Continued]):
     """End this link of the chain and start the next one under the same id (I58).
 
     `workflow` and `code_version`: those of the next link. Without a `workflow` it keeps both. Without a `code_version`
-    another workflow gets its newest version. `ignore_outcomes`: keys of children whose outcome is not needed any more.
+    a named workflow follows its rollout. If there is none, only another workflow gets its newest version.
+    `ignore_outcomes`: keys of children whose outcome is not needed any more.
 
     Send a credential or an incarnation, never `*`. A retry finds the ended link by it, and would otherwise continue the
     next link as well.

@@ -34,6 +34,7 @@ class ListExecutions(Query[Executions]):
     `roots`: list only executions that no other one has started. `parent`: list only those that the run with this
     incarnation has started. `blocked`: list only those that wait for an operator. `rerun_of`: list only reruns and
     forks of the run with this id. `with_children`: also return some children of each item.
+    `code_version`: list only executions with this version. Pages may then be short or empty.
 
     To get the next page, send the `cursor` of the last response. The last page has none. If you combine other filters
     with `roots`, `parent`, `blocked`, `group`, `rerun_of` or a time of the start, earlier pages may be short or empty.
@@ -59,6 +60,7 @@ class ListExecutions(Query[Executions]):
     blocked: bool = False
     rerun_of: str | None = None
     with_children: bool = False
+    code_version: str | None = None
 
     @property
     def filters_metas(self) -> bool:

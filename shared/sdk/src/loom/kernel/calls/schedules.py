@@ -183,8 +183,8 @@ class DeclaredSchedule(OfSchedules):
     """A schedule in the code of a worker.
 
     `name`: the schedule's name. `timing`: its times and policies. `start`: the workflow and its options. Its
-    `code_version` is the worker's. Executions get the newest version. `start_within_ms`: drop a time that has no worker
-    so long after it was due.
+    `code_version` is the worker's. Executions get the current version. `start_within_ms`: drop a time that has no
+    worker so long after it was due.
     """
 
     name: str
@@ -204,7 +204,7 @@ class SchedulesDeclared:
 class DeclareSchedules(OfSchedules, Call[SchedulesDeclared]):
     """Declare the schedules in a worker's code. Workers repeat this every minute.
 
-    If workers disagree, the newest version of the workflow wins, and among its workers the one that started last.
+    If workers disagree, the current version of the workflow wins, and among its workers the one that started last.
 
     `items`: up to 100 schedules. `running_ms`: how long the worker has been running. `valid_ms`: the time after which
     the declarations expire unless they are repeated.

@@ -37,8 +37,9 @@ class Start(Call[Started]):
     a cancel request, or its workflow function has ended, a new run begins after its end. `replace` requests this
     cancel. Both recognise a retry for a day (I71).
 
-    Without a `code_version`, the execution gets the newest version: the one that appeared last among the workers of
-    this queue. A version for which no worker has polled for ten minutes only counts if there is no other.
+    Without a `code_version`, the execution gets the version of the workflow's rollout, or else the newest version: the
+    one that appeared last among the workers of this queue. A version for which no worker has polled for ten minutes
+    only counts if there is no other.
 
     `debounce_ms`: with `again`, the run begins so long after the last of these starts. Each later one adds an
     EXECUTION_DEBOUNCED, and the last input counts. Starts that come after a worker has claimed the run share the next
@@ -73,7 +74,7 @@ class Start(Call[Started]):
 class StartIfAbsent:
     """The start of a message's receiver or of a claimed execution, if it doesn't exist. A message needs the chain `*`.
 
-    Without a `code_version` it gets the newest one, as with `start`. `recreate`: also start it if the execution with
+    Without a `code_version` the store chooses one, as for `start`. `recreate`: also start it if the execution with
     this id was deleted, unless the same message or grant secret had started that one. `subject`: whose data the
     execution holds.
 

@@ -1,9 +1,11 @@
-"""The call that moves an execution to another version of its workflow."""
+"""The calls that choose the version of starts by name, and move executions to another version."""
 
 from __future__ import annotations
 
-from loom.ids import ExecutionId, Incarnation, Namespace, Sequence, lenient_dataclass, strict_dataclass
-from loom.kernel.calls.call import Call
+from typing import Literal
+
+from loom.ids import ExecutionId, Incarnation, Instant, Namespace, Sequence, lenient_dataclass, strict_dataclass
+from loom.kernel.calls.call import Call, Query
 
 
 @lenient_dataclass
@@ -29,3 +31,147 @@ class Migrate(Call[Migrated]):
     incarnation: Incarnation
     last_seq: Sequence
     code_version: str
+
+
+@lenient_dataclass
+class Rollout:
+    """The versions that starts by name get, for one workflow and queue.
+
+    `current`: the version of all starts outside the share. `candidate`: the version that gets a share, or null.
+    `percent`: that share. `previous`: the version that a rollback returns to, or null.
+
+    `chosen_at`: when an operator has made this choice, in milliseconds since 1970. Without a choice the time is null,
+    and the newest version is current. `chosen_by`: that operator.
+    """
+
+    current: str
+    candidate: str | None = None
+    percent: int = 0
+    previous: str | None = None
+    chosen_at: Instant | None = None
+    chosen_by: str | None = None
+
+    @property
+    def is_chosen(self) -> bool:
+        return self.chosen_at is not None
+
+    def percent_of(self, version: str) -> int:
+        """Return the version's share of the starts."""
+        return {self.current: 100 - self.percent, self.candidate: self.percent}.get(version, 0)
+
+
+@strict_dataclass
+class SetRollout(Call[Rollout]):
+    """Give the starts without a version to one version, or a share of these starts. Needs the feature gate `replay-9`.
+
+    `code_version`: the version that gets the starts. `percent`: its share, which is drawn from the ids of executions.
+    With 100 the version becomes current. `force`: accept a version without workers, which otherwise fails with
+    `unknown-workflow`.
+    """
+
+    namespace: Namespace
+    queue: str
+    workflow: str
+    code_version: str
+    percent: int = 100
+    force: bool = False
+
+
+@strict_dataclass
+class RollBack(Call[Rollout]):
+    """End a share, or make the previous version current again. A second rollback changes nothing.
+
+    Without an earlier choice, the call withdraws the version that appeared last.
+
+    `force`: accept a version without workers, which otherwise fails with `unknown-workflow`.
+    """
+
+    namespace: Namespace
+    queue: str
+    workflow: str
+    force: bool = False
+
+
+@lenient_dataclass
+class RolloutUnset:
+    """The response to the removal of a choice, which has no members."""
+
+
+@strict_dataclass
+class UnsetRollout(Call[RolloutUnset]):
+    """Remove an operator's choice, so that starts without a version get the newest version again."""
+
+    namespace: Namespace
+    queue: str
+    workflow: str
+
+
+@lenient_dataclass
+class VersionUse:
+    """One version in a rollout.
+
+    `code_version`: the version. `percent`: its share of the starts by name. `workers`: the number of its workers.
+    `counts`: its executions that are `open`, `pending`, `blocked`, `failed` and `completed`. The first number includes
+    the next two. `needed`: why the version can't be retired, or null if it can.
+    """
+
+    code_version: str
+    percent: int
+    workers: int
+    counts: dict[str, int]
+    needed: str | None
+
+
+@lenient_dataclass
+class ShownRollout:
+    """A rollout with its versions.
+
+    `rollout`: the versions that starts get. `items`: the versions that have starts, workers or executions.
+    `more`: the counts that may be too low, because the workflow has more executions than the call reads.
+    """
+
+    rollout: Rollout
+    items: tuple[VersionUse, ...]
+    more: tuple[str, ...]
+
+
+@strict_dataclass
+class ReadRollout(Query[ShownRollout]):
+    """Read the shares, workers and executions of a workflow's versions. Counts the newest 10,000 of each status.
+
+    `thorough`: count up to a million of each open status instead.
+    """
+
+    namespace: Namespace
+    queue: str
+    workflow: str
+    thorough: bool = False
+
+
+Stay = Literal["begun", "pinned", "expiring", "unfit"]
+
+
+@lenient_dataclass
+class RolloutFollowed:
+    """The outcome of a move.
+
+    `code_version`: the execution's version after the call. `stays`: null if that version gets starts. Otherwise the
+    execution has `begun`, its start has `pinned` the version, it is `expiring` by the `start_within` of its schedule,
+    or its arguments may be `unfit` for the current version.
+    """
+
+    code_version: str
+    stays: Stay | None = None
+
+
+@strict_dataclass
+class FollowRollout(Call[RolloutFollowed]):
+    """Move a pending execution that was started by name to the current version, if its own version gets no starts.
+
+    `force`: move the execution even if its arguments may not fit.
+    """
+
+    namespace: Namespace
+    execution_id: ExecutionId
+    incarnation: Incarnation
+    force: bool = False

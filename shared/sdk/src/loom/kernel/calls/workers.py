@@ -49,6 +49,7 @@ class KnownWorkflow:
     """A version of a workflow for which workers have polled a queue.
 
     `polled_at`: when a worker last polled for it, in milliseconds since 1970. It is null if that was long ago.
+    `percent`: its share of the starts by name, or null unless an operator has chosen.
 
     `description`: its docstring. `input_schema`: the JSON Schema of its arguments by name. Its member `x-positional`
     has their order in a list. `result_schema`: the JSON Schema of its result.
@@ -61,6 +62,7 @@ class KnownWorkflow:
     description: str | None = None
     input_schema: RawJson | None = None
     result_schema: RawJson | None = None
+    percent: int | None = None
 
 
 @lenient_dataclass
@@ -76,8 +78,9 @@ class Workflows:
 class ListWorkflows(Query[Workflows]):
     """List the workflows of workers, with their docstrings and schemas.
 
-    For each workflow and queue, the first item is the version that a start gets. Other versions follow if they have
-    had a worker in the last ten minutes. A page has at most 100 items.
+    For each workflow and queue, the first item is the current version, which a start gets. A version with a share of
+    the starts is next. Others follow if they have had a worker in the last ten minutes.
+    A page has at most 100 items.
 
     `workflow`: list only the workflow with this name. `code_version`: list only this version, however old it is.
     `queue`: list only the workflows of this queue.

@@ -226,9 +226,11 @@ class ExecutionStarted(TypedDict, total=False):
     trace: Any  # a `TraceLength`
     tags: Sequence[str]
     rerun: Origin
+    by_name: bool  # the store has chosen the version
 
 
 class ExecutionDebounced(TypedDict):
+    by_name: NotRequired[bool]
     input: Any
     debounce: Any  # a `Window`
 

@@ -23,7 +23,7 @@ from loom.kernel.rules.idempotency import first_event, named_head, pass_on_start
 from loom.kernel.rules.past_messages import pass_on_messages
 from loom.kernel.rules.records import replace_meta
 from loom.kernel.rules.sizes import check_payload_size
-from loom.kernel.rules.start import choose_version, record_start
+from loom.kernel.rules.start import choose_version, read_rollout, record_start
 from loom.kernel.store.change import Change, MoveEdge, TxContext, WriteMeta
 from loom.kernel.store.digests import digest_of, ended_link_id
 from loom.kernel.store.view import View
@@ -114,10 +114,11 @@ def _read_tags(view: View, head: Head, start: payloads.ExecutionStarted) -> tupl
 
 
 def _version_of_next_link(view: View, call: c.ContinueAsNew, head: Head, now: Instant) -> str:
-    if call.code_version is None and call.workflow in (None, head.workflow):
-        return head.code_version
-    workflow = call.workflow or head.workflow
-    return choose_version(view, head.namespace, head.queue, workflow, call.code_version, now)
+    if call.code_version is not None or call.workflow is None:
+        return call.code_version or head.code_version
+    rollout = read_rollout(view, head.namespace, head.queue, call.workflow, now)
+    is_kept = call.workflow == head.workflow and not rollout.is_chosen
+    return head.code_version if is_kept else choose_version(rollout, head.execution_id)
 
 
 def _carry_over(ended: ChangeBuilder, following: ChangeBuilder, ignore_outcomes: tuple[str, ...]) -> None:

@@ -68,7 +68,11 @@ def move(changes: ChangeBuilder, call: c.Start, window: Window) -> None:
     now, before = changes.tx.now, changes.head
     changes.with_idempotency_key(call.batch_id, digest_of(call))
     payload = payloads.ExecutionDebounced(input=call.input, debounce=window)
-    changes.add(EventKind.EXECUTION_DEBOUNCED, encode(payload), types=call.types)
+    if call.code_version is None:
+        payload["by_name"] = True
+    changes.add(
+        EventKind.EXECUTION_DEBOUNCED, encode(payload), types=call.types
+    )
     changes.update_head(deadline_at=None if call.timeout_ms is None else Instant(now + call.timeout_ms))
     if before.is_replacement:  # it gets its beginning with its id
         return

@@ -46,6 +46,7 @@ def matches(head: Head, call: c.ListExecutions) -> bool:
         and (not call.roots or head.parent_incarnation is None)
         and call.parent in (None, head.parent_incarnation)
         and call.workflow in (None, head.workflow)
+        and call.code_version in (None, head.code_version)
         and call.group in (None, head.group)
         and call.rerun_of in (None, head.rerun_of)
         and head.execution_id.startswith(call.id_prefix or "")

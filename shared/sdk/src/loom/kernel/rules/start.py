@@ -22,7 +22,7 @@ from loom.kernel.rules.idempotency import first_event, has_start_key, read_input
 from loom.kernel.rules.sizes import check_payload_size
 from loom.kernel.rules.tags import encode_tags, write_tags
 from loom.kernel.store.change import Change, TxContext
-from loom.kernel.store.digests import digest_of, recreated_incarnation
+from loom.kernel.store.digests import digest_of, is_in_share, recreated_incarnation
 from loom.kernel.store.flow_control import check_gate, place_child
 from loom.kernel.store.sameness import is_same_value
 from loom.kernel.store.view import View
@@ -121,14 +121,16 @@ def build_started(head: Head, *, created: bool) -> c.Started:
 Opening = c.Start | c.StartChild | c.StartIfAbsent
 
 
-def choose_version(
-    view: View, namespace: Namespace, queue: str | None, workflow: str, code_version: str | None, now: Instant
-) -> str:
-    """Return `code_version`, or else the newest version of the workflow's workers, or else 0."""
-    if code_version is not None:
-        return code_version
+def read_rollout(view: View, namespace: Namespace, queue: str | None, workflow: str, now: Instant) -> c.Rollout:
+    """Return the versions that starts by name get now. Without a queue, that is version 0."""
     since = Instant(now - VERSION_SEEN_MS)
-    return (None if queue is None else view.newest_version(namespace, queue, workflow, since)) or "0"
+    return c.Rollout(current="0") if queue is None else view.rollout(namespace, queue, workflow, since)
+
+
+def choose_version(rollout: c.Rollout, execution_id: ExecutionId) -> str:
+    """Return the version for a start by name."""
+    candidate = rollout.candidate
+    return candidate if candidate and is_in_share(execution_id, candidate, rollout.percent) else rollout.current
 
 
 def open_head(
@@ -146,6 +148,7 @@ def open_head(
     incarnation = tx.new_incarnation() if incarnation is None else incarnation
     now = tx.now
     group, priority = _choose_flow(call, parent, tx)
+    version = call.code_version or choose_version(read_rollout(view, address[0], queue, call.workflow, now), address[1])
     head = Head(
         row_id=existing.row_id if existing else tx.new_head(),
         namespace=address[0],
@@ -157,7 +160,7 @@ def open_head(
         status=Status.PENDING,
         last_seq=Sequence(0),
         workflow=call.workflow,
-        code_version=choose_version(view, address[0], queue, call.workflow, call.code_version, now),
+        code_version=version,
         queue=queue,
         not_before=_add_delay(now, call.delay_ms),
         delay_ms=call.delay_ms,
@@ -234,6 +237,7 @@ def record_start(
     }
     payload = {
         **always,
+        **encode_by_name(call, head.queue),
         **({"schedule": schedule} if schedule else {}),
         **({"follows": follows} if follows else {}),
         **({debounce.MEMBER: window} if window else {}),
@@ -242,6 +246,11 @@ def record_start(
     }
     changes.add(EventKind.EXECUTION_STARTED, encode(payload), types=call.types)
     changes.hint_runnable(reason)
+
+
+def encode_by_name(call: Opening | c.ContinueAsNew, queue: str | None) -> dict[str, bool]:
+    """Return the `by_name` field of a start that leaves the version to the store. A rollback only moves such runs."""
+    return {"by_name": True} if call.code_version is None and call.workflow and queue else {}
 
 
 def encode_trace_length(length: TraceLength | None) -> dict[str, object]:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from loom.errors import IllegalTransition, Invalid, LeaseHeld, UnchangedMismatch
+from loom.ids import Sequence
 from loom.kernel import calls as c
 from loom.kernel.model import payloads, routed_steps
 from loom.kernel.model.events import EventKind, NewEvent
@@ -32,11 +33,17 @@ def migrate(view: View, call: c.Migrate, tx: TxContext) -> Change:
     free = clear_lost_owner(head, tx)
     _check_movable(free, call, tx)
     changes = ChangeBuilder(view, tx, free).with_idempotency_key(call.batch_id, digest_of(call))
-    seq = changes.add(EventKind.EXECUTION_MIGRATED, encode({"from": head.code_version, "to": call.code_version}))
-    changes.update_head(code_version=call.code_version)
+    return changes.change(c.Migrated(seq=set_version(changes, call.code_version)))
+
+
+def set_version(changes: ChangeBuilder, version: str) -> Sequence:
+    """Give the execution to the workers of this version, and return the sequence of the EXECUTION_MIGRATED."""
+    head = changes.head
+    seq = changes.add(EventKind.EXECUTION_MIGRATED, encode({"from": head.code_version, "to": version}))
+    changes.update_head(code_version=version)
     if head.status is not Status.PARKED:
         changes.hint_runnable("migrated")
-    return changes.change(c.Migrated(seq=seq))
+    return seq
 
 
 def _check_movable(head: Head, call: c.Migrate, tx: TxContext) -> None:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from dataclasses import replace
 from typing import Any
 
@@ -27,7 +27,7 @@ from loom.kernel.model.replay_rules import rules_of
 from loom.kernel.rules.change_builder import ChangeBuilder
 from loom.kernel.rules.end import cancel
 from loom.kernel.rules.sizes import check_payload_size
-from loom.kernel.rules.start import VERSION_SEEN_MS, choose_version, open_head, record_start
+from loom.kernel.rules.start import VERSION_SEEN_MS, open_head, read_rollout, record_start
 from loom.kernel.schedules import holders
 from loom.kernel.schedules.cron import Calendar, read_calendar, split_zone
 from loom.kernel.schedules.queries import require_schedule, show_schedule
@@ -138,12 +138,20 @@ def declare_schedules(view: ScheduleView, call: c.DeclareSchedules, tx: TxContex
     _check_gate(tx)
     if len(call.items) > c.DECLARATIONS_MAX:
         raise TooLarge(f"{len(call.items)} schedules, at most {c.DECLARATIONS_MAX}: send less at a time")
-    items = {item.name: replace(item, timing=split_zone(item.timing)) for item in call.items}
+    items = {item.name: replace(item, timing=split_zone(item.timing)) for item in _list_current(view, call, tx)}
     stored = {name: view.schedule(call.namespace, name) for name in items}
     by_hand = {name: each for name, each in stored.items() if each is not None and each.declared_until is None}
     writes = (_declare(view, call, item, stored[name], tx) for name, item in items.items() if name not in by_hand)
     overruled = tuple(name for name, each in by_hand.items() if not _has_definition(view, each, _unpin(items[name])))
     return Change(tuple(write for some in writes for write in some), c.SchedulesDeclared(overruled=overruled))
+
+
+def _list_current(view: ScheduleView, call: c.DeclareSchedules, tx: TxContext) -> Iterator[c.DeclaredSchedule]:
+    """Leave out the declarations of versions other than an operator's choice."""
+    for item in call.items:
+        rollout = read_rollout(view, call.namespace, item.start.queue, item.start.workflow, tx.now)
+        if not rollout.is_chosen or item.start.code_version in (None, rollout.current):
+            yield item
 
 
 def _declare(
@@ -155,6 +163,9 @@ def _declare(
 ) -> tuple[Write, ...]:
     since, until = Instant(tx.now - call.running_ms), Instant(tx.now + call.valid_ms)
     rival_since = None if before is None else _locate_declarer(before, until, tx.now)
+    chosen_at = read_rollout(view, call.namespace, item.start.queue, item.start.workflow, tx.now).chosen_at
+    if before and chosen_at and (before.declared_until or 0) - call.valid_ms < chosen_at <= tx.now:
+        rival_since = None  # the last declaration may be that of a withdrawn version
     if before is not None and _has_definition(view, before, _unpin(item)):
         # This keeps the revision, because a firing may be under way.
         return (WriteSchedule(replace(before, declared_since=max(since, rival_since or since), declared_until=until)),)
@@ -174,7 +185,7 @@ def _locate_declarer(schedule: c.ScheduleState, until: Instant, now: Instant) ->
 
 def _is_outdated(view: ScheduleView, call: c.DeclareSchedules, start: c.StartIfAbsent, now: Instant) -> bool:
     """Return whether starts get another version. One for which no worker has polled yet is about to be the newest."""
-    if start.code_version in (None, choose_version(view, call.namespace, start.queue, start.workflow, None, now)):
+    if start.code_version in (None, read_rollout(view, call.namespace, start.queue, start.workflow, now).current):
         return False
     own = c.ListWorkflows(
         namespace=call.namespace, workflow=start.workflow, code_version=start.code_version, queue=start.queue
@@ -605,7 +616,12 @@ def _open_execution(
         raise Invalid("the start of a schedule needs a `queue`, and can't have `recreate`: set the schedule with one")
     check_payload_size(start.input, "an input", draft.tx.limits, start.types)
     address = (draft.schedule.namespace, execution_id)
-    changes = open_head(draft.view, draft.tx, start, None, address=address, queue=start.queue)
+    version = start.code_version
+    if version is None and draft.schedule.declared_until is not None:  # a declared schedule gets no share
+        version = read_rollout(draft.view, address[0], start.queue, start.workflow, draft.tx.now).current
+    changes = open_head(
+        draft.view, draft.tx, replace(start, code_version=version), None, address=address, queue=start.queue
+    )
     expires_at = _locate_expiry(draft.schedule, time) if is_own else None
     members = _describe_time(draft.schedule, time, changes.head) | ({"expires_at": expires_at} if expires_at else {})
     record_start(changes, start, schedule=members)

@@ -48,6 +48,18 @@ def check_arguments(schema: Any, args: list[Any], kwargs: dict[str, Any], *, is_
     return Verdict(list(islice(faults, FAULTS_MAX)), check.warnings[:FAULTS_MAX])
 
 
+def split_input(form: Any) -> tuple[list[Any], dict[str, Any]]:
+    """Return the positional and the keyword arguments in the JSON of an input."""
+    match form:
+        case None:
+            return [], {}
+        case list():
+            return form, {}
+        case dict():
+            return [], form
+    return [form], {}
+
+
 def format_parameters(schema: Any) -> str:
     """Return the names of the parameters, with those that have a default in brackets: `cart, [days]`."""
     schema = schema if isinstance(schema, dict) else {}

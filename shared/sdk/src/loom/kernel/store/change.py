@@ -8,6 +8,7 @@ from typing import Any
 
 from loom.errors import LoomError
 from loom.ids import ExecutionRef, Incarnation, Instant, Namespace, Token
+from loom.kernel.calls.versions import Rollout
 from loom.kernel.calls.workers import WorkflowDescription
 from loom.kernel.model.approvals import Approval
 from loom.kernel.model.events import Event, TraceLength
@@ -301,6 +302,16 @@ class WriteDescription(Write):
     namespace: Namespace
     queue: str
     item: WorkflowDescription
+
+
+@dataclass(frozen=True, slots=True)
+class WriteRollout(Write):
+    """Replace an operator's choice of versions, or remove the choice if `rollout` is None."""
+
+    namespace: Namespace
+    queue: str
+    workflow: str
+    rollout: Rollout | None
 
 
 @dataclass(frozen=True, slots=True)

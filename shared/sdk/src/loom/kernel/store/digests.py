@@ -50,6 +50,11 @@ def digest_of_text(text: str) -> str:
     return hashlib.sha256(text.encode("utf-8", "surrogatepass")).hexdigest()
 
 
+def is_in_share(execution_id: ExecutionId, version: str, percent: int) -> bool:
+    """Draw whether a start gets this version. A larger share keeps its ids, and the next version tries other ones."""
+    return int(digest_of_text(f"{execution_id}@{version}"), 16) % 100 < percent
+
+
 def recreated_incarnation(call: Start | Send | Claim) -> Incarnation:
     """Return the incarnation of an execution that was started with `recreate`.
 

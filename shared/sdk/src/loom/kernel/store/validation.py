@@ -174,6 +174,8 @@ def _number_form(cls: Any, member: str, limits: Limits) -> NumberForm:
         return NumberForm(rule="must be a number from -2^63 to 2^63-1", least=-GREATEST - 1)
     if member in ("max", "limit"):
         return NumberForm(rule="must be 1 to 1000", least=1, greatest=1000)
+    if member == "percent":
+        return NumberForm(rule="must be a whole number from 1 to 100", least=1, greatest=100)
     if member == "priority":
         return PRIORITY
     if member == "interval_us":

@@ -251,14 +251,14 @@ class View(BudgetView, FlowControlView, Protocol):
     def known_workflows(self, head: Head, since: Instant) -> tuple[str, ...]:
         """Return up to a hundred workflows, such as `hello@0`, for which workers have polled the head's queue since."""
 
-    def newest_version(self, namespace: Namespace, queue: str, workflow: str, since: Instant) -> str | None:
-        """Return the version of the workflow that appeared last among the queue's workers, or None if it has had none.
+    def rollout(self, namespace: Namespace, queue: str, workflow: str, since: Instant) -> c.Rollout:
+        """Return an operator's choice. Without one, the version that appeared last on the queue is current, or else 0.
 
         Versions for which no worker has polled since this time only count if there are no others.
         """
 
     def workflows(self, call: c.ListWorkflows, since: Instant, skipped: int, limit: int) -> tuple[c.KnownWorkflow, ...]:
-        """Return by workflow and queue the `newest_version`, and then others for which workers have polled since."""
+        """Return by workflow and queue the versions of the `rollout`, then others that have had a poll since."""
 
     def workers(self, call: c.ListWorkers, now: Instant, span_ms: int, limit: int) -> tuple[c.KnownWorker, ...]:
         """Return the workers that have polled within the span, by queue and name. Quarantine polls don't count.

@@ -5,7 +5,8 @@ from __future__ import annotations
 import asyncio
 import logging
 import re
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
+from itertools import groupby
 from typing import Any
 
 from loom.client.schedules import ask_about_schedules
@@ -26,18 +27,22 @@ logger = logging.getLogger("loom.worker.declaring")
 
 
 def list_declared(workflows: Iterable[Workflow[..., Any]], queue: str) -> list[c.DeclaredSchedule]:
-    """Return the schedules of these workflows. Of several versions of a workflow, only the greatest counts."""
-    newest = {each.name: each for each in sorted(workflows, key=lambda each: (len(each.version or ""), each.version))}
+    """Return the schedules of the workflows whose greatest version has one.
+
+    That version comes last, so the store takes its schedule unless an operator has chosen another version.
+    """
+    ordered = sorted(workflows, key=lambda each: (each.name, len(each.version or ""), each.version))
+    newest = {each.name: each for each in ordered}
     converter = Converter(has_codec=False, warns=False)
     return [
         c.DeclaredSchedule(
-            name=_name_of(name),
+            name=_name_of(each.name),
             timing=each.timing,
             start=each.describe_start((), converter, queue),
             start_within_ms=each.start_within_ms,
         )
-        for name, each in newest.items()
-        if each.timing is not None
+        for each in ordered
+        if each.timing is not None and newest[each.name].timing is not None
     ]
 
 
@@ -58,8 +63,8 @@ async def declare_schedules(store: EventStore, namespace: Namespace, items: list
     lasting: dict[str, Any] = {"valid_ms": 100 * YEAR_MS} if is_local else {}
     while True:
         warnings, is_out = set[str](), False
-        for first in range(0, len(items), c.DECLARATIONS_MAX):
-            some, running_ms = tuple(items[first : first + c.DECLARATIONS_MAX]), int((clock() - began_at) * 1000)
+        for some in _split(items):
+            running_ms = int((clock() - began_at) * 1000)
             try:
                 call = c.DeclareSchedules(namespace=namespace, items=some, running_ms=running_ms, **lasting)
                 warnings.update(map(_explain_overruled, (await ask_about_schedules(store, call)).overruled))
@@ -73,6 +78,18 @@ async def declare_schedules(store: EventStore, namespace: Namespace, items: list
         if is_local and not is_out:
             return
         await asyncio.sleep(RETRY_S if is_out else REPEAT_S)
+
+
+def _split(items: list[c.DeclaredSchedule]) -> Iterator[tuple[c.DeclaredSchedule, ...]]:
+    """Yield the items of each call. The versions of one schedule stay together, or they would replace each other."""
+    some: tuple[c.DeclaredSchedule, ...] = ()
+    for _, group in groupby(items, lambda item: item.name):
+        versions = tuple(group)[-c.DECLARATIONS_MAX :]
+        if len(some) + len(versions) > c.DECLARATIONS_MAX:
+            yield some
+            some = ()
+        some += versions
+    yield some
 
 
 def _explain_overruled(name: str) -> str:

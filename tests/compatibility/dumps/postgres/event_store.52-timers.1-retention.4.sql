@@ -968,6 +968,10 @@ BEGIN
                 = (new_row->>'namespace', new_row->>'queue', new_row->>'workflow', new_row->>'code_version')
             ON CONFLICT (namespace, queue, workflow, code_version) DO UPDATE SET (description, input_schema, result_schema)
                 = (excluded.description, excluded.input_schema, excluded.result_schema);
+        WHEN 'rollout' THEN -- under the lock of its queue
+            DELETE FROM rollouts
+             WHERE (namespace, queue, workflow) = (new_row->>'namespace', new_row->>'queue', new_row->>'workflow');
+            INSERT INTO rollouts SELECT * FROM jsonb_populate_record(NULL::rollouts, new_row) WHERE new_row ? 'current';
         WHEN 'limits' THEN
             PERFORM write_limits(new_row, at);
         WHEN 'queue' THEN
@@ -4138,6 +4142,17 @@ CREATE TABLE event_store.restores (
     actor text NOT NULL,
     at bigint NOT NULL
 );
+CREATE TABLE event_store.rollouts (
+    namespace text NOT NULL COLLATE pg_catalog."C",
+    queue text NOT NULL COLLATE pg_catalog."C",
+    workflow text NOT NULL COLLATE pg_catalog."C",
+    current text NOT NULL COLLATE pg_catalog."C",
+    candidate text COLLATE pg_catalog."C",
+    percent integer NOT NULL,
+    previous text COLLATE pg_catalog."C",
+    chosen_at bigint NOT NULL,
+    chosen_by text
+);
 CREATE TABLE event_store.schedules (
     namespace text NOT NULL COLLATE pg_catalog."C",
     name text NOT NULL COLLATE pg_catalog."C",
@@ -4360,314 +4375,319 @@ CREATE TABLE timers.timers (
     made_at bigint DEFAULT 0 NOT NULL
 );
 INSERT INTO event_store.approvals OVERRIDING SYSTEM VALUE VALUES
-	(1, 21, 'conformance', 'dump-4ebbf14bca90', 4378552713854682934, 4378552713854682934, 'conformance', 'refund', 'null', '{}', '[]', NULL, 'open', 1798678645216, NULL, NULL, NULL, NULL, NULL);
+	(1, 21, 'conformance', 'dump-ababbdc2ad51', 704568625919790829, 704568625919790829, 'conformance', 'refund', 'null', '{}', '[]', NULL, 'open', 1798685801864, NULL, NULL, NULL, NULL, NULL);
 INSERT INTO event_store.audit_cursors VALUES
 	('all', 2);
 INSERT INTO event_store.audits VALUES
-	(1, 1, 6595159283813990797, true, 1, '6c88d4929d35a7ca006305eb07538b31eb6abe7704608c54c669d3ea98b6b1b7', '{"port_version":16,"fold":{"last_seq":1},"digest":"6c88d4929d35a7ca006305eb07538b31eb6abe7704608c54c669d3ea98b6b1b7","size":116,"workflow":"conformance"}', NULL, NULL, NULL),
-	(2, 1, 4909044272556860783, true, 1, 'c9b7d3a5bace5edd0ea459a689babcea4d0bc1cf78bf1022f5356cdf66f53dfd', '{"port_version":16,"fold":{"last_seq":1},"digest":"c9b7d3a5bace5edd0ea459a689babcea4d0bc1cf78bf1022f5356cdf66f53dfd","size":100,"workflow":"conformance"}', NULL, NULL, NULL),
-	(22, 1, 2123360101169583029, true, 2, '424fbb5cee50d4922a9705abb42e253f1df9a96a043cb81e6ad691cd08d2d8dc', '{"port_version":16,"fold":{"status":"parked","last_seq":2,"park_seq":2,"greatest_fence":"4294967297"},"digest":"424fbb5cee50d4922a9705abb42e253f1df9a96a043cb81e6ad691cd08d2d8dc","size":215,"has_begun":true,"workflow":"conformance"}', '[{"id":"timer","timer":{"wake_at":1798678645213,"delay_ms":null}}]', NULL, NULL);
+	(1, 1, 1898004260726607328, true, 1, '17f9cd46c5ca85d42b7848e699b42f08c275f7bdccd22b5750b16631e8f30de3', '{"port_version":17,"fold":{"last_seq":1},"digest":"17f9cd46c5ca85d42b7848e699b42f08c275f7bdccd22b5750b16631e8f30de3","size":116,"workflow":"conformance"}', NULL, NULL, NULL),
+	(2, 1, 4258102451861313460, true, 1, '05791480a3aca55a88a71de8b8a977b98eb61c2593f782b964859ed94f30bd4f', '{"port_version":17,"fold":{"last_seq":1},"digest":"05791480a3aca55a88a71de8b8a977b98eb61c2593f782b964859ed94f30bd4f","size":100,"workflow":"conformance"}', NULL, NULL, NULL),
+	(22, 1, 2342769486701723730, true, 2, '953e80f593fa4fae2a4f5727a87883d33f6b1d9181a430e229c93265d420110a', '{"port_version":17,"fold":{"status":"parked","last_seq":2,"park_seq":2,"greatest_fence":"4294967297"},"digest":"953e80f593fa4fae2a4f5727a87883d33f6b1d9181a430e229c93265d420110a","size":215,"has_begun":true,"workflow":"conformance"}', '[{"id":"timer","timer":{"wake_at":1798685801860,"delay_ms":null}}]', NULL, NULL);
 INSERT INTO event_store.blobs VALUES
 	(5, 'turns/1', 4294967297, '40aff2e9d2d8922e47afd4648e6967497158785fbd1da870e7110266bf944880', '\x000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff');
 INSERT INTO event_store.budget_waits VALUES
-	('conformance', 'a93c8891044a1b7dfcaf5fc283ad43b7', 4101511233616078593, false, 2, 5, 1798678645255);
+	('conformance', 'b062a1871d3d9a7ba62d96d50feed584', 7745738591070678646, false, 2, 5, 1798685801910);
 INSERT INTO event_store.budgets VALUES
-	('conformance', 'a93c8891044a1b7dfcaf5fc283ad43b7', 'budget-37b0bfd36f98', 'acme', 'usd', NULL, '10', NULL, '7.5', 2.5, false, NULL, NULL);
+	('conformance', 'b062a1871d3d9a7ba62d96d50feed584', 'budget-1bdca5e9188e', 'acme', 'usd', NULL, '10', NULL, '7.5', 2.5, false, NULL, NULL);
 INSERT INTO event_store.descriptions VALUES
 	('dumped', 'q', 'conformance', '0', 'Does nothing.', NULL, NULL);
 INSERT INTO event_store.edges OVERRIDING SYSTEM VALUE VALUES
-	(2, 5, 7653768903664088820, 'open', 'conformance', 'dump-e2cb47b6b9bc~cdrdq2icofpsgx2gpwmagezyp6j', 1388466224054148631, 'open', NULL, 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, false, NULL),
-	(1, 5, 7653768903664088820, 'done', 'conformance', 'dump-e2cb47b6b9bc~cana2vnxn4a4hcelp4srtv376xm', 6551060896252253797, 'completed', '{"paid":3}', 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, false, NULL),
-	(3, 19, 3957826398000589629, 'kept', 'conformance', 'dump-c389e6ba5d1b~cro52iz3q2fyhmddwwklog5hqzd', 2483314442366180346, 'open', NULL, 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, NULL, NULL);
+	(2, 5, 1872363849027991459, 'open', 'conformance', 'dump-c0099dbc6591~csofykznqn6emzni5c27xrdka4w', 7986358937424494367, 'open', NULL, 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, false, NULL),
+	(1, 5, 1872363849027991459, 'done', 'conformance', 'dump-c0099dbc6591~c2aq3aq74bjm6arzfgnhhtwjlrc', 8320926923488902500, 'completed', '{"paid":3}', 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, false, NULL),
+	(3, 19, 154865600601011873, 'kept', 'conformance', 'dump-e0e536d91d9c~ccwczvmc6ac6gprtbhqhy7b457e', 5950613980893409880, 'open', NULL, 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, NULL, NULL);
 INSERT INTO event_store.events VALUES
-	(1, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-04dbb0959052","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-3af1895543a2', '5840271b1885c2deef3a56f09fa50c757ecb6d66f023e7a3c8abdfe786098a1f', NULL, 1798678644743, NULL),
-	(2, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":null,"input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-2b761baa5154', '2fbd150eac9e93657657b08caa18c75917c9e51c1fa8d202c92a0f3bafe11784', NULL, 1798678644748, NULL),
-	(3, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-49a32d28e05e","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-6a665b3c0a67', 'ee0f09546aed42d1132b6146daabe7c18d5f7c7736c4bb89e7e3589d27dd6067', NULL, 1798678644763, NULL),
-	(4, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-49a32d28e05e","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-3f73b7cdc34b', '83d5f1a23fce4a9b10b4b8ecc8b32929a0ae41dbe9f4431eae302940ac98bfe7', NULL, 1798678644802, NULL),
-	(5, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-04dbb0959052","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-d9a65fce7c6f', '03a7677f0f37c5864ad567f1c2975d3a9ccf52dc1613f9eb1c831eaa1b72f003', NULL, 1798678644809, NULL),
-	(5, 2, 'loaded', '{"loom.value":"8dd8c429f56aeaccae1c540f78a366e07f80c0a73bb128291b6bca3ba349abc9","bytes":7}', NULL, 4294967297, false, NULL, NULL, 'key-5e20fedfc4e6', 'c238e2d7626ce5147f48c157dcb1dc8f3496d64980133d4bd9c3e96e791da723', NULL, 1798678644871, NULL),
-	(6, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-04dbb0959052","input":null,"parent":{"namespace":"conformance","execution_id":"dump-e2cb47b6b9bc","incarnation":"7653768903664088820","key":"done"},"cancel":false}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798678644916, NULL),
-	(5, 3, 'CHILD_STARTED', '{"key":"done","child":{"namespace":"conformance","execution_id":"dump-e2cb47b6b9bc~cana2vnxn4a4hcelp4srtv376xm","incarnation":"6551060896252253797"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-13a0b7fdf8a9', '8785be608d2c64598155fe96f0be4ad2e4e449f8076b83836687efd5e4cc5f10', NULL, 1798678644916, NULL),
-	(7, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-04dbb0959052","input":null,"parent":{"namespace":"conformance","execution_id":"dump-e2cb47b6b9bc","incarnation":"7653768903664088820","key":"open"},"cancel":false}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798678644934, NULL),
-	(5, 4, 'CHILD_STARTED', '{"key":"open","child":{"namespace":"conformance","execution_id":"dump-e2cb47b6b9bc~cdrdq2icofpsgx2gpwmagezyp6j","incarnation":"1388466224054148631"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-a49e12c306f4', 'bd37221876666f8d8cabf6d3e87046070bab25d5e604718b007be80f1c94f518', NULL, 1798678644934, NULL),
-	(6, 2, 'EXECUTION_COMPLETED', '{"paid":3}', NULL, 4294967297, true, NULL, NULL, 'key-c539b7a00d7e', '10a97d4a42a2276b4f52c9d15dc237c921ac1e936f9fbe550e1a6c566cc3ca16', NULL, 1798678644962, NULL),
-	(5, 5, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"open","child":{"key":"open"}},{"id":"mail","message":{"name":"mail","key":"k"}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-5b50237d852f', 'cae23a111d8efb958b96fcf5e5c5eb03e3916b86e397b2a2c711baea51cf8452', NULL, 1798678644998, NULL),
-	(8, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-04dbb0959052","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-9582f1e85051', '51e4a847a745e49fe58b1f2e3cf899270e9ec8639d26aef1e8decf8798fd8f05', NULL, 1798678645019, NULL),
-	(8, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"mail","message":{"name":"mail","key":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-04a9c1d09c18', '6be37bff503572a10ceb2af5b85505258f74d24a9860f36a011a4db252eeb419', NULL, 1798678645023, NULL),
-	(8, 3, 'MESSAGE_CONSUMED', '{"message_id":"message-0835febb486f","name":"mail","key":null,"payload":{"text":"é\\u0000"},"wait":"mail"}', NULL, 4294967298, true, NULL, NULL, NULL, NULL, NULL, 1798678645027, NULL),
-	(8, 4, 'EXECUTION_RESUMED', '{"wait":"mail","keys":null,"by":"send"}', NULL, 4294967298, true, NULL, 2, NULL, NULL, NULL, 1798678645027, NULL),
-	(9, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-04dbb0959052","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-fdabf3263fe1', 'ba7987e48d2d3035abc54dd8480dc496663069a74f66942f7f3b23486d04bbfd', NULL, 1798678645029, NULL),
-	(9, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"timer","timer":{"wake_at":1798682245034,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-df57797e70d3', '47f04959eb335d394801abe981f667a5677f55a09558aecc4856c65aad171f2e', NULL, 1798678645034, NULL),
-	(9, 3, 'EXECUTION_CANCEL_REQUESTED', '{"by":"request","reason":null}', NULL, 4294967297, true, NULL, NULL, NULL, NULL, NULL, 1798678645039, NULL),
-	(9, 4, 'EXECUTION_RESUMED', '{"wait":null,"keys":null,"by":"cancel"}', NULL, 4294967298, true, NULL, 2, NULL, NULL, NULL, 1798678645039, NULL),
-	(10, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-04dbb0959052","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-56df9bed320e', '611cb37120de6b1905b5e02f2c916451fa9523df1ebc53a11d35b211d3c3053f', NULL, 1798678645043, NULL),
-	(10, 2, 'EXECUTION_COMPLETED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-d602c8092f9f', '77afd32e343748c0a4bc9b340823e60fa3f61dbc752aa3a072fdc243c7557c1a', NULL, 1798678645048, NULL),
-	(11, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-04dbb0959052","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-216ad28d218d', '8e3fbd62423b82f57ba2e4b026faa5f99e7e070b7536c71011bd1a779bc21b1a', NULL, 1798678645049, NULL),
-	(11, 2, 'EXECUTION_FAILED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-5eeec24d4b13', 'ecd94cda9d559a3fa8b95cc836516cf40e6b280dcd61795f1f59dd859f52ace9', NULL, 1798678645055, NULL),
-	(12, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-04dbb0959052","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-1d83d17d30ce', 'cd9a1ec755f442466c6d224faab687d15271e7efb5ed178f0073d6a4be908cd0', NULL, 1798678645059, NULL),
-	(12, 2, 'EXECUTION_CANCEL_REQUESTED', '{"by":"request","reason":null}', NULL, 4294967297, true, NULL, NULL, NULL, NULL, NULL, 1798678645062, NULL),
-	(12, 3, 'EXECUTION_CANCELLED', '{"by":"request","reason":null,"detail":null}', NULL, 4294967297, true, NULL, NULL, 'key-3fcf87c4a659', 'fffd73b625b083e8e15c378aeecaccaee4b08247694d79ace754f2b90f95f70c', NULL, 1798678645071, NULL),
-	(13, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-04dbb0959052","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-47523c265eae', '512c075433dafcad2a7671fc87ac397f825d5fe69d96b015d21fe99bb10490b6', NULL, 1798678645074, NULL),
-	(13, 2, 'EXECUTION_COMPLETED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-4944b765e251', 'fa1e1ba264b52eda41e45aac78be06b6626383c249398a5d4be07d87c53e34f4', NULL, 1798678645076, NULL),
-	(15, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"serial","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'first', 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', NULL, 1798678645104, NULL),
-	(15, 2, 'EXECUTION_CANCELLED', '{"by":"request","reason":"a later start has replaced it","detail":null}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798678645109, NULL),
-	(16, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"serial","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'replacement', 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', NULL, 1798678645109, NULL),
-	(17, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-04dbb0959052","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-0a1eab6bc6fe', '8da7ec9a9510bc2f6d273ea020fc339a20d473f1e41fa1a499aa056f403b5935', NULL, 1798678645119, NULL),
-	(18, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-04dbb0959052","input":null,"parent":{"namespace":"conformance","execution_id":"dump-c389e6ba5d1b","incarnation":"7934747741992986173","key":"kept"},"cancel":false}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798678645126, NULL),
-	(17, 2, 'CHILD_STARTED', '{"key":"kept","child":{"namespace":"conformance","execution_id":"dump-c389e6ba5d1b~cro52iz3q2fyhmddwwklog5hqzd","incarnation":"2483314442366180346"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-926fa5fbd5fb', '48e757cc18dc7aba9c81818c767c3cdbe0832ea4f30bc46a031c2081690cd13c', NULL, 1798678645126, NULL),
-	(17, 3, 'MESSAGE_CONSUMED', '{"message_id":"read","name":"mail","key":null,"payload":null,"wait":null}', NULL, 4294967297, true, NULL, NULL, 'key-55868a864f07', '4d8f8f2dac5feea32f26fbf47b1910f9c25249416cd401d76d27dd5cd16c8450', NULL, 1798678645144, NULL),
-	(17, 4, 'EXECUTION_CONTINUED', '{"next":{"namespace":"conformance","execution_id":"dump-c389e6ba5d1b","incarnation":"3957826398000589629"}}', NULL, 4294967297, true, NULL, NULL, 'key-60709242aa1c', 'f041d222618d033fba7bc2562f6fab9332be3afb0ebdbe9307ce3a65628ddf40', NULL, 1798678645156, NULL),
-	(19, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-04dbb0959052","input":null,"parent":null,"cancel":false}', NULL, 4294967297, true, NULL, NULL, 'start of the chain key-0a1eab6bc6fe', NULL, NULL, 1798678645156, NULL),
-	(20, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-04dbb0959052","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-2708980fed71', '72fae60838847f3374a4fae5dc8e24fe8abed1b67e33cbf5ab81db92807681d2', NULL, 1798678645171, NULL),
-	(21, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-04dbb0959052","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-633ff2fc8530', '7cb636230573bb6c1fb1b8e0a5ebe0c2081d362c0f8249144ef0a7001b4ede8c', NULL, 1798678645206, NULL),
-	(22, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-04dbb0959052","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-66850421dcf4', 'beaa999e09cec0a2e54004f653e4b905991ea04242841a16d7b3a8ff6a02ce34', NULL, 1798678645211, NULL),
-	(22, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"timer","timer":{"wake_at":1798678645213,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-a7448405cef9', '67c7453db37d663ca777cd533f5b876cda3051367649b076de35cfee82c66c5e', NULL, 1798678645213, NULL),
-	(21, 2, 'EXECUTION_APPROVAL_REQUESTED', '{"key":"refund"}', NULL, 4294967297, true, NULL, NULL, 'key-26b7e65ec096', 'fa7fc9a6b5fb73b2c400faf4bb23483e64527b9ed0bd65dffb426c2750e31f98', NULL, 1798678645216, NULL),
-	(23, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-04dbb0959052","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-ccdf4e8a855a', '9d922d692ed7eeaefacb25591ec8e457a301523e20f3a98cfc0426eea1a09b48', NULL, 1798678645237, NULL),
-	(23, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"~budget a93c8891044a1b7dfcaf5fc283ad43b7 5 wait","timer":{"wake_at":null,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-9c55379df524', '0871105609a8af0d55ddb3524f52a08291ca5ce7e97f8e68f141ac285f1f9238', NULL, 1798678645255, NULL),
-	(25, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"q","input":null,"parent":null,"cancel":false,"schedule":{"name":"nightly","time":1798678645000,"offset_s":3600,"zone":"Europe/Berlin","rules":"VFppZjIAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAQAAAAEAAAAAAAAAVFppZjIAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA8AAAABAAAABL/////b6Jh+P////+bDBdg/////5vV2vD/////nNmukP////+dpLWQ/////565kJD/////n4SXkP/////ICXGQ/////8znSxD/////zakXkP/////OokMQ/////8+SNBD/////0IIlEP/////RchYQ/////9G2lgD/////0li+gP/////SoU8Q/////9NjG5D/////1EsjkP/////VOdEg/////9Vn55D/////1ahzAP/////WKbQQ/////9csGhD/////2AmWEP/////ZAsGQ/////9npeBAAAAAAE01EEAAAAAAUM/qQAAAAABUj65AAAAAAFhPckAAAAAAXA82QAAAAABfzvpAAAAAAGOOvkAAAAAAZ06CQAAAAABrDkZAAAAAAG7y9EAAAAAAcrK4QAAAAAB2cnxAAAAAAHoyQEAAAAAAffIEQAAAAACBschAAAAAAIVxjEAAAAAAiTFQQAAAAACM8RRAAAAAAJCw2EAAAAAAlHCcQAAAAACYMGBAAAAAAJwVDkAAAAAAn9TSQAAAAACjlJZAAAAAAKdUWkAAAAAAqxQeQAAAAACu0+JAAAAAALKTpkAAAAAAtlNqQAAAAAC6Ey5AAAAAAL3S8kAAAAAAwZK2QAAAAADFd2RACAQIBAgECAQIBAgECAQMBAgECAQMBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgEAAAyIAAAAABwgAQQAAA4QAAkAACowAQ1MTVQAQ0VTVABDRVQAQ0VNVAAKQ0VULTFDRVNULE0zLjUuMCxNMTAuNS4wLzMK"}}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798678645279, NULL);
+	(1, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-82469cf5b20e","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-c43dc4697d9d', 'dd4416e286f5791a5068b6e1a1c64f7c7cc79fd69e1df511cc2907bf5e79276a', NULL, 1798685801306, NULL),
+	(2, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":null,"input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-b5da52620bd7', '278b304a31d5a5b81233948a6d003d1871e9e65c1d8a7b38a5d63e6cf7aecbe9', NULL, 1798685801323, NULL),
+	(3, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-fee14e934ac3","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-f7b192e72aca', '848e8a4c2f2bfb1f8c7bb93b3c4ea0dc21f31398abad6abfccb6d1b648c8696a', NULL, 1798685801345, NULL),
+	(4, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-fee14e934ac3","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-895c9d505684', '47b2544ad0666a009757ea6444105397130745c7d40172e5aa06cfc1224214fb', NULL, 1798685801395, NULL),
+	(5, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-82469cf5b20e","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-63ac3f3ed6e9', 'c50cbbca56fb4261b8759a2aa6e8ad844ca07518b29f6fa3de77749c7c42e602', NULL, 1798685801405, NULL),
+	(5, 2, 'loaded', '{"loom.value":"8dd8c429f56aeaccae1c540f78a366e07f80c0a73bb128291b6bca3ba349abc9","bytes":7}', NULL, 4294967297, false, NULL, NULL, 'key-07eb67cc8d3d', 'ef9ee1da6429f6ffb7f485d98ba4826557fb85e77a34114146bf5b55c29ccdea', NULL, 1798685801460, NULL),
+	(6, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-82469cf5b20e","input":null,"parent":{"namespace":"conformance","execution_id":"dump-c0099dbc6591","incarnation":"1872363849027991459","key":"done"},"cancel":false,"by_name":true}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798685801493, NULL),
+	(5, 3, 'CHILD_STARTED', '{"key":"done","child":{"namespace":"conformance","execution_id":"dump-c0099dbc6591~c2aq3aq74bjm6arzfgnhhtwjlrc","incarnation":"8320926923488902500"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-cc848aa65386', '9eda279957e2ded399b48cfd0f09595eb8a1d5ebcff790678d487ecfcf531d79', NULL, 1798685801493, NULL),
+	(7, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-82469cf5b20e","input":null,"parent":{"namespace":"conformance","execution_id":"dump-c0099dbc6591","incarnation":"1872363849027991459","key":"open"},"cancel":false,"by_name":true}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798685801509, NULL),
+	(5, 4, 'CHILD_STARTED', '{"key":"open","child":{"namespace":"conformance","execution_id":"dump-c0099dbc6591~csofykznqn6emzni5c27xrdka4w","incarnation":"7986358937424494367"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-ce2de34f162d', 'f126f8ba754c6789a23368c402b5023e1ee5feb2d0ed222d8bcf35ab4029d348', NULL, 1798685801509, NULL),
+	(6, 2, 'EXECUTION_COMPLETED', '{"paid":3}', NULL, 4294967297, true, NULL, NULL, 'key-81bd8d6b0f4f', '489a828f595c7414ececc7f41dddd271af2a4fc79fed5092f8b2c9a25b3ee0a5', NULL, 1798685801529, NULL),
+	(5, 5, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"open","child":{"key":"open"}},{"id":"mail","message":{"name":"mail","key":"k"}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-02555095cda4', 'e596bd83dd44a8070024a8cf3908365669c0449b403ff932cc797d7c0544a151', NULL, 1798685801569, NULL),
+	(8, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-82469cf5b20e","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-d0c15f7980ef', '5489033c67e08937b005a0ed3fcfade37c219b4843d11046825a45ad50ef7bce', NULL, 1798685801602, NULL),
+	(8, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"mail","message":{"name":"mail","key":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-0db6a7ad4de3', 'd317e916b68262a9ddc4f48094f8e8cdb011d4552dde048f66a6265fcf458fdc', NULL, 1798685801611, NULL),
+	(8, 3, 'MESSAGE_CONSUMED', '{"message_id":"message-5609d8a129dc","name":"mail","key":null,"payload":{"text":"é\\u0000"},"wait":"mail"}', NULL, 4294967298, true, NULL, NULL, NULL, NULL, NULL, 1798685801614, NULL),
+	(8, 4, 'EXECUTION_RESUMED', '{"wait":"mail","keys":null,"by":"send"}', NULL, 4294967298, true, NULL, 2, NULL, NULL, NULL, 1798685801614, NULL),
+	(9, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-82469cf5b20e","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-da7c1a71f158', '94e29f7dec56b426030acc2bf27a06f9a7b74746eb4e691bdc7a6a735232c373', NULL, 1798685801620, NULL),
+	(9, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"timer","timer":{"wake_at":1798689401625,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-588c9b1cca02', '81edb817f72cd58454391763b203b0862cf1e5045bd58a82887a8f3fcb2421f6', NULL, 1798685801625, NULL),
+	(9, 3, 'EXECUTION_CANCEL_REQUESTED', '{"by":"request","reason":null}', NULL, 4294967297, true, NULL, NULL, NULL, NULL, NULL, 1798685801629, NULL),
+	(9, 4, 'EXECUTION_RESUMED', '{"wait":null,"keys":null,"by":"cancel"}', NULL, 4294967298, true, NULL, 2, NULL, NULL, NULL, 1798685801629, NULL),
+	(10, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-82469cf5b20e","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-7fe3da96bcbe', '815bcc400dbf4444962508c7498b4b6d5c1dd34e25d5e6dfad971de79145dc1b', NULL, 1798685801635, NULL),
+	(10, 2, 'EXECUTION_COMPLETED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-466a908cf1ae', '04df6992b8e588909c51377c4b2de5bae957023016bdb6edd1fe925b3c3f0f42', NULL, 1798685801647, NULL),
+	(11, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-82469cf5b20e","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-022862549b0b', 'b8b7b9cacad288b3d9dc91c6b8831ff9a58ae8a117730ace21267866a5a64c80', NULL, 1798685801649, NULL),
+	(11, 2, 'EXECUTION_FAILED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-b36659aebf75', '2d7c461f657931e81922dc1c3b45c7618df78c9de09adc072cdd3303801065b6', NULL, 1798685801655, NULL),
+	(12, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-82469cf5b20e","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-d2281f9b5d07', '2d4466a6bb03da959fa056b3029a6af0077b8de4cad5f539736e10de5dc8b933', NULL, 1798685801660, NULL),
+	(12, 2, 'EXECUTION_CANCEL_REQUESTED', '{"by":"request","reason":null}', NULL, 4294967297, true, NULL, NULL, NULL, NULL, NULL, 1798685801667, NULL),
+	(12, 3, 'EXECUTION_CANCELLED', '{"by":"request","reason":null,"detail":null}', NULL, 4294967297, true, NULL, NULL, 'key-edee2188b32c', 'ac1d8277cff82d5644c8f101e575812f19e19c2797855d42e89bb401130fdb8c', NULL, 1798685801674, NULL),
+	(13, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-82469cf5b20e","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-9301bb24e89c', 'd0abbeea4a0fdf41e1e1e502e5058bb4c2575aa8eb4bbdea981a9c13cbe03b44', NULL, 1798685801680, NULL),
+	(13, 2, 'EXECUTION_COMPLETED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-9113d23f0798', 'b2490de9ca88ed4db7ddbb803e35a79688557e55e5e64a1766c065fab6e70fdc', NULL, 1798685801689, NULL),
+	(15, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"serial","input":null,"parent":null,"cancel":false,"by_name":true}', NULL, 0, true, NULL, NULL, 'first', 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', NULL, 1798685801732, NULL),
+	(15, 2, 'EXECUTION_CANCELLED', '{"by":"request","reason":"a later start has replaced it","detail":null}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798685801745, NULL),
+	(16, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"serial","input":null,"parent":null,"cancel":false,"by_name":true}', NULL, 0, true, NULL, NULL, 'replacement', 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', NULL, 1798685801745, NULL),
+	(17, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-82469cf5b20e","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-ffc45efef24e', '8fdcc28391c65c0169c43305f0bdf2eca532d7f52ef9e841d2ebc446f65755b1', NULL, 1798685801761, NULL),
+	(18, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-82469cf5b20e","input":null,"parent":{"namespace":"conformance","execution_id":"dump-e0e536d91d9c","incarnation":"8321201168261380380","key":"kept"},"cancel":false,"by_name":true}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798685801770, NULL),
+	(17, 2, 'CHILD_STARTED', '{"key":"kept","child":{"namespace":"conformance","execution_id":"dump-e0e536d91d9c~ccwczvmc6ac6gprtbhqhy7b457e","incarnation":"5950613980893409880"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-7c17cc256568', '1262c29e89b79c9b7165a7e35e8d3bbe3084e97a4a17a30bc327dd6bd68d2d9a', NULL, 1798685801770, NULL),
+	(17, 3, 'MESSAGE_CONSUMED', '{"message_id":"read","name":"mail","key":null,"payload":null,"wait":null}', NULL, 4294967297, true, NULL, NULL, 'key-d473b5bc9bf0', '399443b2b4539f838a56b72db608af94ae8f6ba1771f07176c6e0c252ebaab8b', NULL, 1798685801789, NULL),
+	(17, 4, 'EXECUTION_CONTINUED', '{"next":{"namespace":"conformance","execution_id":"dump-e0e536d91d9c","incarnation":"154865600601011873"}}', NULL, 4294967297, true, NULL, NULL, 'key-f4ec6e5b033f', 'a5f3ad9d6d75e1d3666b24bdb6c2197585464bf28c81a0daec28d338b1e25c81', NULL, 1798685801806, NULL),
+	(19, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-82469cf5b20e","input":null,"parent":null,"cancel":false}', NULL, 4294967297, true, NULL, NULL, 'start of the chain key-ffc45efef24e', NULL, NULL, 1798685801806, NULL),
+	(20, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-82469cf5b20e","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-0d1bbffdd7fc', '973155b10d9f0380015a96bbcd14b3cc4b23fbbde40314680f1158e3d8d8823d', NULL, 1798685801816, NULL),
+	(21, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-82469cf5b20e","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-02cadf85abd1', '0dedbaeaf77f35a045f03f41b81b60320b59b7f0a78169d5b78229d09fa6234e', NULL, 1798685801851, NULL),
+	(22, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-82469cf5b20e","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-462fa0bfcfae', '6a16f5e8a0dd13c22341a228c8b9c25fde0cf5f2b36edadcd03b9974515510f8', NULL, 1798685801856, NULL),
+	(22, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"timer","timer":{"wake_at":1798685801860,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-ebd113cb0696', '1c6a62fa983cb96f3da0a79dd20b9f0095e66f812425504390df52b3e563ac1a', NULL, 1798685801860, NULL),
+	(21, 2, 'EXECUTION_APPROVAL_REQUESTED', '{"key":"refund"}', NULL, 4294967297, true, NULL, NULL, 'key-7f963fc13852', 'd1f2d234b521501c9579c6f7fa2ce09c9182598d163f22f05651e22546df5f70', NULL, 1798685801864, NULL),
+	(23, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-82469cf5b20e","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-da0b2e0dfde8', '195d0da700b8a288bf72cfa87a78b325530193e94e3cb0795e0de318e65217c3', NULL, 1798685801884, NULL),
+	(23, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"~budget b062a1871d3d9a7ba62d96d50feed584 5 wait","timer":{"wake_at":null,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-d38c3a5a49d6', '4a2d42a47dcb890580b8f78ea4422f5dd71981938d9fdb6dd4fbdd45980bee7f', NULL, 1798685801910, NULL),
+	(25, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"q","input":null,"parent":null,"cancel":false,"by_name":true,"schedule":{"name":"nightly","time":1798685801000,"offset_s":3600,"zone":"Europe/Berlin","rules":"VFppZjIAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAQAAAAEAAAAAAAAAVFppZjIAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA8AAAABAAAABL/////b6Jh+P////+bDBdg/////5vV2vD/////nNmukP////+dpLWQ/////565kJD/////n4SXkP/////ICXGQ/////8znSxD/////zakXkP/////OokMQ/////8+SNBD/////0IIlEP/////RchYQ/////9G2lgD/////0li+gP/////SoU8Q/////9NjG5D/////1EsjkP/////VOdEg/////9Vn55D/////1ahzAP/////WKbQQ/////9csGhD/////2AmWEP/////ZAsGQ/////9npeBAAAAAAE01EEAAAAAAUM/qQAAAAABUj65AAAAAAFhPckAAAAAAXA82QAAAAABfzvpAAAAAAGOOvkAAAAAAZ06CQAAAAABrDkZAAAAAAG7y9EAAAAAAcrK4QAAAAAB2cnxAAAAAAHoyQEAAAAAAffIEQAAAAACBschAAAAAAIVxjEAAAAAAiTFQQAAAAACM8RRAAAAAAJCw2EAAAAAAlHCcQAAAAACYMGBAAAAAAJwVDkAAAAAAn9TSQAAAAACjlJZAAAAAAKdUWkAAAAAAqxQeQAAAAACu0+JAAAAAALKTpkAAAAAAtlNqQAAAAAC6Ey5AAAAAAL3S8kAAAAAAwZK2QAAAAADFd2RACAQIBAgECAQIBAgECAQMBAgECAQMBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgEAAAyIAAAAABwgAQQAAA4QAAkAACowAQ1MTVQAQ0VTVABDRVQAQ0VNVAAKQ0VULTFDRVNULE0zLjUuMCxNMTAuNS4wLzMK"}}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798685801944, NULL);
 INSERT INTO event_store.firings VALUES
-	(4991768287411115430, 1, 1798678645000, NULL, 1798678645279, 'run', 'started', 'nightly~run-e6ba5e15d844', NULL);
+	(4260814489721568774, 1, 1798685801000, NULL, 1798685801944, 'run', 'started', 'nightly~run-a7ebfb448e25', NULL);
 INSERT INTO event_store.grants VALUES
-	(5, 4294967297, 'claim', 'owner-f7e810a02379', 1798678644832),
-	(6, 4294967297, 'claim', 'owner-dff6a290d1d9', 1798678644944),
-	(8, 4294967297, 'claim', 'owner-e666c2a61226', 1798678645022),
-	(9, 4294967297, 'claim', 'owner-0114b3081dcc', 1798678645033),
-	(10, 4294967297, 'claim', 'owner-274410263653', 1798678645047),
-	(11, 4294967297, 'claim', 'owner-8ad5d0ed8430', 1798678645051),
-	(12, 4294967297, 'claim', 'owner-affa86e66b94', 1798678645060),
-	(13, 4294967297, 'claim', 'owner-a81a3e61ba35', 1798678645075),
-	(17, 4294967297, 'claim', 'owner-6ae0e058f7f0', 1798678645123),
-	(20, 4294967297, 'claim', 'owner-65f74d872821', 1798678645173),
-	(20, 4294967298, 'claim', 'owner-70b1d2f58b31', 1798678645186),
-	(21, 4294967297, 'claim', 'owner-1d8a07163cbd', 1798678645207),
-	(22, 4294967297, 'claim', 'owner-452d152849df', 1798678645212),
-	(23, 4294967297, 'claim', 'owner-7eb99b246ac1', 1798678645239);
+	(5, 4294967297, 'claim', 'owner-4bc171e5b1cc', 1798685801430),
+	(6, 4294967297, 'claim', 'owner-bf9fe8759c75', 1798685801516),
+	(8, 4294967297, 'claim', 'owner-aa06af6ebf63', 1798685801607),
+	(9, 4294967297, 'claim', 'owner-14fc50a11b69', 1798685801624),
+	(10, 4294967297, 'claim', 'owner-13bcc8b24e31', 1798685801641),
+	(11, 4294967297, 'claim', 'owner-e8414153e887', 1798685801653),
+	(12, 4294967297, 'claim', 'owner-8e139fdbb6e4', 1798685801662),
+	(13, 4294967297, 'claim', 'owner-d1404959c442', 1798685801685),
+	(17, 4294967297, 'claim', 'owner-afe6da512c3b', 1798685801764),
+	(20, 4294967297, 'claim', 'owner-5209e5333e88', 1798685801818),
+	(20, 4294967298, 'claim', 'owner-a04cc157c1c8', 1798685801831),
+	(21, 4294967297, 'claim', 'owner-1eabb7b1a604', 1798685801854),
+	(22, 4294967297, 'claim', 'owner-2d6deadda1a6', 1798685801859),
+	(23, 4294967297, 'claim', 'owner-04f39e2dbbcb', 1798685801888);
 INSERT INTO event_store.heads VALUES
-	(1, 'conformance', 'dump-ead3e9388ee2', 6595159283813990797, 6595159283813990797, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-04dbb0959052', NULL, NULL, NULL, NULL, NULL, 6595159283813990797, NULL, NULL, NULL, 0, NULL, 116, 1798678644743, 1798678644743, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(2, 'conformance', 'dump-1405f08a9b23', 4909044272556860783, 4909044272556860783, 1, true, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', NULL, NULL, 1798682244748, NULL, NULL, NULL, 4909044272556860783, NULL, NULL, NULL, 0, NULL, 100, 1798678644748, 1798678644748, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(3, 'conformance', 'lanes-5b8a84384cd6', 3314112289751510382, 3314112289751510382, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-49a32d28e05e', NULL, NULL, NULL, NULL, NULL, 3314112289751510382, NULL, NULL, NULL, 0, NULL, 116, 1798678644763, 1798678644763, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 'acme', 1, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(4, 'conformance', 'lanes-24ebd8ba9d2d', 7218456090671967419, 7218456090671967419, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-49a32d28e05e', NULL, NULL, NULL, NULL, NULL, 7218456090671967419, NULL, NULL, NULL, 0, NULL, 116, 1798678644802, 1798678644802, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 'globex', NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(7, 'conformance', 'dump-e2cb47b6b9bc~cdrdq2icofpsgx2gpwmagezyp6j', 1388466224054148631, 1388466224054148631, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-04dbb0959052', NULL, NULL, 5, 7653768903664088820, 'open', 7653768903664088820, NULL, NULL, NULL, 0, NULL, 223, 1798678644934, 1798678644934, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(6, 'conformance', 'dump-e2cb47b6b9bc~cana2vnxn4a4hcelp4srtv376xm', 6551060896252253797, 6551060896252253797, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-04dbb0959052', NULL, NULL, 5, 7653768903664088820, 'done', 7653768903664088820, NULL, NULL, NULL, 0, NULL, 233, 1798678644916, 1798678644962, 1798678644962, 'completed', 'fa6e5718bd5d9417beaa3c279f83459c1c26d04df67ecbcdd5a0083389af72ab', NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(5, 'conformance', 'dump-e2cb47b6b9bc', 7653768903664088820, 7653768903664088820, 1, false, 4294967297, '156453ae2d41d6bd27f5a75ad4c8f4048387d47fa6c9d181805a97fde4bf6b7e', NULL, 1798678704832, 'parked', 5, NULL, 5, '[{"id": "open", "child": {"key": "open"}}, {"id": "mail", "message": {"key": "k", "name": "mail"}}]', NULL, false, 'conformance', '0', 'queue-04dbb0959052', NULL, NULL, NULL, NULL, NULL, 7653768903664088820, NULL, NULL, NULL, 0, NULL, 710, 1798678644809, 1798678644998, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(8, 'conformance', 'dump-aa151d9583c2', 86954214297644774, 86954214297644774, 1, false, 4294967298, NULL, NULL, NULL, 'running', 4, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-04dbb0959052', NULL, NULL, NULL, NULL, NULL, 86954214297644774, NULL, NULL, NULL, 0, NULL, 347, 1798678645019, 1798678645027, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(9, 'conformance', 'dump-3cbbe53dd6e3', 1949018963185008771, 1949018963185008771, 1, false, 4294967298, NULL, NULL, NULL, 'running', 4, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-04dbb0959052', NULL, NULL, NULL, NULL, NULL, 1949018963185008771, 1798678645039, 3, 1798679245039, 0, NULL, 284, 1798678645029, 1798678645039, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(10, 'conformance', 'dump-1d9e2e10a305', 2524370425967974060, 2524370425967974060, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-04dbb0959052', NULL, NULL, NULL, NULL, NULL, 2524370425967974060, NULL, NULL, NULL, 0, NULL, 120, 1798678645043, 1798678645048, 1798678645048, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(11, 'conformance', 'dump-49a6f0ba2aa0', 6937726677353555456, 6937726677353555456, 1, false, 4294967297, NULL, NULL, NULL, 'failed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-04dbb0959052', NULL, NULL, NULL, NULL, NULL, 6937726677353555456, NULL, NULL, NULL, 0, NULL, 120, 1798678645049, 1798678645055, 1798678645055, 'failed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(12, 'conformance', 'dump-6e2f58ad824a', 1837973280305873497, 1837973280305873497, 1, false, 4294967297, NULL, NULL, NULL, 'cancelled', 3, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-04dbb0959052', NULL, NULL, NULL, NULL, NULL, 1837973280305873497, 1798678645062, 2, NULL, 0, NULL, 190, 1798678645059, 1798678645071, 1798678645071, 'cancelled', 'a723364d1fcd892c771c8d912aed4007e60b5995ed3239220993916027c3b112', NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(13, 'conformance', 'dump-b4b98c0264c1', 7508719926231112444, 7508719926231112444, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-04dbb0959052', NULL, NULL, NULL, NULL, NULL, 7508719926231112444, NULL, NULL, NULL, 0, NULL, 120, 1798678645074, 1798678645076, 1798678645076, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(14, 'conformance', 'dump-67d943e1ec2f', 4280155636039428044, 4280155636039428044, 1, false, 4294967297, NULL, NULL, NULL, 'deleted', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-04dbb0959052', NULL, NULL, NULL, NULL, NULL, 4280155636039428044, NULL, NULL, NULL, 0, NULL, 0, 1798678645087, 1798678645093, 1798678645092, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, 'a request of a client', NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(15, 'conformance', 'serial~1922116955263512729', 1922116955263512729, 1922116955263512729, 1, false, 0, NULL, NULL, NULL, 'cancelled', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'serial', NULL, NULL, NULL, NULL, NULL, 1922116955263512729, NULL, NULL, NULL, 0, NULL, 175, 1798678645104, 1798678645109, 1798678645109, 'cancelled', '4cfd92ec61b574b658c6e2b96f6b26bb57a57ff7a9a94a1d853e54d15e06f8d9', NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 4225853119321500215, '', NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(16, 'conformance', 'serial', 4225853119321500215, 4225853119321500215, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'serial', NULL, NULL, NULL, NULL, NULL, 4225853119321500215, NULL, NULL, NULL, 0, NULL, 104, 1798678645109, 1798678645109, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, '', NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(18, 'conformance', 'dump-c389e6ba5d1b~cro52iz3q2fyhmddwwklog5hqzd', 2483314442366180346, 2483314442366180346, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-04dbb0959052', NULL, NULL, 17, 7934747741992986173, 'kept', 7934747741992986173, NULL, NULL, NULL, 0, NULL, 223, 1798678645126, 1798678645126, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(21, 'conformance', 'dump-4ebbf14bca90', 4378552713854682934, 4378552713854682934, 1, false, 4294967297, 'a8ad31e6d3a660c8304844d774b9a0f712851f0b62b97d55ea9fd21b697940fc', 'owner-1d8a07163cbd', 1798678705207, 'running', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-04dbb0959052', NULL, NULL, NULL, NULL, NULL, 4378552713854682934, NULL, NULL, NULL, 0, NULL, 132, 1798678645206, 1798678645207, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(17, 'conformance', 'dump-c389e6ba5d1b~7934747741992986173', 7934747741992986173, 7934747741992986173, 1, false, 4294967297, NULL, NULL, NULL, 'continued', 4, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-04dbb0959052', NULL, NULL, NULL, NULL, NULL, 7934747741992986173, NULL, NULL, NULL, 0, NULL, 487, 1798678645119, 1798678645156, 1798678645156, 'continued', '4cd381d8e029f908d137e17e51b528a48e15aa822073098eef8a3309ff6a9a62', NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(19, 'conformance', 'dump-c389e6ba5d1b', 3957826398000589629, 7934747741992986173, 2, false, 4294967297, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-04dbb0959052', NULL, NULL, NULL, NULL, NULL, 7934747741992986173, NULL, NULL, NULL, 0, NULL, 116, 1798678645156, 1798678645156, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(20, 'conformance', 'dump-4e27cda39ad5', 2926365352739772780, 2926365352739772780, 1, false, 4294967298, '245f604279d1bd07273b6f1b3fa7ca0a629adce8bb9e8953c997075526513ded', 'owner-70b1d2f58b31', 1798678705186, 'running', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-04dbb0959052', NULL, NULL, NULL, NULL, NULL, 2926365352739772780, NULL, NULL, NULL, 1, NULL, 116, 1798678645171, 1798678645173, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(23, 'conformance', 'dump-c6a4f39a38be', 4101511233616078593, 4101511233616078593, 1, false, 4294967297, '726817bc09f2c1accd3ba442afe942ac5a232d38848a9766bd5d72f2e7c3b0d2', NULL, 1798678705239, 'parked', 2, NULL, 2, '[{"id": "~budget a93c8891044a1b7dfcaf5fc283ad43b7 5 wait", "timer": {"wake_at": null, "delay_ms": null}}]', NULL, false, 'conformance', '0', 'queue-04dbb0959052', NULL, NULL, NULL, NULL, NULL, 4101511233616078593, NULL, NULL, NULL, 0, NULL, 248, 1798678645237, 1798678645255, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, '[{"id":"a93c8891044a1b7dfcaf5fc283ad43b7","unit":"usd","amount":"10","name":"budget-37b0bfd36f98","key":"acme","chain":null,"then":"wait"}]', NULL, NULL, NULL, NULL, NULL, NULL),
-	(22, 'conformance', 'dump-1fa4fadd82f7', 2123360101169583029, 2123360101169583029, 1, false, 4294967297, NULL, NULL, NULL, 'parked', 2, NULL, 2, '[{"id": "timer", "timer": {"wake_at": 1798678645213, "delay_ms": null}}]', 1798678645213, false, 'conformance', '0', 'queue-04dbb0959052', NULL, NULL, NULL, NULL, NULL, 2123360101169583029, NULL, NULL, NULL, 0, NULL, 215, 1798678645211, 1798678645213, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(25, 'dumped', 'nightly~run-e6ba5e15d844', 6214701293566160836, 6214701293566160836, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'q', NULL, NULL, NULL, NULL, NULL, 6214701293566160836, NULL, NULL, NULL, 0, NULL, 1140, 1798678645279, 1798678645279, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL);
+	(1, 'conformance', 'dump-4cc8533a9ea6', 1898004260726607328, 1898004260726607328, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-82469cf5b20e', NULL, NULL, NULL, NULL, NULL, 1898004260726607328, NULL, NULL, NULL, 0, NULL, 116, 1798685801306, 1798685801306, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(2, 'conformance', 'dump-49779782ac8c', 4258102451861313460, 4258102451861313460, 1, true, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', NULL, NULL, 1798689401323, NULL, NULL, NULL, 4258102451861313460, NULL, NULL, NULL, 0, NULL, 100, 1798685801323, 1798685801323, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(3, 'conformance', 'lanes-d40c87cc07c0', 9123161092946931379, 9123161092946931379, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-fee14e934ac3', NULL, NULL, NULL, NULL, NULL, 9123161092946931379, NULL, NULL, NULL, 0, NULL, 116, 1798685801345, 1798685801345, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 'acme', 1, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(4, 'conformance', 'lanes-4978f391b81b', 5802546282894566093, 5802546282894566093, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-fee14e934ac3', NULL, NULL, NULL, NULL, NULL, 5802546282894566093, NULL, NULL, NULL, 0, NULL, 116, 1798685801395, 1798685801395, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 'globex', NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(7, 'conformance', 'dump-c0099dbc6591~csofykznqn6emzni5c27xrdka4w', 7986358937424494367, 7986358937424494367, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-82469cf5b20e', NULL, NULL, 5, 1872363849027991459, 'open', 1872363849027991459, NULL, NULL, NULL, 0, NULL, 238, 1798685801509, 1798685801509, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(6, 'conformance', 'dump-c0099dbc6591~c2aq3aq74bjm6arzfgnhhtwjlrc', 8320926923488902500, 8320926923488902500, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-82469cf5b20e', NULL, NULL, 5, 1872363849027991459, 'done', 1872363849027991459, NULL, NULL, NULL, 0, NULL, 248, 1798685801493, 1798685801529, 1798685801529, 'completed', 'fa6e5718bd5d9417beaa3c279f83459c1c26d04df67ecbcdd5a0083389af72ab', NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(5, 'conformance', 'dump-c0099dbc6591', 1872363849027991459, 1872363849027991459, 1, false, 4294967297, '9528f9b17fe074162319ca6c816b42747e1f4cf0bea3d0d6068389481d650341', NULL, 1798685861430, 'parked', 5, NULL, 5, '[{"id": "open", "child": {"key": "open"}}, {"id": "mail", "message": {"key": "k", "name": "mail"}}]', NULL, false, 'conformance', '0', 'queue-82469cf5b20e', NULL, NULL, NULL, NULL, NULL, 1872363849027991459, NULL, NULL, NULL, 0, NULL, 710, 1798685801405, 1798685801569, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(8, 'conformance', 'dump-400f6a02bbc9', 7842672323297373572, 7842672323297373572, 1, false, 4294967298, NULL, NULL, NULL, 'running', 4, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-82469cf5b20e', NULL, NULL, NULL, NULL, NULL, 7842672323297373572, NULL, NULL, NULL, 0, NULL, 347, 1798685801602, 1798685801614, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(9, 'conformance', 'dump-bd6be8693980', 6818411406014096675, 6818411406014096675, 1, false, 4294967298, NULL, NULL, NULL, 'running', 4, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-82469cf5b20e', NULL, NULL, NULL, NULL, NULL, 6818411406014096675, 1798685801629, 3, 1798686401629, 0, NULL, 284, 1798685801620, 1798685801629, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(10, 'conformance', 'dump-582e72fc1e1f', 8940834292703780836, 8940834292703780836, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-82469cf5b20e', NULL, NULL, NULL, NULL, NULL, 8940834292703780836, NULL, NULL, NULL, 0, NULL, 120, 1798685801635, 1798685801647, 1798685801647, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(11, 'conformance', 'dump-0167c3600f40', 3742336429694877662, 3742336429694877662, 1, false, 4294967297, NULL, NULL, NULL, 'failed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-82469cf5b20e', NULL, NULL, NULL, NULL, NULL, 3742336429694877662, NULL, NULL, NULL, 0, NULL, 120, 1798685801649, 1798685801655, 1798685801655, 'failed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(12, 'conformance', 'dump-57116d753fd0', 8329810240032944231, 8329810240032944231, 1, false, 4294967297, NULL, NULL, NULL, 'cancelled', 3, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-82469cf5b20e', NULL, NULL, NULL, NULL, NULL, 8329810240032944231, 1798685801667, 2, NULL, 0, NULL, 190, 1798685801660, 1798685801674, 1798685801674, 'cancelled', 'a723364d1fcd892c771c8d912aed4007e60b5995ed3239220993916027c3b112', NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(13, 'conformance', 'dump-7cdace315575', 9194762278207537219, 9194762278207537219, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-82469cf5b20e', NULL, NULL, NULL, NULL, NULL, 9194762278207537219, NULL, NULL, NULL, 0, NULL, 120, 1798685801680, 1798685801689, 1798685801689, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(14, 'conformance', 'dump-3249099d5916', 8815854604508657597, 8815854604508657597, 1, false, 4294967297, NULL, NULL, NULL, 'deleted', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-82469cf5b20e', NULL, NULL, NULL, NULL, NULL, 8815854604508657597, NULL, NULL, NULL, 0, NULL, 0, 1798685801701, 1798685801711, 1798685801708, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, 'a request of a client', NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(15, 'conformance', 'serial~9097549437695177911', 9097549437695177911, 9097549437695177911, 1, false, 0, NULL, NULL, NULL, 'cancelled', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'serial', NULL, NULL, NULL, NULL, NULL, 9097549437695177911, NULL, NULL, NULL, 0, NULL, 190, 1798685801732, 1798685801745, 1798685801745, 'cancelled', '4cfd92ec61b574b658c6e2b96f6b26bb57a57ff7a9a94a1d853e54d15e06f8d9', NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 4556395321847350146, '', NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(16, 'conformance', 'serial', 4556395321847350146, 4556395321847350146, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'serial', NULL, NULL, NULL, NULL, NULL, 4556395321847350146, NULL, NULL, NULL, 0, NULL, 119, 1798685801745, 1798685801745, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, '', NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(18, 'conformance', 'dump-e0e536d91d9c~ccwczvmc6ac6gprtbhqhy7b457e', 5950613980893409880, 5950613980893409880, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-82469cf5b20e', NULL, NULL, 17, 8321201168261380380, 'kept', 8321201168261380380, NULL, NULL, NULL, 0, NULL, 238, 1798685801770, 1798685801770, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(21, 'conformance', 'dump-ababbdc2ad51', 704568625919790829, 704568625919790829, 1, false, 4294967297, 'c8bb3929035773d66736930894472ab7a0347e64e618ac67c83f340fad77605b', 'owner-1eabb7b1a604', 1798685861854, 'running', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-82469cf5b20e', NULL, NULL, NULL, NULL, NULL, 704568625919790829, NULL, NULL, NULL, 0, NULL, 132, 1798685801851, 1798685801854, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(17, 'conformance', 'dump-e0e536d91d9c~8321201168261380380', 8321201168261380380, 8321201168261380380, 1, false, 4294967297, NULL, NULL, NULL, 'continued', 4, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-82469cf5b20e', NULL, NULL, NULL, NULL, NULL, 8321201168261380380, NULL, NULL, NULL, 0, NULL, 486, 1798685801761, 1798685801806, 1798685801806, 'continued', 'ea87f3647fd7acd25abfcae75762f2df114deeecb1877c2479bad5776df6f3de', NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(19, 'conformance', 'dump-e0e536d91d9c', 154865600601011873, 8321201168261380380, 2, false, 4294967297, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-82469cf5b20e', NULL, NULL, NULL, NULL, NULL, 8321201168261380380, NULL, NULL, NULL, 0, NULL, 116, 1798685801806, 1798685801806, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(20, 'conformance', 'dump-e95524d469d8', 1807616910493396192, 1807616910493396192, 1, false, 4294967298, '1882cc3f7343897061a22a8452806d10eadad7be2f595ff5b5c132649dd62c69', 'owner-a04cc157c1c8', 1798685861831, 'running', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-82469cf5b20e', NULL, NULL, NULL, NULL, NULL, 1807616910493396192, NULL, NULL, NULL, 1, NULL, 116, 1798685801816, 1798685801818, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(23, 'conformance', 'dump-948103684aa3', 7745738591070678646, 7745738591070678646, 1, false, 4294967297, '0cffbd4c4b2f4dc8776a01e4816a0617c9d4497f7e175d7379288bedc057203f', NULL, 1798685861888, 'parked', 2, NULL, 2, '[{"id": "~budget b062a1871d3d9a7ba62d96d50feed584 5 wait", "timer": {"wake_at": null, "delay_ms": null}}]', NULL, false, 'conformance', '0', 'queue-82469cf5b20e', NULL, NULL, NULL, NULL, NULL, 7745738591070678646, NULL, NULL, NULL, 0, NULL, 248, 1798685801884, 1798685801910, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, '[{"id":"b062a1871d3d9a7ba62d96d50feed584","unit":"usd","amount":"10","name":"budget-1bdca5e9188e","key":"acme","chain":null,"then":"wait"}]', NULL, NULL, NULL, NULL, NULL, NULL),
+	(22, 'conformance', 'dump-c773f34d29f2', 2342769486701723730, 2342769486701723730, 1, false, 4294967297, NULL, NULL, NULL, 'parked', 2, NULL, 2, '[{"id": "timer", "timer": {"wake_at": 1798685801860, "delay_ms": null}}]', 1798685801860, false, 'conformance', '0', 'queue-82469cf5b20e', NULL, NULL, NULL, NULL, NULL, 2342769486701723730, NULL, NULL, NULL, 0, NULL, 215, 1798685801856, 1798685801860, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(25, 'dumped', 'nightly~run-a7ebfb448e25', 3896130355544809185, 3896130355544809185, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'q', NULL, NULL, NULL, NULL, NULL, 3896130355544809185, NULL, NULL, NULL, 0, NULL, 1155, 1798685801944, 1798685801944, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL);
 INSERT INTO event_store.inbox VALUES
-	(5, 'message-f3d73d562e42', 1, 'mail', 'other', '{"x":1}', NULL, 1798678645011, false, NULL, NULL, '{"x":"Decimal"}', NULL, NULL, NULL, NULL),
-	(8, 'message-0835febb486f', 1, 'mail', NULL, '{"text":"é\\u0000"}', NULL, 1798678645027, true, 3, 1798678645027, NULL, NULL, NULL, NULL, NULL),
-	(17, 'read', 1, 'mail', NULL, 'null', NULL, 1798678645133, false, 3, 1798678645144, NULL, NULL, NULL, NULL, NULL),
-	(19, 'message-1a8d97a41488', 2, 'mail', NULL, 'null', NULL, 1798678645145, false, NULL, NULL, NULL, NULL, NULL, NULL, NULL);
+	(5, 'message-f8f831f50f35', 1, 'mail', 'other', '{"x":1}', NULL, 1798685801595, false, NULL, NULL, '{"x":"Decimal"}', NULL, NULL, NULL, NULL),
+	(8, 'message-5609d8a129dc', 1, 'mail', NULL, '{"text":"é\\u0000"}', NULL, 1798685801614, true, 3, 1798685801614, NULL, NULL, NULL, NULL, NULL),
+	(17, 'read', 1, 'mail', NULL, 'null', NULL, 1798685801778, false, 3, 1798685801789, NULL, NULL, NULL, NULL, NULL),
+	(19, 'message-d3a59bd55728', 2, 'mail', NULL, 'null', NULL, 1798685801792, false, NULL, NULL, NULL, NULL, NULL, NULL, NULL);
 INSERT INTO event_store.lane_changes OVERRIDING SYSTEM VALUE VALUES
-	(2, 'conformance/queue-49a32d28e05e', 'globex', 0, NULL);
+	(2, 'conformance/queue-fee14e934ac3', 'globex', 0, NULL);
 INSERT INTO event_store.lanes VALUES
-	('conformance/queue-49a32d28e05e', 'acme', 6932379615709089839, 'conformance@0', 9, false, 1, true, NULL, 1, 0);
+	('conformance/queue-fee14e934ac3', 'acme', 6932379615709089839, 'conformance@0', 9, false, 1, true, NULL, 1, 0);
 INSERT INTO event_store.large_values VALUES
 	('conformance', '8dd8c429f56aeaccae1c540f78a366e07f80c0a73bb128291b6bca3ba349abc9', '\x226c6172676522', NULL, NULL, NULL);
 INSERT INTO event_store.leader_leases VALUES
-	('dumped', 'somebody', 1, 1798678646359, NULL, 1000);
+	('dumped', 'somebody', 1, 1798685803036, NULL, 1000);
 INSERT INTO event_store.limits OVERRIDING SYSTEM VALUE VALUES
-	(1, 'conformance', 'queue-49a32d28e05e', '*', NULL, 0, NULL, NULL, NULL, 1798678644751);
+	(1, 'conformance', 'queue-fee14e934ac3', '*', NULL, 0, NULL, NULL, NULL, 1798685801328);
 INSERT INTO event_store.metas VALUES
 	(5, 1, 4294967297, '{"step":2}', 'nightly', '{a,b}', 'loading');
 INSERT INTO event_store.namespaces VALUES
 	('dumped', NULL, false);
 INSERT INTO event_store.nodes VALUES
-	('timers.old', 'timers', '0.1.0', '{redrives}', 1798678645361);
+	('timers.old', 'timers', '0.1.0', '{redrives}', 1798685802040);
 INSERT INTO event_store.outbox OVERRIDING SYSTEM VALUE VALUES
-	(1, 1, 'loom.notify-resume.v1', 'conformance/dump-ead3e9388ee2', '{"namespace" : "conformance", "execution" : "dump-ead3e9388ee2", "incarnation" : "6595159283813990797", "queue" : "queue-04dbb0959052", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798678644743, 0, NULL),
-	(2, 3, 'loom.notify-resume.v1', 'conformance/lanes-5b8a84384cd6', '{"namespace" : "conformance", "execution" : "lanes-5b8a84384cd6", "incarnation" : "3314112289751510382", "queue" : "queue-49a32d28e05e", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798678644763, 0, NULL),
-	(3, 4, 'loom.notify-resume.v1', 'conformance/lanes-24ebd8ba9d2d', '{"namespace" : "conformance", "execution" : "lanes-24ebd8ba9d2d", "incarnation" : "7218456090671967419", "queue" : "queue-49a32d28e05e", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798678644802, 0, NULL),
-	(4, 5, 'loom.notify-resume.v1', 'conformance/dump-e2cb47b6b9bc', '{"namespace" : "conformance", "execution" : "dump-e2cb47b6b9bc", "incarnation" : "7653768903664088820", "queue" : "queue-04dbb0959052", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798678644809, 0, NULL),
-	(5, 6, 'loom.notify-resume.v1', 'conformance/dump-e2cb47b6b9bc~cana2vnxn4a4hcelp4srtv376xm', '{"namespace":"conformance","execution":"dump-e2cb47b6b9bc~cana2vnxn4a4hcelp4srtv376xm","incarnation":"6551060896252253797","queue":"queue-04dbb0959052","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798678644916, 0, NULL),
-	(6, 7, 'loom.notify-resume.v1', 'conformance/dump-e2cb47b6b9bc~cdrdq2icofpsgx2gpwmagezyp6j', '{"namespace":"conformance","execution":"dump-e2cb47b6b9bc~cdrdq2icofpsgx2gpwmagezyp6j","incarnation":"1388466224054148631","queue":"queue-04dbb0959052","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798678644934, 0, NULL),
-	(7, 6, 'loom.child-done.v1', 'conformance/dump-e2cb47b6b9bc', '{"namespace" : "conformance", "parent" : "dump-e2cb47b6b9bc", "parent_incarnation" : "7653768903664088820", "child_key" : "done", "child" : "dump-e2cb47b6b9bc~cana2vnxn4a4hcelp4srtv376xm", "child_incarnation" : "6551060896252253797", "status" : "completed", "sequence" : 2}', NULL, 1798678644962, 0, NULL),
-	(8, 5, 'loom.execution-parked.v1', 'conformance/dump-e2cb47b6b9bc', '{"namespace" : "conformance", "execution" : "dump-e2cb47b6b9bc", "incarnation" : "7653768903664088820", "park_seq" : 5, "wait_kinds" : ["child","message"]}', NULL, 1798678644998, 0, NULL),
-	(9, 8, 'loom.notify-resume.v1', 'conformance/dump-aa151d9583c2', '{"namespace" : "conformance", "execution" : "dump-aa151d9583c2", "incarnation" : "86954214297644774", "queue" : "queue-04dbb0959052", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798678645019, 0, NULL),
-	(10, 8, 'loom.execution-parked.v1', 'conformance/dump-aa151d9583c2', '{"namespace" : "conformance", "execution" : "dump-aa151d9583c2", "incarnation" : "86954214297644774", "park_seq" : 2, "wait_kinds" : ["message"]}', NULL, 1798678645023, 0, NULL),
-	(11, 8, 'loom.notify-resume.v1', 'conformance/dump-aa151d9583c2', '{"namespace" : "conformance", "execution" : "dump-aa151d9583c2", "incarnation" : "86954214297644774", "queue" : "queue-04dbb0959052", "workflow" : "conformance", "reason" : "send", "sequence" : 4}', NULL, 1798678645027, 0, NULL),
-	(12, 9, 'loom.notify-resume.v1', 'conformance/dump-3cbbe53dd6e3', '{"namespace" : "conformance", "execution" : "dump-3cbbe53dd6e3", "incarnation" : "1949018963185008771", "queue" : "queue-04dbb0959052", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798678645029, 0, NULL),
-	(13, 9, 'loom.execution-parked.v1', 'conformance/dump-3cbbe53dd6e3', '{"namespace" : "conformance", "execution" : "dump-3cbbe53dd6e3", "incarnation" : "1949018963185008771", "park_seq" : 2, "wait_kinds" : ["timer"]}', NULL, 1798678645034, 0, NULL),
-	(14, 9, 'loom.execution-parked.v1', 'conformance/dump-3cbbe53dd6e3', '{"namespace":"conformance","execution":"dump-3cbbe53dd6e3","incarnation":"1949018963185008771","park_seq":2,"wait_kinds":[]}', NULL, 1798678645039, 0, NULL),
-	(15, 9, 'loom.notify-resume.v1', 'conformance/dump-3cbbe53dd6e3', '{"namespace":"conformance","execution":"dump-3cbbe53dd6e3","incarnation":"1949018963185008771","queue":"queue-04dbb0959052","workflow":"conformance","reason":"cancel","sequence":4}', NULL, 1798678645039, 0, NULL),
-	(16, 10, 'loom.notify-resume.v1', 'conformance/dump-1d9e2e10a305', '{"namespace" : "conformance", "execution" : "dump-1d9e2e10a305", "incarnation" : "2524370425967974060", "queue" : "queue-04dbb0959052", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798678645043, 0, NULL),
-	(17, 11, 'loom.notify-resume.v1', 'conformance/dump-49a6f0ba2aa0', '{"namespace" : "conformance", "execution" : "dump-49a6f0ba2aa0", "incarnation" : "6937726677353555456", "queue" : "queue-04dbb0959052", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798678645049, 0, NULL),
-	(18, 12, 'loom.notify-resume.v1', 'conformance/dump-6e2f58ad824a', '{"namespace" : "conformance", "execution" : "dump-6e2f58ad824a", "incarnation" : "1837973280305873497", "queue" : "queue-04dbb0959052", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798678645059, 0, NULL),
-	(19, 12, 'loom.notify-resume.v1', 'conformance/dump-6e2f58ad824a', '{"namespace":"conformance","execution":"dump-6e2f58ad824a","incarnation":"1837973280305873497","queue":null,"workflow":"conformance","reason":"cancel","sequence":2}', NULL, 1798678645062, 0, NULL),
-	(20, 13, 'loom.notify-resume.v1', 'conformance/dump-b4b98c0264c1', '{"namespace" : "conformance", "execution" : "dump-b4b98c0264c1", "incarnation" : "7508719926231112444", "queue" : "queue-04dbb0959052", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798678645074, 0, NULL),
-	(21, 14, 'loom.notify-resume.v1', 'conformance/dump-67d943e1ec2f', '{"namespace" : "conformance", "execution" : "dump-67d943e1ec2f", "incarnation" : "4280155636039428044", "queue" : "queue-04dbb0959052", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798678645087, 0, NULL),
-	(22, 15, 'loom.notify-resume.v1', 'conformance/serial', '{"namespace":"conformance","execution":"serial","incarnation":"1922116955263512729","queue":"serial","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798678645104, 0, NULL),
-	(23, 16, 'loom.notify-resume.v1', 'conformance/serial', '{"namespace":"conformance","execution":"serial","incarnation":"4225853119321500215","queue":"serial","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798678645109, 0, NULL),
-	(24, 17, 'loom.notify-resume.v1', 'conformance/dump-c389e6ba5d1b', '{"namespace" : "conformance", "execution" : "dump-c389e6ba5d1b", "incarnation" : "7934747741992986173", "queue" : "queue-04dbb0959052", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798678645119, 0, NULL),
-	(25, 18, 'loom.notify-resume.v1', 'conformance/dump-c389e6ba5d1b~cro52iz3q2fyhmddwwklog5hqzd', '{"namespace":"conformance","execution":"dump-c389e6ba5d1b~cro52iz3q2fyhmddwwklog5hqzd","incarnation":"2483314442366180346","queue":"queue-04dbb0959052","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798678645126, 0, NULL),
-	(26, 17, 'loom.notify-resume.v1', 'conformance/dump-c389e6ba5d1b', '{"namespace" : "conformance", "execution" : "dump-c389e6ba5d1b", "incarnation" : "7934747741992986173", "queue" : null, "workflow" : "conformance", "reason" : "send", "sequence" : 2}', NULL, 1798678645133, 0, NULL),
-	(27, 17, 'loom.notify-resume.v1', 'conformance/dump-c389e6ba5d1b', '{"namespace" : "conformance", "execution" : "dump-c389e6ba5d1b", "incarnation" : "7934747741992986173", "queue" : null, "workflow" : "conformance", "reason" : "send", "sequence" : 3}', NULL, 1798678645145, 0, NULL),
-	(28, 19, 'loom.notify-resume.v1', 'conformance/dump-c389e6ba5d1b', '{"namespace":"conformance","execution":"dump-c389e6ba5d1b","incarnation":"3957826398000589629","queue":"queue-04dbb0959052","workflow":"conformance","reason":"continued","sequence":1}', NULL, 1798678645156, 0, NULL),
-	(29, 20, 'loom.notify-resume.v1', 'conformance/dump-4e27cda39ad5', '{"namespace" : "conformance", "execution" : "dump-4e27cda39ad5", "incarnation" : "2926365352739772780", "queue" : "queue-04dbb0959052", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798678645171, 0, NULL),
-	(30, 20, 'loom.notify-resume.v1', 'conformance/dump-4e27cda39ad5', '{"namespace" : "conformance", "execution" : "dump-4e27cda39ad5", "incarnation" : "2926365352739772780", "queue" : "queue-04dbb0959052", "workflow" : "conformance", "reason" : "released", "sequence" : 1}', NULL, 1798678645183, 0, NULL),
-	(31, 21, 'loom.notify-resume.v1', 'conformance/dump-4ebbf14bca90', '{"namespace" : "conformance", "execution" : "dump-4ebbf14bca90", "incarnation" : "4378552713854682934", "queue" : "queue-04dbb0959052", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798678645206, 0, NULL),
-	(32, 22, 'loom.notify-resume.v1', 'conformance/dump-1fa4fadd82f7', '{"namespace" : "conformance", "execution" : "dump-1fa4fadd82f7", "incarnation" : "2123360101169583029", "queue" : "queue-04dbb0959052", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798678645211, 0, NULL),
-	(33, 22, 'loom.execution-parked.v1', 'conformance/dump-1fa4fadd82f7', '{"namespace" : "conformance", "execution" : "dump-1fa4fadd82f7", "incarnation" : "2123360101169583029", "park_seq" : 2, "wait_kinds" : ["timer"]}', NULL, 1798678645213, 0, NULL),
-	(34, 23, 'loom.notify-resume.v1', 'conformance/dump-c6a4f39a38be', '{"namespace" : "conformance", "execution" : "dump-c6a4f39a38be", "incarnation" : "4101511233616078593", "queue" : "queue-04dbb0959052", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798678645237, 0, NULL),
-	(35, 23, 'loom.execution-parked.v1', 'conformance/dump-c6a4f39a38be', '{"namespace":"conformance","execution":"dump-c6a4f39a38be","incarnation":"4101511233616078593","park_seq":2,"wait_kinds":["timer"]}', NULL, 1798678645255, 0, NULL),
-	(36, 0, 'loom.execution-parked.v1', 'dumped/nightly~schedule', '{"namespace":"dumped","execution":"nightly~schedule","incarnation":"0","park_seq":0,"wait_kinds":["schedule"]}', NULL, 1798678645268, 0, NULL),
-	(37, 25, 'loom.notify-resume.v1', 'dumped/nightly~run-e6ba5e15d844', '{"namespace":"dumped","execution":"nightly~run-e6ba5e15d844","incarnation":"6214701293566160836","queue":"q","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798678645279, 0, NULL),
-	(38, 22, 'loom.execution-parked.v1', 'conformance/dump-1fa4fadd82f7', '{"namespace":"conformance","execution":"dump-1fa4fadd82f7","incarnation":"2123360101169583029","park_seq":2,"wait_kinds":["timer"]}', NULL, 1798678645323, 0, NULL);
+	(1, 1, 'loom.notify-resume.v1', 'conformance/dump-4cc8533a9ea6', '{"namespace" : "conformance", "execution" : "dump-4cc8533a9ea6", "incarnation" : "1898004260726607328", "queue" : "queue-82469cf5b20e", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798685801306, 0, NULL),
+	(2, 3, 'loom.notify-resume.v1', 'conformance/lanes-d40c87cc07c0', '{"namespace" : "conformance", "execution" : "lanes-d40c87cc07c0", "incarnation" : "9123161092946931379", "queue" : "queue-fee14e934ac3", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798685801345, 0, NULL),
+	(3, 4, 'loom.notify-resume.v1', 'conformance/lanes-4978f391b81b', '{"namespace" : "conformance", "execution" : "lanes-4978f391b81b", "incarnation" : "5802546282894566093", "queue" : "queue-fee14e934ac3", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798685801395, 0, NULL),
+	(4, 5, 'loom.notify-resume.v1', 'conformance/dump-c0099dbc6591', '{"namespace" : "conformance", "execution" : "dump-c0099dbc6591", "incarnation" : "1872363849027991459", "queue" : "queue-82469cf5b20e", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798685801405, 0, NULL),
+	(5, 6, 'loom.notify-resume.v1', 'conformance/dump-c0099dbc6591~c2aq3aq74bjm6arzfgnhhtwjlrc', '{"namespace":"conformance","execution":"dump-c0099dbc6591~c2aq3aq74bjm6arzfgnhhtwjlrc","incarnation":"8320926923488902500","queue":"queue-82469cf5b20e","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798685801493, 0, NULL),
+	(6, 7, 'loom.notify-resume.v1', 'conformance/dump-c0099dbc6591~csofykznqn6emzni5c27xrdka4w', '{"namespace":"conformance","execution":"dump-c0099dbc6591~csofykznqn6emzni5c27xrdka4w","incarnation":"7986358937424494367","queue":"queue-82469cf5b20e","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798685801509, 0, NULL),
+	(7, 6, 'loom.child-done.v1', 'conformance/dump-c0099dbc6591', '{"namespace" : "conformance", "parent" : "dump-c0099dbc6591", "parent_incarnation" : "1872363849027991459", "child_key" : "done", "child" : "dump-c0099dbc6591~c2aq3aq74bjm6arzfgnhhtwjlrc", "child_incarnation" : "8320926923488902500", "status" : "completed", "sequence" : 2}', NULL, 1798685801529, 0, NULL),
+	(8, 5, 'loom.execution-parked.v1', 'conformance/dump-c0099dbc6591', '{"namespace" : "conformance", "execution" : "dump-c0099dbc6591", "incarnation" : "1872363849027991459", "park_seq" : 5, "wait_kinds" : ["child","message"]}', NULL, 1798685801569, 0, NULL),
+	(9, 8, 'loom.notify-resume.v1', 'conformance/dump-400f6a02bbc9', '{"namespace" : "conformance", "execution" : "dump-400f6a02bbc9", "incarnation" : "7842672323297373572", "queue" : "queue-82469cf5b20e", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798685801602, 0, NULL),
+	(10, 8, 'loom.execution-parked.v1', 'conformance/dump-400f6a02bbc9', '{"namespace" : "conformance", "execution" : "dump-400f6a02bbc9", "incarnation" : "7842672323297373572", "park_seq" : 2, "wait_kinds" : ["message"]}', NULL, 1798685801611, 0, NULL),
+	(11, 8, 'loom.notify-resume.v1', 'conformance/dump-400f6a02bbc9', '{"namespace" : "conformance", "execution" : "dump-400f6a02bbc9", "incarnation" : "7842672323297373572", "queue" : "queue-82469cf5b20e", "workflow" : "conformance", "reason" : "send", "sequence" : 4}', NULL, 1798685801614, 0, NULL),
+	(12, 9, 'loom.notify-resume.v1', 'conformance/dump-bd6be8693980', '{"namespace" : "conformance", "execution" : "dump-bd6be8693980", "incarnation" : "6818411406014096675", "queue" : "queue-82469cf5b20e", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798685801620, 0, NULL),
+	(13, 9, 'loom.execution-parked.v1', 'conformance/dump-bd6be8693980', '{"namespace" : "conformance", "execution" : "dump-bd6be8693980", "incarnation" : "6818411406014096675", "park_seq" : 2, "wait_kinds" : ["timer"]}', NULL, 1798685801625, 0, NULL),
+	(14, 9, 'loom.execution-parked.v1', 'conformance/dump-bd6be8693980', '{"namespace":"conformance","execution":"dump-bd6be8693980","incarnation":"6818411406014096675","park_seq":2,"wait_kinds":[]}', NULL, 1798685801629, 0, NULL),
+	(15, 9, 'loom.notify-resume.v1', 'conformance/dump-bd6be8693980', '{"namespace":"conformance","execution":"dump-bd6be8693980","incarnation":"6818411406014096675","queue":"queue-82469cf5b20e","workflow":"conformance","reason":"cancel","sequence":4}', NULL, 1798685801629, 0, NULL),
+	(16, 10, 'loom.notify-resume.v1', 'conformance/dump-582e72fc1e1f', '{"namespace" : "conformance", "execution" : "dump-582e72fc1e1f", "incarnation" : "8940834292703780836", "queue" : "queue-82469cf5b20e", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798685801635, 0, NULL),
+	(17, 11, 'loom.notify-resume.v1', 'conformance/dump-0167c3600f40', '{"namespace" : "conformance", "execution" : "dump-0167c3600f40", "incarnation" : "3742336429694877662", "queue" : "queue-82469cf5b20e", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798685801649, 0, NULL),
+	(18, 12, 'loom.notify-resume.v1', 'conformance/dump-57116d753fd0', '{"namespace" : "conformance", "execution" : "dump-57116d753fd0", "incarnation" : "8329810240032944231", "queue" : "queue-82469cf5b20e", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798685801660, 0, NULL),
+	(19, 12, 'loom.notify-resume.v1', 'conformance/dump-57116d753fd0', '{"namespace":"conformance","execution":"dump-57116d753fd0","incarnation":"8329810240032944231","queue":null,"workflow":"conformance","reason":"cancel","sequence":2}', NULL, 1798685801667, 0, NULL),
+	(20, 13, 'loom.notify-resume.v1', 'conformance/dump-7cdace315575', '{"namespace" : "conformance", "execution" : "dump-7cdace315575", "incarnation" : "9194762278207537219", "queue" : "queue-82469cf5b20e", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798685801680, 0, NULL),
+	(21, 14, 'loom.notify-resume.v1', 'conformance/dump-3249099d5916', '{"namespace" : "conformance", "execution" : "dump-3249099d5916", "incarnation" : "8815854604508657597", "queue" : "queue-82469cf5b20e", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798685801701, 0, NULL),
+	(22, 15, 'loom.notify-resume.v1', 'conformance/serial', '{"namespace":"conformance","execution":"serial","incarnation":"9097549437695177911","queue":"serial","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798685801732, 0, NULL),
+	(23, 16, 'loom.notify-resume.v1', 'conformance/serial', '{"namespace":"conformance","execution":"serial","incarnation":"4556395321847350146","queue":"serial","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798685801745, 0, NULL),
+	(24, 17, 'loom.notify-resume.v1', 'conformance/dump-e0e536d91d9c', '{"namespace" : "conformance", "execution" : "dump-e0e536d91d9c", "incarnation" : "8321201168261380380", "queue" : "queue-82469cf5b20e", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798685801761, 0, NULL),
+	(25, 18, 'loom.notify-resume.v1', 'conformance/dump-e0e536d91d9c~ccwczvmc6ac6gprtbhqhy7b457e', '{"namespace":"conformance","execution":"dump-e0e536d91d9c~ccwczvmc6ac6gprtbhqhy7b457e","incarnation":"5950613980893409880","queue":"queue-82469cf5b20e","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798685801770, 0, NULL),
+	(26, 17, 'loom.notify-resume.v1', 'conformance/dump-e0e536d91d9c', '{"namespace" : "conformance", "execution" : "dump-e0e536d91d9c", "incarnation" : "8321201168261380380", "queue" : null, "workflow" : "conformance", "reason" : "send", "sequence" : 2}', NULL, 1798685801778, 0, NULL),
+	(27, 17, 'loom.notify-resume.v1', 'conformance/dump-e0e536d91d9c', '{"namespace" : "conformance", "execution" : "dump-e0e536d91d9c", "incarnation" : "8321201168261380380", "queue" : null, "workflow" : "conformance", "reason" : "send", "sequence" : 3}', NULL, 1798685801792, 0, NULL),
+	(28, 19, 'loom.notify-resume.v1', 'conformance/dump-e0e536d91d9c', '{"namespace":"conformance","execution":"dump-e0e536d91d9c","incarnation":"154865600601011873","queue":"queue-82469cf5b20e","workflow":"conformance","reason":"continued","sequence":1}', NULL, 1798685801806, 0, NULL),
+	(29, 20, 'loom.notify-resume.v1', 'conformance/dump-e95524d469d8', '{"namespace" : "conformance", "execution" : "dump-e95524d469d8", "incarnation" : "1807616910493396192", "queue" : "queue-82469cf5b20e", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798685801816, 0, NULL),
+	(30, 20, 'loom.notify-resume.v1', 'conformance/dump-e95524d469d8', '{"namespace" : "conformance", "execution" : "dump-e95524d469d8", "incarnation" : "1807616910493396192", "queue" : "queue-82469cf5b20e", "workflow" : "conformance", "reason" : "released", "sequence" : 1}', NULL, 1798685801828, 0, NULL),
+	(31, 21, 'loom.notify-resume.v1', 'conformance/dump-ababbdc2ad51', '{"namespace" : "conformance", "execution" : "dump-ababbdc2ad51", "incarnation" : "704568625919790829", "queue" : "queue-82469cf5b20e", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798685801851, 0, NULL),
+	(32, 22, 'loom.notify-resume.v1', 'conformance/dump-c773f34d29f2', '{"namespace" : "conformance", "execution" : "dump-c773f34d29f2", "incarnation" : "2342769486701723730", "queue" : "queue-82469cf5b20e", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798685801856, 0, NULL),
+	(33, 22, 'loom.execution-parked.v1', 'conformance/dump-c773f34d29f2', '{"namespace" : "conformance", "execution" : "dump-c773f34d29f2", "incarnation" : "2342769486701723730", "park_seq" : 2, "wait_kinds" : ["timer"]}', NULL, 1798685801860, 0, NULL),
+	(34, 23, 'loom.notify-resume.v1', 'conformance/dump-948103684aa3', '{"namespace" : "conformance", "execution" : "dump-948103684aa3", "incarnation" : "7745738591070678646", "queue" : "queue-82469cf5b20e", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798685801884, 0, NULL),
+	(35, 23, 'loom.execution-parked.v1', 'conformance/dump-948103684aa3', '{"namespace":"conformance","execution":"dump-948103684aa3","incarnation":"7745738591070678646","park_seq":2,"wait_kinds":["timer"]}', NULL, 1798685801910, 0, NULL),
+	(36, 0, 'loom.execution-parked.v1', 'dumped/nightly~schedule', '{"namespace":"dumped","execution":"nightly~schedule","incarnation":"0","park_seq":0,"wait_kinds":["schedule"]}', NULL, 1798685801932, 0, NULL),
+	(37, 25, 'loom.notify-resume.v1', 'dumped/nightly~run-a7ebfb448e25', '{"namespace":"dumped","execution":"nightly~run-a7ebfb448e25","incarnation":"3896130355544809185","queue":"q","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798685801944, 0, NULL),
+	(38, 22, 'loom.execution-parked.v1', 'conformance/dump-c773f34d29f2', '{"namespace":"conformance","execution":"dump-c773f34d29f2","incarnation":"2342769486701723730","park_seq":2,"wait_kinds":["timer"]}', NULL, 1798685801990, 0, NULL);
 INSERT INTO event_store.past_messages VALUES
-	('conformance', 7934747741992986173, 7934747741992986173, '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', 'read', 1, 'mail', NULL, NULL, false, 1798678645144, NULL, NULL, NULL);
+	('conformance', 8321201168261380380, 8321201168261380380, '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', 'read', 1, 'mail', NULL, NULL, false, 1798685801789, NULL, NULL, NULL);
 INSERT INTO event_store.pins VALUES
 	(13, 'operator', 'to be looked at', NULL);
 INSERT INTO event_store.placements VALUES
 	('dumped', 'main');
 INSERT INTO event_store.polls VALUES
-	('conformance', 'queue-49a32d28e05e', 'conformance@0', 'owner-f5f9d2eab5a5', 1798678644799, NULL, NULL),
-	('dumped', 'q', 'conformance@0', 'worker', 1798678645204, NULL, NULL);
+	('conformance', 'queue-fee14e934ac3', 'conformance@0', 'owner-4b700390e934', 1798685801387, NULL, NULL),
+	('dumped', 'q', 'conformance@0', 'worker', 1798685801849, NULL, NULL);
 INSERT INTO event_store.queues VALUES
-	('conformance', 'queue-49a32d28e05e', true, 1798678644807, NULL, 0);
+	('conformance', 'queue-fee14e934ac3', true, 1798685801398, NULL, 0);
 INSERT INTO event_store.rates VALUES
-	('conformance', 'rate-7f072762a0c1', '', 1798678645233000, 1000000000000000, 0, 1798678645233, 2798678700000, '{}', 0);
+	('conformance', 'rate-e0a3f7434dd7', '', 1798685801879000, 1000000000000000, 0, 1798685801879, 2798685840000, '{}', 0);
 INSERT INTO event_store.refusals VALUES
-	(1, 20, 4294967297, 'events', 'stale', 4294967298, 1, 1798678645195, 1798678645195);
+	(1, 20, 4294967297, 'events', 'stale', 4294967298, 1, 1798685801836, 1798685801836);
 INSERT INTO event_store.repairs OVERRIDING SYSTEM VALUE VALUES
-	(1, 22, 1798678645323, NULL, '["head-behind: wake_at is 1 in the head, but 1798678645213 by the log"]', '{"head":{"wake_at":1},"edges":[]}', NULL);
+	(1, 22, 1798685801990, NULL, '["head-behind: wake_at is 1 in the head, but 1798685801860 by the log"]', '{"head":{"wake_at":1},"edges":[]}', NULL);
 INSERT INTO event_store.reports OVERRIDING SYSTEM VALUE VALUES
-	(1, 5, 'answer', 0, '["The","cat"]', 4294967297, 1798678644882);
+	(1, 5, 'answer', 0, '["The","cat"]', 4294967297, 1798685801466);
 INSERT INTO event_store.reservations VALUES
-	('conformance', 'a93c8891044a1b7dfcaf5fc283ad43b7', 4101511233616078593, 4294967297, 0, '7.5');
+	('conformance', 'b062a1871d3d9a7ba62d96d50feed584', 7745738591070678646, 4294967297, 0, '7.5');
 INSERT INTO event_store.restores VALUES
-	(2, 'dumped', 'postgres', 1798678645453);
+	(2, 'dumped', 'postgres', 1798685802136);
+INSERT INTO event_store.rollouts VALUES
+	('dumped', 'q', 'rolled', '2', NULL, 0, NULL, 1798685801923, NULL);
 INSERT INTO event_store.schedules VALUES
-	('dumped', 'nightly', 4991768287411115430, 3, '0 3 * * *', 'Europe/Berlin', NULL, 0, 'skip', 'latest', '{"workflow":"conformance","queue":"q","recreate":false}', 1798678645268, NULL, true, 'so that it stays as it is', NULL, NULL, NULL, 1798678645295, NULL, 1, 'nightly~run-e6ba5e15d844', false, NULL, 0, NULL, NULL, NULL, NULL, false, NULL, NULL, 'null', NULL, NULL, NULL, NULL, NULL);
+	('dumped', 'nightly', 4260814489721568774, 3, '0 3 * * *', 'Europe/Berlin', NULL, 0, 'skip', 'latest', '{"workflow":"conformance","queue":"q","recreate":false}', 1798685801932, NULL, true, 'so that it stays as it is', NULL, NULL, NULL, 1798685801960, NULL, 1, 'nightly~run-a7ebfb448e25', false, NULL, 0, NULL, NULL, NULL, NULL, false, NULL, NULL, 'null', NULL, NULL, NULL, NULL, NULL);
 INSERT INTO event_store.seen_keys VALUES
-	('conformance', 'serial', 'call first', 1922116955263512729, 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', '{"execution":{"namespace":"conformance","execution_id":"serial","incarnation":"1922116955263512729"},"chain":"1922116955263512729","token":"0","status":"pending","created":true}', 1798678645104),
-	('conformance', 'serial', 'chain 1922116955263512729', 1922116955263512729, NULL, NULL, 1798678645109),
-	('conformance', 'serial', 'call replacement', 4225853119321500215, 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', '{"execution":{"namespace":"conformance","execution_id":"serial","incarnation":"4225853119321500215"},"chain":"4225853119321500215","token":"0","status":"pending","created":true}', 1798678645109);
+	('conformance', 'serial', 'call first', 9097549437695177911, 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', '{"execution":{"namespace":"conformance","execution_id":"serial","incarnation":"9097549437695177911"},"chain":"9097549437695177911","token":"0","status":"pending","created":true}', 1798685801732),
+	('conformance', 'serial', 'chain 9097549437695177911', 9097549437695177911, NULL, NULL, 1798685801745),
+	('conformance', 'serial', 'call replacement', 4556395321847350146, 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', '{"execution":{"namespace":"conformance","execution_id":"serial","incarnation":"4556395321847350146"},"chain":"4556395321847350146","token":"0","status":"pending","created":true}', 1798685801745);
 INSERT INTO event_store.shards VALUES
 	('main', 'http://127.0.0.1:7300', true);
 INSERT INTO event_store.splits VALUES
 	('b', '1', 'main', '{dumped}', 'planned', NULL, NULL, NULL);
 INSERT INTO event_store.store VALUES
-	(true, 2, '{flow-control,redrives,replay-2,replay-3,replay-4,replay-5,replay-6,replay-7,replay-8,replay-9,schedules,shards,workflow-policies}', 7725265944388379942, 1, '2026-12-31 00:57:23.961421+00', '{}');
+	(true, 2, '{flow-control,redrives,replay-2,replay-3,replay-4,replay-5,replay-6,replay-7,replay-8,replay-9,schedules,shards,workflow-policies}', 7725296685992547997, 1, '2026-12-31 02:56:40.668738+00', '{}');
 INSERT INTO event_store.tallies VALUES
-	(60000, 'conformance', 'conformance', 1798678620000, 'cancelled', 0, 2, 0),
-	(60000, 'conformance', '', 1798678620000, 'cancelled', 0, 2, 0),
-	(60000, '', '', 1798678620000, 'cancelled', 0, 2, 0),
-	(1800000, 'conformance', 'conformance', 1798677000000, 'cancelled', 0, 2, 0),
-	(1800000, 'conformance', '', 1798677000000, 'cancelled', 0, 2, 0),
-	(1800000, '', '', 1798677000000, 'cancelled', 0, 2, 0),
-	(60000, 'conformance', 'conformance', 1798678620000, 'completed', 2, 1, 2),
-	(60000, 'conformance', '', 1798678620000, 'completed', 0, 4, 58),
-	(60000, '', '', 1798678620000, 'completed', 0, 4, 58),
-	(1800000, 'conformance', 'conformance', 1798677000000, 'completed', 2, 1, 2),
-	(1800000, 'conformance', '', 1798677000000, 'completed', 0, 4, 58),
-	(1800000, '', '', 1798677000000, 'completed', 0, 4, 58),
-	(60000, 'conformance', 'conformance', 1798678620000, 'completed', 40, 1, 46),
-	(1800000, 'conformance', 'conformance', 1798677000000, 'completed', 40, 1, 46),
-	(60000, 'conformance', 'conformance', 1798678620000, 'completed', 5, 2, 10),
-	(1800000, 'conformance', 'conformance', 1798677000000, 'completed', 5, 2, 10),
-	(60000, 'conformance', 'conformance', 1798678620000, 'failed', 0, 1, 0),
-	(60000, 'conformance', '', 1798678620000, 'failed', 0, 1, 0),
-	(60000, '', '', 1798678620000, 'failed', 0, 1, 0),
-	(1800000, 'conformance', 'conformance', 1798677000000, 'failed', 0, 1, 0),
-	(1800000, 'conformance', '', 1798677000000, 'failed', 0, 1, 0),
-	(1800000, '', '', 1798677000000, 'failed', 0, 1, 0),
-	(60000, 'conformance', 'conformance', 1798678620000, 'started', 0, 22, 0),
-	(60000, 'conformance', '', 1798678620000, 'started', 0, 22, 0),
-	(60000, '', '', 1798678620000, 'started', 0, 23, 0),
-	(1800000, 'conformance', 'conformance', 1798677000000, 'started', 0, 22, 0),
-	(1800000, 'conformance', '', 1798677000000, 'started', 0, 22, 0),
-	(1800000, '', '', 1798677000000, 'started', 0, 23, 0),
-	(60000, 'dumped', 'conformance', 1798678620000, 'started', 0, 1, 0),
-	(60000, 'dumped', '', 1798678620000, 'started', 0, 1, 0),
-	(1800000, 'dumped', 'conformance', 1798677000000, 'started', 0, 1, 0),
-	(1800000, 'dumped', '', 1798677000000, 'started', 0, 1, 0),
-	(60000, 'conformance', '', 1798678620000, 'waiting', 0, 9, 0),
-	(60000, 'dumped', '', 1798678620000, 'waiting', 0, 1, 0),
-	(60000, '', '', 1798678620000, 'waiting', 0, 10, 0),
-	(1800000, 'conformance', '', 1798677000000, 'waiting', 0, 9, 0),
-	(1800000, 'dumped', '', 1798677000000, 'waiting', 0, 1, 0),
-	(1800000, '', '', 1798677000000, 'waiting', 0, 10, 0);
+	(60000, 'conformance', 'conformance', 1798685760000, 'cancelled', 0, 2, 0),
+	(60000, 'conformance', '', 1798685760000, 'cancelled', 0, 2, 0),
+	(60000, '', '', 1798685760000, 'cancelled', 0, 2, 0),
+	(1800000, 'conformance', 'conformance', 1798684200000, 'cancelled', 0, 2, 0),
+	(1800000, 'conformance', '', 1798684200000, 'cancelled', 0, 2, 0),
+	(1800000, '', '', 1798684200000, 'cancelled', 0, 2, 0),
+	(60000, 'conformance', 'conformance', 1798685760000, 'completed', 10, 1, 12),
+	(60000, 'conformance', '', 1798685760000, 'completed', 0, 4, 64),
+	(60000, '', '', 1798685760000, 'completed', 0, 4, 64),
+	(1800000, 'conformance', 'conformance', 1798684200000, 'completed', 10, 1, 12),
+	(1800000, 'conformance', '', 1798684200000, 'completed', 0, 4, 64),
+	(1800000, '', '', 1798684200000, 'completed', 0, 4, 64),
+	(60000, 'conformance', 'conformance', 1798685760000, 'completed', 30, 1, 36),
+	(1800000, 'conformance', 'conformance', 1798684200000, 'completed', 30, 1, 36),
+	(60000, 'conformance', 'conformance', 1798685760000, 'completed', 7, 1, 7),
+	(1800000, 'conformance', 'conformance', 1798684200000, 'completed', 7, 1, 7),
+	(60000, 'conformance', 'conformance', 1798685760000, 'completed', 9, 1, 9),
+	(1800000, 'conformance', 'conformance', 1798684200000, 'completed', 9, 1, 9),
+	(60000, 'conformance', 'conformance', 1798685760000, 'failed', 0, 1, 0),
+	(60000, 'conformance', '', 1798685760000, 'failed', 0, 1, 0),
+	(60000, '', '', 1798685760000, 'failed', 0, 1, 0),
+	(1800000, 'conformance', 'conformance', 1798684200000, 'failed', 0, 1, 0),
+	(1800000, 'conformance', '', 1798684200000, 'failed', 0, 1, 0),
+	(1800000, '', '', 1798684200000, 'failed', 0, 1, 0),
+	(60000, 'conformance', 'conformance', 1798685760000, 'started', 0, 22, 0),
+	(60000, 'conformance', '', 1798685760000, 'started', 0, 22, 0),
+	(60000, '', '', 1798685760000, 'started', 0, 23, 0),
+	(1800000, 'conformance', 'conformance', 1798684200000, 'started', 0, 22, 0),
+	(1800000, 'conformance', '', 1798684200000, 'started', 0, 22, 0),
+	(1800000, '', '', 1798684200000, 'started', 0, 23, 0),
+	(60000, 'dumped', 'conformance', 1798685760000, 'started', 0, 1, 0),
+	(60000, 'dumped', '', 1798685760000, 'started', 0, 1, 0),
+	(1800000, 'dumped', 'conformance', 1798684200000, 'started', 0, 1, 0),
+	(1800000, 'dumped', '', 1798684200000, 'started', 0, 1, 0),
+	(60000, 'conformance', '', 1798685760000, 'waiting', 0, 9, 0),
+	(60000, 'dumped', '', 1798685760000, 'waiting', 0, 1, 0),
+	(60000, '', '', 1798685760000, 'waiting', 0, 10, 0),
+	(1800000, 'conformance', '', 1798684200000, 'waiting', 0, 9, 0),
+	(1800000, 'dumped', '', 1798684200000, 'waiting', 0, 1, 0),
+	(1800000, '', '', 1798684200000, 'waiting', 0, 10, 0);
 INSERT INTO event_store.tally_cursor VALUES
-	(true, 1798678645352, '{"conformance": 9, "dumped": 1, "": 10}', '48e9b53a9a18c132');
+	(true, 1798685802021, '{"conformance": 9, "dumped": 1, "": 10}', '7e1c68b963b5659c');
 INSERT INTO event_store.troubles VALUES
-	(11, 6937726677353555456, 0, 'conformance', 'f05de1efbe7cca16', 'conformance', 'failed', 1798678645055, false, '{"error": "failed", "message": "", "place": "", "source": "", "through": []}');
+	(11, 3742336429694877662, 0, 'conformance', 'f05de1efbe7cca16', 'conformance', 'failed', 1798685801655, false, '{"error": "failed", "message": "", "place": "", "source": "", "through": []}');
 INSERT INTO event_store.value_uses VALUES
 	(5, 'conformance', '8dd8c429f56aeaccae1c540f78a366e07f80c0a73bb128291b6bca3ba349abc9');
 INSERT INTO event_store.versions VALUES
-	('conformance', 'queue-49a32d28e05e', 'conformance', '0', 1798678644800),
-	('dumped', 'q', 'conformance', '0', 1798678645205);
+	('conformance', 'queue-fee14e934ac3', 'conformance', '0', 1798685801389),
+	('dumped', 'q', 'conformance', '0', 1798685801849);
 INSERT INTO loom.migrations VALUES
-	('event_store', 1, '0001_event_store', '7064fd02befef122a8009acc7fc7a1ae58ae5a9ffa5a1e7b1a63f3a5f7350f7c', '2026-12-31 00:57:24.263301+00'),
-	('event_store', 2, '0002_records', '237e576b7c0c14b1b61aef5097d2278bcf911ab8936fbdfca64917f17e8f1fbb', '2026-12-31 00:57:24.269989+00'),
-	('event_store', 3, '0003_lists', '2aa29979f7077ce36e80ad5f3dce8ae77d0cb3046637f8207afe3311c86c68fa', '2026-12-31 00:57:24.275038+00'),
-	('event_store', 4, '0004_reports', '71998c14109dbafa5798d9fe0e21bd6eb0f3888bd621d8da56d59f03f59f9df3', '2026-12-31 00:57:24.277337+00'),
-	('event_store', 5, '0005_versions', 'ec498d9cdc6c395fa541cfabed0956a653a5de7d8ddcc5c7e3234cf770293bcf', '2026-12-31 00:57:24.280364+00'),
-	('event_store', 6, '0006_append_v1', 'b37be9aa257f5a0933d9208d67e5305a5324262189f6704f609fe23d6a018162', '2026-12-31 00:57:24.282524+00'),
-	('event_store', 7, '0007_reads', '2f1b979a3b122c0364d83bdebb9c9a54c4e8b9b6a4d6c74092390c304482535c', '2026-12-31 00:57:24.287314+00'),
-	('event_store', 8, '0008_sets', '28cba0ff600ccfc3b94bd4370b77ba47408126e46add1a5b6e48a657b4b7927b', '2026-12-31 00:57:24.287854+00'),
-	('event_store', 9, '0009_prefixes', 'b6c5f5238bfe985cf4980d910cfc4ae8b175053763addbb4d5a7f2464f4ca19b', '2026-12-31 00:57:24.28904+00'),
-	('event_store', 10, '0010_server', '6be4e12d2a61928d40193c49858ee8bc89e93617b27733e4491cfb014776d49a', '2026-12-31 00:57:24.296745+00'),
-	('event_store', 11, '0011_types', 'f0b02f36a1c328b0022fde9609759bf0d15675e353f7d26774b34da5be632637', '2026-12-31 00:57:24.299064+00'),
-	('event_store', 12, '0012_heads', '1fa5167e49378cfd9d9ba1b686942a04b8376c30fe9dca3ed06580759cce27b2', '2026-12-31 00:57:24.301327+00'),
-	('event_store', 13, '0013_expiring', '5537f1d354c26d862929b7a1c6841bd8eb306036e95341767e0b5264bf6a5dfa', '2026-12-31 00:57:24.311501+00'),
-	('event_store', 14, '0014_descriptions', 'a402ccf9889552f0110f61086904b571144fd9df8de1c2a9db465035a25f3894', '2026-12-31 00:57:24.313062+00'),
-	('event_store', 15, '0015_audits', 'c3cff30e66ea0c07bdc0edab8b349f9f8b98c0d52899fea860f03cf5d06166cf', '2026-12-31 00:57:24.317075+00'),
-	('event_store', 16, '0016_approvals', '1a8b46c7cae8b72d66519c4aa80b702024f391d3e5af553194ab0bb894bf6e46', '2026-12-31 00:57:24.322311+00'),
-	('event_store', 17, '0017_awaited', '1c83ad74ed4797de3fbb578b6653636744dfd10b8ae998e116297ad6b061c132', '2026-12-31 00:57:24.325463+00'),
-	('event_store', 18, '0018_awaited_indexes', '36424bcc4d43da10c92aded6172590ed6d02c35b16be60d5d888ffd49cf7e6e4', '2026-12-31 00:57:24.328687+00'),
-	('event_store', 19, '0019_groups', 'b1d4968616d49095404b49e7aa740b7b43ae7e0955d7497a3863ecfca3ade2b7', '2026-12-31 00:57:24.347923+00'),
-	('event_store', 20, '0020_troubles', 'cc6c64015ecb6b48ecbeddac28dffe86ff8c594d3958dc1c2b82c10eb1e37d8c', '2026-12-31 00:57:24.350995+00'),
-	('event_store', 21, '0021_earlier_troubles', 'cbe8a0e33629f47d350de5528477726a4bf810fc1916509126c33059bca2a726', '2026-12-31 00:57:24.353801+00'),
-	('event_store', 22, '0022_lists', '4c773abcb9ab84a9fe1e6102d73d495f32cabdd41baad3714a6bd3d7826f2638', '2026-12-31 00:57:24.367267+00'),
-	('event_store', 23, '0023_rates', '09105196783fc41927116d0214e78d1560d487cb7c49f721bbaf411ae1d8099c', '2026-12-31 00:57:24.370393+00'),
-	('event_store', 24, '0024_schedules', '69aad8786f602d88edd311577b368db9a20da25a945e09c8f0f81e6d18bad9e2', '2026-12-31 00:57:24.373848+00'),
-	('event_store', 25, '0025_lane_indexes', '34f0784ead2af546f7bf6e2492691f5a588f3400fa1fa460e8ad8dfbe8ed9541', '2026-12-31 00:57:24.387302+00'),
-	('event_store', 26, '0026_rate_lines', '7c83835e2c95b22e2c3d2c466f75322f7c9892f5365df70eabda8d5a72466eb1', '2026-12-31 00:57:24.389784+00'),
-	('event_store', 27, '0027_schedule_limits', '3f03910eb7f673a7890a6ec53c3d45b025a2e887227d4814303668d384c6feef', '2026-12-31 00:57:24.391812+00'),
-	('event_store', 28, '0028_successors', '401685ecf562aab552cdb851fedaeadcf19b051a56354058bce838acfa50283c', '2026-12-31 00:57:24.394964+00'),
-	('event_store', 29, '0029_costs_and_heartbeats', '84856435d89226a5b008c6fa057b4c5d385210340b8cc3f8ef10b3d2685b83f0', '2026-12-31 00:57:24.400938+00'),
-	('event_store', 30, '0030_objects', '17e218649df93495205bcb4116818b669ef30735a3c5e624bf354e83e423fd3e', '2026-12-31 00:57:24.404854+00'),
-	('event_store', 31, '0031_budgets', '7d1e599dcfc962b59bd2e5c2dabdc9792c76288669a129bb41bae2bec03d63e7', '2026-12-31 00:57:24.42017+00'),
-	('event_store', 32, '0032_shards', '1d50330c255e71a4852fa8e8853f0d340dc6effc9d4db3ada531764b81924b01', '2026-12-31 00:57:24.427076+00'),
-	('event_store', 33, '0033_erasure', '1a607d25405c2657debbe8f00703a8c094aa499128c0d60fd831636d79d3dd64', '2026-12-31 00:57:24.432517+00'),
-	('event_store', 34, '0034_debts', '1646fc38fc7da9f3e2322ef06479ad97717698211d38d9389a04897ddb3a279b', '2026-12-31 00:57:24.439246+00'),
-	('event_store', 35, '0035_debt_indexes', '65f7bfeae0651d498ad34f777f4538cf3f0244738b838cb758c1124fc0ef0424', '2026-12-31 00:57:24.443259+00'),
-	('event_store', 36, '0036_forced_runs', '40c151ec1ec900cce9a22bce175de51d8034257d0fb519d06afc60ccc57faac0', '2026-12-31 00:57:24.448898+00'),
-	('event_store', 37, '0037_cancelled_parents', 'b721d4eedbd184920d779ebbad4449f54c04e153c2c0e1553ff325bdde7ee026', '2026-12-31 00:57:24.451144+00'),
-	('event_store', 38, '0038_full_leases', '3773051185ce8d48b0ed0b0bf2e5b90ba871b5edb6f57888b0444a6068f60554', '2026-12-31 00:57:24.451661+00'),
-	('event_store', 39, '0039_timeouts', 'c578927b001a3ac49184de792448de377bbe3effe269fa9b9bce0dcfcaff2616', '2026-12-31 00:57:24.452533+00'),
-	('event_store', 40, '0040_attention', '3a51293e1366c1aa0176f9364ab8818f9caf4e578cb2e3a8a64e996433c5cb79', '2026-12-31 00:57:24.456884+00'),
-	('event_store', 41, '0041_outcomes', '5774da0c38c3b0f35f47eea4a8ff945c43b5d52b7e73679d8755b1701bbadf3f', '2026-12-31 00:57:24.459332+00'),
-	('event_store', 42, '0042_gates', 'e15cae0313d56d055f2451f2f47fc97349a0d5a98bed42b3d533a91c9a393881', '2026-12-31 00:57:24.461646+00'),
-	('event_store', 43, '0043_unawaited', 'c21823f7ad44a12d6377b5d490dfcbf8675ec5179adbc65eaac74bf4b9f7a688', '2026-12-31 00:57:24.467353+00'),
-	('event_store', 44, '0044_unawaited_index', '4c1b715f25fc1a3e64c1ec16bfbb99a47b3758081f3dc67d8d01428bf741eea5', '2026-12-31 00:57:24.472433+00'),
-	('event_store', 45, '0045_heirs', 'fe82af48ab0a662829e45319d1cd16b5c815710d31c4f88ff0a071604b6c9b05', '2026-12-31 00:57:24.475191+00'),
-	('event_store', 46, '0046_debt_kinds', '5ae25b619496573d134336d3e037f017f51824d56f59fb35b537b96814454b13', '2026-12-31 00:57:24.477476+00'),
-	('event_store', 47, '0047_debt_kind_indexes', 'e39d55151022f4f1ab82f2cd57cb176ed3ec4b55535ba0f0f1362e4808784e5f', '2026-12-31 00:57:24.484857+00'),
-	('event_store', 48, '0048_past_messages', 'ca53e117e2f38008c2388963b41d0f333e49315a0f8e3835e9fd643395c77a9f', '2026-12-31 00:57:24.491039+00'),
-	('event_store', 49, '0049_optimistic', '07d55f28a61e28170d06bc1a07347ddcf7062e4eca65fed08c021af33981467f', '2026-12-31 00:57:24.491793+00'),
-	('event_store', 50, '0050_tallies', '5083f5fe1c10c49d9a1cca7b2846a21d4aa9c4590540bd7d7a07c95122ef6362', '2026-12-31 00:57:24.493681+00'),
-	('retention', 1, '0001_policies_sweeps_archives', 'a2e3d6aa3592591d8f3fed74c3c615c1963b3b7aa5dd4ec12f85df1057fbbb6f', '2026-12-31 00:57:24.505801+00'),
-	('retention', 2, '0002_batches', 'a5d84baca4b74d7a2f83acdc188ce220b19aff49ca59c3b7e124ae9db23135c9', '2026-12-31 00:57:24.508905+00'),
-	('retention', 3, '0003_sweep_keys', 'f220c60288f48ca6e12a9ef89199ee6e37eee2a5eb61997032212b07a6d10c70', '2026-12-31 00:57:24.51114+00'),
-	('event_store', 51, '0051_tally_indexes', 'ae3725af40997a103ce9db507c20db90bfe913da0494d0f3a6ec4011eef09c7b', '2026-12-31 00:57:24.512368+00'),
-	('timers', 1, '0001_timers', '1d0aca609213c92ef782d663ad08d3f1ec10bc4ab157edb0db09ef80a55a1988', '2026-12-31 00:57:24.514281+00'),
-	('retention', 4, '0004_erasures', '509d95cf8b0e7a6fb802910ee451c93c310f6f34680c60d53b2b1722ba4bedc6', '2026-12-31 00:57:24.524284+00');
+	('event_store', 1, '0001_event_store', '7064fd02befef122a8009acc7fc7a1ae58ae5a9ffa5a1e7b1a63f3a5f7350f7c', '2026-12-31 02:56:40.853401+00'),
+	('event_store', 2, '0002_records', '237e576b7c0c14b1b61aef5097d2278bcf911ab8936fbdfca64917f17e8f1fbb', '2026-12-31 02:56:40.865956+00'),
+	('event_store', 3, '0003_lists', '2aa29979f7077ce36e80ad5f3dce8ae77d0cb3046637f8207afe3311c86c68fa', '2026-12-31 02:56:40.871697+00'),
+	('event_store', 4, '0004_reports', '71998c14109dbafa5798d9fe0e21bd6eb0f3888bd621d8da56d59f03f59f9df3', '2026-12-31 02:56:40.875053+00'),
+	('event_store', 5, '0005_versions', 'ec498d9cdc6c395fa541cfabed0956a653a5de7d8ddcc5c7e3234cf770293bcf', '2026-12-31 02:56:40.879599+00'),
+	('event_store', 6, '0006_append_v1', 'b37be9aa257f5a0933d9208d67e5305a5324262189f6704f609fe23d6a018162', '2026-12-31 02:56:40.882318+00'),
+	('event_store', 7, '0007_reads', '2f1b979a3b122c0364d83bdebb9c9a54c4e8b9b6a4d6c74092390c304482535c', '2026-12-31 02:56:40.883328+00'),
+	('event_store', 8, '0008_sets', '28cba0ff600ccfc3b94bd4370b77ba47408126e46add1a5b6e48a657b4b7927b', '2026-12-31 02:56:40.884037+00'),
+	('event_store', 9, '0009_prefixes', 'b6c5f5238bfe985cf4980d910cfc4ae8b175053763addbb4d5a7f2464f4ca19b', '2026-12-31 02:56:40.886526+00'),
+	('event_store', 10, '0010_server', '6be4e12d2a61928d40193c49858ee8bc89e93617b27733e4491cfb014776d49a', '2026-12-31 02:56:40.895378+00'),
+	('event_store', 11, '0011_types', 'f0b02f36a1c328b0022fde9609759bf0d15675e353f7d26774b34da5be632637', '2026-12-31 02:56:40.900133+00'),
+	('event_store', 12, '0012_heads', '1fa5167e49378cfd9d9ba1b686942a04b8376c30fe9dca3ed06580759cce27b2', '2026-12-31 02:56:40.905222+00'),
+	('event_store', 13, '0013_expiring', '5537f1d354c26d862929b7a1c6841bd8eb306036e95341767e0b5264bf6a5dfa', '2026-12-31 02:56:40.909321+00'),
+	('event_store', 14, '0014_descriptions', 'a402ccf9889552f0110f61086904b571144fd9df8de1c2a9db465035a25f3894', '2026-12-31 02:56:40.912405+00'),
+	('event_store', 15, '0015_audits', 'c3cff30e66ea0c07bdc0edab8b349f9f8b98c0d52899fea860f03cf5d06166cf', '2026-12-31 02:56:40.917307+00'),
+	('event_store', 16, '0016_approvals', '1a8b46c7cae8b72d66519c4aa80b702024f391d3e5af553194ab0bb894bf6e46', '2026-12-31 02:56:40.924754+00'),
+	('event_store', 17, '0017_awaited', '1c83ad74ed4797de3fbb578b6653636744dfd10b8ae998e116297ad6b061c132', '2026-12-31 02:56:40.930949+00'),
+	('event_store', 18, '0018_awaited_indexes', '36424bcc4d43da10c92aded6172590ed6d02c35b16be60d5d888ffd49cf7e6e4', '2026-12-31 02:56:40.933754+00'),
+	('event_store', 19, '0019_groups', 'b1d4968616d49095404b49e7aa740b7b43ae7e0955d7497a3863ecfca3ade2b7', '2026-12-31 02:56:40.949099+00'),
+	('event_store', 20, '0020_troubles', 'cc6c64015ecb6b48ecbeddac28dffe86ff8c594d3958dc1c2b82c10eb1e37d8c', '2026-12-31 02:56:40.955669+00'),
+	('event_store', 21, '0021_earlier_troubles', 'cbe8a0e33629f47d350de5528477726a4bf810fc1916509126c33059bca2a726', '2026-12-31 02:56:40.96028+00'),
+	('event_store', 22, '0022_lists', '4c773abcb9ab84a9fe1e6102d73d495f32cabdd41baad3714a6bd3d7826f2638', '2026-12-31 02:56:40.977615+00'),
+	('event_store', 23, '0023_rates', '09105196783fc41927116d0214e78d1560d487cb7c49f721bbaf411ae1d8099c', '2026-12-31 02:56:40.983005+00'),
+	('event_store', 24, '0024_schedules', '69aad8786f602d88edd311577b368db9a20da25a945e09c8f0f81e6d18bad9e2', '2026-12-31 02:56:40.989175+00'),
+	('event_store', 25, '0025_lane_indexes', '34f0784ead2af546f7bf6e2492691f5a588f3400fa1fa460e8ad8dfbe8ed9541', '2026-12-31 02:56:41.004093+00'),
+	('event_store', 26, '0026_rate_lines', '7c83835e2c95b22e2c3d2c466f75322f7c9892f5365df70eabda8d5a72466eb1', '2026-12-31 02:56:41.010233+00'),
+	('event_store', 27, '0027_schedule_limits', '3f03910eb7f673a7890a6ec53c3d45b025a2e887227d4814303668d384c6feef', '2026-12-31 02:56:41.015453+00'),
+	('event_store', 28, '0028_successors', '401685ecf562aab552cdb851fedaeadcf19b051a56354058bce838acfa50283c', '2026-12-31 02:56:41.0231+00'),
+	('event_store', 29, '0029_costs_and_heartbeats', '84856435d89226a5b008c6fa057b4c5d385210340b8cc3f8ef10b3d2685b83f0', '2026-12-31 02:56:41.02955+00'),
+	('event_store', 30, '0030_objects', '17e218649df93495205bcb4116818b669ef30735a3c5e624bf354e83e423fd3e', '2026-12-31 02:56:41.035465+00'),
+	('event_store', 31, '0031_budgets', '7d1e599dcfc962b59bd2e5c2dabdc9792c76288669a129bb41bae2bec03d63e7', '2026-12-31 02:56:41.050354+00'),
+	('event_store', 32, '0032_shards', '1d50330c255e71a4852fa8e8853f0d340dc6effc9d4db3ada531764b81924b01', '2026-12-31 02:56:41.054482+00'),
+	('event_store', 33, '0033_erasure', '1a607d25405c2657debbe8f00703a8c094aa499128c0d60fd831636d79d3dd64', '2026-12-31 02:56:41.063388+00'),
+	('event_store', 34, '0034_debts', '1646fc38fc7da9f3e2322ef06479ad97717698211d38d9389a04897ddb3a279b', '2026-12-31 02:56:41.067156+00'),
+	('event_store', 35, '0035_debt_indexes', '65f7bfeae0651d498ad34f777f4538cf3f0244738b838cb758c1124fc0ef0424', '2026-12-31 02:56:41.072635+00'),
+	('event_store', 36, '0036_forced_runs', '40c151ec1ec900cce9a22bce175de51d8034257d0fb519d06afc60ccc57faac0', '2026-12-31 02:56:41.076488+00'),
+	('event_store', 37, '0037_cancelled_parents', 'b721d4eedbd184920d779ebbad4449f54c04e153c2c0e1553ff325bdde7ee026', '2026-12-31 02:56:41.080191+00'),
+	('event_store', 38, '0038_full_leases', '3773051185ce8d48b0ed0b0bf2e5b90ba871b5edb6f57888b0444a6068f60554', '2026-12-31 02:56:41.080957+00'),
+	('event_store', 39, '0039_timeouts', 'c578927b001a3ac49184de792448de377bbe3effe269fa9b9bce0dcfcaff2616', '2026-12-31 02:56:41.082116+00'),
+	('event_store', 40, '0040_attention', '3a51293e1366c1aa0176f9364ab8818f9caf4e578cb2e3a8a64e996433c5cb79', '2026-12-31 02:56:41.088322+00'),
+	('event_store', 41, '0041_outcomes', '5774da0c38c3b0f35f47eea4a8ff945c43b5d52b7e73679d8755b1701bbadf3f', '2026-12-31 02:56:41.090146+00'),
+	('event_store', 42, '0042_gates', 'e15cae0313d56d055f2451f2f47fc97349a0d5a98bed42b3d533a91c9a393881', '2026-12-31 02:56:41.094067+00'),
+	('event_store', 43, '0043_unawaited', 'c21823f7ad44a12d6377b5d490dfcbf8675ec5179adbc65eaac74bf4b9f7a688', '2026-12-31 02:56:41.098429+00'),
+	('event_store', 44, '0044_unawaited_index', '4c1b715f25fc1a3e64c1ec16bfbb99a47b3758081f3dc67d8d01428bf741eea5', '2026-12-31 02:56:41.101574+00'),
+	('event_store', 45, '0045_heirs', 'fe82af48ab0a662829e45319d1cd16b5c815710d31c4f88ff0a071604b6c9b05', '2026-12-31 02:56:41.110828+00'),
+	('event_store', 46, '0046_debt_kinds', '5ae25b619496573d134336d3e037f017f51824d56f59fb35b537b96814454b13', '2026-12-31 02:56:41.114008+00'),
+	('event_store', 47, '0047_debt_kind_indexes', 'e39d55151022f4f1ab82f2cd57cb176ed3ec4b55535ba0f0f1362e4808784e5f', '2026-12-31 02:56:41.12027+00'),
+	('event_store', 48, '0048_past_messages', 'ca53e117e2f38008c2388963b41d0f333e49315a0f8e3835e9fd643395c77a9f', '2026-12-31 02:56:41.123527+00'),
+	('event_store', 49, '0049_optimistic', '07d55f28a61e28170d06bc1a07347ddcf7062e4eca65fed08c021af33981467f', '2026-12-31 02:56:41.124605+00'),
+	('event_store', 50, '0050_tallies', '5083f5fe1c10c49d9a1cca7b2846a21d4aa9c4590540bd7d7a07c95122ef6362', '2026-12-31 02:56:41.12883+00'),
+	('event_store', 51, '0051_tally_indexes', 'ae3725af40997a103ce9db507c20db90bfe913da0494d0f3a6ec4011eef09c7b', '2026-12-31 02:56:41.133917+00'),
+	('retention', 1, '0001_policies_sweeps_archives', 'a2e3d6aa3592591d8f3fed74c3c615c1963b3b7aa5dd4ec12f85df1057fbbb6f', '2026-12-31 02:56:41.142543+00'),
+	('retention', 2, '0002_batches', 'a5d84baca4b74d7a2f83acdc188ce220b19aff49ca59c3b7e124ae9db23135c9', '2026-12-31 02:56:41.147119+00'),
+	('retention', 3, '0003_sweep_keys', 'f220c60288f48ca6e12a9ef89199ee6e37eee2a5eb61997032212b07a6d10c70', '2026-12-31 02:56:41.151374+00'),
+	('event_store', 52, '0052_rollouts', '5d0191819669b01e3901ca233af0bac1249c203666107911aa8864a05862aab6', '2026-12-31 02:56:41.153994+00'),
+	('timers', 1, '0001_timers', '1d0aca609213c92ef782d663ad08d3f1ec10bc4ab157edb0db09ef80a55a1988', '2026-12-31 02:56:41.157415+00'),
+	('retention', 4, '0004_erasures', '509d95cf8b0e7a6fb802910ee451c93c310f6f34680c60d53b2b1722ba4bedc6', '2026-12-31 02:56:41.163509+00');
 INSERT INTO retention.archive_copies VALUES
 	('n/batch', 7, 'n', 'e', 7, NULL, 1, '[]', '', '', false);
 INSERT INTO retention.archives VALUES
@@ -4677,7 +4697,7 @@ INSERT INTO retention.erasure_notes VALUES
 INSERT INTO retention.erasures VALUES
 	('e', 'n', 'nobody', 3, '{"id":"e","namespace":"n","subject":"nobody","execution_id":null,"root":null,"reason":null,"force":false,"requested_by":null,"requested_at":3,"is_repeat":false,"state":"running","done_at":null,"executions":0,"archived":0,"large_values":0,"schedules":0,"remaining":{},"remnants":[],"beyond_reach":[],"debt_count":0,"debts":[]}', NULL, 0, 0);
 INSERT INTO retention.installation VALUES
-	('32604035625162653');
+	('909493964266064');
 INSERT INTO retention.new_batches VALUES
 	('n/batch', 1, 2, false);
 INSERT INTO retention.policies VALUES
@@ -4687,8 +4707,8 @@ INSERT INTO retention.searched_batches VALUES
 INSERT INTO retention.sweeps VALUES
 	(1, false, '{"started_at":1,"dry_run":false,"finished":true,"counts":{},"items":[]}', 0);
 INSERT INTO timers.timers VALUES
-	('n', 'e', 7, 4, 'timer', 'redrive', 1798678645397, 0, NULL, 0, NULL, 1798678645397),
-	('n', 'e', 7, 2, 'timer', 'wake', 1798678645395, 0, 'claim', 1798678646405, NULL, 1798678645395);
+	('n', 'e', 7, 4, 'timer', 'redrive', 1798685802073, 0, NULL, 0, NULL, 1798685802073),
+	('n', 'e', 7, 2, 'timer', 'wake', 1798685802071, 0, 'claim', 1798685803076, NULL, 1798685802071);
 SELECT pg_catalog.setval('event_store.approvals_number_seq', 1, true);
 SELECT pg_catalog.setval('event_store.edges_edge_seq', 3, true);
 SELECT pg_catalog.setval('event_store.heads_head_seq', 25, true);
@@ -4771,6 +4791,8 @@ ALTER TABLE ONLY event_store.reservations
     ADD CONSTRAINT reservations_pkey PRIMARY KEY (incarnation, token, reservation, budget_id);
 ALTER TABLE ONLY event_store.restores
     ADD CONSTRAINT restores_pkey PRIMARY KEY (epoch);
+ALTER TABLE ONLY event_store.rollouts
+    ADD CONSTRAINT rollouts_pkey PRIMARY KEY (namespace, queue, workflow);
 ALTER TABLE ONLY event_store.schedules
     ADD CONSTRAINT schedules_pkey PRIMARY KEY (namespace, name);
 ALTER TABLE ONLY event_store.seen_keys

@@ -1,0 +1,52 @@
+-- The versions that starts by name get, and the executions and schedules that need a version.
+
+-- name: rollout
+-- Always one row. Without a choice, the version that appeared last is current; those with a recent poll go first.
+SELECT coalesce("current", (
+        SELECT code_version FROM own.versions AS known
+         WHERE namespace = :namespace AND queue = :queue AND workflow = :workflow
+         ORDER BY EXISTS (
+                SELECT 1 FROM own.polls
+                 WHERE namespace = known.namespace AND queue = known.queue
+                   AND workflow = known.workflow || '@' || known.code_version AND seen_at > :since
+               ) DESC, first_seen_at DESC, length(code_version) DESC, code_version DESC
+         LIMIT 1
+       ), '0') AS "current", candidate, coalesce(percent, 0) AS percent, previous, chosen_at, chosen_by
+  FROM (SELECT 1) AS one LEFT JOIN own.rollouts ON namespace = :namespace AND queue = :queue AND workflow = :workflow;
+
+-- name: version_counts (postgres)
+SELECT queue, code_version, count(*), count(*) FILTER (WHERE is_blocked) FROM (
+    SELECT queue, code_version, waits @? '$[*].operator' AS is_blocked FROM own.heads
+     WHERE namespace = :namespace AND workflow = :workflow AND status = :status AND head > 0 AND rerun_as IS NULL
+     ORDER BY -head LIMIT :limit
+) AS newest GROUP BY queue, code_version;
+
+-- name: version_counts (sqlite)
+SELECT queue, code_version, count(*), count(*) FILTER (WHERE is_blocked) FROM (
+    SELECT queue, code_version, instr(waits, '"operator":') AS is_blocked FROM heads INDEXED BY heads_by_workflow
+     WHERE namespace = :namespace AND workflow = :workflow AND status = :status AND rerun_as IS NULL
+     ORDER BY head DESC LIMIT :limit
+) GROUP BY queue, code_version;
+
+-- name: indebted_versions
+-- `|| ''` keeps the database from reading all executions of the workflow
+SELECT DISTINCT code_version FROM own.heads
+ WHERE debt_list IN ('owed', 'doubts', 'cut', 'kept') AND debt_list IS NOT NULL AND namespace = :namespace
+   AND workflow || '' = :workflow AND queue = :queue;
+
+-- name: scheduled_versions (postgres)
+SELECT DISTINCT start::jsonb->>'code_version' FROM own.schedules
+ WHERE namespace = :namespace AND start LIKE '%"code_version":%'
+   AND start::jsonb->>'workflow' = :workflow AND start::jsonb->>'queue' = :queue;
+
+-- name: scheduled_versions (sqlite)
+SELECT DISTINCT json_extract(start, '$.code_version') FROM schedules
+ WHERE namespace = :namespace AND start LIKE '%"code_version":%'
+   AND json_extract(start, '$.workflow') = :workflow AND json_extract(start, '$.queue') = :queue;
+
+-- name: write_rollout (sqlite)
+INSERT OR REPLACE INTO rollouts (namespace, queue, workflow, "current", candidate, percent, previous, chosen_at, chosen_by)
+VALUES (:namespace, :queue, :workflow, :current, :candidate, :percent, :previous, :chosen_at, :chosen_by);
+
+-- name: remove_rollout (sqlite)
+DELETE FROM rollouts WHERE namespace = :namespace AND queue = :queue AND workflow = :workflow;

@@ -1,0 +1,158 @@
+"""`loom rollout` shows and chooses the versions that starts by name get: `loom rollout set order@2 --percent 10`."""
+
+from __future__ import annotations
+
+import asyncio
+from argparse import ArgumentParser, Namespace
+from collections import Counter
+from contextlib import suppress
+from dataclasses import replace
+from typing import Any
+
+from loom.errors import Forbidden, Invalid, Refused
+from loom.kernel import calls as c
+from loom.kernel.model.heads import Head, Status
+from loom.kernel.rollouts.queries import COUNTS
+from loom.kernel.rollouts.text import describe_choice, format_counts, format_retirable
+from loom.stores.event_store import EventStore
+from loom_cli.frame.arguments import declare_server, filled_text
+from loom_cli.frame.command import Act, Command, with_store
+from loom_cli.frame.output import Output, TableBlock, TextBlock
+
+MOVES_AT_ONCE = 8
+_STAYS = {
+    "begun": "a worker has claimed the execution",
+    "pinned": "the start has named the version",
+    "expiring": "the schedule drops the execution after its start_within",
+    "unfit": "the arguments may not fit, which --force ignores",
+    "refused": "the execution has changed meanwhile, so run the command again",
+}
+
+
+def _declare(parser: ArgumentParser) -> None:
+    parser.add_argument("workflow", metavar="WORKFLOW", type=filled_text, help="name, or name@version for `set`")
+    parser.add_argument("--queue", type=filled_text, help="queue (default: the workflow's only queue)")
+
+
+def _declare_back(parser: ArgumentParser) -> None:
+    _declare(parser)
+    parser.add_argument("--force", action="store_true", help="accept a version without workers")
+
+
+def _declare_set(parser: ArgumentParser) -> None:
+    _declare_back(parser)
+    parser.add_argument("--percent", type=int, default=100, metavar="N", help="share of the starts (default: 100)")
+
+
+def _declare_move(parser: ArgumentParser) -> None:
+    _declare(parser)
+    parser.add_argument("--force", action="store_true", help="also move executions whose arguments may not fit")
+
+
+async def _locate(store: EventStore, args: Namespace, name: str) -> dict[str, Any]:
+    """Return the members that address the rollout. Raises Invalid unless the queue is given or obvious."""
+    if "@" in name:
+        raise Invalid(f"`loom rollout {args.act}` needs a name without a version: write {name.partition('@')[0]}")
+    call = c.ListWorkflows(namespace=args.namespace, workflow=name)
+    queues = [args.queue] if args.queue else sorted({item.queue for item in (await store.ask(call)).items})
+    if not queues:
+        raise Invalid(f"no worker has polled for {name} in {args.namespace}: check the name, or pass --queue")
+    if len(queues) > 1:
+        raise Invalid(f"{name} has a rollout for each of the queues {', '.join(queues)}: pass --queue")
+    return {"namespace": args.namespace, "queue": queues[0], "workflow": name}
+
+
+async def _show(store: EventStore, args: Namespace, output: Output) -> None:
+    shown = await store.ask(c.ReadRollout(**await _locate(store, args, args.workflow), thorough=True))
+    rows = tuple(
+        (
+            use.code_version,
+            f"{use.percent}%",
+            str(use.workers),
+            *format_counts(use, shown).values(),
+            format_retirable(use),
+        )
+        for use in shown.items
+    )
+    table = TableBlock(("version", "starts", "workers", *COUNTS, "can be retired"), rows)
+    output.result(shown, TextBlock(describe_choice(args.workflow, shown.rollout)), table)
+
+
+async def _set(store: EventStore, args: Namespace, output: Output) -> None:
+    name, _, version = args.workflow.partition("@")
+    if not version:
+        raise Invalid(f"`loom rollout set` needs a version: write {name}@VERSION")
+    place = await _locate(store, args, name)
+    rollout = await store.ask(c.SetRollout(**place, code_version=version, percent=args.percent, force=args.force))
+    output.result(rollout, TextBlock(describe_choice(name, rollout)))
+
+
+async def _back(store: EventStore, args: Namespace, output: Output) -> None:
+    place, now = await _locate(store, args, args.workflow), None
+    with suppress(Forbidden):  # a key that can't read gets no advice
+        now = (await store.ask(c.ListWorkflows(**place, limit=1))).now
+    rollout = await store.ask(c.RollBack(**place, force=args.force))
+    output.result(rollout, TextBlock(describe_choice(args.workflow, rollout)))
+    if now is None:
+        return
+    if (rollout.chosen_at or 0) < now:
+        output.warn("nothing has changed, because there is no previous version: name one with `loom rollout set`")
+    shown = await store.ask(c.ReadRollout(**place, thorough=True))
+    if pending := sum(use.counts["pending"] for use in shown.items if not use.percent):
+        move = output.commands.format("rollout", "move", args.workflow, queue=args.queue)
+        output.hint(move, f"{pending:,} pending on other versions")
+
+
+async def _unset(store: EventStore, args: Namespace, output: Output) -> None:
+    done = await store.ask(c.UnsetRollout(**await _locate(store, args, args.workflow)))
+    output.result(done, TextBlock(f"starts by name get the newest version of {args.workflow}"))
+
+
+async def _move(store: EventStore, args: Namespace, output: Output) -> None:
+    place = await _locate(store, args, args.workflow)
+    rollout = (await store.ask(c.ReadRollout(**place))).rollout
+    if not rollout.is_chosen:
+        raise Invalid(f"nobody has chosen a version of {args.workflow}: run `loom rollout back` or `set` first")
+    call = c.ListExecutions(namespace=args.namespace, workflow=args.workflow, statuses=(Status.PENDING,), limit=500)
+    outcomes, places = Counter(moved=0), asyncio.Semaphore(MOVES_AT_ONCE)
+    with output.progress(lines=False) as show:
+        while True:
+            page = await store.ask(call)
+            left = (
+                each
+                for each in page.items
+                if each.queue == place["queue"] and not rollout.percent_of(each.code_version)
+            )
+            outcomes.update(await asyncio.gather(*(_move_one(store, each, places, force=args.force) for each in left)))
+            show(f"{outcomes['moved']:,} moved")
+            if page.cursor is None:
+                break
+            call = replace(call, cursor=page.cursor)
+    stays = (TextBlock(f"{outcomes[name]:,} not moved: {why}") for name, why in _STAYS.items() if outcomes[name])
+    output.result(
+        dict(outcomes), TextBlock(f"{outcomes['moved']:,} moved to {args.workflow}@{rollout.current}"), *stays
+    )
+
+
+async def _move_one(store: EventStore, head: Head, places: asyncio.Semaphore, *, force: bool) -> str:
+    """Return `moved`, or a key of `_STAYS`."""
+    call = c.FollowRollout(
+        namespace=head.namespace, execution_id=head.execution_id, incarnation=head.incarnation, force=force
+    )
+    async with places:
+        try:
+            followed = await store.ask(call)
+        except Refused:
+            return "refused"
+    return followed.stays or ("refused" if followed.code_version == head.code_version else "moved")
+
+
+_MOVE = "Only moves executions that were started by name, haven't begun, and have a version that gets no starts."
+ACTS = (
+    Act("show", "list the versions, with their workers and executions", _declare, with_store(_show)),
+    Act("set", "make a version current, or give a version a share", _declare_set, with_store(_set)),
+    Act("back", "end the share, or return to the previous version", _declare_back, with_store(_back)),
+    Act("move", "move pending executions to the current version", _declare_move, with_store(_move), details=_MOVE),
+    Act("unset", "let starts get the newest version again", _declare, with_store(_unset)),
+)
+COMMAND = Command("rollout", declare_server, None, acts=ACTS)

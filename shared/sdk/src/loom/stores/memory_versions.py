@@ -1,0 +1,69 @@
+"""The part of the store in memory that has the versions of workflows, and the rollouts."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import MutableMapping
+
+from loom.ids import Instant, Namespace, WorkflowKey
+from loom.kernel import calls as c
+from loom.kernel.model.heads import Head, Status
+from loom.kernel.rollouts.rows import VersionCount
+from loom.kernel.store.change import WriteDescription, WriteRollout
+from loom.stores.memory_workers import Version, list_known
+
+
+class VersionRows:
+    """These tables as dicts, with their methods of the kernel's views. `Rows` inherits them."""
+
+    heads: MutableMapping[int, Head]
+    schedule_rows: dict[tuple[Namespace, str], c.ScheduleState]
+
+    def __init__(self) -> None:
+        super().__init__()
+        self.polls: dict[tuple[Namespace, str, str, bool, str], tuple[Instant, int | None]] = {}
+        self.versions: dict[Version, Instant] = {}  # when the first worker polled for it
+        self.descriptions: dict[Version, c.WorkflowDescription] = {}
+        self.rollouts: dict[tuple[Namespace, str, str], c.Rollout] = {}
+
+    def rollout(self, namespace: Namespace, queue: str, workflow: str, since: Instant) -> c.Rollout:
+        if chosen := self.rollouts.get((namespace, queue, workflow)):
+            return chosen
+        live = {key[2] for key, (seen, _) in self.polls.items() if key[:2] == (namespace, queue) and seen > since}
+        found = (
+            (str(WorkflowKey(workflow, version)) in live, first_seen_at, len(version), version)
+            for (*place, version), first_seen_at in self.versions.items()
+            if place == [namespace, queue, workflow]
+        )
+        return c.Rollout(current=max(found, default=(False, 0, 0, "0"))[-1])
+
+    def workflows(self, call: c.ListWorkflows, since: Instant, skipped: int, limit: int) -> tuple[c.KnownWorkflow, ...]:
+        known = list_known(self.versions, self.polls, self.descriptions, self.rollouts, call, since)
+        return known[skipped : skipped + limit]
+
+    def version_counts(self, call: c.ReadRollout, status: Status, limit: int) -> tuple[VersionCount, ...]:
+        found = [head for head in self._list_runs(call) if head.status is status and head.rerun_as is None][-limit:]
+        counts = Counter((head.queue, head.code_version) for head in found)
+        blocked = Counter((head.queue, head.code_version) for head in found if head.display_status == "blocked")
+        return tuple(VersionCount(*key, count, blocked[key]) for key, count in counts.items())
+
+    def indebted_versions(self, call: c.ReadRollout) -> tuple[str, ...]:
+        return tuple(head.code_version for head in self._list_runs(call) if head.queue == call.queue and head.debt_list)
+
+    def scheduled_versions(self, call: c.ReadRollout) -> tuple[str, ...]:
+        starts = (row.start for row in self.schedule_rows.values() if row.namespace == call.namespace)
+        own = (start for start in starts if (start.queue, start.workflow) == (call.queue, call.workflow))
+        return tuple(start.code_version for start in own if start.code_version)
+
+    def _list_runs(self, call: c.ReadRollout) -> list[Head]:
+        wanted = (call.namespace, call.workflow)
+        return [head for _, head in sorted(self.heads.items()) if (head.namespace, head.workflow) == wanted]
+
+    def apply_to_versions(self, write: WriteDescription | WriteRollout) -> None:
+        """Write a description or a rollout, or remove a rollout."""
+        if isinstance(write, WriteDescription):
+            self.descriptions[write.namespace, write.queue, write.item.workflow, write.item.code_version] = write.item
+        elif write.rollout is None:
+            del self.rollouts[write.namespace, write.queue, write.workflow]
+        else:
+            self.rollouts[write.namespace, write.queue, write.workflow] = write.rollout
