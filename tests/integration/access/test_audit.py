@@ -32,7 +32,7 @@ async def test_only_callers_with_an_operators_scope_are_recorded_by_name(
         return acting.current_operator()
 
     gate = Gate(KeyFile(tmp_path / "keys"), None, rate=100)
-    app = create_app([Service(name="any", routers=(router,))], gate=gate)
+    app = create_app([Service(name="any", build_routers=lambda: (router,))], gate=gate)
     async with httpx.AsyncClient(base_url="http://loom", transport=httpx.ASGITransport(app)) as client:
         answer = await client.get("/who", headers={"Authorization": f"Bearer {text}"})
 

@@ -62,7 +62,7 @@ async def cookies() -> AsyncIterator[httpx.AsyncClient]:
     async def seen(request: Request) -> dict[str, str]:
         return request.cookies
 
-    app: FastAPI = create_app([Service(name="any", routers=(router,))])
+    app: FastAPI = create_app([Service(name="any", build_routers=lambda: (router,))])
     async with httpx.AsyncClient(base_url="http://loom", transport=httpx.ASGITransport(app)) as client:
         yield client
 

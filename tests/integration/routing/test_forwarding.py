@@ -372,7 +372,7 @@ async def test_a_sender_is_only_refused_on_another_shard():
 def test_every_route_has_a_reach():
     """A page without a namespace must ask the other shards itself, and a webhook has its namespace in the settings."""
     service = build_service(EventStoreSettings(dev=True), store=MemoryEventStore(), bus=InProcessBus())
-    pages = {route.path for each in service.routers for route in each.routes if "{namespace}" not in route.path}
+    pages = {route.path for each in service.build_routers() for route in each.routes if "{namespace}" not in route.path}
 
     assert all(classify(route.template) for route in service.routes if route.template != "/v1/webhooks/{webhook}")
     assert pages == {*(f"/{section}" for section in service.pages), "/console/jump", "/console/namespaces"}

@@ -28,6 +28,6 @@ def test_a_service_with_an_undeclared_route_does_not_start() -> None:
     async def forgotten() -> None: ...
 
     with pytest.raises(Undeclared, match="/v1/forgotten"):
-        create_app([Service(name="any", routers=(router,))])
+        create_app([Service(name="any", build_routers=lambda: (router,))])
     needs(Scope.READ)(forgotten)
-    create_app([Service(name="any", routers=(router,))])
+    create_app([Service(name="any", build_routers=lambda: (router,))])

@@ -199,7 +199,7 @@ def serve_foreign(html):
     """Serve a page on another port of the same host, to which browsers send the console's cookie too."""
     router = APIRouter()
     router.get("/")(needs(None)(lambda: HTMLResponse(html)))
-    return run_server(create_app([Service(name="foreign", routers=(router,))]))
+    return run_server(create_app([Service(name="foreign", build_routers=lambda: (router,))]))
 
 
 async def test_the_same_morning_changes_nothing_for_a_reader_or_from_a_foreign_origin(shop, page):

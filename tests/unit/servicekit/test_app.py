@@ -136,7 +136,7 @@ async def test_every_error_becomes_a_complete_problem(code: str) -> None:
     async def fail() -> None:
         raise ERRORS[code]("told", execution_id="ord-17")
 
-    async with run_app(create_app([Service(name="a", routers=(router,))])) as client:
+    async with run_app(create_app([Service(name="a", build_routers=lambda: (router,))])) as client:
         answer = await client.get("/fail")
 
     problem = answer.json()

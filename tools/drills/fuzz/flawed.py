@@ -50,4 +50,4 @@ def flawed_app() -> FastAPI:
     async def lax() -> Response:
         return JSONResponse(1)
 
-    return create_app([Service(name="flawed", routers=(routes,))])
+    return create_app([Service(name="flawed", build_routers=lambda: (routes,))])

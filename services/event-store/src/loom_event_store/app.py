@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from typing import Protocol
 
+from fastapi import APIRouter
+
 from loom.retention.paths import PATHS as FORWARDED
 from loom.stores.event_store import EventStore, Outbox
 from loom.wire.paths import PATHS
@@ -11,8 +13,6 @@ from loom_event_store.api.retention_proxy import RetentionProxy
 from loom_event_store.api.routes import routes
 from loom_event_store.clients import routes as clients
 from loom_event_store.clients.backend import Backend
-from loom_event_store.console import routes as console
-from loom_event_store.console.actions import routes as actions
 from loom_event_store.console.links import PAGES
 from loom_event_store.monitoring.backlogs import BacklogWatch
 from loom_event_store.monitoring.pending_gates import GateReminder
@@ -77,7 +77,7 @@ def build_service(
             webhooks.make_route(backend, settings.webhooks),
             *map(router.extend, proxy.routes if forwards else ()),
         ),
-        routers=(console.router(store, router, settings.trace_url), actions.router(backend)),
+        build_routers=lambda: _build_console(store, backend, settings.trace_url),
         background=(
             polls,
             ends,
@@ -99,3 +99,11 @@ def build_service(
         bodies_bytes=settings.bodies_bytes,
         signed_prefixes=(webhooks.PREFIX,) if settings.webhooks else (),
     )
+
+
+def _build_console(store: EventStore, backend: Backend, trace_url: str | None) -> tuple[APIRouter, ...]:
+    """A library that serves no pages never imports them."""
+    from loom_event_store.console import routes as console
+    from loom_event_store.console.actions import routes as actions
+
+    return console.router(store, backend.router, trace_url), actions.router(backend)

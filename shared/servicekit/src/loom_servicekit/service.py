@@ -33,7 +33,7 @@ class Background(Protocol):
 class Service:
     """One service of a process.
 
-    `routes`: its API. `build_schemas`: returns the OpenAPI components that they refer to. `routers`: its pages.
+    `routes`: its API. `build_schemas`: returns the OpenAPI components that they refer to. `build_routers`: its pages.
     `pages`: their names by address, for the header of every page. `body_bytes`: the maximum size of a request body.
     `bodies_bytes`: that of all bodies at a time. `signed_prefixes`: those of paths whose callers sign the body instead
     of sending a key.
@@ -41,7 +41,7 @@ class Service:
 
     name: str
     routes: tuple[Route, ...] = ()
-    routers: tuple[APIRouter, ...] = ()
+    build_routers: Callable[[], tuple[APIRouter, ...]] = tuple
     background: tuple[Background, ...] = ()
     build_schemas: Callable[[], Mapping[str, Any]] = dict
     pages: Mapping[str, str] = field(default_factory=dict)

@@ -49,7 +49,7 @@ def create_app(
     """
     life = life or Lifecycle(services)
     own = (_health(life), assets.router, reference.router, login.router)
-    routers = [*own, *(router for service in services for router in service.routers)]
+    routers = [*own, *(router for service in services for router in service.build_routers())]
     document_needs(routers)
     routes = [route for service in services for route in service.routes]
     routes.insert(0, batches.batch_route(Dispatcher(routes, gate)))

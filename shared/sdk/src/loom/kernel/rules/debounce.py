@@ -70,9 +70,7 @@ def move(changes: ChangeBuilder, call: c.Start, window: Window) -> None:
     payload = payloads.ExecutionDebounced(input=call.input, debounce=window)
     if call.code_version is None:
         payload["by_name"] = True
-    changes.add(
-        EventKind.EXECUTION_DEBOUNCED, encode(payload), types=call.types
-    )
+    changes.add(EventKind.EXECUTION_DEBOUNCED, encode(payload), types=call.types)
     changes.update_head(deadline_at=None if call.timeout_ms is None else Instant(now + call.timeout_ms))
     if before.is_replacement:  # it gets its beginning with its id
         return
