@@ -88,7 +88,9 @@ async def test_a_rollback_offers_the_move_and_the_old_worker_finishes():
         offer = await command(http, "rollout back greet")
         moved = await command(http, "rollout move greet")
 
-        assert "loom rollout move greet" in offer and "3 pending" in offer and "warning" not in offer
+        assert "loom rollout move greet" in offer
+        assert "3 pending" in offer
+        assert "warning" not in offer
         assert "1 moved to greet@1 1 not moved: the start has named the version 1 not moved: the arguments" in moved
         assert await waiting.result() == "Hello, Ada"
         assert "nothing has changed" in await command(http, "rollout back greet")

@@ -86,7 +86,7 @@ async def run_rolls(rolls: tuple[Roll, ...], client: loom.Client, timers: TimerS
 
     if not rolls:
         return
-    while not await command("set", f"{ROLLED}@1"):
+    while not await command("set", f"{ROLLED}@1"):  # noqa: ASYNC110 - no event announces a gate
         await asyncio.sleep(10)
     for roll in (Roll(), Roll("back"), *rolls, Roll(version="1", moves=True)):
         await asyncio.sleep(roll.after)

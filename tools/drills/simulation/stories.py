@@ -200,7 +200,7 @@ class Flood(Action):
 
 @dataclass(frozen=True)
 class Roll(Action):
-    """An act of `loom rollout`, and then some starts. No worker has version 3. `moves`: run `move` beside the starts."""
+    """An act of `loom rollout`, and then some starts. No worker has version 3. `moves`: run `move`, too."""
 
     act: Literal["set", "back"] = "set"
     version: Literal["1", "2", "3"] = "2"

@@ -3,7 +3,8 @@
 -- name: workflows
 -- of each workflow and queue the versions of `rollout`, then others for which workers have polled since
 WITH named AS (
-    SELECT namespace, queue, workflow, code_version FROM own.versions WHERE namespace = :namespace
+    SELECT namespace, queue, workflow, code_version FROM own.versions
+     WHERE namespace = :namespace AND workflow = coalesce(:workflow, workflow)
     UNION SELECT namespace, queue, workflow, "current" FROM own.rollouts WHERE namespace = :namespace
     UNION SELECT namespace, queue, workflow, candidate FROM own.rollouts WHERE namespace = :namespace AND percent > 0
 ), polled AS (

@@ -1,4 +1,4 @@
-"""The move of an execution that waits for a withdrawn version. A claim locks the same head, so only one of them wins."""
+"""The move of an execution that waits for a withdrawn version. A claim locks the same head, so only one wins."""
 
 from __future__ import annotations
 
