@@ -10,6 +10,10 @@ from loom.stores.memory import MemoryEventStore
 from loom.worker.process.schedules import declare_schedules, list_declared
 from loom_cli.frame.command import connect
 from loom_cli.running import run
+from loom_conformance import Subject
+from loom_conformance.harness import WORKFLOW, Harness
+from loom_conformance.reruns import start_failed
+from loom_conformance.waits import operator
 from tests.fixtures.front_door import open_door, url_of
 from tests.fixtures.waiting import until
 
@@ -150,3 +154,17 @@ async def test_a_worker_with_two_versions_declares_the_schedule_of_the_current_o
         await store.ask(c.SetRollout(**GREET, code_version="1", force=True))
 
     assert seen == [("every 2m", 1), ("every 1m", 2)]
+
+
+async def test_commands_for_many_executions_filter_by_version():
+    """Each preview names the executions of one version only."""
+    async with open_door(greet) as http, loom.Client(url_of(http)) as client:
+        harness = Harness(Subject("door", client.store), "e")
+        for version in "12":
+            await harness.start_parked(operator("a bug"), execution_id=f"b.{version}", code_version=version)
+            await start_failed(harness, execution_id=f"f.{version}", code_version=version)
+
+        for words, id in {"resume --blocked --dry-run": "b", "cancel": "b", "rerun --failed": "f"}.items():
+            printed = await command(http, f"{words} --json --workflow {WORKFLOW}@2 -n {harness.namespace}")
+
+            assert (f"{id}.1" in printed, f"{id}.2" in printed) == (False, True), printed

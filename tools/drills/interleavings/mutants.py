@@ -372,6 +372,11 @@ MUTANTS = (
         functions=partial(_replace_in, what="AND inbox_mark IS NULL", by="", of="deliver"),
     ),
     Mutant(
+        "a rollout without the lock of its queue",
+        (_make_meeting(scenarios.withdrawn_version, ("set_rollout", 0), ("roll_back", 0)),),
+        around=patch_function("lock_queue", lambda view, queue_ref: None, PostgresView),
+    ),
+    Mutant(
         "a schedule without its lock",
         (_make_meeting(scenarios.free_schedule, ("fire_schedule", 0), ("delete_schedule", 0)),),
         hook=NoScheduleLock,

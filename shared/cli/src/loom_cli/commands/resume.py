@@ -7,6 +7,7 @@ import secrets
 from argparse import ArgumentParser, ArgumentTypeError, Namespace
 from dataclasses import replace
 
+from loom.client.lists import split_workflow
 from loom.client.once import add_verdict
 from loom.client.quarantine import lift_quarantine
 from loom.client.values.converter import Packed
@@ -149,7 +150,7 @@ def _operator_wait(waits: tuple[p.Wait, ...]) -> str | None:
 async def _resume_blocked(args: Namespace, session: Session) -> Exit:
     """Resume them one after the other. If the command is interrupted, the next one continues with the rest."""
     async with session.connect(args.url) as server:
-        found = iterate_heads(server.store, args.namespace, ["blocked"], workflow=args.workflow)
+        found = iterate_heads(server.store, args.namespace, ["blocked"], **split_workflow(args.workflow))
         names = {*(args.keep or ()), *(args.repeat or ())}
         blocked = [head async for head, _ in found if not names or locate_question(head.waits) in names]
         if args.dry_run:

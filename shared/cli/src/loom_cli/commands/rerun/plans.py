@@ -6,6 +6,7 @@ import asyncio
 from argparse import Namespace
 from collections.abc import Sequence
 
+from loom.client.lists import split_workflow
 from loom.client.reruns import Planned, Planner, Wish, apply_plan
 from loom.errors import Forbidden, Invalid, LoomError, Refused, Shredded, StoreUnavailable
 from loom.ids import lenient_dataclass
@@ -98,7 +99,7 @@ async def _plan_next(planner: Planner, head: Head, planned: set[str]) -> Family:
 async def _list_failed(store: EventStore, args: Namespace) -> list[Head]:
     """Return them oldest first. Leave out the children of steps, and those whose parent is among them."""
     since = 0 if args.since is None else ((await store.ask(c.ReadStore())).now or 0) - args.since
-    found = iterate_heads(store, args.namespace, ["failed"], workflow=args.workflow)
+    found = iterate_heads(store, args.namespace, ["failed"], **split_workflow(args.workflow))
     heads = [head async for head, _ in found if (head.ended_at or 0) >= since and not read_route(head.parent_key)]
     ids = {head.execution_id for head in heads}
     return [head for head in reversed(heads) if head.execution_id.rpartition("~c")[0] not in ids]
