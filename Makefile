@@ -87,7 +87,7 @@ test-system: .postgres .pgbouncer .kafka .chromium .nginx .node ## Run the slowe
 
 docs: $(DOCS) ## Build the manual in build/site, and fail on a broken link
 	$(BIN)/sphinx-build --quiet --fresh-env --fail-on-warning --conf-dir docs --doctree-dir build/doctrees . build/site
-	@echo "open build/site/docs/index.html"
+	@echo "open build/site/index.html"
 
 clean: ## Remove .venv and the caches
 	@rm -rf .venv .pytest_cache .mypy_cache .ruff_cache .import_linter_cache .hypothesis

@@ -7,6 +7,7 @@ import re
 import shutil
 from importlib.metadata import version as read_version
 from pathlib import Path
+from typing import Any
 
 from docutils import nodes
 from sphinx.addnodes import pending_xref
@@ -25,10 +26,12 @@ smartquotes = False  # they would turn the hyphens of a flag into a dash
 
 html_theme = "furo"
 html_title = "Loom"
+html_static_path = html_css_files = ["site.css"]
 html_show_copyright = False
 html_copy_source = False
 
-NOT_IN_THE_INDEX = {"Decisions": ["adr/*"], "Packages": ["/shared/*/README", "/services/*/README"]}
+SUBPAGES = {"docs/api": ["api/*"], "ARCHITECTURE": ["/services/*/README", "/shared/*/README", "/docs/adr/*"]}
+MOVED = ("docs/proxies", "docs/shards-routing")  # released messages link to these
 
 
 def setup(app: Sphinx) -> None:
@@ -36,18 +39,45 @@ def setup(app: Sphinx) -> None:
     app.connect("source-read", add_navigation)
     app.connect("source-read", copy_pictures)
     app.connect("doctree-read", unlink_folders)
+    app.connect("html-page-context", fold_navigation, priority=900)
+    app.connect("build-finished", write_first_page)
 
 
 def add_navigation(app: Sphinx, name: str, source: list[str]) -> None:
     """List the pages in the first column of the index's tables under their headings. The build fails for others."""
+    if name in MOVED:
+        source[0] = f"---\norphan: true\n---\n{source[0]}"
+    if name in SUBPAGES:
+        source[0] += format_toctree(":glob:", *SUBPAGES[name])
     if name != root_doc:
         return
     sections = {
         heading: [f"{title} <{path}>" for title, path in re.findall(r"^\| \[(.+?)\]\((.+?)\.md\)", text, re.MULTILINE)]
         for heading, text in re.findall(r"^## (.+)\n((?:(?!## ).*\n)*)", source[0], re.MULTILINE)
     }
-    for heading, pages in (sections | NOT_IN_THE_INDEX).items():
-        source[0] += "\n".join(["", "```{toctree}", ":hidden:", ":glob:", f":caption: {heading}", *pages, "```", ""])
+    for heading, pages in sections.items():
+        source[0] += format_toctree(f":caption: {heading}", *pages)
+
+
+def format_toctree(*lines: str) -> str:
+    """Return the directive that puts pages into the sidebar."""
+    return "\n".join(["", "```{toctree}", ":hidden:", *lines, "```", ""])
+
+
+def fold_navigation(app: Sphinx, name: str, template: str, context: dict[str, Any], page: object) -> None:
+    """Fold each group of the sidebar, except the first and that of this page."""
+    groups = re.split(r'<p class="caption".*?>(.*?)</p>', context["furo_navigation_tree"])
+    context["furo_navigation_tree"] = "".join(
+        f"<details{' open' if not nth or 'current-page' in links else ''}><summary>{title}</summary>{links}</details>"
+        for nth, (title, links) in enumerate(zip(groups[1::2], groups[2::2], strict=True))
+    )
+
+
+def write_first_page(app: Sphinx, error: Exception | None) -> None:
+    """Serve the index at the site's root, too."""
+    if error is None:
+        page = (app.outdir / f"{root_doc}.html").read_text("utf-8")
+        (app.outdir / "index.html").write_text(page.replace("<head>", f'<head><base href="{root_doc}.html">'), "utf-8")
 
 
 def copy_pictures(app: Sphinx, name: str, source: list[str]) -> None:

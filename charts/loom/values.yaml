@@ -55,7 +55,7 @@ webhookDefaults:
     key: secret
 
 # Name of a further shard, as in `loom shard split --to`. Leave it empty for the first one. The shard's topics get this
-# name after `kafka.topicPrefix`. docs/shards-routing.md lists the other values that it needs.
+# name after `kafka.topicPrefix`. docs/shards.md lists the other values that it needs.
 # @schema {not: {const: main}}
 shard: ""
 

@@ -46,11 +46,14 @@ def choose_carrier(country: str) -> str:
 @loom.workflow(strict=True, retry=loom.Retry(duration=3600))
 async def order(ctx: loom.Context, cart: Cart) -> None:
     try:
-        await charge.options(undo=refund)(cart)
+        async with ctx.saga():
+            await charge.options(undo=refund)(cart)
+            await save(cart.id, "paid")
+            if not await ctx.receive("packed", type=bool, timeout=timedelta(days=3)):
+                raise SoldOut
     except bank.CardDeclined:
         return await save(cart.id, "declined")
-    await save(cart.id, "paid")
-    if not await ctx.receive("packed", type=bool, timeout=timedelta(days=3)):
-        raise SoldOut
+    except SoldOut:
+        return None
     carrier = await choose_carrier(cart.country)
     return await save(cart.id, f"shipped with {carrier}")

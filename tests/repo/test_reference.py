@@ -31,7 +31,8 @@ def test_a_setting_needs_exactly_one_description(texts):
 
 def read_entries():
     """Return the text below each heading of a public name."""
-    parts = re.split(r"^###? (.*)$", (ROOT / "docs" / "api.md").read_text("utf-8"), flags=re.MULTILINE)
+    text = "".join(page.read_text("utf-8") for page in (ROOT / "docs" / "api").glob("*.md"))
+    parts = re.split(r"^##? (.*)$", text, flags=re.MULTILINE)
     return dict(zip(parts[1::2], parts[2::2], strict=True))
 
 
@@ -51,8 +52,8 @@ def test_api_reference_has_every_public_name_and_member():
 
 def test_the_manual_teaches_each_public_method_of_the_context():
     """A method that only the worker calls belongs in INTERNAL, or the next release would have to keep it."""
-    manual = "".join(page.read_text("utf-8") for page in (ROOT / "docs").glob("*.md") if page.name != "api.md")
-    methods = re.findall(r"^#### Context\.(\w+)", read_entries()["loom.Context"], flags=re.MULTILINE)
+    manual = "".join(page.read_text("utf-8") for page in (ROOT / "docs").glob("*.md"))
+    methods = re.findall(r"^### Context\.(\w+)", read_entries()["loom.Context"], flags=re.MULTILINE)
 
     assert [name for name in methods if f"ctx.{name}" not in manual] == ["await_child"]  # it is `await handle`
 
@@ -72,4 +73,4 @@ def test_a_new_public_name_needs_a_section(monkeypatch):
     monkeypatch.setitem(api.find_public(), "loom.teleport", loom.wait)
 
     with pytest.raises(ValueError, match="teleport has no place"):
-        api.render_sections()
+        api.render_page("steps")

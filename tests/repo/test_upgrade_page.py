@@ -4,7 +4,7 @@ import re
 
 from tests.repo.tree import read_texts
 
-UPGRADING = "docs/upgrading.md"
+UPGRADING = ("docs/upgrading.md", "docs/upgrading-early-releases.md")
 PAGES = ("docs/", "charts/", "examples/", "README.md", "CHANGELOG.md", "SECURITY.md")
 DEFINING_GATES = ("docs/terms.md",)
 
@@ -20,7 +20,7 @@ NOT_WRITTEN = re.compile(
 
 def read_other_pages():
     """Return the texts of the manual by their paths, without the page on upgrades."""
-    return {path: text for path, text in read_texts(".md") if path.startswith(PAGES) and path != UPGRADING}
+    return {path: text for path, text in read_texts(".md") if path.startswith(PAGES) and path not in UPGRADING}
 
 
 def list_gates(page):

@@ -245,7 +245,12 @@ def test_old_spellings_are_hidden():
 
 def test_upgrade_page_lists_every_old_spelling():
     """Its table equals those of the module."""
-    page = (ROOT / "docs" / "upgrading.md").read_text("utf-8").partition("### Old spellings")[2].partition("\n#")[0]
+    page = (
+        (ROOT / "docs" / "upgrading-early-releases.md")
+        .read_text("utf-8")
+        .partition("### Old spellings")[2]
+        .partition("\n#")[0]
+    )
     tables = ("PYTHON", "OPTIONS", "MEMBERS", "ROUTES", "SETTINGS")
 
     listed = re.findall(r"^\| [^|]+ \| `(.+)` \| `(.+)` \|$", page, re.MULTILINE)

@@ -61,7 +61,7 @@ def format_headline(results: Results) -> str:
     ours = " ".join(f"{FORMS[form]}, Loom ran {rates[form]:.0f} workflows of three steps a second." for form in forms)
     theirs = ", ".join(f"{IN_HEADLINE[peer]} {rates[peer]:.0f}" for peer in peers)
     cores = results.facts["CPU"].partition(",")[0]
-    loss = _describe_worst_shape(results, forms[0])
+    loss = " ".join(filter(None, (_describe_worst_shape(results, forms[0]), _describe_worst_span(results, forms[0]))))
     return textwrap.fill(f"{ours} On the same {cores}, the other systems reached: {theirs}. {loss}", LINE)
 
 
@@ -75,4 +75,13 @@ def _describe_worst_shape(results: Results, form: str) -> str:
     lead, peer, shape = max(each for each in leads if each[1] != "pgqueuer")  # a queue runs no workflow
     title = (SHAPES | LONG_SHAPES)[shape]
     title = title[0].lower() + title[1:]
-    return f"Loom's worst case was {title}, where {IN_HEADLINE[peer]} was {lead:.1f} times as fast." if lead > 1 else ""
+    return f"Loom's worst rate was {title}, where {IN_HEADLINE[peer]} was {lead:.1f} times as fast." if lead > 1 else ""
+
+
+def _describe_worst_span(results: Results, form: str) -> str:
+    """Return the same for the medians of all latencies."""
+    own = {each.span: each.percentile(50) for each in results.latencies if each.system == form}
+    peers = (each for each in results.latencies if each.system not in FORMS and each.span in own)
+    leads = ((own[each.span] / each.percentile(50), IN_HEADLINE[each.system], each.span) for each in peers)
+    lead, peer, span = max(leads, default=(0, "", ""))
+    return f"Loom's worst latency was from {span}, where {peer} was {lead:.1f} times as fast." if lead > 1 else ""

@@ -1,4 +1,4 @@
-"""The sections of docs/api.md: signatures and docstrings of the names that `tests.compatibility.surface` calls public.
+"""The pages in docs/api: signatures and docstrings of the names that `tests.compatibility.surface` calls public.
 
 A name is shown with its import path. A class that calls only return has none, because it may move.
 """
@@ -51,15 +51,15 @@ _CITATION = re.compile(r"\s\((?:[IH]\d+|ADR \d+|(?:loop rule|law) \d+)(?:, [^)]*
 _EXAMPLE = re.compile(r"(?<=\n\n)    .*(?:\n+    .*)*")
 
 
-def render_sections() -> dict[str, str]:
-    """Return the text of each section. Raises ValueError if a public name has no section."""
+def render_page(name: str) -> dict[str, str]:
+    """Return the text of the page's only section. Raises ValueError if a public name has no section."""
     left, sections = dict(find_public()), {}
     for section, patterns in SECTIONS.items():
         paths = dict.fromkeys(path for pattern in patterns.split() for path in left if fnmatchcase(path, pattern))
-        sections[section] = "\n\n".join(_render_section({path: left.pop(path) for path in paths}))
+        sections[section] = {path: left.pop(path) for path in paths}
     if left:
-        raise ValueError(f"{', '.join(left)} has no place in docs/api.md: add it to SECTIONS in {__name__}")
-    return sections
+        raise ValueError(f"{', '.join(left)} has no place in docs/api: add it to SECTIONS in {__name__}")
+    return {name: "\n\n".join(_render_section(sections[name]))}
 
 
 @cache
@@ -83,7 +83,7 @@ def _render_section(values: Mapping[str, Any]) -> Iterator[str]:
     if errors:
         yield _render_errors(errors)
     for path, value in entries.items():
-        yield f"### {path}"
+        yield f"## {path}"
         yield from _render_class(value) if inspect.isclass(value) else _render_value(path, value)
 
 
@@ -123,7 +123,7 @@ def _render_class(cls: type) -> Iterator[str]:
     if len(methods) > 5:
         yield _link_to({name: f"{cls.__name__}.{name}" for name in methods})
     for name, each in methods.items():
-        yield f"#### {cls.__name__}.{name}"
+        yield f"### {cls.__name__}.{name}"
         yield _as_code([format_function(getattr(cls, name), each.node)])
         yield _as_markdown(each.docstring)
 

@@ -3,13 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping
+from functools import partial
 from pathlib import Path
 
 from tests.fixtures.paths import ROOT
 from tools.generate.reference import api, commands, metrics, protocol, settings
 
 PAGES: dict[Path, Callable[[], Mapping[str, str]]] = {
-    ROOT / "docs" / "api.md": api.render_sections,
+    **{ROOT / "docs" / "api" / f"{name}.md": partial(api.render_page, name) for name in api.SECTIONS},
     commands.PAGE: commands.render_sections,
     ROOT / "docs" / "settings.md": settings.render_sections,
     ROOT / "docs" / "metrics.md": metrics.render_sections,

@@ -55,7 +55,10 @@ def test_headline_names_the_shape_that_loom_loses_most_clearly():
     results = with_rates(loom=200, restate=300)
     results.throughput_of("loom", 1, "fanout").add(1, {})
     results.throughput_of("restate", 1, "fanout").add(2, {})
+    results.latency_of("loom", "step to next step").took_ms.append(9)
+    results.latency_of("restate", "step to next step").took_ms.append(3)
 
     headline = format_headline(results).replace("\n", " ")
 
-    assert headline.endswith("worst case was a parent with 500 children, where Restate was 2.0 times as fast.")
+    assert "worst rate was a parent with 500 children, where Restate was 2.0 times as fast." in headline
+    assert headline.endswith("worst latency was from step to next step, where Restate was 3.0 times as fast.")
