@@ -269,19 +269,6 @@ async def test_why_names_a_coded_message_that_stalls_a_worker_without_a_codec():
     assert (head["status"], head["quarantined_at"]) == ("running", None)  # at the first failure
 
 
-async def test_a_body_that_the_server_skips_is_not_taken_for_an_empty_one():
-    """Java's client and `curl --http2` ask for an upgrade. The start would have lost its arguments."""
-    async with open_door() as http:
-        headers = "Host: localhost\r\nConnection: Upgrade\r\nUpgrade: h2c\r\nContent-Length: 3"
-        reader, writer = await asyncio.open_connection(http.base_url.host, http.base_url.port)
-        writer.write(f"POST /v1/namespaces/default/workflows/greet HTTP/1.1\r\n{headers}\r\n\r\n[1]".encode())
-        response = await reader.readuntil(b"}")
-        writer.close()
-
-        assert b"set your client to HTTP/1.1" in response
-        assert (await http.get("/executions:short")).json()["items"] == []
-
-
 async def test_a_schedule_gets_and_loses_its_start_within():
     """A refused limit changes nothing, and a body without one removes it."""
     body, seen = {"workflow": "triage", "every": "1d", "input": [{}, {"base64": ""}]}, []

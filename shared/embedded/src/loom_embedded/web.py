@@ -19,6 +19,7 @@ from loom_servicekit.access.settings import AccessSettings, why_closed
 from loom_servicekit.background.loops import Loop
 from loom_servicekit.http.hosts import LoopbackHosts
 from loom_servicekit.http.problems import problem_response
+from loom_servicekit.http.upgrades import WithoutUpgrades
 from loom_servicekit.process.app import create_app
 from loom_servicekit.process.server import DRAIN_S, KEEP_ALIVE_S, Server
 from loom_servicekit.service import Lifecycle, Service
@@ -98,7 +99,7 @@ class Port:
         self._server = Server(
             uvicorn.Config(
                 app,
-                http="httptools",
+                http=WithoutUpgrades,
                 lifespan="off",
                 log_config=None,
                 timeout_keep_alive=KEEP_ALIVE_S,

@@ -193,7 +193,7 @@ class _Body:
 def _settle_missing_body(scope: Scope) -> None:
     """Free the room of a body that was announced and is empty. A relay may send even the GET of a stream in chunks.
 
-    Raises Invalid if the server's parser has skipped the body, as it does after the header Upgrade.
+    Raises Invalid if the server of an application that mounts Loom has skipped the body after the header Upgrade.
     """
     if scope["method"] != "GET" and read_header(scope["headers"], b"upgrade") is not None:
         raise Invalid("a request with the header Upgrade can't have a body: set your client to HTTP/1.1")
