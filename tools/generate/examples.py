@@ -107,6 +107,8 @@ async def record(method: str, template: str, operation: Any) -> dict[str, Any]:
             ended = await shop.start_ended()
             request = replace(request, body={"items": [{"execution_id": ended.ref.execution_id}], "wait_ms": 10_000})
         example = await _send(http, method, template, operation, request)
+        if operation["operationId"] == "read_openapi":  # the whole document is too long for an example
+            example["response"] = {name: example["response"][name] for name in ("openapi", "servers", "security")}
         if method == "GET" and example["response"] == {"items": []} and "execution_id" in request.path_parameters:
             request = replace(request, path_parameters={**request.path_parameters, **full_order.at})
             example = await _send(http, method, template, operation, request)

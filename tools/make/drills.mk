@@ -4,7 +4,7 @@
 MINUTES ?= 15
 
 # The drills of `make test-long`, beside a short form of the interleavings.
-LONG := slow brokers databases s3 dumps embedded versions chart agents laws shop real-shop conformance access \
+LONG := slow brokers databases s3 dumps embedded versions chart agents laws shop real-shop conformance access typed-starts \
         boot-storm failover frozen limits budgets asks again killpoints receipts outages batch neighbours shards upgrade fuzz soak storm
 
 # A drill without a recipe of its own is a package of tools/drills.
@@ -55,6 +55,7 @@ drill-frozen: ## Freeze workers in the middle of 100 answers, and check that eve
 drill-storm: .postgres .kafka ## Kill and freeze all services for five minutes, and look for lost calls; ARGS="--form short" is shorter, and ARGS="--form embedded" has four embedded processes
 drill-boot-storm: .postgres ## Start ten migrations and ten services at once, on empty and on old databases
 drill-access: ## Send requests without permission to every route, and check that all are rejected
+drill-typed-starts: .npm ## Generate, compile and run clients in TypeScript, Go and Java; needs Go, Java and Maven; ARGS="--only go" runs one
 drill-fuzz: .postgres ## Send random requests to all services for ten minutes; ARGS="--minutes 1" is shorter
 drill-jaeger: .postgres .kafka .jaeger ## Run the demo on all services, and check its trace in a real Jaeger
 

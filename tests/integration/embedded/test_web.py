@@ -4,10 +4,12 @@ import asyncio
 import hmac
 import json
 import logging
+import socket
 from urllib.parse import urljoin
 
 import httpx
 import pytest
+import uvicorn
 from fastapi import FastAPI
 
 import loom
@@ -52,6 +54,36 @@ async def test_mounted_api_serves_clients_with_a_key(tmp_path, key):
         sent = await http.post(path, json=1, headers={"Authorization": f"Bearer {key}"})
 
     assert (result, refused.status_code, sent.is_success) == ("Hello, Ada!", 401, True)
+
+
+async def test_mounted_documents_keep_their_prefix(tmp_path, key):
+    """The address of the server is relative to the document."""
+    engine, api = loom.embedded(tmp_path), "http://shop/ops/loom/v1/namespaces/default"
+    async with engine, httpx.AsyncClient(transport=mount(engine), headers={"Authorization": f"Bearer {key}"}) as http:
+        (server,) = (await http.get(f"{api}/openapi.json")).json()["servers"]
+
+    assert urljoin(f"{api}/openapi.json", server["url"]) == api
+
+
+async def test_mount_refuses_a_body_that_its_server_skips_and_a_port_keeps_the_body(tmp_path, key):
+    """The start would have lost its arguments."""
+    own, listening = f"127.0.0.1:{free_port()}", socket.create_server(("127.0.0.1", 0))
+    engine, path = loom.embedded(tmp_path, WORKFLOWS, serve=own), "v1/namespaces/default/workflows/hello?id=a&wait=30s"
+    server = uvicorn.Server(uvicorn.Config(mount(engine).app, http="httptools", log_config=None))
+    headers = {"Authorization": f"Bearer {key}", "Connection": "Upgrade", "Upgrade": "h2c"}
+
+    async with (
+        engine,
+        asyncio.TaskGroup() as tasks,
+        httpx.AsyncClient(headers=headers, trust_env=False, timeout=PATIENCE_S) as http,
+    ):
+        tasks.create_task(server.serve([listening]))
+        mounted = await http.post(f"http://127.0.0.1:{listening.getsockname()[1]}/ops/loom/{path}", json=["Ada"])
+        served = await http.post(f"http://{own}/{path}", json=["Ada"])
+        server.should_exit = True
+
+    assert "set your client to HTTP/1.1" in mounted.text
+    assert served.json()["result"] == "Hello, Ada!"
 
 
 async def test_mounted_console_keeps_its_prefix(tmp_path, key):
@@ -143,7 +175,7 @@ async def run(capsys, *words):
     return code, "".join(capsys.readouterr())
 
 
-async def test_commands_take_the_url_of_the_database(url, capsys, monkeypatch):
+async def test_commands_take_the_url_of_the_database(url, capsys, monkeypatch, tmp_path):
     """They reach timers and retention, too, and never print the URL."""
     monkeypatch.setenv("LOOM_URL", f"{url}?password=hunter2")
     async with loom.embedded(url, WORKFLOWS) as client:
@@ -155,10 +187,11 @@ async def test_commands_take_the_url_of_the_database(url, capsys, monkeypatch):
                 "send p guest Ada",
                 f"result p --timeout {PATIENCE_S} --json",
                 "policy sweep",
+                f"openapi {tmp_path}/loom.json --workflow party",
             )
         ]
 
-    assert [code for code, _ in results] == [0] * 4, results
+    assert [code for code, _ in results] == [0] * 5, results
     assert "Hello, Ada!" in json.dumps(json.loads(results[2][1]))
     assert "--url DATABASE_URL" in results[0][1]
     assert "hunter2" not in str(results)

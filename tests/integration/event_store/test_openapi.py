@@ -29,6 +29,15 @@ def test_the_routes_for_clients_come_first(document):
         assert {tag for (tag,), _ in groupby(operation["tags"] for operation in operations)} <= TAGS.keys()
 
 
+def test_generators_get_a_server_a_key_and_wide_integers(document):
+    """A time overflows 32 bits, and a page's limit doesn't."""
+    (listing,) = (each for each in list_operations(document) if each["operationId"] == "list_executions_briefly")
+
+    assert (document["servers"], document["security"]) == ([{"url": "."}], [{}, {"key": []}])
+    assert document["components"]["schemas"]["ShortItem"]["properties"]["ended_at"]["anyOf"][0]["format"] == "int64"
+    assert [each["schema"].get("format") for each in listing["parameters"] if each["name"] == "limit"] == [None]
+
+
 def test_every_description_in_the_table_is_used(document):
     """Otherwise its member was renamed or removed, or its class describes it now."""
     used = {(name, text) for _, name, text in list_members(document)}

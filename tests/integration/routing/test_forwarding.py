@@ -62,6 +62,13 @@ async def test_each_call_of_a_batch_goes_to_its_own_shard(shards):
     assert (await shards["main"].store.ask(c.ListNamespaces())).items == ("other",)
 
 
+async def test_typed_starts_come_from_the_shard_of_their_namespace(shards):
+    """The entry knows no workflow."""
+    await shards["b"].store.ask(replace(CLAIM, wait_ms=0))
+
+    assert "/workflows/echo" in (await shards["main"].http.get(f"{ROOT}/openapi.json")).json()["paths"]
+
+
 async def test_a_webhook_starts_on_the_shard_of_its_namespace(shards):
     """That shard checks the signature again."""
     response = await shards["main"].http.post("/v1/webhooks/standard", content=b"{}", headers=sign("standard", b"{}"))

@@ -11,6 +11,7 @@ from loom_conformance.requests import ID, start_replied
 from loom_event_store.clients import approvals, lists, messages, requests, results, schedules, start
 from loom_event_store.clients.operations import Operation
 from loom_event_store.clients.updates import route as updates
+from loom_event_store.typed_starts.route import DOCUMENT
 
 Parts = tuple[dict[str, str], dict[str, Any]]
 """The values in the path, and the body."""
@@ -28,6 +29,11 @@ def makes(operation: Operation) -> Callable[[Make], Make]:
 @makes(start.START)
 async def _start(harness: Harness) -> Parts:
     return {"namespace": "shop", "name": "greet"}, {"name": "Ada"}
+
+
+@makes(DOCUMENT)
+async def _document(harness: Harness) -> Parts:
+    return {"namespace": "shop"}, {}
 
 
 @makes(results.RESULT)

@@ -25,6 +25,7 @@ from loom_event_store.routing.own_store import OwnNamespaces
 from loom_event_store.routing.router import Router
 from loom_event_store.routing.shard_map import ShardMap
 from loom_event_store.settings import EventStoreSettings
+from loom_event_store.typed_starts.route import DOCUMENT
 from loom_event_store.webhooks import route as webhooks
 from loom_servicekit.api.schemas import schemas_of
 from loom_servicekit.bus.port import Bell, MessageBus
@@ -74,6 +75,7 @@ def build_service(
         name="event-store",
         routes=(
             *clients.add_routes(backend, routes(own, settings.limits, polls, on_write)),
+            router.extend(DOCUMENT.make_route(backend)),
             webhooks.make_route(backend, settings.webhooks),
             *map(router.extend, proxy.routes if forwards else ()),
         ),

@@ -30,6 +30,7 @@ MENU = {
         "replay": "check new code against open executions, or backtest it on ended ones",
         "workflows": "list the workflows of workers, with their arguments",
         "rollout": "choose the version that starts get, or roll back",
+        "openapi": "write an OpenAPI document, to generate a typed client in any language",
         "resume": "resume a blocked or parked execution",
         "rerun": "run a failed execution again, from the step that failed",
         "undo": "run the undos that an execution owes",

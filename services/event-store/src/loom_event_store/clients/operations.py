@@ -22,6 +22,7 @@ from loom_servicekit.http.long_responses import PiecewiseResponse
 from loom_servicekit.http.origins import refuse_other_origins
 
 TAG = "clients"
+BELOW = "/v1/namespaces/{namespace}"
 
 Schema = Mapping[str, Any]
 
@@ -48,12 +49,15 @@ class Operation:
 
     @property
     def full_template(self) -> str:
-        return "/v1/namespaces/{namespace}" + self.template
+        return BELOW + self.template
+
+    def _list_parameters(self) -> tuple[Parameter[Any], ...]:
+        in_path = (NAMESPACE, EXECUTION_ID) if "{execution_id}" in self.template else (NAMESPACE,)
+        return (*in_path, *self.parameters)
 
     def make_route(self, backend: Backend) -> Route:
         """Return the route that carries the operation out with this backend."""
-        in_path = (NAMESPACE, EXECUTION_ID) if "{execution_id}" in self.template else (NAMESPACE,)
-        parameters = (*in_path, *self.parameters)
+        parameters = self._list_parameters()
 
         async def act(call: None, request: Request) -> Any:
             if self.method != "GET":
@@ -65,10 +69,11 @@ class Operation:
             template=self.full_template,
             need=Need(self.scope),
             act=act,
-            describe=lambda: self._describe(parameters),
+            describe=self.describe,
         )
 
-    def _describe(self, parameters: Sequence[Parameter[Any]]) -> dict[str, Any]:
+    def describe(self) -> dict[str, Any]:
+        """Return the operation as OpenAPI has it."""
         problems = {status: problem for status, problem in responses_of({}).items() if status != "200"}
         own = {str(status): describe_content(*response, self.media_type) for status, response in self.responses.items()}
         described = {
@@ -76,7 +81,7 @@ class Operation:
             "operationId": self.act.__name__,
             "summary": self.summary,
             "description": self.description,
-            "parameters": [parameter.describe() for parameter in parameters],
+            "parameters": [parameter.describe() for parameter in self._list_parameters()],
             "responses": {**problems, **own},
         }
         if self.body is not None:

@@ -43,17 +43,29 @@ def build_document(own: Part, routes: Iterable[Route], schemas: Part) -> dict[st
     ]
     paths: dict[str, dict[str, Any]] = {}
     for path, method, operation in sorted(operations, key=lambda entry: _rank(entry[2])):
-        paths.setdefault(path, {})[method] = _add_example(operation)
+        paths.setdefault(path, {})[method] = _add_example(_widen(operation))
     used = {tag for _, _, operation in operations for tag in operation.get("tags", ())}
     own_schemas = own.get("components", {}).get("schemas", {})
-    schemas = {**own_schemas, "Problem": PROBLEM, **batches.build_schemas(), **schemas}
+    schemas = _widen({**own_schemas, "Problem": PROBLEM, **batches.build_schemas(), **schemas})
     return {
         "openapi": own["openapi"],
         "info": {**own["info"], "description": INTRODUCTION},
+        "servers": [{"url": "."}],  # relative, because a proxy may have removed a path prefix
+        "security": [{}, {"key": []}],  # for operations without a scope, of which a batch passes the key to its calls
         "tags": [{"name": tag, "description": text} for tag, text in TAGS.items() if tag in used],
         "paths": paths,
         "components": {"securitySchemes": SCHEME, "responses": PROBLEMS, "schemas": dict(sorted(schemas.items()))},
     }
+
+
+def _widen(part: Any) -> Any:
+    """Give the format int64 to each integer that may need it. Generators otherwise choose 32 bits."""
+    if isinstance(part, list):
+        return [_widen(each) for each in part]
+    if not isinstance(part, Mapping):
+        return part
+    is_wide = part.get("type") in ("integer", ["integer", "null"]) and part.get("maximum", 2**63) >= 2**31
+    return {name: _widen(each) for name, each in part.items()} | ({"format": "int64"} if is_wide else {})
 
 
 def _rank(operation: Part) -> int:

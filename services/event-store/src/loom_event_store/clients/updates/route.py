@@ -78,19 +78,19 @@ def describe_messages() -> dict[str, Any]:
     return {message.__name__: schema_of(message) for message in _MESSAGES}
 
 
-_DATA = {**{m.type_of(message): message.__name__ for message in _MESSAGES}, "end": "Result", "problem": "Problem"}
+MODELS = {**{m.type_of(message): message.__name__ for message in _MESSAGES}, "end": "Result", "problem": "Problem"}
 
 SCHEMAS = {
     "Update": {
         "type": "object",
         "description": "A server-sent event in the stream of updates.",
         "properties": {
-            "event": describe_text(f"The type of the message: {', '.join(_DATA)}."),
+            "event": describe_text(f"The type of the message: {', '.join(MODELS)}."),
             "id": describe_text("The id with which a new connection continues after this message."),
             "data": {
                 **describe_text("The message, as JSON in one line."),
                 "contentMediaType": "application/json",
-                "contentSchema": {"anyOf": [refer_to(name) for name in _DATA.values()]},
+                "contentSchema": {"anyOf": [refer_to(name) for name in MODELS.values()]},
             },
         },
     },
