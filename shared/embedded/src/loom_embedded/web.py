@@ -9,7 +9,6 @@ import socket
 from collections.abc import Mapping, Sequence
 from functools import cached_property
 
-import uvicorn
 from fastapi import FastAPI
 from starlette.types import Receive, Scope, Send
 
@@ -19,9 +18,7 @@ from loom_servicekit.access.settings import AccessSettings, why_closed
 from loom_servicekit.background.loops import Loop
 from loom_servicekit.http.hosts import LoopbackHosts
 from loom_servicekit.http.problems import problem_response
-from loom_servicekit.http.upgrades import WithoutUpgrades
 from loom_servicekit.process.app import create_app
-from loom_servicekit.process.server import DRAIN_S, KEEP_ALIVE_S, Server
 from loom_servicekit.service import Lifecycle, Service
 from loom_servicekit.settings import MAIN, SettingsError, read_settings
 
@@ -94,6 +91,11 @@ class Port:
     """A server on the address, as soon as that is free. So of an application's processes, one at a time serves it."""
 
     def __init__(self, app: FastAPI, host: str, port: int) -> None:
+        import uvicorn
+
+        from loom_servicekit.http.upgrades import WithoutUpgrades
+        from loom_servicekit.process.server import DRAIN_S, KEEP_ALIVE_S, Server
+
         self._address = host, port
         # Any other options for logs would change the loggers of the application's own uvicorn.
         self._server = Server(
