@@ -53,6 +53,7 @@ async def test_the_command_writes_the_served_document_with_all_pages_of_workflow
 
 @pytest.mark.parametrize(("limit", "value"), [("VERSIONS_MAX", 2), ("SCHEMAS_CHARS", 100)])
 async def test_too_many_workflows_need_a_choice(monkeypatch, limit, value):
+    """The error names the way out."""
     monkeypatch.setattr(route, limit, value)
     async with open_door(store=await publish("a@0", "b@0", "c@0")) as http:
         refused, chosen = await http.get("/openapi.json"), await http.get("/openapi.json?workflow=c&workflow=a")
@@ -62,6 +63,7 @@ async def test_too_many_workflows_need_a_choice(monkeypatch, limit, value):
 
 
 async def test_the_types_are_those_of_the_version_that_a_start_gets():
+    """That is the newest version, until an operator chooses another one."""
     store = await publish("w@1", "w@2")
     async with open_door(store=store) as http:
 
@@ -82,6 +84,7 @@ class Reversed:
 
 @loom.workflow
 async def double(ctx, number: int) -> int:
+    """Return twice the number."""
     return 2 * number
 
 

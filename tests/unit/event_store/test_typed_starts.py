@@ -23,6 +23,7 @@ TEXT, INTEGER = {"type": "string"}, {"type": "integer", "format": "int64"}
 
 
 def publish(workflow):
+    """Return the workflow as the store lists it."""
     return c.KnownWorkflow(queue="default", **asdict(describe_workflow(workflow)))
 
 
@@ -41,6 +42,7 @@ def build(*known):
 
 
 def read_body(start):
+    """Return the schema of the arguments."""
     return start["requestBody"]["content"]["application/json"]["schema"]
 
 
@@ -64,6 +66,8 @@ def read_body(start):
     ids=lambda each: "" if isinstance(each, dict) else str(each)[:30],
 )
 def test_a_type_has_its_simple_form(annotation, argument, result):
+    """A result that may be any value gets no model."""
+
     @loom.workflow
     async def w(ctx, value: annotation) -> annotation: ...
 
@@ -99,6 +103,7 @@ def test_colliding_names_stay_apart():
 
 
 def test_the_document_has_nothing_that_breaks_generated_code():
+    """Comments stay closed, references resolve, and members with a default stay optional."""
     odd = replace(KNOWN["add"], workflow="odd", input_schema=RawJson(r'{"type": "object", "description": "\ud800"}'))
     document = build_document("shop", [*KNOWN.values(), odd])
     text, models = json.dumps(document, ensure_ascii=False), document["components"]["schemas"]
@@ -124,6 +129,7 @@ def test_a_start_describes_the_first_version_of_a_queue_with_workers():
 
 
 def hold(name):
+    """Return a model that must contain this definition."""
     return {"type": "object", "properties": {"a": {"$ref": name}}, "required": ["a"]}
 
 
@@ -139,6 +145,7 @@ POISONS = {
 
 @pytest.mark.parametrize("poison", POISONS)
 def test_a_poisonous_schema_only_loses_its_own_types(poison):
+    """The workflow can still be started, and a warning names it."""
     schema = RawJson.of(POISONS[poison])
 
     typed, models, warnings = build(KNOWN["order"], replace(KNOWN["add"], input_schema=schema, result_schema=schema))
@@ -149,6 +156,7 @@ def test_a_poisonous_schema_only_loses_its_own_types(poison):
 
 
 def poisoned(poison):
+    """Return the check for one poison."""
     return lambda: test_a_poisonous_schema_only_loses_its_own_types(poison)
 
 
@@ -167,5 +175,6 @@ MUTANTS = [
 
 @pytest.mark.parametrize(("function", "old", "new", "check"), MUTANTS, ids=[each[1] for each in MUTANTS])
 def test_mutant_is_caught(function, old, new, check):
+    """The checks pass on the real code as tests of their own."""
     with rewrite_in_place(function, old, new), pytest.raises(AssertionError):
         check()

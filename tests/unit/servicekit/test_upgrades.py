@@ -57,9 +57,11 @@ async def test_bodies_survive_a_split_at_every_byte():
     ids=["empty", "two offers", "expect", "close", "HTTP/1.0", "a request as body", "CONNECT", "two lengths"],
 )
 async def test_the_rest_of_a_request_keeps_its_meaning(sent, bodies, statuses):
+    """Nothing after the last request of a connection is served."""
     assert await feed(sent) == (bodies, statuses)
 
 
 async def test_mutant_that_only_ignores_the_offer_loses_the_body():
+    """The parser has skipped the body."""
     with rewrite(WithoutUpgrades, "_should_upgrade", 'name == b"upgrade"', "False"):
         assert await feed(SIZED) == ([b""], [204])

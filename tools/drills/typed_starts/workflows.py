@@ -68,7 +68,7 @@ class Level(IntEnum):
 
 
 class Result(BaseModel):
-    """A name that Loom's models also have. */ C:\\users `"""
+    """A name that Loom's models also have. */ C:\\users `."""
 
     parent: Result | None
     kind: str = Field(alias="class", description='*/ "\\u \r\ufeff ${x} {{y}}')
@@ -113,7 +113,7 @@ class Client(BaseModel, extra="allow"):
 
 @loom.workflow
 async def api(ctx: loom.Context, client: Client, untyped=None, **more: int) -> list[Client] | None:  # type: ignore[no-untyped-def]
-    """Take everything. */ C:\\users\\ada `quoted` "twice" %s ${x} {{y}} <b> Grüße 🧵 \ufeff\r\u2028 end"""
+    """Take everything. */ C:\\users\\ada `quoted` "twice" %s ${x} {{y}} <b> Grüße 🧵 \ufeff\r\u2028 end."""
     return [client]
 
 
