@@ -73,6 +73,8 @@ async def test_the_types_are_those_of_the_version_that_a_start_gets():
             return argument, (await http.get(f"/executions/{started['id']}")).json()["code_version"]
 
         assert await compare() == ("v2", "2")
+        assert await run(["rollout", "set", "w@1", "--url", url_of(http)], connect, io.StringIO(), io.StringIO()) == 0
+        assert await compare() == ("v1", "1")
 
 
 class Reversed:
