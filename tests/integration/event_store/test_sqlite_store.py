@@ -222,7 +222,8 @@ SCANNED = {
     "count_budget_waiters": ("waiters",),  # rows that another step has found, up to a limit
     "forget_reservations": ("r USING COVERING INDEX sqlite_autoindex_reservations_1",),  # only running ones stay
     "forget_budget_waits": ("w",),  # once in a sweep of retention; only those of open parks stay
-    "workflows": ("page", "ranked"),
+    "rollout": ("one",),  # a constant row
+    "workflows": ("page", "ranked", "known"),  # rows that another step has found
 }
 
 

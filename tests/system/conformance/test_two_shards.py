@@ -6,7 +6,8 @@ from loom_conformance import list_cases
 from loom_conformance.pytest_plugin import assert_passes
 
 STORE = "two-shards"
-SAMPLE = [case for number, case in enumerate(list_cases()) if number % 50 == 0 or case.id.startswith("tracing/")]
+ALWAYS = ("tracing/", "rollouts/only-unbegun")
+SAMPLE = [case for number, case in enumerate(list_cases()) if number % 50 == 0 or case.id.startswith(ALWAYS)]
 
 
 @pytest.mark.parametrize("case", SAMPLE, ids=lambda case: case.id)
