@@ -112,7 +112,7 @@ async def test_why_reads_as_often_for_1000_parts_as_for_10(harness, monkeypatch)
 @pytest.mark.exhaustive
 @pytest.mark.parametrize("kind", ["postgres", "sqlite"])
 async def test_batch_is_rerun_on_a_database(kind, postgres, tmp_path):
-    """The copy has started the first part, and the last one comes from the shelf."""
+    """The copy has started the first part, and the last one comes from the cache."""
     size = 120
     batches.reset(down=[1, 3 * size - 2])
     async with migrated_database(postgres) as database:

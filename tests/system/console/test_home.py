@@ -6,8 +6,8 @@ import httpx
 import pytest
 
 from loom.kernel import calls as c
-from loom.kernel.failures import attention
-from loom.kernel.failures.attention import LOOKED_MAX
+from loom.kernel.failures import needs
+from loom.kernel.failures.needs import LOOKED_MAX
 from loom_conformance.failures import failure
 from loom_conformance.harness import WORKFLOW, Harness, mint_grant_secret
 from loom_conformance.rollouts import choose
@@ -91,7 +91,7 @@ async def test_home_shows_failed_children_beside_another_failure_on_their_line(s
 
 async def test_home_says_if_it_leaves_out_causes(shop, monkeypatch):
     """Those of children are the first to be left out."""
-    monkeypatch.setattr(attention, "GROUPS_MAX", 2)
+    monkeypatch.setattr(needs, "GROUPS_MAX", 2)
     said = []
     for line in range(3):
         await fail(shop, failure(line=line))

@@ -8,9 +8,9 @@ from loom.worker.attempts import rates, retry_after
 from loom.worker.attempts.attempts import Attempts
 from loom.worker.attempts.rates import Permits
 from loom.worker.checkpoint import Checkpoint
-from loom.worker.run.hung_note import HungNote
+from loom.worker.run.hung_steps import HungNote
 from loom.worker.runner import Worker
-from loom.worker.step_calls.pulse import Pulse
+from loom.worker.step_calls.heartbeats import HeartbeatTimer
 from loom.worker.step_calls.reporter import Reporter
 from tests.fixtures.mutants.mutant import no_op
 from tests.unit.sdk.worker.attempts import test_heartbeats as beats
@@ -31,9 +31,9 @@ WAKES = beats.test_a_thread_that_wakes_up_changes_nothing_of_the_next_attempt
 HOLDS = pauses.test_a_rate_holds_the_other_steps_of_its_key_even_after_the_last_attempt
 
 MUTANTS = {
-    "never silent": (Pulse, "count_silent_ms", lambda pulse: 0, SILENT),
+    "never silent": (HeartbeatTimer, "count_silent_ms", lambda heartbeat: 0, SILENT),
     "checkpoint is no sign": (Checkpoint, "_beat", no_op, SILENT),
-    "report is no sign": (Pulse, "beat", no_op, beats.test_signs_of_life_keep_an_attempt_going, "report"),
+    "report is no sign": (HeartbeatTimer, "beat", no_op, beats.test_signs_of_life_keep_an_attempt_going, "report"),
     "late checkpoint": (Attempts, "_supersede", no_op, WAKES),
     "late report": (Reporter, "finish", do_nothing, WAKES),
     "no note": (

@@ -28,7 +28,7 @@ from loom.worker.run.run import Run
 from loom.worker.run.step_ends import StepEnds
 from loom.worker.run.steps import Steps
 from loom.worker.runner import Worker
-from loom.worker.step_calls.places import Seat
+from loom.worker.step_calls.places import RunPlaces
 from tests.fixtures.sdk.programs import Op, play
 from tests.system.sdk import test_replay_laws as laws
 from tests.system.sdk import test_worker_watchdog as watchdog
@@ -186,8 +186,8 @@ def skip_surface_check(patch: pytest.MonkeyPatch) -> None:
 
 
 def let_a_bug_end_the_worker(patch: pytest.MonkeyPatch) -> None:
-    async def dispatch(worker: Worker, claimed: Any, requested_at: float, runtime: Any, seat: Seat) -> None:
-        await Run(worker._workflows["hello@0"], claimed, requested_at, runtime, seat)._replay_and_advance()
+    async def dispatch(worker: Worker, claimed: Any, requested_at: float, runtime: Any, places: RunPlaces) -> None:
+        await Run(worker._workflows["hello@0"], claimed, requested_at, runtime, places)._replay_and_advance()
 
     patch.setattr(Worker, "_dispatch", dispatch)
 
@@ -267,12 +267,12 @@ def leave_branches_running(patch: pytest.MonkeyPatch) -> None:
 
 
 def keep_slot_while_waiting(patch: pytest.MonkeyPatch) -> None:
-    patch.setattr(Seat, "keep", lambda seat, wanted: None)
+    patch.setattr(RunPlaces, "keep", lambda places, wanted: None)
 
 
 def free_slot_between_steps(patch: pytest.MonkeyPatch) -> None:
-    keep = Seat.keep
-    patch.setattr(Seat, "keep", lambda seat, wanted: keep(seat, False))
+    keep = RunPlaces.keep
+    patch.setattr(RunPlaces, "keep", lambda places, wanted: keep(places, False))
 
 
 def renew_while_the_loop_is_blocked(patch: pytest.MonkeyPatch) -> None:

@@ -28,7 +28,7 @@ PROGRAM = '''
 import asyncio, os, signal, sys, time
 from pathlib import Path
 import loom
-from loom.worker.isolation import witness
+from loom.worker.isolation import monitor
 from loom.worker.isolation.memory import Memory
 
 async def die() -> None:
@@ -42,7 +42,7 @@ def hold_gil() -> None:
     sum(range(10**12))
 
 def grow() -> None:
-    """Until the memory that the witness sees is full."""
+    """Until the memory that the monitor sees is full."""
     taken = bytearray(os.urandom(1 << 20) * 64)
     Path("full").touch()
     time.sleep(3600)
@@ -82,8 +82,8 @@ async def step_often(ctx: loom.Context) -> None:
 async def exit_process(ctx: loom.Context) -> None:
     os._exit(3)
 
-witness.FAILED_DELAY_MS = 100
-witness.read_memory = lambda: Memory(limit=500 << 20, left=0 if Path("full").exists() else 100 << 20)
+monitor.FAILED_DELAY_MS = 100
+monitor.read_memory = lambda: Memory(limit=500 << 20, left=0 if Path("full").exists() else 100 << 20)
 
 class Reversed:
     encode = decode = staticmethod(lambda data: data[::-1])

@@ -7,10 +7,10 @@ from types import SimpleNamespace
 import pytest
 
 import loom
-from loom.kernel.reruns import heirs, rules, shelving, takes, undos
+from loom.kernel.reruns import heirs, result_cache, rules, takes, undos
 from loom.testing import Loom, run_virtually
 from loom.worker.commands.debts import Debts
-from loom.worker.replay.shelves import Shelf
+from loom.worker.replay.result_cache import ResultCache
 from tests.fixtures.cli.shell import Shell
 from tests.fixtures.mutants.rewriting import rewrite
 
@@ -322,8 +322,8 @@ async def test_a_result_that_came_too_late_is_undone_and_can_be_repeated(run, cl
 UNASKED = test_a_rerun_asks_neither_about_an_undone_step_nor_a_final_one
 NEW_KEY = test_a_rerun_asks_before_a_step_in_doubt_gets_a_new_key
 MUTANTS = {
-    "question about an undone step": (Shelf, "_choose", "command.id not in self._undone", "True", UNASKED),
-    "question about a final step": (shelving.Shelver, "_pass_on", "self.cut.is_for_undo", "False", UNASKED),
+    "question about an undone step": (ResultCache, "_choose", "command.id not in self._undone", "True", UNASKED),
+    "question about a final step": (result_cache.CachePlanner, "_pass_on", "self.cut.is_for_undo", "False", UNASKED),
     "bypassed step unlisted": (
         Debts,
         "list_bypassed",
@@ -338,11 +338,11 @@ MUTANTS = {
         "False",
         test_the_steps_of_a_completed_order_stay_final,
     ),
-    "new key unasked": (Shelf, "_choose_key", "key not in self._unsure", "True", NEW_KEY),
-    "old key without a warning": (Shelf, "_choose_key", "name not in self._warned", "False", NEW_KEY),
-    "second rerun forgets the doubt": (shelving.Shelver, "sort", '"unsure"', '""', NEW_KEY),
+    "new key unasked": (ResultCache, "_choose_key", "key not in self._unsure", "True", NEW_KEY),
+    "old key without a warning": (ResultCache, "_choose_key", "name not in self._warned", "False", NEW_KEY),
+    "second rerun forgets the doubt": (result_cache.CachePlanner, "sort", '"unsure"', '""', NEW_KEY),
     "every failure a doubt": (
-        shelving,
+        result_cache,
         "_is_unsure",
         "end is None",
         "True",
@@ -356,7 +356,7 @@ MUTANTS = {
         test_a_rerun_asks_about_a_dismissed_step,
     ),
     "dismissed key reused": (
-        Shelf,
+        ResultCache,
         "_choose_key",
         "key not in self._settled",
         "True",

@@ -494,7 +494,7 @@ def failed_parent_and_child(scenario: Scenario) -> None:
 
 
 def rerun_with_failed_child(scenario: Scenario) -> None:
-    """Give an owner the rerun of a parent, whose shelf has the child that has failed."""
+    """Give an owner the rerun of a parent, whose cache has the child that has failed."""
     failed_parent_and_child(scenario)
     new = scenario.do(c.Rerun(**scenario.it.seen)).execution
     scenario.put(it=ExecutionDriver(scenario, new, scenario.it.chain).claim(**LONG))

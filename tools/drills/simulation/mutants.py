@@ -14,7 +14,7 @@ from loom import clock
 from loom.client import debts, runs
 from loom.kernel import calls as c
 from loom.kernel.explain import queries
-from loom.kernel.reruns import copies, failed_items, inbox, shelving, slots
+from loom.kernel.reruns import copies, failed_items, inbox, result_cache, slots
 from loom.kernel.reruns import rules as reruns
 from loom.kernel.retention import rules as retention
 from loom.kernel.rollouts import moves
@@ -50,8 +50,8 @@ def _change_result(owner: Any, name: str, change: Callable[[Any], Any]) -> Patch
     return patch_function(name, lambda *args, **kwargs: change(right(*args, **kwargs)), owner)
 
 
-def _change_shelf(change: Callable[[shelving.Shelving], dict[str, Any]]) -> Patch:
-    return _change_result(shelving.Shelver, "sort", lambda shelf: replace(shelf, **change(shelf)))
+def _change_cache(change: Callable[[result_cache.CachePlan], dict[str, Any]]) -> Patch:
+    return _change_result(result_cache.CachePlanner, "sort", lambda cache: replace(cache, **change(cache)))
 
 
 def _change_preview(change: Callable[[c.RerunPreview], dict[str, Any]]) -> Patch:
@@ -97,17 +97,17 @@ _FORGET_DEBTS = combine(
 )
 
 MUTANTS = {
-    "rerun without a shelf": Mutant("never_twice", 30, _change_shelf(lambda _: {"items": {}})),
-    "rerun without the old keys": Mutant("attempts_share_their_key", 2, _change_shelf(lambda _: {"keys": {}})),
+    "rerun without a result cache": Mutant("never_twice", 30, _change_cache(lambda _: {"items": {}})),
+    "rerun without the old keys": Mutant("attempts_share_their_key", 2, _change_cache(lambda _: {"keys": {}})),
     "rerun with one key for all": Mutant(
         "effects_have_their_own_key", 187, _change_result(copies, "list_keys", _share_first_key)
     ),
-    "shelf with other results": Mutant(
+    "cache with other results": Mutant(
         "results_are_their_own",
         13632,
-        _change_shelf(
-            lambda shelf: {
-                "items": {at: replace(item, result=item.result and '"other"') for at, item in shelf.items.items()}
+        _change_cache(
+            lambda cache: {
+                "items": {at: replace(item, result=item.result and '"other"') for at, item in cache.items.items()}
             }
         ),
     ),

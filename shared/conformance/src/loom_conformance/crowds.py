@@ -10,8 +10,9 @@ from unittest.mock import patch
 
 from loom.ids import Instant, Namespace
 from loom.kernel import calls as c
-from loom.kernel.debts import needs, samples
-from loom.kernel.failures import attention
+from loom.kernel.debts import needs as debt_needs
+from loom.kernel.debts import samples
+from loom.kernel.failures import needs
 from loom.kernel.model.debts import GIVEN_UP_MS
 from loom.kernel.model.events import NewEvent
 from loom.kernel.model.parks import CANCELLED_CHILDREN
@@ -34,7 +35,7 @@ HIDDEN = "There may be further groups of debts"
 
 @contextmanager
 def _shrink_limits() -> Iterator[None]:
-    with patch.multiple(samples, HEADS_MAX=2, ALIKE_MAX=2), patch.object(attention, "LOOKED_MAX", 2):
+    with patch.multiple(samples, HEADS_MAX=2, ALIKE_MAX=2), patch.object(needs, "LOOKED_MAX", 2):
         yield
 
 
@@ -86,11 +87,11 @@ async def many_doubts_hide_no_other_namespace(harness: Harness) -> None:
     harness.namespace = Namespace(harness.namespace + "-2")
     execution = await start_with(harness, *doubt())
 
-    with _shrink_limits(), patch.object(needs, "GROUPS_MAX", samples.KINDS_MAX):
+    with _shrink_limits(), patch.object(debt_needs, "GROUPS_MAX", samples.KINDS_MAX):
         listed = await harness.store.ask(c.ListNeeds())
 
     is_listed = any(execution.ref in need.oldest for need in listed.items)
-    check(is_listed or (HIDDEN in listed.others and len(listed.items) > needs.GROUPS_MAX), "the doubt is listed")
+    check(is_listed or (HIDDEN in listed.others and len(listed.items) > debt_needs.GROUPS_MAX), "the doubt is listed")
 
 
 @SUITE.case
@@ -171,7 +172,7 @@ async def a_list_says_that_it_lacks_groups_of_debts(harness: Harness) -> None:
     for name in ("c", "d"):
         await start_with(harness, *doubt(name))
 
-    with patch.object(needs, "GROUPS_MAX", 2):
+    with patch.object(debt_needs, "GROUPS_MAX", 2):
         await _check_listed_or_announced(harness, "b")
     with patch.object(samples, "KINDS_MAX", 1):
         for name in "bcd":
@@ -199,7 +200,7 @@ async def _put_note(execution: Execution, ref: str, data: bytes) -> None:
 async def many_notes_hide_no_other_workflow(harness: Harness) -> None:
     """I76: neither those of failing steps, nor those of runs that have returned."""
     for each in await _start_both_workflows(harness, begin()):
-        since = Instant((await each.head()).status_at - attention.ENDING_MS)
+        since = Instant((await each.head()).status_at - needs.ENDING_MS)
         await _put_note(each, failing_steps.REF, failing_steps.write_note("0/pay/0", 3, since, "OSError"))
         await _put_note(
             each, unawaited_steps.REF, unawaited_steps.write_note(unawaited_steps.EndNote(since, "0/pay/0"))
@@ -260,7 +261,7 @@ async def many_hung_steps_hide_no_other_worker(harness: Harness) -> None:
 @SUITE.case
 async def many_overdue_timers_hide_no_other_namespace(harness: Harness) -> None:
     """I32: the crowd is older, and in another namespace. A timers service may fire all timers meanwhile."""
-    past = timer(wake_at=Instant(await harness.now() - 2 * attention.GRACE_MS))
+    past = timer(wake_at=Instant(await harness.now() - 2 * needs.GRACE_MS))
     for count in (CROWD, 1):
         harness.namespace = Namespace(mint("crowd"))
         parked = [await harness.start_parked(past) for _ in range(count)]

@@ -249,7 +249,7 @@ async def an_undo_run_needs_a_debt_that_it_can_pay(harness: Harness) -> None:
 
 @SUITE.case
 async def the_rerun_of_an_undo_run_goes_on_with_the_workflow(harness: Harness) -> None:
-    """It still has the shelf and the keys of an earlier rerun."""
+    """It still has the cache and the keys of an earlier rerun."""
     first = await harness.start_owned()
     end = event(FAILED, FAILURE | {"cause": ["0/ship/0"]})
     await first.append(*_pay(), started("ship"), started("mail"), failed("ship"), completed("mail"), end)

@@ -1,4 +1,7 @@
-"""The shelf of a rerun: the outcomes from behind the cut, the children that it takes, and the answers (I67)."""
+"""The result cache of a rerun: the outcomes from behind the cut, the children that it takes, and the answers (I67).
+
+The names of the suite and its cases are public, and call the cache a shelf.
+"""
 
 from __future__ import annotations
 
@@ -12,7 +15,7 @@ from loom.kernel.model.gates import REPLAY_7
 from loom.kernel.model.parks import Operator, OperatorWait
 from loom.kernel.model.raw_json import RawJson
 from loom.kernel.model.replay_rules import REPLAY
-from loom.kernel.store.shelves import Item, read_items
+from loom.kernel.store.result_cache import Item, read_items
 from loom_conformance.case import Suite
 from loom_conformance.checks import check_equal, check_refused, run_concurrently
 from loom_conformance.expiring import read_logs
@@ -35,7 +38,7 @@ KEPT = "EXECUTION_KEPT"
 QUESTION = OperatorWait(id="question", operator=Operator(reason="keep or repeat", at="0/refund/0"))
 
 
-async def _read_shelf(execution: Execution) -> dict[str, Item]:
+async def _read_cache(execution: Execution) -> dict[str, Item]:
     return {item.id: item for each in await execution.log() if each.kind == KEPT for item in read_items(each.payload)}
 
 
@@ -75,7 +78,7 @@ async def outcomes_behind_the_cut_are_kept_or_asked_about(harness: Harness) -> N
 
     new = await make_rerun(old)
 
-    pay, refund = (await _read_shelf(new)).values()
+    pay, refund = (await _read_cache(new)).values()
     key = f"{old.ref.execution_id}@{int(old.ref.incarnation)}/2"
     check_equal((pay.id, pay.result, pay.types, pay.key, pay.asks), ("0/pay/0", "1.50", '"note"', key, False))
     check_equal((refund.id, refund.asks, (await new.head()).replay), ("0/refund/0", True, REPLAY))
@@ -89,7 +92,7 @@ async def an_explicit_place_keeps_only_what_is_named(harness: Harness) -> None:
 
     runs = [await make_rerun(await start_failed(harness), start_at="ship", **members) for members in wishes]
 
-    check_equal([list(await _read_shelf(run)) for run in runs], [[], ["0/refund/0"], ["0/refund/0"]])
+    check_equal([list(await _read_cache(run)) for run in runs], [[], ["0/refund/0"], ["0/refund/0"]])
 
 
 @SUITE.case

@@ -11,8 +11,8 @@ from loom.kernel.reruns.effects import Effects, _split_by_task
 from loom.worker.commands.maps import Maps
 from loom.worker.commands.patches import Patches
 from loom.worker.commands.tallies import Items
-from loom.worker.replay.shelves import Shelf
-from loom.worker.run.keeping import Keeper
+from loom.worker.replay.result_cache import ResultCache
+from loom.worker.run.cache_hits import CacheHits
 from tests.fixtures.mutants.rewriting import rewrite_in_place
 from tests.unit.sdk.batches import test_failed_items as reruns
 from tests.unit.sdk.batches import test_finished_items as finished
@@ -29,7 +29,7 @@ deleted = partial(reruns.test_deleted_part_is_named_and_not_started_again, 3)
 threshold = counts.test_map_past_its_threshold_blocks_until_a_resume
 
 MUTANTS = [
-    (Shelf._is_of_finished, "not is_known", "False", finished.test_other_step_in_a_map_of_steps_asks),
+    (ResultCache._is_of_finished, "not is_known", "False", finished.test_other_step_in_a_map_of_steps_asks),
     (Patches.decide_for_user, "self._had_completed or ", "", finished.test_patch_after_the_map_stays_off),
     (
         Patches.decide_for_user,
@@ -45,14 +45,14 @@ MUTANTS = [
     (failed_items.read_marked, "own, inf", "own, 0", handled("step")),
     (failed_items._mark_failure, "each.start.seq for each in earlier", "0 for each in earlier", handled("step")),
     (failed_items.mark_children, "key in handled", "False", handled("child")),
-    (Keeper.take, "item.is_given_up", "False", handled("timeout")),
-    (Keeper._make_failure, "(await self._log.values.read_event(old))", "old", handled("step")),
+    (CacheHits.take, "item.is_given_up", "False", handled("timeout")),
+    (CacheHits._make_failure, "(await self._log.values.read_event(old))", "old", handled("step")),
     (rules._make_plan, "- handled | named", "| named", handled("saga")),
     (undos.list_undos, '"undone_in" in start', "False", reruns.test_kept_payment_is_still_known_as_refunded),
     (_split_by_task, "place == item or ", "", reruns.test_items_may_begin_with_different_steps),
     (Effects._list_independent, " and not failure.is_handled", "", handled("saga")),
     (
-        Shelf._choose,
+        ResultCache._choose,
         "self._ask_about_new_work(command)",
         "pass",
         reruns.test_item_that_leaves_its_fallback_asks_first,

@@ -7,7 +7,7 @@ import pytest
 
 import loom
 from loom.kernel.model.questions import locate_question
-from loom.worker.replay.shelves import Shelf
+from loom.worker.replay.result_cache import ResultCache
 from tests.fixtures.mutants.rewriting import rewrite_in_place
 from tests.fixtures.sdk.reruns import call, scenario, world
 
@@ -71,7 +71,7 @@ async def read_question(client):
 def test_only_the_added_call_runs(function):
     """With one answer for all calls, the operator could only drop month 1, or double the others."""
     assert list_parcels(function, ["repeat", "keep"]) == ["ship 2", "ship 3", "ship 1"]
-    with rewrite_in_place(Shelf.apply_answers, "del answers[name]", "pass"):
+    with rewrite_in_place(ResultCache.apply_answers, "del answers[name]", "pass"):
         assert len(list_parcels(function, ["repeat", "keep"])) == 5
 
 
@@ -83,5 +83,5 @@ def test_a_second_answer_repeats_the_old_calls():
 def test_a_kept_closure_is_found_in_its_new_place():
     """Its visible arguments differ from those of all other calls."""
     assert list_parcels(make_ship("dhl"), ["keep"]) == ["ship 2", "ship 3"]
-    with rewrite_in_place(Shelf._locate_twin, "and not is_unique", ""):
+    with rewrite_in_place(ResultCache._locate_twin, "and not is_unique", ""):
         assert list_parcels(make_ship("dhl"), ["keep"]) == ["ship 2", "ship 3", "ship 3"]

@@ -15,8 +15,8 @@ from loom.kernel.reruns import effects, rules
 from loom.testing.virtual_time import Deadlock
 from loom.worker.commands.commands import Command
 from loom.worker.replay.instance import WorkflowInstance
-from loom.worker.replay.shelves import Shelf
-from loom.worker.run.keeping import Keeper
+from loom.worker.replay.result_cache import ResultCache
+from loom.worker.run.cache_hits import CacheHits
 from tests.fixtures.sdk.codecs import Compressed
 from tests.fixtures.sdk.reruns import ONCE, call, download, fail, ids, order, scenario, world
 
@@ -422,7 +422,7 @@ async def test_outcome_kept_for_other_arguments_passes_to_the_next_rerun(env, cl
 
 @scenario(month, down=["charge 1"])
 async def test_rerun_of_a_question_asks_again(env, client):
-    """The old outcome is only on the shelf of the blocked run."""
+    """The old outcome is only in the cache of the blocked run."""
     await fail(env, month, status="completed")
     first = await client.rerun("x")
     await read_question(env)
@@ -559,7 +559,7 @@ async def gallery(ctx):
 
 
 @scenario(gallery, down=["picture 0"], codec=Compressed())
-async def test_coded_large_value_on_the_shelf_outlives_the_old_run(env, client):
+async def test_coded_large_value_in_the_cache_outlives_the_old_run(env, client):
     """The queue is paused until the old run is deleted."""
     await fail(env, gallery, status="completed")
     await client.pause_queue("default")
@@ -754,7 +754,7 @@ async def test_execution_that_was_cancelled_in_its_delay_still_waits(env, client
 
 
 @scenario(order, down=["ship"])
-async def test_rerun_that_needs_a_shelf_is_refused_while_the_gate_is_off(env, client):
+async def test_rerun_that_needs_a_cache_is_refused_while_the_gate_is_off(env, client):
     """I56: an explicit word still works, and only a question can be answered."""
     await env.memory.ask(c.SwitchFeature(name=REPLAY_7, on=False))
     await fail(env, order)
@@ -784,9 +784,9 @@ def ask_about_books():
     test_step_behind_the_map_asks_despite_equal_arguments("repeat", 14, 2, "after")
 
 
-def use_up(shelf, command, item, right=Shelf._use):
-    """Take an item off the shelf, whatever the command's arguments."""
-    right(shelf, replace(command, digest=item.digest), item)
+def use_up(cache, command, item, right=ResultCache._use):
+    """Take an item out of the cache, whatever the command's arguments."""
+    right(cache, replace(command, digest=item.digest), item)
     command.kept, command.key = item, item.key
 
 
@@ -806,19 +806,19 @@ MUTANTS = {
         ask_about_books,
     ),
     "ignores arguments": (
-        Shelf,
+        ResultCache,
         "_ask_about_arguments",
         lambda self, command, item: self._use(command, item),
         test_call_with_other_arguments_never_gets_another_result,
     ),
     "uses up an outcome for other arguments": (
-        Shelf,
+        ResultCache,
         "_use",
         use_up,
         test_outcome_kept_for_other_arguments_stays_for_its_own,
     ),
     "repeats a call that succeeded later": (
-        Shelf,
+        ResultCache,
         "_locate_later_success",
         lambda *_: None,
         test_failed_try_asks_if_a_later_one_has_completed,
@@ -830,24 +830,24 @@ MUTANTS = {
         lambda: test_step_under_a_new_patch_has_its_old_key("same", None),
     ),
     "trusts closures after a patch": (
-        Shelf,
+        ResultCache,
         "apply_patch",
         lambda _: None,
         lambda: test_outcome_whose_task_has_moved_asks("closure"),
     ),
     "repeats a step that has moved": (
-        Shelf,
+        ResultCache,
         "_locate_twin",
         lambda *_: None,
         lambda: test_outcome_whose_task_has_moved_asks("close_books"),
     ),
     "parks while a child cleans up": (
-        Keeper,
+        CacheHits,
         "due_at",
         None,
         test_child_that_is_cleaning_up_is_rerun_when_it_has_ended,
     ),
-    "drops the old shelf": (rules.Shelver, "_list_carried", lambda *_: (), test_rerun_of_a_question_asks_again),
+    "drops the old cache": (rules.CachePlanner, "_list_carried", lambda *_: (), test_rerun_of_a_question_asks_again),
     "forgets the cause": (
         WorkflowInstance,
         "list_causes",

@@ -11,7 +11,7 @@ from loom.kernel.model.gates import FEATURES, REPLAY_8, REPLAY_9
 from loom.kernel.model.questions import locate_question
 from loom.kernel.reruns import cuts, previews
 from loom.worker.replay.new_undos import NewUndos
-from loom.worker.replay.shelves import Shelf
+from loom.worker.replay.result_cache import ResultCache
 from tests.fixtures.mutants.patches import patch_function
 from tests.fixtures.mutants.rewriting import rewrite
 from tests.fixtures.sdk.bank import Bank, charge, deploy, do, pay, play, refund, sold_out
@@ -147,11 +147,11 @@ def test_a_preview_warns_of_a_refund_after_a_handled_failure(work):
 
 MUTANTS = {
     "an undo never asks": (
-        partial(rewrite, Shelf, "_choose_for_undo", "name not in self._asking", "True"),
+        partial(rewrite, ResultCache, "_choose_for_undo", "name not in self._asking", "True"),
         partial(test_a_new_undo_asks_before_a_second_refund, FEATURES),
     ),
     "the undo of a new payment asks": (
-        partial(rewrite, Shelf, "apply_start", 'command.has_undo and "key" not in payload', "False"),
+        partial(rewrite, ResultCache, "apply_start", 'command.has_undo and "key" not in payload', "False"),
         test_a_new_payment_is_refunded_without_a_question,
     ),
     "any refund will do": (
@@ -159,7 +159,7 @@ MUTANTS = {
         partial(test_a_kept_refund_only_stands_for_its_own_payment, FEATURES),
     ),
     "a refund counts for all undos": (
-        partial(rewrite, Shelf, "_use", " or command.is_undo", ""),
+        partial(rewrite, ResultCache, "_use", " or command.is_undo", ""),
         test_a_kept_refund_with_other_arguments_stands_for_one_undo,
     ),
     "a name means all calls": (

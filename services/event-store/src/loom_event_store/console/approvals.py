@@ -99,7 +99,7 @@ def _show_question(visit: Visit, alike: Sequence[Approval], now: Instant) -> Ele
     for_all = Buttons(visit.request).link(DECIDE, first.namespace, f"Decide all {len(alike)}", **place)
     workflow = a(href=workflow_of(first.namespace, first.workflow))[first.workflow]
     title = _name(first), span(".quiet")[" · asked by the workflow "], workflow
-    columns = ["Execution", "Details", "Who may decide", "Asked", "Expires", *[">Decision"] * is_mine]
+    columns = ["Execution", "Details", "Who may decide", "Asked", "Expires", *([">Decision"] if is_mine else [])]
     rows = (_show_row(each, now, is_mine and show_answers(visit, each)) for each in alike)
     return show_card(title, show_table(_name(first), columns, rows), actions=is_mine and len(alike) > 1 and for_all)
 

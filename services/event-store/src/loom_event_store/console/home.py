@@ -15,9 +15,9 @@ from loom.kernel.failures.text import PARTIAL, format_count, format_headline
 from loom.kernel.text.shards import format_missing
 from loom.wire.scopes import Scope
 from loom_event_store.console import charts
-from loom_event_store.console.attention import show_failures, show_gates, show_needs
 from loom_event_store.console.links import HOME
 from loom_event_store.console.navigation import NEAR_MAX, read_namespaces
+from loom_event_store.console.needs import show_failures, show_gates, show_needs
 from loom_event_store.console.shards import ask_anywhere, get_router
 from loom_event_store.console.visit import Visit
 from loom_event_store.storage.stats import ALL

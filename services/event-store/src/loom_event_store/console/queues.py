@@ -38,7 +38,8 @@ async def make_list(visit: Visit) -> Page:
         for name in sorted({*backlogs, *(each.queue for each in drop_gone(found).items)})
     ]
     columns = ["Queue", "Status", ">Workers", ">Wait for a worker", ">Held back", "Longest wait"]
-    columns += [">Actions"] * visit.allows(PAUSE_QUEUE.scope)
+    if visit.allows(PAUSE_QUEUE.scope):
+        columns.append(">Actions")
     empty = show_empty("No queue is in use", "Start a worker with loom run.", icon="Queues")
     main = (
         show_header("Queues", about="Executions wait here for a worker, unless a limit or a pause holds them back."),

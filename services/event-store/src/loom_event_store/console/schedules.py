@@ -42,7 +42,8 @@ async def make_list(visit: Visit) -> Page:
     namespace, after = visit.namespace, visit.query.get("after") or None
     found = await visit.store.ask(c.ListSchedules(namespace=namespace, after=after, limit=PAGE))
     columns = ["Schedule", "Status", "Times", "Workflow", "Next", "Last execution"]
-    columns += [">Actions"] * visit.allows(RUN_SCHEDULE.scope)
+    if visit.allows(RUN_SCHEDULE.scope):
+        columns.append(">Actions")
     table = show_table("Schedules", columns, (_show_row(visit, shown) for shown in found.items))
     empty = show_empty("No schedules", "Declare one in your code, or set one with loom schedule.", icon="Schedules")
     links = {"First": after and section_of(SCHEDULES, namespace)}

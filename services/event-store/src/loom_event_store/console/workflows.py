@@ -16,9 +16,9 @@ from loom.kernel.failures.text import PARTIAL, format_count
 from loom.kernel.store.argument_check import format_parameters
 from loom.kernel.text.events import shorten
 from loom_event_store.console import charts
-from loom_event_store.console.attention import show_failures
 from loom_event_store.console.buttons import Buttons
 from loom_event_store.console.links import WORKFLOWS, listing_of, queue_of, section_of, workflow_of
+from loom_event_store.console.needs import show_failures
 from loom_event_store.console.rollouts import show_rollout
 from loom_event_store.console.visit import Visit
 from loom_event_store.console.workers import drop_gone, is_polling, judge, read_workers, show_best

@@ -15,9 +15,9 @@ from loom.kernel import calls as c
 from loom.kernel.audit.rows import (
     REPAIRS_SHOWN,
     AuditedHead,
+    AuditProgress,
     AuditRow,
     ParentEdge,
-    Progress,
     Seal,
     SequenceSum,
     Wanted,
@@ -132,7 +132,7 @@ def _parent_edge_from(row: Row) -> ParentEdge:
 # --- the tables `audits` and `repairs` --------------------------------------------------------------------------------
 
 _SHORT = Encoders(lambda cls: {field.name: (field.default,) for field in fields(cls)})  # leaves out defaults
-_PROGRESS = TypeAdapter(Progress)
+_PROGRESS = TypeAdapter(AuditProgress)
 _FINDINGS = TypeAdapter(tuple[c.AuditFinding, ...])
 _TEXTS = TypeAdapter(tuple[str, ...])
 
@@ -150,7 +150,7 @@ def audit_row(audit: AuditRow) -> Parameters:
         "is_live": audit.is_live,
         "seq": audit.seal.seq,
         "digest": audit.seal.digest,
-        "progress": None if progress is None else _SHORT[Progress](progress),
+        "progress": None if progress is None else _SHORT[AuditProgress](progress),
         "waits": waits,
         "findings": encode(audit.findings) if audit.findings else None,
         "accepted": encode(audit.accepted) if audit.accepted else None,

@@ -16,7 +16,7 @@ from loom.kernel.model.heads import Head
 from loom.kernel.model.log_digests import EMPTY_LOG, digest_log
 from loom.kernel.model.objects import ObjectName, read_pointer
 from loom.kernel.model.store_limits import TOGETHER_MAX
-from loom.kernel.retention.archive_lines import KINDS, LargeValue, Seal, encode_lines
+from loom.kernel.retention.archive_lines import KINDS, LargeValue, Trailer, encode_lines
 from loom.kernel.retention.exports import estimate_lines
 from loom.retention.archives import Frame, Manifest
 from loom.retention.policies import DAY_MS
@@ -79,7 +79,9 @@ class Archive:
                     copy = await self._copy(batch, head, exports.get(head.incarnation))
                     _check_whole(copy, head, (audited or {}).get(head.incarnation))
                     await self._keep_objects(copy.objects)
-                    copy.frames.append(await batch.add(copy.lines + encode_lines([Seal(log_digest=copy.log_digest)])))
+                    copy.frames.append(
+                        await batch.add(copy.lines + encode_lines([Trailer(log_digest=copy.log_digest)]))
+                    )
                     manifests.append(self._describe(copy, head, now))
                 except (BucketUnavailable, Contended):
                     raise

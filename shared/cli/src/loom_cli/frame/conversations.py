@@ -17,7 +17,7 @@ INDENT = "    "
 def format_conversation(lines: Sequence[Line], totals: Totals, *, is_whole: bool) -> list[Block]:
     """Return the totals, and below them the end of the conversation or the whole of it."""
     shown = lines if is_whole else lines[-LINES_SHOWN:]
-    notes = [*list_gaps(totals), *[NO_PROMPTS] * lacks_prompts(lines)]
+    notes = [*list_gaps(totals), *([NO_PROMPTS] if lacks_prompts(lines) else [])]
     if hidden := len(lines) - len(shown):
         notes.append(f"{hidden:,} earlier entries aren't shown. To see them, pass --all.")
     fields = ("model calls", f"{totals.calls:,}"), ("tokens", format_tokens(totals)), ("cost", format_cost(totals))

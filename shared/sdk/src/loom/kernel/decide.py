@@ -22,7 +22,7 @@ from loom.kernel.erasure import rules as erasure_rules
 from loom.kernel.erasure.rows import ErasureView, RemoveValues
 from loom.kernel.explain import flow_control as queue_queries
 from loom.kernel.explain import queries as explain_queries
-from loom.kernel.failures import attention
+from loom.kernel.failures import needs
 from loom.kernel.failures import queries as failure_queries
 from loom.kernel.failures.rows import FailureView
 from loom.kernel.model.store_limits import Limits
@@ -170,8 +170,8 @@ ANSWERS: dict[type, Callable[[StoreView, Any, Limits], Any]] = {
     c.ReadNews: leases.read_news,
     c.ReadWhy: explain_queries.read_why,
     c.ReadStory: explain_queries.read_story,
-    c.ListNeeds: attention.list_needs,
-    c.ListNamespaceNeeds: attention.list_needs,
+    c.ListNeeds: needs.list_needs,
+    c.ListNamespaceNeeds: needs.list_needs,
     c.ListFailures: failure_queries.list_failures,
     c.ListFailed: failure_queries.list_failed,
     c.ListWorkflows: workers.list_workflows,

@@ -7,8 +7,8 @@ from collections.abc import Coroutine
 from typing import Any, Protocol, TypeVar
 
 from loom.errors import Invalid, OwnershipLost
+from loom.worker.step_calls.heartbeats import HeartbeatTimer
 from loom.worker.step_calls.nested_calls import NestedCalls
-from loom.worker.step_calls.pulse import Pulse
 
 T = TypeVar("T")
 
@@ -42,10 +42,12 @@ class Checkpoint:
     recorded. Outside Loom the checkpoint is kept in memory.
     """
 
-    def __init__(self, ref: str = "", store: CheckpointStore | None = None, pulse: Pulse | None = None) -> None:
+    def __init__(
+        self, ref: str = "", store: CheckpointStore | None = None, heartbeat: HeartbeatTimer | None = None
+    ) -> None:
         self.ref = ref
         self.used = False
-        self._pulse = pulse
+        self._heartbeat = heartbeat
         self._is_closed = False
         self._has_failed = False  # the step has got an error that isn't its own fault
         self._calls: NestedCalls | None = None  # from the first read on
@@ -79,8 +81,8 @@ class Checkpoint:
         self._is_closed = True
 
     def _beat(self) -> None:
-        if self._pulse is not None:
-            self._pulse.beat()
+        if self._heartbeat is not None:
+            self._heartbeat.beat()
 
     async def _on_own_loop(self, call: Coroutine[Any, Any, T]) -> T:
         try:

@@ -53,7 +53,7 @@ from loom.worker.run.run import Run
 from loom.worker.run.runtime import WorkerRuntime
 from loom.worker.run.warm_cache import WarmCache
 from loom.worker.step_calls.forks import default_signals_in_forks
-from loom.worker.step_calls.places import Places, Seat
+from loom.worker.step_calls.places import Places, RunPlaces
 from loom.worker.step_calls.threads import StepThreads
 from loom.worker.warm import DEFAULT_WARM, Warm
 
@@ -319,7 +319,7 @@ class Worker:
         claimed = await trial.take_over(self._store, self._ttl_ms)
         await self._places.take()
         with trial.report_status():
-            await self._dispatch(claimed, requested_at, runtime, Seat(self._places, trial.report_steps))
+            await self._dispatch(claimed, requested_at, runtime, RunPlaces(self._places, trial.report_steps))
             await self._finish()
 
     async def _finish(self) -> None:
@@ -387,13 +387,14 @@ class Worker:
     async def _claim_quarantined(self, namespace: Namespace, runtime: WorkerRuntime) -> None:
         """Run quarantined executions like others. In a development server, each stop during a step is a lost owner."""
         while await self._wait_unless_stopping(self._places.take()):
-            seat, requested_at, claims = Seat(self._places), asyncio.get_running_loop().time(), c.Claims(items=())
+            places = RunPlaces(self._places)
+            requested_at, claims = asyncio.get_running_loop().time(), c.Claims(items=())
             with suppress(Exception):  # the ordinary poll reports it
                 claims = await self._store.ask(self._make_claim_call(namespace, 1, 0, quarantined=True))
             for claimed in claims.items:
-                await self._dispatch(claimed, requested_at, runtime, seat)
+                await self._dispatch(claimed, requested_at, runtime, places)
             if not claims.items:
-                seat.keep(False)
+                places.keep(False)
                 await self._pause(self._poll_wait_ms + self._idle_ms)
             if self._stopping.is_set():
                 return
@@ -418,7 +419,7 @@ class Worker:
                 if not claims.items:
                     return
                 for claimed in claims.items:
-                    await self._dispatch(claimed, requested_at, runtime, Seat(self._places, is_admitted=False))
+                    await self._dispatch(claimed, requested_at, runtime, RunPlaces(self._places, is_admitted=False))
                 await self._pause(CANCELS_MS / 10)
 
     async def _claim_for_free_places(self, namespace: Namespace, runtime: WorkerRuntime) -> None:
@@ -432,9 +433,9 @@ class Worker:
         for claimed in claims.items:
             if self._places.free:
                 await self._places.take()
-                await self._dispatch(claimed, requested_at, runtime, Seat(self._places))
+                await self._dispatch(claimed, requested_at, runtime, RunPlaces(self._places))
             elif claimed.head.cancel_seq is not None:
-                await self._dispatch(claimed, requested_at, runtime, Seat(self._places, is_admitted=False))
+                await self._dispatch(claimed, requested_at, runtime, RunPlaces(self._places, is_admitted=False))
             elif runtime.host.is_busy:
                 self._line_up(claimed, requested_at, runtime)
             else:
@@ -445,17 +446,17 @@ class Worker:
 
     async def _claim_for_free_place(self, namespace: Namespace, runtime: WorkerRuntime) -> None:
         """Poll once, without waiting, for an execution that can have the place that has just become free."""
-        loop, seat = asyncio.get_running_loop(), Seat(self._places)
-        requested_at, seat.is_invited = loop.time(), True
+        loop, places = asyncio.get_running_loop(), RunPlaces(self._places)
+        requested_at, places.is_invited = loop.time(), True
         backlog = self._backlogs.describe(namespace) if self._places.is_wanted and self._gates.has_replay_9 else None
         with ExitStack() as stack:
             if len(self._namespaces) > 1:
-                stack.callback(loop.call_later(RESERVED_S, seat.keep, False).cancel)
+                stack.callback(loop.call_later(RESERVED_S, places.keep, False).cancel)
             claims = await self._poll(namespace, 1, wait_ms=0, backlog=backlog)
         for claimed in claims.items:
-            await self._dispatch(claimed, requested_at, runtime, seat)
+            await self._dispatch(claimed, requested_at, runtime, places)
         if not claims.items:
-            seat.keep(False)
+            places.keep(False)
             if not self._places.free and not runtime.host.is_busy:
                 await self._pause_while_full(self._idle_ms * self._rng.uniform(0.5, 1.5))
 
@@ -533,43 +534,45 @@ class Worker:
             runtime.host.leave(claimed.head)
             await self._release(claimed, None)
         else:
-            await self._dispatch(claimed, requested_at, runtime, Seat(self._places))
+            await self._dispatch(claimed, requested_at, runtime, RunPlaces(self._places))
 
-    async def _dispatch(self, claimed: c.Claimed, requested_at: float, runtime: WorkerRuntime, seat: Seat) -> None:
-        """Start to run a claimed execution. For an admitted seat, the caller has taken a place."""
+    async def _dispatch(
+        self, claimed: c.Claimed, requested_at: float, runtime: WorkerRuntime, places: RunPlaces
+    ) -> None:
+        """Start to run a claimed execution. For an admitted run, the caller has taken a place."""
         await self.cache.wait_for_park(claimed.head.incarnation)
         workflow = self._workflows.get(claimed.head.workflow_key)
         if self._stopping.is_set() or workflow is None:
-            seat.keep(False)
+            places.keep(False)
             return await self._release(claimed, None if workflow else UNKNOWN_DELAY_MS)
         if self._name:
             self._name.keep(claimed.credential)
         self._declarations[claimed.head.namespace].warn_if_ungrouped(claimed.head)
-        run = Run(workflow, claimed, requested_at, runtime, seat)
+        run = Run(workflow, claimed, requested_at, runtime, places)
         bare = replace(claimed, log=None)  # the run keeps it while the execution waits
-        task = asyncio.create_task(self._run_claimed(run, bare, runtime, seat), name=f"run {claimed.head.execution_id}")
+        task = asyncio.create_task(self._run_claimed(run, bare, runtime, places), name=f"run {run.head.execution_id}")
         self._runs[task] = run
         task.add_done_callback(self._forget)
 
-    async def _run_claimed(self, run: Run, claimed: c.Claimed, runtime: WorkerRuntime, seat: Seat) -> None:
+    async def _run_claimed(self, run: Run, claimed: c.Claimed, runtime: WorkerRuntime, places: RunPlaces) -> None:
         if has_slot := claimed.head.group is not None:
             self._grouped += 1
             self._is_crowded.set()
         try:
             if await run.execute() is RunResult.SUSPECT and self._quarantine:
-                seat.keep(False)
+                places.keep(False)
                 await self._quarantine.try_alone(claimed)
             elif run.has_lapsed and not is_trial():  # the worker of a trial watches its lease
-                await self._run_again(claimed, runtime, seat)
+                await self._run_again(claimed, runtime, places)
             if self._name:  # not after a cancel, which leaves the lease for the name's next worker to shorten
                 self._name.forget(claimed.credential)
         finally:
             if runtime.rescued.by_run:
                 runtime.rescued.forget_later(claimed.head.incarnation)
             self._grouped -= has_slot
-            seat.keep(False)
+            places.keep(False)
 
-    async def _run_again(self, lost: c.Claimed, runtime: WorkerRuntime, seat: Seat) -> None:
+    async def _run_again(self, lost: c.Claimed, runtime: WorkerRuntime, places: RunPlaces) -> None:
         """Take an execution back whenever its lease has lapsed. It keeps its place, and hasn't killed this worker."""
         task, fruitless = asyncio.current_task(), 0
         assert task is not None
@@ -580,7 +583,7 @@ class Worker:
             if claimed.head.parent_key is not None:  # a cancel from the outage must arrive before the next payment
                 await self._claim_cancelled(claimed.head.namespace, runtime)
             workflow = self._workflows[lost.head.workflow_key]
-            run = Run(workflow, claimed, requested_at, replace(runtime, tries_alone=False), seat)
+            run = Run(workflow, claimed, requested_at, replace(runtime, tries_alone=False), places)
             run.follow(self._runs[task])
             self._runs[task] = run
             if self._stopping.is_set():

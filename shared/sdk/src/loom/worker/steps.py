@@ -20,7 +20,7 @@ from loom.worker.event_loop.loop import WorkflowLoop
 from loom.worker.rates import Rate, read_rate
 from loom.worker.retry import DEFAULT_RETRY, NO_RETRY, Retry, choose_retry, read_retry
 from loom.worker.step_calls.functions import call_function, submit_alone
-from loom.worker.step_calls.pulse import read_heartbeat
+from loom.worker.step_calls.heartbeats import read_heartbeat
 from loom.worker.step_options.budgets import Reserve, check_not_nested, read_reserve
 from loom.worker.step_options.declared_errors import read_raises
 from loom.worker.step_options.ignored import warn_if_nested, warn_once

@@ -21,7 +21,7 @@ from loom.kernel.model.conversations import Message, Usage
 from loom.misuse import misuse
 from loom.worker.checkpoint import Checkpoint
 from loom.worker.mistakes.findings import warn
-from loom.worker.step_calls.pulse import Pulse
+from loom.worker.step_calls.heartbeats import HeartbeatTimer
 from loom.worker.step_calls.reporter import Reporter
 from loom.worker.step_calls.spending import Amount, Spending, read_amounts
 
@@ -51,7 +51,7 @@ class ThisStep:
     deadline: datetime | None = None
     checkpoint: Checkpoint = field(default_factory=Checkpoint, repr=False)
     _reporter: Reporter = field(default_factory=Reporter, repr=False)
-    _pulse: Pulse | None = field(default=None, repr=False)  # shared with the steps that this one calls
+    _heartbeat: HeartbeatTimer | None = field(default=None, repr=False)  # shared with the steps that this one calls
     _spending: Spending | None = field(default=None, repr=False)  # shared with the steps that this one calls
     _may_repeat: bool = field(default=False, repr=False)  # a worker runs it, and it lacks `once`
     _endings: list[Ending] = field(default_factory=list, repr=False)  # shared with the steps that this one calls
@@ -87,8 +87,8 @@ class ThisStep:
         attempt starts with an empty list of values. The call returns at once, and works in threads, too. A report
         counts as a `heartbeat`.
         """
-        if self._pulse is not None:
-            self._pulse.beat()
+        if self._heartbeat is not None:
+            self._heartbeat.beat()
         self._reporter.add(value, replace=replace)
 
     def spend(self, /, **amounts: Amount) -> None:
@@ -199,7 +199,7 @@ class _WithTakenKey(ThisStep):
 
 def _make_nested(caller: ThisStep, name: str, ending: str) -> ThisStep:
     key = f"{object.__getattribute__(caller, 'idempotency_key')}/{name}/{ending}"
-    checkpoint = Checkpoint(pulse=caller._pulse)
+    checkpoint = Checkpoint(heartbeat=caller._heartbeat)
     return dataclasses.replace(
         caller,
         name=name,
@@ -214,8 +214,8 @@ def _make_nested(caller: ThisStep, name: str, ending: str) -> ThisStep:
 def begin_again(view: ThisStep) -> None:
     """Prepare another call of the function in the same attempt. The steps that it calls get the same keys again."""
     view._calls.clear()
-    if view._pulse is not None:
-        view._pulse.beat()
+    if view._heartbeat is not None:
+        view._heartbeat.beat()
 
 
 @contextmanager

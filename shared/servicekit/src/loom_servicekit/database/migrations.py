@@ -14,7 +14,7 @@ from typing import TYPE_CHECKING, ClassVar
 
 from loom.errors import StoreUnavailable
 from loom_servicekit.database.bridges import LEADS_TO, Bridge, read_bridge
-from loom_servicekit.database.progress import Progress
+from loom_servicekit.database.progress import ProgressReporter
 from loom_servicekit.database.roles import RoleRefused, prepare_role
 from loom_servicekit.database.table_keys import Key, list_keys
 from loom_servicekit.database.tables import read_scripts, read_statements
@@ -220,7 +220,7 @@ async def migrate(
     async with _open_connection(url) as connection:
         await connection.execute(SQL["lift_time_limits"].text)
         await _take_lock(connection, "take_lock", wait_s)
-        progress = Progress(url=url, pid=connection.get_server_pid(), report=report)
+        progress = ProgressReporter(url=url, pid=connection.get_server_pid(), report=report)
         return await _migrate(connection, schemas, application, configures_role, progress)
 
 
@@ -237,7 +237,7 @@ async def create_schemas(url: str, schemas: Sequence[Schema]) -> None:
             return
         if used := await connection.fetchval(SQL["used_schemas"].text, ["loom", *(each.name for each in schemas)]):
             raise MigrationFailed(f"Loom needs the schema {used}, which holds other things: use another database")
-        progress = Progress(url=url, pid=connection.get_server_pid(), report=lambda _: None)
+        progress = ProgressReporter(url=url, pid=connection.get_server_pid(), report=lambda _: None)
         await _migrate(connection, schemas, None, False, progress)
 
 
@@ -288,7 +288,7 @@ async def _migrate(
     schemas: Sequence[Schema],
     application: str | None,
     configures_role: bool,
-    progress: Progress,
+    progress: ProgressReporter,
 ) -> tuple[str, ...]:
     await connection.execute(SQL["set_up_migration"].text, LOCK_TIMEOUT, connection.is_in_transaction(), application)
     await connection.execute(SQL["record"].text)
@@ -326,7 +326,7 @@ async def _read_checked_record(connection: Connection, schemas: Sequence[Schema]
 
 
 async def _apply_missing(
-    connection: Connection, schemas: Sequence[Schema], record: Record, new: Sequence[Schema], progress: Progress
+    connection: Connection, schemas: Sequence[Schema], record: Record, new: Sequence[Schema], progress: ProgressReporter
 ) -> tuple[str, ...]:
     """Apply each migration in its own transaction, except that the last of each schema shares one with the functions.
 

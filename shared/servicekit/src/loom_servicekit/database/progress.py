@@ -17,7 +17,7 @@ _SQL = read_statements(__package__, "loom")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Progress:
+class ProgressReporter:
     """Reports the work of the server's process `pid`, which it watches through further connections to `url`."""
 
     url: str

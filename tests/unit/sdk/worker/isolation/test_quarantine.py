@@ -32,7 +32,7 @@ async def test_worker_claims_no_more_executions_than_it_can_try(monkeypatch):
     async def stop_at_first_pause(self):
         self.stop()
 
-    monkeypatch.setattr(quarantine, "Witness", LongTrial)
+    monkeypatch.setattr(quarantine, "TrialMonitor", LongTrial)
     monkeypatch.setattr(Quarantine, "_pause", stop_at_first_pause)
     runtime = SimpleNamespace(store=SimpleNamespace(ask=claim), rng=Random(1), ttl_ms=30_000, drain_ms=0)
 

@@ -3,7 +3,7 @@
 import pytest
 
 import loom
-from loom.worker.replay import shelves
+from loom.worker.replay import result_cache
 from tests.fixtures.mutants.rewriting import rewrite
 from tests.fixtures.sdk.bank import deploy, do, play
 
@@ -35,7 +35,7 @@ def _make_order(transfer):
 
 @pytest.mark.parametrize(("deployed", "status"), [(_swapped, "blocked"), (_renamed, "completed")])
 def test_a_rerun_asks_about_swapped_parameters(deployed, status):
-    """The transfer completes after the failure, so the rerun has its result on the shelf."""
+    """The transfer completes after the failure, so the rerun has its result in the cache."""
 
     async def script(env):
         await env.until("w", "failed")
@@ -49,5 +49,5 @@ def test_a_rerun_asks_about_swapped_parameters(deployed, status):
 
 def test_the_guard_is_needed():
     """Without the question, the run would go on as if B had paid A."""
-    with rewrite(shelves, "_has_other_meaning", "not item.arguments", "True"), pytest.raises(AssertionError):
+    with rewrite(result_cache, "_has_other_meaning", "not item.arguments", "True"), pytest.raises(AssertionError):
         test_a_rerun_asks_about_swapped_parameters(_swapped, "blocked")

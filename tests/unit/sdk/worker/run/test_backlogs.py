@@ -22,7 +22,7 @@ from loom.worker.run.backlogs import Backlogs
 from loom.worker.run.run import Run
 from loom.worker.runner import Worker
 from loom.worker.step_calls import places
-from loom.worker.step_calls.places import Places, Seat
+from loom.worker.step_calls.places import Places, RunPlaces
 from tests.fixtures.mutants.patches import patch_function
 from tests.fixtures.mutants.rewriting import rewrite
 
@@ -424,17 +424,17 @@ async def test_a_worker_goes_on_claiming_if_an_older_store_comes_back(site):
 async def test_no_step_gets_a_place_once_a_hand_back_has_begun(is_running):
     """The drain limit would cancel that step, and the next owner would repeat it."""
     worker = Places(1, list, list)
-    seat = Seat(worker, is_admitted=False)
+    places = RunPlaces(worker, is_admitted=False)
     await worker.take()
-    step = asyncio.create_task(seat.take("work"))
+    step = asyncio.create_task(places.take("work"))
     if is_running:
         await asyncio.sleep(0)
 
-    seat.close()
+    places.close()
     worker.put_back()
     await asyncio.sleep(0)
 
-    assert (worker.free, seat.count_free(), step.cancel()) == (1, 0, True)
+    assert (worker.free, places.count_free(), step.cancel()) == (1, 0, True)
 
 
 NEIGHBOUR = partial(test_a_neighbour_waits_for_about_one_step, options={"group": "other"})
@@ -446,16 +446,16 @@ MUTANTS = (
     (Places, "sort", "line.held or line.is_surplus", "False", partial(NEIGHBOUR, busy=(flood, 200, 1))),
     (Places, "sort", "line.held or line.is_surplus", "True", PRIORITY),
     (Places, "sort", "or line.is_surplus", "", partial(SHARE, arrival="together")),
-    (Seat, "take", "self.is_urgent", "False", test_a_wide_cleanup_goes_before_a_higher_priority),
+    (RunPlaces, "take", "self.is_urgent", "False", test_a_wide_cleanup_goes_before_a_higher_priority),
     (Backlogs, "_choose_surplus", "line.since <= begun_by", "True", test_a_young_line_is_not_handed_back),
     (places, "_rank", "-line.priority", "0", PRIORITY),
     (places, "_rank", "line.held", "0", test_equal_priorities_share_the_places),
-    (Seat, "put_back", "self.places.is_wanted", "False", partial(NEIGHBOUR, busy=(batch, 100, 1))),
+    (RunPlaces, "put_back", "self.pool.is_wanted", "False", partial(NEIGHBOUR, busy=(batch, 100, 1))),
     (Backlogs, "describe", "steps >= self._places", "False", partial(ONCE, groups="aaaa")),
     (Backlogs, "describe", "priority=priority", "priority=0", PRIORITY),
     (Backlogs, "_list_fan_outs", "run.needs_others", "False", test_a_fan_out_keeps_no_child_out_that_it_waits_for),
-    (Backlogs, "_choose_surplus", "run.seat.is_invited", "True", partial(SHARE, arrival="tenants")),
-    (Backlogs, "_choose_surplus", "run.seat.is_invited", "False", partial(ONCE, groups="abcd")),
+    (Backlogs, "_choose_surplus", "run.places.is_invited", "True", partial(SHARE, arrival="tenants")),
+    (Backlogs, "_choose_surplus", "run.places.is_invited", "False", partial(ONCE, groups="abcd")),
     (Backlogs, "_choose_surplus", "SURPLUS_STEPS_MIN", "0", partial(STAY, job=(flood, 4))),
     (Run, "_work", "steps.all_wait_for_places()", "True", partial(SHARE, arrival="together")),
     (Run, "can_leave", "self._waits.are_open", "False", partial(STAY, job=(hurried, 50))),

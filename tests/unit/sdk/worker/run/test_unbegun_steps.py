@@ -9,7 +9,7 @@ import pytest
 import loom
 from loom.kernel import calls as c
 from loom.kernel.reruns import routed_steps
-from loom.kernel.reruns.shelving import Shelver
+from loom.kernel.reruns.result_cache import CachePlanner
 from loom.worker.commands.cancels import Cancels
 from loom.worker.commands.debts import Debts
 from loom.worker.run import once
@@ -300,7 +300,7 @@ MUTANTS = {
         partial(test_only_the_payments_that_have_begun_are_refunded, crash_and_cancel),
     ),
     "a rerun doubts each key": (
-        (Shelver, "sort", ".difference(self.unbegun)", ""),
+        (CachePlanner, "sort", ".difference(self.unbegun)", ""),
         partial(test_only_the_payments_that_have_begun_are_refunded, rerun_and_cancel),
     ),
 }

@@ -176,7 +176,7 @@ def _read_answers(form: Form, seen: Seen) -> tuple[tuple[str, ...], tuple[str, .
 
 
 def _list_warnings(preview: c.RerunPreview) -> tuple[str, ...]:
-    dangers = ("careful", "undone", "perhaps", *["twice"] * bool(preview.twice))
+    dangers = ("careful", "undone", "perhaps", *(["twice"] if preview.twice else []))
     return tuple(sentence for heading, sentence in words.summarize(preview) if heading in dangers)
 
 

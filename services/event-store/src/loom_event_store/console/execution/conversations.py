@@ -47,7 +47,7 @@ async def read_conversation(visit: Visit, reading: Reading, choices: Choices) ->
     shown, pager = lines[first : first + LINES_MAX], _show_pager(first, len(lines), choices)
     view = _View(visit, choices, await _read_approvals(visit, shown), visit.kept.get("values", {}))
     visit.kept["values"] = view.values
-    notes = " ".join([*list_gaps(totals), *[NO_PROMPTS] * lacks_prompts(lines)])
+    notes = " ".join([*list_gaps(totals), *([NO_PROMPTS] if lacks_prompts(lines) else [])])
     return section(".card", id="conversation")[
         header[
             h2(".unseen")[CONVERSATION],

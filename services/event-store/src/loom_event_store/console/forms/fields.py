@@ -195,7 +195,7 @@ def _make_single(blank: Field, schema: dict[str, Any]) -> Field:
 
 def _make_choice(blank: Field, values: list[Any]) -> Field:
     try:
-        choices = (*map(RawJson.of, values), *[NULL] * blank.is_nullable)
+        choices = (*map(RawJson.of, values), *([NULL] if blank.is_nullable else []))
     except ValueError:  # a number is too large for a float
         return blank
     return replace(blank, kind="choice", choices=tuple(dict.fromkeys(choices)))

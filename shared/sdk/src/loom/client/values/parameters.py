@@ -110,7 +110,7 @@ class Binding:
         args, kwargs = _split({place: place for place in (*self._places.values(), *self._defaults)})
         by_place = {
             place: name
-            for name, given in whole.bind(*[None] * has_context, *args, **kwargs).arguments.items()
+            for name, given in whole.bind(*([None] if has_context else []), *args, **kwargs).arguments.items()
             for place in (given if whole.parameters[name].kind in _VARIADIC else (given,))
         }
         self.names: dict[Key, str] = {key: by_place[place] for key, place in self._places.items()}

@@ -8,7 +8,7 @@ from typing import Any, NamedTuple
 
 from loom.ids import ExecutionId, Token
 from loom.kernel.audit.log_reader import format_changed, format_missing
-from loom.kernel.audit.rows import AuditedHead, AuditRow, ParentEdge, Progress, SequenceSum
+from loom.kernel.audit.rows import AuditedHead, AuditProgress, AuditRow, ParentEdge, SequenceSum
 from loom.kernel.calls import SUSPECT
 from loom.kernel.model.fold import derive_fields
 from loom.kernel.model.heads import EDGE_STATUS, ENDED, Head, Status
@@ -35,19 +35,19 @@ class Facts:
 
     subject: AuditedHead
     head: Head
-    progress: Progress
+    progress: AuditProgress
     parents: list[ParentEdge]
     unread: list[tuple[str, str | None]]
     circle: tuple[ExecutionId, ...]
     lost_lane: str | None = None
 
 
-def list_log_faults(subject: AuditedHead, row: AuditRow, progress: Progress) -> list[Difference]:
+def list_log_faults(subject: AuditedHead, row: AuditRow, progress: AuditProgress) -> list[Difference]:
     """Return the reasons why the log can't be trusted. If there is one, nothing can be compared with the log."""
     return [Difference(SUSPECT, evidence) for evidence in _find_log_faults(subject, row, progress)]
 
 
-def _find_log_faults(subject: AuditedHead, row: AuditRow, progress: Progress) -> Iterator[str]:
+def _find_log_faults(subject: AuditedHead, row: AuditRow, progress: AuditProgress) -> Iterator[str]:
     head, end = subject.head, subject.log_end
     if head is None and subject.execution is not None:
         yield f"the head of {subject.execution.execution_id} can't be read"
@@ -78,7 +78,7 @@ def compare(facts: Facts) -> list[Difference]:
 # --- differences that a repair removes --------------------------------------------------------------------------------
 
 
-def list_corrections(head: Head, progress: Progress) -> dict[str, Any]:
+def list_corrections(head: Head, progress: AuditProgress) -> dict[str, Any]:
     """Return the fields of the head that differ from the log, with the values that the log gives them."""
     status = progress.fold.status
     fields = derive_fields(head, progress.fold)

@@ -13,7 +13,7 @@ from loom.kernel.audit.checks import Difference, Facts, compare, list_log_faults
 from loom.kernel.audit.deadlocks import find_circles
 from loom.kernel.audit.flow_control import find_lost_lanes
 from loom.kernel.audit.log_reader import NOTHING_READ, SHOWN_MAX, advance, choose_beginning, renew_seal
-from loom.kernel.audit.rows import AuditedHead, AuditRow, AuditView, Progress, Wanted
+from loom.kernel.audit.rows import AuditedHead, AuditProgress, AuditRow, AuditView, Wanted
 from loom.kernel.model.heads import ENDED, Head, Status
 from loom.kernel.model.parks import MessageWait
 
@@ -47,7 +47,7 @@ class Reading:
 
     subject: AuditedHead
     row: AuditRow
-    progress: Progress
+    progress: AuditProgress
 
     @classmethod
     def of(cls, subject: AuditedHead, *, full: bool = False) -> Reading:
@@ -125,7 +125,7 @@ def _group(pairs: Iterable[tuple[K, T]]) -> defaultdict[K, list[T]]:
 
 
 def _judge(
-    reading: Reading, progress: Progress, facts: Facts | None, now: Instant
+    reading: Reading, progress: AuditProgress, facts: Facts | None, now: Instant
 ) -> tuple[AuditRow, c.AuditVerdict, Facts | None]:
     """Return the row to remember, the verdict, and the facts if the log was sound enough to be compared."""
     subject, row = reading.subject, reading.row

@@ -8,7 +8,7 @@ from collections.abc import Iterator
 from dataclasses import replace
 
 from loom.ids import Sequence
-from loom.kernel.audit.rows import AuditRow, Progress, Seal
+from loom.kernel.audit.rows import AuditProgress, AuditRow, Seal
 from loom.kernel.calls import PORT_VERSION
 from loom.kernel.model.events import REPLAY_5_KINDS, TERMINAL_KINDS, Event, EventKind, kind_of
 from loom.kernel.model.fold import Execution, fold
@@ -23,7 +23,7 @@ FAULTS_MAX = 10
 SHOWN_MAX = 100  # dangling steps, and open waits
 STEP_NAME_MAX = 255
 
-NOTHING_READ = Progress(port_version=PORT_VERSION)
+NOTHING_READ = AuditProgress(port_version=PORT_VERSION)
 
 _OF_WORK = frozenset({EventKind.STEP_STARTED, EventKind.CHILD_STARTED, EventKind.EXECUTION_SUSPENDED})
 _ANSWERING = frozenset(kind for kind in EventKind if kind.answering)
@@ -32,7 +32,7 @@ _WORKFLOW = re.compile(r'\{"workflow":("(?:[^"\\]|\\.)*")')  # the input that fo
 _UNREADABLE = (ValueError, TypeError, KeyError, AttributeError, RecursionError)
 
 
-def choose_beginning(row: AuditRow, log_end: Sequence, *, full: bool) -> Progress:
+def choose_beginning(row: AuditRow, log_end: Sequence, *, full: bool) -> AuditProgress:
     """Return the stored progress if this server can continue it, else that of a log that wasn't read yet."""
     stored = row.progress
     if full or stored is None or stored.fold.last_seq > log_end or stored.port_version > PORT_VERSION:
@@ -40,7 +40,7 @@ def choose_beginning(row: AuditRow, log_end: Sequence, *, full: bool) -> Progres
     return NOTHING_READ if stored.unknown_kind is not None and kind_of(stored.unknown_kind) else stored
 
 
-def advance(before: Progress, seal: Seal, events: list[Event]) -> Progress:
+def advance(before: AuditProgress, seal: Seal, events: list[Event]) -> AuditProgress:
     """Return the progress after these further events. If they pass the seal, compare the log with it."""
     if not events:
         return before
@@ -64,7 +64,7 @@ def advance(before: Progress, seal: Seal, events: list[Event]) -> Progress:
         elif event.kernel and event.kind == EventKind.MESSAGE_CONSUMED:
             messages = messages.add(event.seq)
     unknown = (event.kind for event in events if event.kernel and kind_of(event.kind) is None)
-    return Progress(
+    return AuditProgress(
         port_version=PORT_VERSION,
         fold=folded,
         digest=digest,
@@ -108,13 +108,13 @@ def _read_needed_replay(event: Event) -> int:
     return ReplayFor.ANNOUNCEMENTS if event.kernel and event.kind in REPLAY_5_KINDS else 0
 
 
-def _list_dangling(before: Progress, events: list[Event]) -> tuple[str, ...]:
+def _list_dangling(before: AuditProgress, events: list[Event]) -> tuple[str, ...]:
     """Return the steps that haven't ended. Other engines may name theirs in ways that can't be stored or shown."""
     steps = list_running_steps(events, before.dangling_steps)
     return tuple(step for step in steps if len(step) <= STEP_NAME_MAX and step.isprintable())[:SHOWN_MAX]
 
 
-def _digest(before: Progress, seal: Seal, events: list[Event]) -> tuple[str, bool]:
+def _digest(before: AuditProgress, seal: Seal, events: list[Event]) -> tuple[str, bool]:
     """Return the digest after the events, and whether they end a part of the log that differs from the seal."""
     if not before.fold.last_seq < seal.seq <= events[-1].seq:
         return digest_log(events, before.digest), False
@@ -150,7 +150,7 @@ def _find_misplaced(before: Execution, events: list[Event]) -> Iterator[str]:
         last_seq, has_ended = event.seq, has_ended or event.kind in TERMINAL_KINDS
 
 
-def renew_seal(seal: Seal, progress: Progress) -> Seal:
+def renew_seal(seal: Seal, progress: AuditProgress) -> Seal:
     """Return the seal of the events read so far. Keep the old one until they have passed it unchanged."""
     if progress.fold.last_seq <= seal.seq or format_changed(seal) in progress.faults:
         return seal

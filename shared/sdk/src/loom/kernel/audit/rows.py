@@ -32,7 +32,7 @@ class SequenceSum(NamedTuple):
 
 
 @lenient_dataclass
-class Progress:
+class AuditProgress:
     """Everything that the audit needs of the events that it has read, so that it need not read them again."""
 
     port_version: int  # of the server that read them
@@ -73,7 +73,7 @@ class AuditRow:
     incarnation: Incarnation | None = None  # a head's row is used again by a later execution with its id
     is_live: bool = False  # the log hadn't ended, so the continuous audit comes back
     seal: Seal = Seal()
-    progress: Progress | None = None
+    progress: AuditProgress | None = None
     findings: tuple[c.AuditFinding, ...] = ()  # open
     accepted: tuple[str, ...] = ()  # the evidence of suspect findings
 

@@ -9,7 +9,6 @@ execution sends its `credential`. Other callers send the `incarnation` that they
 # ruff: noqa: F403 - a new call needs no line here
 from loom.kernel.calls.append import *
 from loom.kernel.calls.approvals import *
-from loom.kernel.calls.attention import *
 from loom.kernel.calls.audit import *
 from loom.kernel.calls.budgets import *
 from loom.kernel.calls.call import *
@@ -25,6 +24,7 @@ from loom.kernel.calls.flow_control import *
 from loom.kernel.calls.leases import *
 from loom.kernel.calls.lists import *
 from loom.kernel.calls.messages import *
+from loom.kernel.calls.needs import *
 from loom.kernel.calls.park import *
 from loom.kernel.calls.pins import *
 from loom.kernel.calls.polls import *

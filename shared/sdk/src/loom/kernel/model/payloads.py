@@ -128,7 +128,7 @@ class StepStarted(OfCall, News, total=False):
     key: str  # the idempotency key, if it is from before a rerun or of an undo
     undoes: str  # in an undo: the id of its step
     saga: str  # in an undo that runs while the workflow goes on: the id of the command that ends its block
-    kept: str  # the id of the item that a rerun takes from its shelf
+    kept: str  # the id of the item that a rerun takes from its cache
     undone_in: str  # with `kept`: the `saga` block whose undo has reversed the step in an earlier run
     child_key: str  # of a child that has a label
     input_digest: str  # of an agent's tool call or conversation; reruns compare it, but no replay

@@ -19,10 +19,10 @@ from loom.kernel.reruns.cuts import list_after_handled, list_later
 from loom.kernel.reruns.effects import Effects
 from loom.kernel.reruns.entries import KEYED, NAMES_SHOWN, Entry
 from loom.kernel.reruns.relatives import Relatives
-from loom.kernel.reruns.shelving import Shelving
+from loom.kernel.reruns.result_cache import CachePlan
 from loom.kernel.reruns.undos import list_undone
 from loom.kernel.store.digests import chain_id
-from loom.kernel.store.shelves import Item
+from loom.kernel.store.result_cache import Item
 
 UNREACHED = (
     "begins after the restart point, so it can't get a result: replace the result in a later rerun. "
@@ -57,7 +57,7 @@ def _is_left_alone(edge: Edge) -> bool:
 def sort_effects(
     log: Sequence[Entry],
     selection: Selection,
-    shelving: Shelving,
+    cache: CachePlan,
     children: Mapping[str, Any],
     anew: Collection[str],
     call: Rerun,
@@ -73,18 +73,18 @@ def sort_effects(
     closed = selection.number(K.EXECUTION_APPROVAL_CLOSED, "key")
     groups: dict[str, list[PastEffect]] = {name: [] for name in ("kept", "again", "behind", "asks", "twice")}
     for entry, effect in _list_effects(log, children):
-        if entry in shelving.items:
+        if entry in cache.items:
             continue
         if entry in copied and not _has_lost_decision(effect, closed):
             is_replaced = entry.command in replaced
             groups["kept"].append(replace(effect, status="completed", is_replaced=True) if is_replaced else effect)
             continue
-        if effect.is_undone or entry in shelving.undone:
+        if effect.is_undone or entry in cache.undone:
             groups["again"].append(replace(effect, is_undone=True))
             continue
-        effect = replace(effect, keeps_key=keeps_keys and (entry.command in shelving.keys or "undoes" in entry.form))
-        is_meant = entry in reopened or entry in shelving.independent or (effect.type == "child" and effect.id in anew)
-        asks = shelving.keys.get(effect.id, (None, None))[1] in shelving.settled
+        effect = replace(effect, keeps_key=keeps_keys and (entry.command in cache.keys or "undoes" in entry.form))
+        is_meant = entry in reopened or entry in cache.independent or (effect.type == "child" and effect.id in anew)
+        asks = cache.keys.get(effect.id, (None, None))[1] in cache.settled
         if asks and effect.name in call.repeat_names:
             effect = replace(effect, keeps_key=False)
         elif asks and effect.name not in call.keep_names:
@@ -93,9 +93,9 @@ def sort_effects(
         groups["again" if is_meant else "behind"].append(effect)
         if effect.type == "child" or (effect.type in (*KEYED, "emit") and effect.status == "completed"):
             groups["twice"].append(effect)
-    for entry, item in shelving.items.items():
-        _add_item(groups, item, call, is_meant=entry in copied or entry in shelving.independent or item.id in anew)
-    for item in shelving.carried:
+    for entry, item in cache.items.items():
+        _add_item(groups, item, call, is_meant=entry in copied or entry in cache.independent or item.id in anew)
+    for item in cache.carried:
         _add_item(groups, item, call, is_meant=True)
     return {name: tuple(effects) for name, effects in groups.items()}
 

@@ -41,7 +41,7 @@ from loom.kernel.reruns.previews import (
     why_handled,
 )
 from loom.kernel.reruns.relatives import Child, Relatives, list_forks, read_relatives, reopen_edge
-from loom.kernel.reruns.shelving import Shelver, Shelving
+from loom.kernel.reruns.result_cache import CachePlan, CachePlanner
 from loom.kernel.reruns.undos import check_undos_ended, list_undone, pair_undos
 from loom.kernel.rules.change_builder import ChangeBuilder
 from loom.kernel.rules.debts import record_debts
@@ -53,7 +53,7 @@ from loom.kernel.rules.sizes import check_payload_size
 from loom.kernel.rules.successors import BY_REQUEST
 from loom.kernel.store.change import Change, TxContext, UseValues, WriteEdge, WriteMeta
 from loom.kernel.store.digests import chain_id, digest_of, ended_link_id
-from loom.kernel.store.shelves import write_items
+from loom.kernel.store.result_cache import write_items
 from loom.kernel.store.view import View
 
 CHILDREN_READ = 500  # failed ones, whose logs a preview checks for steps after their failure
@@ -71,7 +71,7 @@ class _Plan:
     relatives: Relatives
     children: dict[str, Child]
     lost: set[str]
-    shelving: Shelving
+    cache: CachePlan
     debts: Handover
     messages: tuple[InboxMessage, ...] = ()
 
@@ -218,8 +218,8 @@ def _plan_undos(call: c.Rerun, old: Head, log: list[Entry], relatives: Relatives
     unbegun = routed_steps.list_unbegun(log, relatives.routed)
     chosen = undo_runs.choose_steps(call, book, log, now) - unbegun
     debts = Handover(book=book, selection=selection, chosen=chosen, unbegun=unbegun)
-    cut, shelving = Cut(selection.copied[-1].seq + 1), Shelving({}, [], {}, set(), set())
-    return _Plan(call, old, log, cut, selection, relatives, relatives.children, set(), shelving, debts)
+    cut, cache = Cut(selection.copied[-1].seq + 1), CachePlan({}, [], {}, set(), set())
+    return _Plan(call, old, log, cut, selection, relatives, relatives.children, set(), cache, debts)
 
 
 def _make_plan(call: c.Rerun, old: Head, log: list[Entry], relatives: Relatives, is_owner: bool) -> _Plan:
@@ -246,7 +246,7 @@ def _make_plan(call: c.Rerun, old: Head, log: list[Entry], relatives: Relatives,
     undos = pair_undos(log, cut.seq)
     handled = {entry.command for entry in log if entry.is_handled}  # these stay undone
     queued = routed_steps.list_unbegun(log, relatives.routed) - {entry.command for entry in selection.copied}
-    shelving = Shelver(
+    cache = CachePlanner(
         call=replace(call, guarded=True) if cut.is_for_undo else call,  # the operator hasn't named what lies between
         old=old,
         log=log,
@@ -264,16 +264,16 @@ def _make_plan(call: c.Rerun, old: Head, log: list[Entry], relatives: Relatives,
         is_owner=is_owner,
         routed=routed_steps.list_results(log, relatives.routed),
     ).sort()
-    offered = {key for _, key in shelving.keys.values()} | {item.key for item in shelving.all}
+    offered = {key for _, key in cache.keys.values()} | {item.key for item in cache.all}
     debts = Handover(book=book, selection=selection, offered=offered, undone=named, is_owner=is_owner, unbegun=queued)
-    plan = _Plan(call, old, log, cut, selection, relatives, children, lost, shelving, debts)
+    plan = _Plan(call, old, log, cut, selection, relatives, children, lost, cache, debts)
     _check_selection(plan, set(results))
     return plan
 
 
 def _check_gate(plan: _Plan, tx: TxContext) -> None:
-    """Older workers would ignore a shelf, and repeat what it has."""
-    if REPLAY_7 not in tx.features and (items := plan.shelving.all):
+    """Older workers would ignore a result cache, and repeat what it has."""
+    if REPLAY_7 not in tx.features and (items := plan.cache.all):
         raise FleetBehind(
             f"keeping {items[0].name} in a rerun needs the feature gate {REPLAY_7}: finish the upgrade, then turn the "
             "gate on. Until then, pass --with-children or --code to keep more, or --from to repeat all after a step"
@@ -295,7 +295,7 @@ def _check_selection(plan: _Plan, replaced: set[str]) -> None:
         raise Invalid(f"`keep` has the outcome of the child {min(stray)}, but not its start")
     if stray := plan.lost & (plan.children.keys() - consumed):
         raise UnchangedMismatch(f"the child {min(stray)} won't complete, so it can't be kept: preview the rerun again")
-    undone = {entry.command for entry in plan.shelving.undone if entry.command}
+    undone = {entry.command for entry in plan.cache.undone if entry.command}
     if stray := (undone - replaced) & plan.selection.number(K.STEP_COMPLETED, "command").keys():
         raise Invalid(f"the step {min(stray)} was undone, so it can't be kept: upgrade Loom, or rerun without --code")
     missing = replaced - plan.selection.number(K.STEP_COMPLETED, "command").keys()
@@ -306,9 +306,7 @@ def _check_selection(plan: _Plan, replaced: set[str]) -> None:
 def _make_preview(plan: _Plan, aftermath: Aftermath, forks: tuple[ExecutionId, ...]) -> c.RerunPreview:
     statuses = {key: child.status for key, child in plan.relatives.children.items()}
     anew = plan.lost | {plan.cut.start_at or ""}
-    groups = sort_effects(
-        plan.log, plan.selection, plan.shelving, statuses, anew, plan.call, keeps_keys=plan.keeps_keys
-    )
+    groups = sort_effects(plan.log, plan.selection, plan.cache, statuses, anew, plan.call, keeps_keys=plan.keeps_keys)
     consumed = plan.selection.number(K.CHILD_OUTCOME, "key")
     waited = [child for key, child in plan.children.items() if key not in consumed]
     waited += (plan.relatives.children[each.id] for each in groups["again"] if each.id in statuses and each.is_rerun)
@@ -336,7 +334,7 @@ def _make_preview(plan: _Plan, aftermath: Aftermath, forks: tuple[ExecutionId, .
         children=children,
         parts=tuple(parts),
         failed_items=own + interrupted + sum(parts.values()) if guards(plan.call) else 0,
-        notes=(*_list_notes(plan), *[UNCHECKED] * aftermath.is_partial),
+        notes=(*_list_notes(plan), *([UNCHECKED] if aftermath.is_partial else [])),
         unread=inbox.list_unread(inbox.list_messages(plan.log, plan.selection, plan.messages)),
         forks=forks,
         handled=f"its fork {forks[0]} has taken over" if forks else why_handled(plan.old, plan.relatives),
@@ -370,7 +368,7 @@ def _list_notes(plan: _Plan) -> Iterator[str]:
         yield f"the failure of {failed.name} is kept: {advice}"
     yield from failed_items.explain_lost_parts(plan.relatives.children.values())
     yield from inbox.explain_late_withdrawals(plan.selection, plan.messages)
-    if plan.shelving.unsure and plan.shelving.undone:
+    if plan.cache.unsure and plan.cache.undone:
         yield "if a step without a result gets other arguments, the new run asks you before that step gets a new key"
     if plan.is_heir:
         yield "the fork takes over the old run's idempotency keys, and what that run owes"
@@ -447,9 +445,9 @@ def _copy_log(following: ChangeBuilder, plan: _Plan, result: c.RerunResult) -> N
     copied = copies.rewrite(plan.old, new, plan.selection.copied, news, is_heir=plan.is_heir, is_undo=plan.call.undo)
     following.copy(list(restate(copied)))
     record_debts(following, plan.debts.list_for_new())
-    for page in write_items(plan.shelving.all):
+    for page in write_items(plan.cache.all):
         following.add(K.EXECUTION_KEPT, page)
-    keys = plan.shelving.keys
+    keys = plan.cache.keys
     payload = p.ExecutionRerun(
         of=result.of,
         last_seq=result.last_seq,
@@ -475,10 +473,10 @@ def _copy_log(following: ChangeBuilder, plan: _Plan, result: c.RerunResult) -> N
         payload["begun"] = begun
     if plan.old.keeps_debts and plan.old.status in undo_runs.SUCCEEDED:
         payload["succeeded"] = True
-    if plan.old.keeps_debts and (undone := sorted(entry.command for entry in plan.shelving.undone if entry.command)):
+    if plan.old.keeps_debts and (undone := sorted(entry.command for entry in plan.cache.undone if entry.command)):
         payload["undone"] = undone
-    if plan.shelving.unsure or plan.shelving.settled:
-        payload |= {"unsure": sorted(plan.shelving.unsure), "settled": sorted(plan.shelving.settled)}
+    if plan.cache.unsure or plan.cache.settled:
+        payload |= {"unsure": sorted(plan.cache.unsure), "settled": sorted(plan.cache.settled)}
     following.with_idempotency_key(plan.call.batch_id, digest_of(plan.call)).add(K.EXECUTION_RERUN, encode(payload))
     inbox.carry_approvals(following, plan.selection, withdrawn)
     if plan.call.undo:
@@ -521,7 +519,7 @@ def _hand_over(ended: ChangeBuilder, following: ChangeBuilder, plan: _Plan) -> t
         following.write_edge(reopen_edge(edge, new))
     for edge in plan.relatives.served:
         ended.write_edge(replace(edge, child=ended.head.ref))
-    kept = plan.children.keys() | {item.id for item in plan.shelving.items.values() if item.child}
+    kept = plan.children.keys() | {item.id for item in plan.cache.items.values() if item.child}
     running = {key for key, child in plan.relatives.children.items() if key in kept and not child.edge.ended}
     edges = [
         replace(

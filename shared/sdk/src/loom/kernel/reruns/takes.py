@@ -1,4 +1,4 @@
-"""The decision to take a child from the shelf. A failed or cancelled one is rerun in the same transaction (I67)."""
+"""The decision to take a child from the cache. A failed or cancelled one is rerun in the same transaction (I67)."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ from loom.kernel.rules.change_builder import ChangeBuilder
 from loom.kernel.store.change import Change, TxContext, Write, WriteHead
 from loom.kernel.store.digests import chain_id, child_id, digest_of
 from loom.kernel.store.flow_control import place_child
-from loom.kernel.store.shelves import Item, KeptChild, read_item
+from loom.kernel.store.result_cache import Item, KeptChild, read_item
 from loom.kernel.store.view import View
 
 
@@ -32,9 +32,9 @@ def start_or_take_child(view: View, call: c.StartChild, tx: TxContext) -> Change
 
 
 def _take_child(view: View, call: c.StartChild, old: c.OldChild, tx: TxContext) -> Change:
-    """Write an event and the edge to the child's newest run, or with its outcome on the shelf.
+    """Write an event and the edge to the child's newest run, or with its outcome in the cache.
 
-    Raises Invalid if the shelf has no such child, AlreadyExists if the key has another one, IllegalTransition if the
+    Raises Invalid if the cache has no such child, AlreadyExists if the key has another one, IllegalTransition if the
     child's log is needed but deleted, and the errors of its rerun.
     """
     if repeat := children.find_repeated_child(view, call):
@@ -62,7 +62,7 @@ def _take_child(view: View, call: c.StartChild, old: c.OldChild, tx: TxContext) 
 
 
 def _find_item(view: View, parent: Head, call: c.OldChild) -> tuple[Item, KeptChild]:
-    """Only the store writes a shelf. So a worker can't rerun an execution that no operator has meant."""
+    """Only the store writes a result cache. So a worker can't rerun an execution that no operator has meant."""
     event = view.event(parent.row_id, call.seq)
     text = split_members(event.payload).get(call.item) if event and event.kind == K.EXECUTION_KEPT else None
     item = text and read_item(call.item, text)

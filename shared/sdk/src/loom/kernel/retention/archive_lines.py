@@ -23,13 +23,13 @@ class LargeValue:
 
 
 @lenient_dataclass
-class Seal:
+class Trailer:
     """The last line of an execution, with the hash chain over its events. Without it, lines are missing."""
 
     log_digest: str
 
 
-Row = Head | Event | Edge | InboxMessage | Meta | NewTranscript | LargeValue | Seal
+Row = Head | Event | Edge | InboxMessage | Meta | NewTranscript | LargeValue | Trailer
 
 KINDS: dict[type[Row], str] = {
     Head: "head",
@@ -39,7 +39,7 @@ KINDS: dict[type[Row], str] = {
     Meta: "meta",
     NewTranscript: "transcript",
     LargeValue: "value",
-    Seal: "seal",
+    Trailer: "seal",
 }
 """The only member of each line, in the order of the lines."""
 

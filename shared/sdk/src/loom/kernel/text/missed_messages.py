@@ -23,7 +23,7 @@ def format_unanswered(count: int, names: str | None) -> str:
 def list_names(messages: Iterable[tuple[str, str | None]], *, has_more: bool = False) -> str:
     """Name the first messages by their names and keys, each once."""
     texts = [_name(name, key) for name, key in dict.fromkeys(messages)]
-    return ", ".join(texts[:NAMES_SHOWN] + ["…"] * (has_more or len(texts) > NAMES_SHOWN))
+    return ", ".join([*texts[:NAMES_SHOWN], "…"] if has_more or len(texts) > NAMES_SHOWN else texts)
 
 
 def _name(name: str, key: str | None) -> str:

@@ -34,7 +34,7 @@ def list_causes(tally: Tally) -> list[tuple[str, int]]:
     """Return each cause with its number of items. The numbers add up to all failed items."""
     named = [(f"{cause.step}: {cause.error}", cause.count) for cause in tally.causes]
     others = tally.failed - sum(count for _, count in named)
-    return named + [("other causes", others)] * (others > 0)
+    return [*named, ("other causes", others)] if others > 0 else named
 
 
 def _format_total(tally: Tally) -> str:

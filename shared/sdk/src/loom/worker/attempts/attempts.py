@@ -34,8 +34,8 @@ from loom.worker.mistakes.findings import warn
 from loom.worker.retry import Retry, drop_retries, is_declared_final, unwrap_group
 from loom.worker.step_calls.awaited_threads import list_awaited_threads
 from loom.worker.step_calls.functions import Submit, call_function, describe_exit
-from loom.worker.step_calls.places import Seat
-from loom.worker.step_calls.pulse import Pulse
+from loom.worker.step_calls.heartbeats import HeartbeatTimer
+from loom.worker.step_calls.places import RunPlaces
 from loom.worker.step_calls.reporter import Reporter
 from loom.worker.step_calls.stragglers import guard_shutdown
 from loom.worker.step_calls.variables import make_step_variables
@@ -72,7 +72,7 @@ class RunningAttempt:
     view: ThisStep
     retry: Retry
     variables: Context
-    seat: Seat  # of the claim under which it has begun
+    places: RunPlaces  # of the claim under which it has begun
     task: asyncio.Future[object] = field(init=False)  # for a straggler, a future with the end that the worker gave it
     is_deferred: bool = False  # withdrawn before its beginning, until the cleanup of a cancel is over
     may_begin: asyncio.Future[None] | None = None  # if it must be announced: done when the log has its beginning
@@ -86,7 +86,7 @@ class RunningAttempt:
     call: Future[Any] | None = None  # the call in its thread, if the function is sync
     threads: list[Future[Any]] = field(default_factory=list)  # the calls that it awaited when it was cancelled
     has_timed_out: bool = False  # a `ctx.timeout` has given it up
-    pulse: Pulse | None = None  # if the step has a heartbeat
+    heartbeat: HeartbeatTimer | None = None  # if the step has a heartbeat
     is_silent: bool = False  # it was interrupted because it has missed its heartbeat
     asked_pause_ms: int | None = None  # with RetryAfter
     reservation: Reservation | None = None  # if the execution has budgets
@@ -182,7 +182,7 @@ class RunningAttempt:
 
 
 class Attempts:
-    """Runs attempts on the worker's loop or in its threads. Each starts as soon as `seat` has a place for it.
+    """Runs attempts on the worker's loop or in its threads. Each starts as soon as it gets one of `places`.
 
     One at a step with a rate also needs a permit, and otherwise ends with Delayed or Unanswered. One that
     doesn't fit into a budget ends with NoRoom.
@@ -199,7 +199,7 @@ class Attempts:
         credential: Credential,
         threads: Executor,
         wake: asyncio.Event,
-        seat: Seat,
+        places: RunPlaces,
         side: SideStore,
         retry: Retry,
         permits: Permits,
@@ -215,7 +215,7 @@ class Attempts:
         self.credential = credential
         self._threads = threads
         self._wake = wake
-        self._seat = seat
+        self._places = places
         self._side = side
         self._retry = retry
         self._permits = permits
@@ -247,7 +247,7 @@ class Attempts:
         """Start the next attempt at a step. Its STEP_STARTED must be in the log."""
         assert isinstance(command.request, RunStep)
         own, request = self.credential, command.request
-        pulse = None if request.step.heartbeat_ms is None else Pulse()
+        heartbeat = None if request.step.heartbeat_ms is None else HeartbeatTimer()
         reservation = self._reservations.open() if self._reservations.budgets else None
         view = (WithWatchedKey if request.step._without_key else ThisStep)(
             name=request.step.name,
@@ -255,9 +255,9 @@ class Attempts:
             attempt=command.attempts + 1,
             idempotency_key=command.make_key(own.execution_id, own.incarnation),
             fence=own.token,
-            checkpoint=Checkpoint(f"checkpoints/{command.started_seq}", self._side, pulse),
+            checkpoint=Checkpoint(f"checkpoints/{command.started_seq}", self._side, heartbeat),
             _reporter=Reporter(command.id, self._side.report),
-            _pulse=pulse,
+            _heartbeat=heartbeat,
             _may_repeat=not request.step.once,
             _spending=None if reservation is None else reservation.spending,
         )
@@ -265,7 +265,7 @@ class Attempts:
         if turn is not None:
             variables.run(TURN.set, turn)
         running = RunningAttempt(
-            command, request, view, retry, variables, self._seat, pulse=pulse, reservation=reservation
+            command, request, view, retry, variables, self._places, heartbeat=heartbeat, reservation=reservation
         )
         running.task = asyncio.create_task(self._run(running, must_announce), name=command.id, context=variables)
         self._running[command.id] = running
@@ -347,7 +347,9 @@ class Attempts:
         if running.reservation is not None and step.reserve is not None:
             permit = await self._reserve(running)
         else:
-            permit = await (self._permits.take(running.command, step.rate) if step.rate else self._seat.take(step.name))
+            permit = await (
+                self._permits.take(running.command, step.rate) if step.rate else self._places.take(step.name)
+            )
         if announces and step.timeout_ms != 0:
             await self._await_beginning(running)
         running.has_begun = running.has_place = True
@@ -364,9 +366,9 @@ class Attempts:
                 args, kwargs = running.request.copy_arguments()
                 if step.timeout_ms is not None:
                     _set_timer(running, step.timeout_ms / 1000, self._expect_end, "timeout")
-                if running.pulse is None:
+                if running.heartbeat is None:
                     return await run_attempt(step, args, kwargs, running.view, submit)
-                async with self._watch_pulse(running, running.pulse):
+                async with self._watch_heartbeat(running, running.heartbeat):
                     return await run_attempt(step, args, kwargs, running.view, submit)
         except asyncio.CancelledError as error:
             if running.cancels:
@@ -389,7 +391,7 @@ class Attempts:
         try:
             await running.may_begin
         except BaseException:
-            self._seat.put_back(running.request.step.name)
+            self._places.put_back(running.request.step.name)
             raise
 
     async def _reserve(self, running: RunningAttempt) -> RequestPermit | None:
@@ -400,16 +402,16 @@ class Attempts:
         step = running.request.step
         assert running.reservation is not None
         assert step.reserve is not None
-        await self._seat.take(step.name)
+        await self._places.take(step.name)
         try:
             amounts = count_reservation(step.reserve, running.view, step.plain, *running.request.copy_arguments())
             await self._reservations.take(running.reservation, running.command, amounts)
         except BaseException:
-            self._seat.put_back(step.name)
+            self._places.put_back(step.name)
             raise
         if not step.rate:
             return None
-        self._seat.put_back(step.name)
+        self._places.put_back(step.name)
         return await self._permits.take(running.command, step.rate)
 
     def _supersede(self, command: Command) -> None:
@@ -419,21 +421,21 @@ class Attempts:
                 earlier.view.checkpoint.close()
 
     @asynccontextmanager
-    async def _watch_pulse(self, running: RunningAttempt, pulse: Pulse) -> AsyncIterator[None]:
+    async def _watch_heartbeat(self, running: RunningAttempt, heartbeat: HeartbeatTimer) -> AsyncIterator[None]:
         """Interrupt the block and raise TimeoutError if the attempt misses its heartbeat. It counts from now."""
         loop, limit_ms = asyncio.get_running_loop(), running.request.step.heartbeat_ms or 0
         timer: asyncio.TimerHandle
 
         def check() -> None:
             nonlocal timer
-            if (left_ms := limit_ms - pulse.count_silent_ms()) > 0:
+            if (left_ms := limit_ms - heartbeat.count_silent_ms()) > 0:
                 timer = loop.call_later(left_ms / 1000, check)
             elif not running.cancels:
                 running.is_silent = True
                 deadline.reschedule(loop.time())
                 self._expect_end(running, "timeout")
 
-        pulse.beat()
+        heartbeat.beat()
         timer = loop.call_later(limit_ms / 1000, check)
         try:
             async with asyncio.timeout(None) as deadline:
@@ -515,7 +517,7 @@ class Attempts:
             running.view.ending,
         )
         if running.is_silent:
-            self._seat.places.add_hung(running)
+            self._places.pool.add_hung(running)
         running.threads.append(running.call)
         self._follow_threads(running)
 
@@ -538,14 +540,14 @@ class Attempts:
         self._leaving.discard(running)
         self._put_back(running)
         if running.is_silent:
-            self._seat.places.remove_hung(running)
+            self._places.pool.remove_hung(running)
         if was_awaited or running.is_silent or running in self.outlived:
             self._wake.set()
 
     def _put_back(self, running: RunningAttempt) -> None:
         if running.has_place:
             running.has_place = False
-            running.seat.put_back(running.request.step.name)
+            running.places.put_back(running.request.step.name)
 
     def _on_future_done(self, running: RunningAttempt) -> None:
         if running.command.future.cancelled() and not running.has_left:

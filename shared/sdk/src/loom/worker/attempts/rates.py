@@ -13,7 +13,7 @@ from loom.kernel import calls as c
 from loom.kernel.model.gates import REPLAY_6, REPLAY_7
 from loom.worker.commands.commands import Command, RunStep
 from loom.worker.rates import Rate, count_extra_us, digest_key, interval_us_of
-from loom.worker.step_calls.places import Seat
+from loom.worker.step_calls.places import RunPlaces
 
 SEATED_S = 0.1  # a step whose permit is further away leaves its place to others meanwhile
 LATE_S = 0.25  # a step that can't begin this soon after the time of its permit asks for another one
@@ -45,10 +45,10 @@ class Unanswered(Exception):
 class Permits:
     """Gets the permits of one run. `now` is the run's clock, on which the log has the times of turns."""
 
-    def __init__(self, credential: Credential, ask: Ask, seat: Seat, now: Callable[[], Instant]) -> None:
+    def __init__(self, credential: Credential, ask: Ask, places: RunPlaces, now: Callable[[], Instant]) -> None:
         self._own = credential
         self._ask = ask
-        self._seat = seat
+        self._places = places
         self._now = now
         self._asking = asyncio.Lock()  # or a fan-out would take all places, only to wait at its head in the store
 
@@ -63,14 +63,14 @@ class Permits:
         is_seated = False
         try:
             async with self._asking:
-                await self._seat.take(step)
+                await self._places.take(step)
                 is_seated = True
                 begin_at = await self._request(replace(call, overdue_ms=self._count_overdue_ms(command, rate)))
             if begin_at - _time() > SEATED_S:
                 is_seated = False
                 self._leave_place(step)
                 await asyncio.sleep(begin_at - SEATED_S - _time())
-                await self._seat.take(step)
+                await self._places.take(step)
                 is_seated = True
             await self._sleep_until(begin_at, call)
         except BaseException:
@@ -129,8 +129,8 @@ class Permits:
             begin_at = await self._request(replace(call, overdue_ms=0))
 
     def _leave_place(self, step: str) -> None:
-        self._seat.keep(False)
-        self._seat.put_back(step)
+        self._places.keep(False)
+        self._places.put_back(step)
 
 
 def _explain(error: LoomError, call: c.RequestPermit) -> Exception:

@@ -41,7 +41,7 @@ from loom.kernel.model.parks import (
 from loom.kernel.model.raw_json import RawJson
 from loom.kernel.model.replay_rules import ReplayRules
 from loom.kernel.store import rates
-from loom.kernel.store.shelves import Item
+from loom.kernel.store.result_cache import Item
 from loom.misuse import as_misuse
 from loom.worker.commands.bugs import locate_bug
 from loom.worker.commands.conversations import OPEN_CALLS

@@ -7,7 +7,7 @@ from typing import Protocol
 
 from loom.kernel.model.blocks import BlockCode, read_code
 from loom.kernel.model.parks import Operator
-from loom.worker.event_loop.mapping import Progress
+from loom.worker.event_loop.mapping import MapProgress
 
 _EVENTS = {"step": 2, "send": 2, "emit": 2, "announce": 2, "child": 3, "attach": 3, "await": 0, "gather": 0, "sleep": 0}
 _EVENTS["routed"] = 4  # a step with a queue
@@ -46,17 +46,17 @@ class Room:
     """Estimates that each item needs as many events as those that have begun."""
 
     def __init__(self) -> None:
-        self._uses: dict[Progress, _Use] = {}
-        self._changed: dict[Progress, _Use] = {}
+        self._uses: dict[MapProgress, _Use] = {}
+        self._changed: dict[MapProgress, _Use] = {}
 
-    def count(self, progress: Progress, type_name: str, command: Logged) -> None:
+    def count(self, progress: MapProgress, type_name: str, command: Logged) -> None:
         """Count a command that an item of this map has made."""
         if events := _EVENTS.get(type_name, 1):
             use = self._changed[progress] = self._uses.setdefault(progress, _Use(command))
             use.events += events
             use.parks += type_name in _PARKING
 
-    def forget(self, progress: Progress) -> None:
+    def forget(self, progress: MapProgress) -> None:
         """Drop a map that has ended."""
         self._uses.pop(progress, None)
         self._changed.pop(progress, None)
@@ -73,7 +73,7 @@ class Room:
         return next(filter(None, errors), None)
 
 
-def _judge(progress: Progress, use: _Use, left: int) -> MapTooLarge | None:
+def _judge(progress: MapProgress, use: _Use, left: int) -> MapTooLarge | None:
     """A resume overrules the estimate, unless nothing has begun and even the fewest events are too many."""
     is_new, share = _is_new(progress, use), (progress.total - progress.begun) / progress.begun
     least = round(use.events * (share + is_new))
@@ -90,9 +90,9 @@ def _judge(progress: Progress, use: _Use, left: int) -> MapTooLarge | None:
     )
 
 
-def _is_new(progress: Progress, use: _Use) -> bool:
+def _is_new(progress: MapProgress, use: _Use) -> bool:
     return not progress.done and not use.first.is_logged
 
 
-def _name(progress: Progress) -> str:
+def _name(progress: MapProgress) -> str:
     return f"the map of {progress.name} over {progress.total:,} items"

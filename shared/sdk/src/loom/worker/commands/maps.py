@@ -22,7 +22,7 @@ from loom.worker.commands.map_room import Logged, Room
 from loom.worker.commands.patches import Patches
 from loom.worker.event_loop import mapping
 from loom.worker.event_loop.groups import OnError
-from loom.worker.event_loop.mapping import Progress
+from loom.worker.event_loop.mapping import MapProgress
 
 if TYPE_CHECKING:
     from loom.worker.commands.tallies import Items
@@ -50,7 +50,7 @@ class Maps:
         self.is_used = False  # the function has begun a map, or the log has the progress of one
         self.room = Room()
         self._patches = patches
-        self._running: dict[str, Progress] = {}  # by the branch that awaits it, oldest first
+        self._running: dict[str, MapProgress] = {}  # by the branch that awaits it, oldest first
         self._counts: defaultdict[tuple[str, str], int] = defaultdict(int)
         self._limits: defaultdict[str, dict[int, int]] = defaultdict(dict)  # by map, and by its finished items
         self._new_limits: list[tuple[str, int, int]] = []
@@ -85,12 +85,12 @@ class Maps:
             return await mapping.call_each(begin, items, raises, progress, self.choose_limit, self.items.count_end)
 
     @contextmanager
-    def _track(self, branch: str, name: str, total: int, limit: int) -> Iterator[Progress]:
+    def _track(self, branch: str, name: str, total: int, limit: int) -> Iterator[MapProgress]:
         """Count a map as running during this block."""
         self.is_used, name = True, name[:NAME_CHARS_MAX]
         self._counts[branch, name] += 1
         id = f"{branch}/{name}/{self._counts[branch, name] - 1}"
-        progress = self._running[branch] = Progress(id, name, total, wanted=limit, limit=limit)
+        progress = self._running[branch] = MapProgress(id, name, total, wanted=limit, limit=limit)
         try:
             yield progress
         finally:
@@ -106,7 +106,7 @@ class Maps:
         """Return whether this branch belongs to a running map."""
         return any(self._iterate_around(branch))
 
-    def _iterate_around(self, branch: str) -> Iterator[Progress]:
+    def _iterate_around(self, branch: str) -> Iterator[MapProgress]:
         """Yield the maps of this branch and of those above it, the innermost first."""
         while branch and self._running:
             if branch in self._running:
@@ -146,7 +146,7 @@ class Maps:
                 for id, done, limit in news["limits"]:
                     self._limits[id][done] = limit
 
-    def choose_limit(self, progress: Progress) -> None:
+    def choose_limit(self, progress: MapProgress) -> None:
         """Set the limit that applies after the items that have finished."""
         known = self._limits.get(progress.id, {})
         if progress.done in known:
@@ -175,7 +175,7 @@ class Maps:
         progress.widen()
         return True
 
-    # Progress.
+    # MapProgress.
 
     def observe(self, payload: p.News | None) -> None:
         """Count an event, with its payload if a worker has written it for a step."""

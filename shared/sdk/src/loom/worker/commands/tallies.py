@@ -10,7 +10,7 @@ from loom.client.values.failures import as_plain
 from loom.errors import ChildFailed, StepFailed
 from loom.kernel.model.command_ids import iterate_branches
 from loom.kernel.model.tallies import Tally, add_tallies, rank_causes, read_tally
-from loom.worker.event_loop.mapping import Progress
+from loom.worker.event_loop.mapping import MapProgress
 from loom.worker.event_loop.tasks import WorkflowTask
 
 
@@ -40,7 +40,7 @@ class Items:
             self.of_children.append(tally)
             self._containers.update(iterate_branches(branch))
 
-    def count_end(self, progress: Progress, item: asyncio.Future[Any], error: BaseException | None) -> None:
+    def count_end(self, progress: MapProgress, item: asyncio.Future[Any], error: BaseException | None) -> None:
         """Count an item of any map that has a result, or whose error the map has collected."""
         branch = item.id_branch if isinstance(item, WorkflowTask) else None
         if branch or error is not None:

@@ -14,7 +14,7 @@ from loom.kernel.model.debts import add_changes
 from loom.kernel.model.events import EventKind as K
 from loom.kernel.model.events import NewEvent
 from loom.kernel.model.raw_json import RawJson, encode
-from loom.kernel.store import map_progress, shelves
+from loom.kernel.store import map_progress, result_cache
 from loom.kernel.text.events import make_line
 from loom.worker.attempts.budgets import NoRoom
 from loom.worker.commands.bugs import is_bug
@@ -87,7 +87,7 @@ def children_found(command: Command, found: object, at: Instant, unreached: list
     return _completed(payload | {"unreached": unreached} if unreached else payload)
 
 
-def step_kept(command: Command, item: shelves.Item, at: Instant) -> NewEvent:
+def step_kept(command: Command, item: result_cache.Item, at: Instant) -> NewEvent:
     """Build the event that gives a command the result which it had in the old run."""
     payload = p.StepCompleted(command=command.id, type=command.request.TYPE, kept=item.id)
     if item.result is not None:

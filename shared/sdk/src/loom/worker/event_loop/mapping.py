@@ -14,7 +14,7 @@ from loom.worker.event_loop.waiting import outcome_of
 
 
 @dataclass(slots=True, eq=False)
-class Progress:
+class MapProgress:
     """The progress of one map. `limit` is the one that applies now, and `wanted` the one in the code."""
 
     id: str
@@ -63,9 +63,9 @@ async def call_each(
     begin: Callable[[Any], Any],
     items: list[Any],
     raises: Callable[[Any], bool],
-    progress: Progress,
-    choose_limit: Callable[[Progress], None],
-    count_end: Callable[[Progress, asyncio.Future[Any], BaseException | None], None],
+    progress: MapProgress,
+    choose_limit: Callable[[MapProgress], None],
+    count_end: Callable[[MapProgress, asyncio.Future[Any], BaseException | None], None],
 ) -> list[Any]:
     """Call `begin` for each item in order, and return what its awaitables yield.
 

@@ -7,7 +7,7 @@ import logging
 from collections.abc import Callable
 
 from loom.kernel import calls as c
-from loom.worker.isolation.witness import Witness
+from loom.worker.isolation.monitor import TrialMonitor
 from loom.worker.leases.renewals import LeaseRenewer
 from loom.worker.run.runtime import WorkerRuntime
 
@@ -27,7 +27,7 @@ class Quarantine:
         self._renewals = LeaseRenewer(runtime.store, runtime.rng, runtime.ttl_ms)
         self._room = asyncio.Semaphore(TRIALS_MAX)
         self._stopping = asyncio.Event()
-        self._witnesses: set[Witness] = set()
+        self._monitors: set[TrialMonitor] = set()
 
     async def start(self) -> None:
         """Start to renew the leases of trials."""
@@ -36,8 +36,8 @@ class Quarantine:
     def stop(self) -> None:
         """Release the executions that are running now, after their current steps."""
         self._stopping.set()
-        for witness in self._witnesses:
-            witness.stop()
+        for monitor in self._monitors:
+            monitor.stop()
 
     async def run(self, poll: Callable[[], c.ClaimRunnable]) -> None:
         """Poll for quarantined executions: at once after one was found, otherwise every few seconds."""
@@ -64,8 +64,8 @@ class Quarantine:
         Waits first if TRIALS_MAX processes are running.
         """
         try:
-            witness = Witness(claimed, ttl_ms=self._runtime.ttl_ms, drain_ms=self._runtime.drain_ms)
-            release = await self._run_trial(witness)
+            monitor = TrialMonitor(claimed, ttl_ms=self._runtime.ttl_ms, drain_ms=self._runtime.drain_ms)
+            release = await self._run_trial(monitor)
             if release is not None:
                 await self._runtime.store.ask(release)
         except Exception as error:  # must not end the worker
@@ -75,14 +75,14 @@ class Quarantine:
                 error,
             )
 
-    async def _run_trial(self, witness: Witness) -> c.Release | None:
+    async def _run_trial(self, monitor: TrialMonitor) -> c.Release | None:
         if self._stopping.is_set():
-            witness.stop()
-        self._witnesses.add(witness)
+            monitor.stop()
+        self._monitors.add(monitor)
         try:
-            return await witness.run(self._renewals, self._room)
+            return await monitor.run(self._renewals, self._room)
         finally:
-            self._witnesses.remove(witness)
+            self._monitors.remove(monitor)
 
     async def _pause(self) -> None:
         look_ms = min(LOOK_MS, self._runtime.ttl_ms / 4) * self._runtime.rng.uniform(0.5, 1.5)

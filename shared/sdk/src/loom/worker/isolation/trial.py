@@ -1,7 +1,7 @@
 """A trial: the run of one quarantined execution in a process of its own. This is that process's side.
 
-A worker starts its own program again for a trial, and watches the new process as its *witness*. The process takes over
-the claimed execution and reports which steps run, so that the witness can say which one killed it.
+A worker starts its own program again for a trial, and watches the new process as its *monitor*. The process takes over
+the claimed execution and reports which steps run, so that the monitor can say which one killed it.
 """
 
 from __future__ import annotations
@@ -19,7 +19,7 @@ from loom.stores.event_store import EventStore
 from loom.wire.codec import decode_answer
 
 VARIABLE = "LOOM_TRIAL"
-"""The variable with the file descriptor of the socket to the witness. The credential is secret and comes over it."""
+"""The variable with the file descriptor of the socket to the monitor. The credential is secret and comes over it."""
 
 END = b"\0"
 """Ends each message on the socket. JSON never contains this byte."""
@@ -30,7 +30,7 @@ LIFE_SIGN_S = 0.5  # between two status reports
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class TrialStatus:
-    """The regular report to the witness. The first one means that the workflow function is about to start."""
+    """The regular report to the monitor. The first one means that the workflow function is about to start."""
 
     steps: tuple[str, ...] = ()  # names of the running steps
     is_over: bool = False  # the execution has ended, parked or been released
@@ -65,7 +65,7 @@ def _receive(line: socket.socket) -> bytes:
 
 
 class Trial:
-    """One claimed execution and the socket to its witness."""
+    """One claimed execution and the socket to its monitor."""
 
     def __init__(self, line: socket.socket, claimed: c.Claimed) -> None:
         self._line = line
@@ -81,7 +81,7 @@ class Trial:
         return replace(self._claimed, lease_until=renewed.lease_until, ttl_ms=renewed.ttl_ms)
 
     def listen(self, stop: Callable[[], None]) -> None:
-        """Call `stop` when the witness requests it or has died."""
+        """Call `stop` when the monitor requests it or has died."""
         loop = asyncio.get_running_loop()
 
         def on_message() -> None:
@@ -93,7 +93,7 @@ class Trial:
 
     @contextmanager
     def report_status(self) -> Iterator[None]:
-        """Report to the witness that the function starts, then that this loop still responds, and finally the end."""
+        """Report to the monitor that the function starts, then that this loop still responds, and finally the end."""
         self._send(self._status)
         repeating = asyncio.create_task(self._repeat_status())
         try:
@@ -114,5 +114,5 @@ class Trial:
     def _send(self, status: TrialStatus) -> None:
         self._status = status
         messages = self._unsent + encode(status).encode() + END
-        with suppress(OSError):  # the witness has died, or the socket's buffer is full
+        with suppress(OSError):  # the monitor has died, or the socket's buffer is full
             self._unsent = messages[self._line.send(messages) :]

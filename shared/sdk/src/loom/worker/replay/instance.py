@@ -77,8 +77,8 @@ from loom.worker.replay.lost_owners import LostOwners
 from loom.worker.replay.old_undos import OldUndos
 from loom.worker.replay.once import EarlierCalls, keep_question
 from loom.worker.replay.receipts import OpenReceipts
+from loom.worker.replay.result_cache import ResultCache
 from loom.worker.replay.routed_steps import RoutedSteps
-from loom.worker.replay.shelves import Shelf
 from loom.worker.replay.unawaited import report_unawaited
 from loom.worker.replay.unwindings import Unwinding, Unwindings
 from loom.worker.step_calls.variables import isolate_decimals
@@ -132,7 +132,7 @@ class WorkflowInstance:
         self.unwindings = Unwindings(self.state, self.routed)
         self.was_cancelled = False  # a cancel request has reached the function before its end
         self.is_cut = False  # the function was stopped before its end, so that its undos can run
-        self.shelf = Shelf(self.debts, self.old_undos)
+        self.result_cache = ResultCache(self.debts, self.old_undos)
         self.receipts = OpenReceipts()
         self.verdicts: dict[Command, p.Verdict] = {}  # on steps with `once`, whose ends the log lacks
         self._earlier_calls: EarlierCalls | None = None
@@ -265,11 +265,11 @@ class WorkflowInstance:
                 self.old_undos.is_idle = True
                 self._deliver_resume(event, payload)
             case EventKind.EXECUTION_PATCHED:
-                self.shelf.apply_patch()
+                self.result_cache.apply_patch()
             case EventKind.EXECUTION_CHILD_RERUN:
-                self.shelf.apply_child_rerun(event)
+                self.result_cache.apply_child_rerun(event)
             case EventKind.EXECUTION_KEPT:
-                self.shelf.add_items(event)
+                self.result_cache.add_items(event)
             case EventKind.EXECUTION_RERUN:
                 self._begin_rerun(event, payload)
             case EventKind.ANNOTATED if isinstance(payload, dict) and "evicted" in payload:
@@ -464,7 +464,7 @@ class WorkflowInstance:
             self.state.approvals.ask_anew(set(payload["outdated"]))
         if event.seq <= self._copied:  # of an earlier rerun
             return
-        self.shelf.apply_rerun(payload)
+        self.result_cache.apply_rerun(payload)
         self._earlier_calls = EarlierCalls(payload) if "begun" in payload else None
         for id, wake_at in payload["wakes"].items():
             if command := self.commands.by_id.get(id):
@@ -477,10 +477,10 @@ class WorkflowInstance:
         compare_arguments(command, payload, event.seq)
         self.routed.leaving.clear()  # new commands have ceased to wait for them
         command.started_seq, command.started_by = event.seq, event.fence
-        self.shelf.apply_start(command, payload)
+        self.result_cache.apply_start(command, payload)
         command.key = payload.get("key")
         if self._earlier_calls and self._earlier_calls.take(payload):
-            command.is_spent = not self.shelf.repeats(command)
+            command.is_spent = not self.result_cache.repeats(command)
         command.tried_by = event.fence
         if self.rules.keeps_debts and (command.has_undo or "debts" in payload or self.debts.is_used):
             self.debts.apply_start(command, event, payload, self._make_key(command))
@@ -717,7 +717,7 @@ class WorkflowInstance:
         assert isinstance(request, ChildRequest)
         if isinstance(request, BeginChild) and request.workflow != payload["workflow"]:
             raise NonDeterminism(f"a child of {payload['workflow']}", f"a child of {request.workflow}", _at(event))
-        self.shelf.apply_child(command, payload)
+        self.result_cache.apply_child(command, payload)
         self._fulfil_child(command, request, payload["child"])
 
     def _fulfil_child(self, command: Command, request: ChildRequest, child: Any) -> None:
@@ -805,7 +805,7 @@ class WorkflowInstance:
             self._may_block_at_end &= read_code(wait.operator) != BlockCode.UNAWAITED_FAILURE
             if wait.id == questions.WAIT_ID:
                 self._asked_at = event.recorded_at
-                self.shelf.apply_question(wait.operator)
+                self.result_cache.apply_question(wait.operator)
 
     def _compare_marks(self, event: Event, begun: Collection[str], ceased: Collection[str]) -> None:
         for key in begun:
@@ -841,7 +841,7 @@ class WorkflowInstance:
     def _end_question(self, payload: p.ExecutionResumed, waited_ms: int) -> None:
         """Note the answers. Timeouts have stood still, or the question would end them and so start a cleanup."""
         self._asked_at = None
-        self.shelf.apply_answers(payload)
+        self.result_cache.apply_answers(payload)
         for command in self.commands.by_id.values():
             if command.open and command.wake_at is not None and name_in(command.id) != "sleep":
                 command.wake_at = Instant(command.wake_at + max(0, waited_ms))

@@ -6,7 +6,7 @@ from collections.abc import Iterable
 from contextlib import suppress
 
 from loom.errors import UnsupportedValue
-from loom.kernel.store.shelves import Item
+from loom.kernel.store.result_cache import Item
 from loom.worker.commands.commands import RunStep
 from loom.worker.commands.debts import Debts
 from loom.worker.commands.fingerprints import Fingerprint

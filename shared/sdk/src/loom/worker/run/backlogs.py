@@ -30,10 +30,10 @@ class Backlogs:
         fan_outs = [run for run in self._list_fan_outs() if run.head.namespace == namespace]
         if not fan_outs:
             return None
-        priority, waiting = max(run.seat.line.priority for run in fan_outs), Counter[tuple[str, str | None]]()
+        priority, waiting = max(run.places.line.priority for run in fan_outs), Counter[tuple[str, str | None]]()
         for run in fan_outs:
-            if run.seat.line.priority == priority:
-                waiting[run.head.workflow_key, run.head.group] += len(run.seat.line.waiters)
+            if run.places.line.priority == priority:
+                waiting[run.head.workflow_key, run.head.group] += len(run.places.line.waiters)
         many = (kind for kind, steps in waiting.most_common(KINDS_MAX) if steps >= self._places)
         kinds = tuple(c.KindOfWork(workflow_key=key, group=group) for key, group in many)
         return c.WorkerBacklog(priority=priority, kinds=kinds)
@@ -41,7 +41,7 @@ class Backlogs:
     def _list_fan_outs(self) -> Iterator[Run]:
         """Leave out those that need other executions, which the worker must go on claiming."""
         for run in self._runs:
-            line = run.seat.line
+            line = run.places.line
             if line.waiters and line.held + len(line.waiters) > 1 and not run.needs_others:
                 yield run
 
@@ -56,7 +56,7 @@ class Backlogs:
         surplus = set(self._choose_surplus(asyncio.get_running_loop().time() - REVIEW_S))
         for run in self._runs:
             run.set_surplus(run in surplus)
-            if run.seat.line.waiters:
+            if run.places.line.waiters:
                 self.review_soon()
 
     def _choose_surplus(self, begun_by: float) -> Iterator[Run]:
@@ -66,10 +66,10 @@ class Backlogs:
         know its size. If no other worker takes it, this one claims it again, and then keeps it.
         """
         ahead = Counter[object]()
-        for run in sorted(self._list_fan_outs(), key=lambda run: run.seat.line.since):
-            line, head = run.seat.line, run.head
+        for run in sorted(self._list_fan_outs(), key=lambda run: run.places.line.since):
+            line, head = run.places.line, run.head
             level, kind = line.priority, (line.priority, head.namespace, head.workflow_key, head.group)
-            is_behind = ahead[kind if run.seat.is_invited else level] >= SURPLUS_ROUNDS * self._places
+            is_behind = ahead[kind if run.places.is_invited else level] >= SURPLUS_ROUNDS * self._places
             if is_behind and len(line.waiters) >= SURPLUS_STEPS_MIN and line.since <= begun_by and run.can_leave():
                 yield run
             else:

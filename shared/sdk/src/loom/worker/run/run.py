@@ -27,8 +27,8 @@ from loom.worker.event_log.owned_log import EventRejected
 from loom.worker.event_loop.callbacks import in_callback
 from loom.worker.leases.outages import has_lapsed, is_of_store
 from loom.worker.registry import Workflow
-from loom.worker.replay.shelves import Question
-from loom.worker.run import keeping, once
+from loom.worker.replay.result_cache import Question
+from loom.worker.run import cache_hits, once
 from loom.worker.run.announcing import Announcer
 from loom.worker.run.cancelled_steps import WAIT_MAX_MS
 from loom.worker.run.exits import Exits, RunResult
@@ -45,7 +45,7 @@ from loom.worker.run.step_states import Cause
 from loom.worker.run.steps import Steps
 from loom.worker.run.unwinder import Unwinder
 from loom.worker.run.waits import Waits
-from loom.worker.step_calls.places import Seat
+from loom.worker.step_calls.places import RunPlaces
 
 GRACE_S = 1.0  # for cancelled steps to finish
 
@@ -64,21 +64,26 @@ class Run:
     """True after a loss of the lease that no other owner or operator has caused."""
 
     def __init__(
-        self, workflow: Workflow[..., Any], claimed: c.Claimed, requested_at: float, runtime: WorkerRuntime, seat: Seat
+        self,
+        workflow: Workflow[..., Any],
+        claimed: c.Claimed,
+        requested_at: float,
+        runtime: WorkerRuntime,
+        places: RunPlaces,
     ) -> None:
         self._owned = owned = OwnedExecution(workflow, claimed, requested_at, runtime)
         self._log = log = owned.log
         self._instance = owned.instance
         self._stopping = asyncio.Event()
-        self.head, self.seat = claimed.head, seat
-        seat.line.priority, seat.line.is_surplus, seat.line.is_closed = claimed.head.priority or 0, False, False
+        self.head, self.places = claimed.head, places
+        places.line.priority, places.line.is_surplus, places.line.is_closed = claimed.head.priority or 0, False, False
         announcer = Announcer(log, runtime.gates, claimed.head.replay)
         self._ends = ends = StepEnds(log, owned.instance, runtime, owned.now, blocks_on_bug=workflow.on_bug == "block")
         self._others = OtherExecutions(owned, ends)
-        self._keeper = keeping.Keeper(log, owned.instance.shelf, self._others, owned.now)
+        self._hits = cache_hits.CacheHits(log, owned.instance.result_cache, self._others, owned.now)
         self._waits = Waits(owned, announcer)
-        self._steps = Steps(owned, seat, ends, self._waits)
-        self._starter = Starter(owned, self._stopping, self._steps, self._waits, self._others, self._keeper, announcer)
+        self._steps = Steps(owned, places, ends, self._waits)
+        self._starter = Starter(owned, self._stopping, self._steps, self._waits, self._others, self._hits, announcer)
         self._unwinder = Unwinder(owned, self._steps, self._others)
         self._exits = Exits(owned, self._steps, self._waits, ends)
 
@@ -109,9 +114,9 @@ class Run:
 
     def set_surplus(self, is_surplus: bool) -> None:
         """Set whether the execution goes back to its queue when its running steps have ended."""
-        if self.seat.line.is_surplus != is_surplus:
-            self.seat.line.is_surplus = is_surplus
-            self.seat.places.sort(self.seat.line)
+        if self.places.line.is_surplus != is_surplus:
+            self.places.line.is_surplus = is_surplus
+            self.places.pool.sort(self.places.line)
             self._log.wake.set()
 
     async def execute(self) -> RunResult:
@@ -133,7 +138,7 @@ class Run:
         finally:
             self._owned.local.is_listening = False
             if (head := self._owned.head).parent_key is not None:
-                self._owned.runtime.host.leave(head, has_ended=self._exits.has_ended, steps_s=self.seat.steps_s)
+                self._owned.runtime.host.leave(head, has_ended=self._exits.has_ended, steps_s=self.places.steps_s)
             self._log.close()
             self._steps.detach()
             if not self._owned.is_kept:
@@ -159,7 +164,7 @@ class Run:
                 await self._owned.replay()
                 if self._log.credential.incarnation in self._owned.runtime.rescued.by_run:
                     await self._record_rescued()
-                result = await self._exits.turn_away() if self.seat.is_admitted else None  # a trial runs steps
+                result = await self._exits.turn_away() if self.places.is_admitted else None  # a trial runs steps
                 return await self._advance(result or await self._take_over())
             except (NonDeterminism, NotReplaySafe) as error:
                 return await self._advance(await self._exits.refuse_replay(error))
@@ -197,7 +202,7 @@ class Run:
 
     async def _take_over(self) -> Working | Stop:
         """Pick up what the log has left half done: the reruns of children, verdicts, and a batch of a lost owner."""
-        self._keeper.begin()
+        self._hits.begin()
         if self.head.parent_key is not None:
             self._starter.note_claim_of_child()
         if self._instance.debts.is_undo_run:
@@ -206,7 +211,7 @@ class Run:
             await once.record_verdicts(self._owned)
         if self._instance.taken_messages:
             await self._waits.end_batches()
-        return WORKING if self.seat.is_admitted else await self._pass_cancel_on()
+        return WORKING if self.places.is_admitted else await self._pass_cancel_on()
 
     async def _pass_cancel_on(self) -> Stop:
         """Cancel the awaited children and routed steps. The cleanup waits for an owner that has a place and a slot."""
@@ -260,7 +265,7 @@ class Run:
         if instance.state.sagas.completed:
             await self._others.check_completed()
         await self._starter.declare(now)
-        if self._keeper.children and await self._keeper.take_due(is_cancelled=log.cancel_seq is not None):
+        if self._hits.children and await self._hits.take_due(is_cancelled=log.cancel_seq is not None):
             return WORKING
         if instance.receipts.unwanted and await steps.close_receipts():
             return WORKING
@@ -287,12 +292,12 @@ class Run:
             await log.record(event_factory.progress_made(maps.events, news))
         elif log.has_unwritten and (steps.are_busy() or not log.can_carry):
             await steps.catch_up()  # the response may report new messages or outcomes
-        elif self.seat.line.is_surplus and self.can_leave() and steps.all_wait_for_places():
+        elif self.places.line.is_surplus and self.can_leave() and steps.all_wait_for_places():
             return await self._hand_back()
         elif steps.are_busy():
             await self._wait(self._count_due_s(with_batches=True))
-        elif self._keeper.due_at is not None:  # the child may need this worker, or its group's slot, to clean up
-            return await self._exits.release(keeping.PAUSE_MS)
+        elif self._hits.due_at is not None:  # the child may need this worker, or its group's slot, to clean up
+            return await self._exits.release(cache_hits.PAUSE_MS)
         elif self._owned.local.is_used and (stay_s := waits.count_stay_s(has_pauses=steps.are_pausing)):
             await self._wait(stay_s)
         else:
@@ -301,7 +306,7 @@ class Run:
 
     async def _hand_back(self) -> Stop:
         """Leave the waiting steps to any worker."""
-        self.seat.close()
+        self.places.close()
         await self._record_hand_back()
         return Stop()
 
@@ -322,7 +327,7 @@ class Run:
     def _count_due_s(self, *, with_batches: bool) -> float:
         """Return the seconds until a wait, a step or a child is due, or infinity."""
         times = self._waits.list_due_times(with_batches=with_batches) + self._steps.list_due_times()
-        due = [at for at in (*times, self._keeper.due_at) if at is not None]
+        due = [at for at in (*times, self._hits.due_at) if at is not None]
         return max(0, min(due) - self._owned.now()) / 1000 if due else math.inf
 
     async def _wait(self, seconds: float) -> None:

@@ -27,7 +27,7 @@ from loom.worker.event_log.batches import split_into_batches
 from loom.worker.event_log.conversations import describe_start
 from loom.worker.event_log.log_room import locate_crowded_undos, locate_overfull_map
 from loom.worker.run.announcing import Announcer, put_approvals_first
-from loom.worker.run.keeping import Keeper
+from loom.worker.run.cache_hits import CacheHits
 from loom.worker.run.other_executions import OtherExecutions
 from loom.worker.run.owned_execution import OwnedExecution
 from loom.worker.run.steps import Steps
@@ -46,7 +46,7 @@ class Starter:
         steps: Steps,
         waits: Waits,
         others: OtherExecutions,
-        keeper: Keeper,
+        hits: CacheHits,
         announcer: Announcer,
     ) -> None:
         self._log = owned.log
@@ -57,7 +57,7 @@ class Starter:
         self._steps = steps
         self._waits = waits
         self._others = others
-        self._keeper = keeper
+        self._hits = hits
         self._announcer = announcer
         self._may_miss_cancel = False
 
@@ -96,13 +96,13 @@ class Starter:
         if self._may_miss_cancel and any(command.has_undo for command in commands):
             self._may_miss_cancel = False
             await self._others.await_cancel()
-        self._instance.shelf.choose(commands)
+        self._instance.result_cache.choose(commands)
         for command in commands:
             if isinstance(command.request, WAITS):
                 self._waits.add(command)
         has_waits = bool(self._waits.undated or self._waits.ignored_children)
         groups = list(self._make_start_events(commands))
-        is_idle = self._instance.shelf.places and all(map(_only_takes_result, commands))
+        is_idle = self._instance.result_cache.seqs and all(map(_only_takes_result, commands))
         if is_idle and self._instance.rules.counts_items and not has_waits:
             for (event,) in groups:
                 await self._log.record(event)
@@ -157,7 +157,7 @@ class Starter:
     async def _begin(self, command: Command) -> None:
         match command.request:
             case _ if command.kept is not None:
-                await self._keeper.take(command, command.kept)
+                await self._hits.take(command, command.kept)
             case RunStep():
                 await self._steps.begin(command)
             case Sleep() if self._waits.is_over(command):

@@ -32,12 +32,12 @@ from loom.worker.run.step_ends import StepEnds
 from loom.worker.run.step_states import FATES, OLD_FATES, Cause, Fate, StepState, choose_column, is_always_awaited
 from loom.worker.run.unawaited_note import UnawaitedNote, has_had_cleanup
 from loom.worker.run.waits import Waits
-from loom.worker.step_calls.places import Seat
+from loom.worker.step_calls.places import RunPlaces
 from loom.worker.steps import retry_of
 
 if TYPE_CHECKING:
     from loom.worker.run.failing_note import FailingNote
-    from loom.worker.run.hung_note import HungNote
+    from loom.worker.run.hung_steps import HungNote
 
 PAUSE_MAX_MS = 5_000  # if the next attempt is further away and nothing else runs, the execution parks until then
 _GIVEN_UP = (Fate.DROP, Fate.LEAVE)
@@ -51,7 +51,7 @@ class Steps:
     Only this class puts a step into the queue of a state, or takes it out. No method waits for a step: the run does.
     """
 
-    def __init__(self, owned: OwnedExecution, seat: Seat, ends: StepEnds, waits: Waits) -> None:
+    def __init__(self, owned: OwnedExecution, places: RunPlaces, ends: StepEnds, waits: Waits) -> None:
         log, instance, runtime, head, now = owned.log, owned.instance, owned.runtime, owned.head, owned.now
         retry = choose_retry(owned.workflow.retry, runtime.retry)
         self.has_outlasted = False  # this run has waited after the function's end
@@ -66,7 +66,7 @@ class Steps:
         self._fates = FATES if instance.rules.ends_in_order else OLD_FATES
         self._awaits_all = owned.workflow.strict or not head.skips_unawaited
         self._cause: Cause | None = None  # once `sort_out` has it
-        self._seat = seat
+        self._places = places
         self._ends = ends
         self._waits = waits
         self._pauses = Pauses()  # RETRY and RATE
@@ -78,10 +78,10 @@ class Steps:
             log.credential,
             runtime.threads,
             log.wake,
-            seat,
+            places,
             log,
             retry,
-            Permits(log.credential, log.ask_aside, seat, now),
+            Permits(log.credential, log.ask_aside, places, now),
             self._budgets.reservations,
             lambda attempt: (instance.rules.keeps_debts and not attempt.has_timed_out) or instance.is_unwinding,
         )
@@ -155,7 +155,7 @@ class Steps:
 
     def all_wait_for_places(self) -> bool:
         """Return whether steps wait for places, and no function runs. One that ignores its cancel needs no place."""
-        line = self._seat.line
+        line = self._places.line
         if line.held or not line.waiters or self._attempts.outlived:
             return False
         return not any(attempt.has_begun for attempt in self._attempted.values())
@@ -235,14 +235,14 @@ class Steps:
             self._instance.debts.note_wait(step, self._log.credential.token, self._now())
 
     def _must_announce(self, step: Command) -> bool:
-        if not self._seat.count_free():
+        if not self._places.count_free():
             self.note_wait(step)
             self._log.wake.set()
         return self._instance.debts.is_waiting(step)
 
     def count_places(self) -> int:
         """Return how many steps would get a place at once."""
-        return self._seat.count_free()
+        return self._places.count_free()
 
     async def advance(self, now: Instant) -> bool:
         """Take the next action for a step of this worker, and return whether there was one."""
@@ -475,7 +475,7 @@ class Steps:
         """Return the phase in which the steps on other queues finish, or None. They may need the execution's place."""
         if not self._instance.routed.open:
             return None
-        self._seat.keep(False)
+        self._places.keep(False)
         return AwaitingQueues(after, give_up_at=Instant(self._now() + self._drain_ms))
 
     @property
@@ -561,14 +561,14 @@ class Steps:
         """
         if self._attempts.outlived:
             await self._hung_note.write(self._attempts.outlived)
-        seat, instance = self._seat, self._instance
-        seat.is_urgent = self._log.cancel_seq is not None
-        is_waiting = self._waits.are_open and (not seat.is_urgent or instance.child_waits.started)
-        seat.keep(not (is_waiting or instance.routed.leaving or self.are_pausing))
+        places, instance = self._places, self._instance
+        places.is_urgent = self._log.cancel_seq is not None
+        is_waiting = self._waits.are_open and (not places.is_urgent or instance.child_waits.started)
+        places.keep(not (is_waiting or instance.routed.leaving or self.are_pausing))
 
     @cached_property
     def _hung_note(self) -> HungNote:
-        from loom.worker.run.hung_note import HungNote
+        from loom.worker.run.hung_steps import HungNote
 
         return HungNote(self._log, self._owned.head.owner or "", self._now)
 

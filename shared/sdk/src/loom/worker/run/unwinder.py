@@ -144,7 +144,7 @@ class Unwinder:
         """Return the keys of the children that these commands have started, and that the parent's end would close."""
         requests = (each.request for each in commands if each.ended and each.failure is None)
         keys = (each.key for each in requests if isinstance(each, ChildRequest) and each.on_parent_close != "abandon")
-        ended, stopped = self._instance.state.outcomes, self._instance.shelf.stopped
+        ended, stopped = self._instance.state.outcomes, self._instance.result_cache.stopped
         return [key for key in keys if key not in ended and key not in stopped]
 
     async def _cancel_children(self, unwinding: Unwinding, keys: list[str]) -> None:

@@ -176,7 +176,7 @@ class Waits:
         return await self._take_outcomes(keys)
 
     async def _take_outcomes(self, keys: list[str]) -> bool:
-        keys = [key for key in keys if key not in self._instance.shelf.stopped]
+        keys = [key for key in keys if key not in self._instance.result_cache.stopped]
         waits = {key: wait for key in keys if (wait := self._children.locate_watcher(key))}
         outcomes = [(event_factory.outcome_consumed(wait.id, key),) for key, wait in waits.items()]
         for events in split_into_batches(outcomes, self._runtime.limits):

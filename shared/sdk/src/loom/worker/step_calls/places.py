@@ -140,8 +140,8 @@ class Places:
         metrics.WORKER_PLACES.set(self.free, state="free")
 
 
-class Seat:
-    """The place that an execution gets with its claim and keeps from one step to the next.
+class RunPlaces:
+    """The places of one run. The run gets its first place with its claim, and keeps that from one step to the next.
 
     Otherwise a worker would claim another execution after each step, and hold many while other workers have none. An
     execution that waits for a message, timer or child keeps no place, because the child may need it.
@@ -151,10 +151,10 @@ class Seat:
     """
 
     def __init__(
-        self, places: Places, on_steps: Callable[[tuple[str, ...]], None] | None = None, *, is_admitted: bool = True
+        self, pool: Places, on_steps: Callable[[tuple[str, ...]], None] | None = None, *, is_admitted: bool = True
     ) -> None:
         """`on_steps` is called with the names of all steps that have a place, whenever these change."""
-        self.places = places
+        self.pool = pool
         self._on_steps = on_steps
         self._steps: list[str] = []
         self.line = Line()
@@ -167,14 +167,14 @@ class Seat:
 
     def count_free(self) -> int:
         """Return how many steps would get a place at once."""
-        return 0 if self.line.is_closed else self.places.free + self._is_free
+        return 0 if self.line.is_closed else self.pool.free + self._is_free
 
     def keep(self, wanted: bool) -> None:
         """Set whether the execution keeps its place between steps."""
         self._is_kept = wanted
         if self._is_free and not wanted:
             self._is_free = False
-            self.places.put_back()
+            self.pool.put_back()
 
     async def take(self, step: str) -> None:
         """Take a place for a step: the one that the execution has kept, or else wait for one."""
@@ -182,7 +182,7 @@ class Seat:
             self._is_free = False
             self.line.held += 1
         else:
-            await self.places.take(self.line, is_urgent=self.is_urgent)
+            await self.pool.take(self.line, is_urgent=self.is_urgent)
         if not self._steps:
             self._taken_at = asyncio.get_running_loop().time()
         self._steps.append(step)
@@ -192,7 +192,7 @@ class Seat:
     def close(self) -> None:
         """Give no further step a place."""
         self.line.is_closed = True
-        self.places.sort(self.line)
+        self.pool.sort(self.line)
 
     def put_back(self, step: str) -> None:
         """Return the place of a step that has ended, or keep it for the next step.
@@ -207,9 +207,9 @@ class Seat:
             self._on_steps(tuple(self._steps))
         self.line.held -= 1
         if self.line.waiters:
-            self.places.sort(self.line)
-            self.places.put_back()
-        elif self._is_kept and not self._is_free and not (self.line.held and self.places.is_wanted):
+            self.pool.sort(self.line)
+            self.pool.put_back()
+        elif self._is_kept and not self._is_free and not (self.line.held and self.pool.is_wanted):
             self._is_free = True
         else:
-            self.places.put_back()
+            self.pool.put_back()

@@ -1,4 +1,4 @@
-"""The witness: a worker's side of a trial. It runs a quarantined execution in a new process and reports its end."""
+"""The monitor: a worker's side of a trial. It runs a quarantined execution in a new process and reports its end."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ LEAVE_S = 2.0  # added to the drain limit before a process that should stop is k
 BEGIN_S = 120.0  # how long the program may take until it starts its worker
 FAILED_DELAY_MS = 10_000  # before an execution that killed its process can be claimed again
 UNTRIED_DELAY_MS = 60_000  # the same, if the process couldn't be started or didn't get to its worker
-SPARED = 0.1  # share of the memory limit that must stay free; without it the system could kill the witness, too
+SPARED = 0.1  # share of the memory limit that must stay free; without it the system could kill the monitor, too
 
 GIL = (
     ". It has blocked the event loop, or held the GIL in a compiled library: move blocking code into a sync step. "
@@ -43,7 +43,7 @@ _STATUS = TypeAdapter(TrialStatus)
 logger = logging.getLogger("loom.worker.witness")
 
 
-class Witness:
+class TrialMonitor:
     """Watches the process of one trial, from its start to its end."""
 
     def __init__(self, claimed: c.Claimed, *, ttl_ms: int, drain_ms: int) -> None:

@@ -96,8 +96,9 @@ def list_needs(
     troubles += _list_paused(view, namespace, now)
     items = (*findings, *debts.items, *troubles, *(need for kind in waits for need in kind))
     notes = *_describe_holds(view, namespace, now, seen), *_describe_unlisted(view, namespace, failures)
-    notes += tuple(map(format_hidden, ["debts"] * debts.may_hide + hidden))
-    notes += (format_hidden("failed-items"),) * (len(of_items) > GROUPS_MAX or any(need.more for need in of_items))
+    notes += tuple(map(format_hidden, ["debts", *hidden] if debts.may_hide else hidden))
+    if len(of_items) > GROUPS_MAX or any(need.more for need in of_items):
+        notes += (format_hidden("failed-items"),)
     needs = c.Needs(
         now=now,
         items=items,

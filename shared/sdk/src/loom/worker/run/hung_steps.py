@@ -32,7 +32,7 @@ class HungNote:
         own = self._log.credential
         if not hung:
             return c.DeleteTranscript(namespace=own.namespace, execution_id=own.execution_id, credential=own, ref=REF)
-        steps = [(each.command.id, self._now() - each.pulse.count_silent_ms()) for each in hung if each.pulse]
+        steps = [(each.command.id, self._now() - each.heartbeat.count_silent_ms()) for each in hung if each.heartbeat]
         data = write_note(own.token, self._owner, steps)
         return c.PutTranscript(
             namespace=own.namespace, execution_id=own.execution_id, credential=own, ref=REF, data=data

@@ -16,7 +16,7 @@ from loom.kernel.model.command_ids import branch_in, iterate_branches, name_in
 from loom.kernel.model.events import Event
 from loom.kernel.model.parks import Operator
 from loom.kernel.store.digests import digest_of_text
-from loom.kernel.store.shelves import Item, read_items
+from loom.kernel.store.result_cache import Item, read_items
 from loom.kernel.text.tallies import NEW_WORK
 from loom.worker.commands.commands import BeginChild, Command, RunStep, SendMessage
 from loom.worker.commands.debts import Debts
@@ -53,7 +53,7 @@ class Question(Exception):
         self.code = code
 
 
-class Shelf:
+class ResultCache:
     """Matches the commands of a rerun with those of the old run. The log says which items are used up.
 
     `stopped`: the children that the copied log has started, and that wait for their own reruns, by key.
@@ -65,7 +65,7 @@ class Shelf:
         self._old_undos = old_undos
         self.stopped: dict[str, Item] = {}
         self.options: dict[str, Any] = {}
-        self.places: dict[str, Sequence] = {}  # by item: its event
+        self.seqs: dict[str, Sequence] = {}  # by item: its event
         self._unused: dict[str, Item] = {}
         self._alike: dict[_Likeness, dict[str, Item]] = defaultdict(dict)
         self._counts: Counter[str] = Counter()  # of the items, by name
@@ -98,7 +98,7 @@ class Shelf:
     def add_items(self, event: Event) -> None:
         """Note the items of an EXECUTION_KEPT."""
         for item in read_items(event.payload):
-            self.places[item.id] = event.seq
+            self.seqs[item.id] = event.seq
             if item.child is not None and item.child.is_started:
                 self.stopped[item.id] = item
                 continue
@@ -118,8 +118,8 @@ class Shelf:
         self._unsure, self._settled = {*payload.get("unsure", ())}, {*payload.get("settled", ())}
         for id in payload.get("finished", ()):
             self._finished.setdefault(branch_in(id), []).append(id)
-        self._is_used = bool(self.places or self._keys or self._finished)
-        if payload.get("undo"):  # it only has the shelf to pass it on to a later rerun
+        self._is_used = bool(self.seqs or self._keys or self._finished)
+        if payload.get("undo"):  # it only has the cache to pass it on to a later rerun
             self._is_used = False
             self.stopped.clear()
         self.apply_answers(payload)
@@ -240,8 +240,10 @@ class Shelf:
             return alike
         keeps = self._keeps.get(name)
         if keeps is None or (keeps and not alike and name not in self._warned):
-            problems = [NEW_KEY] * (not alike) + [SETTLED] * (key in self._settled)
-            raise Question(command, ", and ".join(problems), BlockCode.KEY if alike else BlockCode.KEY_OF_OTHER_CALL)
+            problem = f"{NEW_KEY}, and {SETTLED}" if key in self._settled else NEW_KEY
+            raise Question(
+                command, SETTLED if alike else problem, BlockCode.KEY if alike else BlockCode.KEY_OF_OTHER_CALL
+            )
         return id if keeps else None
 
     def _may_reverse_new_work(self, command: Command, key: str | None) -> bool:

@@ -9,7 +9,7 @@ from loom.clock import ms_left
 from loom.misuse import misuse
 
 
-class Pulse:
+class HeartbeatTimer:
     """The time of one attempt's last sign of life. `beat` may be called in any thread."""
 
     def __init__(self) -> None:

@@ -1,4 +1,4 @@
-"""The commands that a rerun takes from its shelf instead of running them."""
+"""The commands that a rerun takes from its cache instead of running them."""
 
 from __future__ import annotations
 
@@ -16,11 +16,11 @@ from loom.kernel.model.blocks import BlockCode
 from loom.kernel.model.events import Event, EventKind, NewEvent
 from loom.kernel.model.raw_json import encode
 from loom.kernel.store.digests import chain_id
-from loom.kernel.store.shelves import Item
+from loom.kernel.store.result_cache import Item
 from loom.worker.commands.commands import BeginChild, Command
 from loom.worker.event_log import event_factory
 from loom.worker.event_log.owned_log import OwnedLog
-from loom.worker.replay.shelves import Question, Shelf
+from loom.worker.replay.result_cache import Question, ResultCache
 from loom.worker.run.other_executions import OtherExecutions
 
 PAUSE_MS = 3_000  # between two calls for a child that is still cleaning up
@@ -28,19 +28,19 @@ PAUSE_MS = 3_000  # between two calls for a child that is still cleaning up
 logger = logging.getLogger("loom.worker.run")
 
 
-class Keeper:
+class CacheHits:
     """Takes the items of one run. It must not park while a child is due, or it would get the child's old end."""
 
-    def __init__(self, log: OwnedLog, shelf: Shelf, others: OtherExecutions, now: Callable[[], Instant]) -> None:
+    def __init__(self, log: OwnedLog, cache: ResultCache, others: OtherExecutions, now: Callable[[], Instant]) -> None:
         self._log = log
-        self._shelf = shelf
+        self._cache = cache
         self._others = others
         self._now = now
         self.children: deque[tuple[int, Item, Command | None]] = deque()  # to take, each from a time on
 
     def begin(self) -> None:
         """Plan the reruns of the children that the copied log has started. Call this after the replay."""
-        self.children += [(0, item, None) for item in self._shelf.stopped.values()]
+        self.children += [(0, item, None) for item in self._cache.stopped.values()]
 
     @property
     def due_at(self) -> Instant | None:
@@ -61,7 +61,7 @@ class Keeper:
     async def _make_failure(self, command: Command, item: Item) -> NewEvent:
         """Decode the old failure, because the log codes each event that it writes."""
         assert item.result is not None
-        now, kind, seq = self._now(), EventKind.STEP_FAILED, self._shelf.places[item.id]
+        now, kind, seq = self._now(), EventKind.STEP_FAILED, self._cache.seqs[item.id]
         form = {"command": command.id, "type": command.request.TYPE, **item.result.parse(), "kept": item.id, "at": now}
         old = Event(seq=seq, kind=kind, payload=encode(form), fence=Token(0), kernel=True, recorded_at=now)
         return NewEvent(kind=kind, payload=(await self._log.values.read_event(old)).payload)
@@ -94,19 +94,19 @@ class Keeper:
         if command is None:
             logger.warning("%s keeps the failure of its child %s: %s", self._log.credential, item.id, error)
             self._give_up(item)
-        elif self._shelf.repeats(command):
+        elif self._cache.repeats(command):
             assert isinstance(command.request, BeginChild)
             await self._others.begin_child(command, command.request)
         else:
             raise Question(command, f"can't be kept ({error})", BlockCode.OUTCOME)
 
     def _give_up(self, item: Item) -> None:
-        self._shelf.stopped.pop(item.id, None)
+        self._cache.stopped.pop(item.id, None)
         self._log.pending, self._log.has_unchecked_work = None, True
 
     def _make_call(self, item: Item, command: Command | None) -> c.StartChild:
         assert item.child is not None
-        own, seq = self._log.credential, self._shelf.places[item.id]
+        own, seq = self._log.credential, self._cache.seqs[item.id]
         call = c.StartChild(
             namespace=own.namespace,
             execution_id=own.execution_id,
@@ -114,7 +114,7 @@ class Keeper:
             batch_id=secrets.token_hex(16),
             child_key=item.id,
             workflow=item.name,
-            kept=c.OldChild(seq=seq, item=item.id, child_id=chain_id(item.child.execution), **self._shelf.options),
+            kept=c.OldChild(seq=seq, item=item.id, child_id=chain_id(item.child.execution), **self._cache.options),
         )
         if command is None or not isinstance(request := command.request, BeginChild):
             return call

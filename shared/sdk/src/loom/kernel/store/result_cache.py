@@ -1,4 +1,4 @@
-"""The shelf of a rerun: outcomes from behind the cut, which the new run takes instead of running their commands.
+"""The result cache of a rerun: outcomes from behind the cut, which the new run takes instead of running their commands.
 
 The store writes it as EXECUTION_KEPT events. The payload of each has the items by their ids.
 """

@@ -1,8 +1,8 @@
 """The choice of what a rerun does with the steps, sends and children that it doesn't copy (I67).
 
-One that has completed goes on the shelf. It asks first, unless it can't depend on the failure. A step that hasn't
+One that has completed goes into the cache. It asks first, unless it can't depend on the failure. A step that hasn't
 completed runs again with its old key, and such a child goes on from its own log. Work that an item of a map has got
-over goes on the shelf with its failure.
+over goes into the cache with its failure.
 """
 
 from __future__ import annotations
@@ -28,11 +28,11 @@ from loom.kernel.reruns.failed_children import can_go_on, is_rerun_in_place
 from loom.kernel.reruns.relatives import Child
 from loom.kernel.reruns.routed_steps import Result
 from loom.kernel.reruns.slots import needs_adoption
-from loom.kernel.store.shelves import Item, KeptChild, read_items
+from loom.kernel.store.result_cache import Item, KeptChild, read_items
 
 
 @dataclass(frozen=True, slots=True)
-class Shelving:
+class CachePlan:
     """`items`: those of this log, by the entries that begin them. `carried`: those that an earlier rerun has left.
 
     `keys`: the digest and the key of each step that runs again. `independent`: the first entries of the effects that
@@ -54,7 +54,7 @@ class Shelving:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Shelver:
+class CachePlanner:
     """Sorts the effects of one log. `undone`: the commands that run again with new keys, and without a question."""
 
     call: c.Rerun
@@ -72,8 +72,8 @@ class Shelver:
     is_owner: bool = True  # false for a fork that isn't an heir
     routed: Mapping[str, Result] = field(default_factory=dict)  # by step: the result that its child has
 
-    def sort(self) -> Shelving:
-        """Return the shelf and the keys. Behind an explicit `start_at`, only the names to keep go on the shelf."""
+    def sort(self) -> CachePlan:
+        """Return the cache and the keys. Behind an explicit `start_at`, only the names to keep go into the cache."""
         copied, is_guarded = set(self.selection.copied), guards(self.call)
         independent = self.effects.list_independent(self.log[self.cut.turn - 1]) if is_guarded else set()
         left = [each for each in self.effects.all if _first(each) not in copied and each.command not in self.undone]
@@ -100,7 +100,7 @@ class Shelver:
         asked = {
             key for _, key in keys.values() if key and self.old.keeps_debts and self.is_owner and not self.call.new_keys
         }
-        return Shelving(
+        return CachePlan(
             items,
             carried,
             keys,
@@ -203,7 +203,7 @@ class Shelver:
                 yield entry, self._add_child(item, child, is_started=True)
 
     def _list_carried(self, rerun: Entry) -> Iterator[Item]:
-        """Yield the items of this log's own shelf that no call with their arguments has taken or repeated."""
+        """Yield the items of this log's own cache that no call with their arguments has taken or repeated."""
         since = [each for each in self.effects.all if _first(each).seq > rerun.seq]
         taken = {each.begun.read(p.ChildStarted).get("kept") for each in since if each.begun}
         used = {
