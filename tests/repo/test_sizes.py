@@ -15,7 +15,6 @@ OVERSIZED = {
     "shared/conformance/src/loom_conformance/resume.py": 1072,
     "shared/sdk/src/loom/client/executions.py": 771,
     "shared/sdk/src/loom/kernel/explain/text.py::format_reason": 117,
-    "shared/sdk/src/loom/kernel/explain/text.py::format_next": 109,
     "shared/sdk/src/loom/stores/memory.py": 783,
     "shared/sdk/src/loom/worker/context.py": 708,
     "shared/sdk/src/loom/worker/replay/instance.py": 947,

@@ -12,6 +12,7 @@ from loom.kernel import calls as c
 from loom.kernel.failures.queries import make_need
 from loom.kernel.failures.text import GATE_ADVICE, advise, format_count
 from loom.kernel.store.digests import chain_id
+from loom.kernel.text.commands import needs_verdicts
 from loom_event_store.console.buttons import ANSWER, DISMISS, RERUN, RESUME, SET_BUDGET, UNDO, Buttons
 from loom_event_store.console.links import (
     APPROVALS,
@@ -134,6 +135,8 @@ def _locate(need: c.Need) -> str:
 
 def _show_buttons(visit: Visit, need: c.Need) -> Node:
     buttons = Buttons(visit.request)
+    if needs_verdicts(need) and need.count > 1:  # each needs a verdict of its own
+        return a(".button", href=_locate(need))["Review"]
     if need.failure and not need.failure.is_child:
         verb = RERUN if need.code != "blocked" else ANSWER if need.key else RESUME
         if need.count == 1:

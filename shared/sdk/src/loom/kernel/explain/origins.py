@@ -16,11 +16,13 @@ from loom.ids import Incarnation
 from loom.kernel.calls import Origin
 from loom.kernel.model.events import Event, EventKind
 from loom.kernel.model.heads import Head
+from loom.kernel.model.once import locate_unsettled
 from loom.kernel.model.parks import OperatorWait
 from loom.kernel.model.questions import describe_question, locate_question
 from loom.kernel.model.raw_json import RawJson
 from loom.kernel.model.tallies import Tally
 from loom.kernel.store.view import View
+from loom.kernel.text.commands import UNSETTLED
 from loom.kernel.text.events import format_block, shorten
 from loom.kernel.text.tracebacks import cut_causes, locate_frame
 
@@ -158,6 +160,9 @@ def _read_timeout(head: Head) -> Origin:
 def _read_block(wait: OperatorWait) -> Origin:
     if name := locate_question([wait]):
         return _make_origin(QUESTION, describe_question([wait]) or "", None, (name,))
+    if locate_unsettled([wait]):
+        origin = _read_block(replace(wait, id="blocked"))
+        return replace(origin, message=shorten(UNSETTLED + origin.message, MESSAGE_CHARS_MAX))
     reason = format_block(wait.operator)
     if found := _BLOCK.fullmatch(reason):
         name, error, *frame, message = found.groups("")

@@ -23,7 +23,7 @@ from loom.kernel.text.tallies import NEW_WORK, NEW_WORK_ADVICE, RERUN_ADVICE, fo
 from loom.kernel.text.times import show_duration, show_second
 
 MESSAGES_SHOWN = 20
-AFTER_RETRIES = "Each attempt may repeat the step's effect. Remove the cause, or cancel the execution."
+FOR_VERDICT = "Check whether the step has had its effect. Then pass its result, fail the step, or repeat the step."
 AFTER_RETURN = (
     "The workflow hasn't awaited the step. If the step never ends by itself, call cancel() on its future before the "
     "workflow returns, and deploy that change. A sync step must also return once loom.this_step().ending is set."
@@ -48,6 +48,7 @@ _NEXT = {
     "paused": "No worker gets the execution until you resume the queue.",
     "no-queue": "Claim the execution by its ID, or start the workflow again on a queue.",
     "runnable": "The next free worker takes the execution.",
+    "quarantined": "The next free worker tries the execution alone.",
     "not-before": "The next free worker takes the execution.",
     "debounced": "A further start may delay the run. The run gets the arguments of the last start.",
 }
@@ -243,16 +244,8 @@ def format_next(head: Head, reason: Reason, now: Instant, parents: Sequence[Head
     """
     times = [(at, each.execution_id) for each in parents for at in (each.wake_at, each.deadline_at) if at and at > now]
     match reason.code:
-        case "blocked" if reason.key:
-            return _advise_on_question(head, reason)
-        case "blocked" if needs_new_code(reason):
-            return AFTER_MISMATCH + " To give the execution up instead, run its undos." * bool(head.undos_ahead)
-        case "blocked" if head.undos_ahead:
-            return "Remove the cause and resume the execution. To give up instead, run its undos, after a preview."
-        case "blocked" if head.cancel_seq is not None:
-            return "The execution was cancelled, but can't clean up while blocked. Resume, fail or terminate it."
         case "blocked":
-            return "The execution stays blocked until you resume, cancel, fail or terminate it."
+            return _advise_on_block(head, reason)
         case "message" if head.wake_at is not None and head.wake_at > now:
             left, cause = show_duration(head.wake_at - now), "batch is full" if reason.total else "message is sent"
             return f"The execution continues when the {cause}, or when its timer fires in {left}."
@@ -307,7 +300,7 @@ def format_next(head: Head, reason: Reason, now: Instant, parents: Sequence[Head
                 if head.wake_at and head.wake_at > now
                 else ""
             )
-            return AFTER_RETRIES + wakes
+            return advise_on_retries(reason.key, is_cancelled=head.cancel_seq is not None) + wakes
         case "completed" if count_failed(head.tally) and head.is_rerunnable:
             return RERUN_ADVICE
         case "replacement":
@@ -340,11 +333,31 @@ def format_next(head: Head, reason: Reason, now: Instant, parents: Sequence[Head
             )
         case "quarantined" if reason.until is not None and reason.until > now:
             return f"A worker tries the execution alone in {show_duration(reason.until - now)}."
-        case "quarantined":
-            return "The next free worker tries the execution alone."
         case "owned":
             return f"If {reason.owner} dies, another worker takes over."
     return _NEXT.get(reason.code, "")
+
+
+def advise_on_retries(step: str | None, *, is_cancelled: bool = False) -> str:
+    """Return what to do about a step that keeps failing. A cancel stops no undo, and a second cancel stops nothing."""
+    if name_in(step or "").startswith("undo "):
+        return "Remove the cause, because no cancel stops an undo. To settle the debt by hand, terminate the execution."
+    remedy = ". The execution is already cancelled" if is_cancelled else ", or cancel the execution"
+    return f"Each attempt may repeat the step's effect. Remove the cause{remedy}."
+
+
+def _advise_on_block(head: Head, reason: Reason) -> str:
+    if reason.unsettled:
+        return FOR_VERDICT
+    if reason.key:
+        return _advise_on_question(head, reason)
+    if needs_new_code(reason):
+        return AFTER_MISMATCH + (" To give the execution up instead, run its undos." if head.undos_ahead else "")
+    if head.undos_ahead:
+        return "Remove the cause and resume the execution. To give up instead, run its undos, after a preview."
+    if head.cancel_seq is not None:
+        return "The execution was cancelled, but can't clean up while blocked. Resume, fail or terminate it."
+    return "The execution stays blocked until you resume, cancel, fail or terminate it."
 
 
 def _advise_on_question(head: Head, reason: Reason) -> str:

@@ -8,11 +8,11 @@ from collections.abc import Iterable, Mapping, Sequence
 from loom.ids import Instant
 from loom.kernel.calls import FailureGroup, Need, Origin, PendingGate, QueueState, Reason
 from loom.kernel.explain.origins import format_origin
-from loom.kernel.explain.text import AFTER_MISMATCH, AFTER_RETRIES, AFTER_RETURN, format_outdated
+from loom.kernel.explain.text import AFTER_MISMATCH, AFTER_RETURN, FOR_VERDICT, advise_on_retries, format_outdated
 from loom.kernel.model.command_ids import name_in
 from loom.kernel.model.heads import Head
 from loom.kernel.store.digests import chain_id
-from loom.kernel.text.commands import needs_new_code
+from loom.kernel.text.commands import needs_new_code, needs_verdicts
 from loom.kernel.text.debts import advise_on
 from loom.kernel.text.tallies import RERUN_ADVICE
 from loom.kernel.text.times import show_second
@@ -32,7 +32,6 @@ _IN_PROGRESS = {
     "parent": "waiting for children",
 }
 _ADVICE = {
-    "retrying": AFTER_RETRIES,
     "returned": AFTER_RETURN,
     "failed-items": RERUN_ADVICE,
     "messages-waiting": "A start, a further message or a rerun passes the messages on. Deleting the run drops them.",
@@ -56,6 +55,10 @@ def advise(need: Need) -> str | None:
     """Return what to do about a need, or None if its text and its commands suffice."""
     if needs_new_code(need):
         return AFTER_MISMATCH
+    if needs_verdicts(need):
+        return f"{FOR_VERDICT} `loom why` prints these commands for each execution."
+    if need.code == "retrying":
+        return advise_on_retries(need.key)
     if need.code == "failed-items" and chain_id(need.oldest[0]) != need.oldest[0].execution_id:
         return "A later run has the id, so a rerun isn't possible. Start a new execution for the failed items."
     return advise_on(need.debt) if need.debt else _ADVICE.get(need.code)
@@ -158,7 +161,7 @@ def format_paused(state: QueueState, *, count: int, more: bool) -> str:
 def format_others(counts: Mapping[str, tuple[int, bool]]) -> str:
     """Describe the executions that need nobody. `counts` has their number by kind, and whether there may be more."""
     parts = [f"{format_count(*counts[kind])} {what}" for kind, what in _IN_PROGRESS.items() if kind in counts]
-    return "No action needed: " + ", ".join(parts) + "." if parts else "No other executions are in progress."
+    return "Going on without you: " + ", ".join(parts) + "." if parts else "No other executions are in progress."
 
 
 def format_count(count: int, more: bool) -> str:

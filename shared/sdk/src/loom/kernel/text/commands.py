@@ -12,6 +12,9 @@ from loom.kernel.calls import SUSPECT, Need, Reason
 from loom.kernel.model.heads import Head
 from loom.kernel.model.tallies import count_failed
 
+UNSETTLED = "the outcome is unknown: "
+"""Begins the message of a cause whose executions wait for a verdict."""
+
 Option = str | bool | tuple[str, ...] | None
 """The value of an option. True is a flag, and a tuple repeats the option. None and False leave it out."""
 
@@ -41,6 +44,8 @@ class Commands:
     def list_remedies(self, execution: ExecutionRef | Head, reason: Reason | Need, queue: str | None) -> list[str]:
         """Return the commands that end the execution's wait. The advice says how to choose among several."""
         commands, id = self.within(execution.namespace), execution.execution_id
+        if isinstance(reason, Need) and needs_verdicts(reason):
+            return []
         if isinstance(reason, Reason) and (step := reason.unsettled):
             answers = {"result": f"{step}=JSON", "fail": step, "repeat": step}
             return [commands.format("resume", id, **{flag: value}) for flag, value in answers.items()]
@@ -122,6 +127,11 @@ class Commands:
         check = replace(self, namespace=None).format("doctor") if need.code == "timer-overdue" else None
         lines = commands.format("why", first.execution_id), *self.list_remedies(first, need, need.queue), check
         return tuple(filter(None, lines))
+
+
+def needs_verdicts(need: Need) -> bool:
+    """Return whether the executions are blocked at a step with `once`. Only `loom why` has the id of each step."""
+    return need.code == "blocked" and need.failure is not None and need.failure.message.startswith(UNSETTLED)
 
 
 def needs_new_code(reason: Reason | Need) -> bool:
