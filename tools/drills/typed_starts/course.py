@@ -79,10 +79,10 @@ LANGUAGES = {
         prepare=[
             "mvn -B -q dependency:copy -Dartifact=org.openapitools:openapi-generator-cli:7.27.0 -DoutputDirectory=.",
             f"java -jar openapi-generator-cli-*.jar {quote_manual('openapi-generator-cli')}",
-            "mvn -B -q compile dependency:copy-dependencies -DoutputDirectory=jars",
+            "mvn -B -q -f loom-client compile dependency:copy-dependencies && mv loom-client/target .",
         ],
-        compile="javac -cp 'target/classes:jars/*' Main.java",
-        run="java -Dfile.encoding=UTF-8 -Dstdout.encoding=UTF-8 -cp '.:target/classes:jars/*' Main",
+        compile="javac -cp 'target/classes:target/dependency/*' Main.java",
+        run="java -Dfile.encoding=UTF-8 -Dstdout.encoding=UTF-8 -cp '.:target/classes:target/dependency/*' Main",
         mistakes={"5000000000L": '"Ada"', ".LARGE": ".HUGE", ".days(30L)": ".weeks(4L)"},
     ),
 }
