@@ -48,17 +48,17 @@ STRAGGLING_S = 5.0  # after it was cancelled, an async step keeps its place for 
 CLEANUP_S = 60.0  # and its execution waits this much longer for its result, unless it has timed out
 
 Announcing = Callable[[Command], bool]
-"""Returns whether an attempt, which is about to ask for a place, may only begin after the run has committed that."""
+"""Returns whether the run must commit an attempt's beginning first. Called before the attempt asks for a place."""
 
 logger = logging.getLogger("loom.worker.attempts")
 
 
 class CancelledError(Exception):
-    """The failure of a step that Loom hasn't cancelled, but that has ended so. Users see the name of this class."""
+    """The failure of a step that something other than Loom has cancelled. Users see the name of this class."""
 
 
 class SideStore(CheckpointStore, Protocol):
-    """Keeps what steps say and save while they run."""
+    """The storage for the reports and checkpoints of running steps."""
 
     async def report(self, step: str, start: int, values: RawJson) -> None: ...
 
@@ -102,16 +102,16 @@ class RunningAttempt:
 
     @property
     def is_hung(self) -> bool:
-        """True while its thread still runs after a missed heartbeat."""
+        """True while the attempt's thread still runs after a missed heartbeat."""
         return self.is_silent and self.call is not None and not self.has_left
 
     @property
     def is_disturbed(self) -> bool:
-        """True if its function has noticed a loss of the lease or of the store, so that its result may be partial."""
+        """True if the step has noticed a loss of the lease or of the store, so that its result may be partial."""
         return "detached" in self.view._seen_endings or self.view.checkpoint._has_failed
 
     def drop(self) -> None:
-        """End the attempt if it is rescued, because no claim takes it over. Its thread runs on."""
+        """Cancel a rescued attempt that no claim takes over. The attempt's thread keeps running."""
         if self.is_rescued:
             self.is_rescued, self.cancels = False, self.cancels + 1
             self.task.cancel()
@@ -143,7 +143,7 @@ class RunningAttempt:
 
     @property
     def leaves_doubt(self) -> bool:
-        """True unless this attempt, which has begun and brought no result, shows that its step has had no effect."""
+        """True if the step may have had its effect. Only ask about an attempt that began and brought no result."""
         error = None if self.task.cancelled() else self.task.exception()
         if error is None or isinstance(error, BaseExceptionGroup):  # a sibling of the failed tasks may have succeeded
             return self.request.step.timeout_ms != 0
@@ -184,10 +184,11 @@ class RunningAttempt:
 class Attempts:
     """Runs attempts on the worker's loop or in its threads. Each starts as soon as it gets one of `places`.
 
-    One at a step with a rate also needs a permit, and otherwise ends with Delayed or Unanswered. One that
+    An attempt at a step with a rate also needs a permit, and otherwise ends with Delayed or Unanswered. An attempt that
     doesn't fit into a budget ends with NoRoom.
 
-    When one has ended, it is added to `ended` and `wake` is set. `retry` is for steps without a policy of their own.
+    When an attempt has ended, it is added to `ended` and `wake` is set. `retry` is for steps without a policy of their
+    own.
 
     `outlived` has the attempts that have ended while their function still ran.
 
@@ -291,7 +292,7 @@ class Attempts:
         return rescued
 
     def take_over(self, running: RunningAttempt, command: Command) -> None:
-        """Go on with a rescued attempt. The store charges its whole reservation, as for any lost claim."""
+        """Continue a rescued attempt. The store charges the whole reservation, as for any lost claim."""
         running.command, running.adopted_by, running.is_rescued, running.reservation = command, self, False, None
         running.view._endings[:] = [ending for ending in running.view._endings if ending != "detached"]
         self._running[command.id] = running
@@ -306,7 +307,7 @@ class Attempts:
         self._leaving.update(each for each in self._running.values() if each.has_begun and not each.has_left)
 
     def note_outlived(self, attempts: Iterable[RunningAttempt]) -> None:
-        """Count these attempts as cancelled, which have ended while their function still runs."""
+        """Count these attempts as cancelled. The attempts have ended, but their functions still run."""
         self._leaving.update(attempts)
 
     def interrupt(self, running: RunningAttempt) -> None:
@@ -384,7 +385,7 @@ class Attempts:
             self._free_place(running)
 
     async def _await_beginning(self, running: RunningAttempt) -> None:
-        """Wait with the step's place until the run has committed the beginning."""
+        """Wait until the run has committed the attempt's beginning. The step keeps its place meanwhile."""
         running.may_begin = asyncio.get_running_loop().create_future()
         self.beginning.append(running)
         self._wake.set()
@@ -415,14 +416,14 @@ class Attempts:
         return await self._permits.take(running.command, step.rate)
 
     def _supersede(self, command: Command) -> None:
-        """Keep earlier attempts that still run from replacing the checkpoint. They have this worker's credential."""
+        """Close the checkpoints of earlier attempts that still run, because their credential is still valid."""
         for earlier in self.outlived:
             if earlier.command.id == command.id:
                 earlier.view.checkpoint.close()
 
     @asynccontextmanager
     async def _watch_heartbeat(self, running: RunningAttempt, heartbeat: HeartbeatTimer) -> AsyncIterator[None]:
-        """Interrupt the block and raise TimeoutError if the attempt misses its heartbeat. It counts from now."""
+        """Interrupt the block and raise TimeoutError if the attempt misses its heartbeat, counted from now."""
         loop, limit_ms = asyncio.get_running_loop(), running.request.step.heartbeat_ms or 0
         timer: asyncio.TimerHandle
 
@@ -455,7 +456,7 @@ class Attempts:
             self._interrupt(running, reason)
 
     def _spares(self, running: RunningAttempt) -> bool:
-        """A thread runs on anyway, so it is always spared."""
+        """Return whether a cancel lets this attempt finish for the sake of its undo. A thread can't be stopped."""
         is_under_way = running.command.has_undo and running.has_begun and not running.has_left
         return is_under_way and (running.call is not None or self._needs_result(running))
 
@@ -503,7 +504,7 @@ class Attempts:
         self._on_done(running)
 
     def _free_place(self, running: RunningAttempt) -> None:
-        """Return the step's place, but only after its function has left the thread."""
+        """Free the step's place, but only after its function has left the thread."""
         name = running.request.step.name
         if running.threads:
             self._put_back(running)  # they aren't this worker's threads
@@ -591,7 +592,10 @@ async def run_attempt(step: Step[..., Any, Any], args: Any, kwargs: Any, view: T
 
 
 def _can_outlast_lease(running: RunningAttempt) -> bool:
-    """The result of a step with a transaction is in its receipt, and its thread must not commit any more."""
+    """Return whether the attempt has run undisturbed in a thread, so that the next claim can use its result.
+
+    A step with a transaction doesn't qualify: its result is in its receipt, and its thread must not commit any more.
+    """
     is_in_thread = running.call is not None and (running.call.running() or running.call.done())
     return is_in_thread and not (running.cancels or running.is_disturbed or running.request.step.has_transaction)
 

@@ -37,7 +37,7 @@ class NoRoom(Exception):
 
 @dataclass(slots=True, eq=False)
 class Reservation:
-    """The reservation of one attempt. Its `request` outlives a cancel, so that an unused one is given back."""
+    """The reservation of one attempt. `request` outlives a cancel, so that an unused reservation is given back."""
 
     number: int
     spending: Spending
@@ -99,7 +99,11 @@ class Reservations:
             return (await asyncio.shield(reservation.request)).short
 
     def _explain(self, state: c.BudgetState, step: Command, amount: Fraction) -> NoRoom:
-        """An amount of 0, or one that an operator has lowered, is no mistake in the code."""
+        """Return the NoRoom error for this budget.
+
+        Raises BudgetMisuse if the amount could never fit, unless the step is a cleanup. A budget of 0, or a budget that
+        an operator has lowered, isn't a mistake in the code.
+        """
         whole, is_cleanup = max(Fraction(state.amount), Fraction(state.declared)), step.must_wait()
         if 0 < whole < amount and not is_cleanup:
             raise refuse(

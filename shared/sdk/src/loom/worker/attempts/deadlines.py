@@ -11,7 +11,7 @@ from loom.worker.commands.commands import Command
 
 
 class Deadlines:
-    """Commands in the order of their due times. Cancelled ones are skipped."""
+    """Commands in the order of their due times. Cancelled commands are skipped."""
 
     def __init__(self) -> None:
         self._heap: list[tuple[Instant, int, Command]] = []

@@ -12,7 +12,7 @@ from loom.worker.commands.commands import Command
 
 
 class Pauses(Deadlines):
-    """Steps in the order of their next attempts. One step stands for all that the same rate holds."""
+    """Steps in the order of their next attempts. In a park, one step represents all steps that wait at its rate."""
 
     def __init__(self) -> None:
         super().__init__()
@@ -24,7 +24,10 @@ class Pauses(Deadlines):
             self._last_held[command.held_by] = at, command
 
     def list_for_park(self) -> list[Command]:
-        """Return those after a failure, and the first of each rate. With all, a fan-out's parks would be quadratic."""
+        """Return the steps that wait after a failure, and the first waiting step of each rate.
+
+        If parks listed every step, their total size in a fan-out would be quadratic.
+        """
         in_order = sorted((step for step in self if step.held_by), key=lambda step: step.retry_at or 0, reverse=True)
         return [*(step for step in self if not step.held_by), *{step.held_by: step for step in in_order}.values()]
 
@@ -33,11 +36,11 @@ class Pauses(Deadlines):
         return (step for rate, (_, step) in self._last_held.items() if step.open and step.held_by == rate)
 
     def keep(self, is_kept: Callable[[Command], bool]) -> None:
-        """Remove the other steps."""
+        """Remove the steps for which `is_kept` returns False."""
         self._heap = [entry for entry in self._heap if is_kept(entry[-1])]
         heapq.heapify(self._heap)
 
     def count_seconds(self, now: Instant, until: Instant | None) -> float:
-        """Return the time until the next attempt, or infinity unless there is one by `until`."""
+        """Return the seconds until the next attempt, or infinity if no attempt is due by `until`."""
         first = self.first
         return math.inf if first is None or until is None or first > until else (first - now) / 1000

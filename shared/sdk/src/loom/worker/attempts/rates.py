@@ -55,8 +55,8 @@ class Permits:
     async def take(self, command: Command, rate: Rate) -> c.RequestPermit:
         """Take a place and a permit for the step. Return the request when its attempt may begin.
 
-        The place comes first, so that a full worker wastes no permits. Raises Delayed, Unanswered and the errors of
-        its key and cost. The step then has no place.
+        The place comes first, so that a full worker wastes no permits. Raises Delayed, Unanswered and the errors of the
+        rate's key and cost. The step then has no place.
         """
         assert isinstance(command.request, RunStep)
         step, call = command.request.step.name, self._make_call(command, command.request, rate)
@@ -121,7 +121,7 @@ class Permits:
         return _time() + permit.wait_ms / 1000
 
     async def _sleep_until(self, begin_at: float, call: c.RequestPermit) -> None:
-        """Sleep until the time of a permit. Replace one that is too old, or late steps would all begin at once."""
+        """Sleep until the time of a permit. Replace an outdated permit, or late steps would all begin at once."""
         for left in reversed(range(REQUESTS_MAX)):
             await asyncio.sleep(begin_at - _time())
             if _time() - begin_at <= LATE_S or not left:

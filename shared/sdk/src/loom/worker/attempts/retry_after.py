@@ -36,7 +36,7 @@ def read_pause_ms(error: BaseException, now: datetime, step: str) -> int | None:
 
 
 def _read_seconds(when: Any, now: datetime) -> float:
-    """Return how long it is until then, or NaN if the value is unreadable."""
+    """Return the seconds from `now` until `when`, or NaN if the value is unreadable."""
     try:
         match when:
             case timedelta():

@@ -10,7 +10,7 @@ from typing import Any
 
 
 def list_awaited_threads(task: asyncio.Future[Any]) -> list[Future[Any]]:
-    """Return the calls in executors that a cancel of this task would reach. asyncio has no public way to these."""
+    """Return the calls in executors that a cancel of this task would reach. asyncio has no public API for this."""
     found, waiting = {task}, [task]
     calls: list[Future[Any]] = []
     while waiting:

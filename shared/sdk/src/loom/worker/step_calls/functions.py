@@ -19,7 +19,7 @@ Submit = Callable[[Callable[[], Any]], Future[Any]]
 """Starts a call in some thread."""
 
 Finish = Callable[[Any], Any]
-"""Gets a function's result where the function ran, and returns the result of the call."""
+"""Converts a function's result into the result of the call, in the thread where the function ran."""
 
 
 async def call_function(

@@ -21,7 +21,7 @@ class HeartbeatTimer:
         self._last = self._time()
 
     def count_silent_ms(self) -> int:
-        """Return the time since the last one."""
+        """Return the time since the last sign of life."""
         return round((self._time() - self._last) * 1000)
 
 

@@ -1,6 +1,7 @@
 """The steps that a step calls. Their keys count from 0 in each attempt, also if it continues from a checkpoint.
 
-So a checkpoint also keeps digests of the first calls' arguments. They show when a key would come again for other work.
+So a checkpoint also keeps digests of the first calls' arguments. The digests show when a key would be reused for other
+work.
 """
 
 from __future__ import annotations
@@ -33,7 +34,7 @@ class NestedCalls:
         return self._digests.setdefault(f"{name}/{index}", digest) != digest
 
     def add_to(self, data: bytes) -> bytes:
-        """Return the bytes to store for a checkpoint. One of the greatest size has no room for the digests."""
+        """Return the bytes to store for a checkpoint. The digests are left out if they would exceed the size limit."""
         if not self._digests and not data.startswith(_MARK):
             return data
         stored = _MARK + json.dumps(self._digests).encode() + b"\n" + data
@@ -49,7 +50,10 @@ class NestedCalls:
 
 
 def _describe(argument: object) -> str:
-    """Nothing records these arguments, so they may be anything, such as a connection. Only its class counts then."""
+    """Return the argument's JSON, or the name of its class if it has no JSON.
+
+    Nothing records the arguments of nested calls, so they may be anything, such as a connection.
+    """
     if not isinstance(argument, Iterator):
         with suppress(Exception):
             return dump_sorted(make_plain(argument, dump_record))

@@ -14,7 +14,7 @@ STUCK_S = 5.0  # for hung threads to notice that their attempt has ended, before
 
 @dataclass(slots=True, eq=False)
 class Line:
-    """The steps of one execution that wait for places, oldest first. A claim is a line of one."""
+    """The steps of one execution that wait for places, oldest first. A claim has a line to itself."""
 
     waiters: OrderedDict[asyncio.Future[None], None] = field(default_factory=OrderedDict)
     since: float = 0.0  # when it was last empty, on the loop's clock
@@ -59,7 +59,7 @@ class Places:
         return bool(self._first or self._further)
 
     async def take(self, line: Line | None = None, *, is_urgent: bool = False) -> None:
-        """Take a place for a step of an execution's `line`, or else for a claim. Waits until it is their turn."""
+        """Wait for a place and take it, for a step of an execution's `line` or else for a claim."""
         if self.free and not (line and line.is_closed):
             self.free -= 1
             if line:
@@ -95,7 +95,7 @@ class Places:
         self.sort(line)
 
     def sort(self, line: Line) -> None:
-        """Put a line where it belongs after a change. If it stays among the same lines, it keeps its turn."""
+        """Move a changed line to the right queue. A line that stays in its queue keeps its turn."""
         own = self._further if line.held or line.is_surplus else self._first
         for lines in (self._first, self._further):
             if lines is own and line.waiters and not line.is_closed:
@@ -104,7 +104,7 @@ class Places:
                 lines.pop(line, None)
 
     def put_back(self) -> None:
-        """Return a place, and pass it to the step or claim whose turn it is."""
+        """Free a place, and pass it to the step or claim whose turn it is."""
         while self._first or self._further:
             waiter, line = self._choose()
             if is_waiting := not waiter.done():
@@ -195,10 +195,11 @@ class RunPlaces:
         self.pool.sort(self.line)
 
     def put_back(self, step: str) -> None:
-        """Return the place of a step that has ended, or keep it for the next step.
+        """Free the place of a step that has ended, or keep it for the next step.
 
-        Don't keep it while own steps are in the queue. They can't get it, and all places might be kept like this.
-        Only keep a second place if nothing waits, or a map would pass all its places from item to item.
+        Don't keep the place while the run's own steps are in the queue. Those steps can't get a kept place, and all
+        places might be kept like this. Only keep a second place if nothing waits, or a map would pass all its places
+        from item to item.
         """
         self._steps.remove(step)
         if not self._steps:

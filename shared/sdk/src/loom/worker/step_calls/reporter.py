@@ -18,10 +18,10 @@ Send = Callable[[str, int, RawJson], Awaitable[None]]
 
 
 class Reporter:
-    """Sends the values that one attempt reports. While a request is under way, the next values gather for another one.
+    """Sends the values that one attempt reports. Values that come during a request go with the next request.
 
-    Without `send`, as outside Loom, it drops them. `add` may be called in any thread, the other methods on the worker's
-    loop.
+    Without `send`, as outside Loom, the values are dropped. `add` may be called in any thread, the other methods on the
+    worker's loop.
     """
 
     def __init__(self, step: str = "", send: Send | None = None) -> None:

@@ -23,7 +23,7 @@ class BudgetMisuse(Fatal, ValueError):
 
 @dataclass(slots=True, eq=False)
 class Spending:
-    """The account of one attempt. `units`: those of its budgets. Any thread may add to `reports`."""
+    """The account of one attempt. `units`: the units of its budgets. Any thread may add to `reports`."""
 
     units: frozenset[str]
     reserved: dict[str, Decimal] = field(default_factory=dict)

@@ -17,8 +17,8 @@ _guards: set[asyncio.Task[None]] = set()  # a loop has only weak references to i
 def guard_shutdown(task: asyncio.Task[Any], variables: Context, *, cancels: int) -> None:
     """Let a straggler run until its event loop shuts down, and close its coroutine then.
 
-    `asyncio.run` cancels all tasks at its end and waits for them, for this one for ever. `cancels`: how often the
-    worker has cancelled the task. A further request shows that the shutdown has begun.
+    `asyncio.run` cancels all tasks at its end and waits for them, and would wait for a straggler for ever. `cancels`:
+    how often the worker has cancelled the task. A further request shows that the shutdown has begun.
     """
     guard = asyncio.create_task(_guard(task, variables, cancels), name=f"guard {task.get_name()}")
     _guards.add(guard)

@@ -1,4 +1,4 @@
-"""The context variables of a step: those of its workflow function at the call, without the ones meant only for it."""
+"""The context variables of a step: those of its workflow function at the call, except for `workflow_only`."""
 
 from __future__ import annotations
 
@@ -45,7 +45,7 @@ def make_step_variables(at_call: Context) -> Context:
 
 
 def isolate_decimals() -> None:
-    """Go on with a copy of the decimal context. Copies of context variables share it, and users change it in place."""
+    """Switch to a copy of the decimal context. Copies of context variables share it, and users change it in place."""
     decimal.setcontext(decimal.getcontext().copy())
 
 

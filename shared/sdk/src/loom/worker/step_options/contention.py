@@ -29,7 +29,7 @@ def is_contention(error: Exception, *, has_called: bool, is_metered: bool) -> bo
 
 
 class Patience:
-    """The pauses of one attempt. Those of a sync step block its thread."""
+    """The pauses of one attempt. In a sync step, a pause blocks the thread."""
 
     def __init__(self, *, is_async: bool) -> None:
         self._is_async = is_async

@@ -137,7 +137,7 @@ def _read_attributes(error: BaseException) -> dict[str, Any]:
 
 
 def _pack(cls: type, name: str, value: Any) -> list[RawJson]:
-    """Return the value's JSON and its note, or nothing unless an equal value comes back."""
+    """Return the value's JSON and its note, or an empty list if they don't decode to an equal value."""
     with suppress(*RAISED_BY_USERS):
         packed = _CONVERTER.pack(value, name)
         parts = [packed.json] if packed.types is None else [packed.json, packed.types]
@@ -148,7 +148,10 @@ def _pack(cls: type, name: str, value: Any) -> list[RawJson]:
 
 
 def _unpack(converter: Converter, cls: Any, name: str, form: Any, types: Any = None) -> Any:
-    """A model or an enum needs the annotation of the constructor's parameter with the same name."""
+    """Decode an attribute of a declared error.
+
+    A model or an enum needs the annotation of the constructor's parameter with the same name.
+    """
     has_annotations = inspect.isfunction(cls.__init__) and name != "args" and form is not None
     annotation = read_annotation(cls.__init__, name) if has_annotations else Any
     return converter.unpack(form, None if types is None else RawJson.of(types), annotation, f"{cls.__name__}.{name}")

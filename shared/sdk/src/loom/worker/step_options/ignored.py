@@ -9,7 +9,7 @@ logger = logging.getLogger("loom.worker.steps")
 
 
 def warn_if_nested(name: str, **options: object) -> None:
-    """Warn of those of these options that are set, for a step that another step calls."""
+    """Warn that a step which another step calls ignores these options, if they are set."""
     if names := ", ".join(f"`{option}`" for option, value in options.items() if value):
         warn_once(
             f"step {name} is called inside another step, where it runs without its {names}: "

@@ -28,7 +28,10 @@ def check_queue(queue: object, name: str, function: Callable[..., Any]) -> str |
 
 
 def _why_unroutable(function: Callable[..., Any]) -> str | None:
-    """A decorator's wrapper is a closure, too, but has the name of the function that it wraps."""
+    """Return why no other worker could run this function, or None.
+
+    A decorator's wrapper is a closure, too, but has the name of the function that it wraps.
+    """
     *outer, own = getattr(function, "__qualname__", "").split(".")
     if inspect.ismethod(function) or (outer and outer[-1] != "<locals>"):
         return "it is a method, whose object another worker doesn't have"

@@ -111,13 +111,13 @@ class Receipt:
     _lock: threading.Lock = field(default_factory=threading.Lock)
 
     def next_turn(self) -> int:
-        """Keep the attempts so far from beginning to commit, and return the number of the next one."""
+        """Keep the attempts so far from beginning to commit, and return the number of the next turn."""
         with self._lock:
             self._count += 1
             return self._count
 
     async def close(self, driver: Driver, count: int) -> Committed | None:
-        """Close it for all attempts before this one. Return the result if one of them has committed."""
+        """Close the receipt for all attempts before turn `count`. Return the committed result, or None."""
         with _explain(_AT_BEGIN):
             async with driver.transaction():
                 row = await driver.fetch(_CLOSE, **self.row, count=count - 1, idle_ms=self.idle_ms)
@@ -159,7 +159,10 @@ class Receipt:
             raise Overtaken("another worker has taken over this step, so this transaction is rolled back")
 
     def _encode(self, value: RawJson) -> bytes:
-        """The value stays in the row however large it is, because the store deletes values that no event uses."""
+        """Return the value's bytes for the receipt.
+
+        The value stays in the row however large it is, because the store deletes values that no event uses.
+        """
         return self.values.code_checkpoint(value.encode())
 
     def _decode(self, data: Any) -> RawJson:
@@ -221,7 +224,7 @@ class _Call:
 
 
 async def _attempt(turn: Turn, source: object, call: _Call, is_async: bool) -> Committed:
-    """Make one attempt, with as many transactions as contention needs. It holds no connection during a pause."""
+    """Make one attempt, with as many transactions as contention needs. Hold no connection during a pause."""
     receipt, patience = turn.receipt, Patience(is_async=is_async)
     while True:
         try:
@@ -236,7 +239,10 @@ async def _attempt(turn: Turn, source: object, call: _Call, is_async: bool) -> C
 
 
 def _take_turn(function: object) -> Turn | None:
-    """A hook or the step itself may call other functions with a transaction. Those have no receipt."""
+    """Take the current turn if it is for this function, otherwise return None.
+
+    A hook or the step itself may call other functions with a transaction, and those functions have no receipt.
+    """
     turn = TURN.get()
     if turn is None or turn.receipt.function is not function:
         return None
@@ -291,7 +297,7 @@ def _warn_of_other_connections(name: str) -> None:
 
 @contextmanager
 def _explain(texts: dict[str, str]) -> Iterator[None]:
-    """Replace errors by their cause and remedy. `texts` has these by the code of Postgres, or by the error's class."""
+    """Replace known errors by their cause and fix. The keys of `texts` are codes of Postgres and names of classes."""
     try:
         yield
     except Exception as error:
@@ -302,7 +308,7 @@ def _explain(texts: dict[str, str]) -> Iterator[None]:
 
 @contextmanager
 def _mention_idle_limit(idle_ms: int) -> Iterator[None]:
-    """Most drivers only report a closed connection."""
+    """Add the idle limit to the error for a lost connection, because most drivers don't report that cause."""
     try:
         yield
     except Exception as error:
