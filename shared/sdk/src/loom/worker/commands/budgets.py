@@ -1,4 +1,4 @@
-"""The budgets that a workflow function declares. They are no commands, so a deploy may add or change them."""
+"""The budgets that a workflow function declares. Budgets aren't commands, so a deploy may add or change them."""
 
 from __future__ import annotations
 
@@ -41,7 +41,7 @@ class Declarations:
         self._commands.loop.has_budgets = True
 
     def take(self, head: Head, *, hides_keys: bool) -> Iterator[Budget]:
-        """Yield the budgets as the store gets them."""
+        """Yield the budgets in the form for the store, and reset `are_new`."""
         self.are_new = False
         for budget in self._budgets.values():
             if budget.name is None:

@@ -38,7 +38,7 @@ def is_bug(error: BaseException) -> bool:
 
 
 def blame_arguments(error: BaseException) -> BaseException:
-    """Return a store's error, marked as a misuse if it has found the workflow's call malformed."""
+    """Return the store's error, marked as a misuse if the store has rejected the workflow's call as malformed."""
     return as_misuse(error) if type(error) is Invalid else error
 
 
@@ -62,14 +62,14 @@ def has_workflow_bug(error: BaseException) -> bool:
 def outline_error(error: BaseException, default: Frame | None = None, *, with_source: bool = True) -> str:
     """Return the exception's type and the user's line of code in one line. Leaves out the message, which may have data.
 
-    `default`: the line for an error that has none of the user's.
+    `default`: the line for an error that has no line in the user's code.
     """
     place = locate_error(error, default)
     return name_error(error) + (f" at {place.describe(with_source=with_source)}" if place else "")
 
 
 def explain_error(error: BaseException, default: Frame | None = None) -> str:
-    """Return the same with the exception's message."""
+    """Return the text of `outline_error`, followed by the exception's notes and message."""
     plain = as_plain(error)
     message = plain.message if isinstance(plain, StepFailed | ChildFailed) else describe_exception(error)["message"]
     notes = () if isinstance(error, NotReplaySafe) else getattr(error, "__notes__", ())

@@ -1,13 +1,13 @@
 """The end of awaited children after a cancel request or a timeout. Otherwise a cleanup could overtake their work.
 
-Both begin a *stop*: a task that cancels the children and waits for them. Meanwhile the new commands of the interrupted
-code are held back, and so is the end of the execution.
+A cancel request and a timeout both begin a *stop*: a task that cancels the children and waits for them. Meanwhile the
+new commands of the interrupted code are held back, and so is the end of the execution.
 
 A cancel request is raised at once, so that steps are cancelled. A timeout is only raised after the stop, so that a
 child which completes anyway returns its result. Logs without the rule `stops_children` have no stops.
 
-A cancel only reaches the tasks that the main task awaits. The others go on during its cleanup, but their new payments
-are held back, too.
+A cancel only reaches the tasks that the main task awaits. The other tasks continue during the main task's cleanup, but
+their new payments are held back, too.
 """
 
 from __future__ import annotations
@@ -51,7 +51,7 @@ Start = tuple[ChildRequest, asyncio.Future[Any]]
 
 @dataclass(slots=True, eq=False)
 class _Stop:
-    """One stop. It holds the commands of `block` that come after the future `ended`, and the `unstarted` children."""
+    """A stop, which holds back the `unstarted` children and the commands of `block` that are newer than `ended`."""
 
     block: Block
     ended: WorkflowFuture
@@ -64,7 +64,7 @@ class _Stop:
         return command.future.number > self.ended.number and self.block.has(command.branch)
 
     async def wait(self) -> None:
-        """Wait for the end. Cancelling this wait doesn't cancel `ended`."""
+        """Wait for the end of the stop. Cancelling this wait doesn't cancel `ended`."""
         await waiting.wait([self.ended], None, asyncio.ALL_COMPLETED)
 
 
@@ -119,7 +119,10 @@ class Cancels:
             self._loop.create_task(self._stop_for_request(stop, has_earlier_runs))
 
     def wait_for_cleanups(self) -> bool:
-        """Return whether the children of cleanups have ended, which the end of their cancelled parent would cancel."""
+        """Return whether the children of cleanups have ended, and begin to wait for them if necessary.
+
+        Without this wait, the end of the cancelled parent would cancel these children.
+        """
         if self._last_wait is None and (starts := self._list_of_cleanups()):
             self._last_wait = self._loop.create_task(self._wait_for_children(starts.values()))
             self._loop.run_until_idle()
@@ -177,7 +180,7 @@ class Cancels:
     # Stops.
 
     def _plan(self, block: Block, awaits: list[Awaiting]) -> _Stop | None:
-        """Begin to hold the block's commands. Return None if it awaits no child that must be stopped."""
+        """Return a new stop that holds back the block's commands, or None if no awaited child must be stopped."""
         stop = _Stop(block, self._loop.create_future())
         for each in awaits:
             for key in each.keys if block.has(each.branch, self._loop.shielded) else ():
@@ -195,7 +198,10 @@ class Cancels:
         return stop
 
     async def _stop_for_request(self, stop: _Stop, has_earlier_runs: bool) -> None:
-        """A child that this run hasn't started may exist anyway, if an earlier run has used its key."""
+        """Cancel the stop's children, wait for them and end the stop.
+
+        A child that this run hasn't started may exist anyway, if an earlier run has used its key.
+        """
         keys = [*stop.started, *(stop.unstarted.values() if has_earlier_runs else ())]
         if left := await self._cancel(keys, PARENT_CANCELLED):
             await self._wait_for(left)
@@ -231,7 +237,7 @@ class Cancels:
         return future
 
     async def _end(self, stop: _Stop) -> None:
-        """Let the cancel spread first. A task that got a second one would lose its cleanup."""
+        """End the stop once the cancel has reached all tasks. A task that is cancelled twice loses its cleanup."""
         await self._loop.wait_until_idle()
         for start in stop.unstarted:
             start.cancel()
@@ -246,13 +252,13 @@ class Cancels:
         return bool(self._stops) or (self._last_wait is not None and not self._last_wait.done())
 
     def take_call(self) -> Command | None:
-        """Return the next command of a stop that needs a call to the store, or None. Nothing may delay these."""
+        """Return the next command of a stop that needs a call to the store, or None. Make that call at once."""
         while self._calls and not self._calls[0].open:
             self._calls.popleft()
         return self._calls.popleft() if self._calls else None
 
     def let_pass(self, commands: list[Command]) -> list[Command]:
-        """Keep those of the new commands that must wait. Return the others, and those whose wait is over."""
+        """Hold back the new commands that must wait. Return all commands that may begin now, new or held before."""
         if not (self._stops or self.held or self.is_requested):
             return commands
         waiting_ones = sorted((*self.held, *commands), key=lambda command: command.future.number)
@@ -264,7 +270,10 @@ class Cancels:
         return passed
 
     def find_late_payments(self, commands: list[Command]) -> set[Command]:
-        """Return the unbegun calls with an undo that wait for a cancel's cleanup, whose end cancels their tasks."""
+        """Return the calls with an undo that haven't begun and must wait for the cleanup of a cancel.
+
+        The end of the cleanup cancels the tasks of these calls.
+        """
         if not (self.is_requested and self._commands.rules.holds_payments):
             return set()
         payments = (each for each in commands if each.has_undo or each.id in self._debts.of_children)
@@ -274,7 +283,10 @@ class Cancels:
         return late if late and (self._stops or self._has_working_cleanup()) else set()
 
     def _has_working_cleanup(self) -> bool:
-        """A cleanup that only waits may wait for such a payment, unless it waits for a child of its own."""
+        """Return whether a cleanup has work under way, or waits for a child of its own.
+
+        Other waits don't count, because the cleanup may be waiting for a payment that is held back.
+        """
         requests = (each.request for each in reversed(self._commands.by_id.values()) if each.is_cleanup and each.open)
         return any(
             each.key in self._list_of_cleanups() if isinstance(each, AwaitChild) else not isinstance(each, WAITS)

@@ -123,7 +123,7 @@ class SendMessage:
         return [self.execution_id, self.name, self.key, self.payload.json, self.message_id, *start]
 
     def is_repeat(self, error: KeyReused) -> bool:
-        """Return whether the message that has the id is this one, which a codec may have turned into other bytes."""
+        """Return whether the stored message with this id is the same message. A codec may have changed its bytes."""
         return not self.message_id or (self.is_sole and bool(error.extensions.get("is_own")))
 
     def call(self, own: Credential, effect_key: str) -> c.Send:
@@ -261,7 +261,7 @@ class Emit:
 
 @dataclass(frozen=True, slots=True)
 class Announce:
-    """Write an event that the store acts on: a reply, or the request or withdrawal of an approval. It may refuse."""
+    """Write a reply, or the request or withdrawal of an approval. The store acts on the event, and may refuse it."""
 
     TYPE: ClassVar[str] = "announce"
 
@@ -296,7 +296,7 @@ class Sleep:
         return cls(delay_ms, ends_at=Instant(now + delay_ms))
 
     def locate_end(self, now: Instant) -> Instant:
-        """Return when it ends if it begins now."""
+        """Return the time at which the sleep ends if it begins now."""
         return self.ends_at or Instant(now + self.delay_ms)
 
 
@@ -313,14 +313,14 @@ class AwaitMessage:
 
 @dataclass(frozen=True, slots=True)
 class AwaitRequest(AwaitMessage):
-    """Wait for a message that needs a reply. One that doesn't fit its type is rejected."""
+    """Wait for a message that needs a reply. A message that doesn't fit its type is rejected."""
 
     make_result: Callable[[str, str, Any], Any]  # of the message's id, name and payload
 
 
 @dataclass(frozen=True, slots=True)
 class AwaitBatch(AwaitMessage):
-    """Wait until `most` messages of one name are unread, or the oldest is `within_ms` old. Then take them all."""
+    """Wait until `most` messages of one name are unread or the oldest is `within_ms` old, and take the messages."""
 
     most: int
     within_ms: int
@@ -328,7 +328,7 @@ class AwaitBatch(AwaitMessage):
 
 @dataclass(frozen=True, slots=True)
 class AwaitDecision(AwaitMessage):
-    """Wait for the decision of an approval. No second one can come, so one that doesn't fit its type ends the wait.
+    """Wait for the decision of an approval. A decision of the wrong type ends the wait, because no other can come.
 
     The result is the value and the name of its decider.
     """
@@ -360,7 +360,7 @@ class AwaitGroup:
 
 @dataclass(frozen=True, slots=True)
 class CancelChildren:
-    """Request a cancel of these children. Ends with the keys that have none, or one that the store has spared."""
+    """Request a cancel of these children. Ends with the keys whose child doesn't exist or was spared by the store."""
 
     TYPE: ClassVar[str] = "cancel"
 
@@ -413,7 +413,7 @@ AtBug = Literal["retry", "block", "fail"]
 
 @dataclass(slots=True, eq=False)
 class Command:
-    """One request of a workflow function and its progress. If it is a wait, parks use the same id."""
+    """One request of a workflow function and its progress. Parks list a wait under its command's id."""
 
     id: str
     branch: str
@@ -469,7 +469,7 @@ class Command:
 
     @property
     def is_spared(self) -> bool:
-        """True for a step that a failure or a cancel lets finish: a cleanup, a shielded or a final one."""
+        """True for a step that a failure or a cancel lets finish: a cleanup, a shielded step or a final step."""
         is_cleanup = self.is_cleanup or self.is_of_handler or self.must_wait()
         return (is_cleanup or self.future.is_shielded or self.is_final) and not is_loser(self.future)
 
@@ -480,7 +480,7 @@ class Command:
 
     @property
     def hides_arguments(self) -> bool:
-        """True if it is a step that gets values which no digest covers, so that another call may look the same."""
+        """True for a step that gets values which no digest covers, so that another call may look the same."""
         function = self.request.step.plain if isinstance(self.request, RunStep) else None
         is_inner = "<locals>" in getattr(function, "__qualname__", "")
         has_values = any(getattr(function, name, None) for name in ("__closure__", "__defaults__", "__kwdefaults__"))
@@ -488,11 +488,11 @@ class Command:
 
     @property
     def label(self) -> str:
-        """Its type and id, for error messages."""
+        """The command's type and id, for error messages."""
         return f"{self.request.TYPE} {self.id}"
 
     def hand_over(self, result: Any) -> None:
-        """Complete the future, and keep an empty one in its place. Then only the workflow keeps the result alive."""
+        """Complete the future and replace it by an empty future, so that only the workflow keeps the result alive."""
         self.future.set_result(result)
         if type(result) not in _SMALL and not isinstance(self.request, ChildRequest):
             self.future = WorkflowFuture(self.future.number, loop=self.future.get_loop())
@@ -525,7 +525,7 @@ class Command:
         return self.request.name_argument(key) if isinstance(self.request, RunStep) else key
 
     def name_wait(self, nth: int = 0) -> str:
-        """Return the id of the wait for its nth name of a message."""
+        """Return the id of the wait for the nth message name that the command accepts."""
         id = f"{self.id}#{nth}" if nth else self.id
         is_marked = isinstance(self.request, AwaitRequest) and len(id + REQUEST_MARK) <= ID_CHARS_MAX
         return id + REQUEST_MARK if is_marked else id
@@ -644,7 +644,7 @@ class Commands:
         return future
 
     def add(self, command: Command) -> None:
-        """Add a command that has its id."""
+        """Add a command that already has an id."""
         command.at_bug = self.at_bug
         self.by_id[command.id] = command
         self.new.append(command)

@@ -1,4 +1,4 @@
-"""The calls with which an adapter describes an agent's steps for people. `event_log/conversations.py` records that."""
+"""The calls with which an adapter describes an agent's steps for people. `event_log/conversations.py` records them."""
 
 from __future__ import annotations
 
@@ -38,7 +38,10 @@ def as_chore(step: S, *, agent: str, name: str) -> S:
 
 
 def with_input(step: S, read: Callable[[], object]) -> S:
-    """Return the step with an input that reruns compare instead of its arguments. In a replay, hooks may vary it."""
+    """Return the step with an input that reruns compare instead of its arguments.
+
+    Replays don't compare this input, because hooks may vary it.
+    """
     described = copy.copy(step)
     described._input = read
     return described

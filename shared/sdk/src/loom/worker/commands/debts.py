@@ -1,6 +1,6 @@
 """The debts of a workflow function: what its code says about each step with an undo, beside what its log says.
 
-A deploy may add or remove an undo, so the two can differ. `take_changes` returns what the log still lacks.
+A deploy may add or remove an undo, so the code and the log can differ. `take_changes` returns what the log still lacks.
 """
 
 from __future__ import annotations
@@ -96,7 +96,7 @@ class Debts:
 
     @cached_property
     def kept(self) -> KeptPayments:
-        """The signs of payments in vain. Most workflows never need them."""
+        """The signs that a payment was in vain. Created on first use, because most workflows never need them."""
         return KeptPayments(self._commands)
 
     # States.
@@ -141,7 +141,7 @@ class Debts:
         return [key for key in inherited if self._read_state(key) == DebtState.FINAL] if self.has_succeeded else []
 
     def is_untried(self, debt: Debt, owner: Token | None, now: Instant) -> bool:
-        """Return whether this owner knows that no attempt has begun, apart from any of its own that hasn't ended."""
+        """Return whether `owner` can be sure that no attempt has begun, apart from its own running attempt."""
         is_held = debt.step.demand is not None or (debt.step.retry_at or 0) > now
         is_known = debt in self._untried and (self._untried[debt] == owner or is_held)
         return (debt.waits or is_known) and not debt.step.is_spent
@@ -175,7 +175,7 @@ class Debts:
             self.changed.setdefault(step.id)
 
     def take_beginning(self, step: Command, owner: Token, now: Instant) -> list[p.DebtChange]:
-        """Return the change that ends the step's wait, if the log has that wait. It counts as logged from now on."""
+        """End the step's wait, and return the change for the log, if any. The change counts as logged from now on."""
         if not self.is_waiting(step):
             return []
         debt = self.by_step[step.id]
@@ -208,7 +208,7 @@ class Debts:
         return self.of_children[step.id][0] if step.id in self.of_children else None
 
     def take_changes(self, most: int) -> list[p.DebtChange]:
-        """Return at most so many changes, the newest first. They count as logged from now on."""
+        """Return up to `most` changes, the newest first. The changes count as logged from now on."""
         changes: list[p.DebtChange] = []
         while self.changed and len(changes) < most:
             step, change = self.changed.popitem()
@@ -238,7 +238,11 @@ class Debts:
         return change
 
     def _is_given_up(self, debt: Debt) -> bool:
-        """An operator may dismiss such a debt, so it must cease to be one before its repeat or its undo begins."""
+        """Return whether the workflow function has continued without the debt's step.
+
+        An operator may dismiss a debt that is given up, so this must turn False before the step's repeat or undo
+        begins.
+        """
         if not self._rules.lists_kept or debt.is_due or self.is_undo_run:
             return False
         is_unwanted = (debt.future.done() and is_unreceived(debt.future)) or self.kept.is_left_behind(debt.step)
@@ -256,12 +260,12 @@ class Debts:
         change["reason"] = reason
 
     def abandon(self, step: Command, reason: str) -> None:
-        """List a step that Loom goes on without, unless it has a debt that says more."""
+        """List a step as abandoned, unless the step already has a debt or this run is the child of a routed step."""
         if self.is_logged:
             self.list_step(step, reason)
 
     def list_step(self, step: Command, reason: str, key: str | None = None) -> None:
-        """Do the same, also in the child of a routed step."""
+        """List a step as abandoned unless it already has a debt. This also works in the child of a routed step."""
         assert isinstance(step.request, RunStep)
         if self._read_state(step.id) in (None, DebtState.VOID):
             change = self.changed[step.id] = make_change(self.book, step.id, DebtState.ABANDONED)
@@ -295,7 +299,7 @@ class Debts:
     # Apply events.
 
     def apply_changes(self, changes: Iterable[p.DebtChange]) -> None:
-        """Enter the changes of an event."""
+        """Enter an event's changes of debts into the book."""
         for change in changes:
             step, state = change["step"], change["state"]
             more = (state in _OF_WORKER) - (self._read_state(step) in _OF_WORKER)
@@ -314,7 +318,7 @@ class Debts:
         return EVENTS_PER_STEP + (EVENTS_OF_CHILD if call and call.step.undo and call.step.undo.queue else 0)
 
     def apply_start(self, step: Command, event: Event, payload: p.StepStarted, key: str) -> None:
-        """Note a STEP_STARTED, if it has a debt. With a `key` in it, an earlier run may have made attempts."""
+        """Note the STEP_STARTED of a debt. If the payload has a `key`, an earlier run may have made attempts."""
         if undone := self.by_step.get(payload.get("undoes", "")):
             undone.undo_since = event.recorded_at or None
         if "debts" not in payload and ("kept" in payload or not (step.has_undo or step.id in self.of_children)):
@@ -352,7 +356,7 @@ class Debts:
         self.end(debt, DebtState.DOUBT if payload.get("in_doubt") else DebtState.VOID, key)
 
     def _note_error(self, debt: Debt, failure: p.Failure) -> None:
-        """A cancel says less about a doubt than an earlier error."""
+        """Keep the type of the failure. A cancel doesn't replace an earlier error, which explains a doubt better."""
         if debt.error is None or failure["type"] != "Cancelled":
             debt.error = failure["type"]
 
@@ -374,12 +378,12 @@ class Debts:
         self.review(debt.step)
 
     def apply_cancel(self, *, is_in_time: bool) -> None:
-        """Note that the function hears a cancel request. `is_in_time`: the function hadn't ended."""
+        """Note that the function gets a cancel request. `is_in_time`: the function hadn't ended."""
         self.is_ending = True
         self.kept.apply_cancel(self.by_step if is_in_time else ())
 
     def apply_timeout(self, block: Block, number: int) -> None:
-        """Note that a timeout has ended this block, whose commands have futures with greater numbers than this."""
+        """Note that a timeout has ended this block. The futures of the block's commands come after `number`."""
         newest = reversed(self.by_step.values())
         for debt in takewhile(lambda each: (each.future.number or each.step.future.number) > number, newest):
             if block.has(debt.step.branch):
@@ -387,7 +391,7 @@ class Debts:
                 self.review(debt.step)
 
     def apply_park(self, event: Event, payload: p.ExecutionSuspended) -> None:
-        """Note a park. Its owner has recorded all attempts, unless it has stopped to ask an operator."""
+        """Note a park. The owner has recorded all attempts, unless it has stopped to ask an operator."""
         is_orderly = not any("operator" in wait for wait in payload["waits"])
         for debt in list(self._untried):
             self._pass_on(debt, event.fence if is_orderly else None, event.recorded_at)
@@ -399,11 +403,17 @@ class Debts:
             self._untried[debt] = owner
 
     def apply_resume(self, event: Event) -> None:
-        """Pass what the owner knew at its park to the first one after it. A later owner has a lost predecessor."""
+        """Pass the list of untried steps to the first owner after the park.
+
+        A later owner can't rely on the list, because its lost predecessor may have begun attempts.
+        """
         self._untried = dict.fromkeys(self._untried, event.fence.next(event.fence.epoch))
 
     def apply_rerun(self, payload: p.ExecutionRerun) -> None:
-        """Note an EXECUTION_RERUN. Its copy may lack attempts, and a newly deployed undo must not reach final steps."""
+        """Note an EXECUTION_RERUN.
+
+        The copied log may lack attempts, and a newly deployed undo must not reach final steps.
+        """
         self._untried.clear()
         self._unsure, self.named = {*payload.get("unsure", ())}, {*payload.get("named", ())}
         is_closed = payload["fork"] or "undo" in payload or "succeeded" in payload
@@ -412,13 +422,16 @@ class Debts:
                 debt.state = DebtState.FINAL
 
     def close(self) -> None:
-        """Drop all that refers to the workflow function."""
+        """Drop all references to the workflow function."""
         self.by_step, self.of_children, self.given_up, self._untried = {}, {}, {}, {}
         self.kept.close()
 
 
 def may_expire(step: Command) -> bool:
-    """Return False for a transaction, whose receipt lasts, and for a step with `once`, which needs a verdict."""
+    """Return whether the age of the step's idempotency key matters for a repeat.
+
+    The age doesn't matter for a transaction, whose receipt lasts, or for a step with `once`, which needs a verdict.
+    """
     return isinstance(step.request, RunStep) and not (step.request.step.has_transaction or step.is_once)
 
 
@@ -429,7 +442,7 @@ def _add_names(change: p.DebtChange, call: RunStep) -> p.DebtChange:
 
 
 def _add_since(change: p.DebtChange, step: Command, since: Instant) -> p.DebtChange:
-    """Neither a receipt nor a child is ever forgotten."""
+    """Add the time of the key's first use to the change. Transactions and children get None, as they never expire."""
     change["since"] = (
         str(since) if isinstance(step.request, RunStep) and not step.request.step.has_transaction else None
     )

@@ -23,8 +23,9 @@ FieldNames = Mapping[str, list[str]]
 class Fingerprint:
     """The arguments of one command, by index or name. Raises UnsupportedValue if one has no JSON.
 
-    The log gets `digest` and `details`. These list the fields of each class, so a replay ignores fields that are new.
-    Given a step's `function` or a child's `input`, they also have the parameters, and a replay compares by name.
+    The log gets `digest` and `details`. The details list the fields of each class, so a replay ignores fields that are
+    new. Given a step's `function` or a child's `input`, the details also have the parameters, and a replay compares by
+    name.
     """
 
     def __init__(
@@ -79,12 +80,12 @@ class Fingerprint:
         return [own.get(key, key) for key in hints | digests if hints.get(key) != digests.get(key, "")[:HINT_CHARS]]
 
     def locate_old_parameters(self, details: Mapping[str, Any]) -> str | None:
-        """Return the parameters in the log, or None unless today's are known to differ."""
+        """Return the parameters in the log if they are known to differ from those in the code, otherwise None."""
         logged: str | None = details.get("parameters")
         return logged if self._parameters and logged != self._parameters.text else None
 
     def _match_keys(self, details: Mapping[str, Any]) -> dict[str, str] | None:
-        """Return the log's key for each of today's. None if an argument in the log has no parameter any more."""
+        """Map each argument's key to its key in the log. Return None if a logged argument has lost its parameter."""
         if (now := self._parameters) is None or ("parameters" not in details and len(self._keys) != 1):
             return {key: key for key in self._keys}
         if "parameters" in details:

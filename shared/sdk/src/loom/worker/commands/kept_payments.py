@@ -1,6 +1,6 @@
 """Kept payments: steps with an undo that a successful run makes final, although its work may not have been done.
 
-Such a program may be right, so Loom undoes nothing. It lists the step, or only warns.
+Such a program may be right, so Loom undoes nothing. Loom lists the step, or only warns.
 """
 
 from __future__ import annotations
@@ -48,7 +48,10 @@ class KeptPayments:
         self._losers: dict[str, list[WatchedTask]] = {}  # by command: the tasks around it that had lost at its result
 
     def why_kept(self, step: Command) -> str | None:
-        """Return why a step that becomes final needs a look, or None. A block's end says that its steps are right."""
+        """Return why an operator should check a step that becomes final, or None.
+
+        The normal end of a `saga` block confirms the block's steps, unless they have lost a race.
+        """
         if not self.rules.lists_kept:
             return None
         if self.has_lost(step):
@@ -108,7 +111,7 @@ class KeptPayments:
             warn(f"{text}: if that is wrong, {_ADVICE}. If it is right, end a block before {name}", awaited)
 
     def _match_failures(self, payments: list[Command]) -> list[tuple[Command, _Failure]]:
-        """Return each payment with the failure after which its task, or one above or below it, has only returned."""
+        """Pair each payment with a failure after which its task, or a task above or below, did no further work."""
         caught, below = self._find_last_failures() if self._failures else ({}, {})
         found = []
         for step in payments:
@@ -118,7 +121,10 @@ class KeptPayments:
         return found
 
     def _find_last_failures(self) -> tuple[dict[str, _Failure], dict[str, _Failure]]:
-        """Return the failures after which a branch has called nothing: those that it has caught, and those below it."""
+        """Return the failures after which a branch has called nothing, in two dicts by branch.
+
+        The first dict has the failures that the branch has caught. The second has those of the branches below it.
+        """
         calls = (pair for pair in enumerate(self._commands.by_id.values()) if _goes_on(pair[1]))
         last = {branch: place for place, call in calls for branch in _list_with_main(call.branch)}
         caught: dict[str, _Failure] = {}
@@ -136,7 +142,7 @@ class KeptPayments:
 
 
 def _goes_on(command: Command) -> bool:
-    """Return whether a command is further work. That of a handler isn't, unless it pays."""
+    """Return whether a command continues the work. A command of an exception handler only counts if it has an undo."""
     is_cleanup = command.is_undo or (command.is_of_handler and not command.has_undo)
     return isinstance(command.request, RunStep | BeginChild) and command.is_logged and not is_cleanup
 
@@ -146,7 +152,7 @@ def _list_with_main(branch: str) -> list[str]:
 
 
 def _iterate_up(branch: str) -> Iterator[str]:
-    """Yield the branch and those above it, without the main one."""
+    """Yield the branch and its ancestors, without the main branch."""
     while "." in branch:
         yield branch
         branch = branch.rpartition(".")[0]

@@ -1,4 +1,4 @@
-"""The room that maps need in the event log. One that would fail halfway blocks its execution before that."""
+"""The room that maps need in the event log. A map that would fail halfway blocks its execution beforehand."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ class MapTooLarge(Exception):
 
 
 class Logged(Protocol):
-    """A command."""
+    """A command, as far as the estimate needs to know it."""
 
     @property
     def is_logged(self) -> bool: ...
@@ -34,7 +34,7 @@ class Logged(Protocol):
 
 @dataclass(slots=True)
 class _Use:
-    """What the items of one map have called so far. `first`: the first of their commands that has events."""
+    """The events and parks that a map's items have needed so far. `first`: the map's first command with events."""
 
     first: Logged
     events: int = 0
@@ -43,7 +43,7 @@ class _Use:
 
 
 class Room:
-    """Estimates that each item needs as many events as those that have begun."""
+    """An estimate of the events that maps need. Each remaining item counts like the average item that has begun."""
 
     def __init__(self) -> None:
         self._uses: dict[MapProgress, _Use] = {}
@@ -62,19 +62,22 @@ class Room:
         self._changed.pop(progress, None)
 
     def apply_block(self, block: Operator) -> None:
-        """Note a block in a replay. Somebody has resumed the execution since. Old blocks name their map in the text."""
+        """Note a replayed block, after which the execution was resumed. Old blocks name their map in the text."""
         for progress, use in self._uses.items() if read_code(block) == BlockCode.MAP_TOO_LARGE else ():
             use.is_allowed |= _name(progress) in (block.at or block.reason)
 
     def locate_overfull(self, left: int, *, is_new_only: bool) -> MapTooLarge | None:
-        """Return the error for a map that needs more than `left` events. `is_new_only`: spare those that have begun."""
+        """Return the error for a map that needs more than `left` events. `is_new_only`: skip maps that have begun."""
         changed, self._changed = self._changed, {}
         errors = (_judge(*each, left) for each in changed.items() if not is_new_only or _is_new(*each))
         return next(filter(None, errors), None)
 
 
 def _judge(progress: MapProgress, use: _Use, left: int) -> MapTooLarge | None:
-    """A resume overrules the estimate, unless nothing has begun and even the fewest events are too many."""
+    """Return an error if the map probably needs more than `left` events, otherwise None.
+
+    A resume overrules the estimate, unless no item has begun and even the fewest possible events are too many.
+    """
     is_new, share = _is_new(progress, use), (progress.total - progress.begun) / progress.begun
     least = round(use.events * (share + is_new))
     likely = least + round(use.parks * share * _PARK_EVENTS)

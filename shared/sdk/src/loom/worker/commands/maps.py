@@ -38,9 +38,9 @@ class TooManyFailures(Exception):
 class Maps:
     """Decides when an event must carry the progress. That only depends on the log, so a replay changes nothing.
 
-    A limit decides when items begin, so a replay needs those of the first run. The log has each limit that has held an
-    item back, with the number of finished items from which it applies. The limit in the code applies once no event
-    depends on the old one. If the log has no limit for a map, `widen` finds it out.
+    A limit decides when items begin, so a replay needs the limits of the first run. The log has each limit that has
+    held an item back, with the number of finished items from which it applies. The limit in the code applies once no
+    event depends on the old limit. If the log has no limit for a map, `widen` finds it out.
     """
 
     def __init__(self, patches: Patches, *, counts_items: bool) -> None:
@@ -107,7 +107,7 @@ class Maps:
         return any(self._iterate_around(branch))
 
     def _iterate_around(self, branch: str) -> Iterator[MapProgress]:
-        """Yield the maps of this branch and of those above it, the innermost first."""
+        """Yield the maps of this branch and of its ancestors, the innermost first."""
         while branch and self._running:
             if branch in self._running:
                 yield self._running[branch]
@@ -131,7 +131,7 @@ class Maps:
         return None
 
     def apply_block(self, block: Operator) -> None:
-        """Note a block in a replay. Somebody has resumed the execution since, so its failures are counted anew."""
+        """Note a replayed block. The execution was resumed since, so a map with too many failures counts anew."""
         self.room.apply_block(block)
         for progress in self._running.values() if read_code(block) == BlockCode.TOO_MANY_FAILURES else ():
             progress.failed, progress.is_past_threshold = 0, False
@@ -184,7 +184,7 @@ class Maps:
             self.is_used, self._logged, self._logged_at = True, payload["maps"], self.events
 
     def describe_news(self) -> p.News:
-        """Return the member for an event. Empty if the log has this progress among its last events."""
+        """Return the progress of the maps as members of an event. Empty if a recent event has the same progress."""
         maps, has_tally = self._list_running(), self._counts_items and self.items.has_own
         is_far_back = (bool(maps) or has_tally) and self.events - self._logged_at >= EVENTS_READ // 2
         return self._describe_progress() if maps != self._logged or is_far_back else {}

@@ -1,4 +1,4 @@
-"""Patches: the decision between the old and the new branch of changed code, which the event log alone makes."""
+"""Patches, which choose between the old and the new branch of changed code. Only the event log decides."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from loom.kernel.model.events import TERMINAL_KINDS, Event, EventKind
 from loom.kernel.model.routed_steps import PATCH
 
 TOLERANT = "loom.tolerant"
-"""Loom's own patch. With it, a log with older replay rules gets no error for data that the rules 7 tolerate."""
+"""Loom's own patch, with which a log under older replay rules tolerates the same data as under the rules 7."""
 
 _COPIED = (EventKind.MESSAGE_CONSUMED, EventKind.CHILD_OUTCOME)
 _OF_CHILDREN = (EventKind.CHILD_STARTED, EventKind.CHILD_OUTCOME)
@@ -45,12 +45,12 @@ class Patches:
         return self.seq >= self._bound_until
 
     def is_untried(self) -> bool:
-        """Return the same, but ignore the events of children. These come in batches, whatever the code does between."""
+        """Return `is_unbound` without regard to children's events, which come in batches whatever the code does."""
         own = [event for event in self.replayed if event.kind not in _OF_CHILDREN]
         return self.seq >= locate_last_binding(own)
 
     def preview(self, events: Sequence[Event]) -> None:
-        """Look at all events of a replay before it begins. Their values needn't be decoded."""
+        """Read the patches and reruns in the events before a replay begins. The values needn't be decoded."""
         patched: list[p.ExecutionPatched] = [
             event.payload.parse() for event in events if event.kind == EventKind.EXECUTION_PATCHED
         ]
@@ -73,7 +73,7 @@ class Patches:
         return self.decided[name]
 
     def recognise(self, name: str, called: str, branch: str, made: Container[str]) -> None:
-        """Turn an undecided patch on if the log has a call of this name at the place where `branch` stands now.
+        """Turn an undecided patch on if the log has a call of this name at the place where `branch` is now.
 
         `made`: the ids of the function's commands so far.
         """
@@ -83,7 +83,11 @@ class Patches:
                 self.decided[name] = True
 
     def decide_for_user(self, name: str, *, is_in_map: bool) -> bool:
-        """Decide a `ctx.patched`. The old run of a batch counts as having got past it, even behind the copied log."""
+        """Decide a `ctx.patched`.
+
+        In the rerun of a batch, a new patch stays off if the old run got past its place, even after the end of the
+        copied log.
+        """
         if self._had_completed or (self._had_items and is_in_map):
             self.decided.setdefault(name, name in self._recorded)
         return self.takes_all or self.decide(name)

@@ -129,7 +129,10 @@ def _describe(step: Step[..., Any, Any], name: str, value: object) -> object:
 
 
 def _describe_retry(step: Step[..., Any, Any], default: Retry) -> Form | None:
-    """Return the policy of the call, or else of the caller's workflow or worker. None: the child's worker has it."""
+    """Return the retry policy of the call, or else of the caller's workflow or worker, as data.
+
+    Return None if the child's worker already has the policy.
+    """
     retry = choose_retry(step.retry, step._inherit(default) if step._inherit else default)
     if retry is step.defined.retry or (retry is DEFAULT_RETRY and step.retry is step.defined.retry):
         return None
@@ -154,5 +157,8 @@ def _match_names(names: list[list[str]]) -> type[BaseException]:
 
 
 def _is_named(cls: type, module: str, name: str) -> bool:
-    """One worker may run as a script the file that the other imports."""
+    """Return whether the class has this module and name.
+
+    `__main__` matches any module, because one worker may run a file as a script that another worker imports.
+    """
     return cls.__qualname__ == name and (module == cls.__module__ or "__main__" in (module, cls.__module__))

@@ -131,7 +131,7 @@ class Sagas:
             raise cancel
 
     async def _wait_for_undos(self, saga: Saga, failure: BaseException) -> asyncio.CancelledError | None:
-        """Return the cancel that has come meanwhile, or None."""
+        """Wait until the block's undos have ended. Return the cancel that has come meanwhile, or None."""
         _current.set(None)
         ended, cancel = self._commands.ask("~saga", EndSaga()), None
         self.failed.append((saga, self._commands.new[-1]))
@@ -148,7 +148,7 @@ class Sagas:
         self._end(saga, is_normal=False)
 
     def _break(self, saga: Saga) -> None:
-        """Let the bug go on at once. The undos only become due if the workflow catches it."""
+        """Mark a block that a bug leaves, without waiting. The undos become due if the workflow catches the bug."""
         saga.tasks = replace(saga.tasks, end=self._commands.loop.count_created(saga.tasks.branch))
         _mark_failed(saga)
         self._broken.append(saga)

@@ -1,4 +1,4 @@
-"""Copies of a step's arguments. A replay doesn't run the step, so the workflow must never see what it does to them."""
+"""Copies of a step's arguments. A replay doesn't run the step, so the workflow must never see the step's changes."""
 
 from __future__ import annotations
 
@@ -64,7 +64,7 @@ class Snapshot:
         self.args, self.kwargs, self._shared = (), {}, {}
 
     def _find_stand_ins(self, root: object) -> tuple[dict[int, Any], Iterable[Any]]:
-        """Note what is shared. Return by id what replaces the objects that `deepcopy` refuses, and all parts."""
+        """Note the shared objects. Return replacements by id for objects that `deepcopy` refuses, and all parts."""
         seen: dict[int, Any] = {}  # also keeps the objects alive, so that their ids stay unique
         stand_ins: dict[int, Any] = {}
         uncopyable: list[tuple[Any, Any]] = []
@@ -108,7 +108,7 @@ class Snapshot:
 
 
 class CompletedSteps:
-    """The ids of the commands that these events complete. Only the first question reads them, and parses no result."""
+    """The ids of the commands that these events complete. The first lookup reads the ids, and parses no result."""
 
     def __init__(self, events: Sequence[Event]) -> None:
         self._events = events
@@ -145,7 +145,7 @@ def _copy(value: Any, memo: dict[int, Any]) -> Any:
 
 
 def _is_copied_exactly(part: Any) -> bool:
-    """A copy of a time may get other rules for its zone."""
+    """Return whether a copy of this part is sure to be the same. A copied time may get other rules for its zone."""
     cls = type(part)
     is_fixed_time = cls is datetime and (part.tzinfo is None or type(part.tzinfo) is timezone)
     return (
@@ -172,7 +172,7 @@ def _has_only_immutables(record: Any) -> bool:
 
 
 class _Items(list[Any]):
-    """The items of an iterator. A copy of them is an iterator again."""
+    """The items of an iterator. A deep copy of this list is an iterator again."""
 
     def __deepcopy__(self, memo: dict[int, Any]) -> Iterator[Any]:
         return iter(deepcopy(list(self), memo))

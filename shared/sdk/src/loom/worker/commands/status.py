@@ -16,7 +16,7 @@ _LIMITS = Limits()
 
 
 class StatusBoard:
-    """The latest status and tags, and those that the store has. They are no events: a replay sets them again."""
+    """The latest and the stored status and tags. Status and tags aren't events, so a replay sets them again."""
 
     def __init__(self) -> None:
         self.start_tags: Sequence[str] = ()  # the store has them, but a write of tags replaces all

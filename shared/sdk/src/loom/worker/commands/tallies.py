@@ -1,4 +1,4 @@
-"""The count of a run's items. A replay counts them again, so a rerun corrects the numbers."""
+"""The count of a run's items. A replay counts the items again, so a rerun corrects the numbers."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from loom.worker.event_loop.tasks import WorkflowTask
 
 
 class Items:
-    """The items of one run. An item that has a result and items of its own, such as a part, only counts as those.
+    """The items of one run. If an item succeeds and has inner items, as a part does, only the inner items count.
 
     `ended`: the collected error of each item or None, by the branch of its task, or by the future of its only command.
     """
