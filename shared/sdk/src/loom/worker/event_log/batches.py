@@ -16,7 +16,7 @@ T = TypeVar("T")
 class Batch:
     """The events of one append, up to the store's limits for their number and size.
 
-    An empty batch accepts a group of any size. If it is too large, the store rejects it.
+    An empty batch accepts a group of any size. If the group is too large, the store rejects it.
     """
 
     def __init__(self, limits: Limits) -> None:

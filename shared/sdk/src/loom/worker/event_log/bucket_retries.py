@@ -1,4 +1,4 @@
-"""The patience of a run with the bucket of large values."""
+"""The retries of a run's transfers to and from the bucket of large values."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ logger = logging.getLogger("loom.worker.run")
 class BucketRetries:
     """Repeats transfers while the run owns its execution, because the run may hold the only copy of a step's result.
 
-    `errors`: those of an outage.
+    `errors`: further exceptions that mean an outage.
     """
 
     def __init__(
@@ -42,7 +42,7 @@ class BucketRetries:
         self._limits: set[asyncio.Timeout] = set()  # of the transfers under way
 
     def stop_after(self, seconds: float) -> None:
-        """Give up after this time, even during an attempt, so that the run can record that before its process ends."""
+        """Give up after `seconds`, even during a transfer, so that the run can record the failure before the exit."""
         if self._stop_at is None:
             self._stop_at = asyncio.get_running_loop().time() + seconds
             for limit in self._limits:

@@ -1,7 +1,7 @@
 """The members that a worker adds to events for people: arguments, prompts, answers and usage.
 
-They must never cost a step its start or its result. So they are cut instead of stored as large values, which would be
-another write that can fail, and a read in every replay.
+These members must never cost a step its start or its result. So they are cut instead of stored as large values, which
+would be another write that can fail, and a read in every replay.
 """
 
 from __future__ import annotations
@@ -55,7 +55,10 @@ class _Members:
     limits: Limits
 
     def add(self, event: NewEvent, member: str, make: Callable[[], object]) -> NewEvent:
-        """Use at most half of the room that is left, because the codec may still enlarge other members."""
+        """Return the event with another member, or unchanged if the member can't be made or doesn't fit.
+
+        The member gets at most half of the remaining room, because the codec may still enlarge other members.
+        """
         room = (min(self.limits.event_bytes, self.limits.append_bytes) - size_of(event.payload, event.types)) // 2
         try:
             text = make_excerpt(make(), min(EXCERPT_BYTES, room // 2))
@@ -74,7 +77,10 @@ def _name_arguments(request: RunStep) -> dict[str, object]:
 
 
 def _sum_by_model(usages: Iterable[Usage]) -> list[Usage]:
-    """A step may make thousands of requests, and a list that is cut would give a wrong total."""
+    """Add up the usages by model and currency.
+
+    A step may make thousands of requests, and a list that is cut would give a wrong total.
+    """
     sums: dict[object, Usage] = {}
     for usage in usages:
         key = usage.model, usage.currency, usage.cost is None

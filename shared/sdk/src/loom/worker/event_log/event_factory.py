@@ -82,7 +82,7 @@ def step_completed(command: Command, at: Instant, result: Packed | None = None) 
 
 
 def children_found(command: Command, found: object, at: Instant, unreached: list[str]) -> NewEvent:
-    """Build the event for a command that has cancelled or checked children. `found` is no value of the user's."""
+    """Build the event for a command that has cancelled or checked children. `found` isn't a user's value."""
     payload: p.StepCompleted = {"command": command.id, "type": command.request.TYPE, "found": found, "at": at}
     return _completed(payload | {"unreached": unreached} if unreached else payload)
 
@@ -141,7 +141,7 @@ def step_retried(command: Command, attempt: int, error: BaseException, at: Insta
 
 
 def step_interrupted(command: Command, at: Instant) -> NewEvent:
-    """Build the event for a cancelled attempt at a step in doubt. Another one follows if its undo becomes due."""
+    """Build the event for a cancelled attempt at a step in doubt. A repeat follows if the step's undo becomes due."""
     failure, attempt = describe("Cancelled", "the workflow has given up the step"), command.attempts + 1
     payload = p.StepRetried(
         command=command.id, type=command.request.TYPE, attempt=attempt, failure=failure, at=at, retry_at=at
@@ -185,7 +185,7 @@ def add_to_end(event: NewEvent, members: p.OfAttempt) -> NewEvent:
 
 
 def add_doubt(event: NewEvent) -> NewEvent:
-    """Add to a failed attempt that the step may have had its effect, or that its transaction may still commit."""
+    """Mark a failed attempt as in doubt: the step may have had its effect, or its transaction may still commit."""
     return add_to_end(event, {"in_doubt": True})
 
 
@@ -242,7 +242,10 @@ def outcome_consumed(wait: str, child_key: str) -> NewEvent:
 
 
 def _read_label(request: Request, has_codec: bool) -> str | None:
-    """With a codec no label is made from the arguments, because the store would get it as readable text."""
+    """Return the label of a step or child, or None.
+
+    With a codec no label is made from the arguments, because the store would get it as readable text.
+    """
     if not isinstance(request, RunStep):
         return make_line(request.label) if isinstance(request, BeginChild) and request.label else None
     step = request.step
@@ -258,7 +261,7 @@ def _add_arguments(payload: p.OfCall, command: Command) -> None:
 
 
 def _add_place(payload: p.OfCall, command: Command) -> None:
-    """Place a command inside tool calls. A model has chosen their ids."""
+    """Add the ids of the tool calls around the command. A model has chosen the ids, so they are cleaned first."""
     payload["under"] = {"calls": [make_line(str(id)) for id in command.under]}
     if isinstance(command.request, ChildRequest):
         payload["under"]["key"] = command.request.key

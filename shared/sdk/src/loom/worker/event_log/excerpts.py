@@ -1,4 +1,4 @@
-"""The JSON of values that are only recorded for people. Any value has one, and it is cut to fit its event."""
+"""Excerpts: the JSON of values that are only recorded for people. Any value has an excerpt, cut to fit its event."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ CHARS_PER_ITEM = 32  # a list may have one item for this many characters that a 
 
 
 def make_excerpt(value: object, bytes_max: int) -> RawJson:
-    """Return the value's JSON. If that is too large, its longest texts and lists are cut, and say so."""
+    """Return the value's JSON. If the JSON is too large, cut the longest texts and lists, and mark the cuts."""
     form, chars = _make_form(value, DEPTH_MAX, set()), bytes_max * CHARS_PER_ITEM
     while chars >= CHARS_MIN:
         text = escape_look_alikes(RawJson.of(_cut(form, min(chars, bytes_max), chars // CHARS_PER_ITEM, DEPTH_MAX)))
@@ -29,7 +29,7 @@ def make_excerpt(value: object, bytes_max: int) -> RawJson:
 
 
 def _make_form(value: object, depth: int, opened: set[int]) -> Any:
-    """Return parsed JSON. A part that has none becomes the name of its type, because its repr may have secrets."""
+    """Return parsed JSON. A part without JSON becomes the name of its type, because its repr may have secrets."""
     if isinstance(value, Message | ToolCall | Usage | Part):
         given = ((each, getattr(value, each.name)) for each in fields(value))
         return {each.name: _make_form(item, depth, opened) for each, item in given if item is not each.default}
@@ -63,7 +63,10 @@ def _cut(form: Any, chars: int, items: int, depth: int) -> Any:
 
 
 def _cut_text(text: str, chars: int) -> str:
-    """Keep both ends, because the question often follows a long document. UTF-8 has no lone surrogates."""
+    """Cut the middle out of a long text, and replace lone surrogates, which UTF-8 can't encode.
+
+    Both ends stay, because the question often follows a long document.
+    """
     if len(text) > chars:
         half = chars // 2
         text = f"{text[:half]}\n[{len(text) - 2 * half:,} characters not recorded]\n{text[-half:]}"

@@ -1,4 +1,4 @@
-"""The feature gates that a worker knows to be on. Before that, an older event store may get any of its calls."""
+"""The feature gates that a worker knows to be on. While a gate is off, an older event store may get any call."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ class Gates:
         self._read_at = asyncio.get_running_loop().time()
 
     def forget(self) -> None:
-        """Assume an older store until the next refresh. Call this if it has rejected a call that needs a gate."""
+        """Assume an older store until the next refresh. Call this if the store rejects a call that needs a gate."""
         self.has_replay_5 = self.has_replay_7 = self.has_replay_8 = self.has_replay_9 = False
         self._read_at = asyncio.get_running_loop().time()
 

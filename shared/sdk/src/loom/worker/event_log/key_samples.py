@@ -1,4 +1,4 @@
-"""Samples of coded values. A warm execution has only decoded ones, so it wouldn't notice that a key was destroyed."""
+"""Samples of coded values. A warm execution keeps only decoded values, and so wouldn't notice a destroyed key."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ class KeySamples:
             self.size_bytes += len(coded)
 
     def are_readable(self) -> bool:
-        """Return whether the codec still decodes them all. If not, a replay meets the error and acts on it."""
+        """Return whether the codec still decodes all samples. If not, a replay gets the error and handles it."""
         try:
             for coded in self._oldest.values():
                 self._codec.decode(coded)

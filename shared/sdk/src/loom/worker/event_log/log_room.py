@@ -1,4 +1,4 @@
-"""The room that is left in the event log. A run blocks before it begins what the log couldn't hold."""
+"""The room that is left in the event log. A run blocks before it begins work that the log couldn't hold."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ def locate_overfull_map(instance: WorkflowInstance, log: OwnedLog, limits: Limit
 
 
 def locate_crowded_undos(instance: WorkflowInstance, log: OwnedLog, limits: Limits) -> LogFull | None:
-    """Return an error if the new commands would leave the undos no room in the log. A cancel then runs them."""
+    """Return an error if the new commands would leave the undos no room in the log. A cancel then runs the undos."""
     needed = (instance.debts if instance.rules.keeps_debts else instance.old_undos).events_needed
     if not needed or instance.unwindings.active or instance.is_unwinding or log.has_unseen_cancel():
         return None

@@ -204,7 +204,7 @@ class OwnedLog:
     # Reading.
 
     async def replay(self, first_seq: int = 1) -> None:
-        """Pass the log from `first_seq` on to the workflow function: what came with the claim, and what is missing.
+        """Pass the log from `first_seq` on to the workflow function. Read the events that the claim didn't bring.
 
         Others may have written events since the claim. The store reports what the worker needs of them as pending work.
         """
@@ -251,9 +251,9 @@ class OwnedLog:
         )
 
     async def apply(self, events: Sequence[Event]) -> None:
-        """Pass consecutive events to the workflow function. Raises NonDeterminism or NotReplaySafe, as it does.
+        """Pass consecutive events to the workflow function. Raises NonDeterminism and NotReplaySafe.
 
-        A large value is read just before its event, so that a page of them isn't in memory at once.
+        A large value is read just before its event, so that a page of large values isn't in memory at once.
         """
         ready, size = deque[Event](), 0
         for event in events:
@@ -312,7 +312,7 @@ class OwnedLog:
                 await self._add_debts(event)
 
     async def _add_debts(self, end: NewEvent) -> None:
-        """Let the last recorded event take along what it has changed, so that no crash or terminate comes between."""
+        """Add the changes of debts to the last recorded event, so that no crash or terminate separates the two."""
         self._unwritten.remove_last()
         if not self._unwritten.add(end := add_debts(end, self._instance.debts.take_changes(CARRIED_DEBTS))):
             await self._begin_batch(end)
@@ -519,7 +519,7 @@ class OwnedLog:
         await self._ask(call)
 
     async def ask_aside(self, call: c.Call[_Answer], *, once: bool = False) -> _Answer:
-        """Make a call that writes no events, so any task may. With `once`, raise Unreadable if the store is away."""
+        """Make a call that writes no events, from any task. With `once`, raise Unreadable if the store is away."""
         return await self._ask(call, once)
 
     def settle(self, settlement: c.Settlement) -> None:
@@ -585,7 +585,7 @@ class OwnedLog:
         self._observe_written(recorded, next_seq - len(recorded))
 
     async def park(self, waits: Sequence[Wait], seen_cancel_seq: Seq | None, marks: Marks = NO_MARKS) -> c.Parked:
-        """Park the execution until one of `waits` is satisfied. The worker no longer owns it afterwards."""
+        """Park the execution until one of `waits` is satisfied. The worker's ownership ends with the park."""
         if not self.can_carry:
             await self.flush()
         if self._gates.has_replay_5:
@@ -653,7 +653,7 @@ class OwnedLog:
         return await self._ask(call)
 
     async def _ask_for_values(self, call: c.Call[_Answer]) -> _Answer:
-        """Write the recorded events before an upload. It may take long, and a crash meanwhile would lose them."""
+        """Make a call for a value. Flush before an upload, because a crash during it would lose recorded events."""
         is_upload = isinstance(call, c.PutValue) and read_pointer(call.data) is not None
         return await (self.ask(call) if is_upload else self._ask(call))
 
@@ -682,7 +682,7 @@ class OwnedLog:
 
 
 def _decode_log(text: str) -> tuple[Event, ...]:
-    """Return the events of a log that came with a response. None if it is damaged: the store's response says how."""
+    """Return the events that came with a response. Empty if they are damaged, so that a read reports the damage."""
     try:
         return decode_answer(c.Log, text.encode()).events
     except Invalid:

@@ -24,7 +24,7 @@ class Pickup:
         self._is_measured = False
 
     def observe(self, event: Event) -> None:
-        """Remember the newest event of the log. Call this for each one."""
+        """Remember the newest event of the log. Call this for each event."""
         self._newest = event
 
     def record_first_write(self) -> None:

@@ -1,4 +1,4 @@
-"""The trace of a run. It continues the trace in the event log or starts a new one, also when the old one is full."""
+"""The trace of a run. A run continues the trace in its event log or starts a new trace, as when the old one is full."""
 
 from __future__ import annotations
 

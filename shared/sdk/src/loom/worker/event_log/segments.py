@@ -81,8 +81,8 @@ class TraceLog:
     def decide_origin(self, now: Instant, continue_ms: int) -> Origin:
         """Return the origin of a segment that begins at `now`, on the store's clock.
 
-        It continues the trace of its trigger. If that is full, older than `continue_ms` or from the previous run, it
-        starts a new trace with links to the park and to what ended it.
+        The segment continues the trace of its trigger. If that trace is full, older than `continue_ms` or from the
+        previous run, the segment starts a new trace with links to the park and to what ended it.
         """
         trigger = self._trigger
         if trigger is None or trigger.traceparent is None:
@@ -114,7 +114,10 @@ class TraceLog:
 
 
 def _count_before(event: Event) -> EventCount:
-    """Return the count of a trace before `event`, its first in this log. STARTED has that of the starting execution."""
+    """Return the count of a trace before `event`, the trace's first event in this log.
+
+    An EXECUTION_STARTED carries the count of the execution that has made the start.
+    """
     start: payloads.ExecutionStarted | None = (
         event.payload.parse() if event.kind == EventKind.EXECUTION_STARTED else None
     )

@@ -9,7 +9,7 @@ from loom.kernel import calls as c
 
 
 class StoreClock:
-    """Counts on from the time of a claim. Deadlines in the log are on the store's clock, which may differ from ours."""
+    """A clock that runs from the time of a claim. Deadlines in the log use the store's time, not this machine's."""
 
     def __init__(self, claimed: c.Claimed) -> None:
         self._loop = asyncio.get_running_loop()

@@ -15,7 +15,8 @@ from loom.worker.event_loop.tasks import WorkflowTask
 class Block:
     """The task `branch` with the tasks that it has created with numbers in `[first, end)`, and the `awaited` ones.
 
-    The tasks that any of the others create belong to it, too. An empty `branch` stands for the whole function.
+    The tasks that the created and awaited tasks create belong to the block, too. An empty `branch` stands for the whole
+    function.
     """
 
     branch: str
@@ -24,7 +25,7 @@ class Block:
     end: float = inf
 
     def has(self, branch: str, shielded: Container[str] = ()) -> bool:
-        """Return whether this task belongs to the block. A `shielded` one only does if the block awaits it directly."""
+        """Return whether this task belongs to the block. A `shielded` task must be awaited directly by the block."""
         if branch == self.branch:
             return True
         while branch and (branch in self.awaited or branch not in shielded):
@@ -42,7 +43,7 @@ def list_awaited(future: asyncio.Future[Any]) -> set[str]:
 
 
 def list_reached(future: asyncio.Future[Any]) -> set[asyncio.Future[Any]]:
-    """Return this future, and all that its cancel would reach."""
+    """Return this future, and all futures that its cancel would reach."""
     found, waiting = {future}, [future]
     while waiting:
         more = set(_list_members(waiting.pop())) - found
@@ -52,7 +53,7 @@ def list_reached(future: asyncio.Future[Any]) -> set[asyncio.Future[Any]]:
 
 
 def _list_members(future: asyncio.Future[Any]) -> list[asyncio.Future[Any]]:
-    """Return what a task awaits, or what an `asyncio.gather` has gathered. asyncio has no public way to these."""
+    """Return the futures that a task awaits or an `asyncio.gather` has gathered. asyncio has no public API for this."""
     if isinstance(future, WorkflowTask):
         awaited = getattr(future, "_fut_waiter", None)
         return [*future.gathered, *([] if awaited is None else [awaited])]

@@ -1,4 +1,4 @@
-"""The places in a workflow function from which a step, child or task was made. They show whether it is a cleanup."""
+"""The places in a workflow function from which a step, child or task was made. These places identify cleanups."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ class CallSite(NamedTuple):
         return cls(lines, locate_handled() is not None, creator)
 
     def is_of_cleanup(self) -> bool:
-        """Return whether it or a creator is in an `except` or `finally` clause, or leaves an `async with` block.
+        """Return whether this site or a creator is in an `except` or `finally` clause, or leaves an `async with` block.
 
         This may read source files, so a replay can get another answer.
         """
@@ -53,7 +53,10 @@ def locate_handled() -> BaseException | None:
 
 @lru_cache(maxsize=4096)
 def _is_final(code: CodeType, line: int) -> bool:
-    """After a success, only the source shows a `finally` clause."""
+    """Return whether the line is in a `finally` clause or an `__aexit__` method.
+
+    Without an exception, only the source shows a `finally` clause.
+    """
     if code.co_name == "__aexit__":
         return True
     try:

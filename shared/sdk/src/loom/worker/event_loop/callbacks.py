@@ -8,7 +8,7 @@ from collections.abc import Callable
 from typing import TypeVar
 
 SLICE_S = 0.005
-"""A replay leaves its callback after this time. Otherwise the watchdog would take a long one for blocking code."""
+"""A replay leaves its callback after this time, or the watchdog would mistake a long replay for blocking code."""
 
 T = TypeVar("T")
 

@@ -1,4 +1,4 @@
-"""The rules of `ctx.gather`: when enough members have finished, and what it returns. `model/parks.py` has the same."""
+"""The rules of `ctx.gather`: when enough members have finished, and the result. `model/parks.py` has the same rules."""
 
 from __future__ import annotations
 

@@ -14,7 +14,7 @@ _OF_AS_COMPLETED = ("as_completed.", "_AsCompletedIterator.")  # the owners of i
 
 
 class WatchedFuture(WorkflowFuture):
-    """The future of a step with an undo. It notes whether the workflow function has received its result."""
+    """The future of a step with an undo, which notes whether the workflow function has received the result."""
 
     is_read = False
     on_late_read: Callable[[], None] | None = None  # for a result that the function had gone on without
@@ -36,7 +36,7 @@ class WatchedFuture(WorkflowFuture):
 
 
 class WatchedTask(WorkflowTask):
-    """A task that has paid after it lost a race. It notes whether the workflow function sees its end after all."""
+    """A task that has paid after it lost a race, and that notes whether the workflow function reads its outcome."""
 
     is_read = False
     on_reads: tuple[Callable[[], None], ...] = ()
@@ -66,7 +66,7 @@ class WatchedTask(WorkflowTask):
 
 
 def note_race(members: Iterable[object]) -> None:
-    """Mark the members that a wait has gone on without. A later wait may still get them."""
+    """Mark the unfinished members of a wait as losers. A later wait may still get their results."""
     for member in members:
         if isinstance(member, Interest) and isinstance(member, asyncio.Future):
             member.has_lost = not member.done()

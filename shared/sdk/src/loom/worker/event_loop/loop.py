@@ -77,10 +77,10 @@ class WorkflowLoop(_Abstract):  # type: ignore[misc]
     """The workflow function's first argument. Adapters for agents find it here."""
 
     has_budgets = False
-    """If so, tasks and commands keep their `CallSite`."""
+    """If True, tasks and commands keep their `CallSite`."""
 
     keeps_handled = False
-    """If so, `sys.exception()` is also right after an await that has raised."""
+    """If True, `sys.exception()` is also right after an await that has raised."""
 
     is_timing_out = False
     """True while the function reacts to the event with which a `ctx.timeout` has expired."""
@@ -92,7 +92,7 @@ class WorkflowLoop(_Abstract):  # type: ignore[misc]
     """Under older replay rules, returns whether `loom.misuse.tolerate` may let the workflow function go on."""
 
     advice_on_ids = ""
-    """Continues the message about a command of the log that the function doesn't make."""
+    """Advice for the end of the error about a logged command that the function doesn't make."""
 
     _agent_branches: AgentBranches | None = None
     rules: ReplayRules | None = None  # for `read_current_rules`
@@ -199,7 +199,7 @@ class WorkflowLoop(_Abstract):  # type: ignore[misc]
                 self.watcher.call(close) if self.watcher else close()
 
     def create_result(self) -> WorkflowFuture:
-        """Return the future for the result of a `ctx` call. Call this before anything else in it.
+        """Return the future for the result of a `ctx` call. Call this first in every `ctx` call.
 
         Raises Detached after `detach`, but only REFUSALS_MAX times. Then the future never completes, so that even a
         function which catches every exception comes to a halt.
@@ -217,7 +217,7 @@ class WorkflowLoop(_Abstract):  # type: ignore[misc]
         return self._agent_branches.take()
 
     def current_branch(self, of_ids: bool = False) -> str:
-        """Return the branch of the running task, or with `of_ids` that in its ids. Both are empty in a callback."""
+        """Return the running task's `branch`, or with `of_ids` its `id_branch`. Return "" in a callback."""
         task = asyncio.current_task(self)
         if isinstance(task, WorkflowTask):
             return task.id_branch if of_ids else task.branch
@@ -272,12 +272,12 @@ class WorkflowLoop(_Abstract):  # type: ignore[misc]
         return next(filter(None, places), None) or self.findings.own.locate_definition()
 
     def locate_id_branch(self, branch: str) -> Frame | None:
-        """Like `locate_branch`, for the branch in an id."""
+        """Return the user's line as `locate_branch` does, but for the branch in a command's id."""
         above = [task.branch for task in self._open.values() if f"{branch}.".startswith(f"{task.id_branch}.")]
         return self.locate_branch(above[-1] if above else "0")
 
     def refuse_method(self, name: str) -> None:
-        """Refuse a method of event loops. The advice for timers doesn't help with those of an HTTP client."""
+        """Refuse a method of event loops. If a library such as an HTTP client has called the method, advise a step."""
         library = name_calling_library(self.findings.own) if self.findings else None
         call, instead = (f"a call of {library}", "a step") if library else _UNSAFE.get(name, (f"loop.{name}", "a step"))
         self.refuse_unsafe(call, instead)
@@ -375,7 +375,7 @@ class WorkflowLoop(_Abstract):  # type: ignore[misc]
             logger.error(context["message"], exc_info=context.get("exception"))
 
     def run_in_executor(self, executor: object = None, func: object = None, *args: Any) -> WorkflowFuture:
-        """Refuse, and name the function. Frameworks call this for their users' functions that aren't async."""
+        """Refuse the thread, and name its function. Frameworks call this for users' functions that aren't async."""
         self.refuse_unsafe(
             f"a thread or an executor for {describe_function(func, args)}",
             "a step, or write `async def` if a framework calls this function",
@@ -383,7 +383,7 @@ class WorkflowLoop(_Abstract):  # type: ignore[misc]
         return self.create_future()
 
     def time(self) -> float:
-        """Refuse: asyncio reads the loop's clock only for timeouts, and anyio also before it starts a thread."""
+        """Refuse to read the clock. asyncio reads it only for timeouts, and anyio also before it starts a thread."""
         if (call := locate_call_of_anyio()) is not None:
             self.run_in_executor(None, call[0], *call[1])
         else:

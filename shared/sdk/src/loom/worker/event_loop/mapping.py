@@ -15,7 +15,7 @@ from loom.worker.event_loop.waiting import outcome_of
 
 @dataclass(slots=True, eq=False)
 class MapProgress:
-    """The progress of one map. `limit` is the one that applies now, and `wanted` the one in the code."""
+    """The progress of one map. `limit` applies now, and `wanted` is the limit in the code."""
 
     id: str
     name: str
@@ -67,10 +67,10 @@ async def call_each(
     choose_limit: Callable[[MapProgress], None],
     count_end: Callable[[MapProgress, asyncio.Future[Any], BaseException | None], None],
 ) -> list[Any]:
-    """Call `begin` for each item in order, and return what its awaitables yield.
+    """Call `begin` for each item in order, and return the results of the awaitables.
 
-    `raises`: whether an exception ends the map and cancels what runs. Other exceptions take the place of results.
-    `choose_limit` is called at the beginning, and whenever an item has ended while others wait for a place.
+    `raises`: whether an exception ends the map and cancels the running items. Other exceptions take the place of
+    results. `choose_limit` is called at the beginning, and whenever an item has ended while others wait for a place.
     `count_end` gets each item that has ended, with its collected exception.
     """
     results: list[Any] = [None] * len(items)

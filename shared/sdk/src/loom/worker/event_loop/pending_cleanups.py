@@ -1,4 +1,4 @@
-"""The next actions of a waiting task: a cleanup, or a raise after one. Only the source shows that."""
+"""Checks of a waiting task's source: whether a cleanup is still to come, and whether a raise follows the cleanup."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ def has_pending_cleanup(task: WorkflowTask) -> bool:
 def will_raise(task: WorkflowTask) -> bool:
     """Return whether the task waits in a cleanup, after which an exception goes on. The outermost clause decides.
 
-    An `except` clause without a later `raise` is no cleanup: the workflow may go on there for months.
+    An `except` clause without a later `raise` isn't a cleanup: the workflow may go on there for months.
     """
     frames = _walk_own(task) if task.has_handled else ()
     verdicts = (_raises_after(frame.f_code, frame.f_lineno) for frame in frames)
@@ -35,7 +35,10 @@ def _walk_own(task: WorkflowTask) -> Iterator[FrameType]:
 
 @lru_cache(maxsize=1024)
 def _raises_after(code: CodeType, line: int) -> bool | None:
-    """Return None if the line is in no `except` or `finally` clause, or the source is missing."""
+    """Return whether an exception propagates after the `except` or `finally` clause around this line.
+
+    Return None if the line isn't in such a clause, or the source is missing.
+    """
     if code.co_name == "__aexit__":
         return True
     try:

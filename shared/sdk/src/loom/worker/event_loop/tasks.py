@@ -1,4 +1,4 @@
-"""The tasks and futures of a workflow function. Each task is a branch of it."""
+"""The tasks and futures of a workflow function. Each task is a branch of the function."""
 
 from __future__ import annotations
 
@@ -87,16 +87,16 @@ class WorkflowTask(asyncio.Task[Any], Interest):
 
     @property
     def is_of_cleanup(self) -> bool:
-        """True if it is cleaning up, or a cleanup has created it."""
+        """True if the task is cleaning up, or was created by a cleanup."""
         return self._has_cleaning_creator or self.is_cleaning_up
 
     @property
     def has_handled(self) -> bool:
-        """True if it has made its last command while it handled an exception."""
+        """True if the task has made its last command while it handled an exception."""
         return self._handled is not None
 
     def note_command(self, handled: BaseException | None) -> bool:
-        """Note a command that the task makes while it handles this exception. Return whether it is the first."""
+        """Note a new command of the task. Return whether the command is the first while the task handles `handled`."""
         begins = isinstance(handled, asyncio.CancelledError) and self._ignored >= 0
         if begins or handled is None:
             self._ignored = -1 if begins else self.cancelling()

@@ -91,7 +91,7 @@ async def _until(is_enough: Callable[[int, asyncio.Future[Any]], bool], members:
 
 @asynccontextmanager
 async def timeout(sleep: asyncio.Future[None], due: asyncio.Future[None] | None = None) -> AsyncIterator[None]:
-    """Cancel the block when the sleep ends first, and raise TimeoutError. With `due`, do it only when that ends."""
+    """Cancel the block and raise TimeoutError if the sleep ends first. If given, `due` replaces that trigger."""
     due = due or sleep
     task = asyncio.current_task()
     assert task is not None
