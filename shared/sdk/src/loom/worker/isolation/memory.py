@@ -15,9 +15,7 @@ from pathlib import Path
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Memory:
-    """A memory limit and the rest of it, in bytes. Memory that the system can reclaim, such as file caches, is left.
-    Without a limit, both are 0.
-    """
+    """A memory limit and the memory that is left, in bytes. Reclaimable memory, such as file caches, counts as left."""
 
     limit: int
     left: int

@@ -1,4 +1,4 @@
-"""The monitor: a worker's side of a trial. It runs a quarantined execution in a new process and reports its end."""
+"""The monitor: a worker's side of a trial, which runs a quarantined execution in a new process and reports the end."""
 
 from __future__ import annotations
 
@@ -60,7 +60,7 @@ class TrialMonitor:
         self._lease = Lease(claimed.credential, _now() + claimed.ttl_ms / 1000, self)
 
     def stop(self) -> None:
-        """Release the execution after its running steps."""
+        """Ask the process to release the execution after the running steps. Kill the process if that takes too long."""
         self._leave_by = self._leave_by or _now() + self._drain_s + LEAVE_S
         with suppress(OSError):  # it has ended
             self._line.shutdown(socket.SHUT_WR)
@@ -86,7 +86,7 @@ class TrialMonitor:
         """Do nothing: the process gets the same report."""
 
     def on_lease_lost(self, error: Exception) -> None:
-        """Do nothing: the process notices it itself."""
+        """Do nothing: the trial's process notices the loss itself."""
 
     # The process.
 
@@ -116,7 +116,7 @@ class TrialMonitor:
     async def _watch(self, process: subprocess.Popen[bytes], renewals: LeaseRenewer) -> str:
         """Wait until the process has ended, and kill it if it blocks or grows too large.
 
-        Return how it ended, as the end of a sentence whose subject is the program or a step.
+        Return how the process ended, as the end of a sentence whose subject is the program or a step.
         """
         why = None
         try:

@@ -19,7 +19,7 @@ from loom.stores.event_store import EventStore
 from loom.wire.codec import decode_answer
 
 VARIABLE = "LOOM_TRIAL"
-"""The variable with the file descriptor of the socket to the monitor. The credential is secret and comes over it."""
+"""The environment variable with the descriptor of the socket over which the monitor sends the secret credential."""
 
 END = b"\0"
 """Ends each message on the socket. JSON never contains this byte."""

@@ -42,7 +42,7 @@ class Lease:
 
 
 def group_by_namespace(leases: Iterable[Lease]) -> list[list[Lease]]:
-    """Return the leases of each namespace, because a call only covers one."""
+    """Group the leases by namespace, because a call covers only one namespace."""
     groups: dict[str, list[Lease]] = {}
     for lease in leases:
         groups.setdefault(lease.credential.namespace, []).append(lease)

@@ -73,7 +73,7 @@ class WorkerName:
     async def shorten_old_leases(self, store: EventStore, lease_min_ms: int) -> None:
         """Shorten the leases of the predecessor, which is dead. Call this before the first `keep`.
 
-        They aren't released: then the claims would not count as failed, and an execution that kills its workers would
+        If the leases were released, the claims wouldn't count as failed, and an execution that kills its workers would
         never be quarantined.
         """
         for own in self._read_grants():

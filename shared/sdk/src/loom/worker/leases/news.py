@@ -24,8 +24,9 @@ logger = logging.getLogger("loom.worker.news")
 class NewsPoll:
     """Polls for news about the executions in `leases`, a collection that its owner keeps changing.
 
-    Calls `report` with the pending work of each, or with None if the worker has lost it. A poll covers TOGETHER_MAX
-    executions. All others get their news with the next renewal, and so does everyone while the store is unavailable.
+    Calls `report` with the pending work of each execution, or with None for a lost execution. A poll covers
+    TOGETHER_MAX executions. All others get their news with the next renewal, and so does every execution while the
+    store is unavailable.
     """
 
     def __init__(

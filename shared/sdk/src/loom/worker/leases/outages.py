@@ -1,4 +1,4 @@
-"""A worker's part after an outage of the store: it takes its own executions back, and leaves others theirs.
+"""A worker's recovery from an outage of the store: each worker takes back its own executions, and no others.
 
 The fence doesn't change. An expired credential writes nothing, so the worker claims the execution under a new token.
 """
@@ -24,7 +24,7 @@ logger = logging.getLogger("loom.worker.renewals")
 
 
 class Outage:
-    """The failures of one namespace's polls. Otherwise the first worker to return would take all expired leases."""
+    """The failures of one namespace's polls, tracked so that the first worker back doesn't take all expired leases."""
 
     def __init__(self) -> None:
         self.began_at: float | None = None  # None while the store responds
@@ -76,7 +76,11 @@ async def take_back(store: EventStore, call: c.Claim, lost: Credential, rng: Ran
 
 
 async def _claim(store: EventStore, call: c.Claim, lost: Credential) -> c.Claimed:
-    """A renewal without a response may have kept the lease alive. Its release fails if another worker has the lease."""
+    """Claim the execution.
+
+    If a lease is still held, release the old credential and claim again. A renewal whose response was lost may have
+    kept the old lease alive. The release fails if another worker has the lease.
+    """
     with suppress(LeaseHeld):
         return await store.ask(call)
     delay_ms = round(RESERVED_S * 1000) if call.takes_back else None

@@ -32,7 +32,7 @@ class OwnProcess:
     """A context manager that calls `stop` at the first SIGINT or SIGTERM. The second one ends the process at once.
 
     After the first signal the process may run for `drain_ms`, and `leave_ms` longer if its loop isn't blocked. Enter
-    and exit it in the main thread, on the worker's loop. Another thread calls `why_end`.
+    and exit the context in the main thread, on the worker's loop. Another thread calls `why_end`.
     """
 
     def __init__(self, stop: Callable[[], None], *, lease_ms: int, drain_ms: int, leave_ms: int) -> None:

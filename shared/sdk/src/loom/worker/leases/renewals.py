@@ -1,7 +1,7 @@
 """Renewal of a worker's leases, every third of their length.
 
-It runs on a thread of its own, so that a step which blocks the worker's loop doesn't lose the leases. One call renews
-all leases of a namespace that are due.
+Renewal runs on a thread of its own, so that a step which blocks the worker's loop doesn't lose the leases. One call
+renews all leases of a namespace that are due.
 """
 
 from __future__ import annotations
@@ -39,7 +39,7 @@ logger = logging.getLogger("loom.worker.renewals")
 class LeaseRenewer:
     """Renews leases of `ttl_ms` on the loop on which it was started.
 
-    When a lease is due, all leases that are due within a sixth of `ttl_ms` are renewed in the same call. Those that
+    When a lease is due, all leases that are due within a sixth of `ttl_ms` are renewed in the same call. Leases that
     this call skips are renewed one by one, so that a locked row delays no other lease.
     """
 
@@ -74,7 +74,7 @@ class LeaseRenewer:
         self._call_on_loop(self._leases.pop, lease, None)
 
     async def renew(self, lease: Lease) -> None:
-        """Renew `lease` at once, because it has expired. If it is lost, its listener knows when this returns."""
+        """Renew an expired `lease` at once. If the lease is lost, its listener is called before this returns."""
         await self._renew(lease)
         await asyncio.sleep(0)  # let the listener's callback run first
 
@@ -118,7 +118,7 @@ class LeaseRenewer:
         """Do nothing: the listeners run on this loop, so it isn't blocked."""
 
     async def _renew_batch(self, leases: list[Lease]) -> list[Lease]:
-        """Renew all in one call. Return those that it skipped because they are locked or lost, or all if it failed."""
+        """Renew the leases in one call. Return the skipped leases (locked or lost), or all if the call failed."""
         credentials = tuple(lease.credential for lease in leases)
         call = c.RenewBatch(namespace=credentials[0].namespace, credentials=credentials, ttl_ms=self._ttl_ms)
         requested_at = asyncio.get_running_loop().time()
@@ -168,8 +168,8 @@ class LeaseRenewer:
 class ThreadedLeaseRenewer(LeaseRenewer):
     """Renews leases on a thread with its own event loop and its own connection to the store.
 
-    It stops renewing while the worker's loop has been blocked for half a lease, so that other workers can take over.
-    Between renewals it also reports new messages and outcomes to the listeners.
+    Renewal stops while the worker's loop has been blocked for half a lease, so that other workers can take over.
+    Between renewals the thread also reports new messages and outcomes to the listeners.
     """
 
     def __init__(self, store: EventStore, rng: Random, ttl_ms: int, watchdog: Watchdog) -> None:
@@ -195,7 +195,7 @@ class ThreadedLeaseRenewer(LeaseRenewer):
         await asyncio.wrap_future(asyncio.run_coroutine_threadsafe(self._renew(lease), self._loop))
 
     def _call_on_loop(self, act: Callable[..., object], *arguments: Any) -> None:
-        """Let the thread act within CHANGES_S. Waking it for each lease would cost more than a step."""
+        """Run `act` on the thread within CHANGES_S. Waking the thread for each lease would cost more than a step."""
         self._changes.append(partial(act, *arguments))
         if not self._expects_changes:
             self._expects_changes = True
@@ -230,7 +230,7 @@ class ThreadedLeaseRenewer(LeaseRenewer):
     async def _report(self, lease: Lease, pending: c.PendingWork | None) -> None:
         """Report pending work to the listener. None means that the worker no longer owns the execution.
 
-        Often it has just released the execution itself. If not, a renewal fails and shows the cause.
+        Often the worker has just released the execution itself. If not, a renewal fails and shows the cause.
         """
         if pending is not None:
             self._notify(lease.listener.on_pending_work, pending)
@@ -239,7 +239,7 @@ class ThreadedLeaseRenewer(LeaseRenewer):
             await self._renew(lease)
 
     async def _release_all(self, failures: Mapping[Incarnation, str]) -> None:
-        """Release every execution, with the failure of those in `failures`. Give up after RELEASE_S."""
+        """Release every execution, each with its entry in `failures`, if any. Give up after RELEASE_S."""
         self._apply_changes()
         held = [lease.credential for lease in self._leases]
         calls = [self._store.ask(_release(own, failures.get(own.incarnation))) for own in held]

@@ -19,7 +19,7 @@ def is_collecting() -> bool:
 
 
 def is_finalizing() -> bool:
-    """Return whether a collection runs, and a `__del__` is among the callers. Without one, another thread collects."""
+    """Return whether the collector runs a finalizer in this thread, which shows as a `__del__` among the callers."""
     if _last_call.args[0] != "start":
         return False
     return any(frame.f_code.co_name == "__del__" for frame, _ in traceback.walk_stack(inspect.currentframe()))

@@ -62,7 +62,7 @@ class Findings:
         return True
 
     def check_handlers(self, error: BaseException) -> None:
-        """Warn if the error is a step's, and has passed a clause for its original class. The program may be right."""
+        """Warn if a step's error has passed an `except` clause for its original class. The program may be right."""
         from loom.worker.mistakes.missed_handlers import list_missed
 
         for text, place in list_missed(error, self.own):
@@ -84,7 +84,7 @@ def leave_unchecked() -> Iterator[None]:
 
 
 def warn(text: str, place: Frame | None = None) -> None:
-    """Log a warning once for each place, or without one for each text."""
+    """Log a warning once per place, or once per text if there is no place."""
     if (key := place or text) in _warned:
         return
     if len(_warned) >= WARNINGS_MAX:

@@ -1,4 +1,4 @@
-"""Clauses such as `except ConnectionError` around a step. They miss, because the workflow only gets a StepFailed."""
+"""Clauses such as `except ConnectionError` around a step, which never match because the workflow gets a StepFailed."""
 
 from __future__ import annotations
 
@@ -40,7 +40,7 @@ def _list_classes(named: object) -> list[type[BaseException]]:
 
 
 def _covers(cls: type[BaseException], name: str) -> bool:
-    """The log only has the name of the original class."""
+    """Return whether the class or a subclass has this name. The log only has the name of the original class."""
     return issubclass(cls, Exception) and (
         cls.__name__ == name or any(_covers(each, name) for each in cls.__subclasses__())
     )

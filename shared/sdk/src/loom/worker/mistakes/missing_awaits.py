@@ -44,7 +44,7 @@ def check_child(findings: Findings, frame: FrameType | None) -> None:
 
 
 def check_dropped(findings: Findings, frame: FrameType, coroutine: CoroutineType[Any, Any, Any]) -> None:
-    """Report a coroutine that this frame has made and dropped. One that is left over in a list is no mistake."""
+    """Report a coroutine that this frame has made and dropped. A coroutine left in a list isn't a mistake."""
     for call, _ in read_source(frame.f_code.co_filename).list_misused(frame.f_code):
         is_named = getattr(call.func, "attr", getattr(call.func, "id", None)) == coroutine.__name__
         if call.lineno == frame.f_lineno or (is_named and call.lineno >= frame.f_lineno):

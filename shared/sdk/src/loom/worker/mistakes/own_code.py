@@ -48,7 +48,10 @@ class OwnCode:
 
 @lru_cache(maxsize=4096)
 def _is_installed(file: str, package: str) -> bool:
-    """`pip install --target` puts libraries beside the user's code, so only their records tell them apart."""
+    """Return whether the file belongs to an installed library.
+
+    `pip install --target` puts libraries beside the user's code, where only their RECORD files identify them.
+    """
     if is_of_library(file):
         return True
     top = next((each for each in (*reversed(Path(file).parents), Path(file)) if each.stem == package), None)

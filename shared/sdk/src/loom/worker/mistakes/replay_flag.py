@@ -56,7 +56,10 @@ def _list_copies(function: ast.AST) -> set[str]:
 
 
 def _has_flag(node: ast.AST, copies: set[str]) -> bool:
-    """A helper or a lambda that gets the flag may only use it for its logs."""
+    """Return whether the expression reads the flag or a variable in `copies`.
+
+    Calls and lambdas don't count, because a helper may use the flag only for its logs.
+    """
     match node:
         case ast.Attribute(attr="is_replaying"):
             return True

@@ -51,7 +51,7 @@ class Source:
         return next((node for node in statements if node.lineno <= line <= (node.end_lineno or 0)), None)
 
     def walk_outwards(self, node: ast.AST | None) -> Iterator[tuple[ast.AST, ast.AST]]:
-        """Yield each node around this one with its child on the way, up to the function."""
+        """Yield the pairs of parent and child from this node up to the enclosing function."""
         while node is not None and node in self._parents and not isinstance(node, _Function):
             yield self._parents[node], node
             node = self._parents[node]
@@ -104,7 +104,10 @@ class Source:
         return Use.DROPPED if self.find_use(items) is Use.DROPPED else Use.OTHER
 
     def _find_use_of_variable(self, name: str, assignment: ast.AST) -> Use:
-        """Only a variable with one assignment is sure to hold the result: `if pending:` may be a test for None."""
+        """Return the use of the result that is assigned to this variable.
+
+        Only a variable with one assignment is sure to hold the result: `if pending:` may be a test for None.
+        """
         function: ast.AST | None = assignment
         while function is not None and not isinstance(function, _Function):
             function = self._parents.get(function)

@@ -1,4 +1,4 @@
-"""The calls that don't belong into a workflow function, by their module and name."""
+"""The calls that don't belong in a workflow function, by their module and name."""
 
 from __future__ import annotations
 

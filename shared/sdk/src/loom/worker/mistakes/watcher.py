@@ -28,7 +28,7 @@ _PYTHON_NAMES = NAMES | {_ON_DROP, "gather"}
 
 
 class Stopped(BaseException):
-    """Takes the place of a call that `strict` prevents."""
+    """The exception that is raised instead of a call that `strict` prevents."""
 
 
 class Watcher:
@@ -48,7 +48,7 @@ class Watcher:
         return _Watched(coroutine, self)
 
     def call(self, function: Callable[..., T], *args: Any) -> T:
-        """Call the function under watch. A thread has only one profile function, so a profiler goes first."""
+        """Call the function under watch, unless a profiler is running. A thread has only one profile function."""
         if not self.is_on or self._is_watching:
             return function(*args)
         if sys.getprofile() is not None:
@@ -67,7 +67,7 @@ class Watcher:
                 sys.settrace(None)
 
     def call_unwatched(self, function: Callable[..., T], *args: Any) -> T:
-        """Call a function of Loom's at full speed."""
+        """Call a function of Loom without the profile function, which would slow the call."""
         if sys.getprofile() != self._profile:
             return function(*args)
         sys.setprofile(None)
@@ -158,7 +158,7 @@ Coroutine.register(_Watched)  # asyncio.Task accepts only coroutines
 
 
 def _list_callers(frame: FrameType | None) -> list[FrameType]:
-    """Return the frames up to the watcher. Return none for a quiet module, a finalizer, or another greenlet."""
+    """Return the frames up to the watcher. The list is empty in a quiet module, a finalizer or another greenlet."""
     callers: list[FrameType] = []
     while frame is not None and not _is_quiet(frame):
         if frame.f_code is Watcher.call.__code__:
@@ -169,7 +169,10 @@ def _list_callers(frame: FrameType | None) -> list[FrameType]:
 
 
 def _is_quiet(frame: FrameType) -> bool:
-    """The first `tempfile.gettempdir()` of a process writes a file to test the folder."""
+    """Return whether calls below this frame are ignored.
+
+    The first `tempfile.gettempdir()` of a process writes a file to test the folder.
+    """
     return frame.f_code.co_name in ("__del__", "_get_default_tempdir") or f"{name_module(frame)}.".startswith(QUIET)
 
 

@@ -1,4 +1,4 @@
-"""The publication of a worker's workflows. It runs beside the polls, and no failure of it stops the worker."""
+"""The publication of a worker's workflows, which runs beside the polls. A failure never stops the worker."""
 
 from __future__ import annotations
 

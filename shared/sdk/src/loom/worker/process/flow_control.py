@@ -23,7 +23,7 @@ logger = logging.getLogger("loom.worker.limiting")
 
 
 class Declaration:
-    """The limits of a worker's workflows. A worker without any declares that, too, which removes earlier ones."""
+    """The limits of a worker's workflows. A worker without limits declares an empty list, which removes old limits."""
 
     def __init__(
         self, store: EventStore, namespace: Namespace, queue: str, workflows: Collection[Workflow[..., Any]]
@@ -37,9 +37,9 @@ class Declaration:
         )
 
     async def put_in_force(self) -> str | None:
-        """Declare the limits, if there are any. Call it before the first poll, which would otherwise exceed them.
+        """Declare the limits, if there are any. Call this before the first poll, which would otherwise exceed them.
 
-        Return why the store can't keep them, or None. Raises Contended.
+        Return why the store can't enforce the limits, or None. Raises Contended.
         """
         try:
             if self._call.limits:

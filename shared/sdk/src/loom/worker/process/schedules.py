@@ -47,7 +47,7 @@ def list_declared(workflows: Iterable[Workflow[..., Any]], queue: str) -> list[c
 
 
 def _name_of(workflow: str) -> str:
-    """Return the name of a workflow's schedule. If that can't be the workflow's, a digest tells them apart."""
+    """Return the name of a workflow's schedule. An invalid name is cleaned, and gets a digest to stay unique."""
     if SCHEDULE_NAME.why_not(workflow) is None:
         return workflow
     return f"{re.sub('[^A-Za-z0-9._-]+', '_', workflow)[:140]}-{digest_of_text(workflow)[:8]}"

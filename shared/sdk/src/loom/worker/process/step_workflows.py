@@ -1,4 +1,4 @@
-"""The workflows with which a worker runs routed steps. Each execution of one is a child that makes one step's attempts.
+"""The workflows with which a worker runs routed steps. Each execution is a child that makes one step's attempts.
 
 `kernel/model/routed_steps.py` describes the caller's log, and `run/routed_steps.py` has the caller's part.
 """
@@ -61,7 +61,7 @@ def _call_step(ctx: Context, step: Step[..., Any, Any], call: Any) -> asyncio.Fu
 def list_workflows(work: Iterable[Work], queue: str) -> Iterator[Workflow[..., Any]]:
     """Yield the workflows of a worker of this queue. Raises the errors of `check_queue`.
 
-    It also runs a step that no longer has the queue, because calls from before the deploy may wait there.
+    The worker also runs a step that no longer has the queue, because calls from before the deploy may wait there.
     """
     seen = set()
     for each in work:
@@ -76,7 +76,7 @@ def list_workflows(work: Iterable[Work], queue: str) -> Iterator[Workflow[..., A
 
 
 def split_by_queue(work: Iterable[Work], options: dict[str, Any]) -> list[tuple[list[Work], dict[str, Any]]]:
-    """Return the work and the options of each worker in a process that serves all queues, the workflows' first."""
+    """Return the work and options of each worker in a process that serves all queues. The workflows come first."""
     queue, name = options.get("queue", "default"), options.get("name")
     by_queue: dict[str, list[Work]] = {queue: []}
     for each in work:

@@ -60,7 +60,7 @@ def _name_class(generated: JsonSchemaValue, schema: Any) -> JsonSchemaValue:
 
 
 def _add_aliases(generated: JsonSchemaValue, fields: Mapping[str, Any]) -> JsonSchemaValue:
-    """Add the other names under which a worker reads each field: its own, and further aliases."""
+    """Add the other names under which a worker reads each field: the field's name and further aliases."""
     members, aliases = generated.get("properties", {}), dict[str, str]()
     for name, field in fields.items():
         alias = field.get("validation_alias") or []

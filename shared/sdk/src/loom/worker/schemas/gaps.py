@@ -16,7 +16,7 @@ _EXACT = _SCALARS | {
     *("model", "model-fields", "model-field", "typed-dict", "typed-dict-field"),
     *("dataclass", "dataclass-args", "dataclass-field", "default", "function-after", "definitions", "definition-ref"),
 }
-"""The types of pydantic's core whose schema has the shape of all JSON that they accept. Unknown ones may not."""
+"""The types of pydantic's core whose schema has the shape of all JSON that they accept. Other types may not."""
 
 _SHAPE = {"type", "properties", "required", "additionalProperties", "items", "anyOf", "oneOf", "$ref"}
 

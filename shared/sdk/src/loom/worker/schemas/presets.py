@@ -1,6 +1,6 @@
 """The members in which a default, such as `Options(dry_run=True)`, differs from the defaults of its class.
 
-A value with only some members would reset these, so forms ask for them. No value is published but None.
+A value with only some members would reset the others, so forms ask for them. The only value that is published is None.
 """
 
 from __future__ import annotations
@@ -47,7 +47,10 @@ def _list_aliases(field: object) -> list[str]:
 
 
 def _is_default(member: object, field: Any) -> bool:
-    """Only call a factory that is a class, because a function may have effects."""
+    """Return whether the member equals its field's default.
+
+    Only call a factory that is a class, because a function may have effects.
+    """
     with suppress(Exception):  # users' types run their own code here
         default = field.default_factory() if isinstance(field.default_factory, type) else field.default
         return type(member) is type(default) and bool(member == default)

@@ -69,7 +69,7 @@ def _arrange(parameters: list[Parameter], schemas: Mapping[str, Any]) -> dict[st
 
 
 def _add_preset(schema: dict[str, Any], default: object) -> dict[str, Any]:
-    """Name the members that a value must have, or it would silently differ from this default in them."""
+    """Add to the schema the members that a value must set, or the value would silently differ from this default."""
     has_members = is_record(default) or (isinstance(default, Mapping) and len(default) > 0)
     preset = has_members and _may_have_members(schema) and outline_default(default)
     return {**schema, PRESET: preset} if preset else schema
@@ -104,7 +104,7 @@ class _Generator(WithHiddenChoices):
 
     @property
     def mode(self) -> JsonSchemaMode:
-        """Ignore `json_schema_mode_override`, which doesn't change what a model accepts or writes."""
+        """The requested mode, ignoring `json_schema_mode_override`, which doesn't change a model's JSON."""
         return self._mode
 
     def emit_warning(self, kind: Any, detail: str) -> None:
