@@ -22,7 +22,7 @@ IF_BAD_DATA = (
 
 
 class BlockedSteps:
-    """Steps with `then="block"` whose last attempt has failed. The function doesn't see that, and goes on without them.
+    """Steps with `then="block"` whose last attempt has failed. The function gets no error, and its other tasks go on.
 
     A step that the function cancels no longer counts.
     """

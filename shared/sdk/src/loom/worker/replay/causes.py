@@ -16,14 +16,15 @@ CAUSES_MAX = 20  # of an exception group
 def list_causes(error: BaseException, commands: Iterable[Command], outcomes: Mapping[str, Any]) -> list[str]:
     """Return the ids of the commands and the keys of the children whose errors are this one, or have led to it.
 
-    `outcomes`: those of the children, by key. An error that was being handled when one of these came doesn't count.
-    An error of the workflow function itself is named by the `saga` block that it has left, if any.
+    `outcomes`: the outcomes of the children, by key. An error that was being handled when one of these errors was
+    raised doesn't count. An error of the workflow function itself is named by the `saga` block that it has left, if
+    any.
     """
     return index_causes(commands, outcomes)(error)
 
 
 def index_causes(commands: Iterable[Command], outcomes: Mapping[str, Any]) -> Callable[[BaseException], list[str]]:
-    """Return `list_causes` for many errors."""
+    """Return a function that works like `list_causes`, with one index for many errors."""
     sources = {id(outcome): key for key, outcome in outcomes.items() if isinstance(outcome, BaseException)}
     last_timeout = None
     for command in commands:
@@ -36,7 +37,10 @@ def index_causes(commands: Iterable[Command], outcomes: Mapping[str, Any]) -> Ca
 
 
 def _follow(error: BaseException, sources: dict[int, str], last_timeout: str | None) -> Iterator[str]:
-    """`last_timeout`: the latest of an approval, which raises its own MessageTimeout."""
+    """Yield the sources of the error, following exception groups and chained exceptions.
+
+    `last_timeout` is the id of the latest timeout of an approval, which raises its own MessageTimeout.
+    """
     waiting, seen = [error], set()
     while waiting:
         each = waiting.pop()

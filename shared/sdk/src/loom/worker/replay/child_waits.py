@@ -35,7 +35,7 @@ class _Count:
 
 
 class ChildWaits:
-    """Knows which children the function awaits, and which of them the parks in its log have marked as awaited.
+    """The children that the function awaits, and the children that the parks in its log have marked as awaited.
 
     `started`: the waits that a run has taken, by id. They stay here while the execution is warm.
     """
@@ -104,12 +104,12 @@ class ChildWaits:
         return next((command for command in self._watchers.get(key, ()) if command.open), None)
 
     def choose_awaited(self, keys: Collection[str]) -> list[str]:
-        """Return those of the keys that the function awaits now, in the order in which it began to."""
+        """Return the keys that the function awaits now, in the order in which they were first awaited."""
         fewer, more = sorted((keys, self._awaited), key=len)
         return sorted((key for key in fewer if key in more), key=self._ranks.__getitem__)
 
     def awaits_only(self, fits: Callable[[str], bool]) -> bool:
-        """Return whether the function awaits children, and the keys of all fit."""
+        """Return whether the function awaits at least one child, and `fits` accepts every awaited key."""
         return bool(self._awaited) and all(map(fits, self._awaited))
 
     # Parks.
@@ -123,7 +123,10 @@ class ChildWaits:
         )
 
     def make_wait(self) -> GroupWait:
-        """Return one wait in place of all. Unless they are a single gather of all members, any child ends it."""
+        """Return one wait that replaces all waits for children.
+
+        Any child ends this wait, unless the function only awaits a single gather of all members.
+        """
         only = next(iter(self.started.values())).request if len(self.started) == 1 else None
         id = CANCELLED_CHILDREN if any(CANCELLED_CHILDREN in each for each in self.started) else WAIT_ID
         if isinstance(only, AwaitGroup) and only.policy == "all":

@@ -31,7 +31,7 @@ def list_with_undo(debts: Debts, stop: StopRequest) -> dict[str, str]:
 
 
 def list_interrupted(debts: Debts, stop: StopRequest, end: p.StepCompleted) -> list[str]:
-    """Return the ids of those commands whose children have got the cancel."""
+    """Return the ids of the commands with an undo whose children the cancel has reached."""
     unreached = set(end.get("unreached", ()))
     return [id for key, id in list_with_undo(debts, stop).items() if key not in unreached]
 

@@ -46,7 +46,7 @@ class Defaults:
             self._known[path] = Packed(RawJson.of(form), encode_note(read_item_note(note, path)))
 
     def fill(self, value: Any, form: Any, types: RawJson | None, origin: str) -> None:
-        """Give a value that was made from the JSON `form` its recorded defaults. Keep those that are new."""
+        """Give a value that was made from the JSON `form` its recorded defaults. Note new defaults."""
         has_records = types is not None and "record" in types  # their sender has seen what the validators do
         for path, record, name in list(_list_omitted(value, form, origin)):
             fields = list_fields(type(record))
@@ -90,7 +90,10 @@ def _list_omitted(value: Any, form: Any, path: str) -> Iterator[tuple[str, Any, 
 
 
 def _list_omitted_fields(record: Any, form: dict[str, Any], path: str) -> Iterator[tuple[str, Any, str]]:
-    """A field that was sent as null or as empty text counts as omitted if a validator has filled it."""
+    """Yield the omitted fields of one record.
+
+    A field that was sent as null or as empty text counts as omitted if a validator has filled it.
+    """
     if is_flat(values := read_fields(record)) and values == form and is_simple(type(record)):
         return
     for name, field in list_fields(type(record)).items():

@@ -174,7 +174,7 @@ class WorkflowInstance:
 
     @property
     def is_unwinding(self) -> bool:
-        """True once the function has heard a cancel request or has failed, so that its undos may have to run."""
+        """True once the function has got a cancel request or has failed, so that its undos may have to run."""
         has_raised = self._has_ended and isinstance(self.outcome, BaseException)
         return self.seen_cancel_seq is not None or (has_raised and continuation_in(self.outcome) is None)
 
@@ -192,12 +192,12 @@ class WorkflowInstance:
         self.loop.call_step = partial(self.loop.watcher.call_unwatched, self.loop.call_step)
 
     def report_unawaited(self) -> None:
-        """Report the failures that the function hasn't heard of before its return. Raises UnawaitedFailure."""
+        """Report the failures that the function hasn't awaited before its return. Raises UnawaitedFailure."""
         failed, self.loop.failed = self.loop.failed, []
         report_unawaited(failed, self.findings, may_block=self._may_block_at_end)
 
     def preview(self, event: Event) -> None:
-        """Look at an event of `defaults.may_hold` before the replay begins."""
+        """Remember the defaults in an event that `defaults.may_hold` accepts. Call this before the replay begins."""
         payload: p.StepCompleted = event.payload.parse()
         if payload["type"] == defaults.TYPE:
             self.defaults.remember(payload["result"], event.types)
@@ -206,8 +206,8 @@ class WorkflowInstance:
         """Apply one event, then run the function until it waits.
 
         Raises NonDeterminism if the event doesn't fit the function's commands, and NotReplaySafe if the function has
-        used something that a replay can't repeat. Raises UnsupportedValue if this worker can't restore a value.
-        An undo run goes on after these in its copy of the old log, to rebuild as many undos as it can.
+        used something that a replay can't repeat. Raises UnsupportedValue if this worker can't restore a value. An undo
+        run ignores these errors in its copy of the old log, to rebuild as many undos as it can.
         """
         self._index_new_commands()
         self._payload_bytes += len(event.payload)
@@ -294,7 +294,7 @@ class WorkflowInstance:
             raise self.loop.poison
 
     def _wind_down(self) -> bool:
-        """Return whether the ended function's other tasks are done. A bug blocks the execution, so it stops none."""
+        """End the function's remaining tasks, and return whether all are done. A bug that blocks stops no task."""
         is_blocked = self._workflow.on_bug == "block" and locate_bug(self.outcome) is not None
         if not self.rules.finishes_cleanups or is_blocked or not (self.loop.has_tasks or self.cancels.is_requested):
             return True
@@ -337,7 +337,7 @@ class WorkflowInstance:
         return any(isinstance(command.request, AwaitMessage) and command.open for command in commands)
 
     def take_misfit(self) -> tuple[Sequence, StepFailed] | None:
-        """Return the MESSAGE_CONSUMED of a message that didn't fit, and the error. None if the log has them all."""
+        """Return the sequence and error of a message that didn't fit its type, or None if all are set aside."""
         return self._misfits.popitem() if self._misfits else None
 
     def take_left_over(self) -> set[str]:
@@ -350,7 +350,7 @@ class WorkflowInstance:
 
     @property
     def has_many_children(self) -> bool:
-        """True if it has started or attached too many children to read them all for each outcome."""
+        """True if the function has started or attached too many children to read them all for each outcome."""
         return len(self._children) > child_waits.NAMED_MAX
 
     def count_lost_owners(self, own: Token) -> int:
@@ -451,7 +451,7 @@ class WorkflowInstance:
             raise
 
     def _begin_rerun(self, event: Event, payload: p.ExecutionRerun) -> None:
-        """Go on as the new run. Only commands that are open here take over their old deadlines."""
+        """Continue as the new run. Only commands that are open here take over their old deadlines."""
         self.state.take_over(ExecutionRef.decode(payload["execution"]), payload["run"], is_fork=payload["fork"])
         self.old_undos.note_rerun(is_fork=payload["fork"])
         self.debts.apply_rerun(payload)
@@ -558,7 +558,7 @@ class WorkflowInstance:
                 command.held_by, command.retry_at, command.lost_owners = None, None, 0
 
     def _end_command(self, event: Event, payload: p.StepCompleted | p.StepFailed) -> Command:
-        """Return the command that the event ends, and note that end wherever the command is open."""
+        """Return the command that the event ends, and remove the command from the tables of open work."""
         command = self._locate(payload["command"], payload["type"], event)
         if "digest" in payload:
             compare_arguments(command, payload, event.seq)
@@ -622,7 +622,7 @@ class WorkflowInstance:
             self._fulfil(command, None)
 
     def _settle_debt(self, step: Command, call: RunStep, event: Event, payload: p.StepCompleted) -> None:
-        """Note the result of an undo, or of a step that has one."""
+        """Note the result of an undo, or of a step with an undo."""
         if call.undoes is not None:
             self.debts.apply_undone(call.undoes)
         elif debt := self.debts.by_step.get(step.id):
@@ -639,7 +639,7 @@ class WorkflowInstance:
         self.old_undos.note_result(step, result, self._make_key(step), is_kept="kept" in payload)
 
     def _copy_result(self, step: Command, event: Event, form: Any) -> Any:
-        """Return the undo's own copy of the result. One that doesn't fit its type must be undone all the same."""
+        """Return a copy of the result for the undo. A result that doesn't fit its type is decoded without the type."""
         assert isinstance(step.request, RunStep | ChildRequest)
         name = name_in(step.id)
         receiver = _Receiver(step.id, f"the result of step {name}", step.request.result_type, StepFailed, name)
@@ -839,7 +839,7 @@ class WorkflowInstance:
             self._wake(command)
 
     def _end_question(self, payload: p.ExecutionResumed, waited_ms: int) -> None:
-        """Note the answers. Timeouts have stood still, or the question would end them and so start a cleanup."""
+        """Note the operator's answers, and extend timeouts by the wait, so that a question can't start a cleanup."""
         self._asked_at = None
         self.result_cache.apply_answers(payload)
         for command in self.commands.by_id.values():
@@ -895,7 +895,7 @@ class WorkflowInstance:
         return command
 
     def _widen_maps_for(self, id: str) -> Command | None:
-        """Return a command that the first run has made earlier, because its map had a higher limit."""
+        """Raise the limits of maps until the command exists, as in the first run. Return the command, or None."""
         while id not in self.commands.by_id and self.state.maps.widen(id):
             self.run()
         self._index_new_commands()
@@ -926,7 +926,7 @@ _WITH_PROGRESS = (EventKind.STEP_STARTED, EventKind.STEP_COMPLETED)
 
 
 class _Receiver(NamedTuple):
-    """The place in the workflow function where a value arrives, and the error that it gets for one that doesn't fit."""
+    """The place in the workflow function where a value arrives, and the error for a value that doesn't fit."""
 
     id: str
     subject: str

@@ -1,7 +1,7 @@
 """The tasks that still run when a workflow function or a `saga` block has ended (loop rule 10).
 
-`ctx.gather` and `ctx.map` cancel their members without waiting, so these have often just begun their cleanups. A second
-cancel would drop those. Logs without the rule `finishes_cleanups` have no such cleanups.
+`ctx.gather` and `ctx.map` cancel their members without waiting, so the members have often just begun their cleanups. A
+second cancel would drop the cleanups. Logs without the rule `finishes_cleanups` have no such cleanups.
 """
 
 from __future__ import annotations
@@ -17,9 +17,9 @@ ROUNDS_MAX = 100  # one for each level of tasks; a callback may replace every ta
 
 
 class Leftovers:
-    """Cancels each task once, after the one that has created it has ended, and waits for the cleanups.
+    """Cancels each task once, after its creator has ended, and waits for the cleanups.
 
-    A shielded task first finishes its work. With a `block`, only the tasks count that the block has created.
+    A shielded task first finishes its work. With a `block`, only the tasks that the block has created count.
     """
 
     def __init__(self, state: WorkflowState, block: Block | None = None) -> None:
@@ -32,7 +32,7 @@ class Leftovers:
         self._rounds = 0
 
     def wind_down(self) -> bool:
-        """Go on as far as the cleanups allow, and return whether all are over. Call this while the loop is idle."""
+        """Cancel the tasks level by level, and return whether all cleanups are over. The loop must be idle."""
         while not self._is_waiting():
             self._awaited = self._list_topmost()
             unaware = [task for task in self._awaited if not task.is_cleaning_up]
@@ -48,7 +48,7 @@ class Leftovers:
         return False
 
     def _is_waiting(self) -> bool:
-        """Without an open command, no event could ever end a cleanup."""
+        """Return whether a cleanup is under way and can still end, which needs an open command."""
         while self._awaited and not self._awaited[-1].is_cleaning_up:
             self._awaited.pop()
         return bool(self._awaited) and any(command.open for command in reversed(self._commands.by_id.values()))
@@ -61,7 +61,10 @@ class Leftovers:
         return any(each.open and own.has(each.branch) and self._is_work(each) for each in commands)
 
     def _is_work(self, command: Command) -> bool:
-        """A wait may never end, so it only counts while a cancel deadline runs. One for a message never does."""
+        """Return whether the command is work that a shielded task may finish.
+
+        A wait may never end, so waits only count while a cancel deadline runs. A wait for a message never counts.
+        """
         request = command.request
         is_listening = isinstance(request, AwaitMessage) or (isinstance(request, Sleep) and request.event is not None)
         return not isinstance(request, WAITS) or (self._cancels.is_requested and not is_listening)
@@ -73,7 +76,7 @@ class Leftovers:
         return [task for task in tasks if task.branch != block.branch and block.has(task.branch)]
 
     def _list_topmost(self) -> list[WorkflowTask]:
-        """A task that has ignored its cancel counts as ended."""
+        """Return the running tasks without a running ancestor. A task that has ignored its cancel counts as ended."""
         left = {task.branch: task for task in self._list_tasks() if task.is_cleaning_up or task not in self._cancelled}
         return [task for branch, task in left.items() if not any(above in left for above in _iterate_above(branch))]
 

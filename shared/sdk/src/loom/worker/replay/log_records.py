@@ -28,9 +28,9 @@ def mark_log_records() -> None:
 def count_logged(events: Sequence[Event]) -> int:
     """Return for how many of these events, from the first on, an earlier owner has run the workflow function.
 
-    It has if it then started a command or parked. Later events prove nothing: the store writes some, and a stopping
-    worker records steps without the function. So a crash repeats a line rather than losing it. A block doesn't count,
-    because fixed code gets further.
+    The start of a command or a park proves that the function ran. Later events prove nothing: the store writes some,
+    and a stopping worker records steps without the function. So a crash repeats a line rather than losing it. A block
+    doesn't count, because fixed code gets further.
     """
     return next((count for count in range(len(events), 0, -1) if _is_reaction(events[count - 1])), 0)
 
@@ -43,7 +43,7 @@ def _is_reaction(event: Event) -> bool:
 
 
 class _MarkingFactory:
-    """A factory that adds attributes. They have a prefix, because logging rejects an `extra` with the same name."""
+    """A factory that adds attributes to records. The names have a prefix, so that no `extra` collides with them."""
 
     def __init__(self, make_record: Callable[..., logging.LogRecord]) -> None:
         self._make_record = make_record

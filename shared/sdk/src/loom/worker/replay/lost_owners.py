@@ -1,4 +1,4 @@
-"""The owners that were lost while a step ran, by the tokens in the log. Several show that the step kills workers."""
+"""The owners that were lost while a step ran, by the tokens in the log. Several losses suggest a crashing step."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from loom.worker.commands.commands import Command
 
 
 class LostOwners:
-    """Counts from the last park, eviction or hand-back.
+    """Counts the owners that were lost since the last park, eviction or hand-back.
 
     After a hand-back, full workers may claim and release the execution. So the count begins with the first owner that
     writes an event. The store itself counts the owners that are lost before that.
@@ -27,7 +27,10 @@ class LostOwners:
             self.counted_from, self.handed_back_by = event.fence, None
 
     def count(self, step: Command, own: Token) -> int:
-        """Count also those before a park for a rate, or a step that kills its workers could do so at each turn."""
+        """Return how many owners before `own` were lost during the step's attempt.
+
+        Losses before a park for a rate count, too. Otherwise a step could kill workers anew at each turn.
+        """
         if step.demand is not None or self.handed_back_by is not None:  # no attempt was under way
             return step.lost_owners
         return step.lost_owners + own.counter - max(step.tried_by or own, self.counted_from).counter

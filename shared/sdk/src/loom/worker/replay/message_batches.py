@@ -9,11 +9,11 @@ from loom.errors import NonDeterminism, StepFailed
 from loom.worker.commands.commands import Command
 
 Taken = dict[Command, list[Any]]
-"""The payloads for each batch without an end. An error stands for one that doesn't fit its type."""
+"""The payloads of each batch that hasn't ended. A payload that doesn't fit its type is replaced by an error."""
 
 
 def list_unended(taken: Taken) -> list[tuple[Command, list[int]]]:
-    """Return the open batches that have a message which fits, each with the places of those that don't."""
+    """Return the open batches with at least one valid message, each with the indexes of its invalid messages."""
     found = (
         (command, [place for place, item in enumerate(items) if isinstance(item, StepFailed)])
         for command, items in taken.items()
@@ -23,7 +23,7 @@ def list_unended(taken: Taken) -> list[tuple[Command, list[int]]]:
 
 
 def build_result(command: Command, items: list[Any], set_aside: Collection[int], at: str) -> list[Any]:
-    """Return the batch as the first run got it, also if more would fit now. Raises NonDeterminism if fewer do."""
+    """Return the batch with the same messages as in the first run. Raises NonDeterminism if one no longer fits."""
     result = [item for place, item in enumerate(items) if place not in set_aside]
     if unfit := next((item for item in result if isinstance(item, StepFailed)), None):
         actual = f"a type that one of them doesn't fit ({' '.join(unfit.message.split())})"

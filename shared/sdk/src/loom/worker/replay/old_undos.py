@@ -1,8 +1,8 @@
 """The undos of a workflow function's steps, in logs without the rule `keeps_debts`.
 
-They run one at a time after the function has failed or was cancelled. No task awaits them, so a second cancel can't
-interrupt them. Their arguments aren't compared in a replay, so a deploy can mend an undo that has blocked. An undo's
-idempotency key derives from that of its step, so it stays the same if a rerun keeps the step.
+The undos run one at a time after the function has failed or was cancelled. No task awaits them, so a second cancel
+can't interrupt them. Their arguments aren't compared in a replay, so a deploy can fix an undo that has blocked. An
+undo's idempotency key derives from that of its step, so it stays the same if a rerun keeps the step.
 """
 
 from __future__ import annotations
@@ -37,7 +37,7 @@ class OldUndos:
 
     @property
     def is_waiting(self) -> bool:
-        """True while an undo hasn't ended, or a step that is repeated for its result."""
+        """True while an undo is open, or a step that is repeated for its result is open."""
         return self._current is not None and self._current.open
 
     def note_start(self, step: Command) -> None:
@@ -117,7 +117,7 @@ class OldUndos:
         self.first = self._current = None
 
     def _give_up(self, step: Command) -> None:
-        """Note that the function no longer awaits a step. Unless it pauses, only its end shows what it has done.
+        """Note that the function no longer awaits a step. Unless the step is pausing, an attempt may have been lost.
 
         A pause that is over still counts if nobody has begun the next attempt, as during an outage.
         """

@@ -25,7 +25,7 @@ class EarlierCalls:
         self._alike = Counter((name_in(id), digest) for id, digest in payload["begun"])
 
     def take(self, start: p.StepStarted) -> bool:
-        """Return whether this start has the place of such a call, or the arguments of one that no start has had."""
+        """Count this start, and return whether it has an earlier call's id or an unmatched earlier call's arguments."""
         likeness = name_in(start["command"]), start.get("digest", "")
         self._alike[likeness] -= 1
         return self._alike[likeness] >= 0 or start["command"] in self._ids

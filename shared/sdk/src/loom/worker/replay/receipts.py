@@ -12,9 +12,10 @@ from loom.worker.commands.commands import Command, RunStep
 
 @dataclass(slots=True)
 class OpenReceipt:
-    """`call`: what tells the step from another that has its idempotency key, because a failover has lost events.
+    """The receipt of a step that hasn't ended.
 
-    `sure_for`: the owner who knows that no attempt before its own has committed, or still can.
+    `call` distinguishes the step from another step that got the same idempotency key after a failover lost events.
+    `sure_for` is the owner that can be sure that no attempt before its own has committed, or still can.
     """
 
     call: str
@@ -22,7 +23,7 @@ class OpenReceipt:
 
 
 class OpenReceipts:
-    """`steps`: all of them. `unwanted`: those that the workflow function has cancelled.
+    """The open `steps` with a transaction. `unwanted` has the steps that the workflow function has cancelled.
 
     `started_at`: the time of the first event. Reruns keep it, and another run under the id has its own.
     """
@@ -33,7 +34,11 @@ class OpenReceipts:
         self.unwanted: dict[Command, None] = {}
 
     def apply_start(self, step: Command, event: Event, payload: p.StepStarted) -> None:
-        """Note a STEP_STARTED. With a `key` in it, an earlier run may have made attempts. Deploys may change undos."""
+        """Note a STEP_STARTED.
+
+        If the payload has a `key`, an earlier run may have made attempts. An undo's receipt doesn't name the call,
+        because a deploy may change undos.
+        """
         assert isinstance(step.request, RunStep)
         call = "" if step.is_undo else f" {step.request.step.name} {payload['digest']}"
         self.steps[step] = OpenReceipt(call, None if "key" in payload else event.fence)
@@ -50,13 +55,16 @@ class OpenReceipts:
         self.unwanted.pop(step, None)
 
     def apply_park(self, event: Event, payload: p.ExecutionSuspended) -> None:
-        """Note a park. Its owner has recorded all attempts, unless it has stopped to ask an operator."""
+        """Note a park. The owner has recorded all attempts, unless it has stopped to ask an operator."""
         is_orderly = not any("operator" in wait for wait in payload["waits"])
         for receipt in self.steps.values():
             receipt.sure_for = event.fence if is_orderly and receipt.sure_for == event.fence else None
 
     def apply_resume(self, event: Event) -> None:
-        """Pass what the owner knew at its park to the first one after it. A later owner has a lost predecessor."""
+        """Pass `sure_for` to the first owner after the park.
+
+        A later owner can't be sure, because its lost predecessor may have made attempts.
+        """
         for receipt in self.steps.values():
             receipt.sure_for = None if receipt.sure_for is None else event.fence.next(event.fence.epoch)
 

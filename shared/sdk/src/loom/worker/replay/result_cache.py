@@ -1,4 +1,4 @@
-"""What a rerun has from the old run: outcomes to take, idempotency keys, and the operator's answers."""
+"""The data that a rerun inherits: the old run's outcomes and idempotency keys, and the operator's answers."""
 
 from __future__ import annotations
 
@@ -128,7 +128,7 @@ class ResultCache:
             self.options = {"new_keys": payload["new_keys"], **names}
 
     def apply_patch(self) -> None:
-        """Note an EXECUTION_PATCHED. One of this run may have moved the calls."""
+        """Note an EXECUTION_PATCHED. A patch of this run may have moved the calls."""
         self._is_patched = self._is_used
 
     def apply_question(self, question: Operator) -> None:
@@ -140,10 +140,10 @@ class ResultCache:
         self._may_be_added = name if is_narrow and name not in self._added else None
 
     def apply_answers(self, payload: p.Answers) -> None:
-        """Note the answers of a rerun or a resume. A later one replaces an earlier one.
+        """Note the answers of a rerun or a resume. A later answer replaces an earlier answer.
 
-        A call with other arguments may be an added one, after which the old calls still come. So the answer to run it
-        says nothing about those.
+        A call with other arguments may be new, and the old calls may still follow. So the answer to run the new call
+        doesn't apply to the old calls.
         """
         answers = dict.fromkeys(payload.get("keep", ()), True) | dict.fromkeys(payload.get("repeat", ()), False)
         if (name := self._may_be_added) and answers.get(name) is False:
@@ -186,7 +186,7 @@ class ResultCache:
                 (self._choose_for_undo if command.is_undo else self._choose)(command)
 
     def _choose_for_undo(self, command: Command) -> None:
-        """Ask if the old run has called the undo's function as an ordinary step, as in an `except` clause."""
+        """Choose an undo's outcome. Ask if the old run has called the undo's function as an ordinary step."""
         assert isinstance(command.request, RunStep)
         undo, name = command.request, command.request.step.name
         if name not in self._asking or undo.undoes in self._undos.of_new_work:
@@ -247,12 +247,18 @@ class ResultCache:
         return id if keeps else None
 
     def _may_reverse_new_work(self, command: Command, key: str | None) -> bool:
-        """A refund by hand with its old key would count as a repeat, although the run has charged anew."""
+        """Return whether the command is a cleanup whose old key may be spent, although undone work runs again.
+
+        With its old key, a hand-written refund would count as a duplicate and leave the new charge in place.
+        """
         is_cleanup = command.is_of_handler or command.is_cleanup
         return is_cleanup and bool(self._undone) and key in self._unsure and self._debts.kept.rules.keeps_doubts
 
     def _ask(self, command: Command, item: Item | None, problem: str | None) -> None:
-        """Take the item if there is no problem, or the answer is to keep it. Without an item the command runs."""
+        """Take the item if there is no problem, or if the operator has answered "keep".
+
+        Raises Question if a problem has no answer yet. Without an item the command runs.
+        """
         problem = OTHER_ARGUMENTS if item and _has_other_meaning(command, item) else problem
         keeps = problem is None or self._keeps.get(name_in(command.id))
         if keeps is None:
@@ -264,14 +270,21 @@ class ResultCache:
             self._use(command, item)
 
     def _ask_about_arguments(self, command: Command, item: Item) -> None:
-        """Among several calls, or in an agent, the outcome may be another's. Only a warned operator can keep it."""
+        """Ask whether to keep the outcome of a call that had other arguments.
+
+        Among several calls, or in an agent, the outcome may belong to another call. Then "keep" only counts after the
+        operator was warned.
+        """
         may_be_other = _is_of_agent(command) or self._counts[item.name] > 1
         if self._keeps.get(item.name) and may_be_other and item.name not in self._warned:
             raise Question(command, OTHER_ARGUMENTS, BlockCode.OUTCOME_OF_OTHER_CALL)
         self._ask(command, item, OTHER_ARGUMENTS)
 
     def _ask_about_new_work(self, command: Command) -> None:
-        """A finished item has no outcome of this command, so `keep` only answers a question about other calls."""
+        """Raise Question before a finished item makes a new call, unless the operator has answered.
+
+        A finished item has no outcome of this command, so `keep` only answers a question about other calls.
+        """
         name = name_in(command.id)
         is_answered = self.repeats(command) or (name in self._asking and name in self._keeps)
         if not (is_answered or command.is_undo or command.id in self._undone):
@@ -286,7 +299,7 @@ class ResultCache:
     def _is_of_finished(self, branch: str, *, is_known: bool) -> bool:
         """Return whether a call may belong to a finished item. `is_known`: the old run has such a step.
 
-        An item that is only a step has no branch. An unknown step may stand for one whose outcome is still unused.
+        An item that is only a step has no branch. An unknown step may replace a step whose outcome is still unused.
         """
         around = {each: self._finished[each] for each in iterate_branches(branch) if each in self._finished}
         steps = (self._unused.get(id) for ids in around.values() for id in ids)
@@ -313,7 +326,10 @@ class ResultCache:
         return None if command.hides_arguments else next(iter(alike), None)
 
     def _locate_twin(self, command: Command, branch: str) -> Item | None:
-        """Return an unused item with the same arguments. A task that goes on after its failure has no other's."""
+        """Return an unused item with the same arguments, or None.
+
+        A task that only continues after its old failure doesn't take the item of another task.
+        """
         name = name_in(command.id)
         arguments = _digest_arguments(command)
         is_unique = name in self._shifted and self._call_counts[name, arguments, None] == 1
@@ -337,7 +353,11 @@ class ResultCache:
         return next((item for item in alike if item.asks and item.status == "completed"), None)
 
     def _use(self, command: Command, item: Item) -> None:
-        """An item that is kept for other arguments stays, because the call with its own may still come."""
+        """Give the command the item's outcome and key.
+
+        If the arguments differ, the item stays available, because the call with the item's own arguments may still
+        come.
+        """
         command.kept, command.key = item, item.key
         likenesses = _list_likenesses(item)
         is_same = command.digest_input() == item.digest or (item.name, _digest_arguments(command), None) in likenesses
@@ -359,13 +379,16 @@ def _has_other_meaning(command: Command, item: Item) -> bool:
 
 
 def _is_of_agent(command: Command) -> bool:
-    """Return whether it calls a model or a tool. Its digest lacks the agent's context, such as the customer."""
+    """Return whether the command calls a model or a tool. Such a digest lacks context, such as the customer."""
     part = command.request.step._part if isinstance(command.request, RunStep) else None
     return part is not None and part.kind != "chore"
 
 
 def _list_likenesses(item: Item) -> tuple[_Likeness, ...]:
-    """The digest of a child's command covers its key, and so its place. Its edge has one of the input alone."""
+    """Return the item's lookup keys: one for its own branch, and one for any branch.
+
+    A child uses the digest of its input alone, because the digest of its command also covers its place.
+    """
     arguments = item.digest if item.child is None else item.child.input_digest
     return (item.name, arguments, item.branch), (item.name, arguments, None)
 

@@ -33,8 +33,8 @@ class RoutedStep:
 class RoutedSteps:
     """Follows each step from the start of its child to its own end. No method takes longer with more open steps.
 
-    `open`: the steps by id. `ended`: those whose child's outcome is in the log. `unwanted`: those to cancel.
-    `leaving`: those that new commands wait for.
+    `open`: the steps by id. `ended`: the steps whose child's outcome is in the log. `unwanted`: the steps to cancel.
+    `leaving`: the steps that new commands wait for.
     """
 
     def __init__(self, waits: ChildWaits) -> None:
@@ -97,7 +97,7 @@ class RoutedSteps:
         return self.ended.popleft() if self.ended else None
 
     def await_only(self, *, with_undo: bool) -> None:
-        """Drop the ended function's waits for children. `with_undo`: also those for steps that no undo needs."""
+        """Keep only the waits for routed steps after the function's end. `with_undo`: only for steps with an undo."""
         steps = (step for step in self.open.values() if step.outcome is None)
         self._waits.started = {step.wait.id: step.wait for step in steps if step.command.has_undo or not with_undo}
 

@@ -1,4 +1,4 @@
-"""Failures of steps and tasks that the workflow function never hears of, because nothing awaits them."""
+"""Failures of steps and tasks that the workflow function never sees, because nothing awaits them."""
 
 from __future__ import annotations
 
@@ -16,7 +16,8 @@ class UnawaitedFailure(Mistake):
 def report_unawaited(failed: list[Any], findings: Findings, *, may_block: bool) -> None:
     """Warn of the futures among `failed` whose error nobody has read. Raises UnawaitedFailure instead with `strict`.
 
-    A function that has got another error may have left these on purpose, and so has one that went on after a race.
+    A function that has got another error may have ignored these errors on purpose, and so may a function that went on
+    after a race.
     """
     unread = [future for future in failed if future._log_traceback]  # asyncio has no public way to this
     errors = {id(future.exception()) for future in unread}  # a task passes on the error of its step

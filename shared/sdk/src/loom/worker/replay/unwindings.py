@@ -41,10 +41,10 @@ class Unwinding:
 
 
 class Unwindings:
-    """The unwindings of one workflow function. `active`: those that the worker must advance, by the id of their `end`.
+    """The unwindings of one workflow function. The worker must advance those in `active`, by the id of their `end`.
 
-    `awaited`: the steps for which the ended function's run waits. `dropped`: those that it would have waited for,
-    but for a cancel request or its deadline.
+    `awaited`: the steps for which the ended function's run waits. `dropped`: the steps that the run no longer waits for
+    because of a cancel request or its deadline.
     """
 
     def __init__(self, state: WorkflowState, routed: RoutedSteps) -> None:
@@ -64,14 +64,17 @@ class Unwindings:
         self._counts: dict[str, int] = {}
 
     def note_difference(self, error: Exception) -> None:
-        """Keep the first one. Leave out the message of other errors, which may have data that a codec protects."""
+        """Keep the first difference between the code and the log.
+
+        Only a NonDeterminism keeps its message. Other messages may have data that a codec protects.
+        """
         cause = error if isinstance(error, NonDeterminism) else type(error).__name__
         self.difference = self.difference or f"the code doesn't replay the log: {cause}"
 
     # The beginning.
 
     def advance_blocks(self) -> None:
-        """Cancel the tasks of the failed blocks, and begin to unwind each after their cleanups. The loop is idle."""
+        """Cancel the tasks of the failed blocks, and unwind each block after its cleanups. The loop must be idle."""
         sagas, loop = self._state.sagas, self._commands.loop
         while True:
             self.cleaning |= {end: (saga, Leftovers(self._state, saga.tasks)) for saga, end in sagas.failed}
@@ -117,7 +120,10 @@ class Unwindings:
             self.halt(commands)
 
     def _has_more_than_undos(self) -> bool:
-        """A function that only waits for the undos of a block loses nothing, unless a cleanup follows the block."""
+        """Return whether stopping the function now would lose work.
+
+        A function that only waits for the undos of a block loses nothing, unless a cleanup follows the block.
+        """
         from loom.worker.event_loop.pending_cleanups import has_pending_cleanup
 
         return not self.active or any(map(has_pending_cleanup, self._commands.loop.list_tasks()))
@@ -152,7 +158,7 @@ class Unwindings:
         self._commands.loop.run_until_idle()
 
     def begin_run(self) -> Unwinding:
-        """Return the unwinding of the whole run. The first call gives up all that the function has left open."""
+        """Return the unwinding of the whole run. The first call gives up the function's open commands."""
         if self.of_run is None:
             commands = self._commands.by_id.values()
             self.halt(commands)
@@ -192,7 +198,7 @@ class Unwindings:
             self._commands.loop.run_until_idle()
 
     def add_undo(self, unwinding: Unwinding, debt: Debt, id: str | None = None) -> None:
-        """Add the command that undoes this step. `id`: the one in the log, if an earlier owner has begun the undo."""
+        """Add the command that undoes this step. `id`: its id in the log, if an earlier owner has begun the undo."""
         assert debt.undo is not None
         self.end_repeats(unwinding)
         self._state.debts.note_due(debt)
