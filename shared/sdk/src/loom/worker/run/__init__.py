@@ -10,7 +10,7 @@ and each only calls those below it:
 
 The other modules serve these parts, each for one feature. `step_ends.py` chooses the event for the end of an attempt.
 
-**A warm execution wakes.** The worker that parked it may still have its workflow function (`warm_cache.py`). If the
-token shows that nobody else has owned it since, the function only gets the tail of the log, which comes with the claim
-(ADR 17).
+**A warm execution wakes.** The worker that parked the execution may still have its workflow function (`warm_cache.py`).
+If the token shows that nobody else has owned the execution since, the function only gets the tail of the log, which
+comes with the claim (ADR 17).
 """

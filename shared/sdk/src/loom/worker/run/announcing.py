@@ -19,7 +19,7 @@ from loom.worker.requests import build_rejection, explain_misfit
 
 
 def put_approvals_first(commands: list[Command]) -> list[Command]:
-    """Return the commands in the order in which they begin. A step, message or reply may tell people of an approval."""
+    """Return the commands with approvals first, because a step, message or reply may notify people of an approval."""
     return sorted(commands, key=_is_for_approval, reverse=True)
 
 
@@ -28,7 +28,7 @@ def _is_for_approval(command: Command) -> bool:
 
 
 class Announcer:
-    """Writes such events for one run. Its methods raise StepFailed, which blocks the execution, if the gate is off."""
+    """Writes these events for one run. If a gate is off, the methods raise StepFailed, which blocks the execution."""
 
     def __init__(self, log: OwnedLog, gates: Gates, replay: int) -> None:
         self._log = log
@@ -59,7 +59,10 @@ class Announcer:
         await self._log.record(event_factory.patch_applied(name))
 
     async def _check_gate(self, feature: str = "replies and approvals") -> None:
-        """Ask the store, because an older one would accept the event as an application's own, and not act on it."""
+        """Raise StepFailed if the gate `replay-5` is off.
+
+        An older store would accept the event as an application's own event, and wouldn't act on it.
+        """
         if self._replay >= ReplayFor.ANNOUNCEMENTS or self._gates.has_replay_5:
             return
         self._gates.note(await self._log.ask(c.ReadStore()))
@@ -67,7 +70,10 @@ class Announcer:
             raise explain_gate(feature, REPLAY_5)
 
     async def check_gate_of_batches(self) -> None:
-        """Ask the store, because an older one would hand a new message to the park, ahead of the unread ones."""
+        """Raise StepFailed if the gate `replay-7` is off.
+
+        An older store would pass a new message to the park, ahead of the unread messages.
+        """
         if self._replay >= ReplayFor.BATCHES or self._gates.has_replay_7:
             return
         self._gates.note(await self._log.ask(c.ReadStore()))

@@ -18,7 +18,7 @@ KINDS_MAX = 100
 
 
 class Backlogs:
-    """Looks at the fan-outs among a worker's `runs`, which is a live view."""
+    """The backlogs of the fan-outs among a worker's `runs`, a collection that the worker keeps up to date."""
 
     def __init__(self, runs: Collection[Run], places: int) -> None:
         self._runs = runs
@@ -39,7 +39,10 @@ class Backlogs:
         return c.WorkerBacklog(priority=priority, kinds=kinds)
 
     def _list_fan_outs(self) -> Iterator[Run]:
-        """Leave out those that need other executions, which the worker must go on claiming."""
+        """Yield the runs that have several steps, at least one of which waits for a place.
+
+        Skip runs that need other executions, because the worker must keep claiming those executions.
+        """
         for run in self._runs:
             line = run.places.line
             if line.waiters and line.held + len(line.waiters) > 1 and not run.needs_others:
@@ -60,10 +63,10 @@ class Backlogs:
                 self.review_soon()
 
     def _choose_surplus(self, begun_by: float) -> Iterator[Run]:
-        """Yield the fan-outs behind a long line of their like.
+        """Yield the fan-outs that wait behind many steps of the same priority, workflow and group.
 
-        One that was claimed for a free place also yields to other workflows and groups, because the worker couldn't
-        know its size. If no other worker takes it, this one claims it again, and then keeps it.
+        A fan-out that was claimed for a free place also yields to other workflows and groups, because the worker
+        couldn't know its size. If no other worker takes the fan-out, this worker claims it again and keeps it.
         """
         ahead = Counter[object]()
         for run in sorted(self._list_fan_outs(), key=lambda run: run.places.line.since):

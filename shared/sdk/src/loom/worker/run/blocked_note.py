@@ -1,4 +1,4 @@
-"""The note that tells `loom why` which steps wait for an operator."""
+"""The note from which `loom why` reads which steps wait for an operator."""
 
 from __future__ import annotations
 

@@ -85,7 +85,7 @@ class Budgets:
 
     @property
     def due_at(self) -> Instant | None:
-        """The time of the next look, or None if no step waits."""
+        """The time of the next check of the budgets, or None if no step waits."""
         return self._look_at if self.list_first() else None
 
     async def admit(self) -> list[Command]:
@@ -101,7 +101,10 @@ class Budgets:
         return list(admitted)
 
     async def _read_rooms(self) -> dict[str, Room]:
-        """Leave out what admitted steps are about to reserve, or a full worker would admit more with each look."""
+        """Return the room in each budget, minus the amounts that admitted steps are about to reserve.
+
+        Otherwise a full worker would admit more steps with each check.
+        """
         own, promised = self._log.credential, list(self.reservations.admitted.values())
         listed = await self._log.ask(c.ListBudgets(namespace=own.namespace, execution_id=own.execution_id))
         rooms = {state.id: Room.of(state) for state in listed.items}
@@ -111,7 +114,10 @@ class Budgets:
 
 
 def _pop_admitted(line: _Line, room: Room | None) -> Iterator[tuple[Command, Demand]]:
-    """Without a `room`, another budget has replaced that of the line."""
+    """Remove and yield the first steps of the line that fit into `room`, with their demands.
+
+    Without a `room`, another budget has replaced the line's budget, so all steps are admitted.
+    """
     while line and (room is None or not line[0][-1].open or room.admit(line[0][0])):
         demand, _, step = heapq.heappop(line)
         if step.open:

@@ -29,7 +29,7 @@ logger = logging.getLogger("loom.worker.run")
 
 
 class CacheHits:
-    """Takes the items of one run. It must not park while a child is due, or it would get the child's old end."""
+    """Takes the cached items of one run. The run must not park while a child is due, or it would get the old end."""
 
     def __init__(self, log: OwnedLog, cache: ResultCache, others: OtherExecutions, now: Callable[[], Instant]) -> None:
         self._log = log
@@ -44,11 +44,11 @@ class CacheHits:
 
     @property
     def due_at(self) -> Instant | None:
-        """When the next child is to be taken, or None if none waits for that."""
+        """The time at which to take the next child, or None if no child waits."""
         return Instant(self.children[0][0]) if self.children else None
 
     async def take(self, command: Command, item: Item) -> None:
-        """Record the old outcome of a command that has started. Raises Question if its child is of no use."""
+        """Record the old outcome of a command that has started. Raises Question if its child can't be kept."""
         if item.is_given_up:  # the workflow cancels the command again
             return
         if item.child is None and item.status == "failed":
@@ -59,7 +59,7 @@ class CacheHits:
             await self._take_child(item, command)
 
     async def _make_failure(self, command: Command, item: Item) -> NewEvent:
-        """Decode the old failure, because the log codes each event that it writes."""
+        """Build a STEP_FAILED from the old failure. Decode the failure, because the log codes each event again."""
         assert item.result is not None
         now, kind, seq = self._now(), EventKind.STEP_FAILED, self._cache.seqs[item.id]
         form = {"command": command.id, "type": command.request.TYPE, **item.result.parse(), "kept": item.id, "at": now}

@@ -1,4 +1,4 @@
-"""How long new commands wait for cancelled steps. Otherwise a refund could overtake the payment that it should undo."""
+"""The wait of new commands for cancelled steps. Without the wait, a refund could overtake the payment it undoes."""
 
 from __future__ import annotations
 
@@ -38,7 +38,10 @@ class CancelledSteps:
         return bool(self._attempts.outlived) and self._attempts.has_outlived
 
     async def count_wait_ms(self) -> int:
-        """Return how much longer to wait for them. When a cancel's time is over, also end the steps that it spared."""
+        """Return how much longer new commands wait for cancelled steps.
+
+        When the wait after a cancel request is over, also cancel the steps that the request has spared.
+        """
         if (count := self._instance.cancels.timeouts + self._instance.commands.cleanups) != self._interruptions:
             self._interruptions, self._go_on_at = count, max(self._go_on_at, Instant(self._now() + WAIT_MAX_MS))
         # a commit outlives a cancelled attempt, so a step with a transaction counts until its receipt is closed
@@ -63,7 +66,7 @@ class CancelledSteps:
             self._go_on_at = Instant(self._now() + UNDOS_WAIT_MS)
 
     def abandon_threads(self, steps: Collection[Command] | None = None) -> None:
-        """List the threads that still run, of these steps or of all, because what follows may overtake them."""
+        """List the running threads of `steps`, or of all steps, as abandoned, because later work may overtake them."""
         for attempt in self._list_threads(steps):
             self._instance.debts.abandon(attempt.command, STILL_RAN)
 
@@ -74,7 +77,7 @@ class CancelledSteps:
         return [each for each in threads if ids is None or each.command.id in ids]
 
     async def choose_end_time(self, *, has_failed: bool) -> Instant:
-        """Return until when the end of the run waits for them, or 0 if no next run or cleanup of a parent follows."""
+        """Return the end of the run's wait for cancelled steps, or 0 if no next run or parent's cleanup follows."""
         head = await self._log.read_head()
         is_child = head.parent_key is not None and read_route(head.parent_key) is None
         if not (head.is_serial or (is_child and has_failed and self._instance.rules.ends_in_order)):
@@ -82,13 +85,13 @@ class CancelledSteps:
         return await self.choose_go_on_time()
 
     async def choose_go_on_time(self) -> Instant:
-        """Return the end of a wait for them that begins now. After a cancel, that is well before the deadline."""
+        """Return when a new wait for cancelled steps ends. After a cancel request, that is well before the deadline."""
         if self._instance.seen_cancel_seq is None:
             return Instant(self._now() + WAIT_MAX_MS)
         return await self._choose_cleanup_time()
 
     async def _choose_cleanup_time(self) -> Instant:
-        """Leave half of the time until the cancel deadline for the cleanup, even if a step doesn't end."""
+        """Return when the cleanup begins even if a step hasn't ended: halfway to the cancel deadline."""
         head = await self._log.read_head()
         if head.cancel_deadline != self._cancel_deadline:
             self._cancel_deadline = head.cancel_deadline

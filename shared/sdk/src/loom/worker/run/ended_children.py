@@ -9,7 +9,7 @@ from loom.worker.replay.child_waits import ChildWaits
 
 
 class EndedChildren:
-    """Finds the outcomes to consume. Only the owner consumes them, so what it has read once stays true."""
+    """Finds the outcomes to consume. Only the owner consumes outcomes, so the result of a read stays true."""
 
     def __init__(self, log: OwnedLog, waits: ChildWaits) -> None:
         self._log = log
@@ -17,7 +17,10 @@ class EndedChildren:
         self._known: set[str] = set()
 
     async def take_among_few(self) -> list[str]:
-        """Return the keys of those that are awaited, oldest first. Reads all children, which every store allows."""
+        """Return the keys of the awaited children that have ended, oldest first.
+
+        This method reads all children, which every version of the store supports.
+        """
         own, ended, after = self._log.credential, list[str](), None
         while True:
             call = c.ReadChildren(
@@ -30,7 +33,10 @@ class EndedChildren:
             after = page.items[-1].child_key
 
     async def take_among_many(self) -> list[str]:
-        """Return some of the same keys, and none only if there are none. The caller must consume them."""
+        """Return the keys of some awaited children that have ended.
+
+        The caller must consume their outcomes. The list is only empty if there is no such child.
+        """
         keys = self._waits.choose_awaited(self._known)
         if not keys:
             own = self._log.credential

@@ -1,4 +1,4 @@
-"""The ways out of a run: it parks, blocks, ends or releases its execution. None of them waits for steps."""
+"""The ways out of a run: park, block, end or release the execution. No exit waits for steps."""
 
 from __future__ import annotations
 
@@ -90,7 +90,7 @@ class Exits:
         return await self._leave_to_deadline() or await self._check_crash_loop()
 
     async def _drop(self) -> RunResult:
-        """End a scheduled execution that has got this worker too late."""
+        """End a scheduled execution that has reached this worker too late."""
         await self._log.write(NewEvent(kind=EventKind.EXECUTION_CANCELLED, payload=NULL))
         logger.warning("dropped %s, because %s", self._own, late_starts.REASON)
         return RunResult.SETTLED
@@ -114,7 +114,7 @@ class Exits:
     # Park.
 
     async def park(self) -> RunResult:
-        """Park the execution, whose function waits. Block it if only an operator can end that."""
+        """Park the execution, whose function waits. Block instead if only an operator can end the wait."""
         invariants.check_park(self._instance, has_attempts=self._steps.are_attempted)
         await self._steps.note_blocked()
         instance, cache = self._instance, self._owned.runtime.cache
@@ -141,7 +141,7 @@ class Exits:
         return RunResult.PARKED
 
     async def park_for_queues(self) -> RunResult:
-        """Park the execution, whose function has ended, for its steps on other queues. They may lack a worker."""
+        """Park after the function's end, until its routed steps have ended. Their queues may lack a worker."""
         await self._steps.unawaited_note.write()
         self._steps.keep_only_routed()
         await self._waits.park(self._steps.list_for_park())
@@ -257,7 +257,7 @@ class Exits:
         return End(Cause.RETURN if terminal.kind == EventKind.EXECUTION_COMPLETED else Cause.CANCEL, terminal)
 
     async def end(self, end: End) -> RunResult:
-        """Write the last event. The child of a routed step ends as its step has."""
+        """Write the last event. The child of a routed step ends with the step's outcome."""
         invariants.check_end(self._instance, has_failed=end.cause.is_failure)
         if self._instance.failing_steps:
             await self._steps.failing_note.delete()
@@ -276,7 +276,10 @@ class Exits:
         return await self._write_end(end.terminal if step_end is None else pass_on_end(step_end, end.terminal))
 
     async def _end_cancelled(self, end: End) -> RunResult:
-        """End an execution that has a timeout. If that is the cause, report it: nobody has asked for this end."""
+        """End a cancelled execution that has a timeout.
+
+        If the timeout is the cause, log an error and call the hooks.
+        """
         head = await self._log.read_head()
         result = await self._write_end(end.terminal)
         if head.has_timed_out:
@@ -323,7 +326,10 @@ class Exits:
         return RunResult.SETTLED
 
     async def fail(self, error: BaseException) -> RunResult | Stop:
-        """Fail the execution, or block it if the error is a bug or would drop undos. A full log has no park."""
+        """Fail the execution, or block it if the error is a bug or would drop undos.
+
+        A full log has no room for a block.
+        """
         undos = self._instance.old_undos
         drops_undos = (self._instance.debts.events_needed or undos or undos.is_waiting) and not isinstance(
             error, LimitReached
@@ -332,7 +338,7 @@ class Exits:
         return await self._write_end(error) if bug is None else Stop(bug)
 
     async def fail_shredded(self, error: Shredded) -> RunResult:
-        """Fail the execution with one event that needs no key. Blocked, it would pin others for ever."""
+        """Fail the execution with one event that needs no key. A blocked execution would pin others for ever."""
         await self._detach()
         while self._log.withdraw():
             pass
@@ -363,7 +369,8 @@ class Exits:
     async def back_off(self, cause: BaseException) -> RunResult:
         """Release the execution with a delay, after an unexpected error of this worker.
 
-        This counts as a claim without progress: after some of them the execution is quarantined, and finally blocked.
+        This counts as a claim without progress: after several such claims the execution is quarantined, and finally
+        blocked.
         """
         own, delay_ms = self._own, CRASH_BACKOFF_MS
         logger.exception("unexpected error while running %s; another attempt can start in %d ms", own, delay_ms)

@@ -1,4 +1,4 @@
-"""The note that tells `loom why` and `loom needs` which step keeps failing."""
+"""The note from which `loom why` and `loom needs` read which step keeps failing."""
 
 from __future__ import annotations
 

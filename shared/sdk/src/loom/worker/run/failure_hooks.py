@@ -34,7 +34,7 @@ class FailureHooks:
         self._calls: set[asyncio.Task[None]] = set()
 
     def report_attempt(self, ended: RunningAttempt) -> None:
-        """Report an attempt if its function has raised an exception. One that a rate or budget delays hasn't begun."""
+        """Report an attempt whose function has raised an exception. A delay by a rate or budget doesn't count."""
         if ended.has_begun and not ended.task.cancelled() and (error := ended.task.exception()) is not None:
             failure = self._describe(kind="attempt", error=error, step=ended.view.name, attempt=ended.view.attempt)
             self._attempts.appendleft(failure)

@@ -1,4 +1,4 @@
-"""The note that tells `loom why` and `loom needs` which steps have a hung thread."""
+"""The note from which `loom why` and `loom needs` read which steps have a hung thread."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from loom.worker.event_log.owned_log import OwnedLog
 
 
 class HungNote:
-    """Keeps the note of one run up to date. It leaves out steps that have ended, so that no park keeps it for long."""
+    """Keeps the note of one run up to date. Ended steps are left out, or the note would last through long parks."""
 
     def __init__(self, log: OwnedLog, owner: str, now: Callable[[], Instant]) -> None:
         self._log = log
@@ -22,7 +22,7 @@ class HungNote:
         self._noted: list[RunningAttempt] = []
 
     async def write(self, outlived: Iterable[RunningAttempt]) -> None:
-        """Write or delete the note if the hung ones among these attempts have changed."""
+        """Write or delete the note if the hung attempts among `outlived` have changed."""
         hung = [each for each in outlived if each.is_hung and each.command.open]
         if hung != self._noted:
             await ask_for_note(self._log, self._make_call(hung))

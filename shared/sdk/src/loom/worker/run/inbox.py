@@ -18,8 +18,8 @@ _Label = tuple[str, str | None]  # a name and a key
 class Inbox:
     """Finds the next message to consume.
 
-    For several waits it reads all messages in order. With a read for each wait, a message that arrives between two
-    reads could be overtaken. Only the owner consumes messages, so it needs to read each of them only once.
+    For several waits this class reads all messages in order. With a read for each wait, a message that arrives between
+    two reads could be overtaken. Only the owner consumes messages, so it needs to read each of them only once.
     """
 
     def __init__(self, log: OwnedLog) -> None:
@@ -33,7 +33,7 @@ class Inbox:
     async def take_oldest(self, waits: Iterable[Command]) -> tuple[Command, str] | None:
         """Return the first wait for the oldest message that any of them matches, and the id of that message.
 
-        The caller must consume it. None: no message matches.
+        The caller must consume the message. None: no message matches.
         """
         wanted = _index(waits)
         message_id = await (self._find_among(wanted) if len(wanted) > 1 else self._find_only(wanted))
@@ -47,7 +47,11 @@ class Inbox:
         self._repeated = None
 
     async def _find_only(self, wanted: dict[_Label, Command]) -> str | None:
-        """While the same wait repeats, read twice as far ahead each time. So at most half is read in vain."""
+        """Return the id of the next message for a single wait, or None.
+
+        While the same wait repeats, each read looks twice as far ahead. So at most half of the messages are read in
+        vain.
+        """
         for name, key in wanted:
             if self._repeated != (name, key):
                 self._repeated, self._ahead, self._page = (name, key), deque(), 1

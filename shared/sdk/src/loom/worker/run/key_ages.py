@@ -1,4 +1,4 @@
-"""The age of idempotency keys. A service forgets a key after a day, and then takes a repeat for a new request."""
+"""The age of idempotency keys. A service forgets a key after a day, and then treats a repeat as a new request."""
 
 from __future__ import annotations
 
@@ -30,7 +30,10 @@ async def admit_attempt(owned: OwnedExecution, step: Command) -> bool:
 
 
 def _locate_unanswered(debts: Debts, step: Command, owner: Token, now: Instant) -> Instant | None:
-    """Return when the key of a step with an undo, or of an undo, was first used. None unless that may have worked."""
+    """Return when the key of an undo, or of a step with an undo, was first used.
+
+    Return None if no earlier attempt can have had an effect, or if the age of the key doesn't matter.
+    """
     if not isinstance(step.request, RunStep) or not may_expire(step):
         return None
     if undone := debts.by_step.get(step.request.undoes or ""):

@@ -31,7 +31,8 @@ OF_WORKER_MAX = 1_000
 class ChildHost:
     """The local children of a worker. A workflow is *short* if its last child here ended in one run, after short steps.
 
-    `line_up` runs a claimed execution when it gets a place. It also gets the time of the request.
+    `line_up` runs a claimed execution as soon as a place is free. Its second argument is the time of the claim's
+    request.
     """
 
     def __init__(self, owner: str, places: int, gates: Gates, line_up: Callable[[c.Claimed, float], None]) -> None:
@@ -45,7 +46,7 @@ class ChildHost:
 
     @property
     def is_busy(self) -> bool:
-        """True if new local children may have the worker's places, so that one is likely to be free in a moment."""
+        """True if new local children may have the worker's places, so that a place is likely to be free in a moment."""
         return _read_time() < self._claimed_at + STAY_S
 
     def choose_terms(self, children: Sequence[c.NewChild], siblings: int) -> c.ChildClaim | None:
@@ -104,7 +105,7 @@ class LocalChildren:
         self._host.add(claimed, requested_at, self)
 
     def expect_end(self, key: str) -> bool:
-        """Return True if the run won't park before this child has left."""
+        """Note that this child is about to end. Return True if the run won't park before the child has left."""
         if self.is_listening:
             self._ending.add(key)
         return self.is_listening

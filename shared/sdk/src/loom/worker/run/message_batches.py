@@ -1,6 +1,6 @@
-"""A batch of messages that a workflow waits for. It leaves the inbox all at once, when it is full or its time is over.
+"""A batch of messages that a workflow waits for. The whole batch leaves the inbox when it is full or due.
 
-Its time counts from the arrival of its oldest message. So the inbox has all its state, and the log needs none.
+The batch's time counts from the arrival of its oldest message. So the inbox has all its state, and the log needs none.
 """
 
 from __future__ import annotations
@@ -19,7 +19,7 @@ from loom.worker.event_log.owned_log import PAGE, OwnedLog
 
 
 class MessageBatch:
-    """The unread messages of one open `ctx.receive_many`. The command's `wake_at` is the end of their time."""
+    """The unread messages of one open `ctx.receive_many`. The command's `wake_at` is when the batch is due."""
 
     def __init__(self, command: Command, request: AwaitBatch, log: OwnedLog, limits: Limits) -> None:
         self._command = command
@@ -68,7 +68,7 @@ class MessageBatch:
         self._forget()
 
     def _split(self) -> Iterator[list[NewEvent]]:
-        """Yield the events for each append. They have no payloads, but the store copies those of the messages."""
+        """Yield the events for each append, split by the size of the messages, whose payloads the store copies."""
         events: list[NewEvent] = []
         total = 0
         for message_id, size in self._sizes.items():

@@ -1,7 +1,8 @@
 """Steps with `once`, for services without idempotency keys. Loom never begins such a function twice unasked.
 
 EXECUTION_STEP_BEGUN is committed right before the function begins, and makes the step *spent*. A spent step without an
-end gets no attempt. It blocks until an operator's *verdict* gives its result, fails it, or allows one more beginning.
+end gets no attempt. The step blocks until an operator's *verdict* gives its result, fails it, or allows one more
+beginning.
 """
 
 from __future__ import annotations
@@ -52,7 +53,7 @@ async def let_begin(owned: OwnedExecution, attempt: RunningAttempt) -> None:
 
 
 async def record_verdicts(owned: OwnedExecution) -> None:
-    """End the steps as the operator has said. Call this before a cancel or a timeout can give them up."""
+    """End the steps according to their verdicts. Call this before a cancel or a timeout can give them up."""
     while owned.instance.verdicts:
         step, verdict = owned.instance.verdicts.popitem()
         if not step.ended:
@@ -60,7 +61,10 @@ async def record_verdicts(owned: OwnedExecution) -> None:
 
 
 async def _make_end(owned: OwnedExecution, step: Command, verdict: p.Verdict) -> NewEvent:
-    """A result that doesn't fit blocks the step again, because the workflow function must not react to a typo."""
+    """Build the event for a verdict.
+
+    A result that doesn't fit blocks the step again, because the workflow function must not react to a typo.
+    """
     assert isinstance(step.request, RunStep)
     if verdict["verdict"] == "failed":
         failed = event_factory.step_failed(step, FailedByOperator("the step has had no effect"), owned.now())

@@ -1,4 +1,4 @@
-"""The note that tells `loom why` what a workflow waits for while one of its steps runs."""
+"""The note from which `loom why` reads what a workflow waits for while one of its steps runs."""
 
 from __future__ import annotations
 
@@ -32,11 +32,11 @@ class OpenWaits:
         self._is_changed = True
 
     def put_off(self, seconds: float) -> None:
-        """Write no note for so long, because the execution parks by then."""
+        """Delay the next note by `seconds`, because the execution parks by then."""
         self._due_at = asyncio.get_running_loop().time() + seconds
 
     async def write_if_due(self, commands: Iterable[Command]) -> float:
-        """Write the waits of these commands if that is due. Return the seconds until it is, or infinity."""
+        """Write the waits of these commands if the note is due. Return the seconds until it is due, or infinity."""
         if not self._is_changed:
             return math.inf
         now = asyncio.get_running_loop().time()

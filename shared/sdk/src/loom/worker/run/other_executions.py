@@ -75,7 +75,7 @@ class OtherExecutions:
                 raise
 
     async def begin_child(self, command: Command, request: ChildRequest) -> None:
-        """Start or attach a child. If the key already has one, for example from the previous run, use that."""
+        """Start or attach a child. If the key already has a child, as from the previous run, use that child."""
         try:
             if isinstance(request, BeginChild):
                 input = await self._log.values.write_packed(request.input)
@@ -105,7 +105,7 @@ class OtherExecutions:
     async def begin_together(self, commands: list[Command]) -> None:
         """Start the children of these commands with as few calls as possible.
 
-        Leave those that the store refuses to `begin_child`, which gets the reason. An older store refuses all.
+        Leave the children that the store refuses to `begin_child`, which gets the reason. An older store refuses all.
         """
         wanted = [(each, child) for each in commands if (child := await self._make_child(each, self._effect_key(each)))]
         for some in split_children(wanted, self._limits):
@@ -137,7 +137,10 @@ class OtherExecutions:
         await self._log.record(event_factory.children_found(command, found, self._now(), unreached))
 
     async def _has_completed_uncancelled(self, key: str) -> bool:
-        """Such a child can't have returned early because of the cancel, so its result is no kept payment."""
+        """Return whether the child has completed without a cancel request.
+
+        Such a child can't have returned early because of the cancel, so its result isn't a kept payment.
+        """
         id = self._instance.state.starts[key][1].result().execution_id
         with suppress(Refused):  # retention has deleted the child
             head = await self._log.ask(c.ReadHead(namespace=self._own.namespace, execution_id=id))
@@ -145,7 +148,7 @@ class OtherExecutions:
         return False
 
     async def cancel_children(self, request: CancelChildren) -> list[str]:
-        """Request the cancels. Return the keys that have no child, or one that the store has spared."""
+        """Request the cancels. Return the keys whose child doesn't exist or was spared by the store."""
         with_undo = list_with_undo(self._instance.debts, request)
         others = tuple(key for key in request.keys if key not in with_undo)
         return await self._cancel(others, request.reason) + await self._cancel((*with_undo,), request.reason + HAS_UNDO)
@@ -172,7 +175,10 @@ class OtherExecutions:
         return request is not None and request["by"] == "parent" and (request["reason"] or "").endswith(HAS_UNDO)
 
     async def check_completed(self) -> None:
-        """Warn if a child that has completed in a `saga` block has undos. A worker only looks at its first few."""
+        """Warn if a child that has completed in a `saga` block has undos.
+
+        A worker only checks the first SAMPLES children of each workflow.
+        """
         workflow, (command, child) = self._instance.state.sagas.completed.popitem()
         self._watched[sample := f"{workflow} in a block"] += 1
         with suppress(Refused):  # retention has deleted the child

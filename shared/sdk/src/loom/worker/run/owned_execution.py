@@ -23,7 +23,7 @@ WATCHED_RUNS = 10  # of each workflow without `strict`, in each worker
 
 
 class OwnedExecution:
-    """Takes the workflow function from the warm cache or makes a new one, and may leave it to the cache again.
+    """A claimed execution, whose workflow function is new or comes from the warm cache, and may return there.
 
     `head`: as it was at the claim. `now`: the store's time.
     """
@@ -96,7 +96,10 @@ class OwnedExecution:
 
 
 def _takes_sample(workflow: Workflow[..., Any], runtime: WorkerRuntime) -> bool:
-    """Count a run among the watched ones, unless there are enough or a profiler would hide its calls."""
+    """Return whether to watch this run for mistakes, and count the run if so.
+
+    Return False after WATCHED_RUNS runs of the workflow, and while a profiler would hide the calls.
+    """
     if runtime.watched[workflow.key] >= WATCHED_RUNS or sys.getprofile() is not None:
         return False
     runtime.watched[workflow.key] += 1

@@ -51,7 +51,7 @@ WORKING = Working()
 
 @dataclass(slots=True)
 class Draining:
-    """The steps of this worker finish."""
+    """The phase in which the steps of this worker finish."""
 
     after: End | Stop
     ends_at: float  # on the loop's clock
@@ -61,7 +61,7 @@ class Draining:
 
 @dataclass(slots=True)
 class AwaitingQueues:
-    """The steps on other queues finish."""
+    """The phase in which the steps on other queues finish."""
 
     after: End
     give_up_at: Instant  # then those that the execution doesn't park for are cancelled
@@ -70,7 +70,7 @@ class AwaitingQueues:
 
 @dataclass(slots=True)
 class AwaitingThreads:
-    """The threads that outlive their attempts return. The next run of the id could otherwise overtake them."""
+    """The phase that waits for threads which outlive their attempts, so that the id's next run can't overtake them."""
 
     after: End
     ends_at: Instant

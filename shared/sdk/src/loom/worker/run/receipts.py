@@ -29,7 +29,7 @@ logger = logging.getLogger("loom.worker.transactions")
 
 
 class InDoubt(Exception):
-    """The database doesn't say whether a step has committed. Users see this name in the reason of the block."""
+    """The worker can't find out whether a step has committed. Users see this name in the reason of the block."""
 
 
 class Receipts:
@@ -85,7 +85,7 @@ class Receipts:
         raise AssertionError
 
     async def _try_to_close(self, step: Command, request: RunStep, within_s: float) -> Committed | None:
-        """Use a task and a thread of its own, because those of the attempts may hang."""
+        """Try once to close the receipt, in a new task and thread, because those of the attempts may hang."""
         receipt = self._find(step)
         variables = make_step_variables(request.variables)
         variables.run(TURN.set, Turn(receipt, receipt.next_turn(), only_closes=True))
@@ -99,7 +99,7 @@ class Receipts:
         return closing.result()
 
     async def _call_as_step(self, step: Command, request: RunStep) -> Committed | None:
-        """Call inside the hooks, which may choose the database."""
+        """Call the step's wrapper to close the receipt. The hooks run, too, because they may choose the database."""
         own = self._log.credential
         key = step.make_key(own.execution_id, own.incarnation)
         view = ThisStep(

@@ -69,7 +69,7 @@ class RescuedResults:
             self._bytes += rescued.size_bytes
 
     def keep_thread(self, own: Credential, attempt: RunningAttempt) -> None:
-        """Keep a rescued attempt. It has a place in the worker, which limits their number."""
+        """Keep a rescued attempt. Each attempt holds a place in the worker, so their number is limited."""
         self.by_run.setdefault(own.incarnation, {})
         self.threads.setdefault(own.incarnation, {})[Start.of(attempt.command, own)] = attempt
 
@@ -87,11 +87,11 @@ class RescuedResults:
             attempt.drop()
 
     def forget_all(self) -> None:
-        """Drop those of all runs, because the worker has stopped."""
+        """Drop the results and attempts of all runs, because the worker has stopped."""
         for run in list(self.by_run):
             self.forget(run)
 
     def forget_later(self, run: Incarnation) -> None:
-        """Drop them unless the worker soon claims the run again."""
+        """Drop the run's results and attempts unless the worker soon claims the run again."""
         if self.hold(run) or run in self.threads:
             self._expiries[run] = asyncio.get_running_loop().call_later(KEPT_S, self.forget, run)

@@ -38,7 +38,10 @@ YIELD_MAX_MS = 300_000  # a child that hasn't taken a free slot for so long has 
 
 
 class Router:
-    """Acts for the routed steps of one run. `retry`: the policy for steps without one. `unstarted`: add steps here."""
+    """Starts, cancels and records the routed steps of one run.
+
+    Add new steps to `unstarted`. `retry` is the policy for steps without their own.
+    """
 
     def __init__(
         self,
@@ -115,7 +118,7 @@ class Router:
         )
 
     def _make_converter(self) -> Converter:
-        """The child has the newest rules for values, whichever this log has."""
+        """Return a converter with the newest rules for values, which the child has whatever this log's rules are."""
         return Converter(has_codec=self._runtime.codec is not None)
 
     async def _start_together(self, some: list[tuple[Command, c.NewChild]]) -> None:
@@ -135,7 +138,7 @@ class Router:
                 await self._start_alone(command, child)
 
     async def _start_alone(self, command: Command, child: c.NewChild) -> None:
-        """Only this call returns the reason for a refusal."""
+        """Start one child, or fail its step. Only the start of a single child returns the reason for a refusal."""
         try:
             started = await self._log.ask(child.start_alone(self._own.namespace, self._own.execution_id, self._own))
         except (Refused, Invalid) as error:
@@ -148,7 +151,10 @@ class Router:
         await self._log.apply_recorded(EventKind.CHILD_STARTED, encode(payload), started.seq)
 
     async def _fail(self, command: Command, error: BaseException) -> None:
-        """Nothing is recorded after a bug has ended the function, so the next owner tries again (loop rule 13)."""
+        """Record the failure of a step whose child can't start, or block the step if it is an undo.
+
+        Nothing is recorded after a bug has ended the function, so the next owner tries again (loop rule 13).
+        """
         if command.is_undo:
             await self._log.record(event_factory.step_blocked(command, command.attempts + 1, error, self._now()))
         elif not self._instance.done or self._ends.locate_bug(self._instance.outcome) is None:
@@ -172,7 +178,10 @@ class Router:
         self._log.pending, self._log.has_unchecked_work = None, True  # a child that hasn't begun ends at once
 
     async def _spares(self, step: RoutedStep) -> bool:
-        """After a failure, an undo waits for its running step without a limit. A cancel request would set one."""
+        """Return whether the step's child must not be cancelled, because the child runs and an undo needs its result.
+
+        After a failure, an undo waits for its running step without a time limit. A cancel request would set a limit.
+        """
         if not step.command.has_undo or not self._instance.is_unwinding or self._log.cancel_seq is not None:
             return False
         call = c.ReadHead(namespace=self._own.namespace, execution_id=ExecutionId(step.child_id))
@@ -220,14 +229,17 @@ class Router:
         return True
 
     def _keeps_doubt(self, step: Command, failure: Any) -> bool:
-        """A child only knows its own attempts. An error in `raises` or a verdict speaks for all."""
+        """Return whether an earlier attempt keeps the failed step in doubt.
+
+        A child's failure only covers the child's own attempts. An error in `raises` or a verdict covers all attempts.
+        """
         debt = self._instance.debts.by_step.get(step.id)
         if debt is None or not self._instance.rules.keeps_doubts or step.is_once:
             return False
         return debt.has_known_attempt and "classes" not in failure
 
     async def _store_result(self, outcome: Event) -> Packed:
-        """Return what stands for the child's result in an event. A large one keeps its place, instead of a copy."""
+        """Return the child's result in the form for an event. A large result is referenced instead of copied."""
         if len(outcome.payload) + len(outcome.types or "") <= INLINE_BYTES // 2:
             return await self._log.values.write_packed(Packed(split_payload(outcome)["outcome"], outcome.types))
         own = self._own
@@ -271,7 +283,7 @@ def _describe_failure(status: str, form: object) -> p.Failure:
 
 
 def pass_on_end(end: Event, terminal: NewEvent | BaseException) -> NewEvent | BaseException:
-    """Return the last event of a step's child, whose step has this end. Only a cancelled one keeps `terminal`."""
+    """Return the last event of a step's child, made from the step's `end`. Only a cancelled step keeps `terminal`."""
     if end.kind == EventKind.STEP_COMPLETED:
         return NewEvent(kind=EventKind.EXECUTION_COMPLETED, payload=split_payload(end)["result"], types=end.types)
     failed: payloads.StepFailed = end.payload.parse()

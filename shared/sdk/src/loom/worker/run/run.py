@@ -57,7 +57,8 @@ logger = logging.getLogger("loom.worker.run")
 class Run:
     """The order of the actions on one claimed execution, from the claim until it parks, ends or is released.
 
-    `Starter`, `Steps`, `Waits`, `Unwinder` and `Exits` carry them out. The function gets events in the log's order.
+    `Starter`, `Steps`, `Waits`, `Unwinder` and `Exits` carry out the actions. The function gets events in the log's
+    order.
     """
 
     has_lapsed = False
@@ -88,7 +89,7 @@ class Run:
         self._exits = Exits(owned, self._steps, self._waits, ends)
 
     def follow(self, lapsed: Run) -> None:
-        """Go on from this worker's last run of the execution, whose lease has lapsed."""
+        """Take over the threads of this worker's last run of the execution, whose lease has lapsed."""
         self._steps.adopt_threads(lapsed._steps)
 
     def stop(self) -> None:
@@ -104,9 +105,9 @@ class Run:
         return self._waits.need_others
 
     def can_leave(self) -> bool:
-        """Return whether only steps would be delayed in the queue, and no timer, message, cleanup or end.
+        """Return whether a hand-back would delay only steps, and no timer, message, cleanup or end.
 
-        Under older rules the next owner would take a waiting step with an undo for begun.
+        Under older rules the next owner would assume that a waiting step with an undo has begun.
         """
         instance = self._instance
         is_ending = instance.done or instance.unwindings.active or self._log.cancel_seq is not None
@@ -158,7 +159,11 @@ class Run:
             await report_unread(self._owned.runtime.store, self._log.credential)
 
     async def _replay_and_advance(self) -> RunResult:
-        """After an error, go on with the phase that it leads to. The outer errors may also come from that phase."""
+        """Replay the log and advance the run to its end.
+
+        After an error, continue with the phase that the error leads to. The outer `except` clauses also cover that
+        phase.
+        """
         try:
             try:
                 await self._owned.replay()
@@ -248,9 +253,9 @@ class Run:
     # While the workflow function runs.
 
     async def _work(self) -> Next:
-        """Take the first action that is due. The function gets all that has finished before its new commands start.
+        """Take the first action that is due. The function gets all finished results before its new commands start.
 
-        Each step takes three turns, so unused features aren't asked.
+        Each step takes three turns, so the checks of unused features are skipped.
         """
         instance, log, steps, waits = self._instance, self._log, self._steps, self._waits
         maps, debts = instance.state.maps, instance.debts
@@ -311,11 +316,15 @@ class Run:
         return Stop()
 
     async def _record_hand_back(self) -> None:
-        """Show later owners that this one wasn't lost. Otherwise a rolling deploy would quarantine every fan-out."""
+        """Record that this owner wasn't lost. Otherwise a rolling deploy would quarantine every fan-out."""
         await self._log.append(event_factory.progress_made(self._instance.state.maps.events, {"handed_back": True}))
 
     async def _await_cancelled(self, phase: Phase, seconds: float) -> Next:
-        """Wait for cancelled steps, or leave the group's slot to a routed one. The delay lets its child go first."""
+        """Wait for cancelled steps.
+
+        If a routed step needs the group's slot, release the execution instead, with a delay that lets the step's child
+        go first.
+        """
         if self.head.group is not None and self._steps.are_routed:
             await self._steps.catch_up()
             if await self._steps.must_yield_slot():
@@ -331,7 +340,7 @@ class Run:
         return max(0, min(due) - self._owned.now()) / 1000 if due else math.inf
 
     async def _wait(self, seconds: float) -> None:
-        """Write all that is new. Then wait until something wakes the run, at most for so many seconds."""
+        """Write the new events, status and notes. Then wait until something wakes the run, at most for `seconds`."""
         await self._steps.catch_up()
         await self._log.write_status()
         seconds = min(seconds, await self._steps.note_waits())
@@ -345,7 +354,7 @@ class Run:
     async def _wind_down(self, end: End) -> Next:
         """Cancel the other tasks of the ended function.
 
-        Commands that the function made just before it returned still start. Those that its cancelled tasks make do not.
+        Commands that the function made just before it returned still start. Commands of its cancelled tasks don't.
         """
         instance, steps = self._instance, self._steps
         await self._owned.runtime.cache.check_before_end(self._log.credential.incarnation)
@@ -392,7 +401,7 @@ class Run:
         return phase
 
     async def _after_drain(self, end: End | Stop) -> Next:
-        """Turn to the steps that this worker couldn't finish: those that wait for a budget, or on other queues."""
+        """Choose the next phase after a drain. Steps may still wait for a budget, or run on other queues."""
         if isinstance(end, Stop):
             return await self._exits.leave(end)
         if awaited := self._steps.list_awaited(end.cause):
@@ -400,7 +409,7 @@ class Run:
         return self._steps.plan_queues(end) or await self._undo_or_end(end)
 
     async def _await_queues(self, phase: AwaitingQueues) -> Next:
-        """Follow the steps on other queues to their ends. Cancelled ones get as long as they do before a cleanup."""
+        """Wait for the steps on other queues. Cancelled steps get the same time to end as before a cleanup."""
         steps, end = self._steps, phase.after
         if not steps.are_routed:
             return await self._undo_or_end(end)

@@ -62,7 +62,10 @@ class Starter:
         self._may_miss_cancel = False
 
     def note_claim_of_child(self) -> None:
-        """If the child has long had no worker, its cancelled parent may only get one now, too."""
+        """Note whether this child may be about to get a cancel from an ancestor.
+
+        If the child has had no worker for a long time, its cancelled parent may also be getting a worker only now.
+        """
         is_late = self._now() - self._log.last_event_at > LATE_CLAIM_MS
         self._may_miss_cancel = is_late and self._instance.rules.holds_payments and self._log.cancel_seq is None
 
@@ -122,7 +125,7 @@ class Starter:
             await self._steps.start_routed()
 
     def _make_start_events(self, commands: list[Command]) -> Iterator[tuple[NewEvent, ...]]:
-        """Yield the events for the commands. Those in one tuple must be written together."""
+        """Yield the events for the commands. The events in one tuple must be written together."""
         instance, maps, has_codec = self._instance, self._instance.state.maps, self._runtime.codec is not None
         now, news = self._now(), maps.describe_news() if maps.is_used else p.News()
         first_undo = instance.unwindings.first_undo or instance.old_undos.first
@@ -177,13 +180,19 @@ def _is_step(command: Command) -> bool:
 
 
 def _only_takes_result(command: Command) -> bool:
-    """Such a step has no effect, no debt and no new key, so its start can be written later."""
+    """Return whether the command is a step that only takes its old result in a rerun.
+
+    Such a step has no effect, no debt and no new key, so its start can be written later.
+    """
     is_kept = command.kept is not None and command.kept.status == "completed" and command.key is not None
     return is_kept and _is_step(command) and not (command.has_undo or command.is_undo)
 
 
 def _has_rate(command: Command) -> bool:
-    """Such a step waits for its permit, and a worker may die before it has recorded a delay."""
+    """Return whether the command is a step with a rate.
+
+    Such a step waits for its permit, and a worker may die before it has recorded a delay.
+    """
     return isinstance(command.request, RunStep) and command.request.step.rate is not None
 
 

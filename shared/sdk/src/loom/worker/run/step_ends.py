@@ -90,7 +90,7 @@ class StepEnds:
         return True
 
     def rescue(self, running: RunningAttempt) -> Rescued | None:
-        """Return the result of an ended attempt, or None. That of a step with a transaction is in its receipt."""
+        """Return the result of an ended attempt, or None. A step with a transaction has its receipt instead."""
         if running.task.cancelled() or running.task.exception() or running.request.step.has_transaction:
             return None
         if running.is_disturbed:
@@ -114,7 +114,7 @@ class StepEnds:
         self._log.forget_step(step.id, rescued.view.checkpoint.ref)
 
     def locate_started(self, start: Start) -> Command | None:
-        """Return the step if the log has this very start and no end."""
+        """Return the step if the log has exactly this start and no end, otherwise None."""
         step = self._instance.commands.by_id.get(start.command)
         return None if step is None or step.ended or Start.of(step, self._own) != start else step
 
@@ -208,7 +208,10 @@ class StepEnds:
         return event_factory.step_retried(command, number, error, now, retry_at)
 
     async def _event_for_debt(self, running: RunningAttempt) -> NewEvent | None:
-        """Return the same for a step with an undo. If it is given up, it keeps the rest of its policy for that undo."""
+        """Return the event for an attempt at a step with an undo or `once`, including any doubt, or None.
+
+        A step that the workflow has given up keeps the rest of its retry policy, for a repeat before its undo.
+        """
         step, now, event = running.command, self._now(), await self._event_for(running)
         if event is None or event.kind != EventKind.STEP_FAILED:
             return event
@@ -225,14 +228,17 @@ class StepEnds:
         return event_factory.add_to_end(event, {"in_doubt": is_in_doubt or self._keeps_doubt(running)})
 
     def _keeps_doubt(self, running: RunningAttempt) -> bool:
-        """A final error only speaks for its own attempt. An error in `raises` or a verdict speaks for the step."""
+        """Return whether an earlier attempt keeps the failed step in doubt.
+
+        A final error only covers its own attempt. An error in `raises` or a verdict covers the whole step.
+        """
         step = running.request.step
         if not self._instance.rules.keeps_doubts or step.once or isinstance(running.error, step.raises):
             return False
         return self._was_tried(running.command)
 
     async def _event_for_transaction(self, running: RunningAttempt) -> NewEvent | None:
-        """Return the same for a step with a transaction, whose receipt has the last word. Raises InDoubt."""
+        """Return the event for an attempt with a transaction, or None. The receipt decides. Raises InDoubt."""
         if (step := running.command).ended:  # the run has given it up
             return None
         is_in_doubt = self.receipts.end_attempts(step)
@@ -246,7 +252,7 @@ class StepEnds:
         return None if is_in_doubt and self._instance.loop.is_detached else await self._close(step, event)
 
     async def _close(self, step: Command, failure: NewEvent) -> NewEvent:
-        """Return the event with the step's result if it has committed. Otherwise it never will: return `failure`."""
+        """Close the receipt. Return the event with the step's result if the step has committed, otherwise `failure`."""
         if committed := await self.receipts.close(step):
             return await self._complete(step, committed)
         if failure.kind == EventKind.STEP_FAILED:
@@ -254,14 +260,17 @@ class StepEnds:
         return failure
 
     async def _complete(self, step: Command, committed: Committed) -> NewEvent:
-        """An error here must not fail the step, so it ends the run. The next owner reads the receipt."""
+        """Build the event for a committed result.
+
+        An error here must not fail the step, so it ends the run. The next owner reads the receipt.
+        """
         self.receipts.forget(step)
         return event_factory.step_completed(step, self._now(), await self._log.values.write_packed(committed.result))
 
     def _is_left_open(self, running: RunningAttempt, error: BaseException) -> bool:
         """Return whether the log must not get this failure, because the workflow function was stopped (loop rule 13).
 
-        With fixed code, or in another worker, it may still need the step.
+        With fixed code, or in another worker, the function may still need the step.
         """
         if running.task.cancelled() and running.view.ending == "detached":
             return True
@@ -276,7 +285,11 @@ class StepEnds:
         return command.is_undo or (not command.future.done() and (command.is_awaited or not self._instance.done))
 
     def _pack_result(self, running: RunningAttempt) -> Packed:
-        """Pack only once, because the step's object may change, or may not be readable twice. Raises as `_pack`."""
+        """Return the attempt's result for the log.
+
+        The result is packed only once, because the step's object may change or may not be readable twice. Raises
+        UnsupportedValue and ResultTooLarge.
+        """
         if running.packed is None:
             try:
                 running.packed = _pack(self._instance, self._runtime, running.request, running.task.result())

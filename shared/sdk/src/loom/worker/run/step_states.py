@@ -8,7 +8,7 @@ ready ──▶ place ──▶ running ──▶ ended
 ```
 
 The event log, the clock and the attempts of this worker decide a step's state (`Steps.state_of`). So the next owner
-finds each step as it was, except that one with an unrecorded attempt is ready again.
+finds each step as it was, except that a step with an unrecorded attempt is ready again.
 """
 
 from __future__ import annotations
@@ -20,7 +20,7 @@ from loom.worker.event_loop.interest import is_loser
 
 
 class StepState(StrEnum):
-    """The one state of a step. All between READY and RUNNING are waits, named by their reason."""
+    """The state of a step. The states between READY and RUNNING are waits, named by their reason."""
 
     READY = "ready"  # the workflow has called it, or its wait is over
     PLACE = "place"  # its attempt waits for a place in this worker, a reservation or a permit

@@ -92,7 +92,7 @@ class Steps:
     # States.
 
     def state_of(self, step: Command) -> StepState:
-        """Return the state of a step. One that the workflow has cancelled keeps it while work is under way."""
+        """Return the state of a step. A cancelled step keeps its state while work is under way."""
         if attempt := self._attempted.get(step):
             return StepState.RUNNING if attempt.has_begun else StepState.PLACE
         if step.id in self._instance.routed.open:
@@ -154,7 +154,10 @@ class Steps:
         return not all(attempt.has_begun for attempt in self._attempted.values())
 
     def all_wait_for_places(self) -> bool:
-        """Return whether steps wait for places, and no function runs. One that ignores its cancel needs no place."""
+        """Return whether steps wait for places, and no function runs.
+
+        A function that ignores its cancel may run without a place.
+        """
         line = self._places.line
         if line.held or not line.waiters or self._attempts.outlived:
             return False
@@ -166,7 +169,7 @@ class Steps:
         return bool(self._pauses or (self._budgets.lines and self._budgets.list_first()))
 
     def are_busy(self) -> bool:
-        """Return whether the execution must not park: a step runs, or the next attempt at one is due soon."""
+        """Return whether the execution must not park: a step runs, or a step's next attempt is due soon."""
         if self._attempted:
             return True
         retry_at = self._pauses.first
@@ -177,7 +180,7 @@ class Steps:
         return [self._pauses.first, self._budgets.due_at if self._budgets.lines else None]
 
     def list_for_park(self) -> list[Command]:
-        """Return the pausing steps whose waits a park needs. One may stand for others."""
+        """Return the pausing steps whose waits a park needs. One step may represent a whole rate or budget."""
         return [*self._pauses.list_for_park(), *self._budgets.list_first()]
 
     # From state to state.
@@ -212,7 +215,11 @@ class Steps:
                 self._attempted[step] = self._attempts.launch(step, turn, must_announce)
 
     def _must_hear_cancel(self, step: Command) -> bool:
-        """The response to a payment's start may report a cancel. The function then decides if it still wants to pay."""
+        """Return whether the function must get a new cancel request before this step with an undo begins.
+
+        The response to the step's start may report the request. The function then decides whether it still wants to
+        pay.
+        """
         instance = self._instance
         return instance.rules.holds_payments and step.has_undo and self._log.has_unseen_cancel() and not instance.done
 
@@ -230,7 +237,7 @@ class Steps:
         self._pauses.add(step.retry_at, step)
 
     def note_wait(self, step: Command) -> None:
-        """Note that a step doesn't begin at once, so that a later owner doesn't take it for begun."""
+        """Note that a step doesn't begin at once, so that a later owner doesn't assume that it has begun."""
         if self._instance.debts.is_used:
             self._instance.debts.note_wait(step, self._log.credential.token, self._now())
 
@@ -330,7 +337,11 @@ class Steps:
         return True
 
     async def _consume_routed(self) -> bool:
-        """Look for outcomes once for each report. `Waits` doesn't while new commands wait, or after the end."""
+        """Consume the outcomes of children, once per report of the store.
+
+        Return whether there were any outcomes. `Waits` doesn't consume outcomes while new commands wait, or after the
+        function's end.
+        """
         pending = self._log.pending
         if pending is not None and (pending is self._routed_report or not pending.outcomes):
             return False
@@ -371,8 +382,8 @@ class Steps:
     async def close_receipts(self, *, of_all: bool = False) -> bool:
         """Record the end of the cancelled steps with a transaction, or `of_all`. Return whether there were any.
 
-        A frozen worker could otherwise commit one after the workflow has gone on without it. An attempt records the end
-        of its cancelled step itself.
+        A frozen worker could otherwise commit such a step after the workflow has gone on without it. An attempt records
+        the end of its cancelled step itself.
         """
         receipts = self._instance.receipts
         if self._attempts.ended and not of_all:
@@ -386,7 +397,7 @@ class Steps:
 
     @property
     def are_open(self) -> bool:
-        """True if a step that this run has begun may still need it."""
+        """True if a step that this run has begun may still need the run."""
         instance = self._instance
         return bool(self._attempted or instance.routed.open or self.are_pausing or instance.blocked_steps)
 
@@ -458,7 +469,7 @@ class Steps:
         self._attempts.end_all("detached")
 
     def list_awaited(self, cause: Cause) -> list[Command]:
-        """Return the steps for whose budgets the ended execution parks. Warn of those that it ends without."""
+        """Return the steps for whose budgets the ended execution parks. Warn of the steps that are dropped."""
         own = self._log.credential
         if self._pauses:
             ids = ", ".join(step.id for step in self._pauses)
@@ -542,7 +553,7 @@ class Steps:
         return undos.has_begun and (undos.is_waiting or self.are_attempted or self._instance.routed.has_undos)
 
     def begin_old_undo(self, cause: Cause) -> bool:
-        """Begin the undos if they are due, or the next one. Return False if none is left."""
+        """Begin the next undo under the old rules, if undos are due. Return False if no undo is left."""
         undos, is_due = self._instance.old_undos, cause.is_failure
         if undos.has_begun and not is_due:
             raise NonDeterminism("undos", "a workflow that succeeds", f"event {self._log.last_seq}")
@@ -557,7 +568,7 @@ class Steps:
     async def tend(self) -> None:
         """Note the threads that hang. Keep the execution's place between steps, unless it waits for something.
 
-        A cleanup also keeps its place beside timers and messages, because a wait for one would use up its time.
+        A cleanup also keeps its place beside timers and messages, because waiting for a place would use up its time.
         """
         if self._attempts.outlived:
             await self._hung_note.write(self._attempts.outlived)
@@ -586,7 +597,7 @@ class Steps:
         return UnawaitedNote(self._owned)
 
     async def note_waits(self) -> float:
-        """Write the notes about waits and steps if they are due. Return the seconds until the next is."""
+        """Write the notes about waits and steps if they are due. Return the seconds until the next note is due."""
         instance = self._instance
         if instance.failing_steps:
             await self.failing_note.write()

@@ -48,7 +48,10 @@ def _list_pages(state: WorkflowState) -> Iterator[dict[str, list[str] | None]]:
 
 
 def _list_items(state: WorkflowState) -> Iterator[tuple[str, list[str] | None]]:
-    """Yield the items that have made a command, and the first of the others."""
+    """Yield the id of each ended item, with the causes of its error or None.
+
+    Of the items without a command, only the first IDLE_MAX are included.
+    """
     commands = state.commands.by_id
     ids: dict[object, str] = {each: each for id in commands for each in iterate_branches(branch_in(id))}
     ids |= {command.future: id for id, command in commands.items()}

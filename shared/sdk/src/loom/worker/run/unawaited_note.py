@@ -74,7 +74,10 @@ class UnawaitedNote:
             )
 
     async def _withdraw_if_needless(self) -> bool:
-        """Delete the note if the workflow goes on after its cleanup, so that the next one gets its own ten minutes."""
+        """Delete the note if the workflow continues after its cleanup, and return whether the note is withdrawn.
+
+        The next cleanup then gets its own ten minutes.
+        """
         instance, was_withdrawn = self._instance, self._is_withdrawn
         self._is_withdrawn = not (instance.ended_under or instance.seen_cancel_seq or self._is_failing())
         if self._is_withdrawn and not was_withdrawn:

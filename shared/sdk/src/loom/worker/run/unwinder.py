@@ -61,7 +61,7 @@ class Unwinder:
         return False
 
     async def begin_run(self, cause: Cause) -> bool:
-        """Begin the unwinding of the ended function's run. Return False if it needs none, or that is over."""
+        """Begin the unwinding of the ended function's run. Return False if the unwinding is needless or over."""
         unwindings, has_failed = self._unwindings, cause.is_failure
         if unwindings.of_run is not None and unwindings.of_run.is_over:
             return False
@@ -136,7 +136,10 @@ class Unwinder:
     # Children.
 
     def _choose_children(self, unwinding: Unwinding) -> list[str]:
-        """A block leaves the children of its cleanups to the end of the run, which waits for them first."""
+        """Return the keys of the children that the unwinding must still cancel.
+
+        A block leaves the children of its cleanups to the end of the run, which waits for them first.
+        """
         commands = (each for each in unwinding.commands if unwinding.end is None or not each.is_cleanup)
         return [key for key in self._list_children(commands) if key not in unwinding.children]
 
@@ -159,7 +162,7 @@ class Unwinder:
         return [debt for debt in begun if not debt.is_of_child and self._steps.is_idle(debt.step)]
 
     async def _repeat(self, unwinding: Unwinding, doubts: list[Debt]) -> None:
-        """Ask for the results with the old keys, for the length of the default cancel deadline.
+        """Repeat the steps in doubt with their old keys, for the length of the default cancel deadline.
 
         As with that deadline, a period doesn't count in which a rate or a missing worker has allowed no attempt.
         """

@@ -34,7 +34,7 @@ logger = logging.getLogger("loom.worker.run")
 
 
 class Waits:
-    """Ends waits while the execution runs, and passes the others to its park."""
+    """Ends waits while the execution runs, and passes the remaining waits to its park."""
 
     def __init__(self, owned: OwnedExecution, announcer: Announcer) -> None:
         self.have_begun = False  # the run has started the commands that the replay left open
@@ -56,7 +56,11 @@ class Waits:
 
     @property
     def are_open(self) -> bool:
-        """A warm execution has its waits for children from the beginning. They count from when a replay has them."""
+        """True if the run has begun and has an open wait.
+
+        A warm execution has its waits for children from the beginning, but they only count from the same moment as
+        after a replay.
+        """
         return self.have_begun and bool(self._open or self._children.started)
 
     @property
@@ -68,7 +72,7 @@ class Waits:
         return chain(self._open.values(), self._children.started.values())
 
     def list_due_times(self, *, with_batches: bool) -> list[Instant | None]:
-        """Return when the first sleep ends, and perhaps when the time of each batch is over."""
+        """Return when the first sleep ends, and with `with_batches` when each batch is due."""
         return [self._sleeps.first, *([batch.wake_at for batch in self._batches] if with_batches else ())]
 
     # Begin and forget waits.
@@ -91,17 +95,17 @@ class Waits:
             self._batches[wait] = MessageBatch(wait, wait.request, self._log, self._runtime.limits)
 
     def date_sleeps(self) -> list[NewEvent]:
-        """Return the events with the deadlines that the log lacks. They are needed beside a step (loop rule 6)."""
+        """Return the events with the deadlines that the log lacks. A sleep beside a step needs one (loop rule 6)."""
         sleeps, self.undated = self.undated, []
         return [event_factory.sleep_started(sleep, due_at) for sleep, due_at in sleeps if sleep.open]
 
     def is_over(self, command: Command) -> bool:
-        """Return whether the command is a sleep or timeout without any time. A deadline in the log comes first."""
+        """Return whether the command is a sleep or timeout of length 0. A deadline in the log takes precedence."""
         has_no_time = isinstance(command.request, Sleep) and command.request.delay_ms == 0
         return has_no_time and (command.wake_at or 0) <= self._now() and not self._instance.done
 
     async def end_at_once(self, command: Command, sleep: Sleep) -> None:
-        """End a timeout without time before the commands that it covers begin. A waiting message still comes first."""
+        """End a timeout of length 0 before the commands that it covers begin. A waiting message still comes first."""
         if sleep.event is None:
             return await self._log.record(event_factory.step_completed(command, self._now()))
         await self._log.flush()
@@ -143,7 +147,7 @@ class Waits:
     async def _consume(self) -> bool:
         """Pass a message, or the outcomes of children, to the waits that need them. Return whether there were any.
 
-        Asks the store only if it has reported new ones.
+        Asks the store only if it has reported new messages or outcomes.
         """
         pending = self._log.take_pending_work()
         if self._batches and await self._take_batch(has_news=pending.messages):

@@ -40,7 +40,7 @@ class WarmExecution:
 class WarmCache:
     """A cache that owns nothing: its executions are parked, and any worker may claim them.
 
-    A function that leaves it is closed, as it would have been at its park (loop rule 11).
+    A function that leaves the cache is closed, as it would have been at its park (loop rule 11).
     """
 
     def __init__(self, limits: Warm | None) -> None:
@@ -54,7 +54,7 @@ class WarmCache:
         return len(self._kept)
 
     def is_worth_keeping(self, instance: WorkflowInstance, events: int) -> bool:
-        """Return whether the cache wants a function whose log has so many events.
+        """Return whether the cache wants a function whose log has this many events.
 
         Without the rule `writes_later`, a function must also get the events that others write.
         """
@@ -75,7 +75,7 @@ class WarmCache:
             self.evict(next(iter(self._kept)), "bytes")
 
     def take(self, workflow: Workflow[..., Any], head: Head) -> WarmExecution | None:
-        """Remove and return the function that can continue under the claim that returned `head`. None: replay it."""
+        """Remove and return the function that can continue under the claim of `head`, or None if a replay is needed."""
         warm = self._kept.get(head.incarnation)
         if warm is not None and is_next_claim(warm.token, head.token) and is_same_code(warm, workflow):
             if warm.samples is None or warm.samples.are_readable():
