@@ -203,4 +203,4 @@ def _link_group(visit: Visit, group: str) -> Element:
 
 
 def _format_count(count: int, is_more: bool) -> str:
-    return f"{count:,}{'+' * is_more}"
+    return f"{count:,}{'+' if is_more else ''}"

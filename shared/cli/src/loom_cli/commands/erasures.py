@@ -58,7 +58,7 @@ def _list_fields(receipt: Erasure) -> tuple[tuple[str, str], ...]:
         "reason": receipt.reason,
         "requested": receipt.id and show_second(receipt.requested_at),
         "by": receipt.requested_by,
-        "state": receipt.state + ", repeated after a restore" * receipt.is_repeat,
+        "state": receipt.state + (", repeated after a restore" if receipt.is_repeat else ""),
         "done": None if receipt.done_at is None else show_second(receipt.done_at),
         "would erase" if receipt.state == "preview" else "erased": format_erased(receipt),
     }
@@ -78,7 +78,7 @@ def format_erased(receipt: Erasure) -> str:
         "schedule": receipt.schedules,
         "debt": receipt.debt_count,
     }
-    return ", ".join(f"{n:,} {noun}{'s' * (n != 1)}" for noun, n in counts.items() if n) or "nothing"
+    return ", ".join(f"{n:,} {noun}{'s' if n != 1 else ''}" for noun, n in counts.items() if n) or "nothing"
 
 
 def _list_remnants(receipt: Erasure) -> Iterator[tuple[str, str, str]]:

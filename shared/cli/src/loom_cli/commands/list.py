@@ -140,7 +140,7 @@ def _format_status(head: Head) -> str:
 
 def counts_table(found: c.Counts) -> TableBlock:
     """Return a table with the number of executions in each status, such as 12, or 1,000+ if there are more."""
-    rows = tuple((status, f"{count:,}{'+' * (status in found.more)}") for status, count in found.counts.items())
+    rows = tuple((status, f"{count:,}{'+' if status in found.more else ''}") for status, count in found.counts.items())
     return TableBlock(("status", "executions"), rows)
 
 

@@ -190,7 +190,7 @@ async def _describe_items(store: EventStore, head: Head) -> str | None:
         why = await store.ask(c.ReadWhy(namespace=head.namespace, execution_id=head.execution_id))
         is_blocked = any(cause.head.display_status == "blocked" for cause in why.causes)
         if why.tally:
-            return f"{head.execution_id} {format_items(why.tally)}" + "; a child is blocked" * is_blocked
+            return f"{head.execution_id} {format_items(why.tally)}" + ("; a child is blocked" if is_blocked else "")
     return None
 
 

@@ -36,7 +36,7 @@ class ActParsers:
         self.by_name = {
             act.name: acts.add_parser(
                 act.name,
-                help=act.summary + " (default)" * (act.name == self.default),
+                help=act.summary + (" (default)" if act.name == self.default else ""),
                 description=describe(act),
                 parents=[own[act.declare], shared],
                 formatter_class=ParagraphFormatter,

@@ -34,7 +34,7 @@ class Findings:
         """Summary in one line: `3 writers, 104 takeovers, 920 writes accepted, 810 refused as stale, violations 0`."""
         accepted, refused = self.tally.accepted.total(), self.tally.refused.total()
         return (
-            f"{self.writers} writer{'s' * (self.writers != 1)}, {self.tally.takeovers} takeovers, "
+            f"{self.writers} writer{'s' if self.writers != 1 else ''}, {self.tally.takeovers} takeovers, "
             f"{accepted} writes accepted, {refused} refused as stale, violations {len(self.violations)}"
         )
 

@@ -167,7 +167,7 @@ async def _read_pages(store: EventStore, call: c.ListBudgets) -> list[c.BudgetSt
 
 def _format_some(states: list[c.BudgetState]) -> str:
     names = [f"{format_budget(state)} in {state.unit}" for state in states[:CANDIDATES_SHOWN]]
-    return ", ".join(names) + ", …" * (len(states) > CANDIDATES_SHOWN)
+    return ", ".join(names) + (", …" if len(states) > CANDIDATES_SHOWN else "")
 
 
 def _make_balance(state: c.BudgetState) -> Balance:

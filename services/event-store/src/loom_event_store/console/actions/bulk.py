@@ -44,7 +44,8 @@ async def ask(action: Action, form: Form) -> Question:
             choices.setdefault(preview.doubt, preview.choice)
             found.append((head, _require_sure(preview)))
     warnings = list(dict.fromkeys(warning for _, preview in found for warning in preview.warnings))
-    count = format_count(len(found)) + " or more" * bool(cursor) if found or not any(choices.values()) else "this group"
+    more = " or more" if cursor else ""
+    count = format_count(len(found)) + more if found or not any(choices.values()) else "this group"
     asked = {field.name: field for _, preview in found for field in preview.fields}
     text = next((preview.text for _, preview in found if preview.text), action.text)
     filters = ", ".join(
@@ -79,7 +80,7 @@ def _show_portion(action: Action, form: Form, found: Sequence[tuple[Head, Previe
 
 
 def _list_choices(action: Action, form: Form, *, has_some: bool, has_more: bool) -> list[Choice]:
-    verb = action.verb.name.capitalize() + " to" * (action.verb.call is c.Send)
+    verb = action.verb.name.capitalize() + (" to" if action.verb.call is c.Send else "")
     choices = [Choice(f"{verb} the ticked ones", action.look)] if has_some or has_more else []
     if has_more and _is_datable(form):
         choices.append(Choice(f"{verb} these and all older ones", "danger", EXTENT, ALL))

@@ -51,4 +51,4 @@ def show_left(form: Form, report: Report) -> Node:
 
 def format_count(count: int, noun: str = "execution") -> str:
     """Return the number with its noun."""
-    return f"{count:,} {noun}{'s' * (count != 1)}"
+    return f"{count:,} {noun}{'s' if count != 1 else ''}"

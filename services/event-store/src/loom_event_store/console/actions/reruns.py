@@ -162,7 +162,7 @@ def _make_question(name: str, *, is_required: bool) -> Field:
         name=f"answer-{quote(name, safe='', errors='replace')}",
         label=f"Keep or repeat {name}?",
         kind="choice",
-        hint=_ANSWERS + " By default it blocks there and asks." * (not is_required),
+        hint=_ANSWERS if is_required else f"{_ANSWERS} By default it blocks there and asks.",
         is_required=is_required,
         choices=(KEEP, REPEAT),
     )

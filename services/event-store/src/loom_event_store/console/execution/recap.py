@@ -20,7 +20,7 @@ def show_recap(rows: Iterable[Row]) -> Node:
     """Return the steps and children in their order. Those with the same name and end count as one."""
     counts = Counter((row.name, row.state, choose_tone(row)) for row in rows if row.kind in WORK)
     items = [
-        li[show_status(f"{shorten(name, NAME_CHARS_MAX)} {state}" + f" × {count:,}" * (count > 1), tone)]
+        li[show_status(f"{shorten(name, NAME_CHARS_MAX)} {state}" + (f" × {count:,}" if count > 1 else ""), tone)]
         for (name, state, tone), count in counts.items()
     ]
     if len(items) > SHOWN_MAX:

@@ -153,7 +153,10 @@ async def make_value_page(visit: Visit) -> Page:
     )
     if data.startswith(f"{CODED}\n".encode()):
         parts, part, content = 1, 1, p[span(".tag")["coded"], " Only your workers and clients have the codec."]
-    links = {"Previous": f"{address}{part - 1}" * (part > 1), "Next": f"{address}{part + 1}" * (part < parts)}
+    links = {
+        "Previous": f"{address}{part - 1}" if part > 1 else "",
+        "Next": f"{address}{part + 1}" if part < parts else "",
+    }
     note = f"{len(data):,} bytes" + (f", part {part} of {parts}" if parts > 1 else "")
     return make_page(head, "Large value", show_card(None, content, show_pager(links, note)))
 

@@ -71,7 +71,7 @@ def _list_withheld(field: Field) -> Iterator[str]:
 
 def _show_kind(field: Field) -> Node:
     is_optional = field.is_nullable or not field.is_required
-    words = ", ".join(filter(None, (_KINDS.get(field.kind), "optional" * is_optional)))
+    words = ", ".join(filter(None, (_KINDS.get(field.kind), "optional" if is_optional else "")))
     return words and (" ", span(".kind")[words])
 
 

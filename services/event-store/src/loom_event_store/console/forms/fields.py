@@ -137,7 +137,7 @@ class _Maker:
         """Name the members of its objects, because the form shows them nowhere else."""
         target = self.definitions.get(_read(items, "$ref", str).removeprefix("#/$defs/"), items)
         required = _read(target, "required", list)
-        names = [name + " (optional)" * (name not in required) for name in _read(target, "properties", dict)]
+        names = [name if name in required else f"{name} (optional)" for name in _read(target, "properties", dict)]
         return f"A list of objects with the members {', '.join(names[:FIELDS_MAX])}." if names else ""
 
 

@@ -32,7 +32,7 @@ class Mistyped(Invalid):
     """Fields are missing or invalid. `faults` has a sentence for each of their names."""
 
     def __init__(self, faults: Mapping[str, str]) -> None:
-        super().__init__("correct the marked field" + "s" * (len(faults) > 1))
+        super().__init__("correct the marked field" + ("s" if len(faults) > 1 else ""))
         self.faults = faults
 
 

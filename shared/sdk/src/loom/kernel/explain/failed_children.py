@@ -22,7 +22,7 @@ def list_failed_children(view: View, head: Head) -> Iterator[Reason]:
     found = tuple(child for child in found if not read_route(child.parent_key))  # the workflow has seen the step fail
     if failed := sorted(_choose_own(view, head, found), key=lambda child: child.row_id):
         keys = [child.parent_key or child.execution_id for child in failed]
-        names = ", ".join(keys[:NAMED_MAX]) + " and others" * (len(keys) > NAMED_MAX)
+        names = ", ".join(keys[:NAMED_MAX]) + (" and others" if len(keys) > NAMED_MAX else "")
         total = len(failed) if len(failed) <= COUNTED_MAX else None
         yield Reason(code="failed-children", count=min(len(failed), COUNTED_MAX), total=total, detail=names)
 

@@ -89,7 +89,7 @@ def format_children(groups: Sequence[FailureGroup]) -> str:
     """Count the failed children in these groups, and name their workflows."""
     count, more = sum(group.count for group in groups), any(group.more for group in groups)
     workflows = list(dict.fromkeys(group.workflow for group in groups))
-    names = ", ".join(workflows[:WORKFLOWS_SHOWN]) + ", …" * (len(workflows) > WORKFLOWS_SHOWN)
+    names = ", ".join(workflows[:WORKFLOWS_SHOWN]) + (", …" if len(workflows) > WORKFLOWS_SHOWN else "")
     return f"{format_count(count, more)} {'child has' if count == 1 else 'children have'} failed ({names})."
 
 

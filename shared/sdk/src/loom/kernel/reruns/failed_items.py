@@ -161,6 +161,6 @@ def explain_lost_parts(children: Iterable[Child]) -> Iterator[str]:
     for is_deleted, problem in ((True, "were deleted"), (False, "can't be rerun")):
         if alike := [child for child in lost if (child.newest is None) == is_deleted]:
             names = ", ".join(chain_id(child.now.child) for child in alike[:NAMES_SHOWN])
-            more = f" and {len(alike) - NAMES_SHOWN:,} more" * (len(alike) > NAMES_SHOWN)
+            more = f" and {len(alike) - NAMES_SHOWN:,} more" if len(alike) > NAMES_SHOWN else ""
             items = f"{sum(map(count_in, alike)):,} {LOST_ITEMS}"
             yield f"{items}, because these children {problem}, and keep their results: {names}{more}"

@@ -94,7 +94,8 @@ def _describe_repeats(undone: _Effects, twice: _Effects, asks: _Effects) -> Iter
     if twice:
         yield "twice", f"Work happens a second time if the workflow gets there: {format_names(twice)}."
     else:
-        other, unless = " else" * bool(again), " unless you say so" * bool(asks)
+        other = " else" if again else ""
+        unless = " unless you say so" if asks else ""
         yield "twice", f"Nothing{other} that has completed happens a second time{unless}."
     if asks:
         yield "asks", f"If the workflow gets to {format_names(asks)}, the run blocks and asks: keep or repeat?"
@@ -126,10 +127,11 @@ def _format_wait(name: str) -> str:
 def format_names(effects: Iterable[c.PastEffect]) -> str:
     """Name effects in a sentence: `charge (3 times) and refund (failed)`."""
     counts = Counter(
-        (_name_in_sentence(effect), effect.status * (effect.status in ("failed", "cancelled"))) for effect in effects
+        (_name_in_sentence(effect), effect.status if effect.status in ("failed", "cancelled") else "")
+        for effect in effects
     )
     remarks = {
-        key: ", ".join(filter(None, (f"{count:,} times" * (count > 1), key[1]))) for key, count in counts.items()
+        key: ", ".join(filter(None, (f"{count:,} times" if count > 1 else "", key[1]))) for key, count in counts.items()
     }
     return _join([f"{name} ({remark})" if remark else name for (name, _), remark in remarks.items()])
 
@@ -235,7 +237,7 @@ def _format_kind(effect: c.PastEffect) -> str:
 def _read_label(effect: c.PastEffect) -> str:
     """A key that the workflow has chosen is the label of a child."""
     is_keyed = effect.type == "child" and "/" not in effect.id and effect.id != name_effect(effect)
-    return shorten(" ".join((effect.label or effect.id * is_keyed).split()), LABEL_CHARS)
+    return shorten(" ".join((effect.label or (effect.id if is_keyed else "")).split()), LABEL_CHARS)
 
 
 def _format_past(effect: c.PastEffect) -> str:
@@ -263,7 +265,7 @@ def _format_future(fate: str, effect: c.PastEffect, is_unread: bool) -> str:
     if effect.undo and effect.type == "child" and effect.status != "completed":
         return f"is undone by {effect.undo} if it completes"
     if effect.undo:
-        return "runs again, and " * (effect.status != "completed") + f"is undone by {effect.undo}"
+        return ("runs again, and " if effect.status != "completed" else "") + f"is undone by {effect.undo}"
     match effect.type:
         case "message":
             return "is unread again" if is_unread else "was withdrawn"

@@ -60,7 +60,8 @@ def why_not_undoable(head: Head, *, has_names: bool = False) -> str | None:
     if not head.keeps_debts:
         return "began before Loom recorded debts: cancel it to run its undos, after a rerun if it has ended"
     if head.debts is None:
-        return "owes nothing" + f", because a rerun has taken over: see {chain_id(head.ref)}" * bool(head.rerun_as)
+        reason = f", because a rerun has taken over: see {chain_id(head.ref)}" if head.rerun_as else ""
+        return f"owes nothing{reason}"
     if not head.ended and head.display_status != "blocked":
         return f"is {head.display_status}: cancel it, which runs its undos, or wait until it has ended"
     if not any(getattr(head.debts, state) for state in (_IF_NAMED if has_names else _DUE)):

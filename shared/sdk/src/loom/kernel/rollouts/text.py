@@ -16,7 +16,7 @@ def describe_choice(workflow: str, rollout: c.Rollout) -> str:
 
 def format_counts(use: c.VersionUse, shown: c.ShownRollout) -> dict[str, str]:
     """Return each count by its name, with a plus if there may be more."""
-    return {name: f"{count:,}{'+' * (name in shown.more)}" for name, count in use.counts.items()}
+    return {name: f"{count:,}{'+' if name in shown.more else ''}" for name, count in use.counts.items()}
 
 
 def format_retirable(use: c.VersionUse) -> str:

@@ -97,7 +97,7 @@ def format_fate(firing: c.Firing, timing: c.Timing) -> str:
             return f"not started, because this time had started before{deleted}"
     more = f", like all times until {show_local(firing.last_time, timing)}" if firing.last_time else ""
     if firing.found in _MISSES:
-        return f"missed{' by a backfill' * (firing.cause == 'backfill')}{more}: {_MISSES[firing.found]}"
+        return f"missed{' by a backfill' if firing.cause == 'backfill' else ''}{more}: {_MISSES[firing.found]}"
     why = "a later time had come" if timing.catch_up == "latest" else "it was too late"
     return f"missed{more}: {why} when the schedule could fire"
 

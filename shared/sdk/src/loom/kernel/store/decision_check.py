@@ -148,7 +148,7 @@ def _find_broken_rules(schema: dict[str, Any], value: Any) -> Iterator[str]:
             yield rule.format(bound)
     required = read_names(schema, "required") if kind == "object" else ()
     if missing := [name for name in required if name not in value]:
-        yield f"needs the member{'s' * (len(missing) > 1)} {', '.join(missing)[:SHOWN_MAX]}"
+        yield f"needs the member{'s' if len(missing) > 1 else ''} {', '.join(missing)[:SHOWN_MAX]}"
 
 
 def _enter(at: Visit, item: Any, key: int | str) -> Visit:

@@ -107,9 +107,9 @@ def format_unlisted(head: Head) -> str:
 def format_tally(texts: Iterable[str]) -> str:
     """Name the first few texts, each once: `refund (12 times); recall`."""
     parts = [text if count == 1 else f"{text} ({count:,} times)" for text, count in Counter(texts).items()]
-    return "; ".join(parts[:TEXTS_SHOWN]) + "; and more" * (len(parts) > TEXTS_SHOWN)
+    return "; ".join(parts[:TEXTS_SHOWN]) + ("; and more" if len(parts) > TEXTS_SHOWN else "")
 
 
 def format_number(count: int, noun: str, *, more: bool = False) -> str:
     """Return the number with its noun, and with a plus if there may be more."""
-    return f"{count:,}{'+' * more} {noun}{'s' * (count != 1 or more)}"
+    return f"{count:,}{'+' if more else ''} {noun}{'s' if count != 1 or more else ''}"

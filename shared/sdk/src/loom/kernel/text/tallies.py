@@ -38,4 +38,4 @@ def list_causes(tally: Tally) -> list[tuple[str, int]]:
 
 
 def _format_total(tally: Tally) -> str:
-    return f"{'about ' * tally.is_estimate}{tally.total:,} item{'s' * (tally.total != 1)}"
+    return f"{'about ' if tally.is_estimate else ''}{tally.total:,} item{'s' if tally.total != 1 else ''}"
