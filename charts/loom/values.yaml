@@ -30,6 +30,13 @@ auth:
     issuer: ""
     # Audience of the identity provider's tokens (`aud`).
     audience: ""
+    # Claim with a person's readable name, such as `email`.
+    nameClaim: ""
+    # Claim with a person's groups, such as `groups` or the nested `realm_access.roles`.
+    groupsClaim: ""
+    # Scopes of each group's members, such as `finance: "read,decide:orders"`.
+    # @schema {additionalProperties: {type: string}}
+    groupScopes: {}
 
 # Webhooks by name, such as `payments: {provider: stripe, workflow: settle, secret: {existingSecret: stripe}}`. Each
 # opens `/v1/webhooks/NAME` for signed starts, as docs/webhooks.md describes, and takes the values of `webhookDefaults`.

@@ -16,8 +16,8 @@ OVERSIZED = {
     "shared/sdk/src/loom/client/executions.py": 771,
     "shared/sdk/src/loom/kernel/explain/text.py::format_reason": 117,
     "shared/sdk/src/loom/stores/memory.py": 783,
-    "shared/sdk/src/loom/worker/context.py": 708,
-    "shared/sdk/src/loom/worker/replay/instance.py": 947,
+    "shared/sdk/src/loom/worker/context.py": 707,
+    "shared/sdk/src/loom/worker/replay/instance.py": 945,
     "tools/drills/fuzz/calls.py": 740,
     "tools/drills/interleavings/offers.py": 773,
 }

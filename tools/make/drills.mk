@@ -54,7 +54,7 @@ drill-frozen: ## Freeze workers in the middle of 100 answers, and check that eve
 
 drill-storm: .postgres .kafka ## Kill and freeze all services for five minutes, and look for lost calls; ARGS="--form short" is shorter, and ARGS="--form embedded" has four embedded processes
 drill-boot-storm: .postgres ## Start ten migrations and ten services at once, on empty and on old databases
-drill-access: ## Send requests without permission to every route, and check that all are rejected
+drill-access: .chromium ## Send requests without permission to every route, and sign in through oauth2-proxy from conda-forge
 drill-typed-starts: .npm ## Generate, compile and run clients in TypeScript, Go and Java; needs Go, Java and Maven; ARGS="--only go" runs one
 drill-fuzz: .postgres ## Send random requests to all services for ten minutes; ARGS="--minutes 1" is shorter
 drill-jaeger: .postgres .kafka .jaeger ## Run the demo on all services, and check its trace in a real Jaeger

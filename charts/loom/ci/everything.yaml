@@ -84,4 +84,10 @@ webhooks:
   payments: {}
 auth:
   existingSecret: loom-keys
-  tokens: {jwks: "https://id.example/keys", issuer: "https://id.example", audience: loom}
+  tokens:
+    jwks: https://id.example/keys
+    issuer: https://id.example
+    audience: loom
+    nameClaim: email
+    groupsClaim: realm_access.roles
+    groupScopes: {finance: "read,decide:orders"}

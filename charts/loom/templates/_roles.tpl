@@ -51,6 +51,15 @@ LOOM_ACCESS_KEYS: /etc/loom/secrets/keys
 LOOM_ACCESS_JWKS: {{ .jwks | quote }}
 LOOM_ACCESS_ISSUER: {{ .issuer | quote }}
 LOOM_ACCESS_AUDIENCE: {{ .audience | quote }}
+{{- with .nameClaim }}
+LOOM_ACCESS_NAME_CLAIM: {{ . | quote }}
+{{- end }}
+{{- with .groupsClaim }}
+LOOM_ACCESS_GROUPS_CLAIM: {{ . | quote }}
+{{- end }}
+{{- with .groupScopes }}
+LOOM_ACCESS_GROUP_SCOPES: {{ toJson . | quote }}
+{{- end }}
 {{- end }}
 {{- end }}
 {{- end }}

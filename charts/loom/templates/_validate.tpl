@@ -21,5 +21,8 @@
 {{- if and .jwks (not (and .issuer .audience)) }}
 {{- fail "auth.tokens.jwks needs auth.tokens.issuer and auth.tokens.audience: without them, Loom would accept tokens that are meant for others" }}
 {{- end }}
+{{- if and .groupScopes (not .groupsClaim) }}
+{{- fail "auth.tokens.groupScopes needs auth.tokens.groupsClaim: name the claim that has the groups" }}
+{{- end }}
 {{- end }}
 {{- end }}

@@ -11,6 +11,7 @@ from loom.kernel import calls as c
 from loom.wire.paths import PATHS
 from loom.wire.scopes import Scope
 from loom_servicekit.access.judge import EVERYWHERE, Allowance, Caller, judge, judge_call
+from tools.drills.access.examples import example
 
 
 def caller(*allowances: str) -> Caller:
@@ -148,3 +149,15 @@ def test_access_to_every_execution_named_in_a_call_is_checked() -> None:
 def test_every_call_requires_a_scope() -> None:
     """Without a scope nobody could make the call."""
     assert [path.name for path in PATHS if not path.scope] == []
+
+
+@pytest.mark.parametrize(
+    "answer", [{"verdict": "repeat"}, {"result": "1"}, {"keep_names": ("a",)}, {"repeat_names": ("a",)}]
+)
+def test_a_service_resumes_but_answers_no_question(answer):
+    """Neither does a credential from `acquire-if-parked` allow it."""
+    for plain in (resume(), resume(example(Credential, ""))):
+        judge_call(caller("serve"), plain)
+        judge_call(caller("operate"), replace(plain, **answer))
+        with pytest.raises(Forbidden, match="operate"):
+            judge_call(caller("serve"), replace(plain, **answer))

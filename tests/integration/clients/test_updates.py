@@ -140,7 +140,8 @@ async def test_approvals_appear_with_their_decisions_and_nothing_else_of_them():
             decided = await anext(updates)
 
     schema = {"type": "boolean"}
-    assert asked.data == {"run": 1, "key": "refund", "show": {"cents": 900}, "schema": schema, "by": ["ada"]}
+    deciders = {"by": ["ada"], "groups": None, "not_by": None}
+    assert asked.data == {"run": 1, "key": "refund", "show": {"cents": 900}, "schema": schema, **deciders}
     assert decided.data == {"run": 1, "key": "refund", "status": "decided", "decision": True, "decided_by": "ada"}
 
 

@@ -5,7 +5,7 @@ from loom.kernel.model.budgets import Budget, make_shared_id
 from loom.stores.memory import MemoryEventStore
 from loom_conformance import Subject
 from loom_conformance.approvals import KEY, start_asking
-from loom_conformance.harness import Harness
+from loom_conformance.harness import Harness, event
 from loom_conformance.waits import message
 from loom_event_store.api import withholding
 from tests.fixtures.console_forms import browse, make_app, write_keys
@@ -27,7 +27,13 @@ async def list_leaks(scope, folder):
     await parked.park(message("private"))
     await store.ask(c.SetPin(**parked.seen, owner="bob", reason="private"))
     id, other, seen = asking.ref.execution_id, f"executions/{parked.ref.execution_id}", {"incarnation": "*"}
+    failed, step = await harness.start_owned(), {"command": "private#0", "type": "step"}
+    await failed.append(event("STEP_STARTED", {**step, "label": "private"}))
+    await failed.fail()
+    rerun = f"executions/{failed.ref.execution_id}/rerun"
     requests = {
+        "preview": ("POST", rerun, {**seen, "dry_run": True}),
+        "rerun": ("POST", rerun, {**seen, "start_at": "2"}),
         "decide": ("POST", f"executions/{id}/approvals/{KEY}", {"decision": {"cents": 900}}),
         "pause": ("POST", "schedules/daily/pause", {}),
         "backfill": ("POST", "schedules/daily/backfills", {"since": "2020-01-01", "until": "2020-01-02"}),
@@ -41,6 +47,7 @@ async def list_leaks(scope, folder):
         refused = await http.post(f"/console/actions/{namespace}/decide", params={"id": id, "key": KEY})
         texts = {"form": refused.text}
         http.headers["Authorization"] = f"Bearer {keys['ada']}"
+        texts["choices"] = (await http.post(f"/v1/namespaces/{namespace}/{rerun}", json={**seen, "start_at": "x"})).text
         for name, (method, path, body) in requests.items():
             response = await http.request(method, f"/v1/namespaces/{namespace}/{path}", json=body)
             assert response.is_success, response.text
@@ -51,6 +58,7 @@ async def list_leaks(scope, folder):
 async def test_only_a_key_that_may_read_gets_what_others_have_written(tmp_path):
     """The console's page after a refused form is such a response, too."""
     everything = {"form", "decide", "pause", "backfill", "stop", "resume", "note", "pin", "budget"}
+    everything |= {"preview", "rerun", "choices"}
 
     assert await list_leaks(WRITES, tmp_path) == set()
     assert await list_leaks(f"read,{WRITES}", tmp_path) == everything

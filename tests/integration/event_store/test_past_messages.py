@@ -15,7 +15,7 @@ from loom_event_store.postgres.store import PostgresEventStore
 from tests.fixtures.event_stores import migrated_database
 
 FUNCTIONS = files("loom_event_store.postgres") / "functions"
-SOURCE = "".join((FUNCTIONS / f"{name}.sql").read_text() for name in ("send_v3", "remove_rows_v1", "seen_keys_v1"))
+SOURCE = "".join((FUNCTIONS / f"{name}.sql").read_text() for name in ("send_v4", "remove_rows_v1", "seen_keys_v1"))
 DELETED = cases.a_message_is_recognised_after_the_deletion_of_its_link
 FAULTS = (
     ("message_id >= given.message_id", "false", DELETED),

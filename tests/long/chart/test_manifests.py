@@ -71,6 +71,7 @@ WRONG = {
     "jobs.mode=never": "at '/jobs/mode': value must be one of",
     "typo=1": "additional properties 'typo' not allowed",
     "components.timers.settings.LOOM_POLL=5": "additional properties 'LOOM_POLL' not allowed",
+    "auth.tokens.groupScopes.finance=read": "auth.tokens.groupsClaim",
     "auth.tokens.jwks=https://id.example/keys": "auth.tokens.issuer",
     "auth.existingSecret=": "auth.existingSecret is required",
     "database.url.existingSecret=": "database.url.existingSecret is required",

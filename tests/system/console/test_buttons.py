@@ -167,7 +167,7 @@ async def test_the_audit_log_has_each_press_and_no_question(desk, caplog):
     assert caplog.messages == []
     await sheet.press()
 
-    assert caplog.messages == [f"cancel '{driver.head.execution_id}' in shop by 'shopper', in the console"]
+    assert caplog.messages == [f"cancel '{driver.head.execution_id}' in shop by 'shopper', in the console: succeeded"]
 
 
 async def test_keys_without_the_scope_change_nothing(desk):
@@ -352,6 +352,27 @@ async def test_a_group_needs_a_status(desk):
 
 
 # --- approvals --------------------------------------------------------------------------------------------------------
+
+
+async def test_decide_all_leaves_out_the_readers_own_approval(desk):
+    """The others belong together, although each excludes somebody else."""
+    for name in ("ada", "bob", "eve"):
+        start_asking(desk.harness, name, not_by=[name])
+    sheet = await (await open_sheet(desk.ada, "/console/approvals/shop")).follow("Decide all 2")
+
+    await sheet.press("Approve")
+
+    assert [each.execution_id for each in desk.harness.do(c.ListApprovals(namespace="shop")).items] == ["ada"]
+
+
+async def test_a_console_without_keys_asks_for_the_group(desk):
+    """It believes the group, as it believes the name."""
+    start_asking(desk.harness, "a", groups=["finance"])
+    sheet = await ask(desk.dev, "decide", id="a", key="refund")
+
+    assert "Your group" in sheet.text
+    assert (await sheet.press("Approve", {"by": "grace"})).status == 403
+    assert "approved by grace" in (await sheet.press("Approve", {"by": "grace", "group": "finance"})).text
 
 
 async def test_who_decides_second_sees_who_was_first(desk):

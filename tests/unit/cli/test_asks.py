@@ -41,6 +41,18 @@ async def test_decide_reports_each_refusal_and_show_names_the_decider(shell):
     assert "refund was decided by ada: true" in (await shell("show", "o-1")).out
 
 
+async def test_a_server_without_keys_believes_a_group(shell):
+    """The list says who may decide, and the refusal names the option."""
+    await shell.start("o-1")
+    await shell.append(await shell.claim("o-1"), requested(groups=["finance"], not_by=["ada"]))
+    words = "decide", "o-1", "refund", "true", "--as"
+
+    assert "the group finance other than ada" in (await shell("approvals", "o-1")).out
+    assert "--group" in (await shell(*words, "bob")).err
+    assert "ada is excluded" in (await shell(*words, "ada", "--group", "finance")).err
+    assert (await shell(*words, "bob", "--group", "finance")).exit == 0
+
+
 async def test_ask_prints_the_reply_of_a_request_that_timed_out_before(shell):
     """I66: without --id a request is withdrawn instead."""
     await shell.start("o-1")

@@ -140,7 +140,7 @@ async def test_a_path_cannot_forge_a_line_of_the_audit_log(tmp_path: File, caplo
         with caplog.at_level("INFO", "loom.audit"):
             await client.put("/v1/things/a%0Ab")
 
-    assert caplog.messages == ["PUT /v1/things/ab by ada"]
+    assert caplog.messages == ["PUT /v1/things/ab by ada: succeeded"]
 
 
 async def test_a_stream_is_sent_alone_and_refused_in_a_batch() -> None:

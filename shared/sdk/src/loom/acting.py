@@ -1,9 +1,13 @@
-"""The operator who makes the current call. Stores keep the name with the events that it writes."""
+"""The caller and the operator of the current call. No body carries them, so nobody can claim to be another."""
 
 from __future__ import annotations
 
 from contextvars import ContextVar
 
+from loom.kernel.model.callers import Identity
+
+caller: ContextVar[Identity | None] = ContextVar("caller", default=None)
+"""The owner of the request's key or token. None without access control."""
 _actor: ContextVar[str | None] = ContextVar("actor", default=None)
 
 

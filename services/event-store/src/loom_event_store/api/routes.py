@@ -7,7 +7,7 @@ from dataclasses import replace
 from typing import Any
 
 from loom import metrics, tracing
-from loom.errors import Contended, Superseded
+from loom.errors import Contended, Invalid, Superseded
 from loom.kernel import calls as c
 from loom.kernel.model.store_limits import Limits
 from loom.kernel.rules.fence import SURFACE_OF
@@ -17,7 +17,7 @@ from loom.wire.paths import PATHS, Path
 from loom.wire.scopes import Scope
 from loom_event_store.api.results import ends_route
 from loom_event_store.api.streams import open_stream, wants_stream
-from loom_event_store.api.withholding import withhold
+from loom_event_store.api.withholding import withhold, withhold_choices
 from loom_event_store.polls.long_polls import LongPolls
 from loom_event_store.polls.wakeups import OnWrite
 from loom_servicekit.access.gate import Need
@@ -58,6 +58,8 @@ def _choose_act(path: Path, store: EventStore, polls: LongPolls, on_write: OnWri
                 metrics.REFUSED.add(surface=SURFACE_OF[path.call], code=error.code)
             tracing.record_refusal(error, getattr(getattr(call, "credential", None), "token", None))
             raise
+        except Invalid as error:
+            raise withhold_choices(call, error, request.caller) from None
         except Contended:
             metrics.CONTENDED.add(operation=path.name)
             raise

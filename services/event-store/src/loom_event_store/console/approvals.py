@@ -13,7 +13,7 @@ from starlette.requests import Request
 
 from loom.ids import Instant
 from loom.kernel import calls as c
-from loom.kernel.model.approvals import Approval
+from loom.kernel.model.approvals import Approval, format_deciders
 from loom.kernel.model.raw_json import NULL, RawJson, split_members
 from loom.kernel.text.events import shorten
 from loom_event_store.console.buttons import DECIDE, Buttons, show_row
@@ -44,7 +44,7 @@ async def make_page(visit: Visit) -> Page:
     now = (await visit.store.ask(c.ReadStore())).now or Instant(0)
     questions = defaultdict[object, list[Approval]](list)
     for approval in page.items:
-        questions[identify_question(approval)].append(approval)
+        questions[identify_question(visit.request, approval)].append(approval)
     empty = show_empty("No approval waits for a decision", "Workflows ask with ctx.approval.", icon="Approvals")
     links = {"Oldest": cursor and section_of(APPROVALS, visit.namespace)}
     links["Newer"] = page.cursor and section_of(APPROVALS, visit.namespace, cursor=page.cursor)
@@ -57,9 +57,16 @@ async def make_page(visit: Visit) -> Page:
     return Page(title="Approvals", main=main, here=APPROVALS, live=True)
 
 
-def identify_question(approval: Approval) -> object:
+def identify_question(request: Request, approval: Approval) -> object:
     """Return a value that is equal for approvals which the same people can answer with one decision."""
-    return approval.workflow, _name(approval), approval.schema, approval.by
+    return (
+        approval.workflow,
+        _name(approval),
+        approval.schema,
+        approval.by,
+        approval.groups,
+        may_decide(request, approval),
+    )
 
 
 def is_yes_or_no(approval: Approval) -> bool:
@@ -76,7 +83,7 @@ def accepts_yes_or_no(approval: Approval) -> bool:
 def may_decide(request: Request, approval: Approval) -> bool:
     """Return whether the store would accept the reader. Without keys it believes any name."""
     caller = locate_caller(request)
-    is_listed = caller is None or not approval.by or caller.name in approval.by
+    is_listed = caller is None or approval.why_barred(caller) is None
     return is_listed and allows(request, DECIDE.scope, approval.namespace)
 
 
@@ -159,4 +166,4 @@ def _name(approval: Approval) -> str:
 
 
 def _format_by(approval: Approval) -> str:
-    return ", ".join(approval.by) or "anybody"
+    return format_deciders(approval.by, approval.groups, approval.not_by, between=", ") or "anybody"

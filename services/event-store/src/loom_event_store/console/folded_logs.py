@@ -19,6 +19,7 @@ from loom.kernel.explain.timeline.fold import TEXT_MAX, Timeline
 from loom.kernel.explain.timeline.present import apply_children, list_rows
 from loom.kernel.explain.timeline.rows import Row
 from loom.kernel.model import payloads
+from loom.kernel.model.callers import format_caller
 from loom.kernel.model.events import AUDIT_KINDS, TERMINAL_KINDS, Event
 from loom.kernel.model.events import EventKind as K
 from loom.kernel.model.heads import Head, Status
@@ -57,6 +58,7 @@ class FoldedLog:
     latest: deque[tuple[Event, str]] = field(default_factory=lambda: deque(maxlen=LATEST_MAX))  # with their texts
     start: dict[str, RawJson] = field(default_factory=dict)  # the members of the first event
     input_seq: int = 1  # of the start whose input counts, and is in `start`
+    started_by: str | None = None  # the caller of that start
     rerun: Event | None = None  # the newest
     end: Event | None = None
     writes: dict[Token, tuple[int, int]] = field(default_factory=dict)  # the first and last event of each token
@@ -81,6 +83,7 @@ class FoldedLog:
             members = split_members(event.payload)
             self.start |= {name: RawJson(text[: VALUE_CHARS + 1]) for name, text in members.items()}
             self.input_seq = event.seq
+            self.started_by = format_caller(members["caller"].parse(), members["caller_name"].parse())
         elif event.kind == K.EXECUTION_RERUN:
             rerun: payloads.ExecutionRerun = event.payload.parse()
             self.rerun = _keep(event, RawJson.of({"of": rerun["of"], "fork": rerun["fork"]}))

@@ -14,6 +14,7 @@ from typing import Any, Generic, TypeVar
 from loom import acting
 from loom.ids import ANY, Chain, Credential, ExecutionId, ExecutionRef, Incarnation, Instant, Sequence, Token
 from loom.kernel import calls as c
+from loom.kernel.model.callers import encode_caller
 from loom.kernel.model.debts import read_changes
 from loom.kernel.model.events import NewEvent, kind_of
 from loom.kernel.model.heads import Status
@@ -34,7 +35,7 @@ from loom.kernel.rules.children import describe_parent, encode_child_started
 from loom.kernel.rules.local_children import describe_claim
 from loom.kernel.rules.resume import build_claimed
 from loom.kernel.rules.sizes import size_of
-from loom.kernel.rules.start import encode_by_name, encode_trace_length
+from loom.kernel.rules.start import choose_caller, encode_by_name, encode_trace_length
 from loom.kernel.rules.tags import encode_tags
 from loom.kernel.store.digests import child_id, digest_of, digest_of_input, grant_hash
 from loom.tracing import current, current_length
@@ -155,6 +156,7 @@ def prepare_start(
     described = {"workflow": call.workflow, "code_version": code_version, "queue": call.queue}
     incarnation = incarnations.take()
     given = {"input": call.input, "parent": None, "cancel": False, **encode_by_name(call, call.queue)}
+    optional = {**encode_trace_length(current_length()), **encode_tags(call.tags), **encode_caller(acting.caller.get())}
     made = _make(
         "make_starts",
         call,
@@ -164,7 +166,7 @@ def prepare_start(
         work=[(call.execution_id, call.queue)] if call.queue else (),
         incarnation=incarnation,
         **described,
-        payload=encode({**described, **given, **encode_trace_length(current_length()), **encode_tags(call.tags)}),
+        payload=encode({**described, **given, **optional}),
         types=call.types,
         subject=call.subject,
         group=call.group,
@@ -469,6 +471,7 @@ def _send(call: c.Send, limits: Limits, incarnations: Incarnations) -> FunctionC
         payload=call.payload,
         types=call.types,
         **_sender(call.sender),
+        **encode_caller(choose_caller(call, acting.caller.get())),
         waiting_max=limits.inbox_waiting,
         traceparent=current(),
     )

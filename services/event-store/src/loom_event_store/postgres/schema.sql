@@ -238,6 +238,8 @@ CREATE TABLE event_store.inbox (
     reply           text,
     reply_types     text,
     next_start      text, -- set if the next run of the id gets the message; JSON, or `null` if it starts none
+    caller          text,
+    caller_name     text, -- the readable one
     PRIMARY KEY (head, message_id)
 );
 
@@ -301,7 +303,9 @@ CREATE TABLE event_store.approvals (
     closed_at    bigint,
     decision     text,
     decided_by   text,
-    batch_id     text -- of the decision
+    batch_id     text, -- of the decision
+    "groups"     text, -- like "by", or null
+    not_by       text -- the same
 );
 
 CREATE UNIQUE INDEX approvals_by_key ON event_store.approvals (chain, key);

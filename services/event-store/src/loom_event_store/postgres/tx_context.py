@@ -42,6 +42,7 @@ class ContextSource:
     def __init__(self, limits: Limits, incarnations: Incarnations) -> None:
         self.traceparent = current()
         self.actor = acting.current_operator()
+        self.caller = acting.caller.get()
         self.trace_length = current_length()
         self.now = Instant(0)
         self.epoch = 0
@@ -88,6 +89,7 @@ class ContextSource:
             new_head=new_head,
             traceparent=self.traceparent,
             actor=self.actor,
+            caller=self.caller,
             trace_length=self.trace_length,
         )
 

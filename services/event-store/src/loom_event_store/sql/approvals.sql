@@ -16,25 +16,26 @@ SELECT * FROM own.approvals
 -- name: oldest_approvals
 -- of one namespace or with null of all, without their long texts. Among the :searched oldest, the groups take turns
 SELECT number, head, namespace, execution_id, incarnation, chain, workflow, key, 'null' AS show, '{}' AS schema, "by",
-       NULL AS problem, status, requested_at, expires_at, closed_at, decision, decided_by, batch_id
+       NULL AS problem, status, requested_at, expires_at, closed_at, decision, decided_by, batch_id,
+       "groups", NULL AS not_by
   FROM own.approvals WHERE status = 'open' AND number IN (
     SELECT number FROM (
-        SELECT number, namespace, workflow, "by" FROM own.approvals
+        SELECT number, namespace, workflow, "by", "groups" FROM own.approvals
          WHERE status = 'open' AND (expires_at IS NULL OR expires_at > :now)
            AND namespace = coalesce(:namespace, namespace)
          ORDER BY number LIMIT :searched
     ) AS found
-     ORDER BY row_number() OVER (PARTITION BY namespace, workflow, "by" ORDER BY number), number LIMIT :limit
+     ORDER BY row_number() OVER (PARTITION BY namespace, workflow, "by", "groups" ORDER BY number), number LIMIT :limit
 ) ORDER BY number;
 
 -- name: open_approval (sqlite)
 -- in place of one from before a rerun
 INSERT OR REPLACE INTO approvals (
     head, namespace, execution_id, incarnation, chain, workflow, key, show, schema, "by", problem, status,
-    requested_at, expires_at
+    requested_at, expires_at, "groups", not_by
 ) VALUES (
     :head, :namespace, :execution_id, :incarnation, :chain, :workflow, :key, :show, :schema, :by, :problem, :status,
-    :requested_at, :expires_at
+    :requested_at, :expires_at, :groups, :not_by
 );
 
 -- name: close_approval (sqlite)

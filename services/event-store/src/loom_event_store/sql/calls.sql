@@ -58,4 +58,4 @@ SELECT *, CASE WHEN row_number() OVER () = 1 THEN own.hand_over_v1(:offer) END A
 
 -- name: make_sends (postgres)
 SELECT *, CASE WHEN row_number() OVER () = 1 THEN own.hand_over_v1(:offer) END AS handed
-  FROM own.send_v3(:calls) WHERE (SELECT own.hurry_for(:offer));
+  FROM own.send_v4(:calls) WHERE (SELECT own.hurry_for(:offer));

@@ -79,10 +79,10 @@ SELECT * FROM inbox INDEXED BY inbox_waiting
 -- name: write_message (sqlite)
 INSERT INTO inbox (
     head, message_id, inbox_seq, name, key, payload, types, sender, sent_at, resumed, consumed_at_seq, consumed_at,
-    reply_status, reply, reply_types, next_start
+    reply_status, reply, reply_types, next_start, caller, caller_name
 ) VALUES (
     :head, :message_id, :inbox_seq, :name, :key, :payload, :types, :sender, :sent_at, :resumed, :consumed_at_seq,
-    :consumed_at, :reply_status, :reply, :reply_types, :next_start
+    :consumed_at, :reply_status, :reply, :reply_types, :next_start, :caller, :caller_name
 )
 ON CONFLICT (head, message_id) DO UPDATE SET
     inbox_seq = excluded.inbox_seq, name = excluded.name, key = excluded.key, payload = excluded.payload,

@@ -13,6 +13,7 @@ from typing import Any, NamedTuple, TypeVar
 from loom.ids import Incarnation, Instant, Namespace
 from loom.kernel import calls as c
 from loom.kernel.audit.rows import Wanted
+from loom.kernel.model.callers import Identity
 from loom.kernel.model.events import Event, TraceLength
 from loom.kernel.model.heads import Head
 from loom.kernel.model.pages import fit
@@ -99,9 +100,10 @@ class Snapshot:
 
 
 class Origin(NamedTuple):
-    """The operator and the trace of a call, in the fields of `TxContext` with the same names."""
+    """The operator, the caller and the trace of a call, in the fields of `TxContext` with the same names."""
 
     actor: str | None
+    caller: Identity | None
     traceparent: str | None
     trace_length: TraceLength | None
 

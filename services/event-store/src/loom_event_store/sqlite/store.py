@@ -112,7 +112,7 @@ class SqliteEventStore(SqlEventStore):
 
     def _on_snapshot(self, work: Callable[[Snapshot], A]) -> Callable[[Connection, Instant], A]:
         origin = Origin(
-            acting.current_operator(), current(), current_length()
+            acting.current_operator(), acting.caller.get(), current(), current_length()
         )  # read here, because the transaction runs on another thread
         return lambda connection, now: work(take_snapshot(connection, now, self._limits, self._rng, origin))
 

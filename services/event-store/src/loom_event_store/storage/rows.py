@@ -244,13 +244,16 @@ approval_from = _make_reader(
     schema=RawJson,
     decision=RawJson,
     by=lambda text: tuple(json.loads(text)),
+    groups=lambda text: tuple(json.loads(text)),
+    not_by=lambda text: tuple(json.loads(text)),
 )
 """Read a row of `approvals`."""
 
 
 def approval_row(approval: Approval) -> Parameters:
     """Return the columns of an approval."""
-    return {**plain_row(approval), "by": encode(approval.by)}
+    groups, not_by = (encode(names) if names else None for names in (approval.groups, approval.not_by))
+    return {**plain_row(approval), "by": encode(approval.by), "groups": groups, "not_by": not_by}
 
 
 def meta_from(row: Row) -> Meta:

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 
 from loom.client.approvals import list_approvals
 from loom.kernel import calls as c
-from loom.kernel.model.approvals import Approval
+from loom.kernel.model.approvals import Approval, format_deciders
 from loom.kernel.text.commands import Commands
 from loom.kernel.text.events import shorten
 from loom.kernel.text.times import show_second
@@ -68,7 +68,7 @@ def _show_in_full(approvals: list[Approval], commands: Commands) -> Iterator[Blo
 
 
 def _format_by(approval: Approval) -> str:
-    return ", ".join(approval.by) or "anybody"
+    return format_deciders(approval.by, approval.groups, approval.not_by, between=", ") or "anybody"
 
 
 def _format_decide(approval: Approval, commands: Commands) -> str:

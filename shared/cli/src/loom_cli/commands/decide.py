@@ -26,6 +26,9 @@ def _declare(parser: ArgumentParser) -> None:
     parser.add_argument(
         "--as", dest="name", type=filled_text, metavar="NAME", help="your name, if the server has no API keys"
     )
+    parser.add_argument(
+        "--group", action="append", type=filled_text, help="your group, if the server has no API keys; repeatable"
+    )
 
 
 async def _decide(args: Namespace, session: Session) -> Exit:
@@ -36,6 +39,7 @@ async def _decide(args: Namespace, session: Session) -> Exit:
         key=args.key,
         decision=escape_look_alikes(typed.json),
         decided_by=args.name,
+        groups=tuple(args.group or ()),
         batch_id=secrets.token_hex(16),
     )
     async with session.connect(args.url) as server:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import re
 import secrets
 from argparse import ArgumentParser, ArgumentTypeError, Namespace
 from dataclasses import replace
@@ -58,14 +59,15 @@ def declare_answers(parser: ArgumentParser) -> None:
 
 
 def read_result(text: str) -> tuple[str, Packed]:
-    """Read an argument of the form STEP=JSON."""
-    step, equals, value = text.partition("=")
-    if not step or not equals:
-        raise ArgumentTypeError(f"{text!r} is not a step with a result; use the form quote=12")
-    try:
-        return step, Packed(json_text(value))
-    except ArgumentTypeError as error:
-        raise ArgumentTypeError(f"{error}; a text needs quotes, as in '{step}=\"paid\"'") from None
+    """Read an argument of the form STEP=JSON. Both may have a `=`, so split at the first one before valid JSON."""
+    fault = None
+    for found in re.finditer("(?<=.)=", text):
+        step = text[: found.start()]
+        try:
+            return step, Packed(json_text(text[found.end() :]))
+        except ArgumentTypeError as error:
+            fault = fault or f"{error}; a text needs quotes, as in '{step}=\"paid\"'"
+    raise ArgumentTypeError(fault or f"{text!r} is not a step with a result; use the form quote=12")
 
 
 def read_rate(text: str) -> float:

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import AsyncIterator
+import secrets
+from collections.abc import AsyncIterator, Iterable
 from dataclasses import dataclass, replace
 from typing import Any, Self
 
@@ -18,8 +19,8 @@ from loom.stores.event_store import EventStore
 class OpenApproval:
     """An approval that waits for a decision: `await client.decide(approval.execution_id, approval.key, True)`.
 
-    `show` and `schema` are plain JSON values. `by` is empty if everybody may decide. `problem` says why the workflow
-    refused an earlier decision. Times are milliseconds since 1970.
+    `show` and `schema` are plain JSON values. `by`, `groups` and `not_by` are as in `ctx.approval`. `problem` says why
+    the workflow refused an earlier decision. Times are milliseconds since 1970.
     """
 
     execution_id: str
@@ -28,6 +29,8 @@ class OpenApproval:
     show: Any
     schema: dict[str, Any]
     by: tuple[str, ...]
+    groups: tuple[str, ...] = ()
+    not_by: tuple[str, ...] = ()
     problem: str | None
     requested_at: Instant
     expires_at: Instant | None
@@ -58,6 +61,12 @@ async def list_approvals(store: EventStore, call: c.ListApprovals) -> AsyncItera
         if page.cursor is None:
             return
         call = replace(call, cursor=page.cursor)
+
+
+def build_decision(decision: Any, groups: Iterable[str], **members: Any) -> c.Decide:
+    """Return the call with these further members. Raises UnsupportedValue."""
+    packed, listed = pack_decision(decision), (groups,) if isinstance(groups, str) else tuple(groups)
+    return c.Decide(**members, decision=packed.json, types=packed.types, groups=listed, batch_id=secrets.token_hex(16))
 
 
 def pack_decision(decision: Any) -> Packed:

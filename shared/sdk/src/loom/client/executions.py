@@ -12,7 +12,7 @@ from functools import partial
 from typing import Any, Generic, ParamSpec, Self, TypeVar, cast, overload
 
 from loom.buckets.opening import Place, open_large_values
-from loom.client.approvals import DecidedApproval, OpenApproval, list_approvals, pack_decision
+from loom.client.approvals import DecidedApproval, OpenApproval, build_decision, list_approvals
 from loom.client.audit import audit_one, audit_pages, repair_one
 from loom.client.budgets import BudgetMethods
 from loom.client.cancels import CancelPreview, plan_cancels
@@ -279,26 +279,24 @@ class Client(ScheduleMethods, QueueMethods, BudgetMethods, DebtMethods, ErasureM
             yield OpenApproval.of(approval)
 
     async def decide(
-        self, execution_id: str, key: str, decision: Any, *, decided_by: str | None = None, chain: SeenChain = ANY
+        self,
+        execution_id: str,
+        key: str,
+        decision: Any,
+        *,
+        decided_by: str | None = None,
+        groups: Iterable[str] = (),
+        chain: SeenChain = ANY,
     ) -> DecidedApproval:
         """Decide an approval: `await client.decide("order-17", "refund", True)`. No worker has to run.
 
-        You decide under the name of your API key or token. Without access control, `decided_by` is your name.
+        You decide as your API key or token. Without access control, Loom believes `decided_by` and your `groups`.
 
         Raises NotFound if the workflow hasn't asked yet, Forbidden if you may not decide, Invalid if the decision
         doesn't fit the approval's type, and AlreadyDecided if somebody else or the timeout was first.
         """
-        packed = pack_decision(decision)
-        call = c.Decide(
-            namespace=self.namespace,
-            execution_id=ExecutionId(execution_id),
-            key=key,
-            chain=chain,
-            decision=packed.json,
-            types=packed.types,
-            decided_by=decided_by,
-            batch_id=secrets.token_hex(16),
-        )
+        place = {"namespace": self.namespace, "execution_id": execution_id, "chain": chain}
+        call = build_decision(decision, groups, **place, key=key, decided_by=decided_by)
         return DecidedApproval.of(await self.store.ask(call))
 
     async def cancel(
@@ -747,9 +745,11 @@ class Execution(Generic[R]):
             self.id, name, payload, type=type, timeout=timeout, key=key, id=id, chain=self.chain
         )
 
-    async def decide(self, key: str, decision: Any, *, decided_by: str | None = None) -> DecidedApproval:
+    async def decide(
+        self, key: str, decision: Any, *, decided_by: str | None = None, groups: Iterable[str] = ()
+    ) -> DecidedApproval:
         """Decide an approval. See `Client.decide`."""
-        return await self._client.decide(self.id, key, decision, decided_by=decided_by, chain=self.chain)
+        return await self._client.decide(self.id, key, decision, decided_by=decided_by, groups=groups, chain=self.chain)
 
     async def cancel(self, *, reason: str | None = None, deadline: Duration | None = None) -> c.CancelRequested:
         """Ask the execution to stop. See `Client.cancel`."""

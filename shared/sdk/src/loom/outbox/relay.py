@@ -22,6 +22,7 @@ from loom.kernel.model.pages import PAGE_BYTES
 from loom.outbox.table import Entry, Row
 from loom.stores.connections import READ_ONLY, run_on
 from loom.stores.event_store import EventStore
+from loom.wire.codec import is_relaying
 
 POLL_S = 0.1
 BACKOFF_CAP_MS = 5_000
@@ -151,6 +152,7 @@ class Relay:
 
     async def _deliver_in_order(self, rows: list[_Waiting], done: _Round) -> None:
         """Deliver the rows of one execution, up to the first that fails. The others depend on its fate."""
+        is_relaying.set(True)  # for this task only
         try:
             for id, rejected_start, row in rows:
                 await self._make_calls(row, rejected_start)

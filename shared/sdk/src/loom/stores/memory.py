@@ -6,7 +6,6 @@ from collections import Counter, defaultdict
 from collections.abc import Callable, Iterable, Iterator, Mapping, MutableMapping
 from dataclasses import replace
 from itertools import islice
-from operator import attrgetter
 from random import Random, SystemRandom
 from typing import Any, Self, TypeVar, assert_never, cast
 
@@ -20,7 +19,7 @@ from loom.kernel.audit.rows import Noted, WriteAudit, WriteRepair
 from loom.kernel.decide import AnyWrite, answer, decide
 from loom.kernel.erasure.rows import RemoveValues
 from loom.kernel.model import objects
-from loom.kernel.model.approvals import Approval
+from loom.kernel.model.approvals import Approval, identify_need
 from loom.kernel.model.events import TERMINAL_KINDS, Event, kind_of
 from loom.kernel.model.gates import FEATURES
 from loom.kernel.model.heads import LIVE, GrantRow, Head, InboxMessage, LeaderLease, Node, Pin, RefusalRow, Status
@@ -192,7 +191,7 @@ class Rows(VersionRows, BudgetRows, RateRows, MessageRows, ScheduleRows, Erasure
 
     def oldest_approvals(self, namespace: Namespace | None, limit: int, now: Instant) -> tuple[Approval, ...]:
         rows = (row for row in self.approval_rows.values() if namespace in (None, row.namespace))
-        return cut_in_turns((row for row in rows if row.is_open(now)), attrgetter("namespace", "workflow", "by"), limit)
+        return cut_in_turns((row for row in rows if row.is_open(now)), identify_need, limit)
 
     def open_children(self, parent: ExecutionRef) -> int:
         return sum(not edge.ended for edge in self.edges_of_parent(parent))
@@ -655,6 +654,7 @@ class MemoryEventStore:
             new_head=self._new_head,
             traceparent=current(),
             actor=acting.current_operator(),
+            caller=acting.caller.get(),
             trace_length=current_length(),
         )
 

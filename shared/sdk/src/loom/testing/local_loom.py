@@ -4,13 +4,16 @@ from __future__ import annotations
 
 import asyncio
 import secrets
-from contextlib import suppress
+from collections.abc import Generator, Iterable
+from contextlib import contextmanager, suppress
 from random import Random
 from typing import Any, Self
 
+from loom import acting
 from loom.buckets.opening import Place
 from loom.client.executions import Client
 from loom.client.values import Codec
+from loom.kernel.model.callers import Identity
 from loom.kernel.model.heads import Head
 from loom.kernel.model.store_limits import Limits
 from loom.stores.event_store import EventStore
@@ -135,6 +138,15 @@ class Loom:
             if head.display_status in statuses:
                 return head
             await self.memory.wait_for_change(head.execution_id)
+
+    @contextmanager
+    def signed_in(self, name: str, *, groups: Iterable[str] = ()) -> Generator[None]:
+        """Start, send and decide as if with a person's token: `with env.signed_in("ada", groups=["finance"]):`."""
+        before = acting.caller.set(Identity(name, groups=frozenset([groups] if isinstance(groups, str) else groups)))
+        try:
+            yield
+        finally:
+            acting.caller.reset(before)
 
     async def kinds(self, execution_id: str) -> list[str]:
         """Return the kinds of events in the log, without the prefix `EXECUTION_`: `await env.kinds("order-17")`."""

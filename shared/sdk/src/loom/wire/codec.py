@@ -6,6 +6,7 @@ import json
 import re
 from collections import Counter
 from collections.abc import Callable
+from contextvars import ContextVar
 from dataclasses import Field, dataclass, fields, replace
 from functools import cache
 from typing import Any, TypeVar
@@ -25,9 +26,13 @@ from loom.wire.shapes import FAULTS_MAX, parse_request, parser_of
 
 KEY_HEADER = "Idempotency-Key"
 CREDENTIAL_HEADER = "Loom-Credential"
+RELAYED_HEADER = "Loom-Relayed"  # the key's owner only passes on this start or message, and isn't its caller
 VIA_HEADER = "Loom-Via"  # the shards that have forwarded a request
 NOWHERE = "*"  # its value for a request that only concerns the shard that gets it
 SHARD_HEADER = "Loom-Shard"  # the shard for which a request is meant; the services of others refuse it
+
+is_relaying: ContextVar[bool] = ContextVar("is_relaying", default=False)
+"""True in a client's task that passes on the calls of others, who aren't the owner of its key."""
 BYTES_TYPE = "application/octet-stream"
 
 _quote = json.encoder.encode_basestring
@@ -127,6 +132,8 @@ def headers_of(path: Path, call: Any) -> dict[str, str]:
     if key is not None:
         key.encode("ascii")
         headers[KEY_HEADER] = key
+    if is_relaying.get():
+        headers[RELAYED_HEADER] = "1"
     if path.credential_header and call.credential is not None:
         headers[CREDENTIAL_HEADER] = json.dumps(json.loads(encode(call.credential)))
     return headers

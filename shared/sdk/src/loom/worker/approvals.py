@@ -41,7 +41,7 @@ class _Question:
     show: RawJson
     type: Any
     schema: RawJson
-    by: list[str]
+    deciders: p.Deciders
     timeout_ms: int | None
 
 
@@ -77,7 +77,7 @@ class Approvals:
                 if is_unrecorded:
                     asking.requested.set_result(None)
 
-    async def ask(self, name: str, show: Any, type: Any, by: Iterable[str] | None, timeout_ms: int | None) -> Any:
+    async def ask(self, name: str, show: Any, type: Any, deciders: p.Deciders, timeout_ms: int | None) -> Any:
         """Return the decision. If one passes the store's check, but not a validator of its type, ask again."""
         wants_name = (get_origin(type) or type) is Decided
         type = (get_args(type) or (Any,))[0] if wants_name else type
@@ -86,7 +86,7 @@ class Approvals:
             show=encode_plain(show),
             type=type,
             schema=make_schema(type),
-            by=_list_approvers(by),
+            deciders=deciders,
             timeout_ms=timeout_ms,
         )
         problem = None
@@ -107,7 +107,7 @@ class Approvals:
             key=key,
             show=question.show,
             schema=question.schema,
-            by=question.by,
+            **question.deciders,
             timeout_ms=question.timeout_ms,
             problem=problem,
         )
@@ -149,9 +149,27 @@ class Approvals:
         return key
 
 
-def _list_approvers(by: Iterable[str] | None) -> list[str]:
+def describe_deciders(
+    by: Iterable[str] | None, groups: Iterable[str] | None, not_by: Iterable[str | None] | None
+) -> p.Deciders:
+    """Return the members of a request that say who may decide. Raises TypeError.
+
+    A None stays in `not_by`, and only blocks a new request. So a deploy can add `not_by` while executions wait.
+    """
+    deciders = p.Deciders(by=_list_approvers(by, "`by` needs the names of keys or tokens"))
+    if groups is not None:
+        deciders["groups"] = _list_approvers(groups, "`groups` needs the names of groups")
+    excluded: list[Any] = list(not_by) if isinstance(not_by, Iterable) and not isinstance(not_by, str) else [not_by]
+    if not all(isinstance(name, str | None) for name in excluded):
+        raise TypeError(f"`not_by` needs the names of keys or tokens, not {not_by!r}: pass each name as a text")
+    if excluded:
+        deciders["not_by"] = sorted(set(excluded), key=str)
+    return deciders
+
+
+def _list_approvers(given: Iterable[str] | None, need: str) -> list[str]:
     """Return the names, or none if everybody may decide. An empty list is a mistake, which mustn't let everybody."""
-    names: list[Any] = [by] if isinstance(by, str) else sorted(by or ())
-    if by is not None and not (names and all(isinstance(name, str) and name for name in names)):
-        raise TypeError(f"`by` needs the names of keys or tokens, not {by!r}: pass None to let everybody decide")
+    names: list[Any] = [given] if isinstance(given, str) else sorted(given or (), key=str)
+    if given is not None and not (names and all(isinstance(name, str) and name for name in names)):
+        raise TypeError(f"{need}, not {given!r}: pass None to let everybody decide")
     return names

@@ -20,6 +20,7 @@ from loom.ids import ExecutionRef
 from loom.kernel.model.events import kind_of
 from loom.kernel.model.parks import UNREAD_MARK
 from loom.misuse import misuse, tolerate
+from loom.worker.approvals import describe_deciders
 from loom.worker.commands.budgets import Key
 from loom.worker.commands.commands import (
     AttachChild,
@@ -87,6 +88,14 @@ class Context:
     def execution_id(self) -> str:
         """The id that this execution was started with."""
         return self._state.execution.execution_id
+
+    @property
+    def caller(self) -> str | None:
+        """The name of the API key or the `sub` of the token that started this execution: `not_by=[ctx.caller]`.
+
+        The caller is None for children, schedules, webhooks and the outbox, and without access control.
+        """
+        return self._state.caller
 
     @property
     def scheduled_at(self) -> datetime | None:
@@ -268,49 +277,39 @@ class Context:
 
     @overload
     async def approval(
-        self, name: str, *, show: Any = None, by: Iterable[str] | None = None, timeout: Duration | None = None
-    ) -> bool: ...
+        self, name: str, *, show: Any = None, timeout: Duration | None = None,
+        by: Iterable[str] | None = None, groups: Iterable[str] | None = None, not_by: Iterable[str | None] | None = (),
+    ) -> bool: ...  # fmt: skip
     @overload
     async def approval(
-        self,
-        name: str,
-        *,
-        show: Any = None,
-        type: type[R],
-        by: Iterable[str] | None = None,
-        timeout: Duration | None = None,
-    ) -> R: ...
+        self, name: str, *, show: Any = None, type: type[R], timeout: Duration | None = None,
+        by: Iterable[str] | None = None, groups: Iterable[str] | None = None, not_by: Iterable[str | None] | None = (),
+    ) -> R: ...  # fmt: skip
     @overload
     async def approval(
-        self,
-        name: str,
-        *,
-        show: Any = None,
-        type: Any,
-        by: Iterable[str] | None = None,
-        timeout: Duration | None = None,
-    ) -> Any: ...
+        self, name: str, *, show: Any = None, type: Any, timeout: Duration | None = None,
+        by: Iterable[str] | None = None, groups: Iterable[str] | None = None, not_by: Iterable[str | None] | None = (),
+    ) -> Any: ...  # fmt: skip
     async def approval(
-        self,
-        name: str,
-        *,
-        show: Any = None,
-        type: Any = bool,
-        by: Iterable[str] | None = None,
-        timeout: Duration | None = None,
-    ) -> Any:
+        self, name: str, *, show: Any = None, type: Any = bool, timeout: Duration | None = None,
+        by: Iterable[str] | None = None, groups: Iterable[str] | None = None, not_by: Iterable[str | None] | None = (),
+    ) -> Any:  # fmt: skip
         """Wait for a person's decision. `loom approvals` lists the question, and `loom decide` gives the answer.
 
-            if await ctx.approval("refund", show={"cents": 900}, by=["finance"], timeout=timedelta(days=7)):
+            if await ctx.approval("refund", show={"cents": 900}, groups=["finance"], not_by=[ctx.caller]):
                 await refund(order)
 
-        `show` is any JSON value that helps people decide. `type` is the decision's type. `by` lists the names of the
-        API keys or tokens that may decide, by default every key or token with the scope `decide`. Neither `show` nor
-        the decision goes through the codec.
+        `show` is any JSON value that helps people decide. `type` is the decision's type. Neither `show` nor the
+        decision goes through the codec.
+
+        `by` admits API keys by name and tokens by `sub`, and `groups` admits group members. By default, everybody with
+        the scope `decide` may decide. The names in `not_by` never may, and a None there blocks the execution.
 
         Raises MessageTimeout after `timeout`. The store accepts either one decision or the timeout, never both.
         """
-        return await self._state.approvals.ask(name, show, type, by, ms_left(timeout))
+        return await self._state.approvals.ask(
+            name, show, type, describe_deciders(by, groups, not_by), ms_left(timeout)
+        )
 
     def timeout(self, duration: Duration | None) -> AbstractAsyncContextManager[None]:
         """Limit the time for a block of code, like asyncio.timeout: `async with ctx.timeout(60):`.

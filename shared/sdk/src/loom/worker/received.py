@@ -18,12 +18,30 @@ Names = list[str] | tuple[str, ...]
 BATCH_MAX = Limits().inbox_waiting  # a larger batch would never fill
 
 
+class _WithCaller:
+    """The place of a caller that is no field. A field would change the JSON and the digest of a `Received`."""
+
+    __slots__ = ("_caller",)
+
+
 @dataclass(frozen=True, slots=True)
-class Received(Generic[R_co]):
+class Received(_WithCaller, Generic[R_co]):
     """A message with one of several names: `message = await ctx.receive(["upgrade", "cancel"])`."""
 
     name: str
     payload: R_co
+
+    @property
+    def caller(self) -> str | None:
+        """The sender's key or token, like `ctx.caller`. Copies lose the caller, so pass `message.caller` to steps."""
+        return getattr(self, "_caller", None)
+
+
+def make_received(name: str, payload: Any, caller: str | None) -> Received[Any]:
+    """Return a message with its caller."""
+    message = Received(name, payload)
+    object.__setattr__(message, "_caller", caller)
+    return message
 
 
 def match_types(names: str | Names, type: Any) -> dict[str, Any]:

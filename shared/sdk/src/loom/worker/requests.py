@@ -20,14 +20,15 @@ _FOR_PROGRAMMERS = re.compile(r"\A\d+ validation errors? for .*| \[type=.*|\n +F
 class Request(Generic[R_co]):
     """A message whose sender waits for a reply: `request = await ctx.request("add-item", type=Item)`.
 
-    A request has the message's `id`, `name` and `payload`. Call `reply` or `reject` once, from any task, before the run
-    ends.
+    A request has the message's `id`, `name` and `payload`, and a `caller` like `ctx.caller`. Call `reply` or `reject`
+    once, from any task, before the run ends.
     """
 
-    def __init__(self, commands: Commands, id: str, name: str, payload: R_co) -> None:
+    def __init__(self, commands: Commands, id: str, name: str, payload: R_co, caller: str | None = None) -> None:
         self.id = id
         self.name = name
         self.payload = payload
+        self.caller = caller
         self._commands = commands
         self._answer: asyncio.Future[None] | None = None
 

@@ -36,6 +36,7 @@ class WorkflowState:
         self.execution = execution
         self.blocks_on_bug = True
         self.now = Instant(0)
+        self.caller: str | None = None
         self.scheduled_at: datetime | None = None
         self.starts: dict[str, Start] = {}  # by child key
         self.outcomes: dict[str, tuple[int, Any]] = {}  # by child key: place in the log's order, and result or error
@@ -119,6 +120,13 @@ class WorkflowState:
     def advance_time(self, at: Instant) -> None:
         """Set the time to that of the event that the workflow function gets next. It never goes back."""
         self.now = self.debts.now = max(self.now, at)
+
+    def take_start(self, start: p.ExecutionStarted, at: Instant) -> None:
+        """Set the time, the caller and the tags from the first event."""
+        self.now = self.debts.now = max(self.now, at)
+        self.caller = start.get("caller")
+        if "tags" in start:
+            self.board.start_tags = start["tags"]
 
     def take_schedule(self, schedule: p.Scheduled) -> None:
         """Set `scheduled_at` from the first event. It has the zone's rules, so that every replay computes the same."""

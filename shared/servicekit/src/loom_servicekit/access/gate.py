@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import logging
 import time
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass
@@ -20,6 +19,7 @@ from loom import acting, metrics
 from loom.errors import LoomError, RateLimited, Unauthenticated
 from loom.kernel.store.validation import NEW_ID
 from loom.wire.scopes import Scope
+from loom_servicekit.access.audit import log_outcome
 from loom_servicekit.access.cookies import read_plain_cookies
 from loom_servicekit.access.judge import EVERYWHERE, Caller, is_judged_by_path, judge, judge_call
 from loom_servicekit.access.keys import PREFIX, KeyFile
@@ -31,8 +31,6 @@ from loom_servicekit.settings import SettingsError
 
 if TYPE_CHECKING:
     from loom_servicekit.access.tokens import Tokens
-
-audit = logging.getLogger("loom.audit")
 
 Endpoint = TypeVar("Endpoint", bound=Callable[..., Any])
 OnError = Callable[[LoomError, Request], Response]
@@ -118,10 +116,15 @@ class Gate:
         caller: Caller | None = scope[_CALLER]
         return caller
 
-    def admit(self, caller: Caller | None, need: Need, method: str, path: str, names: Mapping[str, str]) -> None:
-        """Check a request before its body is decoded; `admit_call` checks the rest. `names`: the values in the path."""
+    def admit(self, caller: Caller | None, need: Need, method: str, path: str, names: Mapping[str, str]) -> str | None:
+        """Check a request before its body is decoded; `admit_call` checks the rest. `names`: the values in the path.
+
+        Return the subject of the request's audit line, or None unless the caller acts as an operator.
+        """
+        acting.caller.set(None if need.scope is None else caller)
         if need.scope is None:
-            return
+            acting.set_operator(None)
+            return None
         try:
             if caller is None:
                 raise Unauthenticated(_UNKNOWN)
@@ -131,13 +134,14 @@ class Gate:
             by_hand = (_is_by_hand if is_name else _is_by_hand.__wrapped__)(caller, need, namespace)
         except LoomError as error:
             metrics.ACCESS_DENIED.add(code=error.code)
+            if caller is not None and need.scope & _BY_HAND and not isinstance(error, RateLimited):
+                log_outcome(_describe_request(method, path, caller), error)
             raise
         acting.set_operator(caller.name if by_hand else None)
-        if by_hand:
-            audit.info("%s %s by %s", method, format_path(path), caller.name)
+        return _describe_request(method, path, caller) if by_hand else None
 
     async def admit_page(self, request: Request) -> None:
-        """Check a request to one of FastAPI's endpoints."""
+        """Check a request to one of FastAPI's endpoints. A page that makes changes writes an audit line for each."""
         need: Need = request.scope["endpoint"].need
         if need.scope is not None:
             self.admit(await self.identify(request.scope), need, request.method, request.url.path, request.path_params)
@@ -152,6 +156,10 @@ class Gate:
         if len(self._left) >= _CALLERS:
             self._left.clear()
         self._left[caller.id] = (left - 1, now)
+
+
+def _describe_request(method: str, path: str, caller: Caller) -> str:
+    return f"{method} {format_path(path)} by {caller.name}"
 
 
 @lru_cache(maxsize=4096)
@@ -217,7 +225,9 @@ def open_gate(settings: AccessSettings) -> Gate | None:
     if settings.jwks and settings.issuer and settings.audience:
         from loom_servicekit.access.tokens import Tokens
 
-        tokens = Tokens(settings.jwks, issuer=settings.issuer, audience=settings.audience)
+        tokens = Tokens(
+            settings.jwks, issuer=settings.issuer, audience=settings.audience, personal=settings.personal_claims
+        )
     return Gate(keys, tokens, rate=settings.rate)
 
 

@@ -10,6 +10,7 @@ from typing import Any
 
 from loom.errors import Forbidden, NotFound
 from loom.kernel import calls as c
+from loom.kernel.model.callers import Identity
 from loom.kernel.store.validation import NEW_ID
 from loom.wire.members import dataclasses_within, fields_of
 from loom.wire.scopes import NONE, Scope, parse_scope
@@ -45,13 +46,12 @@ class Allowance:
 
 
 @dataclass(frozen=True, slots=True)
-class Caller:
+class Caller(Identity):
     """The person or program that a key or token names.
 
     `rate`: requests per second; None: the service's default. `id`: requests of the same id are counted together.
     """
 
-    name: str
     allowances: tuple[Allowance, ...]
     rate: int | None = None
     id: str = field(default="", compare=False)
@@ -119,6 +119,8 @@ def _scopes_within(call: Any) -> Iterator[Scope]:
         yield Scope.OPERATE | Scope.SERVE
     if isinstance(call, c.Resume) and call.credential is None:
         yield Scope.OPERATE | Scope.SERVE
+    if isinstance(call, c.Resume) and (call.verdict or call.result or call.keep_names or call.repeat_names):
+        yield Scope.OPERATE | (NONE if call.credential is None else Scope.WORK)  # no service answers for a person
 
 
 def _namespaces_within(part: Any) -> Iterator[str]:

@@ -8,6 +8,7 @@ from typing import Annotated
 
 from pydantic import Field
 
+from loom_servicekit.access.claims import PersonalClaims, parse_group_scopes
 from loom_servicekit.http.hosts import is_loopback
 
 _HOW_TO_FIX = "set LOOM_ACCESS_KEYS to a file that `loom key create` wrote, or LOOM_ACCESS_JWKS for tokens"
@@ -25,6 +26,12 @@ class AccessSettings:
     """Issuer of the identity provider's tokens (`iss`)."""
     audience: str | None = None
     """Audience of the identity provider's tokens (`aud`)."""
+    name_claim: str | None = None
+    """Claim with a person's readable name, such as `email`."""
+    groups_claim: str | None = None
+    """Claim with a person's groups, such as `groups` or the nested `realm_access.roles`."""
+    group_scopes: str | None = None
+    """Scopes of each group's members, as JSON: `{"finance": "read,decide:orders"}`."""
     rate: Annotated[int, Field(ge=1)] = 2_000
     """Requests per second that one process accepts from a caller."""
 
@@ -33,6 +40,15 @@ class AccessSettings:
             raise ValueError("LOOM_ACCESS_JWKS: set LOOM_ACCESS_ISSUER and LOOM_ACCESS_AUDIENCE, too")
         if self.jwks and self.jwks.startswith("http://"):
             raise ValueError("LOOM_ACCESS_JWKS: use https:// or the path of a file")
+        if self.personal_claims.scopes and not self.groups_claim:
+            raise ValueError("LOOM_ACCESS_GROUP_SCOPES: set LOOM_ACCESS_GROUPS_CLAIM, too")
+
+    @property
+    def personal_claims(self) -> PersonalClaims:
+        try:
+            return PersonalClaims(self.name_claim, self.groups_claim, parse_group_scopes(self.group_scopes))
+        except ValueError as error:
+            raise ValueError(f"LOOM_ACCESS_GROUP_SCOPES: {error}") from None
 
     @property
     def is_on(self) -> bool:

@@ -14,6 +14,7 @@ import jwt
 
 from loom.client.http.pool import Connections
 from loom.client.http.transport import NoResponse, Request
+from loom_servicekit.access.claims import PersonalClaims
 from loom_servicekit.access.judge import Allowance, Caller
 
 log = logging.getLogger(__name__)
@@ -46,11 +47,13 @@ class Tokens:
         *,
         issuer: str,
         audience: str,
+        personal: PersonalClaims | None = None,
         clock: Callable[[], float] = time.monotonic,
     ) -> None:
         self._jwks = jwks
         self._issuer = issuer
         self._audience = audience
+        self._personal = personal or PersonalClaims()
         self._clock = clock
         self._keys: dict[str, jwt.PyJWK] = {}
         self._tried_at = -_REFRESH_S
@@ -83,9 +86,18 @@ class Tokens:
             return None
         except jwt.PyJWTError:
             return None
-        if not (allowances := _allowances_in(claims)):
-            self._warn("a token allows nothing: put a word like `loom:read` in its claim `scope`, `scp` or `roles`")
-        return Caller(str(claims["sub"]), allowances, id=f"token of {claims['sub']}")
+        caller = Caller(str(claims["sub"]), _allowances_in(claims), id=f"token of {claims['sub']}")
+        caller = self._personal.describe(caller, claims)
+        if not caller.allowances:
+            self._warn(f"a token allows nothing: {self._advise(caller)}")
+        return caller
+
+    def _advise(self, caller: Caller) -> str:
+        if self._personal.groups is None:
+            return "put a word like `loom:read` in its claim `scope`, `scp` or `roles`"
+        if caller.groups:
+            return "add one of its groups to LOOM_ACCESS_GROUP_SCOPES"
+        return "let the provider send the groups in the claim that LOOM_ACCESS_GROUPS_CLAIM names"
 
     def _warn(self, line: str) -> None:
         """Log a fault of tokens that the provider has signed, once a minute."""

@@ -11,12 +11,13 @@ from typing import Any
 from starlette.responses import Response
 from starlette.types import ASGIApp, Receive, Scope, Send
 
-from loom import tracing
+from loom import acting, tracing
 from loom.errors import LoomError, StoreUnavailable
 from loom.kernel.calls import StoredBytes
 from loom.kernel.model.raw_json import encode
 from loom.old_spellings import respell_route
-from loom.wire.codec import BYTES_TYPE, SHARD_HEADER
+from loom.wire.codec import BYTES_TYPE, RELAYED_HEADER, SHARD_HEADER
+from loom_servicekit.access.audit import audit_call
 from loom_servicekit.access.gate import Gate, admit_call
 from loom_servicekit.access.judge import Caller
 from loom_servicekit.api.routes import Request, Route
@@ -33,6 +34,7 @@ _FREE_TEXTS = frozenset({"owner", "name", "ref", "key", "message_id", "workflow"
 """The values in a path that may contain slashes and line breaks."""
 
 _SHARD = SHARD_HEADER.lower().encode()
+_RELAYED = (RELAYED_HEADER.lower().encode(), b"1")
 _AS_JSON = [(b"content-type", JSON)]
 _AS_FILE = [
     (b"content-type", BYTES_TYPE.encode()),
@@ -54,25 +56,18 @@ class Dispatcher:
             self._routes.setdefault(route.method, []).append((ending, _compile(route.template), route))
 
     async def dispatch(self, request: Request, measurement: Measurement) -> Response:
-        """Return the response to a request, which is a problem if the call was refused. Only a bug raises an error.
-
-        The two pauses let all calls that arrived together finish a stage before the next one begins. The code of a
-        stage fits into the CPU's caches, and that of a whole call doesn't (ADR 13).
-        """
+        """Return the response to a request, which is a problem if the call was refused. Only a bug raises an error."""
         route, request.names = self._find_route(request.method, request.path)
         if route is None:
             return self._refuse(request, measurement)
         measurement.template, measurement.names = route.template, request.names
         try:
             if self._gate is not None:
-                self._gate.admit(request.caller, route.need, request.method, request.path, request.names)
-            await asyncio.sleep(0)
-            call = route.read(request)
-            if call is not None and route.need.scope is not None:
-                admit_call(request.caller, call, request.names)
-            tracing.annotate_call(call)
-            await asyncio.sleep(0)
-            return _respond_with(await route.act(call, request), route.status)
+                if subject := self._gate.admit(request.caller, route.need, request.method, request.path, request.names):
+                    return await audit_call(subject, _carry_out(route, request))
+                if _RELAYED in request.headers:  # only here, so that no decision can shed its caller
+                    acting.caller.set(None)
+            return await _carry_out(route, request)
         except LoomError as error:
             tracing.record_refusal(error)
             return problem_response(error, request.path)
@@ -98,6 +93,21 @@ class Dispatcher:
         return respond_to_unrouted(request.method, request.path, 404)
 
 
+async def _carry_out(route: Route, request: Request) -> Response:
+    """Decode and make the call of an admitted request.
+
+    The two pauses let all calls that arrived together finish a stage before the next one begins. The code of a stage
+    fits into the CPU's caches, and that of a whole call doesn't (ADR 13).
+    """
+    await asyncio.sleep(0)
+    call = route.read(request)
+    if call is not None and route.need.scope is not None:
+        admit_call(request.caller, call, request.names)
+    tracing.annotate_call(call)
+    await asyncio.sleep(0)
+    return _respond_with(await route.act(call, request), route.status)
+
+
 class ApiRequests:
     """Pure ASGI middleware that passes all requests below `PREFIX` to the dispatcher. It needs their whole bodies.
 
@@ -111,15 +121,19 @@ class ApiRequests:
         self._gate = gate
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
-        if scope["type"] != "http" or not scope["path"].startswith(PREFIX):
-            return await self._app(scope, receive, send)
-        respell_route(scope)
-        request = make_request(scope, receive, None if self._gate is None else await self._gate.identify(scope))
-        if (meant := read_header(request.headers, _SHARD)) and meant != self._shard:
-            response = problem_response(_describe_misdirection(meant), request.path)
-        else:
-            response = await self._dispatcher.dispatch(request, scope[MEASUREMENT])
-        await response(scope, receive, send)
+        try:
+            if scope["type"] != "http" or not scope["path"].startswith(PREFIX):
+                return await self._app(scope, receive, send)
+            respell_route(scope)
+            request = make_request(scope, receive, None if self._gate is None else await self._gate.identify(scope))
+            if (meant := read_header(request.headers, _SHARD)) and meant != self._shard:
+                response = problem_response(_describe_misdirection(meant), request.path)
+            else:
+                response = await self._dispatcher.dispatch(request, scope[MEASUREMENT])
+            await response(scope, receive, send)
+        finally:
+            if self._gate is not None:
+                acting.caller.set(None)  # the task may go on with other work, as that of a test client does
 
 
 def _describe_misdirection(meant: bytes) -> StoreUnavailable:

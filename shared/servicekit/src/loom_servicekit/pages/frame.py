@@ -9,10 +9,30 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 
-from htpy import Element, Node, a, base, body, div, head, header, html, link, main, meta, nav, script, span, title
+from htpy import (
+    Element,
+    Node,
+    a,
+    base,
+    body,
+    div,
+    head,
+    header,
+    html,
+    link,
+    main,
+    meta,
+    nav,
+    script,
+    span,
+    strong,
+    title,
+)
 from starlette.requests import Request
 from starlette.responses import Response
 
+from loom_servicekit.access.gate import locate_caller
+from loom_servicekit.access.judge import Caller
 from loom_servicekit.http.addresses import root_of
 from loom_servicekit.pages.assets import OF_EVERY_PAGE, address_of
 from loom_servicekit.pages.icons import show_icon
@@ -70,7 +90,7 @@ def show_page(page: Page, request: Request, status: int = 200, frame: Frame = PL
         ],
         body[
             a(".skip", href=f"{own_address(request)}#main")["Skip to the content"],
-            _sidebar(page, frame, request.app.state.links),
+            _sidebar(page, frame, request.app.state.links, locate_caller(request)),
             show_main(page),
         ],
     ]
@@ -96,7 +116,7 @@ def _load(name: str) -> Node:
     return link(rel="stylesheet" if name.endswith(".css") else "icon", href=address_of(name))
 
 
-def _sidebar(page: Page, frame: Frame, links: Mapping[str, str]) -> Element:
+def _sidebar(page: Page, frame: Frame, links: Mapping[str, str], caller: Caller | None) -> Element:
     shown = (
         a(href=frame.links.get(address, address), aria_current="page" if address == page.here else None)[
             show_icon(name), name
@@ -107,4 +127,9 @@ def _sidebar(page: Page, frame: Frame, links: Mapping[str, str]) -> Element:
         div(".brand")[show_icon("Loom"), "Loom", page.live and span("#pulse", role="status")["connecting"]],
         frame.tools,
         nav(aria_label="Pages")[shown],
+        None if caller is None else _show_caller(caller),
     ]
+
+
+def _show_caller(caller: Caller) -> Element:
+    return div("#caller", title=caller.name)["Signed in as ", strong[caller.readable_name or caller.name]]

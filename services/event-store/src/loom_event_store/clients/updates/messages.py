@@ -64,7 +64,8 @@ class ApprovalMessage:
     """The message `approval`: the workflow waits for a decision, until a message `decision`, `continued` or `end`.
 
     `key`: the key under which you send the decision. `show`: what the workflow shows to those who decide. `schema`: the
-    JSON Schema that a decision must fit. `by`: the names of those who may decide, as a list. It is empty if all may.
+    JSON Schema that a decision must fit. `by`: the names of those who may decide, as a list.
+    `groups`: the groups whose members may, too, or null. Without both, all may. `not_by`: those who never may, or null.
     """
 
     run: int
@@ -72,6 +73,8 @@ class ApprovalMessage:
     show: RawJson
     schema: RawJson
     by: RawJson
+    groups: RawJson | None = None
+    not_by: RawJson | None = None
 
 
 @lenient_dataclass

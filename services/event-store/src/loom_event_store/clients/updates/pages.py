@@ -56,7 +56,13 @@ def _describe_event(event: Event, run: int) -> m.Message | None:
         case EventKind.EXECUTION_APPROVAL_REQUESTED:
             asked = split_payload(event)
             return m.ApprovalMessage(
-                run=run, key=asked["key"], show=asked["show"], schema=asked["schema"], by=asked["by"]
+                run=run,
+                key=asked["key"],
+                show=asked["show"],
+                schema=asked["schema"],
+                by=asked["by"],
+                groups=asked["groups"],
+                not_by=asked["not_by"],
             )
         case EventKind.EXECUTION_APPROVAL_CLOSED:
             end = split_payload(event)

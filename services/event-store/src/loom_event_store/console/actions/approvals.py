@@ -2,6 +2,9 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+from functools import partial
+
 from htpy import Node, div, p, span
 from starlette.responses import Response
 
@@ -10,7 +13,7 @@ from loom.errors import AlreadyDecided, Invalid
 from loom.ids import ExecutionId, Incarnation, Instant, lenient_dataclass
 from loom.kernel import calls as c
 from loom.kernel.model import payloads
-from loom.kernel.model.approvals import Approval
+from loom.kernel.model.approvals import Approval, format_deciders
 from loom.kernel.model.events import EventKind
 from loom.kernel.model.raw_json import NULL, RawJson, encode
 from loom.kernel.text.events import format_event
@@ -34,6 +37,7 @@ from loom_servicekit.pages.parts import show_status, show_time
 
 DECISION, SCHEMA = "decision", f"{SEEN}-schema"
 NAME = Field(name="by", label="Your name", kind="line", hint="This server has no keys, so it believes you.")
+GROUP = Field(name="group", label="Your group", kind="line")
 PAGES_MAX = 10  # of one execution's approvals, among which a key is looked for
 EVENTS_READ = 200  # the last ones, among which the end of a closed approval is looked for
 _OUTCOMES = {"true": "approved", "false": "denied"}
@@ -55,7 +59,9 @@ async def _ask(form: Form) -> Question:
         return Question(title=subject, text=None, back=back, shown=shown)
     now = (await form.ask(c.ReadStore())).now or first.requested_at
     if not may_decide(form.visit.request, first):
-        text = f"Only {' or '.join(first.by)} may decide this, and you are {form.actor}."
+        text = (
+            f"Only {format_deciders(first.by, first.groups, first.not_by)} may decide this, and you are {form.actor}."
+        )
         return Question(title=subject, text=text, back=back, shown=show_approval(first, now))
     approvals = await _list_alike(form, first) if "alike" in form.query else [first]
     decision, answers = _make_decision(first.schema), _list_answers(form, first)
@@ -65,15 +71,26 @@ async def _ask(form: Form) -> Question:
         text="The first decision counts, and you can't change it.",
         back=back,
         shown=([_show_one(form, approval, now) for approval in approvals], pin(first.schema, SCHEMA)),
-        fields=[*([] if answers else [decision]), *([NAME] if form.caller is None else [])],
+        fields=[*([] if answers else [decision]), *(_list_own_fields(first) if form.caller is None else [])],
         choices=[Choice(*ANSWERS[each], DECISION, each) for each in answers] or [Choice("Decide")],
         commands=[_format_command(form, each, word) for word in words for each in approvals],
     )
 
 
+def _list_own_fields(approval: Approval) -> list[Field]:
+    """Return the fields in which readers say who they are, on a server without keys."""
+    return [replace(NAME, is_required=bool(approval.not_by)), *([GROUP] if approval.groups else [])]
+
+
+def _read_group(form: Form) -> str | None:
+    return form.data.get(GROUP.name, "").strip() or None
+
+
 def _format_command(form: Form, approval: Approval, decision: str) -> str:
     name = {"as": form.data.get(NAME.name, "").strip() or None}
-    return form.commands.format("decide", approval.execution_id, approval.key, decision, **name)
+    return form.commands.format(
+        "decide", approval.execution_id, approval.key, decision, **name, group=_read_group(form)
+    )
 
 
 def _list_answers(form: Form, approval: Approval) -> list[str]:
@@ -129,6 +146,7 @@ async def _decide(form: Form, seen: SeenApproval, decision: RawJson) -> None:
         chain=head.chain,
         decision=escape_look_alikes(decision),
         decided_by=form.actor,
+        groups=(group,) if (group := _read_group(form)) else (),
         batch_id=form.idempotency_key,
     )
     await form.ask(call)
@@ -147,7 +165,8 @@ async def _locate_open(form: Form, execution_id: ExecutionId, key: str) -> Appro
 async def _list_alike(form: Form, first: Approval) -> list[Approval]:
     """Return those on the page of approvals from which the reader comes."""
     page = await form.ask(c.ListApprovals(namespace=form.namespace, cursor=form.query["alike"] or None))
-    return [each for each in page.items if identify_question(each) == identify_question(first)] or [first]
+    identify = partial(identify_question, form.visit.request)
+    return [each for each in page.items if identify(each) == identify(first)] or [first]
 
 
 async def _show_closed(form: Form, execution_id: ExecutionId, key: str) -> Node:
@@ -158,7 +177,7 @@ async def _show_closed(form: Form, execution_id: ExecutionId, key: str) -> Node:
         closed: payloads.ApprovalClosed = event.payload.parse()
         if closed["key"] == key:
             status = _OUTCOMES.get(encode(closed["decision"]), closed["status"])
-            by = f"by {closed['decided_by']} " if closed["decided_by"] else ""
+            by = f"by {closed.get('decider_name') or closed['decided_by']} " if closed["decided_by"] else ""
             when = span[by, show_time(event.recorded_at, story.why.now)]
             badge = show_status(status, "good" if status == "decided" else None)
             return div(".subject")[link_to(story.why.head), badge, when], p(".quiet")[format_event(event)]

@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 import hashlib
-import logging
 import secrets
 from typing import TypeVar
+from urllib.parse import quote
 
 from starlette.datastructures import ImmutableMultiDict
 from starlette.requests import Request
@@ -21,13 +21,12 @@ from loom.wire.paths import BY_CALL
 from loom_event_store.clients.backend import Backend
 from loom_event_store.console.links import EXECUTIONS
 from loom_event_store.console.visit import Visit
+from loom_servicekit.access.audit import audit_call
 from loom_servicekit.access.gate import admit_call, admit_scope, locate_caller
 from loom_servicekit.http.addresses import redirect
 from loom_servicekit.http.forms import split_form
 
 A = TypeVar("A")
-
-audit = logging.getLogger("loom.audit")
 
 NONCE, SEEN = "nonce", "seen"
 """The hidden fields of a form: a random text, and each thing that the page has shown, whose name begins so."""
@@ -52,19 +51,24 @@ class Form:
 
     async def ask(self, call: c.Call[A], /) -> A:
         """Make a call, after the checks of its REST route."""
-        path = BY_CALL[type(call)]
-        admit_scope(self.caller, path.scope, getattr(call, "namespace", self.namespace))
-        admit_call(self.caller, call, {})
         if isinstance(call, c.Query) or getattr(call, "dry_run", False):
+            self._admit(call)
             return await self._backend.store.ask(call)
+        target = getattr(call, "execution_id", None) or self.query.get("name")
+        subject = f"{BY_CALL[type(call)].name} {target!a} in {quote(self.namespace)} by {self.actor!a}, in the console"
+        return await audit_call(subject, self._write(call))
+
+    def _admit(self, call: c.Call[A]) -> None:
+        admit_scope(self.caller, BY_CALL[type(call)].scope, getattr(call, "namespace", self.namespace))
+        admit_call(self.caller, call, {})
+
+    async def _write(self, call: c.Call[A]) -> A:
+        self._admit(call)
         acting.set_operator(self.actor)
         try:
-            answer = await self._backend.ask(call)
+            return await self._backend.ask(call)
         finally:
             acting.set_operator(None)  # without a gate, nothing else resets it
-        target = getattr(call, "execution_id", None) or self.query.get("name")
-        audit.info("%s %a in %s by %a, in the console", path.name, target, self.namespace, self.actor)
-        return answer
 
     @property
     def idempotency_key(self) -> str:

@@ -65,7 +65,8 @@ async def make_overview(visit: Visit) -> Page:
     """Return the page. Raises NotFound."""
     reading = await visit.logs.read(visit.store, visit.namespace, visit.execution_id)
     head, why, buttons = reading.head, reading.story.why, Buttons(visit.request)
-    facts = _list_facts(head, reading.story.own_meta, why.now) | await read_relatives(visit, reading)
+    facts = _list_facts(head, reading.story.own_meta, why.now) | {"Started by": reading.log.started_by}
+    facts |= await read_relatives(visit, reading)
     work = await _read_work(visit, reading)
     main = (
         show_title(head, buttons.for_execution(head, why.reasons)),

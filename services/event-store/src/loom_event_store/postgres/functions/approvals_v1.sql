@@ -8,11 +8,16 @@ BEGIN
         DELETE FROM approvals WHERE chain = (new_row->>'chain')::bigint AND key = new_row->>'key'; -- from before a rerun
         INSERT INTO approvals (
             head, namespace, execution_id, incarnation, chain, workflow, key, show, schema, "by", problem, status,
-            requested_at, expires_at
+            requested_at, expires_at, "groups", not_by
         ) SELECT
             head, namespace, execution_id, incarnation, chain, workflow, key, show, schema, "by", problem, status,
-            requested_at, expires_at
+            requested_at, expires_at, "groups", not_by
           FROM jsonb_populate_record(NULL::approvals, new_row);
+    ELSIF new_row->>'status' = 'decided' AND NOT new_row ?| '{groups,not_by}' AND (
+        SELECT coalesce("groups", not_by) IS NOT NULL FROM approvals
+         WHERE chain = (new_row->>'chain')::bigint AND key = new_row->>'key'
+    ) THEN
+        RAISE 'this event store is too old to check who may decide the approval: upgrade it';
     ELSE
         UPDATE approvals SET (status, closed_at, decision, decided_by, batch_id) = (
             SELECT status, closed_at, decision, decided_by, batch_id FROM jsonb_populate_record(NULL::approvals, new_row)

@@ -33,11 +33,11 @@ BEGIN
       INTO items, places, appends
       FROM unnest(free_heads, p_calls) WITH ORDINALITY AS given (head)
      CROSS JOIN LATERAL (
-        SELECT ctid AS place, message_id, name, key, consumed_at_seq, types,
+        SELECT ctid AS place, message_id, name, key, consumed_at_seq, types, caller, caller_name,
                CASE WHEN size_of(payload, types) <= 16384 THEN payload END AS payload -- larger ones would delay others
           FROM inbox WHERE head = given.head AND message_id >= given.message_id ORDER BY message_id LIMIT 1
      ) AS m
-     CROSS JOIN consumed_payload(m.message_id, name, key, payload, wait) AS consumed
+     CROSS JOIN consumed_payload(m.message_id, name, key, payload, wait, caller, caller_name) AS consumed
      WHERE m.message_id = given.message_id AND consumed_at_seq IS NULL AND NOT refers_to('', payload, types)
        AND (SELECT status FROM heads WHERE head = given.head) = 'running';
     FOR done IN SELECT items[item] AS number, free_heads[items[item]] AS head, * FROM append_v5(appends) LOOP
@@ -53,10 +53,12 @@ END
 $$;
 
 -- Return the payload of MESSAGE_CONSUMED.
-CREATE OR REPLACE FUNCTION event_store.consumed_payload(message_id text, name text, key text, payload text, wait text)
-RETURNS text
+CREATE OR REPLACE FUNCTION event_store.consumed_payload(
+    message_id text, name text, key text, payload text, wait text, caller text, caller_name text
+) RETURNS text
 LANGUAGE sql STABLE AS $$
     SELECT '{"message_id":' || to_json(message_id)::text || ',"name":' || to_json(name)::text || ',"key":'
         || coalesce(to_json(key)::text, 'null') || ',"payload":' || payload || ',"wait":'
-        || coalesce(to_json(wait)::text, 'null') || '}'
+        || coalesce(to_json(wait)::text, 'null') || coalesce(',"caller":' || to_json(caller)::text, '')
+        || coalesce(',"caller_name":' || to_json(caller_name)::text, '') || '}'
 $$;

@@ -16,7 +16,7 @@ from loom.client.http.pool import Connections, read_response
 from loom.client.http.transport import HungUp, NoResponse, Request, Response
 from loom.kernel.model.raw_json import encode
 from loom.wire.batches import BATCH_CALLS, BATCH_PATH, BatchedCall, BatchedResponse, CallBatch
-from loom.wire.codec import SHARD_HEADER, VIA_HEADER
+from loom.wire.codec import RELAYED_HEADER, SHARD_HEADER, VIA_HEADER
 
 IN_FLIGHT_MAX = 4
 """While this many requests are without a response, others wait for one, to travel together."""
@@ -28,7 +28,7 @@ to 64 KiB pass larger ones."""
 ALONE_S = 60.0
 """How long requests travel alone after a server didn't know batches. It may have been upgraded since."""
 
-_COMMON_HEADERS = frozenset({"Authorization", "Content-Type", VIA_HEADER, SHARD_HEADER})
+_COMMON_HEADERS = frozenset({"Authorization", "Content-Type", VIA_HEADER, SHARD_HEADER, RELAYED_HEADER})
 _RESPONSE = TypeAdapter(BatchedResponse)
 
 
@@ -43,14 +43,16 @@ class BatchingTransport:
     def __init__(self, url: str, connections: Connections) -> None:
         self._connections = connections
         self._open_group = partial(_Batcher, url, connections)
-        self._batchers: WeakKeyDictionary[asyncio.AbstractEventLoop, defaultdict[float, _Batcher]] = WeakKeyDictionary()
+        self._batchers: WeakKeyDictionary[asyncio.AbstractEventLoop, defaultdict[object, _Batcher]] = (
+            WeakKeyDictionary()
+        )
 
     async def send(self, request: Request) -> Response:
         if not request.may_share or len(request.body or b"") > BYTES_MAX:
             return await self._connections.send(request)
         loop = asyncio.get_running_loop()
         groups = self._batchers.get(loop) or self._batchers.setdefault(loop, defaultdict(self._open_group))
-        return await groups[request.timeout_s].send(request)
+        return await groups[request.timeout_s, RELAYED_HEADER in request.headers].send(request)
 
     async def close(self) -> None:
         await self._connections.close()
@@ -74,7 +76,7 @@ class _Passenger:
 
 
 class _Batcher:
-    """Requests with the same timeout, which can travel together."""
+    """Requests that can travel together: they have the same timeout, and all or none are relayed."""
 
     def __init__(self, url: str, connections: Connections) -> None:
         self._url = url

@@ -34,6 +34,7 @@ class Decide(Call[Approval]):
 
     `key`: the approval's key. `decision`: a value that fits the approval's schema. `decided_by`: your name, for a
     server without access control. With access control it is the name of your key or token, and can't be another.
+    `groups`: the groups of `decided_by`, also only without access control.
     """
 
     namespace: Namespace
@@ -43,4 +44,5 @@ class Decide(Call[Approval]):
     decision: RawJson
     types: RawJson | None = None
     decided_by: str | None = None
+    groups: tuple[str, ...] = ()
     batch_id: str | None = None

@@ -9,7 +9,7 @@ from difflib import get_close_matches
 from loom.ids import ExecutionId, Instant, WorkflowKey
 from loom.kernel.calls import Cause, Reason, Why
 from loom.kernel.explain.text import format_reason
-from loom.kernel.model.approvals import DECISION, Approval
+from loom.kernel.model.approvals import DECISION, Approval, format_deciders
 from loom.kernel.model.heads import LIVE, Head, Pin, Status
 from loom.kernel.model.once import locate_unsettled
 from loom.kernel.model.parks import (
@@ -142,7 +142,7 @@ def _why(head: Head, diagnostics: Diagnostics) -> Iterator[Reason]:
 
 def explain_approval(approval: Approval) -> Reason:
     """Return the reason for an open approval."""
-    by = " or ".join(approval.by) or None
+    by = format_deciders(approval.by, approval.groups) or None  # `not_by` would give each execution a need of its own
     return Reason(code="approval", key=approval.key, detail=by, since=approval.requested_at, until=approval.expires_at)
 
 

@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from dataclasses import field
 from typing import Literal
 
 from loom.ids import Chain, ExecutionId, Incarnation, Instant, Namespace, lenient_dataclass
+from loom.kernel.model.callers import Identity
 from loom.kernel.model.parks import Message, MessageWait, Wait
 from loom.kernel.model.raw_json import RawJson
 
@@ -21,8 +22,9 @@ class Approval:
     """A decision that a workflow has asked people for.
 
     `key`: the name of the approval, which no other one in the chain has. `show`: what the workflow shows to those who
-    decide. `schema`: the JSON Schema of the decision. `by`: the names of the keys or tokens that may decide, or none if
-    all with the scope `decide` may. `problem`: why the workflow refused an earlier decision and asks again.
+    decide. `schema`: the JSON Schema of the decision. `by`: the names of the keys or tokens that may decide. `groups`:
+    the groups whose members may, too. If both are empty, all with the scope `decide` may. `not_by`: the names that
+    never may. `problem`: why the workflow refused an earlier decision and asks again.
 
     `status`: `open`, `decided`, `timed-out`, `withdrawn` by the workflow, or `ended` with its run. `requested_at`: when
     the workflow asked. `expires_at`: when it stops waiting. `closed_at`: when the approval stopped being open.
@@ -38,6 +40,8 @@ class Approval:
     show: RawJson
     schema: RawJson
     by: tuple[str, ...] = ()
+    groups: tuple[str, ...] = ()
+    not_by: tuple[str, ...] = ()
     problem: str | None = None
     status: ApprovalStatus = "open"
     requested_at: Instant
@@ -52,6 +56,30 @@ class Approval:
     def is_open(self, now: Instant) -> bool:
         """Return whether people can decide it. They can't after its timeout, even if no worker has noticed that."""
         return self.status == "open" and (self.expires_at is None or self.expires_at > now)
+
+    def why_barred(self, decider: Identity | None) -> str | None:
+        """Return why somebody may not decide the approval, or None. A nameless decider might be one of `not_by`."""
+        if decider is None:
+            deciders = format_deciders(self.by, self.groups, self.not_by)
+            return f"only {deciders} may decide {self.key}" if deciders else None
+        if decider.name in self.not_by:
+            return f"{decider.name} is excluded from deciding {self.key}: ask somebody else"
+        if (self.by or self.groups) and decider.name not in self.by and decider.groups.isdisjoint(self.groups):
+            return f"only {format_deciders(self.by, self.groups)} may decide {self.key}, not {decider.name}"
+        return None
+
+
+def format_deciders(
+    by: Sequence[str], groups: Sequence[str], not_by: Sequence[str | None] = (), *, between: str = " or "
+) -> str:
+    """Return who may decide, as in `cfo or the group finance other than ada`. Empty if everybody may."""
+    admitted = between.join([*by, *(f"the group {group}" for group in groups)])
+    return f"{admitted or 'somebody'} other than {' and '.join(map(str, not_by))}" if not_by else admitted
+
+
+def identify_need(approval: Approval) -> object:
+    """Return a value that is equal for the approvals that `loom needs` lists together."""
+    return approval.namespace, approval.workflow, approval.by, approval.groups
 
 
 def list_wanted(waits: Iterable[Wait]) -> list[Message]:

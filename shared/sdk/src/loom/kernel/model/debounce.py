@@ -7,6 +7,7 @@ from dataclasses import dataclass, replace
 
 from loom.ids import Instant
 from loom.kernel.model.events import Event, EventKind, read_start
+from loom.kernel.model.payloads import OfCaller
 from loom.kernel.model.raw_json import NULL, encode, split_members
 
 MEMBER = "debounce"
@@ -29,7 +30,7 @@ def read_window(start: Event) -> Window | None:
 
 
 def merge_starts(events: Sequence[Event]) -> list[Event]:
-    """Return a whole log as a workflow function needs it: the first event has the input and time of the last start.
+    """Return a whole log as a workflow function needs it: event 1 has the input, caller and time of the last start.
 
     The later starts keep their places, but lose their payloads. So nobody reads an input that didn't count.
     """
@@ -37,7 +38,8 @@ def merge_starts(events: Sequence[Event]) -> list[Event]:
     if not later:
         return list(events)
     first, last = events[0], later[-1]
-    members = {**split_members(first.payload), **split_members(last.payload)}
+    kept = {name: text for name, text in split_members(first.payload).items() if name not in OfCaller.__annotations__}
+    members = {**kept, **split_members(last.payload)}
     merged = replace(first, payload=encode(members), types=last.types, recorded_at=last.recorded_at)
     return [merged, *(_blank(event) if event.kind == last.kind else event for event in events[1:])]
 

@@ -261,7 +261,10 @@ ReplyStatus = Literal["replied", "rejected", "withdrawn"]
 
 @lenient_dataclass
 class InboxMessage:
-    """A message in the inbox. `consumed_at_seq` is null until the workflow has received it, 0 if withdrawn."""
+    """A message in the inbox. `consumed_at_seq` is null until the workflow has received it, 0 if withdrawn.
+
+    `caller`: the name of the key or the `sub` of the token that sent it. `caller_name`: that token's readable name.
+    """
 
     message_id: str
     inbox_seq: int
@@ -270,6 +273,8 @@ class InboxMessage:
     payload: RawJson
     types: RawJson | None = None
     sender: str | None = None
+    caller: str | None = None
+    caller_name: str | None = None
     sent_at: Instant
     consumed_at_seq: Sequence | None = None
     consumed_at: Instant | None = None

@@ -334,7 +334,7 @@ UNREAD_MARK = "#unread:"
 WITHIN_MARK = "#within"
 """Ends the id of the timer after which a worker takes a batch that isn't full."""
 
-_COUNTED = re.compile(rf"{UNREAD_MARK}([1-9][0-9]{{0,8}})\Z")  # send_v3.sql has it, too
+_COUNTED = re.compile(rf"{UNREAD_MARK}([1-9][0-9]{{0,8}})\Z")  # send_v4.sql has it, too
 
 
 def count_batch(wait: Wait) -> int | None:

@@ -43,6 +43,13 @@ class OfCommand(TypedDict):
     type: str
 
 
+class OfCaller(TypedDict, total=False):
+    """The caller of a start or a message, if it had a key or token."""
+
+    caller: str
+    caller_name: str  # the readable one
+
+
 class Under(TypedDict):
     """The tool calls in which an agent has made a command, and the key of the command's child."""
 
@@ -115,6 +122,8 @@ class Texts(TypedDict):
     show: RawJson
     schema: RawJson
     by: RawJson
+    groups: RawJson
+    not_by: RawJson
     status: RawJson
     decision: RawJson
     decided_by: RawJson
@@ -213,7 +222,7 @@ class Origin(TypedDict):
     undo: NotRequired[bool]  # as in this run's own `ExecutionRerun`
 
 
-class ExecutionStarted(TypedDict, total=False):
+class ExecutionStarted(OfCaller, total=False):
     workflow: Required[str]
     code_version: Required[str]
     queue: Required[str | None]
@@ -229,7 +238,7 @@ class ExecutionStarted(TypedDict, total=False):
     by_name: bool  # the store has chosen the version
 
 
-class ExecutionDebounced(TypedDict):
+class ExecutionDebounced(OfCaller):
     by_name: NotRequired[bool]
     input: Any
     debounce: Any  # a `Window`
@@ -326,7 +335,7 @@ class ExecutionFailed(Failure, total=False):
 # Messages and approvals.
 
 
-class MessageConsumed(TypedDict):
+class MessageConsumed(OfCaller):
     message_id: str
     name: str
     key: str | None
@@ -348,13 +357,20 @@ class MessageReplied(TypedDict):
     payload: Any
 
 
-class ApprovalRequested(TypedDict, total=False):
+class Deciders(TypedDict, total=False):
+    """The people who may decide an approval."""
+
+    by: Sequence[str] | None
+    groups: Sequence[str]
+    not_by: Sequence[str | None]  # the store refuses a None
+
+
+class ApprovalRequested(Deciders, total=False):
     """EXECUTION_APPROVAL_REQUESTED."""
 
     key: Required[str]
     show: Any
     schema: Any
-    by: Sequence[str] | None
     timeout_ms: int | None
     problem: str | None
 
@@ -366,6 +382,7 @@ class ApprovalClosed(TypedDict):
     status: Any  # that of an `Approval`: decided, timed-out or withdrawn
     decision: Any
     decided_by: str | None
+    decider_name: NotRequired[str]  # the readable one
 
 
 # Children.

@@ -93,7 +93,7 @@ def _start_now(
         hand_over(ended, changes)
     if window is not None:
         set_beginning(changes, window)
-    record_start(changes, call, window=window)
+    record_start(changes, call, window=window, caller=changes.tx.caller)
     return (ended or changes).change(_describe(changes.head, call, created=True))
 
 
@@ -145,7 +145,8 @@ def add_replacement(old: ChangeBuilder, call: c.Start, window: Window | None = N
     view, tx = old.view, old.tx
     changes = open_run(view, tx, call, call).with_idempotency_key(call.batch_id, digest_of(call))
     changes.update_head(execution_id=ended_link_id(changes.head.ref), not_before=LAST, delay_ms=None)
-    record_start(changes, call, follows={"execution": old.head.ref, "delay_ms": call.delay_ms}, window=window)
+    follows = {"execution": old.head.ref, "delay_ms": call.delay_ms}
+    record_start(changes, call, follows=follows, window=window, caller=changes.tx.caller)
     if earlier := lock_replacement(view, old.head):
         _cancel_follower(old, earlier, changes.head)
     old.update_head(successor=changes.head.incarnation, inbox_mark=old.head.inbox_mark or BY_REQUEST)

@@ -2,16 +2,28 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from dataclasses import replace
 from typing import Any
 
-from loom.errors import AlreadyDecided, Forbidden, IllegalTransition, Invalid, KeyReused, NotFound, TooLarge
+from loom.errors import (
+    AlreadyDecided,
+    FleetBehind,
+    Forbidden,
+    IllegalTransition,
+    Invalid,
+    KeyReused,
+    NotFound,
+    TooLarge,
+)
 from loom.ids import ANY, Instant
 from loom.kernel import calls as c
 from loom.kernel.model import payloads
 from loom.kernel.model.approvals import DECISION, Approval
+from loom.kernel.model.callers import Identity
 from loom.kernel.model.canonical_json import make_canonical
 from loom.kernel.model.events import EventKind, NewEvent
+from loom.kernel.model.gates import REPLAY_9
 from loom.kernel.model.heads import Head, InboxMessage
 from loom.kernel.model.pages import fit, size_of
 from loom.kernel.model.parks import message_wait
@@ -47,8 +59,9 @@ def decide(view: View, call: c.Decide, tx: TxContext) -> Change:
     approval = view.approval(head.chain, call.key)
     if approval is None or (approval.status == "open" and approval.head != head.row_id):  # else its head isn't locked
         raise _explain_unknown(view, head, call.key, tx.now)
-    name = _name_caller(call, tx)
-    check_approver(approval, name)
+    decider = _identify_decider(call, tx)
+    check_approver(approval, decider, is_believed=tx.caller is None)
+    name = None if decider is None else decider.name
     if call.batch_id is not None and call.batch_id == approval.batch_id and name == approval.decided_by:
         if make_canonical(call.decision, call.types) != make_canonical(approval.decision or NULL, call.types):
             raise KeyReused(f"the Idempotency-Key {call.batch_id} was used for another decision")
@@ -73,18 +86,25 @@ def _name_open(view: View, head: Head, now: Instant) -> str:
     return ", ".join(each.key for each in view.open_approvals(head.namespace, head.row_id, 0, KEYS_SHOWN, now))
 
 
-def _name_caller(call: c.Decide, tx: TxContext) -> str | None:
-    """Return the name of the caller's key or token. Only without access control may it choose one."""
-    if tx.actor is not None and call.decided_by not in (None, tx.actor):
-        raise Forbidden(f"{tx.actor} can't decide as {call.decided_by}: leave the name out, or use that key")
-    return tx.actor or call.decided_by
+def _identify_decider(call: c.Decide, tx: TxContext) -> Identity | None:
+    """Return the owner of the key or token. Only without access control may a caller choose its name and groups."""
+    known = tx.actor if tx.caller is None else tx.caller.name
+    if known is not None and call.decided_by not in (None, known):
+        raise Forbidden(f"{known} can't decide as {call.decided_by}: leave the name out, or use that key")
+    if tx.caller is not None and call.groups:
+        raise Forbidden(f"{known} can't choose groups, because only those in a token count: leave them out")
+    name = known or call.decided_by
+    return tx.caller or (None if name is None else Identity(name, groups=frozenset(call.groups)))
 
 
-def check_approver(approval: Approval, name: str | None) -> None:
-    """Raise Forbidden if the approval lists who may decide it, and this name isn't among them."""
-    if approval.by and name not in approval.by:
-        remedy = f", not {name}" if name else ": this server has no keys, so pass your name as `decided_by` or --as"
-        raise Forbidden(f"only {' or '.join(approval.by)} may decide {approval.key}{remedy}")
+def check_approver(approval: Approval, decider: Identity | None, *, is_believed: bool) -> None:
+    """Raise Forbidden if the approval bars the decider. `is_believed`: the server has no access control."""
+    if (reason := approval.why_barred(decider)) is None:
+        return
+    missing = [] if decider else ["your name as `decided_by` or --as"]
+    if is_believed and approval.groups and not (decider and (decider.groups or decider.name in approval.not_by)):
+        missing.append("your group as `groups` or --group")
+    raise Forbidden(f"{reason}: this server has no keys, so pass {', and '.join(missing)}" if missing else reason)
 
 
 def check_open(approval: Approval, now: Instant) -> None:
@@ -123,6 +143,8 @@ def _close(changes: ChangeBuilder, approval: Approval, position: int | None = No
     members = payloads.ApprovalClosed(
         key=approval.key, status=approval.status, decision=approval.decision, decided_by=approval.decided_by
     )
+    if approval.status == "decided" and changes.tx.caller and changes.tx.caller.readable_name:
+        members["decider_name"] = changes.tx.caller.readable_name
     changes.add(EventKind.EXECUTION_APPROVAL_CLOSED, encode(members), position=position)
     closed = replace(approval, closed_at=changes.tx.now)
     changes.write_approval(closed)
@@ -168,16 +190,17 @@ def _may_reuse(head: Head, earlier: Approval) -> bool:
 
 
 def read_request(changes: ChangeBuilder, event: NewEvent) -> Approval:
-    """Return the open approval that an APPROVAL_REQUESTED asks for. Raises Invalid or TooLarge."""
+    """Return the open approval that an APPROVAL_REQUESTED asks for. Raises Invalid, TooLarge or FleetBehind."""
     head, now, limits = changes.head, changes.tx.now, changes.tx.limits
     if size_of(event.payload) > limits.meta_bytes:
         raise TooLarge(f"an approval of {size_of(event.payload)} bytes, at most {limits.meta_bytes}: show less")
     form: payloads.ApprovalRequested = _read_members(event)
-    schema, by, timeout_ms, problem = form.get("schema"), form.get("by"), form.get("timeout_ms"), form.get("problem")
+    schema, timeout_ms, problem = form.get("schema"), form.get("timeout_ms"), form.get("problem")
     if not isinstance(schema, dict | None) or not isinstance(problem, str | None):
         raise Invalid(f"in {event.kind}, `schema` must be an object and `problem` a text")
-    if by is not None and not (isinstance(by, list) and len(by) <= APPROVERS_MAX and all(map(_is_name, by))):
-        raise Invalid(f"in {event.kind}, `by` must be a list of at most {APPROVERS_MAX} names")
+    by, groups, not_by = (_read_names(form, member) for member in ("by", "groups", "not_by"))
+    if (groups or not_by) and REPLAY_9 not in changes.tx.features:  # an older store would let everybody decide
+        raise FleetBehind(f"`groups` and `not_by` need the feature gate {REPLAY_9}: finish the upgrade, and turn it on")
     if timeout_ms is not None and not (type(timeout_ms) is int and 0 <= timeout_ms <= limits.duration_max_ms):
         raise Invalid(f"in {event.kind}, `timeout_ms` must be 0 to {limits.duration_max_ms} milliseconds")
     return Approval(
@@ -189,7 +212,9 @@ def read_request(changes: ChangeBuilder, event: NewEvent) -> Approval:
         key=form["key"],
         show=_write(form.get("show")),
         schema=_write(schema or {}),
-        by=tuple(by or ()),
+        by=by,
+        groups=groups,
+        not_by=not_by,
         problem=problem and _make_printable(problem),
         requested_at=now,
         expires_at=None if timeout_ms is None else Instant(now + timeout_ms),
@@ -215,6 +240,16 @@ def _read_members(event: NewEvent) -> Any:
     if not isinstance(form, dict) or not _is_name(form.get("key")) or event.types is not None:
         raise Invalid(f"{event.kind} needs an object with a `key` of 1 to 255 characters, and takes no types")
     return form
+
+
+def _read_names(form: Mapping[str, object], member: str) -> tuple[str, ...]:
+    names = form.get(member)
+    if names is not None and not (
+        isinstance(names, list) and len(names) <= APPROVERS_MAX and all(map(_is_name, names))
+    ):
+        kind = EventKind.EXECUTION_APPROVAL_REQUESTED
+        raise Invalid(f"in {kind}, `{member}` must be a list of at most {APPROVERS_MAX} names")
+    return tuple(names or ())
 
 
 def _is_name(text: object) -> bool:

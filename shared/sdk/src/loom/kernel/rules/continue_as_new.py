@@ -8,6 +8,7 @@ from loom.errors import IllegalTransition, Invalid
 from loom.ids import ANY, Instant, Sequence
 from loom.kernel import calls as c
 from loom.kernel.model import payloads
+from loom.kernel.model.callers import decode_caller
 from loom.kernel.model.events import Event, EventKind, read_next, read_start
 from loom.kernel.model.gates import UNAWAITED_STEPS, replay_of
 from loom.kernel.model.heads import Head, Status
@@ -17,6 +18,7 @@ from loom.kernel.model.raw_json import encode
 from loom.kernel.model.records import NewMeta
 from loom.kernel.rules.cancel_deadlines import carry_deadline
 from loom.kernel.rules.change_builder import ChangeBuilder, merge_changes
+from loom.kernel.rules.debounce import locate_last_start
 from loom.kernel.rules.end import close_log, read_cancel_request
 from loom.kernel.rules.fence import authorize_writer, check_own
 from loom.kernel.rules.idempotency import first_event, named_head, pass_on_start_key
@@ -103,7 +105,9 @@ def _next_link(view: View, call: c.ContinueAsNew, tx: TxContext, head: Head) -> 
     changes.reset_claim_counts()
     start = read_start(first)
     schedule, tags = start.get("schedule"), _read_tags(view, head, start)
-    record_start(changes, call, cancel=request, reason="continued", schedule=schedule, tags=tags)
+    last = read_start(locate_last_start(view, head)) if "debounce" in start else start
+    caller = decode_caller(last.get("caller"), last.get("caller_name"))
+    record_start(changes, call, cancel=request, reason="continued", schedule=schedule, tags=tags, caller=caller)
     return changes
 
 

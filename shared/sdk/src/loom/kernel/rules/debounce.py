@@ -6,8 +6,9 @@ from loom.errors import Invalid
 from loom.ids import Instant, Sequence
 from loom.kernel import calls as c
 from loom.kernel.model import payloads
+from loom.kernel.model.callers import encode_caller
 from loom.kernel.model.debounce import Window, read_window
-from loom.kernel.model.events import EventKind
+from loom.kernel.model.events import Event, EventKind
 from loom.kernel.model.heads import Head, Status
 from loom.kernel.model.raw_json import encode
 from loom.kernel.model.store_limits import Limits
@@ -18,6 +19,9 @@ from loom.kernel.store.view import View
 
 LOG_SHARE = 5  # starts may fill a fifth of the events of a log; the workflow needs the rest
 LOG_BYTES_MAX = 16 << 20  # and so many bytes, because each replay reads them
+PAGE_EVENTS = 500
+
+_STARTS = (EventKind.EXECUTION_STARTED, EventKind.EXECUTION_DEBOUNCED)
 
 
 def check_debounce(call: c.Start, *, has_id: bool = True) -> None:
@@ -41,9 +45,20 @@ def locate_window(view: View, head: Head) -> Window | None:
     """Return the window of a debounced run that no worker has claimed yet. None for any other."""
     for seq in range(head.last_seq, 0, -1) if head.status is Status.PENDING and head.is_serial else ():
         event = view.event(head.row_id, Sequence(seq))
-        if event is not None and event.kind in (EventKind.EXECUTION_STARTED, EventKind.EXECUTION_DEBOUNCED):
+        if event is not None and event.kind in _STARTS:
             return read_window(event)
     return None
+
+
+def locate_last_start(view: View, head: Head) -> Event | None:
+    """Return the start that counts for a debounced run. All starts precede the workflow's first step or park."""
+    last, seq = None, 0
+    while seq < head.last_seq and (page := view.events(head.row_id, Sequence(seq + 1), PAGE_EVENTS)):
+        for event in page:
+            if event.kind in (EventKind.STEP_STARTED, EventKind.EXECUTION_SUSPENDED):
+                return last
+            last, seq = event if event.kind in _STARTS else last, event.seq
+    return last
 
 
 def plan_window(call: c.Start, now: Instant, before: Window | None = None) -> Window | None:
@@ -70,7 +85,8 @@ def move(changes: ChangeBuilder, call: c.Start, window: Window) -> None:
     payload = payloads.ExecutionDebounced(input=call.input, debounce=window)
     if call.code_version is None:
         payload["by_name"] = True
-    changes.add(EventKind.EXECUTION_DEBOUNCED, encode(payload), types=call.types)
+    members = {**payload, **encode_caller(changes.tx.caller)}
+    changes.add(EventKind.EXECUTION_DEBOUNCED, encode(members), types=call.types)
     changes.update_head(deadline_at=None if call.timeout_ms is None else Instant(now + call.timeout_ms))
     if before.is_replacement:  # it gets its beginning with its id
         return

@@ -7,6 +7,7 @@ from dataclasses import replace
 from loom.errors import IllegalTransition, InboxFull, KeyReused
 from loom.ids import ANY, SeenChain
 from loom.kernel import calls as c
+from loom.kernel.model.callers import encode_caller
 from loom.kernel.model.heads import LIVE, Head, InboxMessage, Status
 from loom.kernel.model.legality import Writer
 from loom.kernel.model.parks import list_matching, message_wait
@@ -19,7 +20,7 @@ from loom.kernel.rules.message_batches import answer_batch, locate_full_batch
 from loom.kernel.rules.past_messages import has_same_payload, locate_message
 from loom.kernel.rules.resume import answer_with_message
 from loom.kernel.rules.sizes import check_payload_size
-from loom.kernel.rules.start import record_start, start_if_absent
+from loom.kernel.rules.start import choose_caller, record_start, start_if_absent
 from loom.kernel.rules.successors import BY_REQUEST, hand_over, open_run
 from loom.kernel.store.change import Change, TxContext
 from loom.kernel.store.digests import chain_id
@@ -98,7 +99,7 @@ def _deliver_to_new_run(view: View, call: c.Send, tx: TxContext, how: c.StartIfA
     changes, ended = open_run(view, tx, how, call), None if last is None else ChangeBuilder(view, tx, last)
     if ended is not None:
         hand_over(ended, changes)
-    record_start(changes, how)
+    record_start(changes, how, caller=choose_caller(call, tx.caller))
     inbox_seq = view.last_inbox_seq(last.row_id) + 1 if last and waiting else 1
     changes.write_message(_build_message(call, tx, inbox_seq=inbox_seq, start=encode(how)))
     return (ended or changes).change(c.Sent(inbox_seq=inbox_seq, resumed=False))
@@ -156,6 +157,7 @@ def _build_message(call: c.Send, tx: TxContext, *, inbox_seq: int, start: RawJso
         sender=_name_sender(call),
         sent_at=tx.now,
         next_start=start,
+        **encode_caller(choose_caller(call, tx.caller)),
     )
 
 

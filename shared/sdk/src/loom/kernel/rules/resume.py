@@ -9,6 +9,7 @@ from loom.errors import IllegalTransition, Invalid, NotParked, NotYet, ResumeCon
 from loom.ids import Credential, Instant, Sequence
 from loom.kernel import calls as c
 from loom.kernel.model import once, payloads
+from loom.kernel.model.callers import decode_caller, encode_caller
 from loom.kernel.model.events import EventKind
 from loom.kernel.model.heads import Head, InboxMessage, Status
 from loom.kernel.model.legality import Writer, check_legal
@@ -234,6 +235,7 @@ def consume_message(
         "key": message.key,
         "payload": message.payload,
         "wait": wait,
+        **encode_caller(decode_caller(message.caller, message.caller_name)),
     }
     seq = changes.add(EventKind.MESSAGE_CONSUMED, encode(payload), types=message.types, position=position)
     changes.write_message(replace(message, consumed_at_seq=seq, consumed_at=changes.tx.now, resumed=resumed))

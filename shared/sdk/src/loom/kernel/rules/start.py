@@ -11,6 +11,7 @@ from loom.ids import Chain, ExecutionId, Incarnation, Instant, Namespace, Sequen
 from loom.kernel import calls as c
 from loom.kernel.model import debounce, payloads
 from loom.kernel.model.budgets import inherit_budgets
+from loom.kernel.model.callers import Identity, encode_caller
 from loom.kernel.model.events import Event, EventKind, TraceLength
 from loom.kernel.model.gates import REPLAY_5, UNAWAITED_STEPS, replay_of
 from loom.kernel.model.heads import Head, Status
@@ -41,7 +42,7 @@ def start(view: View, call: c.Start, tx: TxContext) -> Change:
         address = (call.namespace, call.execution_id)
         incarnation = recreated_incarnation(call) if call.recreate else None
         changes = open_head(view, tx, call, existing, address=address, queue=call.queue, incarnation=incarnation)
-        record_start(changes.with_idempotency_key(call.batch_id, digest_of(call)), call)
+        record_start(changes.with_idempotency_key(call.batch_id, digest_of(call)), call, caller=tx.caller)
         return changes.change(build_started(changes.head, created=True))
     return Change((), _return_existing(view, existing, call))
 
@@ -54,8 +55,13 @@ def start_if_absent(view: View, call: c.Send | c.Claim, existing: Head | None, t
     check_payload_size(how.input, "an input", tx.limits, how.types)
     address, incarnation = (call.namespace, call.execution_id), recreated_incarnation(call) if how.recreate else None
     changes = open_head(view, tx, how, existing, address=address, queue=how.queue, incarnation=incarnation)
-    record_start(changes, how)
+    record_start(changes, how, caller=choose_caller(call, tx.caller))
     return changes
+
+
+def choose_caller(call: c.Send | c.Claim, caller: Identity | None) -> Identity | None:
+    """Return the caller to record. A workflow's message has none, because its worker's key stands for no person."""
+    return None if isinstance(call, c.Send) and call.sender else caller
 
 
 def is_startable_tombstone(existing: Head, call: c.Start | c.Send | c.Claim) -> bool:
@@ -214,6 +220,7 @@ def record_start(
     follows: dict[str, Any] | None = None,
     tags: tuple[str, ...] = (),
     window: debounce.Window | None = None,
+    caller: Identity | None = None,
 ) -> None:
     """Add event 1, with the call's input. `cancel`: the open request that it takes over from the previous link.
 
@@ -243,6 +250,7 @@ def record_start(
         **({debounce.MEMBER: window} if window else {}),
         **encode_trace_length(changes.tx.trace_length),
         **encode_tags(tags),
+        **(encode_caller(caller) if caller else {}),
     }
     changes.add(EventKind.EXECUTION_STARTED, encode(payload), types=call.types)
     changes.hint_runnable(reason)

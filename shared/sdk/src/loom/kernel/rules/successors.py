@@ -12,6 +12,7 @@ from typing import Any
 from loom.errors import FleetBehind
 from loom.ids import ExecutionId, Instant, Sequence
 from loom.kernel import calls as c
+from loom.kernel.model.callers import decode_caller
 from loom.kernel.model.events import read_start
 from loom.kernel.model.heads import Head, Status
 from loom.kernel.model.raw_json import RawJson, encode, split_members
@@ -118,7 +119,7 @@ def _start_for_messages(ended: ChangeBuilder) -> ChangeBuilder | None:
     with suppress(FleetBehind):  # a gate that it needs was turned off, which must not keep this run from ending
         following = open_run(view, ended.tx, how, head)
         following.update_head(inbox_mark=mark)
-        record_start(following, how, reason="continued")
+        record_start(following, how, reason="continued", caller=decode_caller(oldest.caller, oldest.caller_name))
         return following
     return None
 

@@ -11,6 +11,7 @@ from loom.ids import ExecutionRef, Incarnation, Instant, Namespace, Token
 from loom.kernel.calls.versions import Rollout
 from loom.kernel.calls.workers import WorkflowDescription
 from loom.kernel.model.approvals import Approval
+from loom.kernel.model.callers import Identity
 from loom.kernel.model.events import Event, TraceLength
 from loom.kernel.model.heads import GrantRow, Head, InboxMessage, LeaderLease, Node, Pin
 from loom.kernel.model.hints import Envelope
@@ -39,6 +40,7 @@ class TxContext:
     new_head: Callable[[], int]
     traceparent: str | None = None
     actor: str | None = None
+    caller: Identity | None = None  # None without access control
     trace_length: TraceLength | None = None
 
 

@@ -9,8 +9,9 @@ from typing import Any
 from loom.ids import Token, WorkflowKey
 from loom.kernel.model import parks as p
 from loom.kernel.model import payloads
-from loom.kernel.model.approvals import DECISION
+from loom.kernel.model.approvals import DECISION, format_deciders
 from loom.kernel.model.budget_waits import Demand, demand_of
+from loom.kernel.model.callers import format_caller
 from loom.kernel.model.events import Event
 from loom.kernel.model.events import EventKind as K
 from loom.kernel.model.large_values import read_reference
@@ -114,12 +115,18 @@ def _show_payload(event: Event) -> str:
 def _format_started(form: payloads.ExecutionStarted) -> str:
     parent = form.get("parent")
     workflow = WorkflowKey(form["workflow"], form["code_version"])
-    text = f"{workflow} on {form['queue'] or 'no queue'}, input {format_value(form['input'])}"
+    text = f"{workflow} on {form['queue'] or 'no queue'}, input {format_value(form['input'])}{_format_from(form)}"
     return text + (f", child {parent['key']} of {parent['execution_id']}" if parent else "")
 
 
 def _format_debounced(form: payloads.ExecutionDebounced) -> str:
-    return f"input {format_value(form['input'])}, to begin at {show_instant(form['debounce']['until'])}"
+    return f"input {format_value(form['input'])}, to begin at {show_instant(form['debounce']['until'])}" + _format_from(
+        form
+    )
+
+
+def _format_from(form: payloads.OfCaller) -> str:
+    return f", from {format_caller(form['caller'], form.get('caller_name'))}" if "caller" in form else ""
 
 
 def _format_suspended(form: payloads.ExecutionSuspended) -> str:
@@ -180,11 +187,12 @@ def _format_message(form: payloads.MessageConsumed) -> str:
     if form["name"] == DECISION:
         return f"the decision of {form['key']}"
     key = f" with key {form['key']}" if form.get("key") is not None else ""
-    return f"{form['name']}{key}: {format_value(form['payload'])}"
+    return f"{form['name']}{key}: {format_value(form['payload'])}{_format_from(form)}"
 
 
 def _format_approval_requested(form: payloads.ApprovalRequested) -> str:
-    by = f", by {' or '.join(names)}" if (names := form.get("by")) else ""
+    deciders = format_deciders(form.get("by") or (), form.get("groups") or (), form.get("not_by") or ())
+    by = f", by {deciders}" if deciders else ""
     within = f", within {show_duration(ms)}" if (ms := form.get("timeout_ms")) is not None else ""
     return f"{form['key']}{by}{within}" + ("" if form.get("show") is None else f": {format_value(form['show'])}")
 
@@ -192,7 +200,7 @@ def _format_approval_requested(form: payloads.ApprovalRequested) -> str:
 def _format_approval_closed(form: payloads.ApprovalClosed) -> str:
     if form["status"] != "decided":
         return f"{form['key']} {'timed out' if form['status'] == 'timed-out' else 'was withdrawn'}"
-    by = f" by {form['decided_by']}" if form["decided_by"] else ""
+    by = f" by {format_caller(form['decided_by'], form.get('decider_name'))}" if form["decided_by"] else ""
     return f"{form['key']} was decided{by}: {format_value(form['decision'])}"
 
 

@@ -315,7 +315,7 @@ class AwaitMessage:
 class AwaitRequest(AwaitMessage):
     """Wait for a message that needs a reply. A message that doesn't fit its type is rejected."""
 
-    make_result: Callable[[str, str, Any], Any]  # of the message's id, name and payload
+    make_result: Callable[[str, str, Any, str | None], Any]  # of the message's id, name, payload and caller
 
 
 @dataclass(frozen=True, slots=True)

@@ -64,7 +64,7 @@ from loom.worker.event_loop.interest import is_loser
 from loom.worker.event_loop.loop import WorkflowLoop
 from loom.worker.event_loop.tasks import WorkflowTask
 from loom.worker.mistakes.findings import Findings
-from loom.worker.received import Received
+from loom.worker.received import make_received
 from loom.worker.registry import Workflow
 from loom.worker.replay import child_waits, defaults, message_batches
 from loom.worker.replay.arguments import compare_arguments
@@ -412,9 +412,7 @@ class WorkflowInstance:
         return event.payload.parse() if event.kind in PARSED_KINDS else None
 
     def _begin(self, event: Event, payload: p.ExecutionStarted) -> None:
-        self.state.advance_time(event.recorded_at)
-        if "tags" in payload:
-            self.state.board.start_tags = payload["tags"]
+        self.state.take_start(payload, event.recorded_at)
         self.receipts.started_at = event.recorded_at
         if schedule := payload.get("schedule"):
             self.state.take_schedule(schedule)
@@ -680,7 +678,7 @@ class WorkflowInstance:
         if command.ended:
             raise NonDeterminism("a second message, as the first one didn't fit", f"ended {command.label}", _at(event))
         self.state.advance_time(event.recorded_at)
-        name, types = payload["name"], command.request.types
+        name, caller, types = payload["name"], payload.get("caller"), command.request.types
         if name not in types:
             raise NonDeterminism(f"the message {name}", f"{command.label} for {' or '.join(types)}", _at(event))
         receiver = _Receiver(command.id, f"the message {name}", types[name], StepFailed, name)
@@ -701,9 +699,9 @@ class WorkflowInstance:
                 self.unfit_requests[event.seq] = payload["message_id"]
         elif isinstance(command.request, AwaitRequest):
             self.open_requests[payload["message_id"]] = name
-            self._fulfil(command, command.request.make_result(payload["message_id"], name, message))
+            self._fulfil(command, command.request.make_result(payload["message_id"], name, message, caller))
         else:
-            self._fulfil(command, Received(name, message) if command.request.returns_name else message)
+            self._fulfil(command, make_received(name, message, caller) if command.request.returns_name else message)
 
     def _deliver_child(self, event: Event, payload: p.ChildStarted) -> None:
         command = self._child_requests.get(payload["key"])

@@ -8,14 +8,20 @@ from loom.client.values.converter import Packed
 from loom.errors import AlreadyDecided, IllegalTransition, StepFailed
 from loom.ids import Instant, Sequence
 from loom.kernel import calls as c
-from loom.kernel.model.events import APPROVAL_KINDS
-from loom.kernel.model.gates import REPLAY_5, REPLAY_7
+from loom.kernel.model import payloads
+from loom.kernel.model.events import APPROVAL_KINDS, EventKind
+from loom.kernel.model.gates import REPLAY_5, REPLAY_7, REPLAY_9
 from loom.kernel.model.replay_rules import ReplayFor
 from loom.worker.commands.commands import Announce, Command
 from loom.worker.event_log import event_factory
 from loom.worker.event_log.gates import Gates
 from loom.worker.event_log.owned_log import OwnedLog
 from loom.worker.requests import build_rejection, explain_misfit
+
+_UNKNOWN_CALLER = (
+    "`not_by` has None or an empty name, so Loom can't tell whom to exclude. Children, schedules, webhooks, the outbox "
+    "and servers without access control record no caller: pass the name as an argument, or leave None out of `not_by`"
+)
 
 
 def put_approvals_first(commands: list[Command]) -> list[Command]:
@@ -39,6 +45,8 @@ class Announcer:
         """Write the command's event together with its end. If the store refuses the event, fail the command."""
         await self._check_gate()
         event = request.event
+        if event.kind == EventKind.EXECUTION_APPROVAL_REQUESTED:
+            await self._check_deciders(event.payload.parse())
         if request.has_value:
             value = await self._log.values.write_packed(Packed(event.payload, event.types))
             event = replace(event, payload=value.json, types=value.types)
@@ -68,6 +76,15 @@ class Announcer:
         self._gates.note(await self._log.ask(c.ReadStore()))
         if not self._gates.has_replay_5:
             raise explain_gate(feature, REPLAY_5)
+
+    async def _check_deciders(self, asked: payloads.ApprovalRequested) -> None:
+        """Ask the store each time, because an older one would drop `groups` and `not_by`, and let everybody decide."""
+        if not all(asked.get("not_by", ())):
+            raise StepFailed(f"approval {asked['key']}", "UnknownCaller", _UNKNOWN_CALLER)
+        if "groups" in asked or "not_by" in asked:
+            self._gates.note(await self._log.ask(c.ReadStore()))
+            if not self._gates.has_replay_9:
+                raise explain_gate("`groups` and `not_by`", REPLAY_9)
 
     async def check_gate_of_batches(self) -> None:
         """Raise StepFailed if the gate `replay-7` is off.

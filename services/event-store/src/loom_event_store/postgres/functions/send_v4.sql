@@ -7,22 +7,22 @@
 -- Without sequential scans, because they look cheaper for two rows if the plan is made when the table is empty (H56).
 
 DO $$ BEGIN
-    CREATE TYPE event_store.send_call_v3 AS (
+    CREATE TYPE event_store.send_call_v4 AS (
         namespace text, execution_id text, chain bigint, message_id text, name text, key text, payload text,
         sender_namespace text, sender_id text, sender_incarnation bigint, sender_token bigint,
         sender_hash text, -- these five are null unless an execution sends
-        waiting_max bigint, traceparent text, waits boolean, types text
+        waiting_max bigint, traceparent text, waits boolean, types text, caller text, caller_name text
     );
 EXCEPTION WHEN duplicate_object THEN NULL;
 END $$;
 
-CREATE OR REPLACE FUNCTION event_store.send_v3(p_calls event_store.send_call_v3[])
+CREATE OR REPLACE FUNCTION event_store.send_v4(p_calls event_store.send_call_v4[])
 RETURNS TABLE (item integer, inbox_seq bigint, resumed boolean)
 LANGUAGE plpgsql VOLATILE SECURITY DEFINER
 SET search_path = event_store, pg_temp SET plan_cache_mode = force_generic_plan SET enable_seqscan = off
 SET jit = off AS $$
 DECLARE
-    first send_call_v3 := p_calls[1];
+    first send_call_v4 := p_calls[1];
     locked bigint[];
     generation bigint := epoch();
 BEGIN
@@ -40,7 +40,7 @@ END
 $$;
 
 -- Deliver one message, if its receiver and its sender are among the locked heads. Otherwise no row.
-CREATE OR REPLACE FUNCTION event_store.deliver(given event_store.send_call_v3, locked bigint[], generation bigint)
+CREATE OR REPLACE FUNCTION event_store.deliver(given event_store.send_call_v4, locked bigint[], generation bigint)
 RETURNS TABLE (inbox_seq bigint, resumed boolean)
 LANGUAGE plpgsql VOLATILE AS $$
 #variable_conflict use_column
@@ -96,11 +96,13 @@ BEGIN
         RETURN;
     END IF;
     INSERT INTO inbox (
-        head, message_id, inbox_seq, name, key, payload, types, sender, sent_at, resumed, consumed_at_seq, consumed_at
+        head, message_id, inbox_seq, name, key, payload, types, sender, sent_at, resumed, consumed_at_seq, consumed_at,
+        caller, caller_name
     ) VALUES (
         h.head, given.message_id, next_seq, given.name, given.key, given.payload, given.types,
         given.sender_id || '@' || given.sender_incarnation, now, wait IS NOT NULL,
-        CASE WHEN wait IS NOT NULL THEN h.last_seq + 1 END, CASE WHEN wait IS NOT NULL THEN now END
+        CASE WHEN wait IS NOT NULL THEN h.last_seq + 1 END, CASE WHEN wait IS NOT NULL THEN now END,
+        given.caller, given.caller_name
     ) ON CONFLICT (head, message_id) DO NOTHING RETURNING * INTO message;
     IF NOT FOUND THEN
         RETURN;
@@ -123,7 +125,9 @@ CREATE OR REPLACE FUNCTION event_store.answer_with_message(
 LANGUAGE plpgsql VOLATILE AS $$
 DECLARE
     answered bigint := h.park_seq;
-    consumed text := consumed_payload(message.message_id, message.name, message.key, message.payload, wait);
+    consumed text := consumed_payload(
+        message.message_id, message.name, message.key, message.payload, wait, message.caller, message.caller_name
+    );
     answer text := '{"wait":' || to_json(wait)::text || ',"keys":null,"by":"' || whose || '"}';
 BEGIN
     UPDATE heads SET

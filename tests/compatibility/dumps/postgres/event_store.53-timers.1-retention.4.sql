@@ -309,6 +309,26 @@ CREATE TYPE event_store.send_call_v3 AS (
 	waits boolean,
 	types text
 );
+CREATE TYPE event_store.send_call_v4 AS (
+	namespace text,
+	execution_id text,
+	chain bigint,
+	message_id text,
+	name text,
+	key text,
+	payload text,
+	sender_namespace text,
+	sender_id text,
+	sender_incarnation bigint,
+	sender_token bigint,
+	sender_hash text,
+	waiting_max bigint,
+	traceparent text,
+	waits boolean,
+	types text,
+	caller text,
+	caller_name text
+);
 CREATE TYPE event_store.start_call_v2 AS (
 	namespace text COLLATE pg_catalog."C",
 	execution_id text COLLATE pg_catalog."C",
@@ -583,14 +603,18 @@ CREATE TABLE event_store.inbox (
     reply_status text,
     reply text,
     reply_types text,
-    next_start text
+    next_start text,
+    caller text,
+    caller_name text
 );
 CREATE FUNCTION event_store.answer_with_message(h event_store.heads, message event_store.inbox, wait text, whose text, generation bigint, now bigint, p_traceparent text) RETURNS event_store.heads
     LANGUAGE plpgsql
     AS $$
 DECLARE
     answered bigint := h.park_seq;
-    consumed text := consumed_payload(message.message_id, message.name, message.key, message.payload, wait);
+    consumed text := consumed_payload(
+        message.message_id, message.name, message.key, message.payload, wait, message.caller, message.caller_name
+    );
     answer text := '{"wait":' || to_json(wait)::text || ',"keys":null,"by":"' || whose || '"}';
 BEGIN
     UPDATE heads SET
@@ -1456,11 +1480,11 @@ BEGIN
       INTO items, places, appends
       FROM unnest(free_heads, p_calls) WITH ORDINALITY AS given (head)
      CROSS JOIN LATERAL (
-        SELECT ctid AS place, message_id, name, key, consumed_at_seq, types,
+        SELECT ctid AS place, message_id, name, key, consumed_at_seq, types, caller, caller_name,
                CASE WHEN size_of(payload, types) <= 16384 THEN payload END AS payload -- larger ones would delay others
           FROM inbox WHERE head = given.head AND message_id >= given.message_id ORDER BY message_id LIMIT 1
      ) AS m
-     CROSS JOIN consumed_payload(m.message_id, name, key, payload, wait) AS consumed
+     CROSS JOIN consumed_payload(m.message_id, name, key, payload, wait, caller, caller_name) AS consumed
      WHERE m.message_id = given.message_id AND consumed_at_seq IS NULL AND NOT refers_to('', payload, types)
        AND (SELECT status FROM heads WHERE head = given.head) = 'running';
     FOR done IN SELECT items[item] AS number, free_heads[items[item]] AS head, * FROM append_v5(appends) LOOP
@@ -1474,12 +1498,13 @@ BEGIN
     END LOOP;
 END
 $$;
-CREATE FUNCTION event_store.consumed_payload(message_id text, name text, key text, payload text, wait text) RETURNS text
+CREATE FUNCTION event_store.consumed_payload(message_id text, name text, key text, payload text, wait text, caller text, caller_name text) RETURNS text
     LANGUAGE sql STABLE
     AS $$
     SELECT '{"message_id":' || to_json(message_id)::text || ',"name":' || to_json(name)::text || ',"key":'
         || coalesce(to_json(key)::text, 'null') || ',"payload":' || payload || ',"wait":'
-        || coalesce(to_json(wait)::text, 'null') || '}'
+        || coalesce(to_json(wait)::text, 'null') || coalesce(',"caller":' || to_json(caller)::text, '')
+        || coalesce(',"caller_name":' || to_json(caller_name)::text, '') || '}'
 $$;
 CREATE FUNCTION event_store.copy_outcomes(h event_store.heads, wait jsonb, p_keys text[], p_fence bigint, p_batch_id text, p_digest text, p_traceparent text, now bigint, OUT outcomes integer, OUT bytes bigint) RETURNS record
     LANGUAGE plpgsql
@@ -1567,7 +1592,7 @@ CREATE FUNCTION event_store.covers(p_backlog jsonb, p_workflow text, p_group tex
            AND p_backlog->'kinds' @> jsonb_build_array(jsonb_build_object('workflow_key', p_workflow, 'group', p_group))
     )
 $$;
-CREATE FUNCTION event_store.deliver(given event_store.send_call_v3, locked bigint[], generation bigint) RETURNS TABLE(inbox_seq bigint, resumed boolean)
+CREATE FUNCTION event_store.deliver(given event_store.send_call_v4, locked bigint[], generation bigint) RETURNS TABLE(inbox_seq bigint, resumed boolean)
     LANGUAGE plpgsql
     AS $_$
 #variable_conflict use_column
@@ -1623,11 +1648,13 @@ BEGIN
         RETURN;
     END IF;
     INSERT INTO inbox (
-        head, message_id, inbox_seq, name, key, payload, types, sender, sent_at, resumed, consumed_at_seq, consumed_at
+        head, message_id, inbox_seq, name, key, payload, types, sender, sent_at, resumed, consumed_at_seq, consumed_at,
+        caller, caller_name
     ) VALUES (
         h.head, given.message_id, next_seq, given.name, given.key, given.payload, given.types,
         given.sender_id || '@' || given.sender_incarnation, now, wait IS NOT NULL,
-        CASE WHEN wait IS NOT NULL THEN h.last_seq + 1 END, CASE WHEN wait IS NOT NULL THEN now END
+        CASE WHEN wait IS NOT NULL THEN h.last_seq + 1 END, CASE WHEN wait IS NOT NULL THEN now END,
+        given.caller, given.caller_name
     ) ON CONFLICT (head, message_id) DO NOTHING RETURNING * INTO message;
     IF NOT FOUND THEN
         RETURN;
@@ -3231,12 +3258,21 @@ $$;
 CREATE FUNCTION event_store.send_v3(p_calls event_store.send_call_v3[]) RETURNS TABLE(item integer, inbox_seq bigint, resumed boolean)
     LANGUAGE plpgsql SECURITY DEFINER
     SET search_path TO 'event_store', 'pg_temp'
+    AS $$
+BEGIN
+    PERFORM check_isolation();
+    RETURN QUERY SELECT * FROM send_v4(ARRAY(SELECT ROW(given.*, NULL, NULL)::send_call_v4 FROM unnest(p_calls) AS given));
+END
+$$;
+CREATE FUNCTION event_store.send_v4(p_calls event_store.send_call_v4[]) RETURNS TABLE(item integer, inbox_seq bigint, resumed boolean)
+    LANGUAGE plpgsql SECURITY DEFINER
+    SET search_path TO 'event_store', 'pg_temp'
     SET plan_cache_mode TO 'force_generic_plan'
     SET enable_seqscan TO 'off'
     SET jit TO 'off'
     AS $$
 DECLARE
-    first send_call_v3 := p_calls[1];
+    first send_call_v4 := p_calls[1];
     locked bigint[];
     generation bigint := epoch();
 BEGIN
@@ -3549,11 +3585,16 @@ BEGIN
         DELETE FROM approvals WHERE chain = (new_row->>'chain')::bigint AND key = new_row->>'key'; -- from before a rerun
         INSERT INTO approvals (
             head, namespace, execution_id, incarnation, chain, workflow, key, show, schema, "by", problem, status,
-            requested_at, expires_at
+            requested_at, expires_at, "groups", not_by
         ) SELECT
             head, namespace, execution_id, incarnation, chain, workflow, key, show, schema, "by", problem, status,
-            requested_at, expires_at
+            requested_at, expires_at, "groups", not_by
           FROM jsonb_populate_record(NULL::approvals, new_row);
+    ELSIF new_row->>'status' = 'decided' AND NOT new_row ?| '{groups,not_by}' AND (
+        SELECT coalesce("groups", not_by) IS NOT NULL FROM approvals
+         WHERE chain = (new_row->>'chain')::bigint AND key = new_row->>'key'
+    ) THEN
+        RAISE 'this event store is too old to check who may decide the approval: upgrade it';
     ELSE
         UPDATE approvals SET (status, closed_at, decision, decided_by, batch_id) = (
             SELECT status, closed_at, decision, decided_by, batch_id FROM jsonb_populate_record(NULL::approvals, new_row)
@@ -3816,7 +3857,9 @@ CREATE TABLE event_store.approvals (
     closed_at bigint,
     decision text,
     decided_by text,
-    batch_id text
+    batch_id text,
+    groups text,
+    not_by text
 );
 ALTER TABLE event_store.approvals ALTER COLUMN number ADD GENERATED ALWAYS AS IDENTITY (
     SEQUENCE NAME event_store.approvals_number_seq
@@ -4375,319 +4418,320 @@ CREATE TABLE timers.timers (
     made_at bigint DEFAULT 0 NOT NULL
 );
 INSERT INTO event_store.approvals OVERRIDING SYSTEM VALUE VALUES
-	(1, 21, 'conformance', 'dump-ababbdc2ad51', 704568625919790829, 704568625919790829, 'conformance', 'refund', 'null', '{}', '[]', NULL, 'open', 1798685801864, NULL, NULL, NULL, NULL, NULL);
+	(1, 21, 'conformance', 'dump-a2f5efb20302', 7801776661630274932, 7801776661630274932, 'conformance', 'refund', 'null', '{}', '[]', NULL, 'open', 1798686376878, NULL, NULL, NULL, NULL, NULL, NULL, NULL);
 INSERT INTO event_store.audit_cursors VALUES
 	('all', 2);
 INSERT INTO event_store.audits VALUES
-	(1, 1, 1898004260726607328, true, 1, '17f9cd46c5ca85d42b7848e699b42f08c275f7bdccd22b5750b16631e8f30de3', '{"port_version":17,"fold":{"last_seq":1},"digest":"17f9cd46c5ca85d42b7848e699b42f08c275f7bdccd22b5750b16631e8f30de3","size":116,"workflow":"conformance"}', NULL, NULL, NULL),
-	(2, 1, 4258102451861313460, true, 1, '05791480a3aca55a88a71de8b8a977b98eb61c2593f782b964859ed94f30bd4f', '{"port_version":17,"fold":{"last_seq":1},"digest":"05791480a3aca55a88a71de8b8a977b98eb61c2593f782b964859ed94f30bd4f","size":100,"workflow":"conformance"}', NULL, NULL, NULL),
-	(22, 1, 2342769486701723730, true, 2, '953e80f593fa4fae2a4f5727a87883d33f6b1d9181a430e229c93265d420110a', '{"port_version":17,"fold":{"status":"parked","last_seq":2,"park_seq":2,"greatest_fence":"4294967297"},"digest":"953e80f593fa4fae2a4f5727a87883d33f6b1d9181a430e229c93265d420110a","size":215,"has_begun":true,"workflow":"conformance"}', '[{"id":"timer","timer":{"wake_at":1798685801860,"delay_ms":null}}]', NULL, NULL);
+	(1, 1, 194697942302878391, true, 1, '0eeec76eb9812c85dcf1b74d101687f713b736ccdbc48a08e85d92aff6ba578b', '{"port_version":18,"fold":{"last_seq":1},"digest":"0eeec76eb9812c85dcf1b74d101687f713b736ccdbc48a08e85d92aff6ba578b","size":116,"workflow":"conformance"}', NULL, NULL, NULL),
+	(2, 1, 5545275657728596200, true, 1, 'f6063986e0e1674503e4361d4764c8eefe2adab4a4fdd25a265d6949d07b02b8', '{"port_version":18,"fold":{"last_seq":1},"digest":"f6063986e0e1674503e4361d4764c8eefe2adab4a4fdd25a265d6949d07b02b8","size":100,"workflow":"conformance"}', NULL, NULL, NULL),
+	(22, 1, 6327454490583609958, true, 2, '786aae1ea45b99c91990c0f7b76bbc00151f60904fa3385952bb9dec9115b22a', '{"port_version":18,"fold":{"status":"parked","last_seq":2,"park_seq":2,"greatest_fence":"4294967297"},"digest":"786aae1ea45b99c91990c0f7b76bbc00151f60904fa3385952bb9dec9115b22a","size":215,"has_begun":true,"workflow":"conformance"}', '[{"id":"timer","timer":{"wake_at":1798686376875,"delay_ms":null}}]', NULL, NULL);
 INSERT INTO event_store.blobs VALUES
 	(5, 'turns/1', 4294967297, '40aff2e9d2d8922e47afd4648e6967497158785fbd1da870e7110266bf944880', '\x000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff');
 INSERT INTO event_store.budget_waits VALUES
-	('conformance', 'b062a1871d3d9a7ba62d96d50feed584', 7745738591070678646, false, 2, 5, 1798685801910);
+	('conformance', '98cb9d45c4aeb02155cd2e9f3b45b5e1', 3846438932893260859, false, 2, 5, 1798686376929);
 INSERT INTO event_store.budgets VALUES
-	('conformance', 'b062a1871d3d9a7ba62d96d50feed584', 'budget-1bdca5e9188e', 'acme', 'usd', NULL, '10', NULL, '7.5', 2.5, false, NULL, NULL);
+	('conformance', '98cb9d45c4aeb02155cd2e9f3b45b5e1', 'budget-d4cdd71fbc99', 'acme', 'usd', NULL, '10', NULL, '7.5', 2.5, false, NULL, NULL);
 INSERT INTO event_store.descriptions VALUES
 	('dumped', 'q', 'conformance', '0', 'Does nothing.', NULL, NULL);
 INSERT INTO event_store.edges OVERRIDING SYSTEM VALUE VALUES
-	(2, 5, 1872363849027991459, 'open', 'conformance', 'dump-c0099dbc6591~csofykznqn6emzni5c27xrdka4w', 7986358937424494367, 'open', NULL, 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, false, NULL),
-	(1, 5, 1872363849027991459, 'done', 'conformance', 'dump-c0099dbc6591~c2aq3aq74bjm6arzfgnhhtwjlrc', 8320926923488902500, 'completed', '{"paid":3}', 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, false, NULL),
-	(3, 19, 154865600601011873, 'kept', 'conformance', 'dump-e0e536d91d9c~ccwczvmc6ac6gprtbhqhy7b457e', 5950613980893409880, 'open', NULL, 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, NULL, NULL);
+	(2, 5, 8770384170069256867, 'open', 'conformance', 'dump-3d17162a2d53~cysdjffeinh4bfhnpyvvsg5llna', 7499430938048429273, 'open', NULL, 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, false, NULL),
+	(1, 5, 8770384170069256867, 'done', 'conformance', 'dump-3d17162a2d53~cepw5z3ywknlrrsik7eh545wysm', 8335998644794562528, 'completed', '{"paid":3}', 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, false, NULL),
+	(3, 19, 1742494917086443378, 'kept', 'conformance', 'dump-0023f2ca8e3d~csf2diavc3gseans4vuuke4jmaf', 6061363083511870218, 'open', NULL, 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, NULL, NULL);
 INSERT INTO event_store.events VALUES
-	(1, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-82469cf5b20e","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-c43dc4697d9d', 'dd4416e286f5791a5068b6e1a1c64f7c7cc79fd69e1df511cc2907bf5e79276a', NULL, 1798685801306, NULL),
-	(2, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":null,"input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-b5da52620bd7', '278b304a31d5a5b81233948a6d003d1871e9e65c1d8a7b38a5d63e6cf7aecbe9', NULL, 1798685801323, NULL),
-	(3, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-fee14e934ac3","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-f7b192e72aca', '848e8a4c2f2bfb1f8c7bb93b3c4ea0dc21f31398abad6abfccb6d1b648c8696a', NULL, 1798685801345, NULL),
-	(4, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-fee14e934ac3","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-895c9d505684', '47b2544ad0666a009757ea6444105397130745c7d40172e5aa06cfc1224214fb', NULL, 1798685801395, NULL),
-	(5, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-82469cf5b20e","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-63ac3f3ed6e9', 'c50cbbca56fb4261b8759a2aa6e8ad844ca07518b29f6fa3de77749c7c42e602', NULL, 1798685801405, NULL),
-	(5, 2, 'loaded', '{"loom.value":"8dd8c429f56aeaccae1c540f78a366e07f80c0a73bb128291b6bca3ba349abc9","bytes":7}', NULL, 4294967297, false, NULL, NULL, 'key-07eb67cc8d3d', 'ef9ee1da6429f6ffb7f485d98ba4826557fb85e77a34114146bf5b55c29ccdea', NULL, 1798685801460, NULL),
-	(6, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-82469cf5b20e","input":null,"parent":{"namespace":"conformance","execution_id":"dump-c0099dbc6591","incarnation":"1872363849027991459","key":"done"},"cancel":false,"by_name":true}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798685801493, NULL),
-	(5, 3, 'CHILD_STARTED', '{"key":"done","child":{"namespace":"conformance","execution_id":"dump-c0099dbc6591~c2aq3aq74bjm6arzfgnhhtwjlrc","incarnation":"8320926923488902500"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-cc848aa65386', '9eda279957e2ded399b48cfd0f09595eb8a1d5ebcff790678d487ecfcf531d79', NULL, 1798685801493, NULL),
-	(7, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-82469cf5b20e","input":null,"parent":{"namespace":"conformance","execution_id":"dump-c0099dbc6591","incarnation":"1872363849027991459","key":"open"},"cancel":false,"by_name":true}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798685801509, NULL),
-	(5, 4, 'CHILD_STARTED', '{"key":"open","child":{"namespace":"conformance","execution_id":"dump-c0099dbc6591~csofykznqn6emzni5c27xrdka4w","incarnation":"7986358937424494367"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-ce2de34f162d', 'f126f8ba754c6789a23368c402b5023e1ee5feb2d0ed222d8bcf35ab4029d348', NULL, 1798685801509, NULL),
-	(6, 2, 'EXECUTION_COMPLETED', '{"paid":3}', NULL, 4294967297, true, NULL, NULL, 'key-81bd8d6b0f4f', '489a828f595c7414ececc7f41dddd271af2a4fc79fed5092f8b2c9a25b3ee0a5', NULL, 1798685801529, NULL),
-	(5, 5, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"open","child":{"key":"open"}},{"id":"mail","message":{"name":"mail","key":"k"}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-02555095cda4', 'e596bd83dd44a8070024a8cf3908365669c0449b403ff932cc797d7c0544a151', NULL, 1798685801569, NULL),
-	(8, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-82469cf5b20e","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-d0c15f7980ef', '5489033c67e08937b005a0ed3fcfade37c219b4843d11046825a45ad50ef7bce', NULL, 1798685801602, NULL),
-	(8, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"mail","message":{"name":"mail","key":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-0db6a7ad4de3', 'd317e916b68262a9ddc4f48094f8e8cdb011d4552dde048f66a6265fcf458fdc', NULL, 1798685801611, NULL),
-	(8, 3, 'MESSAGE_CONSUMED', '{"message_id":"message-5609d8a129dc","name":"mail","key":null,"payload":{"text":"é\\u0000"},"wait":"mail"}', NULL, 4294967298, true, NULL, NULL, NULL, NULL, NULL, 1798685801614, NULL),
-	(8, 4, 'EXECUTION_RESUMED', '{"wait":"mail","keys":null,"by":"send"}', NULL, 4294967298, true, NULL, 2, NULL, NULL, NULL, 1798685801614, NULL),
-	(9, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-82469cf5b20e","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-da7c1a71f158', '94e29f7dec56b426030acc2bf27a06f9a7b74746eb4e691bdc7a6a735232c373', NULL, 1798685801620, NULL),
-	(9, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"timer","timer":{"wake_at":1798689401625,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-588c9b1cca02', '81edb817f72cd58454391763b203b0862cf1e5045bd58a82887a8f3fcb2421f6', NULL, 1798685801625, NULL),
-	(9, 3, 'EXECUTION_CANCEL_REQUESTED', '{"by":"request","reason":null}', NULL, 4294967297, true, NULL, NULL, NULL, NULL, NULL, 1798685801629, NULL),
-	(9, 4, 'EXECUTION_RESUMED', '{"wait":null,"keys":null,"by":"cancel"}', NULL, 4294967298, true, NULL, 2, NULL, NULL, NULL, 1798685801629, NULL),
-	(10, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-82469cf5b20e","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-7fe3da96bcbe', '815bcc400dbf4444962508c7498b4b6d5c1dd34e25d5e6dfad971de79145dc1b', NULL, 1798685801635, NULL),
-	(10, 2, 'EXECUTION_COMPLETED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-466a908cf1ae', '04df6992b8e588909c51377c4b2de5bae957023016bdb6edd1fe925b3c3f0f42', NULL, 1798685801647, NULL),
-	(11, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-82469cf5b20e","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-022862549b0b', 'b8b7b9cacad288b3d9dc91c6b8831ff9a58ae8a117730ace21267866a5a64c80', NULL, 1798685801649, NULL),
-	(11, 2, 'EXECUTION_FAILED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-b36659aebf75', '2d7c461f657931e81922dc1c3b45c7618df78c9de09adc072cdd3303801065b6', NULL, 1798685801655, NULL),
-	(12, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-82469cf5b20e","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-d2281f9b5d07', '2d4466a6bb03da959fa056b3029a6af0077b8de4cad5f539736e10de5dc8b933', NULL, 1798685801660, NULL),
-	(12, 2, 'EXECUTION_CANCEL_REQUESTED', '{"by":"request","reason":null}', NULL, 4294967297, true, NULL, NULL, NULL, NULL, NULL, 1798685801667, NULL),
-	(12, 3, 'EXECUTION_CANCELLED', '{"by":"request","reason":null,"detail":null}', NULL, 4294967297, true, NULL, NULL, 'key-edee2188b32c', 'ac1d8277cff82d5644c8f101e575812f19e19c2797855d42e89bb401130fdb8c', NULL, 1798685801674, NULL),
-	(13, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-82469cf5b20e","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-9301bb24e89c', 'd0abbeea4a0fdf41e1e1e502e5058bb4c2575aa8eb4bbdea981a9c13cbe03b44', NULL, 1798685801680, NULL),
-	(13, 2, 'EXECUTION_COMPLETED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-9113d23f0798', 'b2490de9ca88ed4db7ddbb803e35a79688557e55e5e64a1766c065fab6e70fdc', NULL, 1798685801689, NULL),
-	(15, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"serial","input":null,"parent":null,"cancel":false,"by_name":true}', NULL, 0, true, NULL, NULL, 'first', 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', NULL, 1798685801732, NULL),
-	(15, 2, 'EXECUTION_CANCELLED', '{"by":"request","reason":"a later start has replaced it","detail":null}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798685801745, NULL),
-	(16, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"serial","input":null,"parent":null,"cancel":false,"by_name":true}', NULL, 0, true, NULL, NULL, 'replacement', 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', NULL, 1798685801745, NULL),
-	(17, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-82469cf5b20e","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-ffc45efef24e', '8fdcc28391c65c0169c43305f0bdf2eca532d7f52ef9e841d2ebc446f65755b1', NULL, 1798685801761, NULL),
-	(18, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-82469cf5b20e","input":null,"parent":{"namespace":"conformance","execution_id":"dump-e0e536d91d9c","incarnation":"8321201168261380380","key":"kept"},"cancel":false,"by_name":true}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798685801770, NULL),
-	(17, 2, 'CHILD_STARTED', '{"key":"kept","child":{"namespace":"conformance","execution_id":"dump-e0e536d91d9c~ccwczvmc6ac6gprtbhqhy7b457e","incarnation":"5950613980893409880"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-7c17cc256568', '1262c29e89b79c9b7165a7e35e8d3bbe3084e97a4a17a30bc327dd6bd68d2d9a', NULL, 1798685801770, NULL),
-	(17, 3, 'MESSAGE_CONSUMED', '{"message_id":"read","name":"mail","key":null,"payload":null,"wait":null}', NULL, 4294967297, true, NULL, NULL, 'key-d473b5bc9bf0', '399443b2b4539f838a56b72db608af94ae8f6ba1771f07176c6e0c252ebaab8b', NULL, 1798685801789, NULL),
-	(17, 4, 'EXECUTION_CONTINUED', '{"next":{"namespace":"conformance","execution_id":"dump-e0e536d91d9c","incarnation":"154865600601011873"}}', NULL, 4294967297, true, NULL, NULL, 'key-f4ec6e5b033f', 'a5f3ad9d6d75e1d3666b24bdb6c2197585464bf28c81a0daec28d338b1e25c81', NULL, 1798685801806, NULL),
-	(19, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-82469cf5b20e","input":null,"parent":null,"cancel":false}', NULL, 4294967297, true, NULL, NULL, 'start of the chain key-ffc45efef24e', NULL, NULL, 1798685801806, NULL),
-	(20, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-82469cf5b20e","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-0d1bbffdd7fc', '973155b10d9f0380015a96bbcd14b3cc4b23fbbde40314680f1158e3d8d8823d', NULL, 1798685801816, NULL),
-	(21, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-82469cf5b20e","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-02cadf85abd1', '0dedbaeaf77f35a045f03f41b81b60320b59b7f0a78169d5b78229d09fa6234e', NULL, 1798685801851, NULL),
-	(22, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-82469cf5b20e","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-462fa0bfcfae', '6a16f5e8a0dd13c22341a228c8b9c25fde0cf5f2b36edadcd03b9974515510f8', NULL, 1798685801856, NULL),
-	(22, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"timer","timer":{"wake_at":1798685801860,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-ebd113cb0696', '1c6a62fa983cb96f3da0a79dd20b9f0095e66f812425504390df52b3e563ac1a', NULL, 1798685801860, NULL),
-	(21, 2, 'EXECUTION_APPROVAL_REQUESTED', '{"key":"refund"}', NULL, 4294967297, true, NULL, NULL, 'key-7f963fc13852', 'd1f2d234b521501c9579c6f7fa2ce09c9182598d163f22f05651e22546df5f70', NULL, 1798685801864, NULL),
-	(23, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-82469cf5b20e","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-da0b2e0dfde8', '195d0da700b8a288bf72cfa87a78b325530193e94e3cb0795e0de318e65217c3', NULL, 1798685801884, NULL),
-	(23, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"~budget b062a1871d3d9a7ba62d96d50feed584 5 wait","timer":{"wake_at":null,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-d38c3a5a49d6', '4a2d42a47dcb890580b8f78ea4422f5dd71981938d9fdb6dd4fbdd45980bee7f', NULL, 1798685801910, NULL),
-	(25, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"q","input":null,"parent":null,"cancel":false,"by_name":true,"schedule":{"name":"nightly","time":1798685801000,"offset_s":3600,"zone":"Europe/Berlin","rules":"VFppZjIAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAQAAAAEAAAAAAAAAVFppZjIAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA8AAAABAAAABL/////b6Jh+P////+bDBdg/////5vV2vD/////nNmukP////+dpLWQ/////565kJD/////n4SXkP/////ICXGQ/////8znSxD/////zakXkP/////OokMQ/////8+SNBD/////0IIlEP/////RchYQ/////9G2lgD/////0li+gP/////SoU8Q/////9NjG5D/////1EsjkP/////VOdEg/////9Vn55D/////1ahzAP/////WKbQQ/////9csGhD/////2AmWEP/////ZAsGQ/////9npeBAAAAAAE01EEAAAAAAUM/qQAAAAABUj65AAAAAAFhPckAAAAAAXA82QAAAAABfzvpAAAAAAGOOvkAAAAAAZ06CQAAAAABrDkZAAAAAAG7y9EAAAAAAcrK4QAAAAAB2cnxAAAAAAHoyQEAAAAAAffIEQAAAAACBschAAAAAAIVxjEAAAAAAiTFQQAAAAACM8RRAAAAAAJCw2EAAAAAAlHCcQAAAAACYMGBAAAAAAJwVDkAAAAAAn9TSQAAAAACjlJZAAAAAAKdUWkAAAAAAqxQeQAAAAACu0+JAAAAAALKTpkAAAAAAtlNqQAAAAAC6Ey5AAAAAAL3S8kAAAAAAwZK2QAAAAADFd2RACAQIBAgECAQIBAgECAQMBAgECAQMBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgEAAAyIAAAAABwgAQQAAA4QAAkAACowAQ1MTVQAQ0VTVABDRVQAQ0VNVAAKQ0VULTFDRVNULE0zLjUuMCxNMTAuNS4wLzMK"}}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798685801944, NULL);
+	(1, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-f9a13a3ba0b0","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-21c143862be0', 'b96a3d709538b09a5f1866119b1418b1a81c46e19b3854fe2be6a88dec9a4a83', NULL, 1798686376392, NULL),
+	(2, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":null,"input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-51142bdc0373', '1c6fa7ef57b2216e41012cef3d01f55aefb0edbbac08727016d664b9bbc8d52b', NULL, 1798686376411, NULL),
+	(3, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-b3571ddefcf1","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-c5ce32ba6c67', 'bc8902a56df017c3e042ec3c5716dff359f325cc8eaaee04829454417b1bae37', NULL, 1798686376436, NULL),
+	(4, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-b3571ddefcf1","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-baf5f60ab6f0', '419e24929f7a952bbc83f1af6e0b914f3d5ff396f366ca0e6a46021cbeeeb8c8', NULL, 1798686376488, NULL),
+	(5, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-f9a13a3ba0b0","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-83715f35fbd1', 'bee58d6a8d395fa8579595c58487be55dc18690c807ee74164299d6f0ba5e54f', NULL, 1798686376502, NULL),
+	(5, 2, 'loaded', '{"loom.value":"8dd8c429f56aeaccae1c540f78a366e07f80c0a73bb128291b6bca3ba349abc9","bytes":7}', NULL, 4294967297, false, NULL, NULL, 'key-2cbb35f223cc', '40a950d22bd68187c8fa509bc27abb8b7253d94b762bf05c5abb645d2b470ace', NULL, 1798686376547, NULL),
+	(6, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-f9a13a3ba0b0","input":null,"parent":{"namespace":"conformance","execution_id":"dump-3d17162a2d53","incarnation":"8770384170069256867","key":"done"},"cancel":false,"by_name":true}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798686376570, NULL),
+	(5, 3, 'CHILD_STARTED', '{"key":"done","child":{"namespace":"conformance","execution_id":"dump-3d17162a2d53~cepw5z3ywknlrrsik7eh545wysm","incarnation":"8335998644794562528"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-148df2f04de7', '9ed07d25b775284009e13a4ab69c22c51c819f95d687ef196763f342e83d3a1d', NULL, 1798686376570, NULL),
+	(7, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-f9a13a3ba0b0","input":null,"parent":{"namespace":"conformance","execution_id":"dump-3d17162a2d53","incarnation":"8770384170069256867","key":"open"},"cancel":false,"by_name":true}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798686376586, NULL),
+	(5, 4, 'CHILD_STARTED', '{"key":"open","child":{"namespace":"conformance","execution_id":"dump-3d17162a2d53~cysdjffeinh4bfhnpyvvsg5llna","incarnation":"7499430938048429273"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-c363627ef9ef', '10529db5b21c6bbe152d50cb620e18119a5d951c887a708cf6c6708aad5d48e4', NULL, 1798686376586, NULL),
+	(6, 2, 'EXECUTION_COMPLETED', '{"paid":3}', NULL, 4294967297, true, NULL, NULL, 'key-e6cab016929e', '783231aa832cf7edb70ba80225f4f309285c04df2930922d70cb26b1b9068865', NULL, 1798686376606, NULL),
+	(5, 5, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"open","child":{"key":"open"}},{"id":"mail","message":{"name":"mail","key":"k"}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-e9d7a0811aec', 'c91c474cf5a84b0df4b54d0b8711e8278edb02cb728fb83c6eba2ef05aca6f11', NULL, 1798686376636, NULL),
+	(8, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-f9a13a3ba0b0","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-4250a249277a', '0573509c3c19a548b8207c555033e9cc096b84b802f06f89923a0ae933d67524', NULL, 1798686376657, NULL),
+	(8, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"mail","message":{"name":"mail","key":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-407177345f85', '6eaad3fd5ff1564a12642fbe9b657a6025b86578ed52ccc490820b63593b746b', NULL, 1798686376661, NULL),
+	(8, 3, 'MESSAGE_CONSUMED', '{"message_id":"message-6965b49ca1f5","name":"mail","key":null,"payload":{"text":"é\\u0000"},"wait":"mail"}', NULL, 4294967298, true, NULL, NULL, NULL, NULL, NULL, 1798686376662, NULL),
+	(8, 4, 'EXECUTION_RESUMED', '{"wait":"mail","keys":null,"by":"send"}', NULL, 4294967298, true, NULL, 2, NULL, NULL, NULL, 1798686376662, NULL),
+	(9, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-f9a13a3ba0b0","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-579c8951c785', '132a4ccd1b80e9efb115c353a8fc454a126cb6da45250f7efbb71d2f0ab5fdad', NULL, 1798686376665, NULL),
+	(9, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"timer","timer":{"wake_at":1798689976672,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-486a0c54842e', '41a9b1dcd30277d4bd2cdd15cb7739f7f60611eee304428d7541a5526f946b72', NULL, 1798686376672, NULL),
+	(9, 3, 'EXECUTION_CANCEL_REQUESTED', '{"by":"request","reason":null}', NULL, 4294967297, true, NULL, NULL, NULL, NULL, NULL, 1798686376674, NULL),
+	(9, 4, 'EXECUTION_RESUMED', '{"wait":null,"keys":null,"by":"cancel"}', NULL, 4294967298, true, NULL, 2, NULL, NULL, NULL, 1798686376674, NULL),
+	(10, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-f9a13a3ba0b0","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-5c2e71ad4db6', '2a629e91d9225e7b537adf0220a39abaf762eaa82f3d3a299a18323a01cccc46', NULL, 1798686376677, NULL),
+	(10, 2, 'EXECUTION_COMPLETED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-e9e5ac39d11f', '66d9d1e3c52c5e32e9dab185ed353ae6c99477de8ec112ddd2544eb56eb24a52', NULL, 1798686376684, NULL),
+	(11, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-f9a13a3ba0b0","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-8946bd0afa16', '5ab8b38a93e4261fbc3d04e8cf55aa3237aa95017b7120bc5e4c6c06308a6648', NULL, 1798686376685, NULL),
+	(11, 2, 'EXECUTION_FAILED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-7b8582093855', '545d2654df3113f562d60624481c3b03765446a1a75b6a1227cd3649ba2dde73', NULL, 1798686376691, NULL),
+	(12, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-f9a13a3ba0b0","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-26c4490fdbfd', 'ee6489ccb119c52bf2744a3ae63393c841269618f2f84c4e4e32ceece9d5c587', NULL, 1798686376693, NULL),
+	(12, 2, 'EXECUTION_CANCEL_REQUESTED', '{"by":"request","reason":null}', NULL, 4294967297, true, NULL, NULL, NULL, NULL, NULL, 1798686376696, NULL),
+	(12, 3, 'EXECUTION_CANCELLED', '{"by":"request","reason":null,"detail":null}', NULL, 4294967297, true, NULL, NULL, 'key-9c67b90b5fe4', 'e6a42a84e47b6c265dcaea16093bf04c84552e523e448afd507554f1b1fb9020', NULL, 1798686376703, NULL),
+	(13, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-f9a13a3ba0b0","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-9bd12635c74b', '55cd6233def4cb9efa809043e2cf043b3ca2e6ca330dba2388a598262c8cb6e2', NULL, 1798686376707, NULL),
+	(13, 2, 'EXECUTION_COMPLETED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-75d33f0b1643', '17e8026376309fdf602c0ec9c345545ee63a500f85543a1dfd658d5d2ed61c8e', NULL, 1798686376711, NULL),
+	(15, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"serial","input":null,"parent":null,"cancel":false,"by_name":true}', NULL, 0, true, NULL, NULL, 'first', 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', NULL, 1798686376736, NULL),
+	(15, 2, 'EXECUTION_CANCELLED', '{"by":"request","reason":"a later start has replaced it","detail":null}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798686376744, NULL),
+	(16, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"serial","input":null,"parent":null,"cancel":false,"by_name":true}', NULL, 0, true, NULL, NULL, 'replacement', 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', NULL, 1798686376744, NULL),
+	(17, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-f9a13a3ba0b0","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-67e4b7daf80e', '3f36560f5d22bfb5e2c8405563821bb7ed0d2cd9a4261cd43dbd3e51c94a3560', NULL, 1798686376756, NULL),
+	(18, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-f9a13a3ba0b0","input":null,"parent":{"namespace":"conformance","execution_id":"dump-0023f2ca8e3d","incarnation":"7777094425007925182","key":"kept"},"cancel":false,"by_name":true}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798686376762, NULL),
+	(17, 2, 'CHILD_STARTED', '{"key":"kept","child":{"namespace":"conformance","execution_id":"dump-0023f2ca8e3d~csf2diavc3gseans4vuuke4jmaf","incarnation":"6061363083511870218"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-d8e9145ffb2a', '96911a02a3fa7e909f1f95e0b755ac6793b45de509a8b22e9b100b92881a0163', NULL, 1798686376762, NULL),
+	(17, 3, 'MESSAGE_CONSUMED', '{"message_id":"read","name":"mail","key":null,"payload":null,"wait":null}', NULL, 4294967297, true, NULL, NULL, 'key-a6f7af4c5ef2', '1c5fb7e7ae256f66bf62e13a200fdc1004380e7c0e018a3810262b20d4651ea9', NULL, 1798686376781, NULL),
+	(17, 4, 'EXECUTION_CONTINUED', '{"next":{"namespace":"conformance","execution_id":"dump-0023f2ca8e3d","incarnation":"1742494917086443378"}}', NULL, 4294967297, true, NULL, NULL, 'key-9856d2981d24', '5a6e8465d24b128cf9a56fff01a3c6bf83177a3e43f7d05331ec4982a31a907a', NULL, 1798686376805, NULL),
+	(19, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-f9a13a3ba0b0","input":null,"parent":null,"cancel":false}', NULL, 4294967297, true, NULL, NULL, 'start of the chain key-67e4b7daf80e', NULL, NULL, 1798686376805, NULL),
+	(20, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-f9a13a3ba0b0","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-46df432efcde', '91f77d3b7a470572c5f9d71cd4c42a80ff80651f5599cf674a7eef54207667b9', NULL, 1798686376824, NULL),
+	(21, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-f9a13a3ba0b0","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-db10ba266efc', 'cfef0d8428f1ac72c89a3f3240e0672be0d768e24446409404782c075bf84aa0', NULL, 1798686376865, NULL),
+	(22, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-f9a13a3ba0b0","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-babd18be5621', 'bc58aff937f777bf9c62d087e067ac0ee082ae075b35be6551563befa6ff1755', NULL, 1798686376868, NULL),
+	(22, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"timer","timer":{"wake_at":1798686376875,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-5daf9b676f22', 'e8a01022b3c24afc23d6fe7d2d7d615a7bce7a229637f0456bf6e46c354f0fa2', NULL, 1798686376875, NULL),
+	(21, 2, 'EXECUTION_APPROVAL_REQUESTED', '{"key":"refund"}', NULL, 4294967297, true, NULL, NULL, 'key-746fdf70d22f', 'f678f5d22d10b13b2db85f5993b1a8648decb9520dbb4ca845652421e54e5ec8', NULL, 1798686376878, NULL),
+	(23, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-f9a13a3ba0b0","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-535a115fafb5', '9d090474297d1992eaf7e39a5f8e298c20a5a3ec539c2b6f3903946364d33954', NULL, 1798686376904, NULL),
+	(23, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"~budget 98cb9d45c4aeb02155cd2e9f3b45b5e1 5 wait","timer":{"wake_at":null,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-c8de8f652d9e', '7ea119798d48e88ecd546675d3cc62113341a779558d054281d6c615820aa67c', NULL, 1798686376929, NULL),
+	(25, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"q","input":null,"parent":null,"cancel":false,"by_name":true,"schedule":{"name":"nightly","time":1798686376000,"offset_s":3600,"zone":"Europe/Berlin","rules":"VFppZjIAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAQAAAAEAAAAAAAAAVFppZjIAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA8AAAABAAAABL/////b6Jh+P////+bDBdg/////5vV2vD/////nNmukP////+dpLWQ/////565kJD/////n4SXkP/////ICXGQ/////8znSxD/////zakXkP/////OokMQ/////8+SNBD/////0IIlEP/////RchYQ/////9G2lgD/////0li+gP/////SoU8Q/////9NjG5D/////1EsjkP/////VOdEg/////9Vn55D/////1ahzAP/////WKbQQ/////9csGhD/////2AmWEP/////ZAsGQ/////9npeBAAAAAAE01EEAAAAAAUM/qQAAAAABUj65AAAAAAFhPckAAAAAAXA82QAAAAABfzvpAAAAAAGOOvkAAAAAAZ06CQAAAAABrDkZAAAAAAG7y9EAAAAAAcrK4QAAAAAB2cnxAAAAAAHoyQEAAAAAAffIEQAAAAACBschAAAAAAIVxjEAAAAAAiTFQQAAAAACM8RRAAAAAAJCw2EAAAAAAlHCcQAAAAACYMGBAAAAAAJwVDkAAAAAAn9TSQAAAAACjlJZAAAAAAKdUWkAAAAAAqxQeQAAAAACu0+JAAAAAALKTpkAAAAAAtlNqQAAAAAC6Ey5AAAAAAL3S8kAAAAAAwZK2QAAAAADFd2RACAQIBAgECAQIBAgECAQMBAgECAQMBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgEAAAyIAAAAABwgAQQAAA4QAAkAACowAQ1MTVQAQ0VTVABDRVQAQ0VNVAAKQ0VULTFDRVNULE0zLjUuMCxNMTAuNS4wLzMK"}}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798686376960, NULL);
 INSERT INTO event_store.firings VALUES
-	(4260814489721568774, 1, 1798685801000, NULL, 1798685801944, 'run', 'started', 'nightly~run-a7ebfb448e25', NULL);
+	(1483728432052774542, 1, 1798686376000, NULL, 1798686376960, 'run', 'started', 'nightly~run-6800ee8b5e82', NULL);
 INSERT INTO event_store.grants VALUES
-	(5, 4294967297, 'claim', 'owner-4bc171e5b1cc', 1798685801430),
-	(6, 4294967297, 'claim', 'owner-bf9fe8759c75', 1798685801516),
-	(8, 4294967297, 'claim', 'owner-aa06af6ebf63', 1798685801607),
-	(9, 4294967297, 'claim', 'owner-14fc50a11b69', 1798685801624),
-	(10, 4294967297, 'claim', 'owner-13bcc8b24e31', 1798685801641),
-	(11, 4294967297, 'claim', 'owner-e8414153e887', 1798685801653),
-	(12, 4294967297, 'claim', 'owner-8e139fdbb6e4', 1798685801662),
-	(13, 4294967297, 'claim', 'owner-d1404959c442', 1798685801685),
-	(17, 4294967297, 'claim', 'owner-afe6da512c3b', 1798685801764),
-	(20, 4294967297, 'claim', 'owner-5209e5333e88', 1798685801818),
-	(20, 4294967298, 'claim', 'owner-a04cc157c1c8', 1798685801831),
-	(21, 4294967297, 'claim', 'owner-1eabb7b1a604', 1798685801854),
-	(22, 4294967297, 'claim', 'owner-2d6deadda1a6', 1798685801859),
-	(23, 4294967297, 'claim', 'owner-04f39e2dbbcb', 1798685801888);
+	(5, 4294967297, 'claim', 'owner-12ad7891e242', 1798686376517),
+	(6, 4294967297, 'claim', 'owner-f175f8be5f8e', 1798686376594),
+	(8, 4294967297, 'claim', 'owner-fbc4377fd7ab', 1798686376660),
+	(9, 4294967297, 'claim', 'owner-e752304bb2b1', 1798686376671),
+	(10, 4294967297, 'claim', 'owner-170efb1bf92b', 1798686376679),
+	(11, 4294967297, 'claim', 'owner-29b61a1adabf', 1798686376687),
+	(12, 4294967297, 'claim', 'owner-4d573bbb121b', 1798686376695),
+	(13, 4294967297, 'claim', 'owner-14ecd04b9b9d', 1798686376708),
+	(17, 4294967297, 'claim', 'owner-46c292fd1c50', 1798686376758),
+	(20, 4294967297, 'claim', 'owner-8e1e20e7f860', 1798686376826),
+	(20, 4294967298, 'claim', 'owner-d3b6098e4c5b', 1798686376844),
+	(21, 4294967297, 'claim', 'owner-b2d19c4c05bd', 1798686376866),
+	(22, 4294967297, 'claim', 'owner-dbcbf2d01c0c', 1798686376871),
+	(23, 4294967297, 'claim', 'owner-361930c3c621', 1798686376905);
 INSERT INTO event_store.heads VALUES
-	(1, 'conformance', 'dump-4cc8533a9ea6', 1898004260726607328, 1898004260726607328, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-82469cf5b20e', NULL, NULL, NULL, NULL, NULL, 1898004260726607328, NULL, NULL, NULL, 0, NULL, 116, 1798685801306, 1798685801306, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(2, 'conformance', 'dump-49779782ac8c', 4258102451861313460, 4258102451861313460, 1, true, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', NULL, NULL, 1798689401323, NULL, NULL, NULL, 4258102451861313460, NULL, NULL, NULL, 0, NULL, 100, 1798685801323, 1798685801323, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(3, 'conformance', 'lanes-d40c87cc07c0', 9123161092946931379, 9123161092946931379, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-fee14e934ac3', NULL, NULL, NULL, NULL, NULL, 9123161092946931379, NULL, NULL, NULL, 0, NULL, 116, 1798685801345, 1798685801345, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 'acme', 1, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(4, 'conformance', 'lanes-4978f391b81b', 5802546282894566093, 5802546282894566093, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-fee14e934ac3', NULL, NULL, NULL, NULL, NULL, 5802546282894566093, NULL, NULL, NULL, 0, NULL, 116, 1798685801395, 1798685801395, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 'globex', NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(7, 'conformance', 'dump-c0099dbc6591~csofykznqn6emzni5c27xrdka4w', 7986358937424494367, 7986358937424494367, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-82469cf5b20e', NULL, NULL, 5, 1872363849027991459, 'open', 1872363849027991459, NULL, NULL, NULL, 0, NULL, 238, 1798685801509, 1798685801509, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(6, 'conformance', 'dump-c0099dbc6591~c2aq3aq74bjm6arzfgnhhtwjlrc', 8320926923488902500, 8320926923488902500, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-82469cf5b20e', NULL, NULL, 5, 1872363849027991459, 'done', 1872363849027991459, NULL, NULL, NULL, 0, NULL, 248, 1798685801493, 1798685801529, 1798685801529, 'completed', 'fa6e5718bd5d9417beaa3c279f83459c1c26d04df67ecbcdd5a0083389af72ab', NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(5, 'conformance', 'dump-c0099dbc6591', 1872363849027991459, 1872363849027991459, 1, false, 4294967297, '9528f9b17fe074162319ca6c816b42747e1f4cf0bea3d0d6068389481d650341', NULL, 1798685861430, 'parked', 5, NULL, 5, '[{"id": "open", "child": {"key": "open"}}, {"id": "mail", "message": {"key": "k", "name": "mail"}}]', NULL, false, 'conformance', '0', 'queue-82469cf5b20e', NULL, NULL, NULL, NULL, NULL, 1872363849027991459, NULL, NULL, NULL, 0, NULL, 710, 1798685801405, 1798685801569, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(8, 'conformance', 'dump-400f6a02bbc9', 7842672323297373572, 7842672323297373572, 1, false, 4294967298, NULL, NULL, NULL, 'running', 4, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-82469cf5b20e', NULL, NULL, NULL, NULL, NULL, 7842672323297373572, NULL, NULL, NULL, 0, NULL, 347, 1798685801602, 1798685801614, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(9, 'conformance', 'dump-bd6be8693980', 6818411406014096675, 6818411406014096675, 1, false, 4294967298, NULL, NULL, NULL, 'running', 4, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-82469cf5b20e', NULL, NULL, NULL, NULL, NULL, 6818411406014096675, 1798685801629, 3, 1798686401629, 0, NULL, 284, 1798685801620, 1798685801629, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(10, 'conformance', 'dump-582e72fc1e1f', 8940834292703780836, 8940834292703780836, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-82469cf5b20e', NULL, NULL, NULL, NULL, NULL, 8940834292703780836, NULL, NULL, NULL, 0, NULL, 120, 1798685801635, 1798685801647, 1798685801647, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(11, 'conformance', 'dump-0167c3600f40', 3742336429694877662, 3742336429694877662, 1, false, 4294967297, NULL, NULL, NULL, 'failed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-82469cf5b20e', NULL, NULL, NULL, NULL, NULL, 3742336429694877662, NULL, NULL, NULL, 0, NULL, 120, 1798685801649, 1798685801655, 1798685801655, 'failed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(12, 'conformance', 'dump-57116d753fd0', 8329810240032944231, 8329810240032944231, 1, false, 4294967297, NULL, NULL, NULL, 'cancelled', 3, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-82469cf5b20e', NULL, NULL, NULL, NULL, NULL, 8329810240032944231, 1798685801667, 2, NULL, 0, NULL, 190, 1798685801660, 1798685801674, 1798685801674, 'cancelled', 'a723364d1fcd892c771c8d912aed4007e60b5995ed3239220993916027c3b112', NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(13, 'conformance', 'dump-7cdace315575', 9194762278207537219, 9194762278207537219, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-82469cf5b20e', NULL, NULL, NULL, NULL, NULL, 9194762278207537219, NULL, NULL, NULL, 0, NULL, 120, 1798685801680, 1798685801689, 1798685801689, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(14, 'conformance', 'dump-3249099d5916', 8815854604508657597, 8815854604508657597, 1, false, 4294967297, NULL, NULL, NULL, 'deleted', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-82469cf5b20e', NULL, NULL, NULL, NULL, NULL, 8815854604508657597, NULL, NULL, NULL, 0, NULL, 0, 1798685801701, 1798685801711, 1798685801708, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, 'a request of a client', NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(15, 'conformance', 'serial~9097549437695177911', 9097549437695177911, 9097549437695177911, 1, false, 0, NULL, NULL, NULL, 'cancelled', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'serial', NULL, NULL, NULL, NULL, NULL, 9097549437695177911, NULL, NULL, NULL, 0, NULL, 190, 1798685801732, 1798685801745, 1798685801745, 'cancelled', '4cfd92ec61b574b658c6e2b96f6b26bb57a57ff7a9a94a1d853e54d15e06f8d9', NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 4556395321847350146, '', NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(16, 'conformance', 'serial', 4556395321847350146, 4556395321847350146, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'serial', NULL, NULL, NULL, NULL, NULL, 4556395321847350146, NULL, NULL, NULL, 0, NULL, 119, 1798685801745, 1798685801745, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, '', NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(18, 'conformance', 'dump-e0e536d91d9c~ccwczvmc6ac6gprtbhqhy7b457e', 5950613980893409880, 5950613980893409880, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-82469cf5b20e', NULL, NULL, 17, 8321201168261380380, 'kept', 8321201168261380380, NULL, NULL, NULL, 0, NULL, 238, 1798685801770, 1798685801770, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(21, 'conformance', 'dump-ababbdc2ad51', 704568625919790829, 704568625919790829, 1, false, 4294967297, 'c8bb3929035773d66736930894472ab7a0347e64e618ac67c83f340fad77605b', 'owner-1eabb7b1a604', 1798685861854, 'running', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-82469cf5b20e', NULL, NULL, NULL, NULL, NULL, 704568625919790829, NULL, NULL, NULL, 0, NULL, 132, 1798685801851, 1798685801854, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(17, 'conformance', 'dump-e0e536d91d9c~8321201168261380380', 8321201168261380380, 8321201168261380380, 1, false, 4294967297, NULL, NULL, NULL, 'continued', 4, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-82469cf5b20e', NULL, NULL, NULL, NULL, NULL, 8321201168261380380, NULL, NULL, NULL, 0, NULL, 486, 1798685801761, 1798685801806, 1798685801806, 'continued', 'ea87f3647fd7acd25abfcae75762f2df114deeecb1877c2479bad5776df6f3de', NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(19, 'conformance', 'dump-e0e536d91d9c', 154865600601011873, 8321201168261380380, 2, false, 4294967297, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-82469cf5b20e', NULL, NULL, NULL, NULL, NULL, 8321201168261380380, NULL, NULL, NULL, 0, NULL, 116, 1798685801806, 1798685801806, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(20, 'conformance', 'dump-e95524d469d8', 1807616910493396192, 1807616910493396192, 1, false, 4294967298, '1882cc3f7343897061a22a8452806d10eadad7be2f595ff5b5c132649dd62c69', 'owner-a04cc157c1c8', 1798685861831, 'running', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-82469cf5b20e', NULL, NULL, NULL, NULL, NULL, 1807616910493396192, NULL, NULL, NULL, 1, NULL, 116, 1798685801816, 1798685801818, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(23, 'conformance', 'dump-948103684aa3', 7745738591070678646, 7745738591070678646, 1, false, 4294967297, '0cffbd4c4b2f4dc8776a01e4816a0617c9d4497f7e175d7379288bedc057203f', NULL, 1798685861888, 'parked', 2, NULL, 2, '[{"id": "~budget b062a1871d3d9a7ba62d96d50feed584 5 wait", "timer": {"wake_at": null, "delay_ms": null}}]', NULL, false, 'conformance', '0', 'queue-82469cf5b20e', NULL, NULL, NULL, NULL, NULL, 7745738591070678646, NULL, NULL, NULL, 0, NULL, 248, 1798685801884, 1798685801910, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, '[{"id":"b062a1871d3d9a7ba62d96d50feed584","unit":"usd","amount":"10","name":"budget-1bdca5e9188e","key":"acme","chain":null,"then":"wait"}]', NULL, NULL, NULL, NULL, NULL, NULL),
-	(22, 'conformance', 'dump-c773f34d29f2', 2342769486701723730, 2342769486701723730, 1, false, 4294967297, NULL, NULL, NULL, 'parked', 2, NULL, 2, '[{"id": "timer", "timer": {"wake_at": 1798685801860, "delay_ms": null}}]', 1798685801860, false, 'conformance', '0', 'queue-82469cf5b20e', NULL, NULL, NULL, NULL, NULL, 2342769486701723730, NULL, NULL, NULL, 0, NULL, 215, 1798685801856, 1798685801860, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(25, 'dumped', 'nightly~run-a7ebfb448e25', 3896130355544809185, 3896130355544809185, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'q', NULL, NULL, NULL, NULL, NULL, 3896130355544809185, NULL, NULL, NULL, 0, NULL, 1155, 1798685801944, 1798685801944, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL);
+	(1, 'conformance', 'dump-a8d3f85974ba', 194697942302878391, 194697942302878391, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-f9a13a3ba0b0', NULL, NULL, NULL, NULL, NULL, 194697942302878391, NULL, NULL, NULL, 0, NULL, 116, 1798686376392, 1798686376392, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(2, 'conformance', 'dump-b15b7b902940', 5545275657728596200, 5545275657728596200, 1, true, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', NULL, NULL, 1798689976411, NULL, NULL, NULL, 5545275657728596200, NULL, NULL, NULL, 0, NULL, 100, 1798686376411, 1798686376411, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(3, 'conformance', 'lanes-5e42a810f9fc', 4684078917316713589, 4684078917316713589, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-b3571ddefcf1', NULL, NULL, NULL, NULL, NULL, 4684078917316713589, NULL, NULL, NULL, 0, NULL, 116, 1798686376436, 1798686376436, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 'acme', 1, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(4, 'conformance', 'lanes-2a12a4d93059', 5250564769151023322, 5250564769151023322, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-b3571ddefcf1', NULL, NULL, NULL, NULL, NULL, 5250564769151023322, NULL, NULL, NULL, 0, NULL, 116, 1798686376488, 1798686376488, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 'globex', NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(7, 'conformance', 'dump-3d17162a2d53~cysdjffeinh4bfhnpyvvsg5llna', 7499430938048429273, 7499430938048429273, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-f9a13a3ba0b0', NULL, NULL, 5, 8770384170069256867, 'open', 8770384170069256867, NULL, NULL, NULL, 0, NULL, 238, 1798686376586, 1798686376586, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(6, 'conformance', 'dump-3d17162a2d53~cepw5z3ywknlrrsik7eh545wysm', 8335998644794562528, 8335998644794562528, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-f9a13a3ba0b0', NULL, NULL, 5, 8770384170069256867, 'done', 8770384170069256867, NULL, NULL, NULL, 0, NULL, 248, 1798686376570, 1798686376606, 1798686376606, 'completed', 'fa6e5718bd5d9417beaa3c279f83459c1c26d04df67ecbcdd5a0083389af72ab', NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(5, 'conformance', 'dump-3d17162a2d53', 8770384170069256867, 8770384170069256867, 1, false, 4294967297, 'e013b245d89b4565c7c467bb11329cc3c1bc1a0853f61912bb670f6af333c924', NULL, 1798686436517, 'parked', 5, NULL, 5, '[{"id": "open", "child": {"key": "open"}}, {"id": "mail", "message": {"key": "k", "name": "mail"}}]', NULL, false, 'conformance', '0', 'queue-f9a13a3ba0b0', NULL, NULL, NULL, NULL, NULL, 8770384170069256867, NULL, NULL, NULL, 0, NULL, 710, 1798686376502, 1798686376636, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(8, 'conformance', 'dump-9d0d3964961a', 6478467632948779971, 6478467632948779971, 1, false, 4294967298, NULL, NULL, NULL, 'running', 4, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-f9a13a3ba0b0', NULL, NULL, NULL, NULL, NULL, 6478467632948779971, NULL, NULL, NULL, 0, NULL, 347, 1798686376657, 1798686376662, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(9, 'conformance', 'dump-a533244ded34', 6637932989015369967, 6637932989015369967, 1, false, 4294967298, NULL, NULL, NULL, 'running', 4, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-f9a13a3ba0b0', NULL, NULL, NULL, NULL, NULL, 6637932989015369967, 1798686376674, 3, 1798686976674, 0, NULL, 284, 1798686376665, 1798686376674, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(10, 'conformance', 'dump-1ab3782b1b70', 5520534669592826728, 5520534669592826728, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-f9a13a3ba0b0', NULL, NULL, NULL, NULL, NULL, 5520534669592826728, NULL, NULL, NULL, 0, NULL, 120, 1798686376677, 1798686376684, 1798686376684, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(11, 'conformance', 'dump-bc50fc8900f0', 4840070492473911389, 4840070492473911389, 1, false, 4294967297, NULL, NULL, NULL, 'failed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-f9a13a3ba0b0', NULL, NULL, NULL, NULL, NULL, 4840070492473911389, NULL, NULL, NULL, 0, NULL, 120, 1798686376685, 1798686376691, 1798686376691, 'failed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(12, 'conformance', 'dump-cfaa1dba275d', 1287187394172664312, 1287187394172664312, 1, false, 4294967297, NULL, NULL, NULL, 'cancelled', 3, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-f9a13a3ba0b0', NULL, NULL, NULL, NULL, NULL, 1287187394172664312, 1798686376696, 2, NULL, 0, NULL, 190, 1798686376693, 1798686376703, 1798686376703, 'cancelled', 'a723364d1fcd892c771c8d912aed4007e60b5995ed3239220993916027c3b112', NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(13, 'conformance', 'dump-74bf34a0cde6', 2771654757612989620, 2771654757612989620, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-f9a13a3ba0b0', NULL, NULL, NULL, NULL, NULL, 2771654757612989620, NULL, NULL, NULL, 0, NULL, 120, 1798686376707, 1798686376711, 1798686376711, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(14, 'conformance', 'dump-c04026e4d021', 8610228647036777923, 8610228647036777923, 1, false, 4294967297, NULL, NULL, NULL, 'deleted', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-f9a13a3ba0b0', NULL, NULL, NULL, NULL, NULL, 8610228647036777923, NULL, NULL, NULL, 0, NULL, 0, 1798686376719, 1798686376723, 1798686376722, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, 'a request of a client', NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(15, 'conformance', 'serial~6826766331874829891', 6826766331874829891, 6826766331874829891, 1, false, 0, NULL, NULL, NULL, 'cancelled', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'serial', NULL, NULL, NULL, NULL, NULL, 6826766331874829891, NULL, NULL, NULL, 0, NULL, 190, 1798686376736, 1798686376744, 1798686376744, 'cancelled', '4cfd92ec61b574b658c6e2b96f6b26bb57a57ff7a9a94a1d853e54d15e06f8d9', NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 1111042476281296414, '', NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(16, 'conformance', 'serial', 1111042476281296414, 1111042476281296414, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'serial', NULL, NULL, NULL, NULL, NULL, 1111042476281296414, NULL, NULL, NULL, 0, NULL, 119, 1798686376744, 1798686376744, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, '', NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(18, 'conformance', 'dump-0023f2ca8e3d~csf2diavc3gseans4vuuke4jmaf', 6061363083511870218, 6061363083511870218, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-f9a13a3ba0b0', NULL, NULL, 17, 7777094425007925182, 'kept', 7777094425007925182, NULL, NULL, NULL, 0, NULL, 238, 1798686376762, 1798686376762, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(21, 'conformance', 'dump-a2f5efb20302', 7801776661630274932, 7801776661630274932, 1, false, 4294967297, 'f28d60a5801659bb0521a02cdfab047fb9260b46af7fbaa6c919b54f31706839', 'owner-b2d19c4c05bd', 1798686436866, 'running', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-f9a13a3ba0b0', NULL, NULL, NULL, NULL, NULL, 7801776661630274932, NULL, NULL, NULL, 0, NULL, 132, 1798686376865, 1798686376866, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(17, 'conformance', 'dump-0023f2ca8e3d~7777094425007925182', 7777094425007925182, 7777094425007925182, 1, false, 4294967297, NULL, NULL, NULL, 'continued', 4, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-f9a13a3ba0b0', NULL, NULL, NULL, NULL, NULL, 7777094425007925182, NULL, NULL, NULL, 0, NULL, 487, 1798686376756, 1798686376805, 1798686376805, 'continued', '6a4eed0f57ecf6f7ad9519c1467615dc962e898cc29c8bcb4a550bc733c9bef5', NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(19, 'conformance', 'dump-0023f2ca8e3d', 1742494917086443378, 7777094425007925182, 2, false, 4294967297, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-f9a13a3ba0b0', NULL, NULL, NULL, NULL, NULL, 7777094425007925182, NULL, NULL, NULL, 0, NULL, 116, 1798686376805, 1798686376805, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(20, 'conformance', 'dump-8665870988f8', 7952781519687400926, 7952781519687400926, 1, false, 4294967298, 'b110a8432b5f376fdbdecafe23c850595172e3b277fff13e1b97e5ea4b234526', 'owner-d3b6098e4c5b', 1798686436844, 'running', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-f9a13a3ba0b0', NULL, NULL, NULL, NULL, NULL, 7952781519687400926, NULL, NULL, NULL, 1, NULL, 116, 1798686376824, 1798686376826, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(23, 'conformance', 'dump-cfb7b91c32f9', 3846438932893260859, 3846438932893260859, 1, false, 4294967297, '8e969312887069acadc656842dd10fe391c136640379401e75adbcbac227e228', NULL, 1798686436905, 'parked', 2, NULL, 2, '[{"id": "~budget 98cb9d45c4aeb02155cd2e9f3b45b5e1 5 wait", "timer": {"wake_at": null, "delay_ms": null}}]', NULL, false, 'conformance', '0', 'queue-f9a13a3ba0b0', NULL, NULL, NULL, NULL, NULL, 3846438932893260859, NULL, NULL, NULL, 0, NULL, 248, 1798686376904, 1798686376929, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, '[{"id":"98cb9d45c4aeb02155cd2e9f3b45b5e1","unit":"usd","amount":"10","name":"budget-d4cdd71fbc99","key":"acme","chain":null,"then":"wait"}]', NULL, NULL, NULL, NULL, NULL, NULL),
+	(22, 'conformance', 'dump-268a6fb55378', 6327454490583609958, 6327454490583609958, 1, false, 4294967297, NULL, NULL, NULL, 'parked', 2, NULL, 2, '[{"id": "timer", "timer": {"wake_at": 1798686376875, "delay_ms": null}}]', 1798686376875, false, 'conformance', '0', 'queue-f9a13a3ba0b0', NULL, NULL, NULL, NULL, NULL, 6327454490583609958, NULL, NULL, NULL, 0, NULL, 215, 1798686376868, 1798686376875, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(25, 'dumped', 'nightly~run-6800ee8b5e82', 7313489982431015276, 7313489982431015276, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'q', NULL, NULL, NULL, NULL, NULL, 7313489982431015276, NULL, NULL, NULL, 0, NULL, 1155, 1798686376960, 1798686376960, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL);
 INSERT INTO event_store.inbox VALUES
-	(5, 'message-f8f831f50f35', 1, 'mail', 'other', '{"x":1}', NULL, 1798685801595, false, NULL, NULL, '{"x":"Decimal"}', NULL, NULL, NULL, NULL),
-	(8, 'message-5609d8a129dc', 1, 'mail', NULL, '{"text":"é\\u0000"}', NULL, 1798685801614, true, 3, 1798685801614, NULL, NULL, NULL, NULL, NULL),
-	(17, 'read', 1, 'mail', NULL, 'null', NULL, 1798685801778, false, 3, 1798685801789, NULL, NULL, NULL, NULL, NULL),
-	(19, 'message-d3a59bd55728', 2, 'mail', NULL, 'null', NULL, 1798685801792, false, NULL, NULL, NULL, NULL, NULL, NULL, NULL);
+	(5, 'message-325a3a6477c7', 1, 'mail', 'other', '{"x":1}', NULL, 1798686376653, false, NULL, NULL, '{"x":"Decimal"}', NULL, NULL, NULL, NULL, NULL, NULL),
+	(8, 'message-6965b49ca1f5', 1, 'mail', NULL, '{"text":"é\\u0000"}', NULL, 1798686376662, true, 3, 1798686376662, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(17, 'read', 1, 'mail', NULL, 'null', NULL, 1798686376773, false, 3, 1798686376781, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(19, 'message-5c0ec4aa10bd', 2, 'mail', NULL, 'null', NULL, 1798686376788, false, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL);
 INSERT INTO event_store.lane_changes OVERRIDING SYSTEM VALUE VALUES
-	(2, 'conformance/queue-fee14e934ac3', 'globex', 0, NULL);
+	(2, 'conformance/queue-b3571ddefcf1', 'globex', 0, NULL);
 INSERT INTO event_store.lanes VALUES
-	('conformance/queue-fee14e934ac3', 'acme', 6932379615709089839, 'conformance@0', 9, false, 1, true, NULL, 1, 0);
+	('conformance/queue-b3571ddefcf1', 'acme', 6932379615709089839, 'conformance@0', 9, false, 1, true, NULL, 1, 0);
 INSERT INTO event_store.large_values VALUES
 	('conformance', '8dd8c429f56aeaccae1c540f78a366e07f80c0a73bb128291b6bca3ba349abc9', '\x226c6172676522', NULL, NULL, NULL);
 INSERT INTO event_store.leader_leases VALUES
-	('dumped', 'somebody', 1, 1798685803036, NULL, 1000);
+	('dumped', 'somebody', 1, 1798686378046, NULL, 1000);
 INSERT INTO event_store.limits OVERRIDING SYSTEM VALUE VALUES
-	(1, 'conformance', 'queue-fee14e934ac3', '*', NULL, 0, NULL, NULL, NULL, 1798685801328);
+	(1, 'conformance', 'queue-b3571ddefcf1', '*', NULL, 0, NULL, NULL, NULL, 1798686376424);
 INSERT INTO event_store.metas VALUES
 	(5, 1, 4294967297, '{"step":2}', 'nightly', '{a,b}', 'loading');
 INSERT INTO event_store.namespaces VALUES
 	('dumped', NULL, false);
 INSERT INTO event_store.nodes VALUES
-	('timers.old', 'timers', '0.1.0', '{redrives}', 1798685802040);
+	('timers.old', 'timers', '0.1.0', '{redrives}', 1798686377049);
 INSERT INTO event_store.outbox OVERRIDING SYSTEM VALUE VALUES
-	(1, 1, 'loom.notify-resume.v1', 'conformance/dump-4cc8533a9ea6', '{"namespace" : "conformance", "execution" : "dump-4cc8533a9ea6", "incarnation" : "1898004260726607328", "queue" : "queue-82469cf5b20e", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798685801306, 0, NULL),
-	(2, 3, 'loom.notify-resume.v1', 'conformance/lanes-d40c87cc07c0', '{"namespace" : "conformance", "execution" : "lanes-d40c87cc07c0", "incarnation" : "9123161092946931379", "queue" : "queue-fee14e934ac3", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798685801345, 0, NULL),
-	(3, 4, 'loom.notify-resume.v1', 'conformance/lanes-4978f391b81b', '{"namespace" : "conformance", "execution" : "lanes-4978f391b81b", "incarnation" : "5802546282894566093", "queue" : "queue-fee14e934ac3", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798685801395, 0, NULL),
-	(4, 5, 'loom.notify-resume.v1', 'conformance/dump-c0099dbc6591', '{"namespace" : "conformance", "execution" : "dump-c0099dbc6591", "incarnation" : "1872363849027991459", "queue" : "queue-82469cf5b20e", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798685801405, 0, NULL),
-	(5, 6, 'loom.notify-resume.v1', 'conformance/dump-c0099dbc6591~c2aq3aq74bjm6arzfgnhhtwjlrc', '{"namespace":"conformance","execution":"dump-c0099dbc6591~c2aq3aq74bjm6arzfgnhhtwjlrc","incarnation":"8320926923488902500","queue":"queue-82469cf5b20e","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798685801493, 0, NULL),
-	(6, 7, 'loom.notify-resume.v1', 'conformance/dump-c0099dbc6591~csofykznqn6emzni5c27xrdka4w', '{"namespace":"conformance","execution":"dump-c0099dbc6591~csofykznqn6emzni5c27xrdka4w","incarnation":"7986358937424494367","queue":"queue-82469cf5b20e","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798685801509, 0, NULL),
-	(7, 6, 'loom.child-done.v1', 'conformance/dump-c0099dbc6591', '{"namespace" : "conformance", "parent" : "dump-c0099dbc6591", "parent_incarnation" : "1872363849027991459", "child_key" : "done", "child" : "dump-c0099dbc6591~c2aq3aq74bjm6arzfgnhhtwjlrc", "child_incarnation" : "8320926923488902500", "status" : "completed", "sequence" : 2}', NULL, 1798685801529, 0, NULL),
-	(8, 5, 'loom.execution-parked.v1', 'conformance/dump-c0099dbc6591', '{"namespace" : "conformance", "execution" : "dump-c0099dbc6591", "incarnation" : "1872363849027991459", "park_seq" : 5, "wait_kinds" : ["child","message"]}', NULL, 1798685801569, 0, NULL),
-	(9, 8, 'loom.notify-resume.v1', 'conformance/dump-400f6a02bbc9', '{"namespace" : "conformance", "execution" : "dump-400f6a02bbc9", "incarnation" : "7842672323297373572", "queue" : "queue-82469cf5b20e", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798685801602, 0, NULL),
-	(10, 8, 'loom.execution-parked.v1', 'conformance/dump-400f6a02bbc9', '{"namespace" : "conformance", "execution" : "dump-400f6a02bbc9", "incarnation" : "7842672323297373572", "park_seq" : 2, "wait_kinds" : ["message"]}', NULL, 1798685801611, 0, NULL),
-	(11, 8, 'loom.notify-resume.v1', 'conformance/dump-400f6a02bbc9', '{"namespace" : "conformance", "execution" : "dump-400f6a02bbc9", "incarnation" : "7842672323297373572", "queue" : "queue-82469cf5b20e", "workflow" : "conformance", "reason" : "send", "sequence" : 4}', NULL, 1798685801614, 0, NULL),
-	(12, 9, 'loom.notify-resume.v1', 'conformance/dump-bd6be8693980', '{"namespace" : "conformance", "execution" : "dump-bd6be8693980", "incarnation" : "6818411406014096675", "queue" : "queue-82469cf5b20e", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798685801620, 0, NULL),
-	(13, 9, 'loom.execution-parked.v1', 'conformance/dump-bd6be8693980', '{"namespace" : "conformance", "execution" : "dump-bd6be8693980", "incarnation" : "6818411406014096675", "park_seq" : 2, "wait_kinds" : ["timer"]}', NULL, 1798685801625, 0, NULL),
-	(14, 9, 'loom.execution-parked.v1', 'conformance/dump-bd6be8693980', '{"namespace":"conformance","execution":"dump-bd6be8693980","incarnation":"6818411406014096675","park_seq":2,"wait_kinds":[]}', NULL, 1798685801629, 0, NULL),
-	(15, 9, 'loom.notify-resume.v1', 'conformance/dump-bd6be8693980', '{"namespace":"conformance","execution":"dump-bd6be8693980","incarnation":"6818411406014096675","queue":"queue-82469cf5b20e","workflow":"conformance","reason":"cancel","sequence":4}', NULL, 1798685801629, 0, NULL),
-	(16, 10, 'loom.notify-resume.v1', 'conformance/dump-582e72fc1e1f', '{"namespace" : "conformance", "execution" : "dump-582e72fc1e1f", "incarnation" : "8940834292703780836", "queue" : "queue-82469cf5b20e", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798685801635, 0, NULL),
-	(17, 11, 'loom.notify-resume.v1', 'conformance/dump-0167c3600f40', '{"namespace" : "conformance", "execution" : "dump-0167c3600f40", "incarnation" : "3742336429694877662", "queue" : "queue-82469cf5b20e", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798685801649, 0, NULL),
-	(18, 12, 'loom.notify-resume.v1', 'conformance/dump-57116d753fd0', '{"namespace" : "conformance", "execution" : "dump-57116d753fd0", "incarnation" : "8329810240032944231", "queue" : "queue-82469cf5b20e", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798685801660, 0, NULL),
-	(19, 12, 'loom.notify-resume.v1', 'conformance/dump-57116d753fd0', '{"namespace":"conformance","execution":"dump-57116d753fd0","incarnation":"8329810240032944231","queue":null,"workflow":"conformance","reason":"cancel","sequence":2}', NULL, 1798685801667, 0, NULL),
-	(20, 13, 'loom.notify-resume.v1', 'conformance/dump-7cdace315575', '{"namespace" : "conformance", "execution" : "dump-7cdace315575", "incarnation" : "9194762278207537219", "queue" : "queue-82469cf5b20e", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798685801680, 0, NULL),
-	(21, 14, 'loom.notify-resume.v1', 'conformance/dump-3249099d5916', '{"namespace" : "conformance", "execution" : "dump-3249099d5916", "incarnation" : "8815854604508657597", "queue" : "queue-82469cf5b20e", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798685801701, 0, NULL),
-	(22, 15, 'loom.notify-resume.v1', 'conformance/serial', '{"namespace":"conformance","execution":"serial","incarnation":"9097549437695177911","queue":"serial","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798685801732, 0, NULL),
-	(23, 16, 'loom.notify-resume.v1', 'conformance/serial', '{"namespace":"conformance","execution":"serial","incarnation":"4556395321847350146","queue":"serial","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798685801745, 0, NULL),
-	(24, 17, 'loom.notify-resume.v1', 'conformance/dump-e0e536d91d9c', '{"namespace" : "conformance", "execution" : "dump-e0e536d91d9c", "incarnation" : "8321201168261380380", "queue" : "queue-82469cf5b20e", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798685801761, 0, NULL),
-	(25, 18, 'loom.notify-resume.v1', 'conformance/dump-e0e536d91d9c~ccwczvmc6ac6gprtbhqhy7b457e', '{"namespace":"conformance","execution":"dump-e0e536d91d9c~ccwczvmc6ac6gprtbhqhy7b457e","incarnation":"5950613980893409880","queue":"queue-82469cf5b20e","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798685801770, 0, NULL),
-	(26, 17, 'loom.notify-resume.v1', 'conformance/dump-e0e536d91d9c', '{"namespace" : "conformance", "execution" : "dump-e0e536d91d9c", "incarnation" : "8321201168261380380", "queue" : null, "workflow" : "conformance", "reason" : "send", "sequence" : 2}', NULL, 1798685801778, 0, NULL),
-	(27, 17, 'loom.notify-resume.v1', 'conformance/dump-e0e536d91d9c', '{"namespace" : "conformance", "execution" : "dump-e0e536d91d9c", "incarnation" : "8321201168261380380", "queue" : null, "workflow" : "conformance", "reason" : "send", "sequence" : 3}', NULL, 1798685801792, 0, NULL),
-	(28, 19, 'loom.notify-resume.v1', 'conformance/dump-e0e536d91d9c', '{"namespace":"conformance","execution":"dump-e0e536d91d9c","incarnation":"154865600601011873","queue":"queue-82469cf5b20e","workflow":"conformance","reason":"continued","sequence":1}', NULL, 1798685801806, 0, NULL),
-	(29, 20, 'loom.notify-resume.v1', 'conformance/dump-e95524d469d8', '{"namespace" : "conformance", "execution" : "dump-e95524d469d8", "incarnation" : "1807616910493396192", "queue" : "queue-82469cf5b20e", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798685801816, 0, NULL),
-	(30, 20, 'loom.notify-resume.v1', 'conformance/dump-e95524d469d8', '{"namespace" : "conformance", "execution" : "dump-e95524d469d8", "incarnation" : "1807616910493396192", "queue" : "queue-82469cf5b20e", "workflow" : "conformance", "reason" : "released", "sequence" : 1}', NULL, 1798685801828, 0, NULL),
-	(31, 21, 'loom.notify-resume.v1', 'conformance/dump-ababbdc2ad51', '{"namespace" : "conformance", "execution" : "dump-ababbdc2ad51", "incarnation" : "704568625919790829", "queue" : "queue-82469cf5b20e", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798685801851, 0, NULL),
-	(32, 22, 'loom.notify-resume.v1', 'conformance/dump-c773f34d29f2', '{"namespace" : "conformance", "execution" : "dump-c773f34d29f2", "incarnation" : "2342769486701723730", "queue" : "queue-82469cf5b20e", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798685801856, 0, NULL),
-	(33, 22, 'loom.execution-parked.v1', 'conformance/dump-c773f34d29f2', '{"namespace" : "conformance", "execution" : "dump-c773f34d29f2", "incarnation" : "2342769486701723730", "park_seq" : 2, "wait_kinds" : ["timer"]}', NULL, 1798685801860, 0, NULL),
-	(34, 23, 'loom.notify-resume.v1', 'conformance/dump-948103684aa3', '{"namespace" : "conformance", "execution" : "dump-948103684aa3", "incarnation" : "7745738591070678646", "queue" : "queue-82469cf5b20e", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798685801884, 0, NULL),
-	(35, 23, 'loom.execution-parked.v1', 'conformance/dump-948103684aa3', '{"namespace":"conformance","execution":"dump-948103684aa3","incarnation":"7745738591070678646","park_seq":2,"wait_kinds":["timer"]}', NULL, 1798685801910, 0, NULL),
-	(36, 0, 'loom.execution-parked.v1', 'dumped/nightly~schedule', '{"namespace":"dumped","execution":"nightly~schedule","incarnation":"0","park_seq":0,"wait_kinds":["schedule"]}', NULL, 1798685801932, 0, NULL),
-	(37, 25, 'loom.notify-resume.v1', 'dumped/nightly~run-a7ebfb448e25', '{"namespace":"dumped","execution":"nightly~run-a7ebfb448e25","incarnation":"3896130355544809185","queue":"q","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798685801944, 0, NULL),
-	(38, 22, 'loom.execution-parked.v1', 'conformance/dump-c773f34d29f2', '{"namespace":"conformance","execution":"dump-c773f34d29f2","incarnation":"2342769486701723730","park_seq":2,"wait_kinds":["timer"]}', NULL, 1798685801990, 0, NULL);
+	(1, 1, 'loom.notify-resume.v1', 'conformance/dump-a8d3f85974ba', '{"namespace" : "conformance", "execution" : "dump-a8d3f85974ba", "incarnation" : "194697942302878391", "queue" : "queue-f9a13a3ba0b0", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798686376392, 0, NULL),
+	(2, 3, 'loom.notify-resume.v1', 'conformance/lanes-5e42a810f9fc', '{"namespace" : "conformance", "execution" : "lanes-5e42a810f9fc", "incarnation" : "4684078917316713589", "queue" : "queue-b3571ddefcf1", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798686376436, 0, NULL),
+	(3, 4, 'loom.notify-resume.v1', 'conformance/lanes-2a12a4d93059', '{"namespace" : "conformance", "execution" : "lanes-2a12a4d93059", "incarnation" : "5250564769151023322", "queue" : "queue-b3571ddefcf1", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798686376488, 0, NULL),
+	(4, 5, 'loom.notify-resume.v1', 'conformance/dump-3d17162a2d53', '{"namespace" : "conformance", "execution" : "dump-3d17162a2d53", "incarnation" : "8770384170069256867", "queue" : "queue-f9a13a3ba0b0", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798686376502, 0, NULL),
+	(5, 6, 'loom.notify-resume.v1', 'conformance/dump-3d17162a2d53~cepw5z3ywknlrrsik7eh545wysm', '{"namespace":"conformance","execution":"dump-3d17162a2d53~cepw5z3ywknlrrsik7eh545wysm","incarnation":"8335998644794562528","queue":"queue-f9a13a3ba0b0","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798686376570, 0, NULL),
+	(6, 7, 'loom.notify-resume.v1', 'conformance/dump-3d17162a2d53~cysdjffeinh4bfhnpyvvsg5llna', '{"namespace":"conformance","execution":"dump-3d17162a2d53~cysdjffeinh4bfhnpyvvsg5llna","incarnation":"7499430938048429273","queue":"queue-f9a13a3ba0b0","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798686376586, 0, NULL),
+	(7, 6, 'loom.child-done.v1', 'conformance/dump-3d17162a2d53', '{"namespace" : "conformance", "parent" : "dump-3d17162a2d53", "parent_incarnation" : "8770384170069256867", "child_key" : "done", "child" : "dump-3d17162a2d53~cepw5z3ywknlrrsik7eh545wysm", "child_incarnation" : "8335998644794562528", "status" : "completed", "sequence" : 2}', NULL, 1798686376606, 0, NULL),
+	(8, 5, 'loom.execution-parked.v1', 'conformance/dump-3d17162a2d53', '{"namespace" : "conformance", "execution" : "dump-3d17162a2d53", "incarnation" : "8770384170069256867", "park_seq" : 5, "wait_kinds" : ["child","message"]}', NULL, 1798686376636, 0, NULL),
+	(9, 8, 'loom.notify-resume.v1', 'conformance/dump-9d0d3964961a', '{"namespace" : "conformance", "execution" : "dump-9d0d3964961a", "incarnation" : "6478467632948779971", "queue" : "queue-f9a13a3ba0b0", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798686376657, 0, NULL),
+	(10, 8, 'loom.execution-parked.v1', 'conformance/dump-9d0d3964961a', '{"namespace" : "conformance", "execution" : "dump-9d0d3964961a", "incarnation" : "6478467632948779971", "park_seq" : 2, "wait_kinds" : ["message"]}', NULL, 1798686376661, 0, NULL),
+	(11, 8, 'loom.notify-resume.v1', 'conformance/dump-9d0d3964961a', '{"namespace" : "conformance", "execution" : "dump-9d0d3964961a", "incarnation" : "6478467632948779971", "queue" : "queue-f9a13a3ba0b0", "workflow" : "conformance", "reason" : "send", "sequence" : 4}', NULL, 1798686376662, 0, NULL),
+	(12, 9, 'loom.notify-resume.v1', 'conformance/dump-a533244ded34', '{"namespace" : "conformance", "execution" : "dump-a533244ded34", "incarnation" : "6637932989015369967", "queue" : "queue-f9a13a3ba0b0", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798686376665, 0, NULL),
+	(13, 9, 'loom.execution-parked.v1', 'conformance/dump-a533244ded34', '{"namespace" : "conformance", "execution" : "dump-a533244ded34", "incarnation" : "6637932989015369967", "park_seq" : 2, "wait_kinds" : ["timer"]}', NULL, 1798686376672, 0, NULL),
+	(14, 9, 'loom.execution-parked.v1', 'conformance/dump-a533244ded34', '{"namespace":"conformance","execution":"dump-a533244ded34","incarnation":"6637932989015369967","park_seq":2,"wait_kinds":[]}', NULL, 1798686376674, 0, NULL),
+	(15, 9, 'loom.notify-resume.v1', 'conformance/dump-a533244ded34', '{"namespace":"conformance","execution":"dump-a533244ded34","incarnation":"6637932989015369967","queue":"queue-f9a13a3ba0b0","workflow":"conformance","reason":"cancel","sequence":4}', NULL, 1798686376674, 0, NULL),
+	(16, 10, 'loom.notify-resume.v1', 'conformance/dump-1ab3782b1b70', '{"namespace" : "conformance", "execution" : "dump-1ab3782b1b70", "incarnation" : "5520534669592826728", "queue" : "queue-f9a13a3ba0b0", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798686376677, 0, NULL),
+	(17, 11, 'loom.notify-resume.v1', 'conformance/dump-bc50fc8900f0', '{"namespace" : "conformance", "execution" : "dump-bc50fc8900f0", "incarnation" : "4840070492473911389", "queue" : "queue-f9a13a3ba0b0", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798686376685, 0, NULL),
+	(18, 12, 'loom.notify-resume.v1', 'conformance/dump-cfaa1dba275d', '{"namespace" : "conformance", "execution" : "dump-cfaa1dba275d", "incarnation" : "1287187394172664312", "queue" : "queue-f9a13a3ba0b0", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798686376693, 0, NULL),
+	(19, 12, 'loom.notify-resume.v1', 'conformance/dump-cfaa1dba275d', '{"namespace":"conformance","execution":"dump-cfaa1dba275d","incarnation":"1287187394172664312","queue":null,"workflow":"conformance","reason":"cancel","sequence":2}', NULL, 1798686376696, 0, NULL),
+	(20, 13, 'loom.notify-resume.v1', 'conformance/dump-74bf34a0cde6', '{"namespace" : "conformance", "execution" : "dump-74bf34a0cde6", "incarnation" : "2771654757612989620", "queue" : "queue-f9a13a3ba0b0", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798686376707, 0, NULL),
+	(21, 14, 'loom.notify-resume.v1', 'conformance/dump-c04026e4d021', '{"namespace" : "conformance", "execution" : "dump-c04026e4d021", "incarnation" : "8610228647036777923", "queue" : "queue-f9a13a3ba0b0", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798686376719, 0, NULL),
+	(22, 15, 'loom.notify-resume.v1', 'conformance/serial', '{"namespace":"conformance","execution":"serial","incarnation":"6826766331874829891","queue":"serial","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798686376736, 0, NULL),
+	(23, 16, 'loom.notify-resume.v1', 'conformance/serial', '{"namespace":"conformance","execution":"serial","incarnation":"1111042476281296414","queue":"serial","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798686376744, 0, NULL),
+	(24, 17, 'loom.notify-resume.v1', 'conformance/dump-0023f2ca8e3d', '{"namespace" : "conformance", "execution" : "dump-0023f2ca8e3d", "incarnation" : "7777094425007925182", "queue" : "queue-f9a13a3ba0b0", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798686376756, 0, NULL),
+	(25, 18, 'loom.notify-resume.v1', 'conformance/dump-0023f2ca8e3d~csf2diavc3gseans4vuuke4jmaf', '{"namespace":"conformance","execution":"dump-0023f2ca8e3d~csf2diavc3gseans4vuuke4jmaf","incarnation":"6061363083511870218","queue":"queue-f9a13a3ba0b0","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798686376762, 0, NULL),
+	(26, 17, 'loom.notify-resume.v1', 'conformance/dump-0023f2ca8e3d', '{"namespace" : "conformance", "execution" : "dump-0023f2ca8e3d", "incarnation" : "7777094425007925182", "queue" : null, "workflow" : "conformance", "reason" : "send", "sequence" : 2}', NULL, 1798686376773, 0, NULL),
+	(27, 17, 'loom.notify-resume.v1', 'conformance/dump-0023f2ca8e3d', '{"namespace" : "conformance", "execution" : "dump-0023f2ca8e3d", "incarnation" : "7777094425007925182", "queue" : null, "workflow" : "conformance", "reason" : "send", "sequence" : 3}', NULL, 1798686376788, 0, NULL),
+	(28, 19, 'loom.notify-resume.v1', 'conformance/dump-0023f2ca8e3d', '{"namespace":"conformance","execution":"dump-0023f2ca8e3d","incarnation":"1742494917086443378","queue":"queue-f9a13a3ba0b0","workflow":"conformance","reason":"continued","sequence":1}', NULL, 1798686376805, 0, NULL),
+	(29, 20, 'loom.notify-resume.v1', 'conformance/dump-8665870988f8', '{"namespace" : "conformance", "execution" : "dump-8665870988f8", "incarnation" : "7952781519687400926", "queue" : "queue-f9a13a3ba0b0", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798686376824, 0, NULL),
+	(30, 20, 'loom.notify-resume.v1', 'conformance/dump-8665870988f8', '{"namespace" : "conformance", "execution" : "dump-8665870988f8", "incarnation" : "7952781519687400926", "queue" : "queue-f9a13a3ba0b0", "workflow" : "conformance", "reason" : "released", "sequence" : 1}', NULL, 1798686376837, 0, NULL),
+	(31, 21, 'loom.notify-resume.v1', 'conformance/dump-a2f5efb20302', '{"namespace" : "conformance", "execution" : "dump-a2f5efb20302", "incarnation" : "7801776661630274932", "queue" : "queue-f9a13a3ba0b0", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798686376865, 0, NULL),
+	(32, 22, 'loom.notify-resume.v1', 'conformance/dump-268a6fb55378', '{"namespace" : "conformance", "execution" : "dump-268a6fb55378", "incarnation" : "6327454490583609958", "queue" : "queue-f9a13a3ba0b0", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798686376868, 0, NULL),
+	(33, 22, 'loom.execution-parked.v1', 'conformance/dump-268a6fb55378', '{"namespace" : "conformance", "execution" : "dump-268a6fb55378", "incarnation" : "6327454490583609958", "park_seq" : 2, "wait_kinds" : ["timer"]}', NULL, 1798686376875, 0, NULL),
+	(34, 23, 'loom.notify-resume.v1', 'conformance/dump-cfb7b91c32f9', '{"namespace" : "conformance", "execution" : "dump-cfb7b91c32f9", "incarnation" : "3846438932893260859", "queue" : "queue-f9a13a3ba0b0", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798686376904, 0, NULL),
+	(35, 23, 'loom.execution-parked.v1', 'conformance/dump-cfb7b91c32f9', '{"namespace":"conformance","execution":"dump-cfb7b91c32f9","incarnation":"3846438932893260859","park_seq":2,"wait_kinds":["timer"]}', NULL, 1798686376929, 0, NULL),
+	(36, 0, 'loom.execution-parked.v1', 'dumped/nightly~schedule', '{"namespace":"dumped","execution":"nightly~schedule","incarnation":"0","park_seq":0,"wait_kinds":["schedule"]}', NULL, 1798686376951, 0, NULL),
+	(37, 25, 'loom.notify-resume.v1', 'dumped/nightly~run-6800ee8b5e82', '{"namespace":"dumped","execution":"nightly~run-6800ee8b5e82","incarnation":"7313489982431015276","queue":"q","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798686376960, 0, NULL),
+	(38, 22, 'loom.execution-parked.v1', 'conformance/dump-268a6fb55378', '{"namespace":"conformance","execution":"dump-268a6fb55378","incarnation":"6327454490583609958","park_seq":2,"wait_kinds":["timer"]}', NULL, 1798686377005, 0, NULL);
 INSERT INTO event_store.past_messages VALUES
-	('conformance', 8321201168261380380, 8321201168261380380, '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', 'read', 1, 'mail', NULL, NULL, false, 1798685801789, NULL, NULL, NULL);
+	('conformance', 7777094425007925182, 7777094425007925182, '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', 'read', 1, 'mail', NULL, NULL, false, 1798686376781, NULL, NULL, NULL);
 INSERT INTO event_store.pins VALUES
 	(13, 'operator', 'to be looked at', NULL);
 INSERT INTO event_store.placements VALUES
 	('dumped', 'main');
 INSERT INTO event_store.polls VALUES
-	('conformance', 'queue-fee14e934ac3', 'conformance@0', 'owner-4b700390e934', 1798685801387, NULL, NULL),
-	('dumped', 'q', 'conformance@0', 'worker', 1798685801849, NULL, NULL);
+	('conformance', 'queue-b3571ddefcf1', 'conformance@0', 'owner-782ca895566e', 1798686376482, NULL, NULL),
+	('dumped', 'q', 'conformance@0', 'worker', 1798686376859, NULL, NULL);
 INSERT INTO event_store.queues VALUES
-	('conformance', 'queue-fee14e934ac3', true, 1798685801398, NULL, 0);
+	('conformance', 'queue-b3571ddefcf1', true, 1798686376495, NULL, 0);
 INSERT INTO event_store.rates VALUES
-	('conformance', 'rate-e0a3f7434dd7', '', 1798685801879000, 1000000000000000, 0, 1798685801879, 2798685840000, '{}', 0);
+	('conformance', 'rate-2778485ca39f', '', 1798686376900000, 1000000000000000, 0, 1798686376900, 2798686440000, '{}', 0);
 INSERT INTO event_store.refusals VALUES
-	(1, 20, 4294967297, 'events', 'stale', 4294967298, 1, 1798685801836, 1798685801836);
+	(1, 20, 4294967297, 'events', 'stale', 4294967298, 1, 1798686376851, 1798686376851);
 INSERT INTO event_store.repairs OVERRIDING SYSTEM VALUE VALUES
-	(1, 22, 1798685801990, NULL, '["head-behind: wake_at is 1 in the head, but 1798685801860 by the log"]', '{"head":{"wake_at":1},"edges":[]}', NULL);
+	(1, 22, 1798686377005, NULL, '["head-behind: wake_at is 1 in the head, but 1798686376875 by the log"]', '{"head":{"wake_at":1},"edges":[]}', NULL);
 INSERT INTO event_store.reports OVERRIDING SYSTEM VALUE VALUES
-	(1, 5, 'answer', 0, '["The","cat"]', 4294967297, 1798685801466);
+	(1, 5, 'answer', 0, '["The","cat"]', 4294967297, 1798686376560);
 INSERT INTO event_store.reservations VALUES
-	('conformance', 'b062a1871d3d9a7ba62d96d50feed584', 7745738591070678646, 4294967297, 0, '7.5');
+	('conformance', '98cb9d45c4aeb02155cd2e9f3b45b5e1', 3846438932893260859, 4294967297, 0, '7.5');
 INSERT INTO event_store.restores VALUES
-	(2, 'dumped', 'postgres', 1798685802136);
+	(2, 'dumped', 'postgres', 1798686377137);
 INSERT INTO event_store.rollouts VALUES
-	('dumped', 'q', 'rolled', '2', NULL, 0, NULL, 1798685801923, NULL);
+	('dumped', 'q', 'rolled', '2', NULL, 0, NULL, 1798686376946, NULL);
 INSERT INTO event_store.schedules VALUES
-	('dumped', 'nightly', 4260814489721568774, 3, '0 3 * * *', 'Europe/Berlin', NULL, 0, 'skip', 'latest', '{"workflow":"conformance","queue":"q","recreate":false}', 1798685801932, NULL, true, 'so that it stays as it is', NULL, NULL, NULL, 1798685801960, NULL, 1, 'nightly~run-a7ebfb448e25', false, NULL, 0, NULL, NULL, NULL, NULL, false, NULL, NULL, 'null', NULL, NULL, NULL, NULL, NULL);
+	('dumped', 'nightly', 1483728432052774542, 3, '0 3 * * *', 'Europe/Berlin', NULL, 0, 'skip', 'latest', '{"workflow":"conformance","queue":"q","recreate":false}', 1798686376951, NULL, true, 'so that it stays as it is', NULL, NULL, NULL, 1798686376972, NULL, 1, 'nightly~run-6800ee8b5e82', false, NULL, 0, NULL, NULL, NULL, NULL, false, NULL, NULL, 'null', NULL, NULL, NULL, NULL, NULL);
 INSERT INTO event_store.seen_keys VALUES
-	('conformance', 'serial', 'call first', 9097549437695177911, 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', '{"execution":{"namespace":"conformance","execution_id":"serial","incarnation":"9097549437695177911"},"chain":"9097549437695177911","token":"0","status":"pending","created":true}', 1798685801732),
-	('conformance', 'serial', 'chain 9097549437695177911', 9097549437695177911, NULL, NULL, 1798685801745),
-	('conformance', 'serial', 'call replacement', 4556395321847350146, 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', '{"execution":{"namespace":"conformance","execution_id":"serial","incarnation":"4556395321847350146"},"chain":"4556395321847350146","token":"0","status":"pending","created":true}', 1798685801745);
+	('conformance', 'serial', 'call first', 6826766331874829891, 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', '{"execution":{"namespace":"conformance","execution_id":"serial","incarnation":"6826766331874829891"},"chain":"6826766331874829891","token":"0","status":"pending","created":true}', 1798686376736),
+	('conformance', 'serial', 'chain 6826766331874829891', 6826766331874829891, NULL, NULL, 1798686376744),
+	('conformance', 'serial', 'call replacement', 1111042476281296414, 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', '{"execution":{"namespace":"conformance","execution_id":"serial","incarnation":"1111042476281296414"},"chain":"1111042476281296414","token":"0","status":"pending","created":true}', 1798686376744);
 INSERT INTO event_store.shards VALUES
 	('main', 'http://127.0.0.1:7300', true);
 INSERT INTO event_store.splits VALUES
 	('b', '1', 'main', '{dumped}', 'planned', NULL, NULL, NULL);
 INSERT INTO event_store.store VALUES
-	(true, 2, '{flow-control,redrives,replay-2,replay-3,replay-4,replay-5,replay-6,replay-7,replay-8,replay-9,schedules,shards,workflow-policies}', 7725296685992547997, 1, '2026-12-31 02:56:40.668738+00', '{}');
+	(true, 2, '{flow-control,redrives,replay-2,replay-3,replay-4,replay-5,replay-6,replay-7,replay-8,replay-9,schedules,shards,workflow-policies}', 7725299155734549308, 1, '2026-12-31 03:06:15.80449+00', '{}');
 INSERT INTO event_store.tallies VALUES
-	(60000, 'conformance', 'conformance', 1798685760000, 'cancelled', 0, 2, 0),
-	(60000, 'conformance', '', 1798685760000, 'cancelled', 0, 2, 0),
-	(60000, '', '', 1798685760000, 'cancelled', 0, 2, 0),
-	(1800000, 'conformance', 'conformance', 1798684200000, 'cancelled', 0, 2, 0),
-	(1800000, 'conformance', '', 1798684200000, 'cancelled', 0, 2, 0),
-	(1800000, '', '', 1798684200000, 'cancelled', 0, 2, 0),
-	(60000, 'conformance', 'conformance', 1798685760000, 'completed', 10, 1, 12),
-	(60000, 'conformance', '', 1798685760000, 'completed', 0, 4, 64),
-	(60000, '', '', 1798685760000, 'completed', 0, 4, 64),
-	(1800000, 'conformance', 'conformance', 1798684200000, 'completed', 10, 1, 12),
-	(1800000, 'conformance', '', 1798684200000, 'completed', 0, 4, 64),
-	(1800000, '', '', 1798684200000, 'completed', 0, 4, 64),
-	(60000, 'conformance', 'conformance', 1798685760000, 'completed', 30, 1, 36),
-	(1800000, 'conformance', 'conformance', 1798684200000, 'completed', 30, 1, 36),
-	(60000, 'conformance', 'conformance', 1798685760000, 'completed', 7, 1, 7),
-	(1800000, 'conformance', 'conformance', 1798684200000, 'completed', 7, 1, 7),
-	(60000, 'conformance', 'conformance', 1798685760000, 'completed', 9, 1, 9),
-	(1800000, 'conformance', 'conformance', 1798684200000, 'completed', 9, 1, 9),
-	(60000, 'conformance', 'conformance', 1798685760000, 'failed', 0, 1, 0),
-	(60000, 'conformance', '', 1798685760000, 'failed', 0, 1, 0),
-	(60000, '', '', 1798685760000, 'failed', 0, 1, 0),
-	(1800000, 'conformance', 'conformance', 1798684200000, 'failed', 0, 1, 0),
-	(1800000, 'conformance', '', 1798684200000, 'failed', 0, 1, 0),
-	(1800000, '', '', 1798684200000, 'failed', 0, 1, 0),
-	(60000, 'conformance', 'conformance', 1798685760000, 'started', 0, 22, 0),
-	(60000, 'conformance', '', 1798685760000, 'started', 0, 22, 0),
-	(60000, '', '', 1798685760000, 'started', 0, 23, 0),
-	(1800000, 'conformance', 'conformance', 1798684200000, 'started', 0, 22, 0),
-	(1800000, 'conformance', '', 1798684200000, 'started', 0, 22, 0),
-	(1800000, '', '', 1798684200000, 'started', 0, 23, 0),
-	(60000, 'dumped', 'conformance', 1798685760000, 'started', 0, 1, 0),
-	(60000, 'dumped', '', 1798685760000, 'started', 0, 1, 0),
-	(1800000, 'dumped', 'conformance', 1798684200000, 'started', 0, 1, 0),
-	(1800000, 'dumped', '', 1798684200000, 'started', 0, 1, 0),
-	(60000, 'conformance', '', 1798685760000, 'waiting', 0, 9, 0),
-	(60000, 'dumped', '', 1798685760000, 'waiting', 0, 1, 0),
-	(60000, '', '', 1798685760000, 'waiting', 0, 10, 0),
-	(1800000, 'conformance', '', 1798684200000, 'waiting', 0, 9, 0),
-	(1800000, 'dumped', '', 1798684200000, 'waiting', 0, 1, 0),
-	(1800000, '', '', 1798684200000, 'waiting', 0, 10, 0);
+	(60000, 'conformance', 'conformance', 1798686360000, 'cancelled', 0, 2, 0),
+	(60000, 'conformance', '', 1798686360000, 'cancelled', 0, 2, 0),
+	(60000, '', '', 1798686360000, 'cancelled', 0, 2, 0),
+	(1800000, 'conformance', 'conformance', 1798686000000, 'cancelled', 0, 2, 0),
+	(1800000, 'conformance', '', 1798686000000, 'cancelled', 0, 2, 0),
+	(1800000, '', '', 1798686000000, 'cancelled', 0, 2, 0),
+	(60000, 'conformance', 'conformance', 1798686360000, 'completed', 3, 1, 3),
+	(60000, 'conformance', '', 1798686360000, 'completed', 0, 4, 50),
+	(60000, '', '', 1798686360000, 'completed', 0, 4, 50),
+	(1800000, 'conformance', 'conformance', 1798686000000, 'completed', 3, 1, 3),
+	(1800000, 'conformance', '', 1798686000000, 'completed', 0, 4, 50),
+	(1800000, '', '', 1798686000000, 'completed', 0, 4, 50),
+	(60000, 'conformance', 'conformance', 1798686360000, 'completed', 30, 1, 36),
+	(1800000, 'conformance', 'conformance', 1798686000000, 'completed', 30, 1, 36),
+	(60000, 'conformance', 'conformance', 1798686360000, 'completed', 4, 1, 4),
+	(1800000, 'conformance', 'conformance', 1798686000000, 'completed', 4, 1, 4),
+	(60000, 'conformance', 'conformance', 1798686360000, 'completed', 7, 1, 7),
+	(1800000, 'conformance', 'conformance', 1798686000000, 'completed', 7, 1, 7),
+	(60000, 'conformance', 'conformance', 1798686360000, 'failed', 0, 1, 0),
+	(60000, 'conformance', '', 1798686360000, 'failed', 0, 1, 0),
+	(60000, '', '', 1798686360000, 'failed', 0, 1, 0),
+	(1800000, 'conformance', 'conformance', 1798686000000, 'failed', 0, 1, 0),
+	(1800000, 'conformance', '', 1798686000000, 'failed', 0, 1, 0),
+	(1800000, '', '', 1798686000000, 'failed', 0, 1, 0),
+	(60000, 'conformance', 'conformance', 1798686360000, 'started', 0, 22, 0),
+	(60000, 'conformance', '', 1798686360000, 'started', 0, 22, 0),
+	(60000, '', '', 1798686360000, 'started', 0, 23, 0),
+	(1800000, 'conformance', 'conformance', 1798686000000, 'started', 0, 22, 0),
+	(1800000, 'conformance', '', 1798686000000, 'started', 0, 22, 0),
+	(1800000, '', '', 1798686000000, 'started', 0, 23, 0),
+	(60000, 'dumped', 'conformance', 1798686360000, 'started', 0, 1, 0),
+	(60000, 'dumped', '', 1798686360000, 'started', 0, 1, 0),
+	(1800000, 'dumped', 'conformance', 1798686000000, 'started', 0, 1, 0),
+	(1800000, 'dumped', '', 1798686000000, 'started', 0, 1, 0),
+	(60000, 'conformance', '', 1798686360000, 'waiting', 0, 9, 0),
+	(60000, 'dumped', '', 1798686360000, 'waiting', 0, 1, 0),
+	(60000, '', '', 1798686360000, 'waiting', 0, 10, 0),
+	(1800000, 'conformance', '', 1798686000000, 'waiting', 0, 9, 0),
+	(1800000, 'dumped', '', 1798686000000, 'waiting', 0, 1, 0),
+	(1800000, '', '', 1798686000000, 'waiting', 0, 10, 0);
 INSERT INTO event_store.tally_cursor VALUES
-	(true, 1798685802021, '{"conformance": 9, "dumped": 1, "": 10}', '7e1c68b963b5659c');
+	(true, 1798686377034, '{"conformance": 9, "dumped": 1, "": 10}', '03785b5e791cb8e6');
 INSERT INTO event_store.troubles VALUES
-	(11, 3742336429694877662, 0, 'conformance', 'f05de1efbe7cca16', 'conformance', 'failed', 1798685801655, false, '{"error": "failed", "message": "", "place": "", "source": "", "through": []}');
+	(11, 4840070492473911389, 0, 'conformance', 'f05de1efbe7cca16', 'conformance', 'failed', 1798686376691, false, '{"error": "failed", "message": "", "place": "", "source": "", "through": []}');
 INSERT INTO event_store.value_uses VALUES
 	(5, 'conformance', '8dd8c429f56aeaccae1c540f78a366e07f80c0a73bb128291b6bca3ba349abc9');
 INSERT INTO event_store.versions VALUES
-	('conformance', 'queue-fee14e934ac3', 'conformance', '0', 1798685801389),
-	('dumped', 'q', 'conformance', '0', 1798685801849);
+	('conformance', 'queue-b3571ddefcf1', 'conformance', '0', 1798686376483),
+	('dumped', 'q', 'conformance', '0', 1798686376863);
 INSERT INTO loom.migrations VALUES
-	('event_store', 1, '0001_event_store', '7064fd02befef122a8009acc7fc7a1ae58ae5a9ffa5a1e7b1a63f3a5f7350f7c', '2026-12-31 02:56:40.853401+00'),
-	('event_store', 2, '0002_records', '237e576b7c0c14b1b61aef5097d2278bcf911ab8936fbdfca64917f17e8f1fbb', '2026-12-31 02:56:40.865956+00'),
-	('event_store', 3, '0003_lists', '2aa29979f7077ce36e80ad5f3dce8ae77d0cb3046637f8207afe3311c86c68fa', '2026-12-31 02:56:40.871697+00'),
-	('event_store', 4, '0004_reports', '71998c14109dbafa5798d9fe0e21bd6eb0f3888bd621d8da56d59f03f59f9df3', '2026-12-31 02:56:40.875053+00'),
-	('event_store', 5, '0005_versions', 'ec498d9cdc6c395fa541cfabed0956a653a5de7d8ddcc5c7e3234cf770293bcf', '2026-12-31 02:56:40.879599+00'),
-	('event_store', 6, '0006_append_v1', 'b37be9aa257f5a0933d9208d67e5305a5324262189f6704f609fe23d6a018162', '2026-12-31 02:56:40.882318+00'),
-	('event_store', 7, '0007_reads', '2f1b979a3b122c0364d83bdebb9c9a54c4e8b9b6a4d6c74092390c304482535c', '2026-12-31 02:56:40.883328+00'),
-	('event_store', 8, '0008_sets', '28cba0ff600ccfc3b94bd4370b77ba47408126e46add1a5b6e48a657b4b7927b', '2026-12-31 02:56:40.884037+00'),
-	('event_store', 9, '0009_prefixes', 'b6c5f5238bfe985cf4980d910cfc4ae8b175053763addbb4d5a7f2464f4ca19b', '2026-12-31 02:56:40.886526+00'),
-	('event_store', 10, '0010_server', '6be4e12d2a61928d40193c49858ee8bc89e93617b27733e4491cfb014776d49a', '2026-12-31 02:56:40.895378+00'),
-	('event_store', 11, '0011_types', 'f0b02f36a1c328b0022fde9609759bf0d15675e353f7d26774b34da5be632637', '2026-12-31 02:56:40.900133+00'),
-	('event_store', 12, '0012_heads', '1fa5167e49378cfd9d9ba1b686942a04b8376c30fe9dca3ed06580759cce27b2', '2026-12-31 02:56:40.905222+00'),
-	('event_store', 13, '0013_expiring', '5537f1d354c26d862929b7a1c6841bd8eb306036e95341767e0b5264bf6a5dfa', '2026-12-31 02:56:40.909321+00'),
-	('event_store', 14, '0014_descriptions', 'a402ccf9889552f0110f61086904b571144fd9df8de1c2a9db465035a25f3894', '2026-12-31 02:56:40.912405+00'),
-	('event_store', 15, '0015_audits', 'c3cff30e66ea0c07bdc0edab8b349f9f8b98c0d52899fea860f03cf5d06166cf', '2026-12-31 02:56:40.917307+00'),
-	('event_store', 16, '0016_approvals', '1a8b46c7cae8b72d66519c4aa80b702024f391d3e5af553194ab0bb894bf6e46', '2026-12-31 02:56:40.924754+00'),
-	('event_store', 17, '0017_awaited', '1c83ad74ed4797de3fbb578b6653636744dfd10b8ae998e116297ad6b061c132', '2026-12-31 02:56:40.930949+00'),
-	('event_store', 18, '0018_awaited_indexes', '36424bcc4d43da10c92aded6172590ed6d02c35b16be60d5d888ffd49cf7e6e4', '2026-12-31 02:56:40.933754+00'),
-	('event_store', 19, '0019_groups', 'b1d4968616d49095404b49e7aa740b7b43ae7e0955d7497a3863ecfca3ade2b7', '2026-12-31 02:56:40.949099+00'),
-	('event_store', 20, '0020_troubles', 'cc6c64015ecb6b48ecbeddac28dffe86ff8c594d3958dc1c2b82c10eb1e37d8c', '2026-12-31 02:56:40.955669+00'),
-	('event_store', 21, '0021_earlier_troubles', 'cbe8a0e33629f47d350de5528477726a4bf810fc1916509126c33059bca2a726', '2026-12-31 02:56:40.96028+00'),
-	('event_store', 22, '0022_lists', '4c773abcb9ab84a9fe1e6102d73d495f32cabdd41baad3714a6bd3d7826f2638', '2026-12-31 02:56:40.977615+00'),
-	('event_store', 23, '0023_rates', '09105196783fc41927116d0214e78d1560d487cb7c49f721bbaf411ae1d8099c', '2026-12-31 02:56:40.983005+00'),
-	('event_store', 24, '0024_schedules', '69aad8786f602d88edd311577b368db9a20da25a945e09c8f0f81e6d18bad9e2', '2026-12-31 02:56:40.989175+00'),
-	('event_store', 25, '0025_lane_indexes', '34f0784ead2af546f7bf6e2492691f5a588f3400fa1fa460e8ad8dfbe8ed9541', '2026-12-31 02:56:41.004093+00'),
-	('event_store', 26, '0026_rate_lines', '7c83835e2c95b22e2c3d2c466f75322f7c9892f5365df70eabda8d5a72466eb1', '2026-12-31 02:56:41.010233+00'),
-	('event_store', 27, '0027_schedule_limits', '3f03910eb7f673a7890a6ec53c3d45b025a2e887227d4814303668d384c6feef', '2026-12-31 02:56:41.015453+00'),
-	('event_store', 28, '0028_successors', '401685ecf562aab552cdb851fedaeadcf19b051a56354058bce838acfa50283c', '2026-12-31 02:56:41.0231+00'),
-	('event_store', 29, '0029_costs_and_heartbeats', '84856435d89226a5b008c6fa057b4c5d385210340b8cc3f8ef10b3d2685b83f0', '2026-12-31 02:56:41.02955+00'),
-	('event_store', 30, '0030_objects', '17e218649df93495205bcb4116818b669ef30735a3c5e624bf354e83e423fd3e', '2026-12-31 02:56:41.035465+00'),
-	('event_store', 31, '0031_budgets', '7d1e599dcfc962b59bd2e5c2dabdc9792c76288669a129bb41bae2bec03d63e7', '2026-12-31 02:56:41.050354+00'),
-	('event_store', 32, '0032_shards', '1d50330c255e71a4852fa8e8853f0d340dc6effc9d4db3ada531764b81924b01', '2026-12-31 02:56:41.054482+00'),
-	('event_store', 33, '0033_erasure', '1a607d25405c2657debbe8f00703a8c094aa499128c0d60fd831636d79d3dd64', '2026-12-31 02:56:41.063388+00'),
-	('event_store', 34, '0034_debts', '1646fc38fc7da9f3e2322ef06479ad97717698211d38d9389a04897ddb3a279b', '2026-12-31 02:56:41.067156+00'),
-	('event_store', 35, '0035_debt_indexes', '65f7bfeae0651d498ad34f777f4538cf3f0244738b838cb758c1124fc0ef0424', '2026-12-31 02:56:41.072635+00'),
-	('event_store', 36, '0036_forced_runs', '40c151ec1ec900cce9a22bce175de51d8034257d0fb519d06afc60ccc57faac0', '2026-12-31 02:56:41.076488+00'),
-	('event_store', 37, '0037_cancelled_parents', 'b721d4eedbd184920d779ebbad4449f54c04e153c2c0e1553ff325bdde7ee026', '2026-12-31 02:56:41.080191+00'),
-	('event_store', 38, '0038_full_leases', '3773051185ce8d48b0ed0b0bf2e5b90ba871b5edb6f57888b0444a6068f60554', '2026-12-31 02:56:41.080957+00'),
-	('event_store', 39, '0039_timeouts', 'c578927b001a3ac49184de792448de377bbe3effe269fa9b9bce0dcfcaff2616', '2026-12-31 02:56:41.082116+00'),
-	('event_store', 40, '0040_attention', '3a51293e1366c1aa0176f9364ab8818f9caf4e578cb2e3a8a64e996433c5cb79', '2026-12-31 02:56:41.088322+00'),
-	('event_store', 41, '0041_outcomes', '5774da0c38c3b0f35f47eea4a8ff945c43b5d52b7e73679d8755b1701bbadf3f', '2026-12-31 02:56:41.090146+00'),
-	('event_store', 42, '0042_gates', 'e15cae0313d56d055f2451f2f47fc97349a0d5a98bed42b3d533a91c9a393881', '2026-12-31 02:56:41.094067+00'),
-	('event_store', 43, '0043_unawaited', 'c21823f7ad44a12d6377b5d490dfcbf8675ec5179adbc65eaac74bf4b9f7a688', '2026-12-31 02:56:41.098429+00'),
-	('event_store', 44, '0044_unawaited_index', '4c1b715f25fc1a3e64c1ec16bfbb99a47b3758081f3dc67d8d01428bf741eea5', '2026-12-31 02:56:41.101574+00'),
-	('event_store', 45, '0045_heirs', 'fe82af48ab0a662829e45319d1cd16b5c815710d31c4f88ff0a071604b6c9b05', '2026-12-31 02:56:41.110828+00'),
-	('event_store', 46, '0046_debt_kinds', '5ae25b619496573d134336d3e037f017f51824d56f59fb35b537b96814454b13', '2026-12-31 02:56:41.114008+00'),
-	('event_store', 47, '0047_debt_kind_indexes', 'e39d55151022f4f1ab82f2cd57cb176ed3ec4b55535ba0f0f1362e4808784e5f', '2026-12-31 02:56:41.12027+00'),
-	('event_store', 48, '0048_past_messages', 'ca53e117e2f38008c2388963b41d0f333e49315a0f8e3835e9fd643395c77a9f', '2026-12-31 02:56:41.123527+00'),
-	('event_store', 49, '0049_optimistic', '07d55f28a61e28170d06bc1a07347ddcf7062e4eca65fed08c021af33981467f', '2026-12-31 02:56:41.124605+00'),
-	('event_store', 50, '0050_tallies', '5083f5fe1c10c49d9a1cca7b2846a21d4aa9c4590540bd7d7a07c95122ef6362', '2026-12-31 02:56:41.12883+00'),
-	('event_store', 51, '0051_tally_indexes', 'ae3725af40997a103ce9db507c20db90bfe913da0494d0f3a6ec4011eef09c7b', '2026-12-31 02:56:41.133917+00'),
-	('retention', 1, '0001_policies_sweeps_archives', 'a2e3d6aa3592591d8f3fed74c3c615c1963b3b7aa5dd4ec12f85df1057fbbb6f', '2026-12-31 02:56:41.142543+00'),
-	('retention', 2, '0002_batches', 'a5d84baca4b74d7a2f83acdc188ce220b19aff49ca59c3b7e124ae9db23135c9', '2026-12-31 02:56:41.147119+00'),
-	('retention', 3, '0003_sweep_keys', 'f220c60288f48ca6e12a9ef89199ee6e37eee2a5eb61997032212b07a6d10c70', '2026-12-31 02:56:41.151374+00'),
-	('event_store', 52, '0052_rollouts', '5d0191819669b01e3901ca233af0bac1249c203666107911aa8864a05862aab6', '2026-12-31 02:56:41.153994+00'),
-	('timers', 1, '0001_timers', '1d0aca609213c92ef782d663ad08d3f1ec10bc4ab157edb0db09ef80a55a1988', '2026-12-31 02:56:41.157415+00'),
-	('retention', 4, '0004_erasures', '509d95cf8b0e7a6fb802910ee451c93c310f6f34680c60d53b2b1722ba4bedc6', '2026-12-31 02:56:41.163509+00');
+	('event_store', 1, '0001_event_store', '7064fd02befef122a8009acc7fc7a1ae58ae5a9ffa5a1e7b1a63f3a5f7350f7c', '2026-12-31 03:06:15.947628+00'),
+	('event_store', 2, '0002_records', '237e576b7c0c14b1b61aef5097d2278bcf911ab8936fbdfca64917f17e8f1fbb', '2026-12-31 03:06:15.955373+00'),
+	('event_store', 3, '0003_lists', '2aa29979f7077ce36e80ad5f3dce8ae77d0cb3046637f8207afe3311c86c68fa', '2026-12-31 03:06:15.957911+00'),
+	('event_store', 4, '0004_reports', '71998c14109dbafa5798d9fe0e21bd6eb0f3888bd621d8da56d59f03f59f9df3', '2026-12-31 03:06:15.960066+00'),
+	('event_store', 5, '0005_versions', 'ec498d9cdc6c395fa541cfabed0956a653a5de7d8ddcc5c7e3234cf770293bcf', '2026-12-31 03:06:15.963025+00'),
+	('event_store', 6, '0006_append_v1', 'b37be9aa257f5a0933d9208d67e5305a5324262189f6704f609fe23d6a018162', '2026-12-31 03:06:15.965204+00'),
+	('event_store', 7, '0007_reads', '2f1b979a3b122c0364d83bdebb9c9a54c4e8b9b6a4d6c74092390c304482535c', '2026-12-31 03:06:15.967323+00'),
+	('event_store', 8, '0008_sets', '28cba0ff600ccfc3b94bd4370b77ba47408126e46add1a5b6e48a657b4b7927b', '2026-12-31 03:06:15.968017+00'),
+	('event_store', 9, '0009_prefixes', 'b6c5f5238bfe985cf4980d910cfc4ae8b175053763addbb4d5a7f2464f4ca19b', '2026-12-31 03:06:15.969717+00'),
+	('event_store', 10, '0010_server', '6be4e12d2a61928d40193c49858ee8bc89e93617b27733e4491cfb014776d49a', '2026-12-31 03:06:15.977157+00'),
+	('event_store', 11, '0011_types', 'f0b02f36a1c328b0022fde9609759bf0d15675e353f7d26774b34da5be632637', '2026-12-31 03:06:15.980956+00'),
+	('event_store', 12, '0012_heads', '1fa5167e49378cfd9d9ba1b686942a04b8376c30fe9dca3ed06580759cce27b2', '2026-12-31 03:06:15.983815+00'),
+	('event_store', 13, '0013_expiring', '5537f1d354c26d862929b7a1c6841bd8eb306036e95341767e0b5264bf6a5dfa', '2026-12-31 03:06:15.987022+00'),
+	('event_store', 14, '0014_descriptions', 'a402ccf9889552f0110f61086904b571144fd9df8de1c2a9db465035a25f3894', '2026-12-31 03:06:15.992146+00'),
+	('event_store', 15, '0015_audits', 'c3cff30e66ea0c07bdc0edab8b349f9f8b98c0d52899fea860f03cf5d06166cf', '2026-12-31 03:06:15.995594+00'),
+	('event_store', 16, '0016_approvals', '1a8b46c7cae8b72d66519c4aa80b702024f391d3e5af553194ab0bb894bf6e46', '2026-12-31 03:06:16.001394+00'),
+	('event_store', 17, '0017_awaited', '1c83ad74ed4797de3fbb578b6653636744dfd10b8ae998e116297ad6b061c132', '2026-12-31 03:06:16.003957+00'),
+	('event_store', 18, '0018_awaited_indexes', '36424bcc4d43da10c92aded6172590ed6d02c35b16be60d5d888ffd49cf7e6e4', '2026-12-31 03:06:16.00563+00'),
+	('event_store', 19, '0019_groups', 'b1d4968616d49095404b49e7aa740b7b43ae7e0955d7497a3863ecfca3ade2b7', '2026-12-31 03:06:16.028255+00'),
+	('event_store', 20, '0020_troubles', 'cc6c64015ecb6b48ecbeddac28dffe86ff8c594d3958dc1c2b82c10eb1e37d8c', '2026-12-31 03:06:16.033548+00'),
+	('event_store', 21, '0021_earlier_troubles', 'cbe8a0e33629f47d350de5528477726a4bf810fc1916509126c33059bca2a726', '2026-12-31 03:06:16.040083+00'),
+	('event_store', 22, '0022_lists', '4c773abcb9ab84a9fe1e6102d73d495f32cabdd41baad3714a6bd3d7826f2638', '2026-12-31 03:06:16.053659+00'),
+	('event_store', 23, '0023_rates', '09105196783fc41927116d0214e78d1560d487cb7c49f721bbaf411ae1d8099c', '2026-12-31 03:06:16.059939+00'),
+	('event_store', 24, '0024_schedules', '69aad8786f602d88edd311577b368db9a20da25a945e09c8f0f81e6d18bad9e2', '2026-12-31 03:06:16.071255+00'),
+	('event_store', 25, '0025_lane_indexes', '34f0784ead2af546f7bf6e2492691f5a588f3400fa1fa460e8ad8dfbe8ed9541', '2026-12-31 03:06:16.080826+00'),
+	('event_store', 26, '0026_rate_lines', '7c83835e2c95b22e2c3d2c466f75322f7c9892f5365df70eabda8d5a72466eb1', '2026-12-31 03:06:16.088139+00'),
+	('event_store', 27, '0027_schedule_limits', '3f03910eb7f673a7890a6ec53c3d45b025a2e887227d4814303668d384c6feef', '2026-12-31 03:06:16.091205+00'),
+	('event_store', 28, '0028_successors', '401685ecf562aab552cdb851fedaeadcf19b051a56354058bce838acfa50283c', '2026-12-31 03:06:16.096711+00'),
+	('event_store', 29, '0029_costs_and_heartbeats', '84856435d89226a5b008c6fa057b4c5d385210340b8cc3f8ef10b3d2685b83f0', '2026-12-31 03:06:16.105942+00'),
+	('event_store', 30, '0030_objects', '17e218649df93495205bcb4116818b669ef30735a3c5e624bf354e83e423fd3e', '2026-12-31 03:06:16.109736+00'),
+	('event_store', 31, '0031_budgets', '7d1e599dcfc962b59bd2e5c2dabdc9792c76288669a129bb41bae2bec03d63e7', '2026-12-31 03:06:16.123412+00'),
+	('event_store', 32, '0032_shards', '1d50330c255e71a4852fa8e8853f0d340dc6effc9d4db3ada531764b81924b01', '2026-12-31 03:06:16.126098+00'),
+	('event_store', 33, '0033_erasure', '1a607d25405c2657debbe8f00703a8c094aa499128c0d60fd831636d79d3dd64', '2026-12-31 03:06:16.135397+00'),
+	('event_store', 34, '0034_debts', '1646fc38fc7da9f3e2322ef06479ad97717698211d38d9389a04897ddb3a279b', '2026-12-31 03:06:16.14062+00'),
+	('event_store', 35, '0035_debt_indexes', '65f7bfeae0651d498ad34f777f4538cf3f0244738b838cb758c1124fc0ef0424', '2026-12-31 03:06:16.14794+00'),
+	('event_store', 36, '0036_forced_runs', '40c151ec1ec900cce9a22bce175de51d8034257d0fb519d06afc60ccc57faac0', '2026-12-31 03:06:16.150289+00'),
+	('event_store', 37, '0037_cancelled_parents', 'b721d4eedbd184920d779ebbad4449f54c04e153c2c0e1553ff325bdde7ee026', '2026-12-31 03:06:16.156747+00'),
+	('event_store', 38, '0038_full_leases', '3773051185ce8d48b0ed0b0bf2e5b90ba871b5edb6f57888b0444a6068f60554', '2026-12-31 03:06:16.157299+00'),
+	('event_store', 39, '0039_timeouts', 'c578927b001a3ac49184de792448de377bbe3effe269fa9b9bce0dcfcaff2616', '2026-12-31 03:06:16.158342+00'),
+	('event_store', 40, '0040_attention', '3a51293e1366c1aa0176f9364ab8818f9caf4e578cb2e3a8a64e996433c5cb79', '2026-12-31 03:06:16.162704+00'),
+	('event_store', 41, '0041_outcomes', '5774da0c38c3b0f35f47eea4a8ff945c43b5d52b7e73679d8755b1701bbadf3f', '2026-12-31 03:06:16.163456+00'),
+	('event_store', 42, '0042_gates', 'e15cae0313d56d055f2451f2f47fc97349a0d5a98bed42b3d533a91c9a393881', '2026-12-31 03:06:16.167401+00'),
+	('event_store', 43, '0043_unawaited', 'c21823f7ad44a12d6377b5d490dfcbf8675ec5179adbc65eaac74bf4b9f7a688', '2026-12-31 03:06:16.170273+00'),
+	('event_store', 44, '0044_unawaited_index', '4c1b715f25fc1a3e64c1ec16bfbb99a47b3758081f3dc67d8d01428bf741eea5', '2026-12-31 03:06:16.172124+00'),
+	('event_store', 45, '0045_heirs', 'fe82af48ab0a662829e45319d1cd16b5c815710d31c4f88ff0a071604b6c9b05', '2026-12-31 03:06:16.174484+00'),
+	('event_store', 46, '0046_debt_kinds', '5ae25b619496573d134336d3e037f017f51824d56f59fb35b537b96814454b13', '2026-12-31 03:06:16.176536+00'),
+	('event_store', 47, '0047_debt_kind_indexes', 'e39d55151022f4f1ab82f2cd57cb176ed3ec4b55535ba0f0f1362e4808784e5f', '2026-12-31 03:06:16.179956+00'),
+	('event_store', 48, '0048_past_messages', 'ca53e117e2f38008c2388963b41d0f333e49315a0f8e3835e9fd643395c77a9f', '2026-12-31 03:06:16.182054+00'),
+	('event_store', 49, '0049_optimistic', '07d55f28a61e28170d06bc1a07347ddcf7062e4eca65fed08c021af33981467f', '2026-12-31 03:06:16.182675+00'),
+	('event_store', 50, '0050_tallies', '5083f5fe1c10c49d9a1cca7b2846a21d4aa9c4590540bd7d7a07c95122ef6362', '2026-12-31 03:06:16.185217+00'),
+	('event_store', 51, '0051_tally_indexes', 'ae3725af40997a103ce9db507c20db90bfe913da0494d0f3a6ec4011eef09c7b', '2026-12-31 03:06:16.188588+00'),
+	('event_store', 52, '0052_rollouts', '5d0191819669b01e3901ca233af0bac1249c203666107911aa8864a05862aab6', '2026-12-31 03:06:16.190596+00'),
+	('retention', 1, '0001_policies_sweeps_archives', 'a2e3d6aa3592591d8f3fed74c3c615c1963b3b7aa5dd4ec12f85df1057fbbb6f', '2026-12-31 03:06:16.196853+00'),
+	('retention', 2, '0002_batches', 'a5d84baca4b74d7a2f83acdc188ce220b19aff49ca59c3b7e124ae9db23135c9', '2026-12-31 03:06:16.200059+00'),
+	('retention', 3, '0003_sweep_keys', 'f220c60288f48ca6e12a9ef89199ee6e37eee2a5eb61997032212b07a6d10c70', '2026-12-31 03:06:16.202501+00'),
+	('event_store', 53, '0053_callers', 'f62033222f0358e869ad8734e1c98ef9c2e8a614fdf7774c5453385179ab1dcd', '2026-12-31 03:06:16.205562+00'),
+	('timers', 1, '0001_timers', '1d0aca609213c92ef782d663ad08d3f1ec10bc4ab157edb0db09ef80a55a1988', '2026-12-31 03:06:16.207898+00'),
+	('retention', 4, '0004_erasures', '509d95cf8b0e7a6fb802910ee451c93c310f6f34680c60d53b2b1722ba4bedc6', '2026-12-31 03:06:16.214891+00');
 INSERT INTO retention.archive_copies VALUES
 	('n/batch', 7, 'n', 'e', 7, NULL, 1, '[]', '', '', false);
 INSERT INTO retention.archives VALUES
@@ -4697,7 +4741,7 @@ INSERT INTO retention.erasure_notes VALUES
 INSERT INTO retention.erasures VALUES
 	('e', 'n', 'nobody', 3, '{"id":"e","namespace":"n","subject":"nobody","execution_id":null,"root":null,"reason":null,"force":false,"requested_by":null,"requested_at":3,"is_repeat":false,"state":"running","done_at":null,"executions":0,"archived":0,"large_values":0,"schedules":0,"remaining":{},"remnants":[],"beyond_reach":[],"debt_count":0,"debts":[]}', NULL, 0, 0);
 INSERT INTO retention.installation VALUES
-	('909493964266064');
+	('3965806884163898');
 INSERT INTO retention.new_batches VALUES
 	('n/batch', 1, 2, false);
 INSERT INTO retention.policies VALUES
@@ -4707,8 +4751,8 @@ INSERT INTO retention.searched_batches VALUES
 INSERT INTO retention.sweeps VALUES
 	(1, false, '{"started_at":1,"dry_run":false,"finished":true,"counts":{},"items":[]}', 0);
 INSERT INTO timers.timers VALUES
-	('n', 'e', 7, 4, 'timer', 'redrive', 1798685802073, 0, NULL, 0, NULL, 1798685802073),
-	('n', 'e', 7, 2, 'timer', 'wake', 1798685802071, 0, 'claim', 1798685803076, NULL, 1798685802071);
+	('n', 'e', 7, 4, 'timer', 'redrive', 1798686377086, 0, NULL, 0, NULL, 1798686377086),
+	('n', 'e', 7, 2, 'timer', 'wake', 1798686377085, 0, 'claim', 1798686378087, NULL, 1798686377085);
 SELECT pg_catalog.setval('event_store.approvals_number_seq', 1, true);
 SELECT pg_catalog.setval('event_store.edges_edge_seq', 3, true);
 SELECT pg_catalog.setval('event_store.heads_head_seq', 25, true);
