@@ -11,7 +11,7 @@ from loom.kernel.rules import approvals
 from loom.outbox.relay import Relay, _Waiting
 from loom.outbox.table import Entry
 from loom.stores.memory import MemoryEventStore
-from loom_conformance import Subject, callers
+from loom_conformance import Subject, append, callers, messages
 from loom_conformance.approvals import KEY, start_asking
 from loom_conformance.harness import Harness
 from loom_event_store.app import build_service
@@ -79,6 +79,9 @@ async def test_the_conformance_cases_hold_behind_a_token(tmp_path):
                 callers.an_excluded_caller_never_decides,
                 callers.only_members_decide_for_a_group,
                 callers.a_worker_is_never_the_caller,
+                append.start_writes_event_one,
+                messages.a_message_resumes_the_park_that_waits_for_it,
+                messages.a_running_owner_sees_and_consumes_messages,
             ):
                 await case(Harness(Subject("served", store), "people"))
 

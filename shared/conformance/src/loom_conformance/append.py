@@ -23,7 +23,7 @@ from loom.kernel.model.events import NewEvent
 from loom.kernel.model.parks import locate_park
 from loom.kernel.model.raw_json import RawJson
 from loom_conformance.case import Suite
-from loom_conformance.checks import check, check_equal, check_refused, run_concurrently
+from loom_conformance.checks import check, check_equal, check_refused, drop_caller, run_concurrently
 from loom_conformance.harness import Execution, Harness, event, mint
 from loom_conformance.subject import NotReachable
 from loom_conformance.waits import operator
@@ -43,7 +43,7 @@ async def start_writes_event_one(harness: Harness) -> None:
 
     check_equal((started.seq, started.kind, started.kernel), (1, "EXECUTION_STARTED", True))
     check_equal(
-        json.loads(started.payload),
+        drop_caller(json.loads(started.payload)),
         {
             "workflow": "conformance",
             "code_version": "7",

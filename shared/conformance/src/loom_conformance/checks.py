@@ -7,12 +7,18 @@ from collections.abc import Awaitable, Iterable
 from typing import Any, TypeVar
 
 from loom.errors import LoomError
+from loom.kernel.model.payloads import OfCaller
 
 Result = TypeVar("Result")
 
 
 class Broken(Exception):
     """A promise of the contract does not hold."""
+
+
+def drop_caller(payload: dict[str, Any]) -> dict[str, Any]:
+    """Return the payload of a start or a message without the members that depend on the tester's key."""
+    return {name: value for name, value in payload.items() if name not in OfCaller.__annotations__}
 
 
 def check(condition: object, promise: str) -> None:

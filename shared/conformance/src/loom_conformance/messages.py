@@ -13,7 +13,7 @@ from loom.kernel.model.events import Event, NewEvent
 from loom.kernel.model.raw_json import RawJson
 from loom.kernel.rules.polls import encode_log
 from loom_conformance.case import Suite
-from loom_conformance.checks import check, check_equal, check_refused, run_concurrently
+from loom_conformance.checks import check, check_equal, check_refused, drop_caller, run_concurrently
 from loom_conformance.harness import WORKFLOW, Execution, Harness, mint
 from loom_conformance.subject import NotReachable
 from loom_conformance.waits import message, timer
@@ -80,7 +80,7 @@ async def a_message_resumes_the_park_that_waits_for_it(harness: Harness) -> None
     consumed, resumed = (await execution.log())[-2:]
     check_equal((consumed.kind, resumed.kind), ("MESSAGE_CONSUMED", "EXECUTION_RESUMED"))
     check_equal(
-        json.loads(consumed.payload),
+        drop_caller(json.loads(consumed.payload)),
         {"message_id": "m1", "name": "mail", "key": None, "payload": {"n": 1}, "wait": "w"},
     )
     check_equal(json.loads(resumed.payload), {"wait": "w", "keys": None, "by": "send"})
@@ -193,7 +193,7 @@ async def a_running_owner_sees_and_consumes_messages(harness: Harness) -> None:
 
     check_equal((answer.pending.messages, await execution.inbox()), (False, []))
     check_equal(
-        _read_consumed(await execution.log()),
+        list(map(drop_caller, _read_consumed(await execution.log()))),
         [{"message_id": "m1", "name": "mail", "key": None, "payload": 7, "wait": "w"}],
     )
     async with harness.check_unchanged(execution):

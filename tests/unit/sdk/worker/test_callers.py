@@ -9,6 +9,7 @@ import loom
 from loom.errors import Forbidden
 from loom.kernel import calls as c
 from loom.kernel.model.gates import FEATURES, REPLAY_9
+from loom.testing import explore
 from loom.worker.received import Received
 from tests.fixtures.documents import list_blocks
 from tests.fixtures.sdk.scenes import scene
@@ -167,3 +168,11 @@ async def test_the_manuals_example_passes(env):
         exec(block, names)
 
     await names["test_a_colleague_approves"](env)
+
+
+def test_an_exploration_has_a_caller_and_an_admitted_decider():
+    results = []
+
+    explore(refund, decisions={"refund": True}, compare=results.append)
+
+    assert {tuple(result) for result in results} == {(True, "explorer")}

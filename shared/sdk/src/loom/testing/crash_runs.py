@@ -96,7 +96,8 @@ class CrashRun:
         plan, self._store = self._plan, env.memory
         env.work(*dict.fromkeys((plan.workflow, *plan.workflows)), store=self, **{"warm": None, **plan.worker})
         ref = plan.workflow.options(id=plan.workflow.name, queue=plan.worker.get("queue", "default"))
-        execution = await env.client.start(ref, *plan.args, **plan.kwargs)
+        with env.signed_in("explorer"):
+            execution = await env.client.start(ref, *plan.args, **plan.kwargs)
         deciding = asyncio.create_task(_decide_forever(env, plan.decisions))
         try:
             returned = await plan.scenario(env, execution) if plan.scenario else None
@@ -195,7 +196,10 @@ async def _call(function: Callable[[], Any] | None) -> Any:
 async def _decide_forever(env: Loom, decisions: Mapping[str, Any]) -> None:
     while decisions:
         for approval in [each async for each in env.client.approvals() if each.key in decisions]:
-            await env.client.decide(approval.execution_id, approval.key, decisions[approval.key])
+            admitted = (name for name in approval.by if name not in approval.not_by)
+            name = next(admitted, "approver" if approval.groups or approval.not_by else None)
+            id, key = approval.execution_id, approval.key
+            await env.client.decide(id, key, decisions[key], decided_by=name, groups=approval.groups)
         await env.memory.wait_for_change()
 
 

@@ -36,10 +36,10 @@ def explore(
 ) -> Report:
     """Crash a workflow before and after each write to the store, and compare the outcomes: `explore(order, "17")`.
 
-    - `args`, `kwargs`: the workflow's arguments. The execution's id is the workflow's name
+    - `args`, `kwargs`: the workflow's arguments. The execution's id is the workflow's name. The caller is `explorer`
     - `workflows`: the children and the steps with a queue, which are crashed, too
     - `scenario`: `async def scenario(env, execution)` runs after each start. The return value is compared
-    - `decisions`: the decision for each approval, by key, also in children
+    - `decisions`: the decision for each approval, by key, also in children. Somebody who may decide makes the decision
     - `reset`: called before each run, to reset your mocks
     - `effects`: called after each run. The return value is compared, such as the payments in a mock
     - `compare`: returns the part of the workflow's result to compare
