@@ -22,6 +22,7 @@ from loom_servicekit.database.migrations import migrate
 from tests.compatibility.dumps.keeping import restored_database
 from tests.compatibility.records import RECORDS
 from tests.compatibility.scene import shards
+from tests.compatibility.scene.batches.staging import stage
 from tests.compatibility.scene.comparing import compare
 from tests.compatibility.scene.place import SETTINGS, Place, service_of
 from tests.compatibility.scene.scenes import finish, list_staged
@@ -31,7 +32,7 @@ from tests.fixtures.postgres import Postgres, free_port
 from tests.fixtures.shards import fetch, run_loom
 from tools.drills.upgrade.releases import extract_all
 
-SCENES = ("scene", "scene-features", "scene-effects", "scene-debts")
+SCENES = ("scene", "scene-features", "scene-effects", "scene-debts", "scene-batches")
 """Each recorded release has added one."""
 FIRST, *LATER = RECORDS
 """The first record is older than the scene of features, and its store doesn't know its server."""
@@ -120,6 +121,18 @@ async def test_data_audits_clean(data: Data) -> None:
         async with HttpEventStore(place.url) as store:
             assert [finding.name for finding in await list_findings(store)] == (["damaged"] if others else [])
             assert (await store.ask(AuditStore())).executions > 20
+
+
+async def test_the_newest_scene_finishes_after_a_restart(postgres: Postgres, tmp_path: Path) -> None:
+    """Until a release has recorded a scene, no other test runs that scene."""
+    data = Data(tmp_path, postgres, application=await postgres.create_database())
+    with loom_dev(tmp_path, "--port", "0", **SETTINGS) as (_, announced):
+        application = postgres.database_url(data.application)
+        await stage(
+            Place(folder=tmp_path, url=announced["url"], application_database=application, namespace=SCENES[-1]), 0
+        )
+
+    assert await data.upgrade(SCENES[-1]) == ([], [])
 
 
 @each_store(FIRST)

@@ -1,7 +1,7 @@
 """The scenes of a release. Each has a namespace of its own, and runs on a thread of its own, because it blocks.
 
 The first one has executions in every state. `features` has the features that came with 0.2.0, `effects` those of
-0.3.0 and `debts` those of 0.4.0, so their modules can't be imported with the code of earlier releases.
+0.3.0, `debts` those of 0.4.0 and `batches` those of 0.5.0, so earlier releases can't import their modules.
 """
 
 from __future__ import annotations
@@ -17,7 +17,12 @@ from typing import Any
 import loom
 from tests.compatibility.scene.place import Place
 
-LATER = {"features": (loom, "Cron"), "effects": (loom, "embedded"), "debts": (loom.Context, "saga")}
+LATER = {
+    "features": (loom, "Cron"),
+    "effects": (loom, "embedded"),
+    "debts": (loom.Context, "saga"),
+    "batches": (loom.Context, "caller"),
+}
 """The folders of the later scenes, which also end their namespaces, each with a public name that is as old."""
 
 
