@@ -8,6 +8,7 @@ from loom.kernel.rollouts import queries
 from loom.kernel.store.digests import is_in_share
 from loom.stores.memory import MemoryEventStore
 from loom.worker.process.schedules import declare_schedules, list_declared
+from loom_cli.commands import rollout
 from loom_cli.frame.command import connect
 from loom_cli.running import run
 from loom_conformance import Subject
@@ -15,6 +16,7 @@ from loom_conformance.harness import WORKFLOW, Harness
 from loom_conformance.reruns import start_failed
 from loom_conformance.waits import operator
 from tests.fixtures.front_door import open_door, url_of
+from tests.fixtures.mutants.rewriting import rewrite
 from tests.fixtures.waiting import until
 
 GREET = {"namespace": "default", "queue": "default", "workflow": "greet"}
@@ -87,15 +89,18 @@ async def test_a_rollback_offers_the_move_and_the_old_worker_finishes():
         assert "no worker of the queue default has greet@2" in await command(http, "rollout set greet@2")
         await command(http, "rollout set greet@2 --force")
         waiting = await client.start("greet", "Ada")
-        left = {(await client.start(workflow, ["Ada"])).id for workflow in ("greet", greet_all)}
+        unfit, pinned = [(await client.start(workflow, ["Ada"])).id for workflow in ("greet", greet_all)]
+        left = {unfit, pinned}
 
         offer = await command(http, "rollout back greet")
         moved = await command(http, "rollout move greet")
 
         assert "loom rollout move greet" in offer
-        assert "3 pending" in offer
+        assert "3 open on greet@2" in offer
+        assert "loom rollout move greet" in await command(http, f"why {unfit}")
         assert "warning" not in offer
-        assert "1 moved to greet@1 1 not moved: the start has named the version 1 not moved: the arguments" in moved
+        assert f"1 moved to greet@1 1 not moved ({pinned}): the start has named the version" in moved
+        assert f"1 not moved ({unfit}): the arguments" in moved
         assert await waiting.result() == "Hello, Ada"
         assert "nothing has changed" in await command(http, "rollout back greet")
         assert {head.execution_id async for head in client.list(workflow="greet@2")} == left
@@ -103,6 +108,24 @@ async def test_a_rollback_offers_the_move_and_the_old_worker_finishes():
         assert "2 0% 0 2 2 0 0 0 no: executions are open" in await command(http, "rollout show greet")
         assert waiting.id not in await command(http, "list --workflow greet@2")
         assert "the newest version" in await command(http, "rollout unset greet")
+
+
+async def test_a_move_accounts_for_every_open_execution():
+    """A worker that stops releases its last claims, which are then no longer pending."""
+    async with open_door(greet) as http, loom.Client(url_of(http)) as client:
+        harness = Harness(Subject("door", client.store), "e")
+        place = f"--force -n {harness.namespace} --queue {harness.queue}"
+        await (await harness.start_owned(code_version=None)).release()
+        await harness.start_owned(execution_id="held", code_version=None)
+        await harness.start_parked(operator("a bug"), execution_id="parked", code_version=None)
+        await command(http, f"rollout set {WORKFLOW}@1 {place}")
+        with rewrite(rollout, "_list_open", "LIVE", "[Status.PENDING]"):
+            assert await command(http, f"rollout move {WORKFLOW} {place}") == f"0 moved to {WORKFLOW}@1"
+
+        printed = await command(http, f"rollout move {WORKFLOW} {place}")
+
+    assert f"1 moved to {WORKFLOW}@1 1 not moved (parked): the execution has begun 1 not moved (held): a" in printed
+    assert f"loom replay FILE:{WORKFLOW}@1 --move" in printed
 
 
 async def test_mistaken_commands_name_their_fix():

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import Any
 
-from loom.errors import FleetBehind, IllegalTransition, Invalid, UnknownWorkflow
+from loom.errors import FleetBehind, IllegalTransition, Invalid, Stale, UnknownWorkflow
 from loom.ids import ANY
 from loom.kernel import calls as c
 from loom.kernel.model.gates import REPLAY_9
@@ -181,13 +181,15 @@ async def a_choice_needs_its_feature_gate(harness: Harness) -> None:
 
 @SUITE.case
 async def only_unbegun_starts_by_name_move(harness: Harness) -> None:
-    """A claim counts as a beginning, also without an event. The last start of a debounce decides."""
+    """A worker's first event is the beginning. The last start of a debounce decides."""
     await _poll(harness, "1", "2")
     plain, grouped, begun = [await harness.start(code_version=None, group=group) for group in (None, "g", None)]
     debounce = {"execution_id": harness.mint_id(), "if_exists": "again", "debounce_ms": MINUTE_MS}
     debounced, pinned = await harness.start(code_version=None, **debounce), await harness.start(code_version="2")
     await harness.start(code_version="2", **debounce)
     await begun.claim()
+    await begun.append("STEP_STARTED")
+    await begun.note()
     await begun.release()
     await choose(harness, "2", 1)
     check_equal(await _follow(plain), ("2", None), "the move from a version with a share")
@@ -200,6 +202,26 @@ async def only_unbegun_starts_by_name_move(harness: Harness) -> None:
     check_equal(stays, [("2", "begun"), ("2", "pinned"), ("2", "pinned")])
     await harness.start(code_version=None, **debounce)
     check_equal((await _follow(debounced), await _poll(harness, "1")), (("1", None), 2))
+
+
+@SUITE.case
+async def a_claim_without_an_event_moves_when_its_lease_has_ended(harness: Harness) -> None:
+    """The last owner can no longer record a step, and so begins none."""
+    await _poll(harness, "1", "2")
+    released = await harness.start_owned(code_version=None)
+    held = await harness.start_owned(code_version=None)
+    lease_ms = (await harness.limits()).lease_min_ms
+    lost = await harness.start_owned(lease_ms, code_version=None)
+    await released.release()
+    await released.note()
+    await choose(harness, "1")
+    check_equal([await _follow(each, force=True) for each in (released, held)], [("1", None), ("2", "held")])
+
+    await harness.pass_time(lease_ms + 1)
+
+    check_equal(await _follow(lost), ("1", None))
+    await check_refused(Stale, lost.append("STEP_STARTED"))
+    check_equal((await _poll(harness, "2"), await _poll(harness, "1")), (0, 2))
 
 
 @SUITE.case

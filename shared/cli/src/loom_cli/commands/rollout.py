@@ -4,14 +4,15 @@ from __future__ import annotations
 
 import asyncio
 from argparse import ArgumentParser, Namespace
-from collections import Counter
+from collections import defaultdict
+from collections.abc import AsyncIterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
 from typing import Any
 
 from loom.errors import Forbidden, Invalid, Refused
 from loom.kernel import calls as c
-from loom.kernel.model.heads import Head, Status
+from loom.kernel.model.heads import LIVE, Head, Status
 from loom.kernel.rollouts.queries import COUNTS
 from loom.kernel.rollouts.text import describe_choice, format_counts, format_retirable
 from loom.stores.event_store import EventStore
@@ -20,10 +21,12 @@ from loom_cli.frame.command import Act, Command, with_store
 from loom_cli.frame.output import Output, TableBlock, TextBlock
 
 MOVES_AT_ONCE = 8
+IDS_SHOWN = 3
 _STAYS = {
-    "begun": "a worker has claimed the execution",
+    "begun": "the execution has begun",
     "pinned": "the start has named the version",
-    "expiring": "the schedule drops the execution after its start_within",
+    "expiring": "a move would void the schedule's start_within, so end the execution with `loom terminate`",
+    "held": "a worker has the lease, so run the command again when the lease has ended",
     "unfit": "the arguments may not fit, which --force ignores",
     "refused": "the execution has changed meanwhile, so run the command again",
 }
@@ -98,9 +101,14 @@ async def _back(store: EventStore, args: Namespace, output: Output) -> None:
     if (rollout.chosen_at or 0) < now:
         output.warn("nothing has changed, because there is no previous version: name one with `loom rollout set`")
     shown = await store.ask(c.ReadRollout(**place, thorough=True))
-    if pending := sum(use.counts["pending"] for use in shown.items if not use.percent):
-        move = output.commands.format("rollout", "move", args.workflow, queue=args.queue)
-        output.hint(move, f"{pending:,} pending on other versions")
+    if left := [use for use in shown.items if use.counts["open"] and not use.percent]:
+        counts = (f"{format_counts(use, shown)['open']} open on {args.workflow}@{use.code_version}" for use in left)
+        output.hint(output.commands.format("rollout", "move", args.workflow, queue=args.queue), ", ".join(counts))
+        _offer_replay(output, f"{args.workflow}@{rollout.current}")
+
+
+def _offer_replay(output: Output, key: str) -> None:
+    output.hint(output.commands.format("replay", f"FILE:{key}", move=True), "if they have begun or name their version")
 
 
 async def _unset(store: EventStore, args: Namespace, output: Output) -> None:
@@ -113,29 +121,42 @@ async def _move(store: EventStore, args: Namespace, output: Output) -> None:
     rollout = (await store.ask(c.ReadRollout(**place))).rollout
     if not rollout.is_chosen:
         raise Invalid(f"nobody has chosen a version of {args.workflow}: run `loom rollout back` or `set` first")
-    call = c.ListExecutions(namespace=args.namespace, workflow=args.workflow, statuses=(Status.PENDING,), limit=500)
-    outcomes, places = Counter(moved=0), asyncio.Semaphore(MOVES_AT_ONCE)
+    ids, places = defaultdict[str, list[str]](list, moved=[]), asyncio.Semaphore(MOVES_AT_ONCE)
     with output.progress(lines=False) as show:
-        while True:
-            page = await store.ask(call)
-            left = (
-                each
-                for each in page.items
-                if each.queue == place["queue"] and not rollout.percent_of(each.code_version)
-            )
-            outcomes.update(await asyncio.gather(*(_move_one(store, each, places, force=args.force) for each in left)))
-            show(f"{outcomes['moved']:,} moved")
-            if page.cursor is None:
-                break
-            call = replace(call, cursor=page.cursor)
-    stays = (TextBlock(f"{outcomes[name]:,} not moved: {why}") for name, why in _STAYS.items() if outcomes[name])
-    output.result(
-        dict(outcomes), TextBlock(f"{outcomes['moved']:,} moved to {args.workflow}@{rollout.current}"), *stays
-    )
+        async for page in _list_open(store, args):
+            left = [head for head in page if head.queue == place["queue"] and not rollout.percent_of(head.code_version)]
+            outcomes = await asyncio.gather(*(_move_one(store, head, places, force=args.force) for head in left))
+            for head, outcome in zip(left, outcomes, strict=True):
+                ids[outcome].append(head.execution_id)
+            show(f"{len(ids['moved']):,} moved")
+    _report_moves(output, ids, f"{args.workflow}@{rollout.current}")
+
+
+async def _list_open(store: EventStore, args: Namespace) -> AsyncIterator[Sequence[Head]]:
+    call = c.ListExecutions(namespace=args.namespace, workflow=args.workflow, statuses=tuple(sorted(LIVE)), limit=500)
+    while True:
+        page = await store.ask(call)
+        yield page.items
+        if page.cursor is None:
+            return
+        call = replace(call, cursor=page.cursor)
+
+
+def _report_moves(output: Output, ids: Mapping[str, list[str]], key: str) -> None:
+    lines = [f"{len(ids['moved']):,} moved to {key}"]
+    for outcome, why in _STAYS.items():
+        if left := ids.get(outcome):
+            named = ", ".join(left[:IDS_SHOWN]) + (", ..." if len(left) > IDS_SHOWN else "")
+            lines.append(f"{len(left):,} not moved ({named}): {why}")
+    output.result({outcome: len(each) for outcome, each in ids.items()}, *map(TextBlock, lines))
+    if ids.keys() & {"begun", "pinned"}:
+        _offer_replay(output, key)
 
 
 async def _move_one(store: EventStore, head: Head, places: asyncio.Semaphore, *, force: bool) -> str:
     """Return `moved`, or a key of `_STAYS`."""
+    if head.status is Status.PARKED:
+        return "begun"
     call = c.FollowRollout(
         namespace=head.namespace, execution_id=head.execution_id, incarnation=head.incarnation, force=force
     )
@@ -152,7 +173,7 @@ ACTS = (
     Act("show", "list the versions, with their workers and executions", _declare, with_store(_show)),
     Act("set", "make a version current, or give a version a share", _declare_set, with_store(_set)),
     Act("back", "end the share, or return to the previous version", _declare_back, with_store(_back)),
-    Act("move", "move pending executions to the current version", _declare_move, with_store(_move), details=_MOVE),
+    Act("move", "move waiting starts to the current version", _declare_move, with_store(_move), details=_MOVE),
     Act("unset", "let starts get the newest version again", _declare, with_store(_unset)),
 )
 COMMAND = Command("rollout", declare_server, None, acts=ACTS)

@@ -137,7 +137,7 @@ PATHS: tuple[Path, ...] = (
     Path(c.SetRollout, OPERATE, "PUT", _N + "/rollouts", "Give the starts by name to a version"),
     Path(c.UnsetRollout, OPERATE, "DELETE", _N + "/rollouts", "Give the starts by name to the newest version"),
     Path(c.RollBack, OPERATE, "POST", _N + "/rollouts:back", "Give the starts by name to the previous version"),
-    Path(c.FollowRollout, OPERATE, "POST", _E + "/follow-rollout", "Move a pending execution to the current version"),
+    Path(c.FollowRollout, OPERATE, "POST", _E + "/follow-rollout", "Move a waiting start to the current version"),
     Path(c.SetMeta, WORK, "PUT", _E + "/meta", "Replace the meta of an execution"),
     Path(c.ReadMeta, READ, "GET", _E + "/meta", "Read the meta of an execution"),
     Path(c.PutTranscript, WORK, "PUT", _T, "Store a transcript", credential_header=True),

@@ -148,7 +148,7 @@ class ReadRollout(Query[ShownRollout]):
     thorough: bool = False
 
 
-Stay = Literal["begun", "pinned", "expiring", "unfit"]
+Stay = Literal["begun", "pinned", "expiring", "held", "unfit"]
 
 
 @lenient_dataclass
@@ -157,7 +157,7 @@ class RolloutFollowed:
 
     `code_version`: the execution's version after the call. `stays`: null if that version gets starts. Otherwise the
     execution has `begun`, its start has `pinned` the version, it is `expiring` by the `start_within` of its schedule,
-    or its arguments may be `unfit` for the current version.
+    it is `held` by a worker's lease, or its arguments may be `unfit` for the current version.
     """
 
     code_version: str
@@ -166,7 +166,7 @@ class RolloutFollowed:
 
 @strict_dataclass
 class FollowRollout(Call[RolloutFollowed]):
-    """Move a pending execution that was started by name to the current version, if its own version gets no starts.
+    """Move a start by name that hasn't begun to the current version, if its own version gets no starts.
 
     `force`: move the execution even if its arguments may not fit.
     """

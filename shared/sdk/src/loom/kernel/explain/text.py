@@ -318,8 +318,10 @@ def format_next(head: Head, reason: Reason, now: Instant, parents: Sequence[Head
         case "no-worker" if reason.detail == head.workflow:
             return f"A worker polls for {head.workflow} without a version: make it poll for {head.workflow_key}."
         case "no-worker":
+            has_other = f" {head.workflow}@" in f" {reason.detail}"
+            move = f" After a rollback, run `loom rollout move {head.workflow}` instead." if has_other else ""
             known = f" Workers on this queue know: {reason.detail}." if reason.detail else ""
-            return f"Start a worker that knows {head.workflow_key} on the queue {head.queue}.{known}"
+            return f"Start a worker that knows {head.workflow_key} on the queue {head.queue}.{known}{move}"
         case "running-limit" | "open-limit" if reason.total == 0:
             return "No worker gets the execution until you raise the limit."
         case "running-limit":
