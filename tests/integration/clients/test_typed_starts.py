@@ -106,3 +106,20 @@ async def test_a_response_fits_the_document_also_under_a_codec(codec):
     Draft4Validator(response["schema"] | {"components": document["components"]}).validate(ended)
     fits = Draft4Validator(document["components"]["schemas"]["DoubleOutput"]).is_valid(ended["result"])
     assert (fits, "coded" in ended) == (codec is None, codec is not None)
+
+
+async def test_the_server_refuses_a_misspelt_optional_argument():
+    """TypeScript compiles such a start."""
+
+    @loom.workflow
+    async def quote(ctx, rush: bool = True) -> None: ...
+
+    async with open_door(quote) as http:
+
+        async def is_published():
+            return "QuoteInput" in (await http.get("/openapi.json")).text
+
+        await until(is_published)
+        refused = await http.post("/workflows/quote", json={"rsuh": False})
+
+    assert (refused.is_client_error, "rsuh" in refused.text) == (True, True)

@@ -61,6 +61,8 @@ def read_body(start):
         (tuple[int, int], *[{"type": "array", "items": INTEGER}] * 2),
         (dict[str, int], *[{"type": "object", "additionalProperties": INTEGER}] * 2),
         (Twins | int | list[int], {}, None),
+        (bytes, TEXT, None),
+        (list[bytes], {"type": "array", "items": TEXT}, {"type": "array", "items": {}}),
         (Any, {}, None),
     ],
     ids=lambda each: "" if isinstance(each, dict) else str(each)[:30],
@@ -74,6 +76,12 @@ def test_a_type_has_its_simple_form(annotation, argument, result):
     _, models, _ = build(publish(w))
 
     assert (models["WInput"]["properties"]["value"], models.get("WOutput")) == (argument, result)
+
+
+def test_bytes_that_are_described_as_text_are_noticed():
+    """A client couldn't read such a result."""
+    with rewrite_in_place(schemas.Simplifier._convert, '"binary" | ', ""), pytest.raises(AssertionError):
+        test_a_type_has_its_simple_form(bytes, TEXT, None)
 
 
 def test_the_body_follows_the_parameters():

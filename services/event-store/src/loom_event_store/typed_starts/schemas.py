@@ -74,6 +74,8 @@ class Simplifier:
                 return {"type": "array", "items": self._unite(items)}
             case {"type": "string", "format": "date" | "date-time" | "uuid" as form} if self._is_input:
                 return {"type": "string", "format": form}
+            case {"type": "string", "format": "binary" | "base64" | "base64url"} if not self._is_input:
+                return {}  # a text, or an object with the member `base64`
             case {"type": str(kind)}:
                 return _SCALARS.get(kind, {})
             case {"anyOf": [*choices]} | {"oneOf": [*choices]}:
