@@ -7,6 +7,7 @@ import pytest
 from loom.client.event_store import HttpEventStore
 from loom.errors import Forbidden, StoreUnavailable
 from loom.kernel import calls as c
+from loom.kernel.model.approvals import Approval
 from loom.kernel.rules import approvals
 from loom.outbox.relay import Relay, _Waiting
 from loom.outbox.table import Entry
@@ -16,6 +17,7 @@ from loom_conformance.approvals import KEY, start_asking
 from loom_conformance.harness import Harness
 from loom_event_store.app import build_service
 from loom_event_store.settings import EventStoreSettings
+from loom_servicekit.access import judge
 from loom_servicekit.access.audit import audit_call
 from loom_servicekit.access.claims import PersonalClaims
 from loom_servicekit.access.gate import open_gate
@@ -111,6 +113,22 @@ async def test_an_audit_line_has_the_outcome_and_no_readable_name(tmp_path, capl
 
     ends = "eve: refused (forbidden)", "ada: refused (forbidden)", "bob: succeeded", "bob: refused (already-decided)"
     assert caplog.messages == [f"POST {url} by {end}" for end in ends]
+
+
+async def test_a_refusal_explains_a_readable_name_and_a_group_without_scopes(tmp_path):
+    """The readable name admits nobody."""
+    app, harness = make_service(tmp_path)
+    execution = await start_asking(harness, by=["Bob"])
+    url = f"/v1/namespaces/{harness.namespace}/executions/{execution.ref.execution_id}/decide/{KEY}"
+    async with browse(app) as http:
+        for headers, advice, mutant in (
+            (sign_in("bob", "all-staff"), "token's `sub`", (Approval, "why_barred", "{advice}", "")),
+            (sign_in("bob", "guests"), "GROUP_SCOPES", (judge, "_advise", "caller.groups", "False")),
+            (sign_in("bob", "guests", scope="loom:read"), "GROUP_SCOPES", (judge, "_advise", "caller.groups", "False")),
+        ):
+            assert advice in (await http.post(url, json=True, headers=headers)).text
+            with rewrite(*mutant):
+                assert advice not in (await http.post(url, json=True, headers=headers)).text
 
 
 async def test_an_error_of_another_shard_is_no_success(caplog):

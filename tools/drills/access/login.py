@@ -103,7 +103,8 @@ async def check_login(url: str, harness: Harness) -> AsyncIterator[Claim]:
         browser = await playwright.chromium.launch(executable_path=shutil.which("chromium"), args=["--no-sandbox"])
         for name in ("ada", "eve", "bob"):
             page = await _sign_in(browser, f"{url}/console/approvals/{harness.namespace}", name)
-            yield expect(f"{name} is signed in", await page.inner_text("#caller"), f"Signed in as {name}@example.com")
+            shown = await page.inner_text("#caller")
+            yield expect(f"{name} is signed in", shown, f"Signed in as {name}@example.com (id-{name})")
             approve = page.get_by_role("link", name="Approve", exact=True)
             yield expect(f"the buttons of {name}", await approve.count(), int(name == "bob"))
         await page.locator("#pulse", has_text="live").wait_for()

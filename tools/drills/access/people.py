@@ -62,7 +62,7 @@ async def _check_callers(http: httpx.AsyncClient, harness: Harness) -> AsyncIter
     yield expect("the caller of a message", (unread.caller, unread.caller_name), ("ada", "Ada"))
     page = await http.get(f"/console/executions/{harness.namespace}/{id}", headers=sign_in("bob", "all-staff"))
     yield expect("the console names the starter", "Started by</dt><dd>Ada (ada)" in page.text, True)
-    yield expect("the console names its reader", "Signed in as <strong>Bob<" in page.text, True)
+    yield expect("the console names its reader", "Signed in as <strong>Bob (bob)<" in page.text, True)
 
 
 async def _check_deciders(http: httpx.AsyncClient, harness: Harness, way: str) -> AsyncIterator[Claim]:

@@ -47,7 +47,7 @@ async def check_deciders(env, id="w", name="bob", groups="finance"):
 async def test_a_name_or_a_group_admits_all_but_the_caller(env, name, groups):
     await start_refund(env)
 
-    assert "by cfo or the group finance" in (await env.client.why("w")).sentence
+    assert "by cfo or the group finance other than ada" in (await env.client.why("w")).sentence
     await check_deciders(env, "w", name, groups)
 
 

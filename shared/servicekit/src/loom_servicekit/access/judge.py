@@ -81,9 +81,9 @@ def judge(caller: Caller, scope: Scope, namespace: str | None) -> Scope:
     if granted := held & scope:
         return granted
     if not held and namespace not in (None, EVERYWHERE):
-        raise _nothing_in(namespace)
+        raise _nothing_in(caller, namespace)
     where = {None: "some namespace", EVERYWHERE: "all namespaces"}.get(namespace, namespace)
-    raise Forbidden(f"{caller.name} needs the scope {str(scope).replace(',', ' or ')} in {where}")
+    raise Forbidden(f"{caller.name} needs the scope {str(scope).replace(',', ' or ')} in {where}{_advise(caller)}")
 
 
 def is_judged_by_path(call: Any, namespace: str | None) -> bool:
@@ -102,11 +102,15 @@ def judge_call(caller: Caller, call: Any) -> None:
         judge(caller, scope, call.namespace)
     for namespace in _namespaces_within(call):
         if not caller.scope_in(namespace):
-            raise _nothing_in(namespace)
+            raise _nothing_in(caller, namespace)
 
 
-def _nothing_in(namespace: str | None) -> NotFound:
-    return NotFound(f"this key has no scope in the namespace {namespace}", namespace=namespace)
+def _nothing_in(caller: Caller, namespace: str | None) -> NotFound:
+    return NotFound(f"this key has no scope in the namespace {namespace}{_advise(caller)}", namespace=namespace)
+
+
+def _advise(caller: Caller) -> str:
+    return ": grant the scope to one of the token's groups in LOOM_ACCESS_GROUP_SCOPES" if caller.groups else ""
 
 
 def _scopes_within(call: Any) -> Iterator[Scope]:

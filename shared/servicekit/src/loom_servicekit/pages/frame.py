@@ -31,6 +31,7 @@ from htpy import (
 from starlette.requests import Request
 from starlette.responses import Response
 
+from loom.kernel.model.callers import format_caller
 from loom_servicekit.access.gate import locate_caller
 from loom_servicekit.access.judge import Caller
 from loom_servicekit.http.addresses import root_of
@@ -132,4 +133,4 @@ def _sidebar(page: Page, frame: Frame, links: Mapping[str, str], caller: Caller 
 
 
 def _show_caller(caller: Caller) -> Element:
-    return div("#caller", title=caller.name)["Signed in as ", strong[caller.readable_name or caller.name]]
+    return div("#caller")["Signed in as ", strong[format_caller(caller.name, caller.readable_name)]]

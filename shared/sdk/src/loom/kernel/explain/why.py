@@ -142,7 +142,7 @@ def _why(head: Head, diagnostics: Diagnostics) -> Iterator[Reason]:
 
 def explain_approval(approval: Approval) -> Reason:
     """Return the reason for an open approval."""
-    by = format_deciders(approval.by, approval.groups) or None  # `not_by` would give each execution a need of its own
+    by = format_deciders(approval.by, approval.groups, approval.not_by) or None
     return Reason(code="approval", key=approval.key, detail=by, since=approval.requested_at, until=approval.expires_at)
 
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections import Counter, defaultdict
 from collections.abc import Callable, Iterable, Iterator, Sized
+from dataclasses import replace
 from typing import NamedTuple, Protocol
 
 from loom.ids import ExecutionRef, Instant, Namespace
@@ -322,7 +323,8 @@ def _find_without_decision(
     for approval in approvals:
         if approval.head not in skipped and (like := heads.get(samples[approval.namespace, approval.workflow])):
             skipped.add(approval.head)
-            yield NeedyExecution(approval.head, approval, approval.requested_at, like, explain_approval(approval))
+            reason = explain_approval(replace(approval, not_by=()))  # or each execution would be a need of its own
+            yield NeedyExecution(approval.head, approval, approval.requested_at, like, reason)
 
 
 def _find_without_budget(

@@ -65,7 +65,8 @@ class Approval:
         if decider.name in self.not_by:
             return f"{decider.name} is excluded from deciding {self.key}: ask somebody else"
         if (self.by or self.groups) and decider.name not in self.by and decider.groups.isdisjoint(self.groups):
-            return f"only {format_deciders(self.by, self.groups)} may decide {self.key}, not {decider.name}"
+            advice = ": `by` needs a key's name or a token's `sub`, not a readable name" if self.by else ""
+            return f"only {format_deciders(self.by, self.groups)} may decide {self.key}, not {decider.name}{advice}"
         return None
 
 
