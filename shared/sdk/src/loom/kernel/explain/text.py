@@ -318,10 +318,7 @@ def format_next(head: Head, reason: Reason, now: Instant, parents: Sequence[Head
         case "no-worker" if reason.detail == head.workflow:
             return f"A worker polls for {head.workflow} without a version: make it poll for {head.workflow_key}."
         case "no-worker":
-            has_other = f" {head.workflow}@" in f" {reason.detail}"
-            move = f" After a rollback, run `loom rollout move {head.workflow}` instead." if has_other else ""
-            known = f" Workers on this queue know: {reason.detail}." if reason.detail else ""
-            return f"Start a worker that knows {head.workflow_key} on the queue {head.queue}.{known}{move}"
+            return _advise_worker(head, reason.detail)
         case "running-limit" | "open-limit" if reason.total == 0:
             return "No worker gets the execution until you raise the limit."
         case "running-limit":
@@ -435,6 +432,16 @@ def _format_with_other_messages(reason: Reason, reasons: Sequence[Reason]) -> st
     if reason.code != "message":
         return reason.text
     return reason.text.removesuffix(format_message(reason.message, reason.key)) + wanted
+
+
+def _advise_worker(head: Head, known: str | None) -> str:
+    """`known`: the workflows that workers poll for. Another version among them may be the result of a rollback."""
+    advice = f"Start a worker that knows {head.workflow_key} on the queue {head.queue}."
+    if known:
+        advice += f" Workers on this queue know: {known}."
+        if f" {head.workflow}@" in f" {known}":
+            advice += f" After a rollback, run `loom rollout move {head.workflow}` instead."
+    return advice
 
 
 def _key_of(parent: Cause, child: Cause) -> str:
