@@ -1,7 +1,7 @@
 """Workflows read their callers, and keep them from approving their own requests."""
 # ruff: noqa: D103 - workflows and steps are named by what they do
 
-from contextlib import suppress
+from contextlib import nullcontext, suppress
 
 import pytest
 
@@ -11,7 +11,9 @@ from loom.kernel import calls as c
 from loom.kernel.model.gates import FEATURES, REPLAY_9
 from loom.testing import explore
 from loom.worker.received import Received
+from loom.worker.run.starter import Starter
 from tests.fixtures.documents import list_blocks
+from tests.fixtures.mutants.patches import patch_function
 from tests.fixtures.sdk.scenes import scene
 
 
@@ -84,6 +86,29 @@ async def test_an_unknown_caller_blocks_although_the_workflow_catches_errors(env
 
     assert "pass the name as an argument" in (await env.client.why("w")).sentence
     assert not env.memory.rows.approval_rows
+
+
+@pytest.mark.parametrize("is_mutant", [False, True])
+@scene
+async def test_the_block_for_an_unknown_caller_has_the_line_of_the_approval(env, is_mutant):
+    with patch_function("_locate_block", nullcontext, Starter)() if is_mutant else nullcontext():
+        env.work(refund)
+        await env.client.start(refund.options(id="w"))
+        await env.until("w", "blocked")
+
+    assert ("await ctx.approval(" in (await env.client.why("w")).sentence) != is_mutant
+
+
+@scene
+async def test_approvals_with_different_exclusions_are_one_need(env):
+    await start_refund(env)
+    with env.signed_in("bob"):
+        await env.client.start(refund.options(id="other"))
+    await env.until("other", "parked")
+
+    (need,) = (await env.memory.ask(c.ListNeeds())).items
+
+    assert (need.count, "other than" in need.text) == (2, False)
 
 
 @scene

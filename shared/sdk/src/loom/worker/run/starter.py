@@ -3,9 +3,11 @@
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Iterator
+from collections.abc import Generator, Iterator
+from contextlib import contextmanager
 from itertools import groupby
 
+from loom.errors import StepFailed
 from loom.ids import Instant
 from loom.kernel.model import payloads as p
 from loom.kernel.model.events import NewEvent
@@ -166,13 +168,25 @@ class Starter:
             case Sleep() if self._waits.is_over(command):
                 await self._waits.end_at_once(command, command.request)
             case AwaitBatch():
-                await self._announcer.check_gate_of_batches()
+                with self._locate_block(command):
+                    await self._announcer.check_gate_of_batches()
             case SendMessage():
                 await self._others.send(command, command.request)
             case Announce():
-                await self._announcer.announce(command, command.request, self._now())
+                with self._locate_block(command):
+                    await self._announcer.announce(command, command.request, self._now())
             case BeginChild() | AttachChild():
                 await self._others.begin_child(command, command.request)
+
+    @contextmanager
+    def _locate_block(self, command: Command) -> Generator[None]:
+        """Give a StepFailed the user's line that waits for the command, because no code of the user's has raised it."""
+        try:
+            yield
+        except StepFailed as error:
+            if not error.traceback and (place := self._instance.loop.locate_branch(command.branch)):
+                error.traceback = place.format()
+            raise
 
 
 def _is_step(command: Command) -> bool:
