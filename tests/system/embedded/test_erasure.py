@@ -22,6 +22,8 @@ from tests.fixtures.erasures import find, read_database, read_folder
 from tests.fixtures.event_stores import migrated_database
 from tests.fixtures.postgres import free_port
 from tests.fixtures.waiting import until
+from tools.drills.access.matrix import Keys, access_of
+from tools.drills.access.people import SETTINGS, sign_in
 
 MARKERS = {"ada": "AdaLovelace", "bo": "BoDiddley"}
 LARGE, HUGE = 300_000, 500_000  # characters of a large value, and of one for the bucket
@@ -191,3 +193,43 @@ async def test_the_marker_is_everywhere_before_and_nowhere_after(database, tmp_p
         last = await read_everything()
         assert (find(last, MARKERS["bo"]), refunded) == (set(), [MARKERS["ada"]])
         assert {name for name, data in last.items() if "/" not in name and SHA_256.search(data)} <= WITH_DIGESTS
+
+
+@loom.workflow
+async def signed(ctx: loom.Context) -> None:
+    """Receive a message, and wait for two decisions."""
+    await ctx.receive("note")
+    await ctx.approval("first")
+    await ctx.approval("second")
+
+
+async def test_an_erasure_removes_the_readable_names_of_callers(database, tmp_path, monkeypatch):
+    """A start, a received message, an unread message and a decision each have their own name."""
+    monkeypatch.delenv("LOOM_DEV")
+    for name, value in (access_of(tmp_path, Keys(tmp_path)) | SETTINGS).items():
+        monkeypatch.setenv(name, value)
+    address, names = f"127.0.0.1:{free_port()}", []
+
+    async def post(path, body):
+        names.append(f"Readable{len(names)}")
+        headers = sign_in("id-1", "all-staff", name=names[-1])
+        (
+            await http.post(f"http://{address}/v1/namespaces/default/{path}", json=body, headers=headers)
+        ).raise_for_status()
+
+    async def list_stored():
+        stored = read_folder(tmp_path) | (await read_database(database) if database else {})
+        return [name for name in names if find(stored, name)]
+
+    engine = loom.embedded(database or tmp_path / "data", [signed], serve=address)
+    async with engine as client, httpx.AsyncClient(trust_env=False, timeout=PATIENCE_S) as http:
+        await post("workflows/signed?id=s&subject=ada", [])
+        await post("executions/s/send/note", 1)
+        await post("executions/s/send/unread", 1)
+        await until(lambda: anext(client.approvals("s"), None))
+        await post("executions/s/decide/first", True)
+        assert await list_stored() == names
+
+        assert (await client.erase(subject="ada", force=True)).state == "done"
+
+        assert await list_stored() == []
