@@ -71,6 +71,32 @@ async def test_execution_continues_after_reopening(data):
     assert list_threads() == []
 
 
+async def test_the_first_start_by_name_gets_the_workers_version(tmp_path, monkeypatch):
+    """The store records no poll until a read has missed the version, or the start is over."""
+    ask, record, asked = SqlEventStore.ask, SqlEventStore._record_polls, threading.Event()
+
+    async def ask_and_note(self, call):
+        answer = await ask(self, call)
+        if isinstance(call, c.ListWorkflows | c.Start):
+            asked.set()
+        return answer
+
+    async def record_late(self, call):
+        await asyncio.to_thread(asked.wait, PATIENCE_S)
+        await record(self, call)
+
+    async def body(ctx): ...
+
+    monkeypatch.setattr(SqlEventStore, "ask", ask_and_note)
+    monkeypatch.setattr(SqlEventStore, "_record_polls", record_late)
+    for version in "12":
+        asked.clear()
+        async with loom.embedded(tmp_path, [loom.workflow(name="e", version=version)(body)]) as client:
+            execution = await client.start("e")
+
+            assert [head.execution_id async for head in client.list(workflow=f"e@{version}")] == [execution.id]
+
+
 async def test_schedules_descriptions_and_retention_work(data, monkeypatch):
     """A worker treats the store as a server: so it publishes its schemas."""
     monkeypatch.setenv("LOOM_KEEP_COMPLETED", "1ms")

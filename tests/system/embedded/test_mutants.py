@@ -5,6 +5,7 @@ from dataclasses import replace
 
 import pytest
 
+from loom.embedding import Embedded
 from loom_embedded import stand_by, store, web
 from loom_servicekit.bus import postgres as bus
 from loom_servicekit.database import migrations, postgres
@@ -44,6 +45,10 @@ async def claim_once(self, process, call, hung_up):
 
 
 MUTANTS = {
+    "the block begins before the versions count": (
+        (Embedded, "_wait_for_versions", admit),
+        opening.test_the_first_start_by_name_gets_the_workers_version,
+    ),
     "leases are kept beside services": (
         (stand_by.StandByStore, "_check_turn", admit),
         leading.test_leases_of_a_service_are_given_up_while_it_runs_on_its_own,

@@ -11,6 +11,7 @@ import re
 import threading
 from collections.abc import AsyncIterator, Awaitable, Callable, Iterable, MutableMapping
 from contextlib import AbstractAsyncContextManager, asynccontextmanager, nullcontext, suppress
+from dataclasses import replace
 from pathlib import Path
 from typing import Any, Protocol
 
@@ -19,13 +20,17 @@ from loom.client.event_store import HttpEventStore
 from loom.client.executions import UNCHOSEN, Client
 from loom.client.reloaders import call_before_reloader
 from loom.client.values import Codec
+from loom.errors import LoomError
 from loom.extras import explain_missing
+from loom.kernel import calls as c
 from loom.stores.event_store import EventStore
 from loom.worker.process.step_workflows import Work, split_by_queue
+from loom.worker.registry import Workflow
 from loom.worker.runner import Worker
 
 CONNECTIONS = 5
 READY_S = 5.0  # after this time, the application starts although its worker can't reach the server
+FRESH_MS = 60_000  # an earlier poll is that of a previous process, and its version may soon stop counting
 
 logger = logging.getLogger("loom.embedded")
 
@@ -181,7 +186,19 @@ class Embedded:
         workers = self._make_workers()
         relay = _load("outbox").run_relay(self._outbox, self.client) if self._outbox else nullcontext()
         async with self._services, relay, _run_workers(workers, self._services):
+            if not any(worker.why_unready for worker in workers):
+                await self._wait_for_versions()
             yield self.client
+
+    async def _wait_for_versions(self) -> None:
+        """Wait until the store has recorded the first poll. Before that, a start by name could get another version."""
+        of_queue = c.ListWorkflows(namespace=self.client.namespace, queue=self._options.get("queue", "default"))
+        with suppress(TimeoutError, LoomError):  # a server may be older, or the key may lack the scope `read`
+            async with asyncio.timeout(READY_S):
+                for each in (each for each in self._workflows if isinstance(each, Workflow)):
+                    call = replace(of_queue, workflow=each.name, code_version=each.version or "0")
+                    while not await _is_polled(self._services, call):  # noqa: ASYNC110 - no event announces the record
+                        await asyncio.sleep(0.005)
 
     def _make_workers(self) -> list[Worker]:
         parts = split_by_queue(self._workflows, self._options)
@@ -250,6 +267,11 @@ async def _wait_until_ready(worker: Worker, working: asyncio.Task[None]) -> None
                 await asyncio.wait([working], timeout=0.005)
     if working.done():
         working.result()
+
+
+async def _is_polled(store: EventStore, call: c.ListWorkflows) -> bool:
+    listed = await store.ask(call)
+    return any((known.polled_at or 0) > listed.now - FRESH_MS for known in listed.items)
 
 
 def _report_end(working: asyncio.Task[None]) -> None:
