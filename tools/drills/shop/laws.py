@@ -32,19 +32,21 @@ HEEDED_S = 30  # within which a worker hears of a cancel, also through a parent
 
 def books_balance(story: s.Story, ledger: Ledger) -> Iterator[str]:
     """But for named effects, a sale is paid once and shipped once, or holds nothing. Also while a long run sleeps."""
-    for id, then in ledger.sleeps:
-        yield from (f"{text} while the run sleeps" for each, text in _list_unbalanced(then) if each == id)
-    yield from (f"{text}. Loom shows {ledger.ends[id]}" for id, text in _list_unbalanced(ledger))
+    for number, then in ledger.sleeps:
+        yield from (
+            f"{text} while the run sleeps" for each, text in _list_unbalanced(then) if each is then.orders[number]
+        )
+    yield from (f"{text}. Loom shows {ledger.ends[order.execution_id]}" for order, text in _list_unbalanced(ledger))
 
 
-def _list_unbalanced(ledger: Ledger) -> Iterator[tuple[str, str]]:
-    """Yield the execution id and the problem of each sale."""
+def _list_unbalanced(ledger: Ledger) -> Iterator[tuple[Placed, str]]:
+    """Yield the order and the problem of each sale."""
     named = _find_named(ledger, ledger.looks[-1])
     for sale, order in ledger.list_sales().items():
         if problem := _why_misrefunded(sale, ledger) or _why_unbalanced(sale, order, ledger, named):
             standing = {number for step in ("charge", "ship") for number in ledger.list_standing(sale, step)}
             doubt = ", and a step never got its answer" * bool(standing - named - ledger.answered)
-            yield order.execution_id, f"{sale} {problem}{doubt}"
+            yield order, f"{sale} {problem}{doubt}"
 
 
 def _find_named(ledger: Ledger, look: Look) -> set[int]:

@@ -104,7 +104,7 @@ class Ledger:
 
     `unheard`: the id of each execution that an outage has met between a write and the steps which that write begins.
     `unprotected`: the orders that were under way when a deploy added the undo. A step without an undo records no wait.
-    `sleeps`: the id of each long run that has gone to sleep, with the ledger of that time. `settled`: the ids whose
+    `sleeps`: the order of each long run that has gone to sleep, with the ledger of that time. `settled`: the ids whose
     debts the operator has dismissed. `diary` has all that happened in words, with the times.
     """
 
@@ -122,7 +122,7 @@ class Ledger:
     unprotected: set[int] = field(default_factory=set)
     looks: list[Look] = field(default_factory=list)
     promises: list[Promise] = field(default_factory=list)
-    sleeps: list[tuple[str, Ledger]] = field(default_factory=list)
+    sleeps: list[tuple[int, Ledger]] = field(default_factory=list)
     settled: set[str] = field(default_factory=set)
     diary: list[tuple[float, str]] = field(default_factory=list)
 

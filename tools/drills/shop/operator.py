@@ -159,7 +159,7 @@ class Operator:
         """Return whether to keep the old result of a step. The operator looks up payments and parcels in the books."""
         if step == "reserve" and name_order(id) in self._ledger.settled:  # the operator has run its undo by hand
             return False
-        _, name = await self._read_subject(id)
+        _, name = await self.read_subject(id)
         sales = [sale for sale in self._ledger.list_sales() if f"{sale},".startswith(f"{name},")]
         effect = {"parcels": "ship", "parcel": "ship", "payment": "charge", "sale": "charge"}.get(step, step)
         return effect not in REVERSED and any(self._ledger.list_standing(sale, effect) for sale in sales[-1:])
@@ -191,7 +191,7 @@ class Operator:
 
     async def _apply(self, words: list[str], preview: dict[str, Any]) -> bool:
         """Carry out a rerun or `loom undo`, and note what its preview has promised."""
-        keys, order, at = await self._read_keys(words[1]), (await self._read_subject(words[1]))[0], read_time()
+        keys, order, at = await self._read_keys(words[1]), (await self.read_subject(words[1]))[0], read_time()
         if (text := await self._try(*words, "--yes", "--json")) is None:
             return False
         parts = {"known": keys, "undos": [each["id"] for each in preview["undos"]], "again": _list_repeated(preview)}
@@ -232,7 +232,7 @@ class Operator:
                 named |= {key for step, key in keys.items() if name_in(step) in re.findall(r"\w+", names)}
         return named
 
-    async def _read_subject(self, id: str) -> tuple[int, str]:
+    async def read_subject(self, id: str) -> tuple[int, str]:
         """Return the number of an execution's order, and the name of the order or sale."""
         subject = (await anext(self._world.client.events(id))).payload["input"][0]
         return (subject["order"], subject["name"]) if isinstance(subject, dict) else (subject, f"order {subject}")

@@ -125,7 +125,8 @@ class Trial:
                 and head.wake_at
                 and self._world.to_loop_time(head.wake_at) - read_time() > LONG_S
             ):
-                self._ledger.sleeps.append((head.execution_id, then))
+                order, _ = await self._operator.read_subject(head.execution_id)
+                self._ledger.sleeps.append((order, then))
 
     async def _note_ends(self) -> None:
         for head in reversed([head async for head in self._world.client.list(roots=True)]):
