@@ -12,6 +12,7 @@ from loom.testing import Loom, run_virtually
 from loom.wire.paths import BY_CALL, READ
 from tests.fixtures.cli.desks import Desk, working, write
 from tests.fixtures.paths import ROOT
+from tests.fixtures.sdk.codecs import Compressed
 
 SHOP = """
 import zlib
@@ -133,7 +134,9 @@ def test_a_backtest_agrees_with_a_second_run(desk, change):
 
     result = backtest(desk)
 
-    found = {group["change"]: set(map(name_order, group["executions"])) for group in result.document["groups"]}
+    found = defaultdict(set)
+    for group in result.document["groups"]:
+        found[group["change"]].update(map(name_order, group["executions"]))
     assert found.pop(change, set()) == {id for id in before if before[id] != after[id]}
     assert (found, result.exit) == ({}, int(change is not None))
     assert all(isinstance(call, Query) and READ in BY_CALL[type(call)].scope for call in desk.calls)
@@ -164,6 +167,67 @@ def test_a_time_or_an_id_selects_the_executions(desk):
     for flags, ids in {("--since", "2023-11-25T12:00"): ["o12"], ("--id", "o3"): ["o3"]}.items():
         assert [*backtest(desk, *flags).document["groups"][0]["executions"]] == ids
     assert "can't be combined" in backtest(desk, "--move").err
+
+
+DESK = """
+from contextlib import nullcontext
+from dataclasses import make_dataclass
+import loom
+
+@loom.step
+async def charge(card) -> None: ...
+
+@loom.step
+async def refund(card) -> None: ...
+
+@loom.workflow(version="1")
+async def parcel(ctx) -> None: ...
+
+@loom.workflow
+async def order(ctx):
+    await (await ctx.request("price")).reply(1)
+    await ctx.approval("pay", by=None)
+    await ctx.run_child(parcel)
+    async with ctx.saga():
+        await charge.options(undo=refund)(make_dataclass("Card", ["n"])(1))
+    async with nullcontext():
+        await charge.options(undo=refund)(2)
+    raise loom.Fatal("sold out")
+"""
+TOLERATED = {
+    None: ('version="1"', 'version="2"'),
+    "would call reply price with another value": ("reply(1)", "reply(2)"),
+    "would reach reject price instead of reply price": ("reply(1)", 'reject("no")'),
+    "would call approval pay with another by": ("by=None", 'by=["cfo"]'),
+    "would call step charge with another class or further fields": ('"Card"', '"Gift"'),
+    "would undo step charge with refund": ("ctx.saga()", "nullcontext()"),
+    "would leave out the undo of step charge": ("nullcontext()", "ctx.saga()"),
+    "the code lacks this workflow": ("def order", "def purchase"),
+}
+
+
+@pytest.mark.parametrize("change", TOLERATED)
+def test_a_backtest_finds_what_a_worker_tolerates(desk, change):
+    """A new version of a child is the other way round. The reply is stored under a codec."""
+    shop = write(DESK)
+
+    async def run():
+        async with Loom(codec=Compressed()) as env:
+            env.work(shop["order"], shop["parcel"])
+            execution = await env.client.start(shop["order"])
+            await execution.ask("price")
+            await env.until(execution.id, "parked")
+            await execution.decide("pay", True)
+            await env.until(execution.id, "failed")
+            return env.memory
+
+    desk.store = run_virtually(run)
+    write(DESK.replace(*TOLERATED[change]))
+    write(f"{SHOP}codec = Zip()", "zipping.py")
+
+    groups = backtest(desk, "--strict", "--codec", "zipping.py:codec").document["groups"]
+
+    assert [group["change"] for group in groups] == ([change] if change else [])
 
 
 async def test_the_page_on_backtests_is_true(desk):

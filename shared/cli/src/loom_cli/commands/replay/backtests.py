@@ -19,7 +19,7 @@ VALUE_CHARS_SHOWN = 200
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Group:
-    """Executions with the same change. `place` is that of the first. `executions`: the new values, by id."""
+    """Executions with the same change at the same line. `executions`: the new values, by id."""
 
     result: Result
     workflow: str
@@ -35,7 +35,7 @@ class Backtest:
 
     def __init__(self) -> None:
         self.counts: Counter[Result] = Counter()
-        self._groups: dict[tuple[str, str], Group] = {}
+        self._groups: dict[object, Group] = {}
 
     def add(self, findings: Iterable[Finding]) -> None:
         for finding in findings:
@@ -52,7 +52,7 @@ class Backtest:
             arguments=difference.arguments,
             place=finding.verdict.place,
         )
-        group = self._groups.setdefault((first.workflow, first.change), first)
+        group = self._groups.setdefault((first.workflow, first.change, first.place), first)
         group.executions[finding.head.execution_id] = difference.values
 
     def as_document(self) -> dict[str, Any]:
@@ -65,7 +65,7 @@ class Backtest:
         for group in self._list_groups():
             yield from _format_group(group)
         counts = (format_count(self.counts[result], result) for result in Result if self.counts[result])
-        yield ", ".join(counts) or "no ended executions of these workflows"
+        yield ", ".join(counts) or "no ended executions of these workflows in this namespace"
 
     def _list_groups(self) -> list[Group]:
         return sorted(self._groups.values(), key=lambda group: -len(group.executions))

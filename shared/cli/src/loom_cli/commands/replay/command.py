@@ -36,9 +36,7 @@ LOGS_PER_PROCESS = 1_000  # fewer don't pay for another import
 def _declare(parser: ArgumentParser) -> None:
     parser.add_argument("targets", metavar="FILE", nargs="+", help="new code: a file, module or package, or FILE:NAME")
     parser.add_argument("--move", action="store_true", help="move executions that fit to the highest version in FILE")
-    parser.add_argument(
-        "--strict", action="store_true", help="also fail for open executions of workflows that FILE lacks"
-    )
+    parser.add_argument("--strict", action="store_true", help="also fail for executions of workflows that FILE lacks")
     parser.add_argument(
         "--ended",
         action="store_true",
@@ -65,8 +63,8 @@ def _check_arguments(args: Namespace) -> None:
         raise Invalid("--at needs --locals, and can't be combined with --move")
     if args.since is not None and (not args.ended or args.id):
         raise Invalid("--since needs --ended, and can't be combined with --id")
-    if args.ended and (args.move or args.strict or args.locals):
-        raise Invalid("--ended can't be combined with --move, --strict or --locals")
+    if args.ended and (args.move or args.locals):
+        raise Invalid("--ended can't be combined with --move or --locals")
     if args.timeout <= 0:
         raise Invalid("--timeout must be greater than 0")
 
@@ -123,21 +121,23 @@ async def _backtest(
 ) -> Exit:
     backtest, check = Backtest(), ReplayCheck(store, replayers, code.workflows, codec, is_backtest=True)
     with output.progress(lines=False) as show:
-        async for heads in _iterate_ended(args, store, code.workflows):
+        async for heads in _iterate_ended(args, store, code.workflows, output):
             backtest.add(await check.check_all(heads, lambda _: show(f"replaying: {backtest.counts.total():,} done")))
     output.result(backtest.as_document(), *(TextBlock(visible(line)) for line in backtest.format_lines()))
     return Exit.FAILED if any(result.stops_deploy for result in backtest.counts) else Exit.COMPLETED
 
 
-async def _iterate_ended(args: Namespace, store: EventStore, workflows: Sequence[str]) -> AsyncIterator[list[Head]]:
+async def _iterate_ended(
+    args: Namespace, store: EventStore, workflows: Sequence[str], output: Output
+) -> AsyncIterator[list[Head]]:
     if args.id is not None:
         yield [await _read_one(args, store, workflows)]
         return
     since = None if args.since is None else read_moment(args.since, Instant((await store.ask(c.ReadStore())).now or 0))
-    for name in sorted({WorkflowKey.parse(key)[0] for key in workflows}):
-        async for heads in iterate_ended(store, args.namespace, name, since):
-            of_functions = (head for head in heads if not head.unfenced and not read_route(head.parent_key))
-            yield [head for head in of_functions if args.queue in (None, head.queue)]
+    others: Counter[str] = Counter()
+    async for heads in iterate_ended(store, args.namespace, since):
+        yield _select(args, [head for head in heads if not read_route(head.parent_key)], workflows, others)
+    _warn_of_others("ended", others, output)
 
 
 async def _read_one(args: Namespace, store: EventStore, workflows: Sequence[str]) -> Head:
@@ -155,9 +155,16 @@ async def _read_one(args: Namespace, store: EventStore, workflows: Sequence[str]
 
 async def _list_open(args: Namespace, store: EventStore, workflows: Sequence[str], output: Output) -> list[Head]:
     """Return the open executions of these workflows, in any version. Report how many others there are."""
-    heads: list[Head] = []
     others: Counter[str] = Counter()
-    for head in await list_open_heads(store, args.namespace):
+    heads = _select(args, await list_open_heads(store, args.namespace), workflows, others)
+    _warn_of_others("open", others, output)
+    return heads
+
+
+def _select(args: Namespace, listed: Sequence[Head], workflows: Sequence[str], others: Counter[str]) -> list[Head]:
+    """Return the executions to replay, and count those of other workflows in `others`."""
+    heads: list[Head] = []
+    for head in listed:
         is_unknown_step = read_route(head.parent_key) and head.workflow_key not in workflows
         if head.unfenced or is_unknown_step or args.queue not in (None, head.queue):
             continue
@@ -165,10 +172,13 @@ async def _list_open(args: Namespace, store: EventStore, workflows: Sequence[str
             heads.append(head)
         else:
             others[head.workflow] += 1
+    return heads
+
+
+def _warn_of_others(kind: str, others: Counter[str], output: Output) -> None:
     if others:
         named = ", ".join(f"{count:,} of {name}" for name, count in others.most_common(10))
-        output.warn(f"left out open executions of other workflows: {named}; with --strict they fail the check")
-    return heads
+        output.warn(f"left out {kind} executions of other workflows: {named}; with --strict they fail the check")
 
 
 async def _warn_of_missing_workers(report: Report, store: EventStore, output: Output) -> None:

@@ -6,7 +6,7 @@ import asyncio
 import re
 from collections.abc import Iterable
 from contextlib import suppress
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import Any
 
 from loom.client.values.failures import RAISED_BY_USERS, as_plain
@@ -14,13 +14,14 @@ from loom.client.values.plain import dump_sorted, make_plain
 from loom.errors import NonDeterminism
 from loom.kernel.model.command_ids import FIRST_BRANCH, branch_in, branch_in_label, name_in
 from loom.kernel.model.debts import DebtState
-from loom.kernel.model.events import TERMINAL_KINDS, Event, EventKind
+from loom.kernel.model.events import REPLY_KINDS, TERMINAL_KINDS, Event, EventKind
 from loom.kernel.model.heads import Head
 from loom.kernel.model.raw_json import RawJson
-from loom.worker.commands.commands import Command, RunStep
+from loom.worker.commands.commands import Announce, BeginChild, Command, RunStep
 from loom.worker.commands.outcomes import continuation_in
 from loom.worker.replay.instance import WorkflowInstance
 
+_DECIDERS = ("by", "groups", "not_by")
 _ID = re.compile(r"\b\d[^ /]*/(.+)/\d\S*")  # of a command, with its name
 
 
@@ -32,7 +33,7 @@ class Difference:
     values: dict[str, Any] = field(default_factory=dict)
     call: str | None = None  # the name of the step, child or message
     arguments: tuple[str, ...] = ()  # those that differ
-    branch: str = FIRST_BRANCH
+    branch: str | None = FIRST_BRANCH  # that still stands at the difference; None if the function has gone on
 
 
 class Comparison:
@@ -48,7 +49,9 @@ class Comparison:
         self._arguments: dict[Command, dict[str, Any]] = {}  # of the calls that the log hasn't had so far
         self._fresh: list[Command] = []
         self._due: list[Command] = []  # calls that a worker would have recorded by now
-        self._other_undo: Difference | None = None
+        self._tolerated: Difference | None = None  # the first that doesn't stop a replay
+        self._other_model: Difference | None = None  # may be harmless, so it must hide no later difference
+        self._previous: Event | None = None
         self._cancels: list[object] = []
         self._end: Event | None = None
         self._is_over = False  # the rest of the log is the work of `loom undo`
@@ -67,21 +70,54 @@ class Comparison:
             self._cancels.append(_read_cause(event))
         elif event.kind in TERMINAL_KINDS:
             self._end = event
-        self._instance.apply(event)
-        if event.kind == EventKind.STEP_STARTED:
-            command = self._instance.commands.by_id[event.payload.parse()["command"]]
-            self._arguments.pop(command, None)
-            self._other_undo = self._other_undo or _compare_undo(command)
+        self._apply_to_any_version(event)
+        if event.kind in (EventKind.STEP_STARTED, EventKind.STEP_COMPLETED):
+            self._compare_call(event.payload.parse())
+        self._previous = event
 
     def conclude(self, error: BaseException | None) -> Difference | None:
         """Return the difference, or None if there is none. `error` has stopped the replay."""
+        if self._tolerated is not None:
+            return replace(self._tolerated, branch=None)
         if isinstance(error, NonDeterminism):
-            return self._other_undo or self._explain(error)
+            return self._explain(error)
         if error is not None:
             return Difference(f"would block with {type(error).__name__}", {"message": str(error)})
         if self._end is None or self._is_imposed(self._end):
-            return self._other_undo
-        return self._other_undo or self._locate_added(self._end) or self._compare_end(self._end) or self._locate_undo()
+            return self._other_model
+        return self._locate_added(self._end) or self._compare_end(self._end) or self._locate_undo() or self._other_model
+
+    def _apply_to_any_version(self, event: Event) -> None:
+        """Ignore the version of a child, because the child has a backtest of its own."""
+        try:
+            self._instance.apply(event)
+        except NonDeterminism as error:
+            command = self._instance.commands.by_id.get(error.expected.partition(" ")[2])
+            if error._arguments != ("version",) or command is None or not isinstance(command.request, BeginChild):
+                raise
+            command.fingerprint, command.digest = None, event.payload.parse()["digest"]
+            self._instance.apply(event)
+
+    def _compare_call(self, payload: dict[str, Any]) -> None:
+        if "digest" not in payload or (command := self._instance.commands.by_id.get(payload["command"])) is None:
+            return
+        self._tolerated = (
+            self._tolerated or self._compare_undo(command) or _compare_announcement(command, self._previous)
+        )
+        if command.fingerprint and _list_fields(command.fingerprint.details) != _list_fields(
+            payload.get("arguments", {})
+        ):
+            change = f"would call {name_call(command)} with another class or further fields"
+            self._other_model = self._other_model or replace(self._describe(command, change), branch=None)
+        self._arguments.pop(command, None)
+
+    def _compare_undo(self, command: Command) -> Difference | None:
+        if not isinstance(undo := command.request, RunStep) or undo.undoes is None:
+            return None
+        step, name = self._instance.commands.by_id[undo.undoes], undo.step.name
+        if step.is_final:
+            return Difference(f"would leave out the undo of {name_call(step)}", call=name)
+        return None if name_in(command.id) == f"undo {name}" else _describe_undo(step, name)
 
     def _is_imposed(self, end: Event) -> bool:
         """Return whether an operator, a parent or a deadline has ended the run, wherever its function stood."""
@@ -109,7 +145,7 @@ class Comparison:
                 f"another {' and '.join(names)}" if names else "other arguments"
             )
             return Difference(change, values, name_in(command.id), names, branch)
-        logged = _ID.sub(r"\1", error.expected)
+        logged = _ID.sub(r"\1", error.expected).removeprefix(f"{Announce.TYPE} ")
         others = (each for each in reversed(commands.values()) if each.open and branch_in(each.id) == branch)
         if other := _locate_unlogged(others):
             return self._describe(other, f"would reach {name_call(other)} instead of {logged}")
@@ -132,10 +168,11 @@ class Comparison:
         """Return an undo that would have been due, but that the old code didn't have."""
         debts, outcome = self._instance.debts, self._instance.outcome
         has_failed = isinstance(outcome, BaseException) and continuation_in(outcome) is None
-        for debt in debts.list_due(self._instance.commands.by_id.values(), DebtState.OWED):
-            if debt.undo and (has_failed or debt.step.is_of_failed_saga):
-                name = debt.undo.step.name
-                return Difference(f"would undo {name_call(debt.step)} with {name}", call=name)
+        for debt in debts.by_step.values():
+            was_final = debts.state_of(debt) == DebtState.FINAL and debt.step.key is None  # a key is an earlier run's
+            is_owed = (was_final or debts.state_of(debt) == DebtState.OWED) and not debt.step.is_final
+            if debt.call and debt.call.step.undo and is_owed and (has_failed or debt.step.is_of_failed_saga):
+                return _describe_undo(debt.step, debt.call.step.undo.name)
         return None
 
     def _compare_end(self, end: Event) -> Difference | None:
@@ -173,7 +210,7 @@ class Comparison:
 def name_call(command: Command) -> str:
     """Return the kind and the name of a command, such as `step notify`."""
     kind, name = command.request.TYPE, name_in(command.id)
-    return name if f"{name} ".startswith(f"{kind} ") else f"{kind} {name}"
+    return name if kind == Announce.TYPE or f"{name} ".startswith(f"{kind} ") else f"{kind} {name}"
 
 
 def _describe_return(result: Any) -> Difference:
@@ -184,12 +221,25 @@ def _describe_continuation(workflow: str, input: Any) -> Difference:
     return Difference(f"would continue as {workflow} with another input", {"input": input})
 
 
-def _compare_undo(command: Command) -> Difference | None:
-    if not isinstance(undo := command.request, RunStep) or undo.undoes is None:
+def _describe_undo(step: Command, undo: str) -> Difference:
+    return Difference(f"would undo {name_call(step)} with {undo}", call=undo)
+
+
+def _compare_announcement(command: Command, logged: Event | None) -> Difference | None:
+    """Compare a reply, or the deciders of an approval, with the event before the command's end."""
+    if not isinstance(command.request, Announce) or logged is None or logged.kind != command.request.event.kind:
         return None
-    if name_in(command.id) == f"undo {undo.step.name}":
-        return None
-    return Difference(f"would undo step {name_in(undo.undoes)} with {undo.step.name}", call=undo.step.name)
+    new, old = command.request.event.payload.parse(), logged.payload.parse()
+    if logged.kind in REPLY_KINDS:
+        values = {"value": new} if dump_sorted(new) != dump_sorted(old["payload"]) else {}
+    else:
+        values = {each: new.get(each) for each in _DECIDERS if (new.get(each) or []) != (old.get(each) or [])}
+    change = f"would call {name_call(command)} with another {' and '.join(values)}"
+    return Difference(change, values, name_in(command.id), tuple(values)) if values else None
+
+
+def _list_fields(details: dict[str, Any]) -> set[tuple[str, str]]:
+    return {(model, name) for model, names in details.get("fields", {}).items() for name in names}
 
 
 def _locate_unlogged(commands: Iterable[Command]) -> Command | None:

@@ -36,13 +36,11 @@ async def list_open_heads(store: EventStore, namespace: str) -> list[Head]:
     return list(heads.values())
 
 
-async def iterate_ended(
-    store: EventStore, namespace: str, workflow: str, since: Instant | None
-) -> AsyncIterator[list[Head]]:
+async def iterate_ended(store: EventStore, namespace: str, since: Instant | None) -> AsyncIterator[list[Head]]:
     """Yield the ended runs that have started since then, in pages. A rerun stands for the run that it has replaced."""
     page: list[Head] = []
     statuses = ("completed", "failed", "cancelled", "continued")
-    async for head, _ in iterate_heads(store, namespace, statuses, workflow=workflow, started_since=since):
+    async for head, _ in iterate_heads(store, namespace, statuses, started_since=since):
         page.append(head)
         if len(page) == PAGE_MAX:
             yield page

@@ -108,7 +108,8 @@ def judge_input(workflow: Workflow[..., Any], job: InputJob) -> Verdict:
 def _backtest(instance: WorkflowInstance, frames: Frames, job: ReplayJob) -> Verdict:
     comparison = Comparison(instance, job.head, job.next_start)
     if difference := comparison.conclude(_replay(instance, job, comparison.apply)):
-        return Verdict(result=Result.DIFFERS, difference=difference, place=frames.locate(difference.branch))
+        place = frames.locate(difference.branch) if difference.branch else None
+        return Verdict(result=Result.DIFFERS, difference=difference, place=place)
     return Verdict(result=Result.FITS)
 
 
