@@ -20,17 +20,22 @@ audit = logging.getLogger("loom.audit")
 
 
 async def audit_call(subject: str, call: Awaitable[A]) -> A:
-    """Await a call, and log how it has ended. An error of another service or shard comes as a response."""
+    """Await a call, and log how it has ended."""
     try:
         answer = await call
     except BaseException as error:
         log_outcome(subject, error)
         raise
+    log_response(subject, answer)
+    return answer
+
+
+def log_response(subject: str, answer: object) -> None:
+    """Log the outcome of a call that has returned. An error of another service or shard comes as a response."""
     if isinstance(answer, Response) and answer.status_code >= 400:
         log_outcome(subject, error_of(answer.status_code, bytes(answer.body)))
     else:
         log_outcome(subject, None)
-    return answer
 
 
 def log_outcome(subject: str, error: BaseException | None) -> None:

@@ -17,7 +17,7 @@ from loom.kernel.calls import StoredBytes
 from loom.kernel.model.raw_json import encode
 from loom.old_spellings import respell_route
 from loom.wire.codec import BYTES_TYPE, RELAYED_HEADER, SHARD_HEADER
-from loom_servicekit.access.audit import audit_call
+from loom_servicekit.access.audit import log_outcome, log_response
 from loom_servicekit.access.gate import Gate, admit_call
 from loom_servicekit.access.judge import Caller
 from loom_servicekit.api.routes import Request, Route
@@ -56,21 +56,38 @@ class Dispatcher:
             self._routes.setdefault(route.method, []).append((ending, _compile(route.template), route))
 
     async def dispatch(self, request: Request, measurement: Measurement) -> Response:
-        """Return the response to a request, which is a problem if the call was refused. Only a bug raises an error."""
+        """Return the response to a request, which is a problem if the call was refused. Only a bug raises an error.
+
+        The two pauses let all calls that arrived together finish a stage before the next one begins. The code of a
+        stage fits into the CPU's caches, and that of a whole call doesn't (ADR 13).
+        """
         route, request.names = self._find_route(request.method, request.path)
         if route is None:
             return self._refuse(request, measurement)
         measurement.template, measurement.names = route.template, request.names
+        audited = None
         try:
             if self._gate is not None:
-                if subject := self._gate.admit(request.caller, route.need, request.method, request.path, request.names):
-                    return await audit_call(subject, _carry_out(route, request))
-                if _RELAYED in request.headers:  # only here, so that no decision can shed its caller
+                audited = self._gate.admit(request.caller, route.need, request.method, request.path, request.names)
+                if not audited and _RELAYED in request.headers:  # so that no decision can shed its caller
                     acting.caller.set(None)
-            return await _carry_out(route, request)
+            await asyncio.sleep(0)
+            call = route.read(request)
+            if call is not None and route.need.scope is not None:
+                admit_call(request.caller, call, request.names)
+            tracing.annotate_call(call)
+            await asyncio.sleep(0)
+            response = _respond_with(await route.act(call, request), route.status)
         except LoomError as error:
             tracing.record_refusal(error)
-            return problem_response(error, request.path)
+            response = problem_response(error, request.path)
+        except BaseException as error:
+            if audited:
+                log_outcome(audited, error)
+            raise
+        if audited:
+            log_response(audited, response)
+        return response
 
     def _find_route(self, method: str, path: str) -> tuple[Route | None, dict[str, str]]:
         """Return the route, if there is one, and the values in the path."""
@@ -91,21 +108,6 @@ class Dispatcher:
         if request.raw_path.endswith(b"/") and self._find_routes(request.path.rstrip("/")):
             return redirect_without_slash(request.raw_path, request.query)
         return respond_to_unrouted(request.method, request.path, 404)
-
-
-async def _carry_out(route: Route, request: Request) -> Response:
-    """Decode and make the call of an admitted request.
-
-    The two pauses let all calls that arrived together finish a stage before the next one begins. The code of a stage
-    fits into the CPU's caches, and that of a whole call doesn't (ADR 13).
-    """
-    await asyncio.sleep(0)
-    call = route.read(request)
-    if call is not None and route.need.scope is not None:
-        admit_call(request.caller, call, request.names)
-    tracing.annotate_call(call)
-    await asyncio.sleep(0)
-    return _respond_with(await route.act(call, request), route.status)
 
 
 class ApiRequests:
