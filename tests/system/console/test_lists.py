@@ -115,7 +115,7 @@ async def test_a_replaced_run_is_not_listed_as_failed(harness, http):
     assert "replaced" not in words(await read(http, LIST))
 
 
-@pytest.mark.parametrize("query", ["since=yesterday", "parent=nobody", "workflow=order@2"])
+@pytest.mark.parametrize("query", ["since=yesterday", "parent=nobody", "workflow=@2"])
 async def test_a_bad_filter_keeps_the_form(http, query):
     """You can correct it there."""
     page = await read(http, f"{LIST}?{query}")
