@@ -628,7 +628,7 @@ def set_rollout(scenario: Scenario) -> Iterator[Any]:
 
 @_offer
 def follow_rollout(scenario: Scenario) -> Iterator[Any]:
-    return (c.FollowRollout(**driver.seen) for driver in _everybody(scenario) if scenario.store.rows.rollouts)
+    return (c.FollowRollout(**driver.seen) for driver in _everybody(scenario))
 
 
 _OFFERS["roll_back"] = lambda scenario: iter([c.RollBack(**_queue(scenario), workflow="w", force=True)])
