@@ -25,7 +25,19 @@ NEWEST = "3.14"
 UV = Path(sys.executable).with_name("uv")
 CHOSEN = "chosen.txt"  # the resolved versions as constraints, so that the tools of the tests upgrade nothing
 TEST_TOOLS = ("pytest", "pytest-asyncio", "pytest-timeout", "pytest-xdist", "hypothesis", "httpx", "sniffio")
-TEST_LIBRARIES = ("alembic", "cryptography", "jsonschema", "psycopg[binary]", "psycopg2-binary", "sqlalchemy[asyncio]")
+TEST_LIBRARIES = (
+    "alembic",
+    "cryptography",
+    "django",
+    "jsonschema",
+    "numpy",
+    "pandas",
+    "pendulum",
+    "psycopg[binary]",
+    "psycopg2-binary",
+    "sqlalchemy[asyncio]",
+    "werkzeug",
+)
 """The SDK's tests import these. They are installed last, so that they can't hide a requirement that Loom lacks."""
 
 
