@@ -32,7 +32,6 @@ TEST_LIBRARIES = (
     "jsonschema",
     "numpy",
     "pandas",
-    "pendulum",
     "psycopg[binary]",
     "psycopg2-binary",
     "sqlalchemy[asyncio]",
