@@ -124,7 +124,7 @@ async def test_data_audits_clean(data: Data) -> None:
 
 
 async def test_the_newest_scene_finishes_after_a_restart(postgres: Postgres, tmp_path: Path) -> None:
-    """Until a release has recorded a scene, no other test runs that scene."""
+    """No other test runs a scene before a release has recorded it."""
     data = Data(tmp_path, postgres, application=await postgres.create_database())
     with loom_dev(tmp_path, "--port", "0", **SETTINGS) as (_, announced):
         application = postgres.database_url(data.application)

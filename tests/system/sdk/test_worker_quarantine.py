@@ -42,7 +42,7 @@ def hold_gil() -> None:
     sum(range(10**12))
 
 def grow() -> None:
-    """Until the memory that the monitor sees is full."""
+    """Run until the memory that the monitor sees is full."""
     taken = bytearray(os.urandom(1 << 20) * 64)
     Path("full").touch()
     time.sleep(3600)

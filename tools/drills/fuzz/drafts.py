@@ -82,7 +82,7 @@ def blend(case: Case[Any], right: Draft, share: float, rng: Random) -> None:
         if case.path == ERASE.template and case.body.get("execution_id") is not None:
             del case.body["subject"]  # the schema forbids both
         if case.path.endswith("/rerun"):
-            forbidden = OF_RERUNS if case.body.get("undo") else ("force",)
+            forbidden = OF_RERUNS if case.body.get("undo") else ("force", "steps")
             case.body = {name: value for name, value in case.body.items() if name not in forbidden}
 
 

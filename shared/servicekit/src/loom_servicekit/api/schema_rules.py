@@ -107,11 +107,11 @@ def _group_rule(limits: Limits) -> Rule:
 
 
 def _rerun_rule(limits: Limits) -> Rule:
-    """Allow `force` only with `undo`, and the options of a rerun only without."""
+    """Allow `force` and `steps` only with `undo`, and the options of a rerun only without."""
     defaults: Rule = {
         field.name: {"maxItems": 0} if field.default == () else {"const": field.default} for field in fields(c.Rerun)
     }
-    rerun = {name: defaults[name] for name in ("undo", "force")}
+    rerun = {name: defaults[name] for name in ("undo", "force", "steps")}
     undo = {"undo": {"const": True}, **{name: defaults[name] for name in OF_RERUNS}}
     return {"anyOf": [{"properties": rerun}, {"required": ["undo"], "properties": undo}]}
 
