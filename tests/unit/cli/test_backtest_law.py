@@ -46,5 +46,14 @@ def test_an_undo_run_shows_the_difference_in_the_log_that_it_has_copied():
     assert [each.change for each in list_differences(story, has_bug=True)] == [
         "would raise KeyError without step ship"
     ] * 2
-    with rewrite_in_place(Comparison.apply, "is_undo_run = False", "is_undo_run"), pytest.raises(KeyError):
-        list(list_differences(story, has_bug=True))
+    with rewrite_in_place(Comparison.apply, "is_undo_run = False", "is_undo_run"):
+        assert None in list_differences(story, has_bug=True)
+
+
+def test_a_terminate_is_no_difference():
+    """The function never got to its end."""
+    story = Story((Order(), Terminate(when="ship")))
+
+    assert not any(list_differences(story))
+    with rewrite_in_place(Comparison.conclude, "self._is_imposed(self._end)", "False"):
+        assert any(list_differences(story))
