@@ -2,8 +2,10 @@
 
 import asyncio
 import io
+import itertools
 from dataclasses import dataclass
 
+import pytest
 from pydantic.json_schema import SkipJsonSchema
 
 import loom
@@ -83,6 +85,25 @@ async def test_a_start_before_its_worker_passes_and_so_does_its_retry():
     assert "warning" not in first.json()
     assert elsewhere.status_code == 202
     assert elsewhere.json()["warning"].endswith("start it on the queue default")
+
+
+@pytest.mark.parametrize("reads", [1, 2, 3])
+async def test_a_worker_that_arrives_during_the_check_counts(reads):
+    """The check takes several reads, and the worker's first poll comes after one of them."""
+    counted = itertools.count(1)
+
+    class Racing(MemoryEventStore):
+        async def ask(self, call):
+            answer = await super().ask(call)
+            if isinstance(call, c.ListWorkflows) and next(counted) == reads:
+                await poll(http, "later@0")
+            return answer
+
+    async with open_door(store=Racing()) as http:
+        await poll(http, "other@0")
+        response = await http.post("/workflows/later")
+
+    assert (response.status_code, response.json().get("warning")) == (202, None), response.text
 
 
 async def test_commands_list_workflows_and_only_warn():

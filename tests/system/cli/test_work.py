@@ -67,11 +67,14 @@ def workflow_server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[tuple[
         yield folder, announced["url"]
 
 
-def test_a_first_workflow_needs_one_file_and_three_commands(workflow_server: tuple[Path, str]) -> None:
+def test_a_first_workflow_needs_one_file_and_three_commands(tmp_path: Path) -> None:
     """`loom dev`, `loom run hello.py`, `loom start hello Ada --wait`. SIGTERM stops the worker."""
-    folder, url = workflow_server
-    with forking.Popen([*LOOM, "run", "hello.py"], cwd=folder, env=environ(LOOM_URL=url)) as worker:
-        result = loom("start", "hello", "Ada", "--wait", cwd=folder, LOOM_URL=url)
+    loom("new", "hello", cwd=tmp_path)
+    with (
+        loom_dev(tmp_path) as (_, announced),  # a server that has seen no other worker
+        forking.Popen([*LOOM, "run", "hello.py"], cwd=tmp_path, env=environ(LOOM_URL=announced["url"])) as worker,
+    ):
+        result = loom("start", "hello", "Ada", "--wait", cwd=tmp_path, LOOM_URL=announced["url"])
         worker.send_signal(signal.SIGTERM)
 
         assert worker.wait(PATIENCE_S) == 0

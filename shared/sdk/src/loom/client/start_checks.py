@@ -30,14 +30,15 @@ async def locate_doubt(ask: Asker, start: c.Start, *, is_typed: bool = False) ->
     """Check a start whose input is plain JSON. `is_typed`: the arguments are the words of a command."""
     everything = c.ListWorkflows(namespace=start.namespace)
     own = replace(everything, workflow=start.workflow, code_version=start.code_version, queue=start.queue, limit=2)
-    if known := (await ask(own)).items:
-        doubts = (_doubt_arguments(each, start, is_typed=is_typed) for each in _list_drawn(known, start.execution_id))
-        return max(filter(None, doubts), key=lambda doubt: doubt.refusal is not None, default=None)
-    neighbours = [item async for item in _list_polled(ask, replace(everything, queue=start.queue))]
-    elsewhere = [item async for item in _list_polled(ask, replace(own, queue=None, limit=everything.limit))]
-    if not neighbours and not elsewhere:
-        return None
-    return Doubt(_explain_unknown(start, neighbours, elsewhere), UnknownWorkflow if neighbours else None)
+    if not (known := (await ask(own)).items):
+        neighbours = [item async for item in _list_polled(ask, replace(everything, queue=start.queue))]
+        elsewhere = [item async for item in _list_polled(ask, replace(own, queue=None, limit=everything.limit))]
+        if not neighbours and not elsewhere:
+            return None
+        if not (known := (await ask(own)).items):  # the workflow's first worker may have polled between the reads
+            return Doubt(_explain_unknown(start, neighbours, elsewhere), UnknownWorkflow if neighbours else None)
+    doubts = (_doubt_arguments(each, start, is_typed=is_typed) for each in _list_drawn(known, start.execution_id))
+    return max(filter(None, doubts), key=lambda doubt: doubt.refusal is not None, default=None)
 
 
 async def doubt_schedule(
