@@ -14,7 +14,7 @@ from loom.stores.event_store import EventStore
 from loom.stores.memory import MemoryEventStore
 from loom.stores.surfaces import SURFACES, Surface
 from loom_cli.commands.soak import open_store
-from loom_conformance.soak import SHORT, run_soak
+from loom_conformance.soak import LONG, SHORT, run_soak
 from tests.fixtures.cli.processes import loom_dev
 from tests.fixtures.cli.shell import Shell
 from tests.fixtures.mutants.mutant import always_false
@@ -37,9 +37,13 @@ async def test_lost_owners_change_nothing(tmp_path: Path) -> None:
 
 
 async def test_two_owners_at_once_are_detected() -> None:
-    """Negative control for I24: if a claim ignores a live lease, an owner loses its execution too early."""
+    """Negative control for I24: if a claim ignores a live lease, an owner loses its execution too early.
+
+    The soak ends at the first violation. On a busy machine few writes return within a lease, so a short soak can meet
+    its quorum before that.
+    """
     with patch_function("is_held", always_false, leases)(), serve_memory() as url:
-        findings = await run_soak(partial(open_store, url), writers=2, quorum=SHORT)
+        findings = await run_soak(partial(open_store, url), writers=2, quorum=LONG)
 
     assert "stale instead of accepted, for the held credential" in findings.violations[0]
 
