@@ -9,7 +9,7 @@ import loom
 from loom.kernel.model.questions import locate_question
 from loom.worker.replay.result_cache import ResultCache
 from tests.fixtures.mutants.rewriting import rewrite_in_place
-from tests.fixtures.sdk.reruns import call, scenario, world
+from tests.fixtures.sdk.reruns import call, fail, scenario, world
 
 
 def send_parcel(month: int, carrier: str = "post") -> None:
@@ -85,3 +85,39 @@ def test_a_kept_closure_is_found_in_its_new_place():
     assert list_parcels(make_ship("dhl"), ["keep"]) == ["ship 2", "ship 3"]
     with rewrite_in_place(ResultCache._locate_twin, "and not is_unique", ""):
         assert list_parcels(make_ship("dhl"), ["keep"]) == ["ship 2", "ship 3", "ship 3"]
+
+
+def list_parcels_with_once(**options):
+    """Parcel 3 has no known outcome. The rerun sends parcel 1 in place of parcel 2, which the operator allows."""
+
+    @loom.step(once=True)
+    async def ship(month: int) -> None:
+        send_parcel(month)
+
+    @loom.workflow
+    async def subscription(ctx):
+        first = 2
+        with suppress(loom.ChildFailed):
+            await ctx.run_child(payment, 1)
+            first = 1
+        await ship(first)
+        await ship(3)
+
+    @scenario(subscription, payment, down=["charge 1", "ship 3"])
+    async def run(env, client):
+        await fail(env, subscription, status="blocked")
+        await client.terminate("x")
+        await client.rerun((await anext(client.list(statuses=["failed"]))).execution_id, with_parent=True, **options)
+        await client.resume("x", repeat=[await read_question(client)])
+        await env.until("x", "blocked", "completed")
+
+    run()
+    return [name for name, _ in world.calls if name.startswith("ship")]
+
+
+@pytest.mark.parametrize("new_keys", [False, True])
+def test_a_begun_call_with_once_still_needs_its_verdict(new_keys):
+    """The answer about new arguments says nothing about a call that may have had its effect."""
+    assert list_parcels_with_once(new_keys=new_keys) == ["ship 2", "ship 3", "ship 1"]
+    with rewrite_in_place(ResultCache.repeats, "is False", "is False or self.adds(command)"):
+        assert list_parcels_with_once(new_keys=new_keys) == ["ship 2", "ship 3", "ship 1", "ship 3"]

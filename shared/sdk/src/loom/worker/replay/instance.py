@@ -477,7 +477,7 @@ class WorkflowInstance:
         command.started_seq, command.started_by = event.seq, event.fence
         self.result_cache.apply_start(command, payload)
         command.key = payload.get("key")
-        if self._earlier_calls and self._earlier_calls.take(payload):
+        if self._earlier_calls and self._earlier_calls.take(payload, by_id=not self.result_cache.adds(command)):
             command.is_spent = not self.result_cache.repeats(command)
         command.tried_by = event.fence
         if self.rules.keeps_debts and (command.has_undo or "debts" in payload or self.debts.is_used):

@@ -24,8 +24,8 @@ class EarlierCalls:
         self._ids = {id for id, _ in payload["begun"]}
         self._alike = Counter((name_in(id), digest) for id, digest in payload["begun"])
 
-    def take(self, start: p.StepStarted) -> bool:
-        """Count this start, and return whether it has an earlier call's id or an unmatched earlier call's arguments."""
+    def take(self, start: p.StepStarted, *, by_id: bool) -> bool:
+        """Count this start, and return whether it has an unmatched earlier call's arguments or, if `by_id`, its id."""
         likeness = name_in(start["command"]), start.get("digest", "")
         self._alike[likeness] -= 1
-        return self._alike[likeness] >= 0 or start["command"] in self._ids
+        return self._alike[likeness] >= 0 or (by_id and start["command"] in self._ids)

@@ -286,13 +286,17 @@ class ResultCache:
         A finished item has no outcome of this command, so `keep` only answers a question about other calls.
         """
         name = name_in(command.id)
-        is_answered = self.repeats(command) or (name in self._asking and name in self._keeps)
+        is_answered = self.repeats(command) or self.adds(command) or (name in self._asking and name in self._keeps)
         if not (is_answered or command.is_undo or command.id in self._undone):
             raise Question(command, NEW_WORK, BlockCode.OUTCOME)
 
     def repeats(self, command: Command) -> bool:
         """Return whether the operator wants this command to run again."""
-        return self._keeps.get(name := name_in(command.id), name not in self._added) is False
+        return self._keeps.get(name_in(command.id)) is False
+
+    def adds(self, command: Command) -> bool:
+        """Return whether the operator has only allowed calls of this name that have new arguments."""
+        return (name := name_in(command.id)) in self._added and name not in self._keeps
 
     # Find.
 
