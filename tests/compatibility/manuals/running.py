@@ -5,6 +5,7 @@ from __future__ import annotations
 import subprocess
 import sys
 import tarfile
+from collections.abc import Iterable
 from pathlib import Path
 
 from tests.fixtures.cli.processes import environ
@@ -23,6 +24,12 @@ EDITS = {
     "assert re.search(shown, done.stdout": "assert words[0] != 'result' or re.search(shown, done.stdout",
 }
 """Changes to the old tests, where a private name has moved or a message for people differs. Never change a program."""
+
+CORRECTIONS = {
+    # 0.2.0 shipped the order a second time. 0.3.0 and all later releases ask first.
+    "--result charge=450 --as order-17b": "--result charge=450 --repeat ship --as order-17b",
+}
+"""Changes to old pages where two releases disagree, so that no code can follow both. The changelog must have each."""
 
 _SETTINGS = """
 [pytest]
@@ -56,9 +63,14 @@ def unpack_manual(record: Path, folder: Path) -> None:
         extract_all(packed, folder)
     (folder / "pytest.ini").write_text(_SETTINGS)
     (folder / "conftest.py").write_text(_FIXTURES)
-    for path in folder.glob("tests/**/*.py"):
+    _replace(folder.glob("tests/**/*.py"), EDITS)
+    _replace(folder.glob("docs/*.md"), CORRECTIONS)
+
+
+def _replace(paths: Iterable[Path], changes: dict[str, str]) -> None:
+    for path in paths:
         text = path.read_text("utf-8")
-        for old, new in EDITS.items():
+        for old, new in changes.items():
             text = text.replace(old, new)
         path.write_text(text, "utf-8")
 
