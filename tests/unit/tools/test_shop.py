@@ -11,6 +11,7 @@ from loom.worker.replay.result_cache import ResultCache
 from loom.worker.run.cancelled_steps import CancelledSteps
 from loom.worker.run.starter import Starter
 from loom.worker.run.steps import Steps
+from loom.worker.run.unwinder import Unwinder
 from loom.worker.runner import Worker
 from tests.fixtures.mutants.mutant import no_op
 from tests.fixtures.mutants.patches import combine, patch_function
@@ -228,6 +229,15 @@ def test_a_refund_by_hand_that_the_deadline_cuts_off_is_listed():
 
 IN_CHILDREN = ("order child", "order split")
 GUARDS = {
+    "a child that completes before it hears of a timeout isn't listed": (
+        Story(
+            (Order(items=3), Lose("charge", 5)),
+            ("charge child", "charge dropped", "order patient", "order split"),
+            workers=1,
+            places=2,
+        ),
+        (Unwinder._note_success, "await self._confirm_children(payments)", "pass"),
+    ),
     "`loom why` names a kept payment although a cancel has come since": (
         draw_story(1_100_489),
         (reasons._explain_final, "event.kind in _AFTER_RETURN", "False"),

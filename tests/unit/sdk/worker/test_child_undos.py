@@ -10,6 +10,7 @@ import pytest
 import loom
 from loom.kernel.reruns.debts import Handover
 from loom.worker.mistakes import findings
+from loom.worker.run import other_executions
 from loom.worker.run.other_executions import OtherExecutions
 from loom.worker.run.unwinder import Unwinder
 from tests.fixtures.mutants.rewriting import rewrite
@@ -214,6 +215,10 @@ def test_a_child_with_undos_that_completes_in_a_block_gets_a_warning():
 
 
 MUTANTS = {
+    "a child that has heard its cancel is confirmed": (
+        (OtherExecutions, "has_missed_cancel", "EventKind.CANCEL_HEARD not in kinds", "True"),
+        test_a_parent_that_goes_on_after_it_has_cancelled_such_a_child_lists_the_child,
+    ),
     "the child lists its payments": (
         (OtherExecutions, "cancel_children", " + HAS_UNDO", ""),
         partial(test_a_child_that_completes_despite_the_cancel_is_undone_and_lists_nothing, {}),
@@ -239,8 +244,9 @@ def test_each_guard_is_needed(name):
 
 
 @pytest.mark.parametrize(("seconds", "debts"), [(60, {}), (600, {"stubborn": "kept"})])
-def test_a_timeout_only_lists_a_child_that_its_cancel_has_reached(seconds, debts):
+def test_a_timeout_only_lists_a_child_that_its_cancel_has_reached(seconds, debts, monkeypatch):
     """The parent has no worker from before its timeout until after the short child's end."""
+    monkeypatch.setattr(other_executions, "EVENTS_READ", 1)  # as with a child whose log is too long to read
 
     @loom.workflow
     async def stubborn(ctx) -> str:

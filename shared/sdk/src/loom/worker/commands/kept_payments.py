@@ -92,6 +92,14 @@ class KeptPayments:
         """Leave the payments before the cancel to the parent, which has an undo for the whole child."""
         self._cancelled.clear()
 
+    def is_cancelled(self, step: Command) -> bool:
+        """Return whether a cancel may have interrupted the work for which the command pays."""
+        return step.id in self._cancelled
+
+    def confirm(self, child: Command) -> None:
+        """Note that the cancel of this child came too late to change the child's work."""
+        self._cancelled.discard(child.id)
+
     def apply_failure(self, command: Command, error: BaseException) -> None:
         """Note that the function gets this error of a command."""
         if isinstance(command.request, RunStep) or isinstance(error, ChildFailed):

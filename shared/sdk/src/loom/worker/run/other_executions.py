@@ -147,6 +147,16 @@ class OtherExecutions:
             return head.status is Status.COMPLETED and head.cancel_seq is None
         return False
 
+    async def has_missed_cancel(self, key: str) -> bool:
+        """Return whether the child has completed before its function got a cancel. False if that can't be shown."""
+        id = self._instance.state.starts[key][1].result().execution_id
+        with suppress(Refused):  # retention has deleted the child
+            head = await self._log.ask(c.ReadHead(namespace=self._own.namespace, execution_id=id))
+            if head.keeps_debts and int(head.chain) == int(head.incarnation):  # else the log may lack a CANCEL_HEARD
+                kinds = {event.kind for event in await self._read_events(head.ref, Sequence(1), EVENTS_READ)}
+                return EventKind.EXECUTION_COMPLETED in kinds and EventKind.CANCEL_HEARD not in kinds
+        return False
+
     async def cancel_children(self, request: CancelChildren) -> list[str]:
         """Request the cancels. Return the keys whose child doesn't exist or was spared by the store."""
         with_undo = list_with_undo(self._instance.debts, request)

@@ -87,8 +87,16 @@ class Unwinder:
             kept.forget_cancel()
         owed = debts.list_due(self._instance.commands.by_id.values(), DebtState.OWED) if debts.is_logged else []
         if payments := [each.step for each in owed if not each.step.is_of_failed_saga]:
+            if kept.has_cancelled and self._instance.seen_cancel_seq is None:
+                await self._confirm_children(payments)
             kept.look_back(payments)
         debts.note_success()
+
+    async def _confirm_children(self, payments: list[Command]) -> None:
+        """Don't list a child that has done all its work, although a timeout has requested its cancel."""
+        for child in filter(self._debts.kept.is_cancelled, payments):
+            if isinstance(child.request, ChildRequest) and await self._others.has_missed_cancel(child.request.key):
+                self._debts.kept.confirm(child)
 
     async def advance(self) -> bool:
         """Take the next action for an unwinding, and return whether there was one."""
