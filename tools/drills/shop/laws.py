@@ -216,7 +216,8 @@ def customers_are_heard(story: s.Story, ledger: Ledger) -> Iterator[str]:
     for id, at in ledger.cancels + ledger.terminates:
         for effect in _list_unheeded(id, at, ledger, story.places):
             step = effect.request.step
-            goes_on = (id, at) in ledger.cancels and story.has(*(each for each in UNAWAITED if each.startswith(step)))
+            is_cancel = (id, at) in ledger.cancels or story.has("order child")  # a terminate cancels the children
+            goes_on = is_cancel and story.has(*(each for each in UNAWAITED if each.startswith(step)))
             if not goes_on and not _is_unknown_payment(effect, story, ledger):
                 yield f"a {step} of {effect.request.sale} begins {effect.began_at - at:.0f} s after the cancel"
 

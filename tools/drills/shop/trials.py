@@ -27,7 +27,7 @@ from tools.drills.simulation.ledger import read_time
 
 GROUP = "shop"
 DEBOUNCE_S = 10
-ROUNDS_MAX = 12  # in which the operator acts, besides one for each call of a step with `once`
+ROUNDS_MAX = 16  # in which the operator acts, besides one for each call of a step with `once`
 NEVER_S = 365 * 24 * 3600  # a replacement that waits for its id has a time beyond this
 LONG_S = 24 * 3600  # the books of a run that sleeps for longer are judged in its sleep
 SHOWN_S = 660  # after which Loom must show a doubt of such a run
