@@ -6,6 +6,8 @@ import math
 from collections import Counter
 from collections.abc import Iterator
 
+from loom.kernel.model.blocks import BlockCode
+from loom.kernel.model.command_ids import name_in
 from loom.kernel.model.events import EventKind
 from loom.kernel.model.tallies import count_failed
 from tools.drills.simulation.ledger import (
@@ -35,7 +37,9 @@ def previews_come_true(trial: Trial) -> Iterator[str]:
             if each.execution_id == rerun.old.id and began <= each.at < rerun.at
         }
         kept = {effect.label for effect in rerun.preview.kept}
-        promised = {effect.label for effect in (*rerun.preview.again, *rerun.preview.behind) if effect.keeps_key}
+        renewed = _list_renewed(rerun)
+        effects = (*rerun.preview.again, *rerun.preview.behind)
+        promised = {effect.label for effect in effects if effect.keeps_key and effect.name not in renewed}
         for attempt in attempts:
             if attempt.what in kept:
                 yield f"the preview of {rerun.old.id} keeps {attempt.what}, but it ran again"
@@ -154,6 +158,15 @@ LAWS = (
 
 def _list_previewed(ledger: Ledger) -> list[Reran]:
     return [rerun for rerun in ledger.select(Reran) if rerun.preview is not None]
+
+
+def _list_renewed(rerun: Reran) -> set[str]:
+    """Return the names of the steps about whose keys the new run has asked, if the operator has chosen new keys."""
+    waits = (
+        wait.get("operator", {}) for form in rerun.new.read(EventKind.EXECUTION_SUSPENDED) for wait in form["waits"]
+    )
+    asked = {name_in(wait["at"]) for wait in waits if wait.get("actual") == BlockCode.KEY}
+    return asked & {name for form in rerun.new.read(EventKind.EXECUTION_RESUMED) for name in form.get("repeat", ())}
 
 
 def _list_attempts(ledger: Ledger, rerun: Reran) -> Iterator[Attempt]:
