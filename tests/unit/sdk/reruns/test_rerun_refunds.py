@@ -1,6 +1,7 @@
 """Reruns of orders that have refunded with ordinary steps, judged by the bank's ledger. Mutants are at the end."""
 # ruff: noqa: D103 - workflows are named by what they do
 
+import asyncio
 from functools import partial
 
 import pytest
@@ -9,7 +10,7 @@ import loom
 from loom.errors import Invalid
 from loom.kernel.model.gates import FEATURES, REPLAY_8, REPLAY_9
 from loom.kernel.model.questions import locate_question
-from loom.kernel.reruns import cuts, previews
+from loom.kernel.reruns import cuts, previews, rules
 from loom.worker.replay.new_undos import NewUndos
 from loom.worker.replay.result_cache import ResultCache
 from tests.fixtures.mutants.patches import patch_function
@@ -145,7 +146,28 @@ def test_a_preview_warns_of_a_refund_after_a_handled_failure(work):
     play(order, script=script)
 
 
+@pytest.mark.parametrize(
+    ("answer", "off", "keeps_key"), [("repeat", None, False), ("keep", None, True), ("repeat", REPLAY_9, True)]
+)
+def test_a_preview_has_the_key_that_an_interrupted_refund_gets(answer, off, keeps_key):
+    async def script(env):
+        await asyncio.sleep(30)
+        await env.client.terminate("w")
+        done = await env.client.rerun("w", undone=["charge"], **{answer: ["refund"]})
+        effects = (*done.preview.again, *done.preview.behind)
+        assert [each.keeps_key for each in effects if each.name == "refund"] == [keeps_key]
+
+    features = tuple(gate for gate in FEATURES if gate != off)
+    end = play(refund_by_hand("a", "a"), script=script, lost={"refund a": 1}, features=features)
+
+    assert end.ledger.count("refund a") == (1 if keeps_key else 2)
+
+
 MUTANTS = {
+    "a preview promises a renewed key": (
+        patch_function("drop_renewed_keys", lambda cache, *_: cache, rules),
+        partial(test_a_preview_has_the_key_that_an_interrupted_refund_gets, "repeat", None, False),
+    ),
     "an undo never asks": (
         partial(rewrite, ResultCache, "_choose_for_undo", "name not in self._asking", "True"),
         partial(test_a_new_undo_asks_before_a_second_refund, FEATURES),

@@ -149,4 +149,5 @@ class ReplayFor:
     OBJECTS: Final = 7  # a large value is a pointer to an object in a bucket
     BUDGETS: Final = 7  # the head has budgets, which its steps reserve from and wait for
 
+    RENEWED_CLEANUPS: Final = 9  # after undone work, a repeated cleanup that had no result gets a new key
     NAMED_UNDOS: Final = 9  # an undo run repeats the steps that its EXECUTION_RERUN has `named`, and leaves others

@@ -100,6 +100,13 @@ def sort_effects(
     return {name: tuple(effects) for name, effects in groups.items()}
 
 
+def drop_renewed_keys(cache: CachePlan, cleanups: Sequence[PastEffect], call: Rerun) -> CachePlan:
+    """Return the plan without the keys of the interrupted cleanups that the operator repeats after undone work."""
+    repeated = {each.id for each in cleanups if cache.undone and each.name in call.repeat_names}
+    keys = {id: pair for id, pair in cache.keys.items() if id not in repeated or pair[1] not in cache.unsure}
+    return replace(cache, keys=keys)
+
+
 def _has_lost_decision(effect: PastEffect, closed: Collection[str]) -> bool:
     return effect.type == "approval" and effect.status == "completed" and effect.id not in closed
 

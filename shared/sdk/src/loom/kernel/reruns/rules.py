@@ -34,6 +34,7 @@ from loom.kernel.reruns.once import list_begun
 from loom.kernel.reruns.previews import (
     SUPERSEDED,
     UNREACHED,
+    drop_renewed_keys,
     explain_served,
     explain_wide_names,
     list_after_failure,
@@ -306,7 +307,10 @@ def _check_selection(plan: _Plan, replaced: set[str]) -> None:
 def _make_preview(plan: _Plan, aftermath: Aftermath, forks: tuple[ExecutionId, ...]) -> c.RerunPreview:
     statuses = {key: child.status for key, child in plan.relatives.children.items()}
     anew = plan.lost | {plan.cut.start_at or ""}
-    groups = sort_effects(plan.log, plan.selection, plan.cache, statuses, anew, plan.call, keeps_keys=plan.keeps_keys)
+    cleanups = list_after_failure(plan.old, plan.log, statuses, plan.cut.seq)
+    renews = plan.old.replay_rules >= ReplayFor.RENEWED_CLEANUPS
+    cache = drop_renewed_keys(plan.cache, cleanups, plan.call) if renews else plan.cache
+    groups = sort_effects(plan.log, plan.selection, cache, statuses, anew, plan.call, keeps_keys=plan.keeps_keys)
     consumed = plan.selection.number(K.CHILD_OUTCOME, "key")
     waited = [child for key, child in plan.children.items() if key not in consumed]
     waited += (plan.relatives.children[each.id] for each in groups["again"] if each.id in statuses and each.is_rerun)
@@ -326,10 +330,7 @@ def _make_preview(plan: _Plan, aftermath: Aftermath, forks: tuple[ExecutionId, .
         behind=groups["behind"],
         asks=groups["asks"],
         twice=groups["twice"],
-        after_failure=(
-            *list_after_failure(plan.old, plan.log, statuses, plan.cut.seq),
-            *(each for each in theirs if not each.is_undone),
-        ),
+        after_failure=(*cleanups, *(each for each in theirs if not each.is_undone)),
         undone=tuple(each for each in (*replaced, *groups["again"], *theirs) if each.is_undone),
         children=children,
         parts=tuple(parts),
