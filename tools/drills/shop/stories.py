@@ -232,7 +232,6 @@ def is_correct(story: Story) -> bool:
     has_bug = any(each.change == "bug" for each in story.select(Deploy))
     mistakes = (
         by_hand and story.has(*goes_on),  # the except clause would overtake work that nothing has cancelled
-        by_hand and story.has("mail shielded") and story.select(Lose, Down),  # and the retries of a shielded step
         by_hand and is_apart and story.has(*losers, "order split"),  # a child that loses goes on
         by_hand and (story.select(Terminate) or story.remedy == "fail"),  # Loom only knows of a refund that is an undo
         by_hand and has_bug and story.has("order finally"),  # only `loom fail` ends a run that has reacted to a bug
