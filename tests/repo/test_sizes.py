@@ -8,14 +8,14 @@ FILE_LINES_MAX = 700
 FUNCTION_LINES_MAX = 100
 
 OVERSIZED = {
-    "services/event-store/src/loom_event_store/sqlite/writes.py::_apply_one": 107,
+    "services/event-store/src/loom_event_store/sqlite/writes.py::_apply_one": 106,
     "shared/conformance/src/loom_conformance/chains.py": 756,
     "shared/conformance/src/loom_conformance/children.py": 788,
     "shared/conformance/src/loom_conformance/ownership.py": 1375,
     "shared/conformance/src/loom_conformance/resume.py": 1072,
     "shared/sdk/src/loom/client/executions.py": 771,
     "shared/sdk/src/loom/kernel/explain/text.py::format_reason": 117,
-    "shared/sdk/src/loom/stores/memory.py": 783,
+    "shared/sdk/src/loom/stores/memory.py": 781,
     "shared/sdk/src/loom/worker/context.py": 707,
     "shared/sdk/src/loom/worker/replay/instance.py": 945,
     "tools/drills/fuzz/calls.py": 740,

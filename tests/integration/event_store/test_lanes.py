@@ -19,6 +19,7 @@ from loom.stores import flow_control as claims
 from loom.stores.memory import MemoryEventStore
 from loom_conformance import Subject
 from loom_conformance.checks import attempt
+from loom_conformance.expiring import NEVER, read_logs
 from loom_conformance.flow import place, poll
 from loom_conformance.harness import SHORT_LEASE_MS, WORKFLOW, Harness, mint, mint_grant_secret
 from loom_conformance.waits import message
@@ -36,6 +37,7 @@ STEPS = 150
 FUNCTIONS = SCHEMA.read("functions/flow_control_v1.sql")
 CLAIM = f"SELECT execution_id FROM event_store.claims_v2($1, $2, '{{{WORKFLOW}@0}}', 1, $3, 'rival', 60000)"
 WAITS = "SELECT count(*) FROM pg_stat_activity WHERE datname = current_database() AND wait_event_type = 'Lock'"
+GROUPS = 'SELECT place, "group" FROM event_store.lanes UNION SELECT place, "group" FROM event_store.lane_changes'
 ADMITTED = """
 SELECT count(*) FROM event_store.outbox WHERE body::jsonb ->> 'namespace' = $1 AND body::jsonb ->> 'reason' = 'admitted'
 """
@@ -53,6 +55,18 @@ class Scene(Harness):
 
     async def claim_ids(self, most=100):
         return [each.ref.execution_id for each in await poll(self, most)]
+
+    async def read_stored_groups(self):
+        """Return the groups that have a lane or a change."""
+        if isinstance(self.store, MemoryEventStore):
+            rows, queue_ref = self.store.rows, (self.namespace, self.queue)
+            return {*rows.lane_rows[queue_ref], *(change.group for change in rows.change_rows[queue_ref])}
+        if self.owner:
+            found = await self.owner.fetch(GROUPS)
+        else:
+            statement = GROUPS.replace("event_store.", "")
+            found = await self.store._file.write(lambda connection, now: connection.execute(statement).fetchall())
+        return {group for at, group in found if at == f"{self.namespace}/{self.queue}"}
 
     @asynccontextmanager
     async def uncommitted(self, statement, *parameters):
@@ -158,10 +172,39 @@ async def claim_that_stops_reading_changes_wakes_the_next_poll(scene):
     assert await scene.claim_ids() == [plain.ref.execution_id]
 
 
+async def deletion_removes_the_lane_of_a_claim_before_it(scene):
+    """I74: the rival's poll has derived the lane, and hasn't committed."""
+    execution = await scene.start(group="a", code_version="2")
+
+    async with scene.uncommitted(CLAIM, scene.namespace, scene.queue, mint()):
+        await execution.terminate()
+        deletion = await scene.until_blocked(execution.delete())
+    await deletion
+
+    assert await scene.read_stored_groups() == set()
+
+
+async def start_during_a_deletion_gets_its_lane(scene):
+    """The deletion has found the group empty, and waits for the queue."""
+    execution = await scene.start_ended(group="a")
+
+    async with scene.uncommitted("SELECT event_store.lock_queue($1)", f"{scene.namespace}/{scene.queue}"):
+        deletion = await scene.until_blocked(execution.delete())
+        late = await scene.start(group="a")
+    await deletion
+
+    assert await scene.claim_ids() == [late.ref.execution_id]
+
+
 NO_LOCK = ("pg_advisory_xact_lock(1, hashtext(p_place))", "pg_sleep(0)")
 MUTANTS = {
     poll_waits_for_the_claim_before_it: NO_LOCK,
     claim_by_id_waits_for_the_claim_before_it: NO_LOCK,
+    deletion_removes_the_lane_of_a_claim_before_it: NO_LOCK,
+    start_during_a_deletion_gets_its_lane: (
+        "PERFORM read_changes(given->>'namespace', given->>'queue', own_group)",
+        "DELETE FROM lane_changes WHERE place = own_place",
+    ),
     write_that_commits_after_a_claim_is_found: ("LIMIT 1 FOR KEY SHARE SKIP LOCKED", "LIMIT 1"),
     group_keeps_its_order_behind_a_locked_head: (' AND "group" <> ALL (locked_groups)', ""),
     lowered_limit_is_counted_although_the_lane_is_ready: ("AND room.may_run AND (room.may_open OR NOT l.is_new)", ""),
@@ -239,6 +282,26 @@ async def test_hand_over_skips_a_queue_with_lanes_or_a_pause(opened, holds):
 
 
 # --- every store ------------------------------------------------------------------------------------------------------
+
+
+@pytest.mark.parametrize("by", ["request", "retention", "erasure"])
+async def test_deletion_leaves_no_name_of_a_group_in_a_queue_without_workers(scene, by):
+    """I74. The group `shared` has a second execution, which still gets its turn."""
+    *going, staying = [await scene.start(group=group) for group in ("ada", "bo", "shared", "shared")]
+    await poll(scene, workflows=("nothing@0",))
+    for execution in going:
+        await execution.terminate()
+    named = {"namespace": scene.namespace, "items": await read_logs(*going)}
+
+    if by == "request":
+        await asyncio.gather(*(execution.delete() for execution in going))
+    elif by == "retention":
+        await scene.store.ask(c.DeleteEnded(**named, reason="retention"))
+    else:
+        await scene.store.ask(c.EraseExecutions(**named, requested_at=NEVER))
+
+    assert await scene.read_stored_groups() == {"shared"}
+    assert await scene.claim_ids() == [staying.ref.execution_id]
 
 
 async def _lose_changes(scene):

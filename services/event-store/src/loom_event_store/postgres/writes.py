@@ -12,7 +12,7 @@ from loom.kernel.erasure.rows import RemoveValues
 from loom.kernel.schedules.rows import RemoveSchedule, WriteSchedule
 from loom.kernel.store import change as k
 from loom.kernel.store.budgets import ForgetBudgets, WriteBudget
-from loom.kernel.store.flow_control import WriteLimits, WriteQueue
+from loom.kernel.store.flow_control import RemoveLanes, WriteLimits, WriteQueue
 from loom_event_store.storage import rows, schedules
 from loom_event_store.storage.audit import audit_row, repair_row
 
@@ -113,6 +113,8 @@ def _encode_write(write: JsonWrite) -> _Form:
         case WriteLimits(queue_ref=queue_ref, group=group, limits=limits, changed=changed):
             listed = list(map(rows.plain_row, limits))
             return _row("limits", {**queue_ref._asdict(), "group": group, "limits": listed, "changed": changed})
+        case RemoveLanes(queue_ref=queue_ref, groups=groups):
+            return _row("remove_lanes", {**queue_ref._asdict(), "groups": groups})
         case WriteQueue(state=state):
             return _row("queue", rows.plain_row(state))
         case k.WriteLeaderLease(leader_lease=leader_lease):

@@ -14,8 +14,8 @@ from loom.kernel.model.pins import AUDIT_OWNER
 from loom.kernel.schedules.rows import RemoveSchedule, WriteSchedule
 from loom.kernel.store import change as k
 from loom.kernel.store.budgets import ForgetBudgets, WriteBudget
-from loom.kernel.store.flow_control import WriteLimits, WriteQueue, is_laned
-from loom.stores.flow_control import note_head
+from loom.kernel.store.flow_control import RemoveLanes, WriteLimits, WriteQueue, is_laned
+from loom.stores.flow_control import note_head, remove_lanes
 from loom_event_store.sqlite.flow_control import SqliteLanes
 from loom_event_store.sqlite.statements import Statements
 from loom_event_store.storage import rows, schedules
@@ -73,10 +73,7 @@ def _apply_one(statements: Statements, write: AnyWrite) -> None:
             statements.run("mark_values_unused", head=head, at=at)
             statements.run("remove_value_uses", head=head)
         case WriteSchedule():
-            statements.run("write_schedule", **(row := schedules.schedule_row(write)))
-            for firing in schedules.list_firing_rows(write):
-                statements.run("write_firing", **firing)
-            statements.run("forget_firings", **row)
+            _write_schedule(statements, write)
         case RemoveSchedule(schedule=old):
             statements.run("remove_schedule", namespace=old.namespace, name=old.name)
             statements.run("forget_firings", incarnation=old.incarnation, forgotten=old.last_firing)
@@ -121,6 +118,8 @@ def _apply_one(statements: Statements, write: AnyWrite) -> None:
                 statements.run(name, **rows.plain_row(write))
         case WriteLimits():
             SqliteLanes(statements).write_limits(write)
+        case RemoveLanes():
+            remove_lanes(SqliteLanes(statements), write)
         case WriteQueue(state=state):
             statements.run("write_queue", **rows.plain_row(state))
         case k.WriteLeaderLease(leader_lease=leader_lease):
@@ -146,6 +145,13 @@ def write_audit(statements: Statements, audit: AuditRow, *, is_forced: bool) -> 
     else:
         statements.run("write_pin", head=audit.head, **rows.plain_row(audit.pin))
     return True
+
+
+def _write_schedule(statements: Statements, write: WriteSchedule) -> None:
+    statements.run("write_schedule", **(row := schedules.schedule_row(write)))
+    for firing in schedules.list_firing_rows(write):
+        statements.run("write_firing", **firing)
+    statements.run("forget_firings", **row)
 
 
 def _write_budget(statements: Statements, write: WriteBudget) -> None:

@@ -66,7 +66,7 @@ from loom.kernel.schedules.rows import RemoveSchedule, ScheduleView, WriteSchedu
 from loom.kernel.store import change
 from loom.kernel.store.budgets import ForgetBudgets, WriteBudget
 from loom.kernel.store.change import Change, Refusal, TxContext
-from loom.kernel.store.flow_control import WriteLimits, WriteQueue
+from loom.kernel.store.flow_control import RemoveLanes, WriteLimits, WriteQueue
 
 A = TypeVar("A")
 
@@ -243,6 +243,7 @@ JsonWrite = (
     | change.ForgetRates
     | WriteBudget
     | ForgetBudgets
+    | RemoveLanes
     | WriteLimits
     | WriteQueue
     | change.WriteLeaderLease

@@ -20,6 +20,7 @@ from loom.kernel.store.flow_control import (
     Capacity,
     Lane,
     QueueRef,
+    RemoveLanes,
     Slot,
     choose_limits,
     has_slot,
@@ -105,6 +106,14 @@ def note_head(tables: LaneTables, before: Head | None, head: Head, now: Instant)
     if any(each.status in (Status.PENDING, Status.RUNNING) for each in (before or head, head)):
         tables.add_change(queue_ref, LaneChange(group, head.priority or 0), None)
     return ()
+
+
+def remove_lanes(tables: LaneTables, write: RemoveLanes) -> None:
+    """Remove the lanes and changes of the write's groups in which no execution waits."""
+    for group in write.groups:
+        if not any(tables.fronts(write.queue_ref, group)):
+            tables.remove_changes(write.queue_ref, group)
+            tables.replace_lanes(write.queue_ref, group, ())
 
 
 def fits(lane: Lane, call: c.ClaimRunnable) -> bool:

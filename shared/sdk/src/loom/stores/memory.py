@@ -82,7 +82,7 @@ from loom.kernel.store.change import (
     WriteTranscript,
     WriteValue,
 )
-from loom.kernel.store.flow_control import QueueRef, Waiter, WriteLimits, WriteQueue
+from loom.kernel.store.flow_control import QueueRef, RemoveLanes, Waiter, WriteLimits, WriteQueue
 from loom.kernel.store.turns import cut_in_turns, take_turns
 from loom.kernel.store.validation import check_wellformed
 from loom.kernel.store.view import PendingItems, StoreRow, T, Ts, UncheckedEdge
@@ -544,10 +544,8 @@ class Rows(VersionRows, BudgetRows, RateRows, MessageRows, ScheduleRows, Erasure
                 self.write_budget(write)
             case ForgetBudgets():
                 self.forget_budgets(write)
-            case WriteLimits():
-                self.write_limits(write)
-            case WriteQueue(state):
-                self.queue_rows[QueueRef(state.namespace, state.queue)] = state
+            case WriteLimits() | WriteQueue() | RemoveLanes():
+                self.apply_to_queue(write)
             case WriteLeaderLease(leader_lease):
                 self.leader_leases[leader_lease.name] = leader_lease
             case WriteNode(node):

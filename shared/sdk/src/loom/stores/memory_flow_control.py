@@ -21,9 +21,11 @@ from loom.kernel.store.flow_control import (
     Capacity,
     Lane,
     QueueRef,
+    RemoveLanes,
     Slot,
     Waiter,
     WriteLimits,
+    WriteQueue,
     add_tracks,
     has_slot,
     is_laned,
@@ -32,7 +34,7 @@ from loom.kernel.store.flow_control import (
     list_numbers,
     track_of,
 )
-from loom.stores.flow_control import LaneChange, fits, note_head, read_capacity
+from loom.stores.flow_control import LaneChange, fits, note_head, read_capacity, remove_lanes
 
 
 class LaneRows:
@@ -146,6 +148,15 @@ class LaneRows:
         if is_laned(head) and head.status in LIVE:
             self._members[QueueRef.of(head), head.group or ""][head.row_id] = head
         return note_head(self, before, head, now)
+
+    def apply_to_queue(self, write: WriteLimits | WriteQueue | RemoveLanes) -> None:
+        match write:
+            case WriteLimits():
+                self.write_limits(write)
+            case WriteQueue(state):
+                self.queue_rows[QueueRef(state.namespace, state.queue)] = state
+            case RemoveLanes():
+                remove_lanes(self, write)
 
     def write_limits(self, write: WriteLimits) -> None:
         kept = (row for row in self.limit_rows[write.queue_ref] if write.group != (None if row.workflow else row.group))

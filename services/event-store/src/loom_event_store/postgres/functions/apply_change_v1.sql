@@ -224,6 +224,8 @@ BEGIN
             INSERT INTO rollouts SELECT * FROM jsonb_populate_record(NULL::rollouts, new_row) WHERE new_row ? 'current';
         WHEN 'limits' THEN
             PERFORM write_limits(new_row, at);
+        WHEN 'remove_lanes' THEN
+            PERFORM remove_lanes(new_row);
         WHEN 'queue' THEN
             PERFORM write_queue(new_row);
         WHEN 'node' THEN

@@ -384,6 +384,25 @@ BEGIN
 END
 $$;
 
+-- Write the kernel's RemoveLanes. An empty lane always has a change, so a deletion rarely locks a queue that is polled.
+-- An execution may begin to wait before the lock is granted. Reading the changes then gives that execution its lane.
+CREATE OR REPLACE FUNCTION event_store.remove_lanes(given jsonb) RETURNS void
+LANGUAGE plpgsql VOLATILE SET plan_cache_mode = force_generic_plan
+SET enable_seqscan = off SET enable_bitmapscan = off SET jit = off AS $$
+DECLARE
+    own_place text := (given->>'namespace') || '/' || (given->>'queue');
+    own_group text;
+BEGIN
+    FOR own_group IN SELECT jsonb_array_elements_text(given->'groups') LOOP
+        CONTINUE WHEN NOT EXISTS (SELECT FROM lane_changes WHERE "group" = own_group AND place = own_place);
+        PERFORM FROM waiting WHERE place = own_place AND "group" = own_group ORDER BY track, at, head LIMIT 1;
+        CONTINUE WHEN FOUND;
+        PERFORM lock_queue(own_place); -- or a claim that hasn't committed could leave a lane behind
+        PERFORM read_changes(given->>'namespace', given->>'queue', own_group);
+    END LOOP;
+END
+$$;
+
 -- Write the kernel's WriteQueue.
 CREATE OR REPLACE FUNCTION event_store.write_queue(given jsonb) RETURNS void
 LANGUAGE plpgsql VOLATILE AS $$

@@ -17,6 +17,7 @@ from loom.kernel.rules.budgets import forget_budgets
 from loom.kernel.rules.fleet import DAY_MS, list_purges
 from loom.kernel.rules.outcomes import STOPPED, release_edges
 from loom.kernel.store.change import Change, RemovePointer, TxContext, UseValues, Write, WriteHead, WriteTombstones
+from loom.kernel.store.flow_control import list_lane_removals
 from loom.kernel.store.view import View
 from loom.kernel.text.debts import why_owing
 
@@ -86,7 +87,7 @@ def list_deletions(
         tuple(make_tombstone(head, now, reason) for head in going),
         tuple(edge for head in going for edge in ties[head.row_id].as_parent),
     )
-    return (*emptied, tombstones) if going else ()
+    return (*emptied, tombstones, *list_lane_removals(going)) if going else ()
 
 
 def why_changed(head: Head, log: c.SeenLog) -> str | None:

@@ -48,6 +48,7 @@ from loom.kernel.rules.successors import follow_end, lock_replacement
 from loom.kernel.store import failing_steps, unawaited_steps
 from loom.kernel.store.change import Change, RemoveRows, RemoveTranscript, TxContext
 from loom.kernel.store.digests import digest_of, digest_of_text
+from loom.kernel.store.flow_control import list_lane_removals
 from loom.kernel.store.view import View
 from loom.kernel.text.debts import why_owing
 
@@ -411,5 +412,5 @@ def _leave_tombstone(changes: ChangeBuilder) -> Change:
     head = changes.head
     changes.head = make_tombstone(head, changes.tx.now, f"a request of {changes.tx.actor or 'a client'}")
     changes.write(*release_edges(changes.view, changes.edges_of_child(), STOPPED))
-    changes.write(RemoveRows(head.row_id, head.ref, changes.tx.now))
+    changes.write(RemoveRows(head.row_id, head.ref, changes.tx.now), *list_lane_removals([head]))
     return changes.change(c.Tombstone(token=head.token, final_status=head.status))

@@ -2,6 +2,7 @@
 
 A *lane* stands for the waiting executions of a group that are alike for a poll. Only claims write lanes, from the
 heads. Every other write leaves a *change*, which names the group. No limit relies on either: a claim counts the heads.
+A deletion removes both if nothing of its group waits.
 """
 
 from __future__ import annotations
@@ -170,6 +171,26 @@ class WriteLimits(Write):
 @dataclass(frozen=True, slots=True)
 class WriteQueue(Write):
     state: c.QueueState
+
+
+@dataclass(frozen=True, slots=True)
+class RemoveLanes(Write):
+    """Remove the lanes and changes of each of these groups in which no execution waits.
+
+    A group's name may be a customer's, and the poll that would remove the rows may never come (I74).
+    """
+
+    queue_ref: QueueRef
+    groups: tuple[str, ...]
+
+
+def list_lane_removals(deleted: Iterable[Head]) -> list[RemoveLanes]:
+    """Return a write for each queue in which these executions had a group. Sorted, because each locks its queue."""
+    groups: dict[QueueRef, set[str]] = {}
+    for head in deleted:
+        if head.group is not None:
+            groups.setdefault(QueueRef.of(head), set()).add(head.group)
+    return [RemoveLanes(queue_ref, tuple(sorted(groups[queue_ref]))) for queue_ref in sorted(groups)]
 
 
 class Waiter(NamedTuple):

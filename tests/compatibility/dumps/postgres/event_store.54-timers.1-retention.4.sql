@@ -998,6 +998,8 @@ BEGIN
             INSERT INTO rollouts SELECT * FROM jsonb_populate_record(NULL::rollouts, new_row) WHERE new_row ? 'current';
         WHEN 'limits' THEN
             PERFORM write_limits(new_row, at);
+        WHEN 'remove_lanes' THEN
+            PERFORM remove_lanes(new_row);
         WHEN 'queue' THEN
             PERFORM write_queue(new_row);
         WHEN 'node' THEN
@@ -2917,6 +2919,26 @@ BEGIN
         = (excluded.incarnation, excluded.response, excluded.seen_at);
 END
 $$;
+CREATE FUNCTION event_store.remove_lanes(given jsonb) RETURNS void
+    LANGUAGE plpgsql
+    SET plan_cache_mode TO 'force_generic_plan'
+    SET enable_seqscan TO 'off'
+    SET enable_bitmapscan TO 'off'
+    SET jit TO 'off'
+    AS $$
+DECLARE
+    own_place text := (given->>'namespace') || '/' || (given->>'queue');
+    own_group text;
+BEGIN
+    FOR own_group IN SELECT jsonb_array_elements_text(given->'groups') LOOP
+        CONTINUE WHEN NOT EXISTS (SELECT FROM lane_changes WHERE "group" = own_group AND place = own_place);
+        PERFORM FROM waiting WHERE place = own_place AND "group" = own_group ORDER BY track, at, head LIMIT 1;
+        CONTINUE WHEN FOUND;
+        PERFORM lock_queue(own_place); -- or a claim that hasn't committed could leave a lane behind
+        PERFORM read_changes(given->>'namespace', given->>'queue', own_group);
+    END LOOP;
+END
+$$;
 CREATE FUNCTION event_store.remove_rows_v1(p_heads bigint[], at bigint) RETURNS void
     LANGUAGE plpgsql
     SET search_path TO 'event_store', 'pg_temp'
@@ -4418,320 +4440,319 @@ CREATE TABLE timers.timers (
     made_at bigint DEFAULT 0 NOT NULL
 );
 INSERT INTO event_store.approvals OVERRIDING SYSTEM VALUE VALUES
-	(1, 21, 'conformance', 'dump-a2f5efb20302', 7801776661630274932, 7801776661630274932, 'conformance', 'refund', 'null', '{}', '[]', NULL, 'open', 1798686376878, NULL, NULL, NULL, NULL, NULL, NULL, NULL);
+	(1, 21, 'conformance', 'dump-032d6c85beb6', 6194612451141709094, 6194612451141709094, 'conformance', 'refund', 'null', '{}', '[]', NULL, 'open', 1798708953575, NULL, NULL, NULL, NULL, NULL, NULL, NULL);
 INSERT INTO event_store.audit_cursors VALUES
 	('all', 2);
 INSERT INTO event_store.audits VALUES
-	(1, 1, 194697942302878391, true, 1, '0eeec76eb9812c85dcf1b74d101687f713b736ccdbc48a08e85d92aff6ba578b', '{"port_version":18,"fold":{"last_seq":1},"digest":"0eeec76eb9812c85dcf1b74d101687f713b736ccdbc48a08e85d92aff6ba578b","size":116,"workflow":"conformance"}', NULL, NULL, NULL),
-	(2, 1, 5545275657728596200, true, 1, 'f6063986e0e1674503e4361d4764c8eefe2adab4a4fdd25a265d6949d07b02b8', '{"port_version":18,"fold":{"last_seq":1},"digest":"f6063986e0e1674503e4361d4764c8eefe2adab4a4fdd25a265d6949d07b02b8","size":100,"workflow":"conformance"}', NULL, NULL, NULL),
-	(22, 1, 6327454490583609958, true, 2, '786aae1ea45b99c91990c0f7b76bbc00151f60904fa3385952bb9dec9115b22a', '{"port_version":18,"fold":{"status":"parked","last_seq":2,"park_seq":2,"greatest_fence":"4294967297"},"digest":"786aae1ea45b99c91990c0f7b76bbc00151f60904fa3385952bb9dec9115b22a","size":215,"has_begun":true,"workflow":"conformance"}', '[{"id":"timer","timer":{"wake_at":1798686376875,"delay_ms":null}}]', NULL, NULL);
+	(1, 1, 7836170183623628170, true, 1, 'a378d8ac6e0092078be871411061bb976a6a5ef3b03e45d4b45af2ddabaac296', '{"port_version":18,"fold":{"last_seq":1},"digest":"a378d8ac6e0092078be871411061bb976a6a5ef3b03e45d4b45af2ddabaac296","size":116,"workflow":"conformance"}', NULL, NULL, NULL),
+	(2, 1, 5628836239413069802, true, 1, 'd994a6b4c5a5110633ed86d470619d4615d529d2ece303b841e4ec996fca5bb3', '{"port_version":18,"fold":{"last_seq":1},"digest":"d994a6b4c5a5110633ed86d470619d4615d529d2ece303b841e4ec996fca5bb3","size":100,"workflow":"conformance"}', NULL, NULL, NULL),
+	(22, 1, 4933661682959558846, true, 2, 'ba2c067f7f2092fe8232b29e1342ecb7a8a5cfdca1573dc074a0e42675e9ac43', '{"port_version":18,"fold":{"status":"parked","last_seq":2,"park_seq":2,"greatest_fence":"4294967297"},"digest":"ba2c067f7f2092fe8232b29e1342ecb7a8a5cfdca1573dc074a0e42675e9ac43","size":215,"has_begun":true,"workflow":"conformance"}', '[{"id":"timer","timer":{"wake_at":1798708953573,"delay_ms":null}}]', NULL, NULL);
 INSERT INTO event_store.blobs VALUES
 	(5, 'turns/1', 4294967297, '40aff2e9d2d8922e47afd4648e6967497158785fbd1da870e7110266bf944880', '\x000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff');
 INSERT INTO event_store.budget_waits VALUES
-	('conformance', '98cb9d45c4aeb02155cd2e9f3b45b5e1', 3846438932893260859, false, 2, 5, 1798686376929);
+	('conformance', '3b338a375b635e3bd888327630c8bb46', 779107657758737306, false, 2, 5, 1798708953607);
 INSERT INTO event_store.budgets VALUES
-	('conformance', '98cb9d45c4aeb02155cd2e9f3b45b5e1', 'budget-d4cdd71fbc99', 'acme', 'usd', NULL, '10', NULL, '7.5', 2.5, false, NULL, NULL);
+	('conformance', '3b338a375b635e3bd888327630c8bb46', 'budget-e736dc078267', 'acme', 'usd', NULL, '10', NULL, '7.5', 2.5, false, NULL, NULL);
 INSERT INTO event_store.descriptions VALUES
 	('dumped', 'q', 'conformance', '0', 'Does nothing.', NULL, NULL);
 INSERT INTO event_store.edges OVERRIDING SYSTEM VALUE VALUES
-	(2, 5, 8770384170069256867, 'open', 'conformance', 'dump-3d17162a2d53~cysdjffeinh4bfhnpyvvsg5llna', 7499430938048429273, 'open', NULL, 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, false, NULL),
-	(1, 5, 8770384170069256867, 'done', 'conformance', 'dump-3d17162a2d53~cepw5z3ywknlrrsik7eh545wysm', 8335998644794562528, 'completed', '{"paid":3}', 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, false, NULL),
-	(3, 19, 1742494917086443378, 'kept', 'conformance', 'dump-0023f2ca8e3d~csf2diavc3gseans4vuuke4jmaf', 6061363083511870218, 'open', NULL, 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, NULL, NULL);
+	(2, 5, 3882830976736704392, 'open', 'conformance', 'dump-9a3440e5b769~chawby4jeec4cofddxvgj3uuzag', 5221293665569232897, 'open', NULL, 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, false, NULL),
+	(1, 5, 3882830976736704392, 'done', 'conformance', 'dump-9a3440e5b769~ct52zsjxmwf2lgmt4px5bob6ibf', 2357633075714109374, 'completed', '{"paid":3}', 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, false, NULL),
+	(3, 19, 2750473226879449842, 'kept', 'conformance', 'dump-d8599a0a0e64~cl7okvmwxf7pasf2imc4pf3lpgb', 7717917325942401578, 'open', NULL, 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, NULL, NULL);
 INSERT INTO event_store.events VALUES
-	(1, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-f9a13a3ba0b0","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-21c143862be0', 'b96a3d709538b09a5f1866119b1418b1a81c46e19b3854fe2be6a88dec9a4a83', NULL, 1798686376392, NULL),
-	(2, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":null,"input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-51142bdc0373', '1c6fa7ef57b2216e41012cef3d01f55aefb0edbbac08727016d664b9bbc8d52b', NULL, 1798686376411, NULL),
-	(3, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-b3571ddefcf1","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-c5ce32ba6c67', 'bc8902a56df017c3e042ec3c5716dff359f325cc8eaaee04829454417b1bae37', NULL, 1798686376436, NULL),
-	(4, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-b3571ddefcf1","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-baf5f60ab6f0', '419e24929f7a952bbc83f1af6e0b914f3d5ff396f366ca0e6a46021cbeeeb8c8', NULL, 1798686376488, NULL),
-	(5, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-f9a13a3ba0b0","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-83715f35fbd1', 'bee58d6a8d395fa8579595c58487be55dc18690c807ee74164299d6f0ba5e54f', NULL, 1798686376502, NULL),
-	(5, 2, 'loaded', '{"loom.value":"8dd8c429f56aeaccae1c540f78a366e07f80c0a73bb128291b6bca3ba349abc9","bytes":7}', NULL, 4294967297, false, NULL, NULL, 'key-2cbb35f223cc', '40a950d22bd68187c8fa509bc27abb8b7253d94b762bf05c5abb645d2b470ace', NULL, 1798686376547, NULL),
-	(6, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-f9a13a3ba0b0","input":null,"parent":{"namespace":"conformance","execution_id":"dump-3d17162a2d53","incarnation":"8770384170069256867","key":"done"},"cancel":false,"by_name":true}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798686376570, NULL),
-	(5, 3, 'CHILD_STARTED', '{"key":"done","child":{"namespace":"conformance","execution_id":"dump-3d17162a2d53~cepw5z3ywknlrrsik7eh545wysm","incarnation":"8335998644794562528"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-148df2f04de7', '9ed07d25b775284009e13a4ab69c22c51c819f95d687ef196763f342e83d3a1d', NULL, 1798686376570, NULL),
-	(7, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-f9a13a3ba0b0","input":null,"parent":{"namespace":"conformance","execution_id":"dump-3d17162a2d53","incarnation":"8770384170069256867","key":"open"},"cancel":false,"by_name":true}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798686376586, NULL),
-	(5, 4, 'CHILD_STARTED', '{"key":"open","child":{"namespace":"conformance","execution_id":"dump-3d17162a2d53~cysdjffeinh4bfhnpyvvsg5llna","incarnation":"7499430938048429273"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-c363627ef9ef', '10529db5b21c6bbe152d50cb620e18119a5d951c887a708cf6c6708aad5d48e4', NULL, 1798686376586, NULL),
-	(6, 2, 'EXECUTION_COMPLETED', '{"paid":3}', NULL, 4294967297, true, NULL, NULL, 'key-e6cab016929e', '783231aa832cf7edb70ba80225f4f309285c04df2930922d70cb26b1b9068865', NULL, 1798686376606, NULL),
-	(5, 5, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"open","child":{"key":"open"}},{"id":"mail","message":{"name":"mail","key":"k"}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-e9d7a0811aec', 'c91c474cf5a84b0df4b54d0b8711e8278edb02cb728fb83c6eba2ef05aca6f11', NULL, 1798686376636, NULL),
-	(8, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-f9a13a3ba0b0","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-4250a249277a', '0573509c3c19a548b8207c555033e9cc096b84b802f06f89923a0ae933d67524', NULL, 1798686376657, NULL),
-	(8, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"mail","message":{"name":"mail","key":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-407177345f85', '6eaad3fd5ff1564a12642fbe9b657a6025b86578ed52ccc490820b63593b746b', NULL, 1798686376661, NULL),
-	(8, 3, 'MESSAGE_CONSUMED', '{"message_id":"message-6965b49ca1f5","name":"mail","key":null,"payload":{"text":"é\\u0000"},"wait":"mail"}', NULL, 4294967298, true, NULL, NULL, NULL, NULL, NULL, 1798686376662, NULL),
-	(8, 4, 'EXECUTION_RESUMED', '{"wait":"mail","keys":null,"by":"send"}', NULL, 4294967298, true, NULL, 2, NULL, NULL, NULL, 1798686376662, NULL),
-	(9, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-f9a13a3ba0b0","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-579c8951c785', '132a4ccd1b80e9efb115c353a8fc454a126cb6da45250f7efbb71d2f0ab5fdad', NULL, 1798686376665, NULL),
-	(9, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"timer","timer":{"wake_at":1798689976672,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-486a0c54842e', '41a9b1dcd30277d4bd2cdd15cb7739f7f60611eee304428d7541a5526f946b72', NULL, 1798686376672, NULL),
-	(9, 3, 'EXECUTION_CANCEL_REQUESTED', '{"by":"request","reason":null}', NULL, 4294967297, true, NULL, NULL, NULL, NULL, NULL, 1798686376674, NULL),
-	(9, 4, 'EXECUTION_RESUMED', '{"wait":null,"keys":null,"by":"cancel"}', NULL, 4294967298, true, NULL, 2, NULL, NULL, NULL, 1798686376674, NULL),
-	(10, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-f9a13a3ba0b0","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-5c2e71ad4db6', '2a629e91d9225e7b537adf0220a39abaf762eaa82f3d3a299a18323a01cccc46', NULL, 1798686376677, NULL),
-	(10, 2, 'EXECUTION_COMPLETED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-e9e5ac39d11f', '66d9d1e3c52c5e32e9dab185ed353ae6c99477de8ec112ddd2544eb56eb24a52', NULL, 1798686376684, NULL),
-	(11, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-f9a13a3ba0b0","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-8946bd0afa16', '5ab8b38a93e4261fbc3d04e8cf55aa3237aa95017b7120bc5e4c6c06308a6648', NULL, 1798686376685, NULL),
-	(11, 2, 'EXECUTION_FAILED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-7b8582093855', '545d2654df3113f562d60624481c3b03765446a1a75b6a1227cd3649ba2dde73', NULL, 1798686376691, NULL),
-	(12, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-f9a13a3ba0b0","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-26c4490fdbfd', 'ee6489ccb119c52bf2744a3ae63393c841269618f2f84c4e4e32ceece9d5c587', NULL, 1798686376693, NULL),
-	(12, 2, 'EXECUTION_CANCEL_REQUESTED', '{"by":"request","reason":null}', NULL, 4294967297, true, NULL, NULL, NULL, NULL, NULL, 1798686376696, NULL),
-	(12, 3, 'EXECUTION_CANCELLED', '{"by":"request","reason":null,"detail":null}', NULL, 4294967297, true, NULL, NULL, 'key-9c67b90b5fe4', 'e6a42a84e47b6c265dcaea16093bf04c84552e523e448afd507554f1b1fb9020', NULL, 1798686376703, NULL),
-	(13, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-f9a13a3ba0b0","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-9bd12635c74b', '55cd6233def4cb9efa809043e2cf043b3ca2e6ca330dba2388a598262c8cb6e2', NULL, 1798686376707, NULL),
-	(13, 2, 'EXECUTION_COMPLETED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-75d33f0b1643', '17e8026376309fdf602c0ec9c345545ee63a500f85543a1dfd658d5d2ed61c8e', NULL, 1798686376711, NULL),
-	(15, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"serial","input":null,"parent":null,"cancel":false,"by_name":true}', NULL, 0, true, NULL, NULL, 'first', 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', NULL, 1798686376736, NULL),
-	(15, 2, 'EXECUTION_CANCELLED', '{"by":"request","reason":"a later start has replaced it","detail":null}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798686376744, NULL),
-	(16, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"serial","input":null,"parent":null,"cancel":false,"by_name":true}', NULL, 0, true, NULL, NULL, 'replacement', 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', NULL, 1798686376744, NULL),
-	(17, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-f9a13a3ba0b0","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-67e4b7daf80e', '3f36560f5d22bfb5e2c8405563821bb7ed0d2cd9a4261cd43dbd3e51c94a3560', NULL, 1798686376756, NULL),
-	(18, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-f9a13a3ba0b0","input":null,"parent":{"namespace":"conformance","execution_id":"dump-0023f2ca8e3d","incarnation":"7777094425007925182","key":"kept"},"cancel":false,"by_name":true}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798686376762, NULL),
-	(17, 2, 'CHILD_STARTED', '{"key":"kept","child":{"namespace":"conformance","execution_id":"dump-0023f2ca8e3d~csf2diavc3gseans4vuuke4jmaf","incarnation":"6061363083511870218"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-d8e9145ffb2a', '96911a02a3fa7e909f1f95e0b755ac6793b45de509a8b22e9b100b92881a0163', NULL, 1798686376762, NULL),
-	(17, 3, 'MESSAGE_CONSUMED', '{"message_id":"read","name":"mail","key":null,"payload":null,"wait":null}', NULL, 4294967297, true, NULL, NULL, 'key-a6f7af4c5ef2', '1c5fb7e7ae256f66bf62e13a200fdc1004380e7c0e018a3810262b20d4651ea9', NULL, 1798686376781, NULL),
-	(17, 4, 'EXECUTION_CONTINUED', '{"next":{"namespace":"conformance","execution_id":"dump-0023f2ca8e3d","incarnation":"1742494917086443378"}}', NULL, 4294967297, true, NULL, NULL, 'key-9856d2981d24', '5a6e8465d24b128cf9a56fff01a3c6bf83177a3e43f7d05331ec4982a31a907a', NULL, 1798686376805, NULL),
-	(19, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-f9a13a3ba0b0","input":null,"parent":null,"cancel":false}', NULL, 4294967297, true, NULL, NULL, 'start of the chain key-67e4b7daf80e', NULL, NULL, 1798686376805, NULL),
-	(20, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-f9a13a3ba0b0","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-46df432efcde', '91f77d3b7a470572c5f9d71cd4c42a80ff80651f5599cf674a7eef54207667b9', NULL, 1798686376824, NULL),
-	(21, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-f9a13a3ba0b0","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-db10ba266efc', 'cfef0d8428f1ac72c89a3f3240e0672be0d768e24446409404782c075bf84aa0', NULL, 1798686376865, NULL),
-	(22, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-f9a13a3ba0b0","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-babd18be5621', 'bc58aff937f777bf9c62d087e067ac0ee082ae075b35be6551563befa6ff1755', NULL, 1798686376868, NULL),
-	(22, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"timer","timer":{"wake_at":1798686376875,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-5daf9b676f22', 'e8a01022b3c24afc23d6fe7d2d7d615a7bce7a229637f0456bf6e46c354f0fa2', NULL, 1798686376875, NULL),
-	(21, 2, 'EXECUTION_APPROVAL_REQUESTED', '{"key":"refund"}', NULL, 4294967297, true, NULL, NULL, 'key-746fdf70d22f', 'f678f5d22d10b13b2db85f5993b1a8648decb9520dbb4ca845652421e54e5ec8', NULL, 1798686376878, NULL),
-	(23, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-f9a13a3ba0b0","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-535a115fafb5', '9d090474297d1992eaf7e39a5f8e298c20a5a3ec539c2b6f3903946364d33954', NULL, 1798686376904, NULL),
-	(23, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"~budget 98cb9d45c4aeb02155cd2e9f3b45b5e1 5 wait","timer":{"wake_at":null,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-c8de8f652d9e', '7ea119798d48e88ecd546675d3cc62113341a779558d054281d6c615820aa67c', NULL, 1798686376929, NULL),
-	(25, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"q","input":null,"parent":null,"cancel":false,"by_name":true,"schedule":{"name":"nightly","time":1798686376000,"offset_s":3600,"zone":"Europe/Berlin","rules":"VFppZjIAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAQAAAAEAAAAAAAAAVFppZjIAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA8AAAABAAAABL/////b6Jh+P////+bDBdg/////5vV2vD/////nNmukP////+dpLWQ/////565kJD/////n4SXkP/////ICXGQ/////8znSxD/////zakXkP/////OokMQ/////8+SNBD/////0IIlEP/////RchYQ/////9G2lgD/////0li+gP/////SoU8Q/////9NjG5D/////1EsjkP/////VOdEg/////9Vn55D/////1ahzAP/////WKbQQ/////9csGhD/////2AmWEP/////ZAsGQ/////9npeBAAAAAAE01EEAAAAAAUM/qQAAAAABUj65AAAAAAFhPckAAAAAAXA82QAAAAABfzvpAAAAAAGOOvkAAAAAAZ06CQAAAAABrDkZAAAAAAG7y9EAAAAAAcrK4QAAAAAB2cnxAAAAAAHoyQEAAAAAAffIEQAAAAACBschAAAAAAIVxjEAAAAAAiTFQQAAAAACM8RRAAAAAAJCw2EAAAAAAlHCcQAAAAACYMGBAAAAAAJwVDkAAAAAAn9TSQAAAAACjlJZAAAAAAKdUWkAAAAAAqxQeQAAAAACu0+JAAAAAALKTpkAAAAAAtlNqQAAAAAC6Ey5AAAAAAL3S8kAAAAAAwZK2QAAAAADFd2RACAQIBAgECAQIBAgECAQMBAgECAQMBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgEAAAyIAAAAABwgAQQAAA4QAAkAACowAQ1MTVQAQ0VTVABDRVQAQ0VNVAAKQ0VULTFDRVNULE0zLjUuMCxNMTAuNS4wLzMK"}}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798686376960, NULL);
+	(1, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-ef14368687a4","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-da9e70f7e541', 'dccd267ba25e2bac547354f055ee1ba6ffb75b5bf4c6f9db3098313758525f27', NULL, 1798708953259, NULL),
+	(2, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":null,"input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-245545ebd62e', '3e01fab3026bcf00f1e349cc737129787bfdd179e40aadefc858dab091b55886', NULL, 1798708953265, NULL),
+	(3, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-61f197ab2d8c","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-d4c2a259e975', '5883aa84c3972b0a8a7180a2f84e6999e3dee2eaa0f7168c2962882d8cae6d0e', NULL, 1798708953276, NULL),
+	(4, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-61f197ab2d8c","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-85b434687ce8', 'e8daa909530d6c1dd8e53aeda6e7693199c330840956fe3e226ddceccb2dad06', NULL, 1798708953294, NULL),
+	(5, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-ef14368687a4","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-e74532f2af8a', '40db2687b8136bf26480446372686edadb5519a8c878d51c169504799525005d', NULL, 1798708953300, NULL),
+	(5, 2, 'loaded', '{"loom.value":"8dd8c429f56aeaccae1c540f78a366e07f80c0a73bb128291b6bca3ba349abc9","bytes":7}', NULL, 4294967297, false, NULL, NULL, 'key-22a3b6d58a75', '40681e2236637c71f855ce41a2c30a7496f4c25a194562c4e5a81d2748030d93', NULL, 1798708953333, NULL),
+	(6, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-ef14368687a4","input":null,"parent":{"namespace":"conformance","execution_id":"dump-9a3440e5b769","incarnation":"3882830976736704392","key":"done"},"cancel":false,"by_name":true}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798708953354, NULL),
+	(5, 3, 'CHILD_STARTED', '{"key":"done","child":{"namespace":"conformance","execution_id":"dump-9a3440e5b769~ct52zsjxmwf2lgmt4px5bob6ibf","incarnation":"2357633075714109374"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-2e673456d77a', '9624f7dc6d5b312903dca15d7489d73b3bb1cd8c1cfa5a8849d5e7e3817658f6', NULL, 1798708953354, NULL),
+	(7, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-ef14368687a4","input":null,"parent":{"namespace":"conformance","execution_id":"dump-9a3440e5b769","incarnation":"3882830976736704392","key":"open"},"cancel":false,"by_name":true}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798708953365, NULL),
+	(5, 4, 'CHILD_STARTED', '{"key":"open","child":{"namespace":"conformance","execution_id":"dump-9a3440e5b769~chawby4jeec4cofddxvgj3uuzag","incarnation":"5221293665569232897"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-ff3e914c6887', '654b7c19bc9b3dfe93db05888a2f7a9e392808a636f6e9c486c34ec386679467', NULL, 1798708953365, NULL),
+	(6, 2, 'EXECUTION_COMPLETED', '{"paid":3}', NULL, 4294967297, true, NULL, NULL, 'key-e7dbafa90ec1', '879520204c4309592dd47412aee6a20e72e944a59ffb8474ccde7aac60dea7f8', NULL, 1798708953380, NULL),
+	(5, 5, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"open","child":{"key":"open"}},{"id":"mail","message":{"name":"mail","key":"k"}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-e31f7b87c6b6', 'd4599da4a7c9545a0343a6520eed0794c94d1b206c86b04c5782273c8d535fcc', NULL, 1798708953410, NULL),
+	(8, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-ef14368687a4","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-fbc2b4e07bf6', '63d22500c6c23519f7b8ee72698f55dd70ebe714e1ef1dae7d79a55505cad090', NULL, 1798708953424, NULL),
+	(8, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"mail","message":{"name":"mail","key":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-9ed67df769a9', '1b2584cdfeca0515b8d70a85838f5e9a78804301b59a995b7ed29867275d4777', NULL, 1798708953428, NULL),
+	(8, 3, 'MESSAGE_CONSUMED', '{"message_id":"message-5e23d296b430","name":"mail","key":null,"payload":{"text":"é\\u0000"},"wait":"mail"}', NULL, 4294967298, true, NULL, NULL, NULL, NULL, NULL, 1798708953430, NULL),
+	(8, 4, 'EXECUTION_RESUMED', '{"wait":"mail","keys":null,"by":"send"}', NULL, 4294967298, true, NULL, 2, NULL, NULL, NULL, 1798708953430, NULL),
+	(9, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-ef14368687a4","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-5f92b327a232', '5322574efb0026691ba3e4f31575834052d702ddffb9a2b4d25b62fe3adbef6b', NULL, 1798708953432, NULL),
+	(9, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"timer","timer":{"wake_at":1798712553436,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-5ab88391aa2f', 'debbbf4eef1e99b774db4093868163707d16a6d61382b7dfe5e523504990c6a8', NULL, 1798708953436, NULL),
+	(9, 3, 'EXECUTION_CANCEL_REQUESTED', '{"by":"request","reason":null}', NULL, 4294967297, true, NULL, NULL, NULL, NULL, NULL, 1798708953438, NULL),
+	(9, 4, 'EXECUTION_RESUMED', '{"wait":null,"keys":null,"by":"cancel"}', NULL, 4294967298, true, NULL, 2, NULL, NULL, NULL, 1798708953438, NULL),
+	(10, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-ef14368687a4","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-31a91b5ea9ab', 'b33f9bb88d4cca087bee6ddb84d224c210f0bbb10389afdea1e879422b26ad7b', NULL, 1798708953442, NULL),
+	(10, 2, 'EXECUTION_COMPLETED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-a9526f9936a1', '273f96c5de01983e6cd3e36f3585e4d55402a14a18704919f2e6ee78f085c38d', NULL, 1798708953446, NULL),
+	(11, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-ef14368687a4","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-fa736f32602f', '3c600efda534949d18c22566abce8a1584336f7a6f39d42c8d32b8e1ee1fca25', NULL, 1798708953447, NULL),
+	(11, 2, 'EXECUTION_FAILED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-eafcd080c1ce', '91dbed9dbf02344d71e27c502eb46934fcc4d557edf7fbf079a0afe64d86ef1a', NULL, 1798708953450, NULL),
+	(12, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-ef14368687a4","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-25abfcd5a4e3', '8609cdd0767fb5824dc86ca705e668a5ee1b50b5e1b29e1fa39b1b161ee5d32f', NULL, 1798708953455, NULL),
+	(12, 2, 'EXECUTION_CANCEL_REQUESTED', '{"by":"request","reason":null}', NULL, 4294967297, true, NULL, NULL, NULL, NULL, NULL, 1798708953458, NULL),
+	(12, 3, 'EXECUTION_CANCELLED', '{"by":"request","reason":null,"detail":null}', NULL, 4294967297, true, NULL, NULL, 'key-b7072d8dd0fc', '6d65a79f27d2192794dd04f06c7d4e785f845120e6574aa0a6114bda9a744c09', NULL, 1798708953462, NULL),
+	(13, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-ef14368687a4","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-610e2e9a2220', '1ef1fe321e9551f9c6e9c1d16ce67186ff22d9d2b5c57d9f05ae4cfc955d2afd', NULL, 1798708953465, NULL),
+	(13, 2, 'EXECUTION_COMPLETED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-a05499c522c1', 'ce81eb70284aed6e2462ee60b7aefdde310fbd436c6b2d49f32501a51844e8d1', NULL, 1798708953468, NULL),
+	(15, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"serial","input":null,"parent":null,"cancel":false,"by_name":true}', NULL, 0, true, NULL, NULL, 'first', 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', NULL, 1798708953483, NULL),
+	(15, 2, 'EXECUTION_CANCELLED', '{"by":"request","reason":"a later start has replaced it","detail":null}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798708953488, NULL),
+	(16, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"serial","input":null,"parent":null,"cancel":false,"by_name":true}', NULL, 0, true, NULL, NULL, 'replacement', 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', NULL, 1798708953488, NULL),
+	(17, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-ef14368687a4","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-536c4ed63fc0', 'ef85927734228b3cd6a2c7b45d15019924f4ec94dcd7cc38b898937554426510', NULL, 1798708953494, NULL),
+	(18, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-ef14368687a4","input":null,"parent":{"namespace":"conformance","execution_id":"dump-d8599a0a0e64","incarnation":"2067023464173055543","key":"kept"},"cancel":false,"by_name":true}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798708953499, NULL),
+	(17, 2, 'CHILD_STARTED', '{"key":"kept","child":{"namespace":"conformance","execution_id":"dump-d8599a0a0e64~cl7okvmwxf7pasf2imc4pf3lpgb","incarnation":"7717917325942401578"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-d5a41c0f951b', '490f450b12ec940d1bca3be3f05d073c442ea59271b398e147f9ac51166c20f3', NULL, 1798708953499, NULL),
+	(17, 3, 'MESSAGE_CONSUMED', '{"message_id":"read","name":"mail","key":null,"payload":null,"wait":null}', NULL, 4294967297, true, NULL, NULL, 'key-dc977f78e883', '9ad70bf733ed82ed35ee03b2f2c715203cce5b07228e51395c78ab06780374d9', NULL, 1798708953512, NULL),
+	(17, 4, 'EXECUTION_CONTINUED', '{"next":{"namespace":"conformance","execution_id":"dump-d8599a0a0e64","incarnation":"2750473226879449842"}}', NULL, 4294967297, true, NULL, NULL, 'key-ac08dc2be781', 'd7423ef2d81be3bc608d143844fd28804eaefd3bcc14aef6d0126ac86c066bc3', NULL, 1798708953524, NULL),
+	(19, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-ef14368687a4","input":null,"parent":null,"cancel":false}', NULL, 4294967297, true, NULL, NULL, 'start of the chain key-536c4ed63fc0', NULL, NULL, 1798708953524, NULL),
+	(20, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-ef14368687a4","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-30f0c80da88e', '1ca7a525ee585d911d0e0ce987d02c2464f343664f486250bddccb6257caa4c7', NULL, 1798708953536, NULL),
+	(21, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-ef14368687a4","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-4bfae7061e8b', '7f1499d7f49f6db93a095ceef655b223358a0985039832b9e2bae00f7676f2d8', NULL, 1798708953565, NULL),
+	(22, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-ef14368687a4","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-611fc7584115', '1e686694a3b0582da5afdbeeab810ef88410e393d48a9d2ee259bb09fb81a4e9', NULL, 1798708953569, NULL),
+	(22, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"timer","timer":{"wake_at":1798708953573,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-a7be33ab5003', 'b98ac1c3d62addbb80626ebeea6f70c0761ca75a493320b7dd7625f87c6009f0', NULL, 1798708953573, NULL),
+	(21, 2, 'EXECUTION_APPROVAL_REQUESTED', '{"key":"refund"}', NULL, 4294967297, true, NULL, NULL, 'key-555724fa9fd0', 'bb0663292ee62c9931d084ee3c364ff38cefb27347e71960ee6a479e09e816bf', NULL, 1798708953575, NULL),
+	(23, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-ef14368687a4","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-228fb96059aa', '2604d150296d4c2acbef80ced45a18c7c501086d215e4e33f639ea1e85f39924', NULL, 1798708953593, NULL),
+	(23, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"~budget 3b338a375b635e3bd888327630c8bb46 5 wait","timer":{"wake_at":null,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-9ef8a4160e60', 'c05ff3261287044a1f87776238b9fdde293ba333416c101e9a3b459249f020f0', NULL, 1798708953607, NULL),
+	(25, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"q","input":null,"parent":null,"cancel":false,"by_name":true,"schedule":{"name":"nightly","time":1798708953000,"offset_s":3600,"zone":"Europe/Berlin","rules":"VFppZjIAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAQAAAAEAAAAAAAAAVFppZjIAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA8AAAABAAAABL/////b6Jh+P////+bDBdg/////5vV2vD/////nNmukP////+dpLWQ/////565kJD/////n4SXkP/////ICXGQ/////8znSxD/////zakXkP/////OokMQ/////8+SNBD/////0IIlEP/////RchYQ/////9G2lgD/////0li+gP/////SoU8Q/////9NjG5D/////1EsjkP/////VOdEg/////9Vn55D/////1ahzAP/////WKbQQ/////9csGhD/////2AmWEP/////ZAsGQ/////9npeBAAAAAAE01EEAAAAAAUM/qQAAAAABUj65AAAAAAFhPckAAAAAAXA82QAAAAABfzvpAAAAAAGOOvkAAAAAAZ06CQAAAAABrDkZAAAAAAG7y9EAAAAAAcrK4QAAAAAB2cnxAAAAAAHoyQEAAAAAAffIEQAAAAACBschAAAAAAIVxjEAAAAAAiTFQQAAAAACM8RRAAAAAAJCw2EAAAAAAlHCcQAAAAACYMGBAAAAAAJwVDkAAAAAAn9TSQAAAAACjlJZAAAAAAKdUWkAAAAAAqxQeQAAAAACu0+JAAAAAALKTpkAAAAAAtlNqQAAAAAC6Ey5AAAAAAL3S8kAAAAAAwZK2QAAAAADFd2RACAQIBAgECAQIBAgECAQMBAgECAQMBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgEAAAyIAAAAABwgAQQAAA4QAAkAACowAQ1MTVQAQ0VTVABDRVQAQ0VNVAAKQ0VULTFDRVNULE0zLjUuMCxNMTAuNS4wLzMK"}}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798708953626, NULL);
 INSERT INTO event_store.firings VALUES
-	(1483728432052774542, 1, 1798686376000, NULL, 1798686376960, 'run', 'started', 'nightly~run-6800ee8b5e82', NULL);
+	(4636132620680451321, 1, 1798708953000, NULL, 1798708953626, 'run', 'started', 'nightly~run-0499008d0cfc', NULL);
 INSERT INTO event_store.grants VALUES
-	(5, 4294967297, 'claim', 'owner-12ad7891e242', 1798686376517),
-	(6, 4294967297, 'claim', 'owner-f175f8be5f8e', 1798686376594),
-	(8, 4294967297, 'claim', 'owner-fbc4377fd7ab', 1798686376660),
-	(9, 4294967297, 'claim', 'owner-e752304bb2b1', 1798686376671),
-	(10, 4294967297, 'claim', 'owner-170efb1bf92b', 1798686376679),
-	(11, 4294967297, 'claim', 'owner-29b61a1adabf', 1798686376687),
-	(12, 4294967297, 'claim', 'owner-4d573bbb121b', 1798686376695),
-	(13, 4294967297, 'claim', 'owner-14ecd04b9b9d', 1798686376708),
-	(17, 4294967297, 'claim', 'owner-46c292fd1c50', 1798686376758),
-	(20, 4294967297, 'claim', 'owner-8e1e20e7f860', 1798686376826),
-	(20, 4294967298, 'claim', 'owner-d3b6098e4c5b', 1798686376844),
-	(21, 4294967297, 'claim', 'owner-b2d19c4c05bd', 1798686376866),
-	(22, 4294967297, 'claim', 'owner-dbcbf2d01c0c', 1798686376871),
-	(23, 4294967297, 'claim', 'owner-361930c3c621', 1798686376905);
+	(5, 4294967297, 'claim', 'owner-c189d52cdf41', 1798708953308),
+	(6, 4294967297, 'claim', 'owner-3b247a145af5', 1798708953371),
+	(8, 4294967297, 'claim', 'owner-096595abbe26', 1798708953427),
+	(9, 4294967297, 'claim', 'owner-881171c53036', 1798708953434),
+	(10, 4294967297, 'claim', 'owner-a2c6ce8f47b2', 1798708953444),
+	(11, 4294967297, 'claim', 'owner-3fef7e8a34ee', 1798708953449),
+	(12, 4294967297, 'claim', 'owner-a9a8dcc1c1d8', 1798708953456),
+	(13, 4294967297, 'claim', 'owner-af3469a0e8ea', 1798708953467),
+	(17, 4294967297, 'claim', 'owner-b306521fa653', 1798708953496),
+	(20, 4294967297, 'claim', 'owner-0e228c1ccfaa', 1798708953538),
+	(20, 4294967298, 'claim', 'owner-5309c6fa6402', 1798708953552),
+	(21, 4294967297, 'claim', 'owner-05655d9b9899', 1798708953567),
+	(22, 4294967297, 'claim', 'owner-015341758753', 1798708953571),
+	(23, 4294967297, 'claim', 'owner-279c81eacbe2', 1798708953595);
 INSERT INTO event_store.heads VALUES
-	(1, 'conformance', 'dump-a8d3f85974ba', 194697942302878391, 194697942302878391, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-f9a13a3ba0b0', NULL, NULL, NULL, NULL, NULL, 194697942302878391, NULL, NULL, NULL, 0, NULL, 116, 1798686376392, 1798686376392, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(2, 'conformance', 'dump-b15b7b902940', 5545275657728596200, 5545275657728596200, 1, true, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', NULL, NULL, 1798689976411, NULL, NULL, NULL, 5545275657728596200, NULL, NULL, NULL, 0, NULL, 100, 1798686376411, 1798686376411, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(3, 'conformance', 'lanes-5e42a810f9fc', 4684078917316713589, 4684078917316713589, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-b3571ddefcf1', NULL, NULL, NULL, NULL, NULL, 4684078917316713589, NULL, NULL, NULL, 0, NULL, 116, 1798686376436, 1798686376436, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 'acme', 1, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(4, 'conformance', 'lanes-2a12a4d93059', 5250564769151023322, 5250564769151023322, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-b3571ddefcf1', NULL, NULL, NULL, NULL, NULL, 5250564769151023322, NULL, NULL, NULL, 0, NULL, 116, 1798686376488, 1798686376488, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 'globex', NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(7, 'conformance', 'dump-3d17162a2d53~cysdjffeinh4bfhnpyvvsg5llna', 7499430938048429273, 7499430938048429273, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-f9a13a3ba0b0', NULL, NULL, 5, 8770384170069256867, 'open', 8770384170069256867, NULL, NULL, NULL, 0, NULL, 238, 1798686376586, 1798686376586, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(6, 'conformance', 'dump-3d17162a2d53~cepw5z3ywknlrrsik7eh545wysm', 8335998644794562528, 8335998644794562528, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-f9a13a3ba0b0', NULL, NULL, 5, 8770384170069256867, 'done', 8770384170069256867, NULL, NULL, NULL, 0, NULL, 248, 1798686376570, 1798686376606, 1798686376606, 'completed', 'fa6e5718bd5d9417beaa3c279f83459c1c26d04df67ecbcdd5a0083389af72ab', NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(5, 'conformance', 'dump-3d17162a2d53', 8770384170069256867, 8770384170069256867, 1, false, 4294967297, 'e013b245d89b4565c7c467bb11329cc3c1bc1a0853f61912bb670f6af333c924', NULL, 1798686436517, 'parked', 5, NULL, 5, '[{"id": "open", "child": {"key": "open"}}, {"id": "mail", "message": {"key": "k", "name": "mail"}}]', NULL, false, 'conformance', '0', 'queue-f9a13a3ba0b0', NULL, NULL, NULL, NULL, NULL, 8770384170069256867, NULL, NULL, NULL, 0, NULL, 710, 1798686376502, 1798686376636, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(8, 'conformance', 'dump-9d0d3964961a', 6478467632948779971, 6478467632948779971, 1, false, 4294967298, NULL, NULL, NULL, 'running', 4, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-f9a13a3ba0b0', NULL, NULL, NULL, NULL, NULL, 6478467632948779971, NULL, NULL, NULL, 0, NULL, 347, 1798686376657, 1798686376662, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(9, 'conformance', 'dump-a533244ded34', 6637932989015369967, 6637932989015369967, 1, false, 4294967298, NULL, NULL, NULL, 'running', 4, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-f9a13a3ba0b0', NULL, NULL, NULL, NULL, NULL, 6637932989015369967, 1798686376674, 3, 1798686976674, 0, NULL, 284, 1798686376665, 1798686376674, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(10, 'conformance', 'dump-1ab3782b1b70', 5520534669592826728, 5520534669592826728, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-f9a13a3ba0b0', NULL, NULL, NULL, NULL, NULL, 5520534669592826728, NULL, NULL, NULL, 0, NULL, 120, 1798686376677, 1798686376684, 1798686376684, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(11, 'conformance', 'dump-bc50fc8900f0', 4840070492473911389, 4840070492473911389, 1, false, 4294967297, NULL, NULL, NULL, 'failed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-f9a13a3ba0b0', NULL, NULL, NULL, NULL, NULL, 4840070492473911389, NULL, NULL, NULL, 0, NULL, 120, 1798686376685, 1798686376691, 1798686376691, 'failed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(12, 'conformance', 'dump-cfaa1dba275d', 1287187394172664312, 1287187394172664312, 1, false, 4294967297, NULL, NULL, NULL, 'cancelled', 3, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-f9a13a3ba0b0', NULL, NULL, NULL, NULL, NULL, 1287187394172664312, 1798686376696, 2, NULL, 0, NULL, 190, 1798686376693, 1798686376703, 1798686376703, 'cancelled', 'a723364d1fcd892c771c8d912aed4007e60b5995ed3239220993916027c3b112', NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(13, 'conformance', 'dump-74bf34a0cde6', 2771654757612989620, 2771654757612989620, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-f9a13a3ba0b0', NULL, NULL, NULL, NULL, NULL, 2771654757612989620, NULL, NULL, NULL, 0, NULL, 120, 1798686376707, 1798686376711, 1798686376711, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(14, 'conformance', 'dump-c04026e4d021', 8610228647036777923, 8610228647036777923, 1, false, 4294967297, NULL, NULL, NULL, 'deleted', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-f9a13a3ba0b0', NULL, NULL, NULL, NULL, NULL, 8610228647036777923, NULL, NULL, NULL, 0, NULL, 0, 1798686376719, 1798686376723, 1798686376722, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, 'a request of a client', NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(15, 'conformance', 'serial~6826766331874829891', 6826766331874829891, 6826766331874829891, 1, false, 0, NULL, NULL, NULL, 'cancelled', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'serial', NULL, NULL, NULL, NULL, NULL, 6826766331874829891, NULL, NULL, NULL, 0, NULL, 190, 1798686376736, 1798686376744, 1798686376744, 'cancelled', '4cfd92ec61b574b658c6e2b96f6b26bb57a57ff7a9a94a1d853e54d15e06f8d9', NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 1111042476281296414, '', NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(16, 'conformance', 'serial', 1111042476281296414, 1111042476281296414, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'serial', NULL, NULL, NULL, NULL, NULL, 1111042476281296414, NULL, NULL, NULL, 0, NULL, 119, 1798686376744, 1798686376744, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, '', NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(18, 'conformance', 'dump-0023f2ca8e3d~csf2diavc3gseans4vuuke4jmaf', 6061363083511870218, 6061363083511870218, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-f9a13a3ba0b0', NULL, NULL, 17, 7777094425007925182, 'kept', 7777094425007925182, NULL, NULL, NULL, 0, NULL, 238, 1798686376762, 1798686376762, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(21, 'conformance', 'dump-a2f5efb20302', 7801776661630274932, 7801776661630274932, 1, false, 4294967297, 'f28d60a5801659bb0521a02cdfab047fb9260b46af7fbaa6c919b54f31706839', 'owner-b2d19c4c05bd', 1798686436866, 'running', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-f9a13a3ba0b0', NULL, NULL, NULL, NULL, NULL, 7801776661630274932, NULL, NULL, NULL, 0, NULL, 132, 1798686376865, 1798686376866, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(17, 'conformance', 'dump-0023f2ca8e3d~7777094425007925182', 7777094425007925182, 7777094425007925182, 1, false, 4294967297, NULL, NULL, NULL, 'continued', 4, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-f9a13a3ba0b0', NULL, NULL, NULL, NULL, NULL, 7777094425007925182, NULL, NULL, NULL, 0, NULL, 487, 1798686376756, 1798686376805, 1798686376805, 'continued', '6a4eed0f57ecf6f7ad9519c1467615dc962e898cc29c8bcb4a550bc733c9bef5', NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(19, 'conformance', 'dump-0023f2ca8e3d', 1742494917086443378, 7777094425007925182, 2, false, 4294967297, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-f9a13a3ba0b0', NULL, NULL, NULL, NULL, NULL, 7777094425007925182, NULL, NULL, NULL, 0, NULL, 116, 1798686376805, 1798686376805, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(20, 'conformance', 'dump-8665870988f8', 7952781519687400926, 7952781519687400926, 1, false, 4294967298, 'b110a8432b5f376fdbdecafe23c850595172e3b277fff13e1b97e5ea4b234526', 'owner-d3b6098e4c5b', 1798686436844, 'running', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-f9a13a3ba0b0', NULL, NULL, NULL, NULL, NULL, 7952781519687400926, NULL, NULL, NULL, 1, NULL, 116, 1798686376824, 1798686376826, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(23, 'conformance', 'dump-cfb7b91c32f9', 3846438932893260859, 3846438932893260859, 1, false, 4294967297, '8e969312887069acadc656842dd10fe391c136640379401e75adbcbac227e228', NULL, 1798686436905, 'parked', 2, NULL, 2, '[{"id": "~budget 98cb9d45c4aeb02155cd2e9f3b45b5e1 5 wait", "timer": {"wake_at": null, "delay_ms": null}}]', NULL, false, 'conformance', '0', 'queue-f9a13a3ba0b0', NULL, NULL, NULL, NULL, NULL, 3846438932893260859, NULL, NULL, NULL, 0, NULL, 248, 1798686376904, 1798686376929, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, '[{"id":"98cb9d45c4aeb02155cd2e9f3b45b5e1","unit":"usd","amount":"10","name":"budget-d4cdd71fbc99","key":"acme","chain":null,"then":"wait"}]', NULL, NULL, NULL, NULL, NULL, NULL),
-	(22, 'conformance', 'dump-268a6fb55378', 6327454490583609958, 6327454490583609958, 1, false, 4294967297, NULL, NULL, NULL, 'parked', 2, NULL, 2, '[{"id": "timer", "timer": {"wake_at": 1798686376875, "delay_ms": null}}]', 1798686376875, false, 'conformance', '0', 'queue-f9a13a3ba0b0', NULL, NULL, NULL, NULL, NULL, 6327454490583609958, NULL, NULL, NULL, 0, NULL, 215, 1798686376868, 1798686376875, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(25, 'dumped', 'nightly~run-6800ee8b5e82', 7313489982431015276, 7313489982431015276, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'q', NULL, NULL, NULL, NULL, NULL, 7313489982431015276, NULL, NULL, NULL, 0, NULL, 1155, 1798686376960, 1798686376960, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL);
+	(1, 'conformance', 'dump-2b56f0610f9c', 7836170183623628170, 7836170183623628170, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-ef14368687a4', NULL, NULL, NULL, NULL, NULL, 7836170183623628170, NULL, NULL, NULL, 0, NULL, 116, 1798708953259, 1798708953259, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(2, 'conformance', 'dump-daabf651f411', 5628836239413069802, 5628836239413069802, 1, true, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', NULL, NULL, 1798712553265, NULL, NULL, NULL, 5628836239413069802, NULL, NULL, NULL, 0, NULL, 100, 1798708953265, 1798708953265, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(3, 'conformance', 'lanes-814fdc91f91f', 8961802111043815970, 8961802111043815970, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-61f197ab2d8c', NULL, NULL, NULL, NULL, NULL, 8961802111043815970, NULL, NULL, NULL, 0, NULL, 116, 1798708953276, 1798708953276, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 'acme', 1, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(4, 'conformance', 'lanes-ef7492b39448', 5904882085430889236, 5904882085430889236, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-61f197ab2d8c', NULL, NULL, NULL, NULL, NULL, 5904882085430889236, NULL, NULL, NULL, 0, NULL, 116, 1798708953294, 1798708953294, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 'globex', NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(7, 'conformance', 'dump-9a3440e5b769~chawby4jeec4cofddxvgj3uuzag', 5221293665569232897, 5221293665569232897, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-ef14368687a4', NULL, NULL, 5, 3882830976736704392, 'open', 3882830976736704392, NULL, NULL, NULL, 0, NULL, 238, 1798708953365, 1798708953365, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(6, 'conformance', 'dump-9a3440e5b769~ct52zsjxmwf2lgmt4px5bob6ibf', 2357633075714109374, 2357633075714109374, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-ef14368687a4', NULL, NULL, 5, 3882830976736704392, 'done', 3882830976736704392, NULL, NULL, NULL, 0, NULL, 248, 1798708953354, 1798708953380, 1798708953380, 'completed', 'fa6e5718bd5d9417beaa3c279f83459c1c26d04df67ecbcdd5a0083389af72ab', NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(5, 'conformance', 'dump-9a3440e5b769', 3882830976736704392, 3882830976736704392, 1, false, 4294967297, '226c515198520daec4c539e6c99966a9cdca459f0b1e006d899841950e3aa5c8', NULL, 1798709013308, 'parked', 5, NULL, 5, '[{"id": "open", "child": {"key": "open"}}, {"id": "mail", "message": {"key": "k", "name": "mail"}}]', NULL, false, 'conformance', '0', 'queue-ef14368687a4', NULL, NULL, NULL, NULL, NULL, 3882830976736704392, NULL, NULL, NULL, 0, NULL, 710, 1798708953300, 1798708953410, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(8, 'conformance', 'dump-37c47d13a478', 1660145517859175482, 1660145517859175482, 1, false, 4294967298, NULL, NULL, NULL, 'running', 4, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-ef14368687a4', NULL, NULL, NULL, NULL, NULL, 1660145517859175482, NULL, NULL, NULL, 0, NULL, 347, 1798708953424, 1798708953430, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(9, 'conformance', 'dump-cd5dec9adced', 7366148802150653045, 7366148802150653045, 1, false, 4294967298, NULL, NULL, NULL, 'running', 4, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-ef14368687a4', NULL, NULL, NULL, NULL, NULL, 7366148802150653045, 1798708953438, 3, 1798709553438, 0, NULL, 284, 1798708953432, 1798708953438, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(10, 'conformance', 'dump-b47ecbc05d7c', 5549517195004207237, 5549517195004207237, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-ef14368687a4', NULL, NULL, NULL, NULL, NULL, 5549517195004207237, NULL, NULL, NULL, 0, NULL, 120, 1798708953442, 1798708953446, 1798708953446, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(11, 'conformance', 'dump-ed512f05de88', 7050440407655199467, 7050440407655199467, 1, false, 4294967297, NULL, NULL, NULL, 'failed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-ef14368687a4', NULL, NULL, NULL, NULL, NULL, 7050440407655199467, NULL, NULL, NULL, 0, NULL, 120, 1798708953447, 1798708953450, 1798708953450, 'failed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(12, 'conformance', 'dump-9ec82136ef3a', 1154692228081410935, 1154692228081410935, 1, false, 4294967297, NULL, NULL, NULL, 'cancelled', 3, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-ef14368687a4', NULL, NULL, NULL, NULL, NULL, 1154692228081410935, 1798708953458, 2, NULL, 0, NULL, 190, 1798708953455, 1798708953462, 1798708953462, 'cancelled', 'a723364d1fcd892c771c8d912aed4007e60b5995ed3239220993916027c3b112', NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(13, 'conformance', 'dump-cb9fc1332847', 7112761970210332239, 7112761970210332239, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-ef14368687a4', NULL, NULL, NULL, NULL, NULL, 7112761970210332239, NULL, NULL, NULL, 0, NULL, 120, 1798708953465, 1798708953468, 1798708953468, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(14, 'conformance', 'dump-d96818dfa80e', 583940196478764579, 583940196478764579, 1, false, 4294967297, NULL, NULL, NULL, 'deleted', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-ef14368687a4', NULL, NULL, NULL, NULL, NULL, 583940196478764579, NULL, NULL, NULL, 0, NULL, 0, 1798708953472, 1798708953476, 1798708953475, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, 'a request of a client', NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(15, 'conformance', 'serial~8634177391143458361', 8634177391143458361, 8634177391143458361, 1, false, 0, NULL, NULL, NULL, 'cancelled', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'serial', NULL, NULL, NULL, NULL, NULL, 8634177391143458361, NULL, NULL, NULL, 0, NULL, 190, 1798708953483, 1798708953488, 1798708953488, 'cancelled', '4cfd92ec61b574b658c6e2b96f6b26bb57a57ff7a9a94a1d853e54d15e06f8d9', NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 3820859546627221786, '', NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(16, 'conformance', 'serial', 3820859546627221786, 3820859546627221786, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'serial', NULL, NULL, NULL, NULL, NULL, 3820859546627221786, NULL, NULL, NULL, 0, NULL, 119, 1798708953488, 1798708953488, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, '', NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(18, 'conformance', 'dump-d8599a0a0e64~cl7okvmwxf7pasf2imc4pf3lpgb', 7717917325942401578, 7717917325942401578, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-ef14368687a4', NULL, NULL, 17, 2067023464173055543, 'kept', 2067023464173055543, NULL, NULL, NULL, 0, NULL, 238, 1798708953499, 1798708953499, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(21, 'conformance', 'dump-032d6c85beb6', 6194612451141709094, 6194612451141709094, 1, false, 4294967297, 'd7535ff5c20b4b96bd0acc7b747591fe60ff677c4af44f9c28a8d7a690feef4a', 'owner-05655d9b9899', 1798709013567, 'running', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-ef14368687a4', NULL, NULL, NULL, NULL, NULL, 6194612451141709094, NULL, NULL, NULL, 0, NULL, 132, 1798708953565, 1798708953567, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(17, 'conformance', 'dump-d8599a0a0e64~2067023464173055543', 2067023464173055543, 2067023464173055543, 1, false, 4294967297, NULL, NULL, NULL, 'continued', 4, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-ef14368687a4', NULL, NULL, NULL, NULL, NULL, 2067023464173055543, NULL, NULL, NULL, 0, NULL, 487, 1798708953494, 1798708953524, 1798708953524, 'continued', '52c97f96e06c896560c9d4af86dae42631c7e7cf082612ba0b37135e11ea13fd', NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(19, 'conformance', 'dump-d8599a0a0e64', 2750473226879449842, 2067023464173055543, 2, false, 4294967297, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-ef14368687a4', NULL, NULL, NULL, NULL, NULL, 2067023464173055543, NULL, NULL, NULL, 0, NULL, 116, 1798708953524, 1798708953524, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(20, 'conformance', 'dump-e320da0b3f03', 2382222702178610669, 2382222702178610669, 1, false, 4294967298, '9df6bc1466cd06df55b58dbdcd07804c1986ab629905eceb04d60ca56f7bd40a', 'owner-5309c6fa6402', 1798709013552, 'running', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-ef14368687a4', NULL, NULL, NULL, NULL, NULL, 2382222702178610669, NULL, NULL, NULL, 1, NULL, 116, 1798708953536, 1798708953538, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(23, 'conformance', 'dump-f33fa5fa5c76', 779107657758737306, 779107657758737306, 1, false, 4294967297, '925073a843e165fba623975478fa09b9be1568cc9111f9aea1e96855cb3b0538', NULL, 1798709013595, 'parked', 2, NULL, 2, '[{"id": "~budget 3b338a375b635e3bd888327630c8bb46 5 wait", "timer": {"wake_at": null, "delay_ms": null}}]', NULL, false, 'conformance', '0', 'queue-ef14368687a4', NULL, NULL, NULL, NULL, NULL, 779107657758737306, NULL, NULL, NULL, 0, NULL, 248, 1798708953593, 1798708953607, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, '[{"id":"3b338a375b635e3bd888327630c8bb46","unit":"usd","amount":"10","name":"budget-e736dc078267","key":"acme","chain":null,"then":"wait"}]', NULL, NULL, NULL, NULL, NULL, NULL),
+	(22, 'conformance', 'dump-6f5ac05c5944', 4933661682959558846, 4933661682959558846, 1, false, 4294967297, NULL, NULL, NULL, 'parked', 2, NULL, 2, '[{"id": "timer", "timer": {"wake_at": 1798708953573, "delay_ms": null}}]', 1798708953573, false, 'conformance', '0', 'queue-ef14368687a4', NULL, NULL, NULL, NULL, NULL, 4933661682959558846, NULL, NULL, NULL, 0, NULL, 215, 1798708953569, 1798708953573, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(25, 'dumped', 'nightly~run-0499008d0cfc', 5815485329087965780, 5815485329087965780, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'q', NULL, NULL, NULL, NULL, NULL, 5815485329087965780, NULL, NULL, NULL, 0, NULL, 1155, 1798708953626, 1798708953626, NULL, NULL, NULL, NULL, 9, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL);
 INSERT INTO event_store.inbox VALUES
-	(5, 'message-325a3a6477c7', 1, 'mail', 'other', '{"x":1}', NULL, 1798686376653, false, NULL, NULL, '{"x":"Decimal"}', NULL, NULL, NULL, NULL, NULL, NULL),
-	(8, 'message-6965b49ca1f5', 1, 'mail', NULL, '{"text":"é\\u0000"}', NULL, 1798686376662, true, 3, 1798686376662, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(17, 'read', 1, 'mail', NULL, 'null', NULL, 1798686376773, false, 3, 1798686376781, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(19, 'message-5c0ec4aa10bd', 2, 'mail', NULL, 'null', NULL, 1798686376788, false, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL);
+	(5, 'message-55f41e4d2b11', 1, 'mail', 'other', '{"x":1}', NULL, 1798708953421, false, NULL, NULL, '{"x":"Decimal"}', NULL, NULL, NULL, NULL, NULL, NULL),
+	(8, 'message-5e23d296b430', 1, 'mail', NULL, '{"text":"é\\u0000"}', NULL, 1798708953430, true, 3, 1798708953430, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(17, 'read', 1, 'mail', NULL, 'null', NULL, 1798708953503, false, 3, 1798708953512, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(19, 'message-e7479df9107d', 2, 'mail', NULL, 'null', NULL, 1798708953514, false, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL);
 INSERT INTO event_store.lane_changes OVERRIDING SYSTEM VALUE VALUES
-	(2, 'conformance/queue-b3571ddefcf1', 'globex', 0, NULL);
+	(2, 'conformance/queue-61f197ab2d8c', 'globex', 0, NULL);
 INSERT INTO event_store.lanes VALUES
-	('conformance/queue-b3571ddefcf1', 'acme', 6932379615709089839, 'conformance@0', 9, false, 1, true, NULL, 1, 0);
+	('conformance/queue-61f197ab2d8c', 'acme', 6932379615709089839, 'conformance@0', 9, false, 1, true, NULL, 1, 0);
 INSERT INTO event_store.large_values VALUES
 	('conformance', '8dd8c429f56aeaccae1c540f78a366e07f80c0a73bb128291b6bca3ba349abc9', '\x226c6172676522', NULL, NULL, NULL);
 INSERT INTO event_store.leader_leases VALUES
-	('dumped', 'somebody', 1, 1798686378046, NULL, 1000);
+	('dumped', 'somebody', 1, 1798708954678, NULL, 1000);
 INSERT INTO event_store.limits OVERRIDING SYSTEM VALUE VALUES
-	(1, 'conformance', 'queue-b3571ddefcf1', '*', NULL, 0, NULL, NULL, NULL, 1798686376424);
+	(1, 'conformance', 'queue-61f197ab2d8c', '*', NULL, 0, NULL, NULL, NULL, 1798708953269);
 INSERT INTO event_store.metas VALUES
 	(5, 1, 4294967297, '{"step":2}', 'nightly', '{a,b}', 'loading');
 INSERT INTO event_store.namespaces VALUES
 	('dumped', NULL, false);
 INSERT INTO event_store.nodes VALUES
-	('timers.old', 'timers', '0.1.0', '{redrives}', 1798686377049);
+	('timers.old', 'timers', '0.1.0', '{redrives}', 1798708953681);
 INSERT INTO event_store.outbox OVERRIDING SYSTEM VALUE VALUES
-	(1, 1, 'loom.notify-resume.v1', 'conformance/dump-a8d3f85974ba', '{"namespace" : "conformance", "execution" : "dump-a8d3f85974ba", "incarnation" : "194697942302878391", "queue" : "queue-f9a13a3ba0b0", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798686376392, 0, NULL),
-	(2, 3, 'loom.notify-resume.v1', 'conformance/lanes-5e42a810f9fc', '{"namespace" : "conformance", "execution" : "lanes-5e42a810f9fc", "incarnation" : "4684078917316713589", "queue" : "queue-b3571ddefcf1", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798686376436, 0, NULL),
-	(3, 4, 'loom.notify-resume.v1', 'conformance/lanes-2a12a4d93059', '{"namespace" : "conformance", "execution" : "lanes-2a12a4d93059", "incarnation" : "5250564769151023322", "queue" : "queue-b3571ddefcf1", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798686376488, 0, NULL),
-	(4, 5, 'loom.notify-resume.v1', 'conformance/dump-3d17162a2d53', '{"namespace" : "conformance", "execution" : "dump-3d17162a2d53", "incarnation" : "8770384170069256867", "queue" : "queue-f9a13a3ba0b0", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798686376502, 0, NULL),
-	(5, 6, 'loom.notify-resume.v1', 'conformance/dump-3d17162a2d53~cepw5z3ywknlrrsik7eh545wysm', '{"namespace":"conformance","execution":"dump-3d17162a2d53~cepw5z3ywknlrrsik7eh545wysm","incarnation":"8335998644794562528","queue":"queue-f9a13a3ba0b0","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798686376570, 0, NULL),
-	(6, 7, 'loom.notify-resume.v1', 'conformance/dump-3d17162a2d53~cysdjffeinh4bfhnpyvvsg5llna', '{"namespace":"conformance","execution":"dump-3d17162a2d53~cysdjffeinh4bfhnpyvvsg5llna","incarnation":"7499430938048429273","queue":"queue-f9a13a3ba0b0","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798686376586, 0, NULL),
-	(7, 6, 'loom.child-done.v1', 'conformance/dump-3d17162a2d53', '{"namespace" : "conformance", "parent" : "dump-3d17162a2d53", "parent_incarnation" : "8770384170069256867", "child_key" : "done", "child" : "dump-3d17162a2d53~cepw5z3ywknlrrsik7eh545wysm", "child_incarnation" : "8335998644794562528", "status" : "completed", "sequence" : 2}', NULL, 1798686376606, 0, NULL),
-	(8, 5, 'loom.execution-parked.v1', 'conformance/dump-3d17162a2d53', '{"namespace" : "conformance", "execution" : "dump-3d17162a2d53", "incarnation" : "8770384170069256867", "park_seq" : 5, "wait_kinds" : ["child","message"]}', NULL, 1798686376636, 0, NULL),
-	(9, 8, 'loom.notify-resume.v1', 'conformance/dump-9d0d3964961a', '{"namespace" : "conformance", "execution" : "dump-9d0d3964961a", "incarnation" : "6478467632948779971", "queue" : "queue-f9a13a3ba0b0", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798686376657, 0, NULL),
-	(10, 8, 'loom.execution-parked.v1', 'conformance/dump-9d0d3964961a', '{"namespace" : "conformance", "execution" : "dump-9d0d3964961a", "incarnation" : "6478467632948779971", "park_seq" : 2, "wait_kinds" : ["message"]}', NULL, 1798686376661, 0, NULL),
-	(11, 8, 'loom.notify-resume.v1', 'conformance/dump-9d0d3964961a', '{"namespace" : "conformance", "execution" : "dump-9d0d3964961a", "incarnation" : "6478467632948779971", "queue" : "queue-f9a13a3ba0b0", "workflow" : "conformance", "reason" : "send", "sequence" : 4}', NULL, 1798686376662, 0, NULL),
-	(12, 9, 'loom.notify-resume.v1', 'conformance/dump-a533244ded34', '{"namespace" : "conformance", "execution" : "dump-a533244ded34", "incarnation" : "6637932989015369967", "queue" : "queue-f9a13a3ba0b0", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798686376665, 0, NULL),
-	(13, 9, 'loom.execution-parked.v1', 'conformance/dump-a533244ded34', '{"namespace" : "conformance", "execution" : "dump-a533244ded34", "incarnation" : "6637932989015369967", "park_seq" : 2, "wait_kinds" : ["timer"]}', NULL, 1798686376672, 0, NULL),
-	(14, 9, 'loom.execution-parked.v1', 'conformance/dump-a533244ded34', '{"namespace":"conformance","execution":"dump-a533244ded34","incarnation":"6637932989015369967","park_seq":2,"wait_kinds":[]}', NULL, 1798686376674, 0, NULL),
-	(15, 9, 'loom.notify-resume.v1', 'conformance/dump-a533244ded34', '{"namespace":"conformance","execution":"dump-a533244ded34","incarnation":"6637932989015369967","queue":"queue-f9a13a3ba0b0","workflow":"conformance","reason":"cancel","sequence":4}', NULL, 1798686376674, 0, NULL),
-	(16, 10, 'loom.notify-resume.v1', 'conformance/dump-1ab3782b1b70', '{"namespace" : "conformance", "execution" : "dump-1ab3782b1b70", "incarnation" : "5520534669592826728", "queue" : "queue-f9a13a3ba0b0", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798686376677, 0, NULL),
-	(17, 11, 'loom.notify-resume.v1', 'conformance/dump-bc50fc8900f0', '{"namespace" : "conformance", "execution" : "dump-bc50fc8900f0", "incarnation" : "4840070492473911389", "queue" : "queue-f9a13a3ba0b0", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798686376685, 0, NULL),
-	(18, 12, 'loom.notify-resume.v1', 'conformance/dump-cfaa1dba275d', '{"namespace" : "conformance", "execution" : "dump-cfaa1dba275d", "incarnation" : "1287187394172664312", "queue" : "queue-f9a13a3ba0b0", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798686376693, 0, NULL),
-	(19, 12, 'loom.notify-resume.v1', 'conformance/dump-cfaa1dba275d', '{"namespace":"conformance","execution":"dump-cfaa1dba275d","incarnation":"1287187394172664312","queue":null,"workflow":"conformance","reason":"cancel","sequence":2}', NULL, 1798686376696, 0, NULL),
-	(20, 13, 'loom.notify-resume.v1', 'conformance/dump-74bf34a0cde6', '{"namespace" : "conformance", "execution" : "dump-74bf34a0cde6", "incarnation" : "2771654757612989620", "queue" : "queue-f9a13a3ba0b0", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798686376707, 0, NULL),
-	(21, 14, 'loom.notify-resume.v1', 'conformance/dump-c04026e4d021', '{"namespace" : "conformance", "execution" : "dump-c04026e4d021", "incarnation" : "8610228647036777923", "queue" : "queue-f9a13a3ba0b0", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798686376719, 0, NULL),
-	(22, 15, 'loom.notify-resume.v1', 'conformance/serial', '{"namespace":"conformance","execution":"serial","incarnation":"6826766331874829891","queue":"serial","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798686376736, 0, NULL),
-	(23, 16, 'loom.notify-resume.v1', 'conformance/serial', '{"namespace":"conformance","execution":"serial","incarnation":"1111042476281296414","queue":"serial","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798686376744, 0, NULL),
-	(24, 17, 'loom.notify-resume.v1', 'conformance/dump-0023f2ca8e3d', '{"namespace" : "conformance", "execution" : "dump-0023f2ca8e3d", "incarnation" : "7777094425007925182", "queue" : "queue-f9a13a3ba0b0", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798686376756, 0, NULL),
-	(25, 18, 'loom.notify-resume.v1', 'conformance/dump-0023f2ca8e3d~csf2diavc3gseans4vuuke4jmaf', '{"namespace":"conformance","execution":"dump-0023f2ca8e3d~csf2diavc3gseans4vuuke4jmaf","incarnation":"6061363083511870218","queue":"queue-f9a13a3ba0b0","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798686376762, 0, NULL),
-	(26, 17, 'loom.notify-resume.v1', 'conformance/dump-0023f2ca8e3d', '{"namespace" : "conformance", "execution" : "dump-0023f2ca8e3d", "incarnation" : "7777094425007925182", "queue" : null, "workflow" : "conformance", "reason" : "send", "sequence" : 2}', NULL, 1798686376773, 0, NULL),
-	(27, 17, 'loom.notify-resume.v1', 'conformance/dump-0023f2ca8e3d', '{"namespace" : "conformance", "execution" : "dump-0023f2ca8e3d", "incarnation" : "7777094425007925182", "queue" : null, "workflow" : "conformance", "reason" : "send", "sequence" : 3}', NULL, 1798686376788, 0, NULL),
-	(28, 19, 'loom.notify-resume.v1', 'conformance/dump-0023f2ca8e3d', '{"namespace":"conformance","execution":"dump-0023f2ca8e3d","incarnation":"1742494917086443378","queue":"queue-f9a13a3ba0b0","workflow":"conformance","reason":"continued","sequence":1}', NULL, 1798686376805, 0, NULL),
-	(29, 20, 'loom.notify-resume.v1', 'conformance/dump-8665870988f8', '{"namespace" : "conformance", "execution" : "dump-8665870988f8", "incarnation" : "7952781519687400926", "queue" : "queue-f9a13a3ba0b0", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798686376824, 0, NULL),
-	(30, 20, 'loom.notify-resume.v1', 'conformance/dump-8665870988f8', '{"namespace" : "conformance", "execution" : "dump-8665870988f8", "incarnation" : "7952781519687400926", "queue" : "queue-f9a13a3ba0b0", "workflow" : "conformance", "reason" : "released", "sequence" : 1}', NULL, 1798686376837, 0, NULL),
-	(31, 21, 'loom.notify-resume.v1', 'conformance/dump-a2f5efb20302', '{"namespace" : "conformance", "execution" : "dump-a2f5efb20302", "incarnation" : "7801776661630274932", "queue" : "queue-f9a13a3ba0b0", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798686376865, 0, NULL),
-	(32, 22, 'loom.notify-resume.v1', 'conformance/dump-268a6fb55378', '{"namespace" : "conformance", "execution" : "dump-268a6fb55378", "incarnation" : "6327454490583609958", "queue" : "queue-f9a13a3ba0b0", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798686376868, 0, NULL),
-	(33, 22, 'loom.execution-parked.v1', 'conformance/dump-268a6fb55378', '{"namespace" : "conformance", "execution" : "dump-268a6fb55378", "incarnation" : "6327454490583609958", "park_seq" : 2, "wait_kinds" : ["timer"]}', NULL, 1798686376875, 0, NULL),
-	(34, 23, 'loom.notify-resume.v1', 'conformance/dump-cfb7b91c32f9', '{"namespace" : "conformance", "execution" : "dump-cfb7b91c32f9", "incarnation" : "3846438932893260859", "queue" : "queue-f9a13a3ba0b0", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798686376904, 0, NULL),
-	(35, 23, 'loom.execution-parked.v1', 'conformance/dump-cfb7b91c32f9', '{"namespace":"conformance","execution":"dump-cfb7b91c32f9","incarnation":"3846438932893260859","park_seq":2,"wait_kinds":["timer"]}', NULL, 1798686376929, 0, NULL),
-	(36, 0, 'loom.execution-parked.v1', 'dumped/nightly~schedule', '{"namespace":"dumped","execution":"nightly~schedule","incarnation":"0","park_seq":0,"wait_kinds":["schedule"]}', NULL, 1798686376951, 0, NULL),
-	(37, 25, 'loom.notify-resume.v1', 'dumped/nightly~run-6800ee8b5e82', '{"namespace":"dumped","execution":"nightly~run-6800ee8b5e82","incarnation":"7313489982431015276","queue":"q","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798686376960, 0, NULL),
-	(38, 22, 'loom.execution-parked.v1', 'conformance/dump-268a6fb55378', '{"namespace":"conformance","execution":"dump-268a6fb55378","incarnation":"6327454490583609958","park_seq":2,"wait_kinds":["timer"]}', NULL, 1798686377005, 0, NULL);
+	(1, 1, 'loom.notify-resume.v1', 'conformance/dump-2b56f0610f9c', '{"namespace" : "conformance", "execution" : "dump-2b56f0610f9c", "incarnation" : "7836170183623628170", "queue" : "queue-ef14368687a4", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798708953259, 0, NULL),
+	(2, 3, 'loom.notify-resume.v1', 'conformance/lanes-814fdc91f91f', '{"namespace" : "conformance", "execution" : "lanes-814fdc91f91f", "incarnation" : "8961802111043815970", "queue" : "queue-61f197ab2d8c", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798708953276, 0, NULL),
+	(3, 4, 'loom.notify-resume.v1', 'conformance/lanes-ef7492b39448', '{"namespace" : "conformance", "execution" : "lanes-ef7492b39448", "incarnation" : "5904882085430889236", "queue" : "queue-61f197ab2d8c", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798708953294, 0, NULL),
+	(4, 5, 'loom.notify-resume.v1', 'conformance/dump-9a3440e5b769', '{"namespace" : "conformance", "execution" : "dump-9a3440e5b769", "incarnation" : "3882830976736704392", "queue" : "queue-ef14368687a4", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798708953300, 0, NULL),
+	(5, 6, 'loom.notify-resume.v1', 'conformance/dump-9a3440e5b769~ct52zsjxmwf2lgmt4px5bob6ibf', '{"namespace":"conformance","execution":"dump-9a3440e5b769~ct52zsjxmwf2lgmt4px5bob6ibf","incarnation":"2357633075714109374","queue":"queue-ef14368687a4","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798708953354, 0, NULL),
+	(6, 7, 'loom.notify-resume.v1', 'conformance/dump-9a3440e5b769~chawby4jeec4cofddxvgj3uuzag', '{"namespace":"conformance","execution":"dump-9a3440e5b769~chawby4jeec4cofddxvgj3uuzag","incarnation":"5221293665569232897","queue":"queue-ef14368687a4","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798708953365, 0, NULL),
+	(7, 6, 'loom.child-done.v1', 'conformance/dump-9a3440e5b769', '{"namespace" : "conformance", "parent" : "dump-9a3440e5b769", "parent_incarnation" : "3882830976736704392", "child_key" : "done", "child" : "dump-9a3440e5b769~ct52zsjxmwf2lgmt4px5bob6ibf", "child_incarnation" : "2357633075714109374", "status" : "completed", "sequence" : 2}', NULL, 1798708953380, 0, NULL),
+	(8, 5, 'loom.execution-parked.v1', 'conformance/dump-9a3440e5b769', '{"namespace" : "conformance", "execution" : "dump-9a3440e5b769", "incarnation" : "3882830976736704392", "park_seq" : 5, "wait_kinds" : ["child","message"]}', NULL, 1798708953410, 0, NULL),
+	(9, 8, 'loom.notify-resume.v1', 'conformance/dump-37c47d13a478', '{"namespace" : "conformance", "execution" : "dump-37c47d13a478", "incarnation" : "1660145517859175482", "queue" : "queue-ef14368687a4", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798708953424, 0, NULL),
+	(10, 8, 'loom.execution-parked.v1', 'conformance/dump-37c47d13a478', '{"namespace" : "conformance", "execution" : "dump-37c47d13a478", "incarnation" : "1660145517859175482", "park_seq" : 2, "wait_kinds" : ["message"]}', NULL, 1798708953428, 0, NULL),
+	(11, 8, 'loom.notify-resume.v1', 'conformance/dump-37c47d13a478', '{"namespace" : "conformance", "execution" : "dump-37c47d13a478", "incarnation" : "1660145517859175482", "queue" : "queue-ef14368687a4", "workflow" : "conformance", "reason" : "send", "sequence" : 4}', NULL, 1798708953430, 0, NULL),
+	(12, 9, 'loom.notify-resume.v1', 'conformance/dump-cd5dec9adced', '{"namespace" : "conformance", "execution" : "dump-cd5dec9adced", "incarnation" : "7366148802150653045", "queue" : "queue-ef14368687a4", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798708953432, 0, NULL),
+	(13, 9, 'loom.execution-parked.v1', 'conformance/dump-cd5dec9adced', '{"namespace" : "conformance", "execution" : "dump-cd5dec9adced", "incarnation" : "7366148802150653045", "park_seq" : 2, "wait_kinds" : ["timer"]}', NULL, 1798708953436, 0, NULL),
+	(14, 9, 'loom.execution-parked.v1', 'conformance/dump-cd5dec9adced', '{"namespace":"conformance","execution":"dump-cd5dec9adced","incarnation":"7366148802150653045","park_seq":2,"wait_kinds":[]}', NULL, 1798708953438, 0, NULL),
+	(15, 9, 'loom.notify-resume.v1', 'conformance/dump-cd5dec9adced', '{"namespace":"conformance","execution":"dump-cd5dec9adced","incarnation":"7366148802150653045","queue":"queue-ef14368687a4","workflow":"conformance","reason":"cancel","sequence":4}', NULL, 1798708953438, 0, NULL),
+	(16, 10, 'loom.notify-resume.v1', 'conformance/dump-b47ecbc05d7c', '{"namespace" : "conformance", "execution" : "dump-b47ecbc05d7c", "incarnation" : "5549517195004207237", "queue" : "queue-ef14368687a4", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798708953442, 0, NULL),
+	(17, 11, 'loom.notify-resume.v1', 'conformance/dump-ed512f05de88', '{"namespace" : "conformance", "execution" : "dump-ed512f05de88", "incarnation" : "7050440407655199467", "queue" : "queue-ef14368687a4", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798708953447, 0, NULL),
+	(18, 12, 'loom.notify-resume.v1', 'conformance/dump-9ec82136ef3a', '{"namespace" : "conformance", "execution" : "dump-9ec82136ef3a", "incarnation" : "1154692228081410935", "queue" : "queue-ef14368687a4", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798708953455, 0, NULL),
+	(19, 12, 'loom.notify-resume.v1', 'conformance/dump-9ec82136ef3a', '{"namespace":"conformance","execution":"dump-9ec82136ef3a","incarnation":"1154692228081410935","queue":null,"workflow":"conformance","reason":"cancel","sequence":2}', NULL, 1798708953458, 0, NULL),
+	(20, 13, 'loom.notify-resume.v1', 'conformance/dump-cb9fc1332847', '{"namespace" : "conformance", "execution" : "dump-cb9fc1332847", "incarnation" : "7112761970210332239", "queue" : "queue-ef14368687a4", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798708953465, 0, NULL),
+	(21, 14, 'loom.notify-resume.v1', 'conformance/dump-d96818dfa80e', '{"namespace" : "conformance", "execution" : "dump-d96818dfa80e", "incarnation" : "583940196478764579", "queue" : "queue-ef14368687a4", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798708953472, 0, NULL),
+	(22, 15, 'loom.notify-resume.v1', 'conformance/serial', '{"namespace":"conformance","execution":"serial","incarnation":"8634177391143458361","queue":"serial","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798708953483, 0, NULL),
+	(23, 16, 'loom.notify-resume.v1', 'conformance/serial', '{"namespace":"conformance","execution":"serial","incarnation":"3820859546627221786","queue":"serial","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798708953488, 0, NULL),
+	(24, 17, 'loom.notify-resume.v1', 'conformance/dump-d8599a0a0e64', '{"namespace" : "conformance", "execution" : "dump-d8599a0a0e64", "incarnation" : "2067023464173055543", "queue" : "queue-ef14368687a4", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798708953494, 0, NULL),
+	(25, 18, 'loom.notify-resume.v1', 'conformance/dump-d8599a0a0e64~cl7okvmwxf7pasf2imc4pf3lpgb', '{"namespace":"conformance","execution":"dump-d8599a0a0e64~cl7okvmwxf7pasf2imc4pf3lpgb","incarnation":"7717917325942401578","queue":"queue-ef14368687a4","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798708953499, 0, NULL),
+	(26, 17, 'loom.notify-resume.v1', 'conformance/dump-d8599a0a0e64', '{"namespace" : "conformance", "execution" : "dump-d8599a0a0e64", "incarnation" : "2067023464173055543", "queue" : null, "workflow" : "conformance", "reason" : "send", "sequence" : 2}', NULL, 1798708953503, 0, NULL),
+	(27, 17, 'loom.notify-resume.v1', 'conformance/dump-d8599a0a0e64', '{"namespace" : "conformance", "execution" : "dump-d8599a0a0e64", "incarnation" : "2067023464173055543", "queue" : null, "workflow" : "conformance", "reason" : "send", "sequence" : 3}', NULL, 1798708953514, 0, NULL),
+	(28, 19, 'loom.notify-resume.v1', 'conformance/dump-d8599a0a0e64', '{"namespace":"conformance","execution":"dump-d8599a0a0e64","incarnation":"2750473226879449842","queue":"queue-ef14368687a4","workflow":"conformance","reason":"continued","sequence":1}', NULL, 1798708953524, 0, NULL),
+	(29, 20, 'loom.notify-resume.v1', 'conformance/dump-e320da0b3f03', '{"namespace" : "conformance", "execution" : "dump-e320da0b3f03", "incarnation" : "2382222702178610669", "queue" : "queue-ef14368687a4", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798708953536, 0, NULL),
+	(30, 20, 'loom.notify-resume.v1', 'conformance/dump-e320da0b3f03', '{"namespace" : "conformance", "execution" : "dump-e320da0b3f03", "incarnation" : "2382222702178610669", "queue" : "queue-ef14368687a4", "workflow" : "conformance", "reason" : "released", "sequence" : 1}', NULL, 1798708953549, 0, NULL),
+	(31, 21, 'loom.notify-resume.v1', 'conformance/dump-032d6c85beb6', '{"namespace" : "conformance", "execution" : "dump-032d6c85beb6", "incarnation" : "6194612451141709094", "queue" : "queue-ef14368687a4", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798708953565, 0, NULL),
+	(32, 22, 'loom.notify-resume.v1', 'conformance/dump-6f5ac05c5944', '{"namespace" : "conformance", "execution" : "dump-6f5ac05c5944", "incarnation" : "4933661682959558846", "queue" : "queue-ef14368687a4", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798708953569, 0, NULL),
+	(33, 22, 'loom.execution-parked.v1', 'conformance/dump-6f5ac05c5944', '{"namespace" : "conformance", "execution" : "dump-6f5ac05c5944", "incarnation" : "4933661682959558846", "park_seq" : 2, "wait_kinds" : ["timer"]}', NULL, 1798708953573, 0, NULL),
+	(34, 23, 'loom.notify-resume.v1', 'conformance/dump-f33fa5fa5c76', '{"namespace" : "conformance", "execution" : "dump-f33fa5fa5c76", "incarnation" : "779107657758737306", "queue" : "queue-ef14368687a4", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798708953593, 0, NULL),
+	(35, 23, 'loom.execution-parked.v1', 'conformance/dump-f33fa5fa5c76', '{"namespace":"conformance","execution":"dump-f33fa5fa5c76","incarnation":"779107657758737306","park_seq":2,"wait_kinds":["timer"]}', NULL, 1798708953607, 0, NULL),
+	(36, 0, 'loom.execution-parked.v1', 'dumped/nightly~schedule', '{"namespace":"dumped","execution":"nightly~schedule","incarnation":"0","park_seq":0,"wait_kinds":["schedule"]}', NULL, 1798708953619, 0, NULL),
+	(37, 25, 'loom.notify-resume.v1', 'dumped/nightly~run-0499008d0cfc', '{"namespace":"dumped","execution":"nightly~run-0499008d0cfc","incarnation":"5815485329087965780","queue":"q","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798708953626, 0, NULL),
+	(38, 22, 'loom.execution-parked.v1', 'conformance/dump-6f5ac05c5944', '{"namespace":"conformance","execution":"dump-6f5ac05c5944","incarnation":"4933661682959558846","park_seq":2,"wait_kinds":["timer"]}', NULL, 1798708953653, 0, NULL);
 INSERT INTO event_store.past_messages VALUES
-	('conformance', 7777094425007925182, 7777094425007925182, '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', 'read', 1, 'mail', NULL, NULL, false, 1798686376781, NULL, NULL, NULL);
+	('conformance', 2067023464173055543, 2067023464173055543, '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', 'read', 1, 'mail', NULL, NULL, false, 1798708953512, NULL, NULL, NULL);
 INSERT INTO event_store.pins VALUES
 	(13, 'operator', 'to be looked at', NULL);
 INSERT INTO event_store.placements VALUES
 	('dumped', 'main');
 INSERT INTO event_store.polls VALUES
-	('conformance', 'queue-b3571ddefcf1', 'conformance@0', 'owner-782ca895566e', 1798686376482, NULL, NULL),
-	('dumped', 'q', 'conformance@0', 'worker', 1798686376859, NULL, NULL);
+	('conformance', 'queue-61f197ab2d8c', 'conformance@0', 'owner-2bb634b45bc3', 1798708953290, NULL, NULL),
+	('dumped', 'q', 'conformance@0', 'worker', 1798708953563, NULL, NULL);
 INSERT INTO event_store.queues VALUES
-	('conformance', 'queue-b3571ddefcf1', true, 1798686376495, NULL, 0);
+	('conformance', 'queue-61f197ab2d8c', true, 1798708953297, NULL, 0);
 INSERT INTO event_store.rates VALUES
-	('conformance', 'rate-2778485ca39f', '', 1798686376900000, 1000000000000000, 0, 1798686376900, 2798686440000, '{}', 0);
+	('conformance', 'rate-21c7f99dc93e', '', 1798708953590000, 1000000000000000, 0, 1798708953590, 2798709000000, '{}', 0);
 INSERT INTO event_store.refusals VALUES
-	(1, 20, 4294967297, 'events', 'stale', 4294967298, 1, 1798686376851, 1798686376851);
+	(1, 20, 4294967297, 'events', 'stale', 4294967298, 1, 1798708953556, 1798708953556);
 INSERT INTO event_store.repairs OVERRIDING SYSTEM VALUE VALUES
-	(1, 22, 1798686377005, NULL, '["head-behind: wake_at is 1 in the head, but 1798686376875 by the log"]', '{"head":{"wake_at":1},"edges":[]}', NULL);
+	(1, 22, 1798708953653, NULL, '["head-behind: wake_at is 1 in the head, but 1798708953573 by the log"]', '{"head":{"wake_at":1},"edges":[]}', NULL);
 INSERT INTO event_store.reports OVERRIDING SYSTEM VALUE VALUES
-	(1, 5, 'answer', 0, '["The","cat"]', 4294967297, 1798686376560);
+	(1, 5, 'answer', 0, '["The","cat"]', 4294967297, 1798708953342);
 INSERT INTO event_store.reservations VALUES
-	('conformance', '98cb9d45c4aeb02155cd2e9f3b45b5e1', 3846438932893260859, 4294967297, 0, '7.5');
+	('conformance', '3b338a375b635e3bd888327630c8bb46', 779107657758737306, 4294967297, 0, '7.5');
 INSERT INTO event_store.restores VALUES
-	(2, 'dumped', 'postgres', 1798686377137);
+	(2, 'dumped', 'postgres', 1798708953749);
 INSERT INTO event_store.rollouts VALUES
-	('dumped', 'q', 'rolled', '2', NULL, 0, NULL, 1798686376946, NULL);
+	('dumped', 'q', 'rolled', '2', NULL, 0, NULL, 1798708953613, NULL);
 INSERT INTO event_store.schedules VALUES
-	('dumped', 'nightly', 1483728432052774542, 3, '0 3 * * *', 'Europe/Berlin', NULL, 0, 'skip', 'latest', '{"workflow":"conformance","queue":"q","recreate":false}', 1798686376951, NULL, true, 'so that it stays as it is', NULL, NULL, NULL, 1798686376972, NULL, 1, 'nightly~run-6800ee8b5e82', false, NULL, 0, NULL, NULL, NULL, NULL, false, NULL, NULL, 'null', NULL, NULL, NULL, NULL, NULL);
+	('dumped', 'nightly', 4636132620680451321, 3, '0 3 * * *', 'Europe/Berlin', NULL, 0, 'skip', 'latest', '{"workflow":"conformance","queue":"q","recreate":false}', 1798708953619, NULL, true, 'so that it stays as it is', NULL, NULL, NULL, 1798708953633, NULL, 1, 'nightly~run-0499008d0cfc', false, NULL, 0, NULL, NULL, NULL, NULL, false, NULL, NULL, 'null', NULL, NULL, NULL, NULL, NULL);
 INSERT INTO event_store.seen_keys VALUES
-	('conformance', 'serial', 'call first', 6826766331874829891, 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', '{"execution":{"namespace":"conformance","execution_id":"serial","incarnation":"6826766331874829891"},"chain":"6826766331874829891","token":"0","status":"pending","created":true}', 1798686376736),
-	('conformance', 'serial', 'chain 6826766331874829891', 6826766331874829891, NULL, NULL, 1798686376744),
-	('conformance', 'serial', 'call replacement', 1111042476281296414, 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', '{"execution":{"namespace":"conformance","execution_id":"serial","incarnation":"1111042476281296414"},"chain":"1111042476281296414","token":"0","status":"pending","created":true}', 1798686376744);
+	('conformance', 'serial', 'call first', 8634177391143458361, 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', '{"execution":{"namespace":"conformance","execution_id":"serial","incarnation":"8634177391143458361"},"chain":"8634177391143458361","token":"0","status":"pending","created":true}', 1798708953483),
+	('conformance', 'serial', 'chain 8634177391143458361', 8634177391143458361, NULL, NULL, 1798708953488),
+	('conformance', 'serial', 'call replacement', 3820859546627221786, 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', '{"execution":{"namespace":"conformance","execution_id":"serial","incarnation":"3820859546627221786"},"chain":"3820859546627221786","token":"0","status":"pending","created":true}', 1798708953488);
 INSERT INTO event_store.shards VALUES
 	('main', 'http://127.0.0.1:7300', true);
 INSERT INTO event_store.splits VALUES
 	('b', '1', 'main', '{dumped}', 'planned', NULL, NULL, NULL);
 INSERT INTO event_store.store VALUES
-	(true, 2, '{flow-control,redrives,replay-2,replay-3,replay-4,replay-5,replay-6,replay-7,replay-8,replay-9,schedules,shards,workflow-policies}', 7725299155734549308, 1, '2026-12-31 03:06:15.80449+00', '{}');
+	(true, 2, '{flow-control,redrives,replay-2,replay-3,replay-4,replay-5,replay-6,replay-7,replay-8,replay-9,schedules,shards,workflow-policies}', 7725396124613102793, 1, '2026-12-31 09:22:32.791294+00', '{}');
 INSERT INTO event_store.tallies VALUES
-	(60000, 'conformance', 'conformance', 1798686360000, 'cancelled', 0, 2, 0),
-	(60000, 'conformance', '', 1798686360000, 'cancelled', 0, 2, 0),
-	(60000, '', '', 1798686360000, 'cancelled', 0, 2, 0),
-	(1800000, 'conformance', 'conformance', 1798686000000, 'cancelled', 0, 2, 0),
-	(1800000, 'conformance', '', 1798686000000, 'cancelled', 0, 2, 0),
-	(1800000, '', '', 1798686000000, 'cancelled', 0, 2, 0),
-	(60000, 'conformance', 'conformance', 1798686360000, 'completed', 3, 1, 3),
-	(60000, 'conformance', '', 1798686360000, 'completed', 0, 4, 50),
-	(60000, '', '', 1798686360000, 'completed', 0, 4, 50),
-	(1800000, 'conformance', 'conformance', 1798686000000, 'completed', 3, 1, 3),
-	(1800000, 'conformance', '', 1798686000000, 'completed', 0, 4, 50),
-	(1800000, '', '', 1798686000000, 'completed', 0, 4, 50),
-	(60000, 'conformance', 'conformance', 1798686360000, 'completed', 30, 1, 36),
-	(1800000, 'conformance', 'conformance', 1798686000000, 'completed', 30, 1, 36),
-	(60000, 'conformance', 'conformance', 1798686360000, 'completed', 4, 1, 4),
-	(1800000, 'conformance', 'conformance', 1798686000000, 'completed', 4, 1, 4),
-	(60000, 'conformance', 'conformance', 1798686360000, 'completed', 7, 1, 7),
-	(1800000, 'conformance', 'conformance', 1798686000000, 'completed', 7, 1, 7),
-	(60000, 'conformance', 'conformance', 1798686360000, 'failed', 0, 1, 0),
-	(60000, 'conformance', '', 1798686360000, 'failed', 0, 1, 0),
-	(60000, '', '', 1798686360000, 'failed', 0, 1, 0),
-	(1800000, 'conformance', 'conformance', 1798686000000, 'failed', 0, 1, 0),
-	(1800000, 'conformance', '', 1798686000000, 'failed', 0, 1, 0),
-	(1800000, '', '', 1798686000000, 'failed', 0, 1, 0),
-	(60000, 'conformance', 'conformance', 1798686360000, 'started', 0, 22, 0),
-	(60000, 'conformance', '', 1798686360000, 'started', 0, 22, 0),
-	(60000, '', '', 1798686360000, 'started', 0, 23, 0),
-	(1800000, 'conformance', 'conformance', 1798686000000, 'started', 0, 22, 0),
-	(1800000, 'conformance', '', 1798686000000, 'started', 0, 22, 0),
-	(1800000, '', '', 1798686000000, 'started', 0, 23, 0),
-	(60000, 'dumped', 'conformance', 1798686360000, 'started', 0, 1, 0),
-	(60000, 'dumped', '', 1798686360000, 'started', 0, 1, 0),
-	(1800000, 'dumped', 'conformance', 1798686000000, 'started', 0, 1, 0),
-	(1800000, 'dumped', '', 1798686000000, 'started', 0, 1, 0),
-	(60000, 'conformance', '', 1798686360000, 'waiting', 0, 9, 0),
-	(60000, 'dumped', '', 1798686360000, 'waiting', 0, 1, 0),
-	(60000, '', '', 1798686360000, 'waiting', 0, 10, 0),
-	(1800000, 'conformance', '', 1798686000000, 'waiting', 0, 9, 0),
-	(1800000, 'dumped', '', 1798686000000, 'waiting', 0, 1, 0),
-	(1800000, '', '', 1798686000000, 'waiting', 0, 10, 0);
+	(60000, 'conformance', 'conformance', 1798708920000, 'cancelled', 0, 2, 0),
+	(60000, 'conformance', '', 1798708920000, 'cancelled', 0, 2, 0),
+	(60000, '', '', 1798708920000, 'cancelled', 0, 2, 0),
+	(1800000, 'conformance', 'conformance', 1798707600000, 'cancelled', 0, 2, 0),
+	(1800000, 'conformance', '', 1798707600000, 'cancelled', 0, 2, 0),
+	(1800000, '', '', 1798707600000, 'cancelled', 0, 2, 0),
+	(60000, 'conformance', 'conformance', 1798708920000, 'completed', 20, 1, 26),
+	(60000, 'conformance', '', 1798708920000, 'completed', 0, 4, 36),
+	(60000, '', '', 1798708920000, 'completed', 0, 4, 36),
+	(1800000, 'conformance', 'conformance', 1798707600000, 'completed', 20, 1, 26),
+	(1800000, 'conformance', '', 1798707600000, 'completed', 0, 4, 36),
+	(1800000, '', '', 1798707600000, 'completed', 0, 4, 36),
+	(60000, 'conformance', 'conformance', 1798708920000, 'completed', 3, 2, 6),
+	(1800000, 'conformance', 'conformance', 1798707600000, 'completed', 3, 2, 6),
+	(60000, 'conformance', 'conformance', 1798708920000, 'completed', 4, 1, 4),
+	(1800000, 'conformance', 'conformance', 1798707600000, 'completed', 4, 1, 4),
+	(60000, 'conformance', 'conformance', 1798708920000, 'failed', 0, 1, 0),
+	(60000, 'conformance', '', 1798708920000, 'failed', 0, 1, 0),
+	(60000, '', '', 1798708920000, 'failed', 0, 1, 0),
+	(1800000, 'conformance', 'conformance', 1798707600000, 'failed', 0, 1, 0),
+	(1800000, 'conformance', '', 1798707600000, 'failed', 0, 1, 0),
+	(1800000, '', '', 1798707600000, 'failed', 0, 1, 0),
+	(60000, 'conformance', 'conformance', 1798708920000, 'started', 0, 22, 0),
+	(60000, 'conformance', '', 1798708920000, 'started', 0, 22, 0),
+	(60000, '', '', 1798708920000, 'started', 0, 23, 0),
+	(1800000, 'conformance', 'conformance', 1798707600000, 'started', 0, 22, 0),
+	(1800000, 'conformance', '', 1798707600000, 'started', 0, 22, 0),
+	(1800000, '', '', 1798707600000, 'started', 0, 23, 0),
+	(60000, 'dumped', 'conformance', 1798708920000, 'started', 0, 1, 0),
+	(60000, 'dumped', '', 1798708920000, 'started', 0, 1, 0),
+	(1800000, 'dumped', 'conformance', 1798707600000, 'started', 0, 1, 0),
+	(1800000, 'dumped', '', 1798707600000, 'started', 0, 1, 0),
+	(60000, 'conformance', '', 1798708920000, 'waiting', 0, 9, 0),
+	(60000, 'dumped', '', 1798708920000, 'waiting', 0, 1, 0),
+	(60000, '', '', 1798708920000, 'waiting', 0, 10, 0),
+	(1800000, 'conformance', '', 1798707600000, 'waiting', 0, 9, 0),
+	(1800000, 'dumped', '', 1798707600000, 'waiting', 0, 1, 0),
+	(1800000, '', '', 1798707600000, 'waiting', 0, 10, 0);
 INSERT INTO event_store.tally_cursor VALUES
-	(true, 1798686377034, '{"conformance": 9, "dumped": 1, "": 10}', '03785b5e791cb8e6');
+	(true, 1798708953671, '{"conformance": 9, "dumped": 1, "": 10}', 'a2414c02fd7f9340');
 INSERT INTO event_store.troubles VALUES
-	(11, 4840070492473911389, 0, 'conformance', 'f05de1efbe7cca16', 'conformance', 'failed', 1798686376691, false, '{"error": "failed", "message": "", "place": "", "source": "", "through": []}');
+	(11, 7050440407655199467, 0, 'conformance', 'f05de1efbe7cca16', 'conformance', 'failed', 1798708953450, false, '{"error": "failed", "message": "", "place": "", "source": "", "through": []}');
 INSERT INTO event_store.value_uses VALUES
 	(5, 'conformance', '8dd8c429f56aeaccae1c540f78a366e07f80c0a73bb128291b6bca3ba349abc9');
 INSERT INTO event_store.versions VALUES
-	('conformance', 'queue-b3571ddefcf1', 'conformance', '0', 1798686376483),
-	('dumped', 'q', 'conformance', '0', 1798686376863);
+	('conformance', 'queue-61f197ab2d8c', 'conformance', '0', 1798708953292),
+	('dumped', 'q', 'conformance', '0', 1798708953563);
 INSERT INTO loom.migrations VALUES
-	('event_store', 1, '0001_event_store', '7064fd02befef122a8009acc7fc7a1ae58ae5a9ffa5a1e7b1a63f3a5f7350f7c', '2026-12-31 03:06:15.947628+00'),
-	('event_store', 2, '0002_records', '237e576b7c0c14b1b61aef5097d2278bcf911ab8936fbdfca64917f17e8f1fbb', '2026-12-31 03:06:15.955373+00'),
-	('event_store', 3, '0003_lists', '2aa29979f7077ce36e80ad5f3dce8ae77d0cb3046637f8207afe3311c86c68fa', '2026-12-31 03:06:15.957911+00'),
-	('event_store', 4, '0004_reports', '71998c14109dbafa5798d9fe0e21bd6eb0f3888bd621d8da56d59f03f59f9df3', '2026-12-31 03:06:15.960066+00'),
-	('event_store', 5, '0005_versions', 'ec498d9cdc6c395fa541cfabed0956a653a5de7d8ddcc5c7e3234cf770293bcf', '2026-12-31 03:06:15.963025+00'),
-	('event_store', 6, '0006_append_v1', 'b37be9aa257f5a0933d9208d67e5305a5324262189f6704f609fe23d6a018162', '2026-12-31 03:06:15.965204+00'),
-	('event_store', 7, '0007_reads', '2f1b979a3b122c0364d83bdebb9c9a54c4e8b9b6a4d6c74092390c304482535c', '2026-12-31 03:06:15.967323+00'),
-	('event_store', 8, '0008_sets', '28cba0ff600ccfc3b94bd4370b77ba47408126e46add1a5b6e48a657b4b7927b', '2026-12-31 03:06:15.968017+00'),
-	('event_store', 9, '0009_prefixes', 'b6c5f5238bfe985cf4980d910cfc4ae8b175053763addbb4d5a7f2464f4ca19b', '2026-12-31 03:06:15.969717+00'),
-	('event_store', 10, '0010_server', '6be4e12d2a61928d40193c49858ee8bc89e93617b27733e4491cfb014776d49a', '2026-12-31 03:06:15.977157+00'),
-	('event_store', 11, '0011_types', 'f0b02f36a1c328b0022fde9609759bf0d15675e353f7d26774b34da5be632637', '2026-12-31 03:06:15.980956+00'),
-	('event_store', 12, '0012_heads', '1fa5167e49378cfd9d9ba1b686942a04b8376c30fe9dca3ed06580759cce27b2', '2026-12-31 03:06:15.983815+00'),
-	('event_store', 13, '0013_expiring', '5537f1d354c26d862929b7a1c6841bd8eb306036e95341767e0b5264bf6a5dfa', '2026-12-31 03:06:15.987022+00'),
-	('event_store', 14, '0014_descriptions', 'a402ccf9889552f0110f61086904b571144fd9df8de1c2a9db465035a25f3894', '2026-12-31 03:06:15.992146+00'),
-	('event_store', 15, '0015_audits', 'c3cff30e66ea0c07bdc0edab8b349f9f8b98c0d52899fea860f03cf5d06166cf', '2026-12-31 03:06:15.995594+00'),
-	('event_store', 16, '0016_approvals', '1a8b46c7cae8b72d66519c4aa80b702024f391d3e5af553194ab0bb894bf6e46', '2026-12-31 03:06:16.001394+00'),
-	('event_store', 17, '0017_awaited', '1c83ad74ed4797de3fbb578b6653636744dfd10b8ae998e116297ad6b061c132', '2026-12-31 03:06:16.003957+00'),
-	('event_store', 18, '0018_awaited_indexes', '36424bcc4d43da10c92aded6172590ed6d02c35b16be60d5d888ffd49cf7e6e4', '2026-12-31 03:06:16.00563+00'),
-	('event_store', 19, '0019_groups', 'b1d4968616d49095404b49e7aa740b7b43ae7e0955d7497a3863ecfca3ade2b7', '2026-12-31 03:06:16.028255+00'),
-	('event_store', 20, '0020_troubles', 'cc6c64015ecb6b48ecbeddac28dffe86ff8c594d3958dc1c2b82c10eb1e37d8c', '2026-12-31 03:06:16.033548+00'),
-	('event_store', 21, '0021_earlier_troubles', 'cbe8a0e33629f47d350de5528477726a4bf810fc1916509126c33059bca2a726', '2026-12-31 03:06:16.040083+00'),
-	('event_store', 22, '0022_lists', '4c773abcb9ab84a9fe1e6102d73d495f32cabdd41baad3714a6bd3d7826f2638', '2026-12-31 03:06:16.053659+00'),
-	('event_store', 23, '0023_rates', '09105196783fc41927116d0214e78d1560d487cb7c49f721bbaf411ae1d8099c', '2026-12-31 03:06:16.059939+00'),
-	('event_store', 24, '0024_schedules', '69aad8786f602d88edd311577b368db9a20da25a945e09c8f0f81e6d18bad9e2', '2026-12-31 03:06:16.071255+00'),
-	('event_store', 25, '0025_lane_indexes', '34f0784ead2af546f7bf6e2492691f5a588f3400fa1fa460e8ad8dfbe8ed9541', '2026-12-31 03:06:16.080826+00'),
-	('event_store', 26, '0026_rate_lines', '7c83835e2c95b22e2c3d2c466f75322f7c9892f5365df70eabda8d5a72466eb1', '2026-12-31 03:06:16.088139+00'),
-	('event_store', 27, '0027_schedule_limits', '3f03910eb7f673a7890a6ec53c3d45b025a2e887227d4814303668d384c6feef', '2026-12-31 03:06:16.091205+00'),
-	('event_store', 28, '0028_successors', '401685ecf562aab552cdb851fedaeadcf19b051a56354058bce838acfa50283c', '2026-12-31 03:06:16.096711+00'),
-	('event_store', 29, '0029_costs_and_heartbeats', '84856435d89226a5b008c6fa057b4c5d385210340b8cc3f8ef10b3d2685b83f0', '2026-12-31 03:06:16.105942+00'),
-	('event_store', 30, '0030_objects', '17e218649df93495205bcb4116818b669ef30735a3c5e624bf354e83e423fd3e', '2026-12-31 03:06:16.109736+00'),
-	('event_store', 31, '0031_budgets', '7d1e599dcfc962b59bd2e5c2dabdc9792c76288669a129bb41bae2bec03d63e7', '2026-12-31 03:06:16.123412+00'),
-	('event_store', 32, '0032_shards', '1d50330c255e71a4852fa8e8853f0d340dc6effc9d4db3ada531764b81924b01', '2026-12-31 03:06:16.126098+00'),
-	('event_store', 33, '0033_erasure', '1a607d25405c2657debbe8f00703a8c094aa499128c0d60fd831636d79d3dd64', '2026-12-31 03:06:16.135397+00'),
-	('event_store', 34, '0034_debts', '1646fc38fc7da9f3e2322ef06479ad97717698211d38d9389a04897ddb3a279b', '2026-12-31 03:06:16.14062+00'),
-	('event_store', 35, '0035_debt_indexes', '65f7bfeae0651d498ad34f777f4538cf3f0244738b838cb758c1124fc0ef0424', '2026-12-31 03:06:16.14794+00'),
-	('event_store', 36, '0036_forced_runs', '40c151ec1ec900cce9a22bce175de51d8034257d0fb519d06afc60ccc57faac0', '2026-12-31 03:06:16.150289+00'),
-	('event_store', 37, '0037_cancelled_parents', 'b721d4eedbd184920d779ebbad4449f54c04e153c2c0e1553ff325bdde7ee026', '2026-12-31 03:06:16.156747+00'),
-	('event_store', 38, '0038_full_leases', '3773051185ce8d48b0ed0b0bf2e5b90ba871b5edb6f57888b0444a6068f60554', '2026-12-31 03:06:16.157299+00'),
-	('event_store', 39, '0039_timeouts', 'c578927b001a3ac49184de792448de377bbe3effe269fa9b9bce0dcfcaff2616', '2026-12-31 03:06:16.158342+00'),
-	('event_store', 40, '0040_attention', '3a51293e1366c1aa0176f9364ab8818f9caf4e578cb2e3a8a64e996433c5cb79', '2026-12-31 03:06:16.162704+00'),
-	('event_store', 41, '0041_outcomes', '5774da0c38c3b0f35f47eea4a8ff945c43b5d52b7e73679d8755b1701bbadf3f', '2026-12-31 03:06:16.163456+00'),
-	('event_store', 42, '0042_gates', 'e15cae0313d56d055f2451f2f47fc97349a0d5a98bed42b3d533a91c9a393881', '2026-12-31 03:06:16.167401+00'),
-	('event_store', 43, '0043_unawaited', 'c21823f7ad44a12d6377b5d490dfcbf8675ec5179adbc65eaac74bf4b9f7a688', '2026-12-31 03:06:16.170273+00'),
-	('event_store', 44, '0044_unawaited_index', '4c1b715f25fc1a3e64c1ec16bfbb99a47b3758081f3dc67d8d01428bf741eea5', '2026-12-31 03:06:16.172124+00'),
-	('event_store', 45, '0045_heirs', 'fe82af48ab0a662829e45319d1cd16b5c815710d31c4f88ff0a071604b6c9b05', '2026-12-31 03:06:16.174484+00'),
-	('event_store', 46, '0046_debt_kinds', '5ae25b619496573d134336d3e037f017f51824d56f59fb35b537b96814454b13', '2026-12-31 03:06:16.176536+00'),
-	('event_store', 47, '0047_debt_kind_indexes', 'e39d55151022f4f1ab82f2cd57cb176ed3ec4b55535ba0f0f1362e4808784e5f', '2026-12-31 03:06:16.179956+00'),
-	('event_store', 48, '0048_past_messages', 'ca53e117e2f38008c2388963b41d0f333e49315a0f8e3835e9fd643395c77a9f', '2026-12-31 03:06:16.182054+00'),
-	('event_store', 49, '0049_optimistic', '07d55f28a61e28170d06bc1a07347ddcf7062e4eca65fed08c021af33981467f', '2026-12-31 03:06:16.182675+00'),
-	('event_store', 50, '0050_tallies', '5083f5fe1c10c49d9a1cca7b2846a21d4aa9c4590540bd7d7a07c95122ef6362', '2026-12-31 03:06:16.185217+00'),
-	('event_store', 51, '0051_tally_indexes', 'ae3725af40997a103ce9db507c20db90bfe913da0494d0f3a6ec4011eef09c7b', '2026-12-31 03:06:16.188588+00'),
-	('event_store', 52, '0052_rollouts', '5d0191819669b01e3901ca233af0bac1249c203666107911aa8864a05862aab6', '2026-12-31 03:06:16.190596+00'),
-	('retention', 1, '0001_policies_sweeps_archives', 'a2e3d6aa3592591d8f3fed74c3c615c1963b3b7aa5dd4ec12f85df1057fbbb6f', '2026-12-31 03:06:16.196853+00'),
-	('retention', 2, '0002_batches', 'a5d84baca4b74d7a2f83acdc188ce220b19aff49ca59c3b7e124ae9db23135c9', '2026-12-31 03:06:16.200059+00'),
-	('retention', 3, '0003_sweep_keys', 'f220c60288f48ca6e12a9ef89199ee6e37eee2a5eb61997032212b07a6d10c70', '2026-12-31 03:06:16.202501+00'),
-	('event_store', 53, '0053_callers', 'f62033222f0358e869ad8734e1c98ef9c2e8a614fdf7774c5453385179ab1dcd', '2026-12-31 03:06:16.205562+00'),
-	('timers', 1, '0001_timers', '1d0aca609213c92ef782d663ad08d3f1ec10bc4ab157edb0db09ef80a55a1988', '2026-12-31 03:06:16.207898+00'),
-	('retention', 4, '0004_erasures', '509d95cf8b0e7a6fb802910ee451c93c310f6f34680c60d53b2b1722ba4bedc6', '2026-12-31 03:06:16.214891+00');
+	('event_store', 1, '0001_event_store', '7064fd02befef122a8009acc7fc7a1ae58ae5a9ffa5a1e7b1a63f3a5f7350f7c', '2026-12-31 09:22:32.927568+00'),
+	('event_store', 2, '0002_records', '237e576b7c0c14b1b61aef5097d2278bcf911ab8936fbdfca64917f17e8f1fbb', '2026-12-31 09:22:32.935022+00'),
+	('event_store', 3, '0003_lists', '2aa29979f7077ce36e80ad5f3dce8ae77d0cb3046637f8207afe3311c86c68fa', '2026-12-31 09:22:32.938045+00'),
+	('event_store', 4, '0004_reports', '71998c14109dbafa5798d9fe0e21bd6eb0f3888bd621d8da56d59f03f59f9df3', '2026-12-31 09:22:32.940845+00'),
+	('event_store', 5, '0005_versions', 'ec498d9cdc6c395fa541cfabed0956a653a5de7d8ddcc5c7e3234cf770293bcf', '2026-12-31 09:22:32.94418+00'),
+	('event_store', 6, '0006_append_v1', 'b37be9aa257f5a0933d9208d67e5305a5324262189f6704f609fe23d6a018162', '2026-12-31 09:22:32.94701+00'),
+	('event_store', 7, '0007_reads', '2f1b979a3b122c0364d83bdebb9c9a54c4e8b9b6a4d6c74092390c304482535c', '2026-12-31 09:22:32.947631+00'),
+	('event_store', 8, '0008_sets', '28cba0ff600ccfc3b94bd4370b77ba47408126e46add1a5b6e48a657b4b7927b', '2026-12-31 09:22:32.948205+00'),
+	('event_store', 9, '0009_prefixes', 'b6c5f5238bfe985cf4980d910cfc4ae8b175053763addbb4d5a7f2464f4ca19b', '2026-12-31 09:22:32.949629+00'),
+	('event_store', 10, '0010_server', '6be4e12d2a61928d40193c49858ee8bc89e93617b27733e4491cfb014776d49a', '2026-12-31 09:22:32.95272+00'),
+	('event_store', 11, '0011_types', 'f0b02f36a1c328b0022fde9609759bf0d15675e353f7d26774b34da5be632637', '2026-12-31 09:22:32.954838+00'),
+	('event_store', 12, '0012_heads', '1fa5167e49378cfd9d9ba1b686942a04b8376c30fe9dca3ed06580759cce27b2', '2026-12-31 09:22:32.957291+00'),
+	('event_store', 13, '0013_expiring', '5537f1d354c26d862929b7a1c6841bd8eb306036e95341767e0b5264bf6a5dfa', '2026-12-31 09:22:32.960124+00'),
+	('event_store', 14, '0014_descriptions', 'a402ccf9889552f0110f61086904b571144fd9df8de1c2a9db465035a25f3894', '2026-12-31 09:22:32.961725+00'),
+	('event_store', 15, '0015_audits', 'c3cff30e66ea0c07bdc0edab8b349f9f8b98c0d52899fea860f03cf5d06166cf', '2026-12-31 09:22:32.965296+00'),
+	('event_store', 16, '0016_approvals', '1a8b46c7cae8b72d66519c4aa80b702024f391d3e5af553194ab0bb894bf6e46', '2026-12-31 09:22:32.970348+00'),
+	('event_store', 17, '0017_awaited', '1c83ad74ed4797de3fbb578b6653636744dfd10b8ae998e116297ad6b061c132', '2026-12-31 09:22:32.9734+00'),
+	('event_store', 18, '0018_awaited_indexes', '36424bcc4d43da10c92aded6172590ed6d02c35b16be60d5d888ffd49cf7e6e4', '2026-12-31 09:22:32.976817+00'),
+	('event_store', 19, '0019_groups', 'b1d4968616d49095404b49e7aa740b7b43ae7e0955d7497a3863ecfca3ade2b7', '2026-12-31 09:22:32.986684+00'),
+	('event_store', 20, '0020_troubles', 'cc6c64015ecb6b48ecbeddac28dffe86ff8c594d3958dc1c2b82c10eb1e37d8c', '2026-12-31 09:22:32.990335+00'),
+	('event_store', 21, '0021_earlier_troubles', 'cbe8a0e33629f47d350de5528477726a4bf810fc1916509126c33059bca2a726', '2026-12-31 09:22:32.99396+00'),
+	('event_store', 22, '0022_lists', '4c773abcb9ab84a9fe1e6102d73d495f32cabdd41baad3714a6bd3d7826f2638', '2026-12-31 09:22:33.004658+00'),
+	('event_store', 23, '0023_rates', '09105196783fc41927116d0214e78d1560d487cb7c49f721bbaf411ae1d8099c', '2026-12-31 09:22:33.00996+00'),
+	('event_store', 24, '0024_schedules', '69aad8786f602d88edd311577b368db9a20da25a945e09c8f0f81e6d18bad9e2', '2026-12-31 09:22:33.01472+00'),
+	('event_store', 25, '0025_lane_indexes', '34f0784ead2af546f7bf6e2492691f5a588f3400fa1fa460e8ad8dfbe8ed9541', '2026-12-31 09:22:33.024549+00'),
+	('event_store', 26, '0026_rate_lines', '7c83835e2c95b22e2c3d2c466f75322f7c9892f5365df70eabda8d5a72466eb1', '2026-12-31 09:22:33.028182+00'),
+	('event_store', 27, '0027_schedule_limits', '3f03910eb7f673a7890a6ec53c3d45b025a2e887227d4814303668d384c6feef', '2026-12-31 09:22:33.031206+00'),
+	('event_store', 28, '0028_successors', '401685ecf562aab552cdb851fedaeadcf19b051a56354058bce838acfa50283c', '2026-12-31 09:22:33.03516+00'),
+	('event_store', 29, '0029_costs_and_heartbeats', '84856435d89226a5b008c6fa057b4c5d385210340b8cc3f8ef10b3d2685b83f0', '2026-12-31 09:22:33.03958+00'),
+	('event_store', 30, '0030_objects', '17e218649df93495205bcb4116818b669ef30735a3c5e624bf354e83e423fd3e', '2026-12-31 09:22:33.043902+00'),
+	('event_store', 31, '0031_budgets', '7d1e599dcfc962b59bd2e5c2dabdc9792c76288669a129bb41bae2bec03d63e7', '2026-12-31 09:22:33.055313+00'),
+	('event_store', 32, '0032_shards', '1d50330c255e71a4852fa8e8853f0d340dc6effc9d4db3ada531764b81924b01', '2026-12-31 09:22:33.06313+00'),
+	('event_store', 33, '0033_erasure', '1a607d25405c2657debbe8f00703a8c094aa499128c0d60fd831636d79d3dd64', '2026-12-31 09:22:33.075277+00'),
+	('event_store', 34, '0034_debts', '1646fc38fc7da9f3e2322ef06479ad97717698211d38d9389a04897ddb3a279b', '2026-12-31 09:22:33.078848+00'),
+	('event_store', 35, '0035_debt_indexes', '65f7bfeae0651d498ad34f777f4538cf3f0244738b838cb758c1124fc0ef0424', '2026-12-31 09:22:33.084192+00'),
+	('event_store', 36, '0036_forced_runs', '40c151ec1ec900cce9a22bce175de51d8034257d0fb519d06afc60ccc57faac0', '2026-12-31 09:22:33.088353+00'),
+	('event_store', 37, '0037_cancelled_parents', 'b721d4eedbd184920d779ebbad4449f54c04e153c2c0e1553ff325bdde7ee026', '2026-12-31 09:22:33.091787+00'),
+	('event_store', 38, '0038_full_leases', '3773051185ce8d48b0ed0b0bf2e5b90ba871b5edb6f57888b0444a6068f60554', '2026-12-31 09:22:33.093081+00'),
+	('event_store', 39, '0039_timeouts', 'c578927b001a3ac49184de792448de377bbe3effe269fa9b9bce0dcfcaff2616', '2026-12-31 09:22:33.094693+00'),
+	('event_store', 40, '0040_attention', '3a51293e1366c1aa0176f9364ab8818f9caf4e578cb2e3a8a64e996433c5cb79', '2026-12-31 09:22:33.099962+00'),
+	('event_store', 41, '0041_outcomes', '5774da0c38c3b0f35f47eea4a8ff945c43b5d52b7e73679d8755b1701bbadf3f', '2026-12-31 09:22:33.101196+00'),
+	('event_store', 42, '0042_gates', 'e15cae0313d56d055f2451f2f47fc97349a0d5a98bed42b3d533a91c9a393881', '2026-12-31 09:22:33.103992+00'),
+	('event_store', 43, '0043_unawaited', 'c21823f7ad44a12d6377b5d490dfcbf8675ec5179adbc65eaac74bf4b9f7a688', '2026-12-31 09:22:33.107399+00'),
+	('event_store', 44, '0044_unawaited_index', '4c1b715f25fc1a3e64c1ec16bfbb99a47b3758081f3dc67d8d01428bf741eea5', '2026-12-31 09:22:33.110538+00'),
+	('event_store', 45, '0045_heirs', 'fe82af48ab0a662829e45319d1cd16b5c815710d31c4f88ff0a071604b6c9b05', '2026-12-31 09:22:33.113848+00'),
+	('event_store', 46, '0046_debt_kinds', '5ae25b619496573d134336d3e037f017f51824d56f59fb35b537b96814454b13', '2026-12-31 09:22:33.117002+00'),
+	('event_store', 47, '0047_debt_kind_indexes', 'e39d55151022f4f1ab82f2cd57cb176ed3ec4b55535ba0f0f1362e4808784e5f', '2026-12-31 09:22:33.121857+00'),
+	('event_store', 48, '0048_past_messages', 'ca53e117e2f38008c2388963b41d0f333e49315a0f8e3835e9fd643395c77a9f', '2026-12-31 09:22:33.124463+00'),
+	('event_store', 49, '0049_optimistic', '07d55f28a61e28170d06bc1a07347ddcf7062e4eca65fed08c021af33981467f', '2026-12-31 09:22:33.125589+00'),
+	('event_store', 50, '0050_tallies', '5083f5fe1c10c49d9a1cca7b2846a21d4aa9c4590540bd7d7a07c95122ef6362', '2026-12-31 09:22:33.128895+00'),
+	('event_store', 51, '0051_tally_indexes', 'ae3725af40997a103ce9db507c20db90bfe913da0494d0f3a6ec4011eef09c7b', '2026-12-31 09:22:33.133426+00'),
+	('event_store', 52, '0052_rollouts', '5d0191819669b01e3901ca233af0bac1249c203666107911aa8864a05862aab6', '2026-12-31 09:22:33.135838+00'),
+	('event_store', 53, '0053_callers', 'f62033222f0358e869ad8734e1c98ef9c2e8a614fdf7774c5453385179ab1dcd', '2026-12-31 09:22:33.13871+00'),
+	('retention', 1, '0001_policies_sweeps_archives', 'a2e3d6aa3592591d8f3fed74c3c615c1963b3b7aa5dd4ec12f85df1057fbbb6f', '2026-12-31 09:22:33.143622+00'),
+	('retention', 2, '0002_batches', 'a5d84baca4b74d7a2f83acdc188ce220b19aff49ca59c3b7e124ae9db23135c9', '2026-12-31 09:22:33.147311+00'),
+	('retention', 3, '0003_sweep_keys', 'f220c60288f48ca6e12a9ef89199ee6e37eee2a5eb61997032212b07a6d10c70', '2026-12-31 09:22:33.152441+00'),
+	('event_store', 54, '0054_remove_lanes', '1e11d0fee7e7158fa362d07f337871ee2ba9e6de5c3346bb0b2ace83eae3b574', '2026-12-31 09:22:33.157419+00'),
+	('timers', 1, '0001_timers', '1d0aca609213c92ef782d663ad08d3f1ec10bc4ab157edb0db09ef80a55a1988', '2026-12-31 09:22:33.16157+00'),
+	('retention', 4, '0004_erasures', '509d95cf8b0e7a6fb802910ee451c93c310f6f34680c60d53b2b1722ba4bedc6', '2026-12-31 09:22:33.170024+00');
 INSERT INTO retention.archive_copies VALUES
 	('n/batch', 7, 'n', 'e', 7, NULL, 1, '[]', '', '', false);
 INSERT INTO retention.archives VALUES
@@ -4741,7 +4762,7 @@ INSERT INTO retention.erasure_notes VALUES
 INSERT INTO retention.erasures VALUES
 	('e', 'n', 'nobody', 3, '{"id":"e","namespace":"n","subject":"nobody","execution_id":null,"root":null,"reason":null,"force":false,"requested_by":null,"requested_at":3,"is_repeat":false,"state":"running","done_at":null,"executions":0,"archived":0,"large_values":0,"schedules":0,"remaining":{},"remnants":[],"beyond_reach":[],"debt_count":0,"debts":[]}', NULL, 0, 0);
 INSERT INTO retention.installation VALUES
-	('3965806884163898');
+	('7977459140293848');
 INSERT INTO retention.new_batches VALUES
 	('n/batch', 1, 2, false);
 INSERT INTO retention.policies VALUES
@@ -4751,8 +4772,8 @@ INSERT INTO retention.searched_batches VALUES
 INSERT INTO retention.sweeps VALUES
 	(1, false, '{"started_at":1,"dry_run":false,"finished":true,"counts":{},"items":[]}', 0);
 INSERT INTO timers.timers VALUES
-	('n', 'e', 7, 4, 'timer', 'redrive', 1798686377086, 0, NULL, 0, NULL, 1798686377086),
-	('n', 'e', 7, 2, 'timer', 'wake', 1798686377085, 0, 'claim', 1798686378087, NULL, 1798686377085);
+	('n', 'e', 7, 4, 'timer', 'redrive', 1798708953716, 0, NULL, 0, NULL, 1798708953716),
+	('n', 'e', 7, 2, 'timer', 'wake', 1798708953715, 0, 'claim', 1798708954717, NULL, 1798708953715);
 SELECT pg_catalog.setval('event_store.approvals_number_seq', 1, true);
 SELECT pg_catalog.setval('event_store.edges_edge_seq', 3, true);
 SELECT pg_catalog.setval('event_store.heads_head_seq', 25, true);
