@@ -198,7 +198,8 @@ class Debts:
             return [make_change(self.book, key, DebtState.MOVED), drop_marks(self.book[key]) | change]
         if call.step.undo is None or step.is_undo or (kept and (kept.status == "completed" or kept.is_handled)):
             return []
-        if waits and self._rules.records_waits and key not in self._unsure:
+        # A step with `once` always commits its beginning, and in a rerun it may wait for a verdict before that.
+        if (waits or step.is_once) and self._rules.records_waits and key not in self._unsure:
             change["state"] = DebtState.WAITING.value
         return [_add_since(_add_names(change, call), step, now)]
 
