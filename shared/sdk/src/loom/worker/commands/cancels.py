@@ -20,6 +20,7 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from loom.errors import ChildFailed
+from loom.kernel.model.command_ids import name_in
 from loom.kernel.model.events import EventKind
 from loom.kernel.model.parks import CANCELLED_CHILDREN
 from loom.worker.commands.commands import (
@@ -32,17 +33,24 @@ from loom.worker.commands.commands import (
     ChildRequest,
     Command,
     Commands,
+    RunStep,
     Sleep,
 )
 from loom.worker.commands.debts import Debts
 from loom.worker.event_loop import waiting
 from loom.worker.event_loop.blocks import Block, list_awaited
 from loom.worker.event_loop.tasks import WorkflowFuture, WorkflowTask
+from loom.worker.mistakes.findings import warn
 
 CHECK_FIRST_MS = 2_000  # after a timeout, until it checks whether its children can end; the pauses then double
 CHECK_MAX_MS = 3_600_000  # each check adds three events to the log
 PARENT_CANCELLED = "its parent was cancelled"
 PARENT_TIMED_OUT = "a timeout of its parent has passed"
+OVERTAKES = (
+    "the shielded step {} hasn't ended, so its effect may come after this cleanup: "
+    "await the shielded work first, or give the step an undo"
+)
+
 _FUNCTION = Block("", 0, ())
 
 Start = tuple[ChildRequest, asyncio.Future[Any]]
@@ -103,6 +111,7 @@ class Cancels:
         self._stops: dict[_Stop, None] = {}
         self.is_requested = False
         self.held: list[Command] = []  # `let_pass` returns each when its wait is over
+        self._has_checked_shields = False
         self._calls: deque[Command] = deque()
         self._last_wait: WorkflowTask | None = None
 
@@ -267,7 +276,26 @@ class Cancels:
         for command in waiting_ones:
             if command.open:
                 (self.held if command in late or self.is_held(command) else passed).append(command)
+        if self.is_requested and not self._has_checked_shields:
+            self._check_shields(passed)
         return passed
+
+    def _check_shields(self, commands: list[Command]) -> None:
+        """Warn if the first work of a cleanup is among these commands, and may overtake a shielded step.
+
+        Waiting for the step would use up the cleanup's own timeouts, and the step may be waiting for the cleanup.
+        """
+        work = (each for each in commands if isinstance(each.request, RunStep | ChildRequest) and not each.is_undo)
+        if cleanup := next((each for each in work if each.is_cleanup), None):
+            self._has_checked_shields = True
+            if step := next(filter(self._may_come_late, self._commands.by_id.values()), None):
+                warn(OVERTAKES.format(name_in(step.id)), self._loop.locate_branch(cleanup.branch))
+
+    def _may_come_late(self, step: Command) -> bool:
+        """Return whether this is an open, shielded step that has no undo and is no part of a cleanup."""
+        if not (step.open and isinstance(step.request, RunStep)) or step.has_undo or step.is_cleanup:
+            return False
+        return step.future.is_shielded or not _FUNCTION.has(step.branch, self._loop.shielded)
 
     def find_late_payments(self, commands: list[Command]) -> set[Command]:
         """Return the calls with an undo that haven't begun and must wait for the cleanup of a cancel.

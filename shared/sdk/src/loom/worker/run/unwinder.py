@@ -223,5 +223,5 @@ class Unwinder:
         dropped = [step for step in self._unwindings.dropped if not step.ended or step.failure is not None]
         for step in dropped:
             debts.abandon(step, DROPPED)
-        if self._unwindings.has_cut_cleanup and not dropped:
+        if self._unwindings.has_cut_cleanup and not any(step.is_cleanup for step in dropped):
             debts.add_listed(abandon_cleanup(self._log.credential.incarnation))
