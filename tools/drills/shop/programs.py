@@ -7,6 +7,7 @@ import inspect
 import time
 from collections.abc import Awaitable, Callable
 from contextlib import nullcontext, suppress
+from contextvars import ContextVar
 from dataclasses import dataclass, replace
 from functools import partial
 from typing import Any
@@ -56,6 +57,10 @@ class Dropped(Exception):
 
 ERRORS = (loom.StepFailed, loom.ChildFailed, TimeoutError, TooSlow, ExceptionGroup)
 FAILURES = (*ERRORS, asyncio.CancelledError)
+
+
+_shielded: ContextVar[list[asyncio.Future[Any]]] = ContextVar("shielded")
+"""The sale's shielded work. As the manual says, a refund by hand must wait for that work."""
 
 
 class Program:
@@ -118,11 +123,12 @@ class Program:
                 await self._steps["close"](sale)
 
     async def _sell_or_reverse(self, ctx: loom.Context, sale: Sale) -> None:
+        _shielded.set([])
         try:
             await self._sell_with_notices(ctx, sale)
         except FAILURES:
             if self._has("order hand"):
-                await self._reverse_by_hand(sale)
+                await self._reverse_by_hand(ctx, sale)
             raise
 
     async def _sell_with_notices(self, ctx: loom.Context, sale: Sale) -> None:
@@ -192,7 +198,10 @@ class Program:
     def _add_undo(self, work: Any, undo: str) -> Any:
         return work if self._has("order hand") else work.options(undo=self._steps[undo])
 
-    async def _reverse_by_hand(self, sale: Sale) -> None:
+    async def _reverse_by_hand(self, ctx: loom.Context, sale: Sale) -> None:
+        while under_way := [work for work in _shielded.get() if not work.done()]:
+            with suppress(asyncio.CancelledError):
+                await ctx.wait(under_way)
         with suppress(loom.StepFailed, asyncio.CancelledError):
             await self._steps["notice"](sale)
         for name in ("recall", "refund"):
@@ -284,7 +293,8 @@ class Forms:
         return await asyncio.create_task(_help(work))
 
     async def shielded(self, work: Work) -> Any:
-        return await asyncio.shield(work())
+        _shielded.get().append(begun := asyncio.ensure_future(work()))
+        return await asyncio.shield(begun)
 
     async def early(self, work: Work) -> Any:
         begun = work()

@@ -70,7 +70,7 @@ ORDER_TRAITS = {
     "unprotected": "has no undo for the charge at first",
 }
 HANDLING = ("order lenient", "order quits", "order collects")
-GOING_ON = ("task", "shielded", "early", "raced", "dropped", "replaced", "doubled", "unawaited", "children")
+GOING_ON = ("task", "early", "raced", "dropped", "replaced", "doubled", "unawaited", "children")
 
 
 @dataclass(frozen=True, kw_only=True)
