@@ -30,6 +30,7 @@ UNLISTED = {
 
 FEATURES = {}
 reported = asyncio.Queue()
+items = ContextVar("items")
 
 
 def feature(name, most, use, answer=None):
@@ -57,7 +58,7 @@ def map_with(**options):
 
     def use(ctx):
         declare_budgets(ctx)
-        return ctx.map(echo.options(**options), range(ITEMS))
+        return ctx.map(echo.options(**options), items.get())
 
     return use
 
@@ -233,14 +234,19 @@ feature("map", ITEMS, map_with())
 feature("map with a rate", 2 * ITEMS, map_with(rate=RATE()))
 feature("map with a cost", 3 * ITEMS, map_with(rate=RATE(cost=lambda: 2)))
 feature("map with a budget", 4 * ITEMS, map_with(reserve={"usd": 0.01}))
-feature("map of children", 4 * ITEMS, lambda ctx: ctx.map(echo_in_child, range(ITEMS)))
+feature("map of children", 4 * ITEMS, lambda ctx: ctx.map(echo_in_child, items.get()))
 feature("attach", 11, attach)
 
 
 @loom.workflow
 async def repeat(ctx, name: str, times: int):
-    """Use a feature several times."""
-    for _ in range(times):
+    """Use a feature several times.
+
+    The first use is subtracted, so its map has one item. More items may share a write by luck, which would count
+    against the other uses.
+    """
+    for use in range(times):
+        items.set(range(ITEMS if use else 1))
         await FEATURES[name][1](ctx)
 
 
