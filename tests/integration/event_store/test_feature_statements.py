@@ -219,7 +219,7 @@ feature("large value", 9, lambda ctx: write_book())
 feature("queue", 7, lambda ctx: train())
 feature("emit", 1, lambda ctx: ctx.emit("shipped"))
 feature("send", 2, lambda ctx: ctx.send("listener", "news", start=listener))
-feature("sleep", 2, lambda ctx: ctx.sleep(0.001))
+feature("sleep", 2, lambda ctx: ctx.sleep(0.1))  # a sleep that is over before its park needs no statement
 feature("receive", 2, lambda ctx: ctx.receive("go"), send)
 feature("receive with a timeout", 2, lambda ctx: ctx.receive("go", timeout=60), send)
 feature("receive with a status", 7, receive_with_status, send)
@@ -293,12 +293,16 @@ class Meter:
         return self.counts
 
     async def count_use(self, client, name):
-        """Return the statements of USES further uses. The least of some runs count, because a lost race adds some."""
+        """Return the statements of USES further uses.
+
+        The least of the long runs counts, because a lost race adds statements. Of the short runs the median is
+        subtracted, or a single lucky run would fail every further try.
+        """
         short, long = [], []
         for _ in range(6):
             short.append(await self.count_run(client, name, 1))
             long.append(await self.count_run(client, name, 1 + USES))
-            further = min(long, key=Counter.total) - min(short, key=Counter.total)
+            further = min(long, key=Counter.total) - sorted(short, key=Counter.total)[(len(short) - 1) // 2]
             if 0 < further.total() <= USES * FEATURES[name][0]:
                 break
         return further
