@@ -118,12 +118,13 @@ class WatchedStore(MemoryEventStore):
         return self._ledger.runs[self.rows.heads[row].incarnation]
 
     def _note_head(self, head: Head) -> None:
+        is_new = head.incarnation not in self._ledger.runs
         run = self._ledger.runs.setdefault(head.incarnation, Run(head.execution_id, head, self.rows.features_on))
         if head.status is Status.DELETED:
             run.is_deleted = True
             return
         before, run.head = run.head, head
-        if head.display_status == "running" and (head.token != before.token or head is before):
+        if head.display_status == "running" and (head.token != before.token or is_new):
             self._note_claim(run)
         elif head.display_status in ("pending", "runnable") or (head.group and head.status != before.status):
             self._changed.set()
