@@ -48,7 +48,7 @@ MUTANTS = {
     "rerun that ignores the old debts": Mutant(
         "books_balance",
         Story((Order(), Lose("mail", 5, when="rest"), Resend(when="rest"))),
-        patch_function("list_for_new", lambda _: [], debts.Handover),
+        patch_function("list_for_new", lambda *_: [], debts.Handover),
     ),
     "refusal that clears a doubt": Mutant(
         "books_balance", Story((Order(), Lose(), Refuse())), patch_function("_keeps_doubt", always_false, StepEnds)

@@ -8,7 +8,7 @@ from typing import Any
 from loom.errors import FleetBehind, IllegalTransition, Invalid, LoomError
 from loom.ids import Namespace
 from loom.kernel import calls as c
-from loom.kernel.model.debts import OPEN, add_changes, fold_debts
+from loom.kernel.model.debts import OPEN, DebtCounts, DebtState, add_changes, fold_debts, make_change
 from loom.kernel.model.events import NewEvent
 from loom.kernel.model.gates import REPLAY_8, REPLAY_9
 from loom.kernel.model.payloads import DebtChange
@@ -95,6 +95,23 @@ async def a_rerun_takes_over_all_debts(harness: Harness) -> None:
         await _check_open(run, pay="owed", tip="owed", book="begun")
         check_equal(fold_debts(await run.log())[_name_key(first, 6)]["name"], "tip")
         await run.terminate()
+
+
+@SUITE.case
+async def an_inherited_doubt_is_given_up_until_a_step_takes_its_key(harness: Harness) -> None:
+    """I76: the new run may live for months without that step."""
+    run = first = await _start_with(harness, _pay()[0])
+    for _ in range(2):
+        run = await make_rerun(run)
+        check_equal((await run.head()).debts, DebtCounts(begun=1, given_up=1))
+        await run.terminate()
+    run = await make_rerun(run)
+    taken = make_change(fold_debts(await run.log()), _name_key(first, 2), DebtState.MOVED)
+
+    await run.claim()
+    await run.append(event("EXECUTION_DEBTS_CHANGED", {"debts": [taken]}), _pay()[0])
+
+    check_equal((await run.head()).debts, DebtCounts(begun=1))
 
 
 @SUITE.case

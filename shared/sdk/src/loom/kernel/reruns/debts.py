@@ -1,7 +1,7 @@
 """The hand-over of debts. Each has one owner, so the new run takes the open debts of the old run.
 
 The debt of a copied step stays with that step. Any other debt goes by its idempotency key, until the worker gets to a
-step with that key.
+step with that key. The new code may never get there, so such a doubt counts as given up, and is listed again.
 """
 
 from __future__ import annotations
@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 
-from loom.ids import ExecutionRef
+from loom.ids import ExecutionRef, Instant
 from loom.kernel.model import payloads as p
 from loom.kernel.model.command_ids import name_in
 from loom.kernel.model.debts import (
@@ -21,6 +21,7 @@ from loom.kernel.model.debts import (
     enter_changes,
     fold_debts,
     follow_book,
+    is_given_up,
     make_change,
     make_child_key,
     read_changes,
@@ -84,6 +85,7 @@ class Handover:
     `offered`: the keys that steps of the new run may take. `undone`: the steps that the operator says are reversed.
     `is_owner`: false for a fork that leaves the debts with its original. `chosen`: in an undo run, the steps to undo.
     `unbegun`: the steps that have had no effect, although the book has them as begun.
+    `cached`: the keys whose outcome is in the result cache.
     """
 
     book: Book
@@ -93,6 +95,7 @@ class Handover:
     is_owner: bool = True
     chosen: Collection[str] | None = None
     unbegun: Collection[str] = ()
+    cached: Collection[str | None] = ()
 
     def list_for_old(self, new_id: str) -> list[DebtChange]:
         """Return the changes that close the old run's debts."""
@@ -104,15 +107,18 @@ class Handover:
             if debt["state"] in OPEN
         ]
 
-    def list_for_new(self) -> list[DebtChange]:
-        """Return the changes that follow the copied events, and make the new run's book right."""
+    def list_for_new(self, given_up_at: Instant | None) -> list[DebtChange]:
+        """Return the changes that follow the copied events, and make the new run's book right.
+
+        `given_up_at` is None if the run's replay rules know no debts that are given up.
+        """
         copy = fold_debts(entry.event for entry in self.selection.copied) if self.book else {}
         wanted = {step: make_change(copy, step, S.MOVED) for step, debt in copy.items() if debt["state"] in OPEN}
-        wanted |= {debt["step"]: debt for debt in self._list_wanted(copy)}
+        wanted |= {debt["step"]: debt for debt in self._list_wanted(copy, given_up_at)}
         changes = (follow_book(copy, debt) for debt in wanted.values())
-        return [change for change in changes if change["was"] != change["state"]]
+        return [change for change in changes if change["was"] != change["state"] or _changes_listing(change)]
 
-    def _list_wanted(self, copy: Book) -> Iterator[DebtChange]:
+    def _list_wanted(self, copy: Book, given_up_at: Instant | None) -> Iterator[DebtChange]:
         copied = {entry.command for entry in self.selection.list_kind(K.STEP_STARTED)}
         replaced = {entry.command for entry in self.selection.copied if "replaced" in entry.form}
         for step, debt in self.book.items():
@@ -128,7 +134,13 @@ class Handover:
             elif self.is_owner and debt.get("error") == KEY_EXPIRED:
                 yield debt
             elif self._is_inherited(debt):
-                yield debt | {"step": debt.get("key", step), "state": _INHERITED.get(state, state)}
+                yield self._inherit(debt, given_up_at)
+
+    def _inherit(self, debt: DebtChange, given_up_at: Instant | None) -> DebtChange:
+        """Children and transactions have no `since`. Loom can look up their outcomes, so they aren't in doubt."""
+        debt = debt | {"step": debt.get("key", debt["step"]), "state": _INHERITED.get(debt["state"], debt["state"])}
+        is_doubt = debt["state"] == S.BEGUN and debt.get("since") and debt["step"] not in self.cached
+        return debt | {"given_up": str(given_up_at)} if is_doubt and given_up_at is not None else debt
 
     def _choose_for_copy(self, state: str, at_cut: str) -> str:
         if not self.is_owner:
@@ -145,6 +157,11 @@ class Handover:
         """
         is_offered = debt["state"] in (S.FINAL, S.DISMISSED) and debt.get("key") in self.offered
         return self.is_owner and debt["step"] not in self.undone and (debt["state"] in OPEN or is_offered)
+
+
+def _changes_listing(change: DebtChange) -> bool:
+    """Return whether a debt that goes by its key begins or ceases to be given up. The worker marks all other debts."""
+    return change["step"] == change.get("key") and is_given_up(change) != ("was_given_up" in change)
 
 
 def _choose_for_undo(debt: DebtChange, *, is_chosen: bool) -> DebtChange:

@@ -20,7 +20,7 @@ from loom.kernel.model.large_values import list_digests
 from loom.kernel.model.parks import Edge
 from loom.kernel.model.questions import check_answers
 from loom.kernel.model.raw_json import encode
-from loom.kernel.model.replay_rules import ReplayFor
+from loom.kernel.model.replay_rules import ReplayFor, rules_of
 from loom.kernel.model.routed_steps import read_route
 from loom.kernel.reruns import copies, failed_items, heirs, inbox, routed_steps, slots, text, undo_runs
 from loom.kernel.reruns.aftermath import UNCHECKED, Aftermath
@@ -265,8 +265,11 @@ def _make_plan(call: c.Rerun, old: Head, log: list[Entry], relatives: Relatives,
         is_owner=is_owner,
         routed=routed_steps.list_results(log, relatives.routed),
     ).sort()
-    offered = {key for _, key in cache.keys.values()} | {item.key for item in cache.all}
-    debts = Handover(book=book, selection=selection, offered=offered, undone=named, is_owner=is_owner, unbegun=queued)
+    cached = {item.key for item in cache.all}
+    offered = {key for _, key in cache.keys.values()} | cached
+    debts = Handover(
+        book=book, selection=selection, offered=offered, undone=named, is_owner=is_owner, unbegun=queued, cached=cached
+    )
     plan = _Plan(call, old, log, cut, selection, relatives, children, lost, cache, debts)
     _check_selection(plan, set(results))
     return plan
@@ -445,7 +448,7 @@ def _copy_log(following: ChangeBuilder, plan: _Plan, result: c.RerunResult) -> N
     news = inbox.list_news(plan.log, plan.selection, withdrawn)
     copied = copies.rewrite(plan.old, new, plan.selection.copied, news, is_heir=plan.is_heir, is_undo=plan.call.undo)
     following.copy(list(restate(copied)))
-    record_debts(following, plan.debts.list_for_new())
+    record_debts(following, plan.debts.list_for_new(new.status_at if rules_of(new.replay_rules).lists_kept else None))
     for page in write_items(plan.cache.all):
         following.add(K.EXECUTION_KEPT, page)
     keys = plan.cache.keys

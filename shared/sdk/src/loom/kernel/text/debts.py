@@ -71,6 +71,8 @@ def advise_on(doubt: Debt) -> str:
     if doubt.error == KEY_EXPIRED:
         return "Look for two effects with the step's key in its service, reverse any extra one, and dismiss the doubt."
     advice = "Look up the step's key in its service, settle the matter, and dismiss the doubt."
+    if doubt.state == GIVEN_UP and doubt.step == doubt.key:
+        return f"{advice} Until then, the rerun may still repeat the step with this key."
     if doubt.state == GIVEN_UP:
         return f"{advice} Until then, a failure or a cancel of the execution still undoes the step."
     if doubt.state != DebtState.DOUBT:

@@ -230,7 +230,8 @@ class WorkflowInstance:
             self.debts.is_ending = True
             self.ended_under = event.fence.next(self._claimed.token.epoch) if event.kernel else event.fence
         if type(payload) is dict and "debts" in payload:
-            self.debts.apply_changes(read_changes(event))
+            self.debts.apply_changes(changes := read_changes(event))
+            self.result_cache.apply_dismissals(changes)
         self.old_undos.is_idle = self.loop.is_timing_out = False
 
     def _dispatch(self, event: Event, payload: Any) -> None:
@@ -474,12 +475,11 @@ class WorkflowInstance:
         command = self._locate(payload["command"], payload["type"], event)
         compare_arguments(command, payload, event.seq)
         self.routed.leaving.clear()  # new commands have ceased to wait for them
-        command.started_seq, command.started_by = event.seq, event.fence
+        command.started_seq, command.started_by, command.tried_by = event.seq, event.fence, event.fence
         self.result_cache.apply_start(command, payload)
         command.key = payload.get("key")
         if self._earlier_calls and self._earlier_calls.take(payload, by_id=not self.result_cache.adds(command)):
             command.is_spent = not self.result_cache.repeats(command)
-        command.tried_by = event.fence
         if self.rules.keeps_debts and (command.has_undo or "debts" in payload or self.debts.is_used):
             self.debts.apply_start(command, event, payload, self._make_key(command))
         elif not self.rules.keeps_debts and command.has_undo:

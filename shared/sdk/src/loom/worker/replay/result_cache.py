@@ -13,6 +13,7 @@ from loom.ids import Sequence
 from loom.kernel.model import payloads as p
 from loom.kernel.model.blocks import BlockCode, read_code
 from loom.kernel.model.command_ids import branch_in, iterate_branches, name_in
+from loom.kernel.model.debts import DebtState
 from loom.kernel.model.events import Event
 from loom.kernel.model.parks import Operator
 from loom.kernel.store.digests import digest_of_text
@@ -150,6 +151,16 @@ class ResultCache:
             self._added.add(name)
             del answers[name]
         self._keeps |= answers
+
+    def apply_dismissals(self, changes: Iterable[p.DebtChange]) -> None:
+        """Note the old run's doubts that an operator dismisses during this run.
+
+        The operator may have reversed the effect, so only a later answer gives a step the old key.
+        """
+        for change in changes:
+            if change["state"] == DebtState.DISMISSED and (id := self._owners.get(change["step"])):
+                self._settled.add(change["step"])
+                self._keeps.pop(name_in(id), None)
 
     def apply_start(self, command: Command, payload: p.StepStarted) -> None:
         """Note a STEP_STARTED."""
