@@ -77,7 +77,8 @@ def install(environment: Environment, folder: Path) -> Path:
     chosen = folder / CHOSEN
     chosen.write_text(_pip(python, "freeze"))
     tools = [f"{name}=={version(name)}" for name in TEST_TOOLS if f"\n{name}==" not in chosen.read_text()]
-    tools += [f"sentry-sdk=={version('sentry-sdk')}"] if environment.agent_tests else []  # observes the agents
+    if environment.agent_tests:  # Sentry observes the agents, and their tests install Datadog with pip
+        tools += [f"sentry-sdk=={version('sentry-sdk')}", "pip"]
     _pip(python, "install", "--constraints", chosen, "opentelemetry-sdk", *tools, "--editable", ROOT)
     direct = {Requirement(text).name for text in _list_requirements(environment)}
     pins = [pin for pin in chosen.read_text().split() if Requirement(pin).name in direct]
