@@ -17,7 +17,7 @@ DOCUMENT = (ROOT / "docs" / "clients.md").read_text("utf-8")
 def test_blocks_of_the_clients_document_run(tmp_path: Path) -> None:
     """The first one is the workflow, which `loom dev` runs. The others are one program.
 
-    Those of the outbox and of Django, which follow the errors, have tests of their own.
+    Those of the outbox, which follow the errors, have tests of their own.
     """
     shop, *blocks = re.findall(r"^```python\n(.*?)^```", DOCUMENT.partition("## Errors")[0], re.MULTILINE | re.DOTALL)
     (tmp_path / "shop.py").write_text(shop)
