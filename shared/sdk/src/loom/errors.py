@@ -315,6 +315,9 @@ class ExecutionFailed(_Failed):
     """The execution ended without a result.
 
     `type_name` is the class name of the workflow's exception, or else `cancelled`, `continued` or `failed`.
+
+    `traceback` is the stored traceback as text, with the causes in steps and children, and without Loom's frames:
+    `print(error.traceback)`. Its messages may quote personal data, so `str(error)` and your logs don't have it.
     """
 
 

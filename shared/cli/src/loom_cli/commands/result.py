@@ -33,6 +33,7 @@ from loom_cli.frame.arguments import declare_execution, duration
 from loom_cli.frame.command import Command, Session
 from loom_cli.frame.logs import read_ending
 from loom_cli.frame.output import Output, format_items
+from loom_cli.frame.tracebacks import list_traceback_lines, locate_traceback
 from loom_cli.frame.values import open_values
 from loom_cli.loading.targets import declare_codec, load_codec
 
@@ -85,7 +86,8 @@ async def report_end(
         output.note(f"loom: {execution} has no result: its head says {result.head.status}, but its log hasn't ended")
         output.hint(output.commands.format("audit", execution))
         return Exit.FAILED
-    _print_end(output, result, await _read_outcome(result, open_values(store, namespace, codec), output))
+    outcome = await _read_outcome(result, open_values(store, namespace, codec), output)
+    _print_end(output, result, outcome, await locate_traceback(store, result.head, result.last_event))
     return result.exit
 
 
@@ -102,11 +104,16 @@ async def _read_outcome(result: WaitResult, values: Values, output: Output) -> R
         return result.payload
 
 
-def _print_end(output: Output, result: WaitResult, outcome: RawJson) -> None:
+def _print_end(output: Output, result: WaitResult, outcome: RawJson, traceback: str) -> None:
     head = result.head
     if output.json:
         form = {"execution": head.ref, "status": head.display_status, "token": head.token, "ended_at": head.ended_at}
-        output.result(form | {"outcome": outcome, "waits": head.waits} | ({"tally": head.tally} if head.tally else {}))
+        form |= {"outcome": outcome, "waits": head.waits}
+        if head.tally:
+            form["tally"] = head.tally
+        if traceback:
+            form["traceback"] = traceback
+        output.result(form)
     elif head.status is Status.COMPLETED:
         output.result(outcome)
         if head.tally and head.tally.failed:
@@ -118,10 +125,18 @@ def _print_end(output: Output, result: WaitResult, outcome: RawJson) -> None:
                 output.hint(rerun, "previews a rerun of the failed items")
     elif result.last_event is not None:
         output.note(f"loom: {head.execution_id} {head.status}: {format_event(result.last_event)}")
+        _print_traceback(output, traceback)
         output.hint(output.commands.format("show", head.execution_id))
     else:
         output.note(f"loom: {head.execution_id} is blocked: {why_blocked(head.waits)}")
+        _print_traceback(output, traceback)
         _suggest_resume(output, head)
+
+
+def _print_traceback(output: Output, traceback: str) -> None:
+    if traceback:
+        for line in ("", *list_traceback_lines(traceback), ""):
+            output.note(line)
 
 
 def _suggest_resume(output: Output, head: Head) -> None:
@@ -246,8 +261,8 @@ def format_progress(head: Head) -> str:
 
 DETAILS = """
 In a terminal, the command shows meanwhile what the execution is waiting for, or the progress of its items. If the
-execution failed, was cancelled or is blocked, the reason is on stderr. --timeout ends only the command, not the
-execution. The result of a deleted execution is read from the archive. With --timeout, the wait goes on through an
-outage.
+execution failed, was cancelled or is blocked, the reason and its traceback are on stderr. --timeout ends only the
+command, not the execution. The result of a deleted execution is read from the archive. With --timeout, the wait goes on
+through an outage.
 """
 COMMAND = Command("result", _declare, _result, details=DETAILS)

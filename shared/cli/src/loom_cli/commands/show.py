@@ -37,6 +37,7 @@ from loom_cli.frame.command import Command, Session
 from loom_cli.frame.conversations import format_conversation
 from loom_cli.frame.logs import events_table, iterate_slice, read_ending, read_slice, timeline_table
 from loom_cli.frame.output import Block, FieldsBlock, TableBlock
+from loom_cli.frame.tracebacks import format_traceback, locate_traceback
 
 CHILDREN_SHOWN = 100
 
@@ -62,6 +63,7 @@ async def _show(args: Namespace, session: Session) -> Exit:
         events = tuple([await tracebacks.restore(each) for each in await read_slice(store, head, first, head.last_seq)])
         children = await _read_children(store, head)
         ending = await read_ending(store, head)
+        traceback = await locate_traceback(store, head, ending)
         meta = await store.ask(c.ReadMeta(namespace=args.namespace, execution_id=args.execution))
         missed = await _read_missed(store, head)
         conversation = Conversation(is_whole=args.all)
@@ -80,7 +82,9 @@ async def _show(args: Namespace, session: Session) -> Exit:
         blocks.append(timeline_table(lines, min(head.created_at, rows[0].began_at), now))
     blocks.append(events_table(events, head.created_at))
     document = {"head": head, "meta": meta, "children": children, "events": events, "missed": missed}
-    session.output.result(document, *blocks)
+    if traceback:
+        document["traceback"] = traceback
+    session.output.result(document, *blocks, *format_traceback(traceback))
     if any(isinstance(line, RowGroup) for line in lines):
         session.output.note("similar steps and children are folded; use --all to see each")
     if first > 1:
@@ -217,6 +221,6 @@ DETAILS = """
 The timeline covers the whole log, with a row for each step, child and wait. Many rows of one name are folded, with
 their failures below. A step that ran again because its first worker was lost is marked, since its effects may have
 happened twice. A deleted execution is read from the archive. An agent's conversation comes first, with the tokens
-and the cost of its whole tree.
+and the cost of its whole tree. The traceback of a failure, or of a step that is blocked or keeps failing, comes last.
 """
 COMMAND = Command("show", _declare, _show, details=DETAILS)

@@ -27,6 +27,7 @@ from loom_cli.frame.arguments import declare_execution
 from loom_cli.frame.command import Command, Session
 from loom_cli.frame.logs import read_ending
 from loom_cli.frame.output import Block, FieldsBlock, TableBlock, TextBlock, format_items
+from loom_cli.frame.tracebacks import format_traceback, locate_traceback
 
 
 async def _why(args: Namespace, session: Session) -> Exit:
@@ -43,6 +44,7 @@ async def _why(args: Namespace, session: Session) -> Exit:
         kept = await _read_retention(server.store, why.head)
         causes = [await _ask_timers(server.timers, cause) for cause in why.explained]
         result = WaitResult(head=why.head, last_event=await read_ending(server.store, why.head))
+        traceback = await locate_traceback(server.store, why.head, result.last_event, why)
     document = {
         "sentence": why.sentence,
         "next": why.next,
@@ -51,7 +53,10 @@ async def _why(args: Namespace, session: Session) -> Exit:
         "keeping": kept.keeping,
         "archive": kept.archive,
     }
-    session.output.result(document, *_format_why(why, kept, commands), causes_table(causes))
+    if traceback:
+        document["traceback"] = traceback
+    blocks = *_format_why(why, kept, commands), causes_table(causes), *format_traceback(traceback)
+    session.output.result(document, *blocks)
     return result.exit
 
 
@@ -198,7 +203,7 @@ async def _read_archive(
 DETAILS = """
 The first line names the cause, which may be in a child, and the second what happens next. If a command can end the
 wait, that command is printed next. The table lists all reasons: waits, children, owner, missing workers, and timers
-with their next attempt.
+with their next attempt. The traceback of a failure, or of a step that is blocked or keeps failing, comes last.
 
 For an execution that has ended, the line `kept` shows how long Loom keeps the execution. For a deleted execution, the
 first line names the cause of the deletion, and the line `archive` shows where the copy is.

@@ -17,6 +17,7 @@ from loom.kernel.model.events import Event
 from loom.kernel.model.heads import Head, Status
 from loom.kernel.model.parks import Edge
 from loom.kernel.model.records import Meta
+from loom.kernel.store.digests import ended_link_id
 from loom.kernel.text.times import show_instant, show_second
 from loom.retention.archives import Manifest, ReadArchive, ReadArchives
 from loom.stores.event_store import EventStore
@@ -137,6 +138,8 @@ class ArchivedExecution:
 
     async def _answer(self, call: c.Call[Any]) -> object:
         match call:
+            case c.ReadHead() | c.ReadEvents() if not self._has_id(call.execution_id):
+                return await self.store.ask(call)  # a child may have outlived the execution
             case c.ReadHead():
                 return self.head
             case c.ReadEvents(from_seq=first, limit=limit):
@@ -150,6 +153,9 @@ class ArchivedExecution:
             case c.ReadValue(digest=digest):
                 return c.StoredBytes(data=await self._read_value(digest))
         raise NotFound(f"the archive can't answer {type(call).__name__}")
+
+    def _has_id(self, execution: str) -> bool:
+        return execution in (self.manifest.execution_id, self.head.execution_id, ended_link_id(self.head.ref))
 
     async def _read_value(self, digest: str) -> bytes:
         async with aclosing(_read_rows(self.store, self.manifest)) as rows:

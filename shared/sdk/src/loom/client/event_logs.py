@@ -5,26 +5,38 @@ from __future__ import annotations
 import asyncio
 from collections.abc import AsyncIterator
 from dataclasses import replace
+from typing import NamedTuple
 
 from loom.errors import Gone, NotFound
 from loom.ids import ANY, Chain, ExecutionId, ExecutionRef, Incarnation, Namespace, SeenChain, Sequence
 from loom.kernel import calls as c
 from loom.kernel.model.events import TERMINAL_KINDS, Event
 from loom.kernel.model.heads import ENDED, Head
+from loom.kernel.rules.fence import require_not_deleted
 from loom.kernel.store.digests import ended_link_id
 from loom.stores.event_store import EventStore
 
 POLL_WAIT_MS = 10_000  # how long a service holds a long poll open; proxies may give up after 15 s
 PAUSE_S, PAUSE_CAP_S = 0.02, 0.5  # first and longest pause between reads, for stores without long polls
 PAGE = 1_000
+LAST_PAGE = 50  # the first read from the end of a log, which usually finds its event
 
 
-async def await_end(store: EventStore, namespace: Namespace, execution_id: ExecutionId, chain: SeenChain) -> Event:
-    """Wait for the last run of the chain to end, and return its terminal event. Raises NotFound, Deleted or Gone."""
+class End(NamedTuple):
+    """A run and its terminal event."""
+
+    run: ExecutionRef
+    event: Event
+
+
+async def await_end(store: EventStore, namespace: Namespace, execution_id: ExecutionId, chain: SeenChain) -> End:
+    """Wait for the last run of the chain to end. Raises NotFound, Deleted or Gone."""
     if chain == ANY:
         log = await store.ask(c.ReadEvents(namespace=namespace, execution_id=execution_id, from_seq=c.END))
-        if log.end is not None:
-            return log.end
+        if log.end is not None and log.incarnation is not None:
+            return End(
+                ExecutionRef(namespace=namespace, execution_id=execution_id, incarnation=log.incarnation), log.end
+            )
         if log.chain is None or log.incarnation is None:  # older stores leave the chain out
             head = await store.ask(c.ReadHead(namespace=namespace, execution_id=execution_id))
             chain, incarnation = head.chain, head.incarnation
@@ -61,6 +73,27 @@ async def read_other_run(store: EventStore, run: ExecutionRef) -> Head:
         return await store.ask(c.ReadHead(namespace=run.namespace, execution_id=run.execution_id))
 
 
+async def locate_run(store: EventStore, run: ExecutionRef) -> Head:
+    """Return the head of exactly this run, even if a later run has taken its id. Raises NotFound or Deleted."""
+    head = await store.ask(c.ReadHead(namespace=run.namespace, execution_id=run.execution_id))
+    if head.incarnation != run.incarnation:
+        head = await store.ask(c.ReadHead(namespace=run.namespace, execution_id=ended_link_id(run)))
+    return require_not_deleted(head, run.execution_id)
+
+
+async def read_backwards(store: EventStore, head: Head, events_max: int) -> AsyncIterator[Event]:
+    """Yield the last `events_max` events, the newest first."""
+    oldest = max(1, head.last_seq - events_max + 1)
+    last = int(head.last_seq)
+    size = LAST_PAGE
+    while last >= oldest:
+        first = max(oldest, last - size + 1)
+        for event in reversed([each async for each in read_between(store, head.ref, first, last)]):
+            yield event
+        last = first - 1
+        size = min(PAGE, size * 4)
+
+
 async def read_between(store: EventStore, run: ExecutionRef, first: int, last: int) -> AsyncIterator[Event]:
     """Yield the events `first` to `last`, page by page."""
     while first <= last:
@@ -72,15 +105,15 @@ async def read_between(store: EventStore, run: ExecutionRef, first: int, last: i
         first = log.events[-1].seq + 1
 
 
-async def _await_end_of_run(store: EventStore, run: ExecutionRef) -> Event:
+async def _await_end_of_run(store: EventStore, run: ExecutionRef) -> End:
     """Wait with a single request, as long as the store holds it, whatever the execution does meanwhile."""
     seen, pause_s = Sequence(0), PAUSE_S
     while True:
         log = await _read(store, run, c.END, wait_ms=POLL_WAIT_MS)
         if log.end is not None:
-            return log.end
+            return End(replace(run, incarnation=log.incarnation or run.incarnation), log.end)
         if log.status in ENDED:
-            return await _locate_end(store, run, log.last_seq)
+            return End(run, await _locate_end(store, run, log.last_seq))
         if log.status is None:
             await store.ask(c.ReadHead(namespace=run.namespace, execution_id=run.execution_id))  # raises NotFound
         pause_s = PAUSE_S if log.last_seq > seen else min(PAUSE_CAP_S, pause_s * 2)

@@ -6,6 +6,7 @@ import asyncio
 import os
 import secrets
 from collections.abc import AsyncIterator, Iterable, Mapping
+from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
 from functools import partial
@@ -44,6 +45,7 @@ from loom.ids import (
     ANY,
     Chain,
     ExecutionId,
+    ExecutionRef,
     Incarnation,
     Instant,
     Namespace,
@@ -63,6 +65,8 @@ A = TypeVar("A")
 
 DEFAULT_URL = "http://127.0.0.1:7300"
 """The address of `loom dev`."""
+
+CAUSES_WAIT_S = 2  # for the tracebacks of a failed execution's steps and children
 
 
 class _Unchosen(str):
@@ -484,11 +488,11 @@ class Client(ScheduleMethods, QueueMethods, BudgetMethods, DebtMethods, ErasureM
         or belongs to another execution now. During an outage, a call with a `timeout` keeps waiting, and a call without
         a `timeout` raises StoreUnavailable.
         """
-        outcome = await self.outcome(execution_id, timeout=timeout, chain=chain)
+        run, outcome = await self._await_outcome(execution_id, timeout, chain)
         if outcome.status is Status.COMPLETED:
             return self._converter.unpack(outcome.payload, outcome.types, type, f"the result of {execution_id}")
         if outcome.status is Status.FAILED:
-            raise ExecutionFailed(execution_id, *read_failure(outcome.payload))
+            raise await self._explain_failure(run, outcome.payload)
         if outcome.status is Status.CONTINUED:
             raise ExecutionFailed(
                 execution_id, "continued", "this run continued as new and has no result", outcome.payload
@@ -503,14 +507,29 @@ class Client(ScheduleMethods, QueueMethods, BudgetMethods, DebtMethods, ErasureM
 
         A failed or cancelled execution doesn't raise ExecutionFailed here. The other errors are as for `result`.
         """
+        _, outcome = await self._await_outcome(execution_id, timeout, chain)
+        return outcome
+
+    async def _await_outcome(
+        self, execution_id: str, timeout: Duration | None, chain: SeenChain
+    ) -> tuple[ExecutionRef, Outcome]:
         seconds = None if timeout is None else ms_left(timeout) / 1000
         async with asyncio.timeout(seconds):
             patient = None if timeout is None else PatientStore(self.store)
-            end = await await_end(patient or self.store, self.namespace, ExecutionId(execution_id), chain)
+            run, end = await await_end(patient or self.store, self.namespace, ExecutionId(execution_id), chain)
             read = partial(self._values.read_event, end)
             end = await (patient.repeat(read) if patient else read())
             status = Status(end.kind.removeprefix("EXECUTION_").lower())
-            return Outcome(status=status, payload=end.payload.parse(), seq=end.seq, types=end.types)
+            return run, Outcome(status=status, payload=end.payload.parse(), seq=end.seq, types=end.types)
+
+    async def _explain_failure(self, run: ExecutionRef, failure: Any) -> ExecutionFailed:
+        from loom.client.tracebacks import read_traceback
+
+        error = ExecutionFailed(run.execution_id, *read_failure(failure))
+        with suppress(TimeoutError):  # the caller must hear of the failure, even if the store has just gone away
+            async with asyncio.timeout(CAUSES_WAIT_S):
+                error.traceback = await read_traceback(self.store, run, failure)
+        return error
 
     async def get(self, execution_id: str) -> Head:
         """Return the execution's current state: `(await client.get("order-17")).display_status`.

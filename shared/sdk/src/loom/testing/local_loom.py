@@ -13,6 +13,8 @@ from loom import acting
 from loom.buckets.opening import Place
 from loom.client.executions import Client
 from loom.client.values import Codec
+from loom.errors import ExecutionFailed
+from loom.ids import ExecutionRef
 from loom.kernel.model.callers import Identity
 from loom.kernel.model.heads import Head
 from loom.kernel.model.store_limits import Limits
@@ -29,6 +31,20 @@ from loom.worker.schemas.workflows import describe_workflow
 from loom.worker.warm import Warm
 
 _AGELESS = Warm(age_ms=None)  # days pass between the wakes of a test, and each replay would take real time
+
+
+class StoredTraceback(Exception):
+    """The cause of an ExecutionFailed in a test. Its message is the traceback from the event logs."""
+
+
+class _ExplainingClient(Client):
+    """A client whose failures show their cause in a test's report. An application would write the cause to its logs."""
+
+    async def _explain_failure(self, run: ExecutionRef, failure: Any) -> ExecutionFailed:
+        error = await super()._explain_failure(run, failure)
+        if error.traceback:
+            error.__cause__ = StoredTraceback("\n" + error.traceback.rstrip())
+        return error
 
 
 class Loom:
@@ -53,7 +69,9 @@ class Loom:
         large_values: Place | None = None,
     ) -> None:
         self.memory = LocalStore(limits)
-        self.client = Client(self.memory, namespace=namespace, codec=codec, large_values=large_values or "")
+        self.client: Client = _ExplainingClient(
+            self.memory, namespace=namespace, codec=codec, large_values=large_values or ""
+        )
         self._workers: dict[Worker, asyncio.Task[None]] = {}
         self._beside: dict[Worker, list[Worker]] = {}  # those for the queues of its steps
         self._crashes: list[CrashingStore] = []

@@ -3,10 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from contextlib import suppress
 
 from htpy import Element, Node, a, code, details, div, h2, header, li, ol, p, section, span, strong, summary, td, tr
 
 from loom.client.status import read_status
+from loom.client.tracebacks import read_traceback
 from loom.ids import Instant
 from loom.kernel import calls as c
 from loom.kernel.debts.reasons import list_debt_commands
@@ -79,7 +81,7 @@ async def make_overview(visit: Visit) -> Page:
         and [
             work,
             await _read_values(visit, reading),
-            _traceback(reading),
+            await _read_traceback(visit, reading),
             _chain(why),
             _owners(reading, visit.server),
             _latest(reading),
@@ -201,13 +203,18 @@ async def _read_values(visit: Visit, reading: Reading) -> Element:
     ]
 
 
-def _traceback(reading: Reading) -> Node:
+async def _read_traceback(visit: Visit, reading: Reading) -> Node:
     """Fold the error of a failed execution, which the headline has named."""
     head, end = reading.head, reading.log.end
     if end is None or end.kind != K.EXECUTION_FAILED:
         return None
+    kept_as = f"traceback of {head.incarnation}"
+    if kept_as not in visit.kept:  # the updates of a live page needn't search the logs again
+        visit.kept[kept_as] = ""
+        with suppress(ValueError, RecursionError):  # another engine's failure may be too long to be kept whole
+            visit.kept[kept_as] = await read_traceback(visit.store, head.ref, end.payload.parse())
     link = a(href=f"{address_of(head)}/log/{end.seq}")["Open the error in full"]
-    return _fold("error", "Error and traceback", show_failure(end.payload, head), p[link])
+    return _fold("error", "Error and traceback", show_failure(end.payload, head, visit.kept[kept_as]), p[link])
 
 
 def _owners(reading: Reading, server: str) -> Node:

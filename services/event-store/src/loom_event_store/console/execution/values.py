@@ -20,6 +20,7 @@ from loom.kernel.model.large_values import REFERENCE, read_reference
 from loom.kernel.model.objects import ObjectName, Pointer, read_pointer
 from loom.kernel.model.raw_json import RawJson, split_members
 from loom.kernel.text.events import shorten
+from loom.kernel.text.tracebacks import drop_loom_frames
 from loom_event_store.console.execution.frame import make_page, read_head, read_number
 from loom_event_store.console.links import address_of
 from loom_event_store.console.visit import Visit
@@ -37,7 +38,6 @@ _TOKEN = re.compile(
     r'|(?P<text>"(?:[^"\\]|\\.?)*+"?)(?P<key>\s*:)?|(?P<empty>\{\s*\}|\[\s*\])|(?P<mark>[\[\]{},])|[^\s"\[\]{},]+',
     re.DOTALL,
 )
-_OF_LOOM = re.compile(r'^  File "[^"\n]*[/\\]loom[/\\](?:worker[/\\]|hooks\.py)[^"\n]*".*\n(?:    .*\n)*', re.MULTILINE)
 PLACES: dict[str, str] = {
     K.EXECUTION_STARTED: "input",
     K.EXECUTION_DEBOUNCED: "input",
@@ -63,16 +63,20 @@ def show_content(event: Event, head: Head) -> Node:
     return [show(value, head), details(".lines")[summary["the whole payload"], show_value(event.payload, head)]]
 
 
-def show_failure(failure: str, head: Head) -> Node:
-    """Return the error, its details, and its traceback without the worker's frames. Other forms are shown as values."""
+def show_failure(failure: str, head: Head, with_causes: str = "") -> Node:
+    """Return the error, its details, and its traceback without Loom's frames. Other forms are shown as values.
+
+    `with_causes`: a longer traceback to show instead of the stored one.
+    """
     with suppress(ValueError, RecursionError):
         match RawJson(failure).parse():
             case {"type": str(kind), "message": str(message), **more}:
-                traceback, extra = more.get("traceback"), split_members(RawJson(failure))["details"]
+                traceback = with_causes or more.get("traceback")
+                extra = split_members(RawJson(failure))["details"]
                 return div(".failure")[
                     p[strong[kind], message and f": {message}"],
                     extra != "null" and show_value(extra, head),
-                    isinstance(traceback, str) and traceback and _block(_OF_LOOM.sub("", traceback).rstrip()),
+                    isinstance(traceback, str) and traceback and _block(drop_loom_frames(traceback).rstrip()),
                 ]
     return show_value(failure, head)
 

@@ -228,10 +228,14 @@ def format_failure(form: Mapping[str, Any]) -> str:
     return f"{form['type']}: {form['message']}"
 
 
+def format_step(id: str, label: str | None) -> str:
+    """Return a step's id, with its label if it has one: `0.7/parse/0 (invoice 8)`."""
+    return f"{id} ({label})" if label else id
+
+
 def _format_step_started(form: payloads.StepStarted) -> str:
     until = f", until {show_instant(form['wake_at'])}" if "wake_at" in form else ""
-    label = f" ({form['label']})" if "label" in form else ""
-    return f"{form['type']} {form['command']}{label}{until}"
+    return f"{form['type']} {format_step(form['command'], form.get('label'))}{until}"
 
 
 def _format_step_completed(form: payloads.StepCompleted) -> str:

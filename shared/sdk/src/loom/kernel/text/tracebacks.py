@@ -1,4 +1,4 @@
-"""Finds the line of the user's code in the text of a traceback, and the lines in which two tracebacks differ."""
+"""Finds the user's code in the text of a traceback, and the lines in which two tracebacks differ."""
 
 from __future__ import annotations
 
@@ -21,6 +21,11 @@ _NOT_OWN = re.compile(r"^<frozen |/pydantic/|-packages/loom/|/(python3\.\d+t?|Li
 """Frames of Cython, as in asyncpg, have a relative path, which doesn't show that they are installed."""
 
 _INSTALLED = re.compile(r"/(site|dist)-packages/")
+
+_WHOLE_FRAME = re.compile(r'^((?: +\| )?)  File "([^"\n]+)", line \d+, in .*\n(?:\1    .*\n)*', re.MULTILINE)
+"""A frame with its source and its carets. In an exception group, each line has a margin."""
+
+_OF_TASKS = re.compile(r"/(python3\.\d+t?|Lib)/(asyncio/|concurrent/futures/|contextlib\.py|threading\.py)")
 
 
 class Frame(NamedTuple):
@@ -73,6 +78,19 @@ def locate_frame(traceback: str) -> Frame | None:
 def list_frames(traceback: str) -> list[Frame]:
     """Return the frames, the outermost first."""
     return [Frame(file.replace("\\", "/"), *rest) for file, *rest in _FRAME.findall(traceback)]
+
+
+def drop_loom_frames(traceback: str) -> str:
+    """Return the traceback without the frames of Loom, and of the tasks and threads in which it runs users' code."""
+    files = [found[2].replace("\\", "/") for found in _WHOLE_FRAME.finditer(traceback)]
+    folders = tuple({found[1] for file in files if (found := _IN_LOOM.match(file))})
+
+    def keep_frame(found: re.Match[str]) -> str:
+        file = found[2].replace("\\", "/")
+        is_of_loom = file.startswith(folders) or "-packages/loom/" in file
+        return "" if is_of_loom or _OF_TASKS.search(file) else found[0]
+
+    return _WHOLE_FRAME.sub(keep_frame, traceback)
 
 
 def cut_causes(traceback: str) -> str:
