@@ -18,12 +18,11 @@ from starlette.datastructures import Headers, QueryParams
 from werkzeug.datastructures import CombinedMultiDict, ImmutableMultiDict
 
 import loom
-from loom.client.values.converter import Converter
 from loom.client.values.unpacking import warn_once
 from loom.errors import UnsupportedValue
 from loom.kernel.model.gates import FEATURES, REPLAY_9
 from tests.fixtures.sdk.scenes import read_payloads, scene
-from tests.fixtures.sdk.values import WAYS, dissect, travel
+from tests.fixtures.sdk.values import WAYS, arrive, dissect, travel
 
 TWICE = [("item", "1"), ("item", "2")]
 
@@ -45,12 +44,6 @@ def django(monkeypatch):
 @pytest.fixture(autouse=True)
 def forget_warnings():
     warn_once.cache_clear()
-
-
-def arrive(value, annotation):
-    converter = Converter(has_codec=False, warns=False)
-    packed = converter.pack(value, "the value", annotation)
-    return converter.unpack(packed.json.parse(), packed.types, annotation, "the value")
 
 
 def assert_travels(value, annotation, expected):

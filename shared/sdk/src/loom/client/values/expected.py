@@ -14,7 +14,9 @@ from typing import Annotated, Any, ForwardRef, Literal, NewType, TypeVar, get_ar
 from pydantic import BaseModel, RootModel
 
 from loom.client.values.annotations import read_annotation
+from loom.client.values.libraries import is_column_annotation
 from loom.client.values.records import cache_by_class, is_record_class, list_fields
+from loom.client.values.standard import is_standard
 from loom.errors import UnsupportedValue
 
 
@@ -61,12 +63,12 @@ class Expected:
         """Return only this class, with the type arguments that the annotation gives it."""
         return Expected.of(*([member for member in self.members if _class_of(member) is cls] or [cls]))
 
-    def choose_class(self, names: Sequence[str], *, is_model: bool) -> type[Any] | None:
+    def choose_class(self, names: Sequence[str], *, is_model: bool, is_lost: bool = False) -> type[Any] | None:
         """Return the first of these classes if it or one of its bases is a member. None if the value is of other types.
 
         Only members and their loaded subclasses can be chosen. Modules only decide between classes of the same name,
         because a script is `__main__` for itself and has a name for others. Raises UnsupportedValue if the class isn't
-        loaded.
+        loaded. `is_lost`: the class itself can't be restored.
         """
         module, _, name = names[0].partition(":")
         for cls in self.classes:
@@ -74,6 +76,9 @@ class Expected:
                 return cls
         related = {_strip_arguments(each.partition(":")[2]) for each in names} | ({"BaseModel"} if is_model else set())
         bases = [cls for cls in self.classes if _strip_arguments(cls.__qualname__) in related]
+        if is_lost:
+            # A driver's UUID may have the name of the standard one. That annotation doesn't ask for the subclass.
+            bases = [cls for cls in bases if not is_standard(cls)]
         if not bases:
             return None
         loaded = list(dict.fromkeys((*bases, *(cls for base in bases for cls in _list_subclasses(base)))))
@@ -128,6 +133,8 @@ def _list_members(annotation: Any) -> Iterable[Any]:
     if origin is Literal:
         return tuple(type(value) for value in arguments)
     if origin is Annotated or (arguments and getattr(origin, "_name", None) in _QUALIFIERS):
+        return _list_members(arguments[0])
+    if arguments and is_column_annotation(origin):
         return _list_members(arguments[0])
     if isinstance(annotation, NewType):
         return _list_members(annotation.__supertype__)

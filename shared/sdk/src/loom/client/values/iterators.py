@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import asyncio
 import io
 from collections import deque
 from collections.abc import Iterable, Iterator
@@ -10,6 +11,7 @@ from typing import Any, get_args, get_origin
 
 from pydantic import BaseModel
 
+from loom.client.values.libraries import is_query
 from loom.client.values.plain import ATOMS
 from loom.client.values.records import is_record, list_excluded, read_fields
 from loom.client.values.standard import SCALAR_NAMES
@@ -47,8 +49,8 @@ class _Reader:
             return value
         if id(value) not in self._seen:
             self._seen[id(value)] = value, value
-            is_lazy = isinstance(value, Iterator) and not is_record(value)
-            self._seen[id(value)] = value, (self._read_items if is_lazy else self._read_parts)(value, depth - 1)
+            read = self._read_items if _is_lazy(value) else self._read_parts
+            self._seen[id(value)] = value, read(value, depth - 1)
         return self._seen[id(value)][1]
 
     def _read_items(self, items: Any, depth: int) -> Any:
@@ -61,6 +63,13 @@ class _Reader:
         parts = ((key, part, self.read(part, depth)) for key, part in _list_parts(value))
         changed = {key: new for key, old, new in parts if new is not old}
         return _replace_parts(value, changed) if changed else value
+
+
+def _is_lazy(value: Any) -> bool:
+    if is_query(value):
+        # Django refuses a query on an event loop, and that error would repeat the step. The packing blocks instead.
+        return asyncio._get_running_loop() is None
+    return isinstance(value, Iterator) and not is_record(value)
 
 
 def _is_flat(value: Any) -> bool:

@@ -7,16 +7,18 @@ import sys
 from collections.abc import Mapping
 from contextlib import suppress
 from datetime import timedelta
+from functools import cached_property
 from typing import Any
+from uuid import UUID
 
 from loom.client.values.current_rules import read_current_rules
-from loom.client.values.records import cache_by_class
+from loom.client.values.records import cache_by_class, read_fields
 
 _LIST_ALL = ("getlist", "getall", "get_list")  # the methods of mappings that keep several values for a key
 
 
 def unwrap(value: Any) -> Any:
-    """Return the None, number, boolean or text that a library's object stands for. Return other values unchanged."""
+    """Return the standard value that a library's object stands for. Return other values unchanged."""
     convert = _CONVERSIONS.get(str(type(value).__module__).partition(".")[0])
     return value if convert is None or not read_current_rules().converts_libraries else convert(value)
 
@@ -38,7 +40,86 @@ def _unwrap_django(value: Any) -> Any:
     return str.__str__(str(value)) if is_lazy and hasattr(value, "casefold") else value
 
 
-_CONVERSIONS = {"pandas": _unwrap_pandas, "numpy": _unwrap_numpy, "django": _unwrap_django}
+def _unwrap_asyncpg(value: Any) -> Any:
+    if isinstance(value, UUID):
+        return UUID(int=value.int)
+    if _is_of_library(type(value), "asyncpg", "Record"):
+        return dict(value)
+    return value
+
+
+def _unwrap_sqlalchemy(value: Any) -> Any:
+    if _is_of_library(type(value), "sqlalchemy", "Row"):
+        return tuple(value)
+    if _is_of_library(type(value), "sqlalchemy", "quoted_name"):  # the keys of a row's mapping
+        return str.__str__(value)
+    return value
+
+
+def _unwrap_builtin(value: Any) -> Any:
+    """psycopg2 returns a view for a binary column. A view of wider numbers would lose their size."""
+    is_of_bytes = type(value) is memoryview and value.itemsize == 1 and value.ndim == 1
+    return bytes(value) if is_of_bytes else value
+
+
+_CONVERSIONS = {
+    "pandas": _unwrap_pandas,
+    "numpy": _unwrap_numpy,
+    "django": _unwrap_django,
+    "asyncpg": _unwrap_asyncpg,
+    "sqlalchemy": _unwrap_sqlalchemy,
+    "builtins": _unwrap_builtin,
+}
+
+
+def is_query(value: Any) -> bool:
+    """Return whether this is a QuerySet of Django, which asks the database when a loop begins."""
+    return _is_of_library(type(value), "django", "QuerySet")
+
+
+def is_column_annotation(origin: Any) -> bool:
+    """Return whether this is SQLAlchemy's `Mapped`. A field with the annotation `Mapped[int]` holds an int."""
+    return isinstance(origin, type) and _is_of_library(origin, "sqlalchemy", "Mapped")
+
+
+def _is_of_library(cls: type[Any], package: str, name: str) -> bool:
+    return (package, name) in _name_bases(cls)
+
+
+@cache_by_class
+def _name_bases(cls: type[Any]) -> frozenset[tuple[str, str]]:
+    return frozenset((str(base.__module__).partition(".")[0], base.__name__) for base in cls.__mro__)
+
+
+def why_more_than_row(value: Any) -> str | None:
+    """Return what a driver's row loses as a dict or tuple, with the remedy. None for other values."""
+    if _is_of_library(type(value), "asyncpg", "Record"):
+        if len(set(value.keys())) < len(value):
+            return "has only one value for a repeated column: give each column its own name"
+        return "has no positions, and gives a loop the names instead of the values: pass dict(record)"
+    if _is_of_library(type(value), "sqlalchemy", "Row"):
+        return "lacks the names of the columns: pass row._asdict() or tuple(row)"
+    return None
+
+
+def list_other_attributes(record: Any) -> list[str]:
+    """Return the public attributes of a model or dataclass that have data, but are no fields."""
+    cls = type(record)
+    attributes = getattr(record, "__dict__", {})
+    # A relationship that isn't loaded yet may have rows, too, and would arrive empty.
+    relationships = getattr(cls, "__sqlmodel_relationships__", {})
+    unloaded = [name for name in relationships if name not in attributes]
+    fields = read_fields(record)
+    names = []
+    for name, value in attributes.items():
+        if name in fields or name.startswith("_") or value is None:
+            continue
+        if isinstance(getattr(cls, name, None), cached_property):  # the receiver computes it again
+            continue
+        if name in relationships and value == []:
+            continue
+        names.append(name)
+    return names + unloaded
 
 
 def why_more_than_dict(value: Mapping[Any, Any]) -> str | None:

@@ -14,7 +14,14 @@ from typing import Any
 from pydantic import BaseModel, RootModel, ValidationError
 
 from loom.client.values.expected import Expected
-from loom.client.values.libraries import read_slots, unwrap, why_more_than_dict, why_more_than_standard
+from loom.client.values.libraries import (
+    list_other_attributes,
+    read_slots,
+    unwrap,
+    why_more_than_dict,
+    why_more_than_row,
+    why_more_than_standard,
+)
 from loom.client.values.members import SentNames, list_bare_members, name_class
 from loom.client.values.notes import NO_NOTE, Names, Note, note_items
 from loom.client.values.plain import (
@@ -37,6 +44,7 @@ from loom.client.values.records import (
     is_simple,
     key_of,
     list_excluded,
+    list_fields,
     list_unset,
     read_fields,
 )
@@ -85,6 +93,7 @@ class Packer:
         if is_record(value) and not isinstance(value, Enum | dict | list | tuple):
             return self._describe_record(value)
         if (plain := unwrap(value)) is not value:
+            self._warn(value, type(plain), why_more_than_row(value))
             return self.describe(plain)
         name, base = locate_standard(cls) or ("", None)
         form, note = self.describe(value.value) if isinstance(value, Enum) else self._describe_standard(value, name)
@@ -217,6 +226,7 @@ class Packer:
             and is_flat(fields := read_fields(record))
             and (form := dump_record(record)) == fields
         ):
+            self._warn_of_attributes(record, {})
             return form, self._note_record(record, {})
         own, errors = self._describe_fields(record)
         if has_bare_enums(type(record)):
@@ -228,6 +238,7 @@ class Packer:
             shown = _list_shown(record, form, own)
             note = self._note_record(record, {name: own[name][1] for name in shown})
             if not errors and len(shown) == len(own) and is_inert(type(record)):
+                self._warn_of_attributes(record, {})
                 return form, note
             try:
                 return form, self._complete_note(record, form, note, own, errors)
@@ -240,6 +251,13 @@ class Packer:
             with suppress(UnsupportedValue, ValueError):
                 return form, self._note_own_json(record, form, own, errors)
         return form, self._lose(note, str(first.about(type(record).__name__)))
+
+    def _warn_of_attributes(self, record: Any, arrived: Mapping[str, Any]) -> None:
+        """Warn if the record has data beside its fields. `arrived`: the attributes that the class has made itself."""
+        for name in list_other_attributes(record):
+            if name not in arrived or not is_same(vars(record).get(name), arrived[name]):
+                text = f"{type(record).__name__} is stored as its fields, which lack the attribute {name}"
+                self.warnings.setdefault(type(record), f"{text}: send a model that has {name} as a field")
 
     def _name_bare_members(self, record: Any) -> None:
         for cls, value in list_bare_members(read_fields(record), Expected.of(type(record))):
@@ -297,6 +315,8 @@ class Packer:
             if not changed:
                 return note
             for name in changed:
+                if name not in own and name not in errors and name in list_fields(type(record)):
+                    raise UnsupportedValue(_MISSING, name)
                 if name in kept or name not in own:
                     raise errors.get(name) or UnsupportedValue(_CHANGED, name)
                 kept[name] = own[name]
@@ -316,10 +336,14 @@ class Packer:
             raise UnsupportedValue(f"restoring it raises {raised}. {_REJECTED}") from None
         if type(arrived) is not type(record):
             raise UnsupportedValue(f"its validators return a {type(arrived).__name__}. {_REJECTED}")
-        return list_changed(record, arrived)
+        changed = list_changed(record, arrived)
+        if not changed:
+            self._warn_of_attributes(record, getattr(arrived, "__dict__", {}))
+        return changed
 
 
 _CHANGED = "the field would arrive changed: give it a serializer and a validator that undo each other"
+_MISSING = "the field has no value: set it, or load it again with `session.refresh` if a commit has expired it"
 _REJECTED = "The class must accept the values of its own fields: correct the value or the validator, or add a default"
 
 

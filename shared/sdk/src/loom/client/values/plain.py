@@ -119,7 +119,9 @@ def make_plain(value: Any, convert_record: Callable[[Any], Any] = dump_record) -
     if isinstance(value, LISTED):
         items = [convert_at(index, make_plain, item, convert_record) for index, item in enumerate(value)]
         return sorted(items, key=dump_sorted) if isinstance(value, set | frozenset) else items
-    return _convert_scalar(unwrap(value))
+    if (plain := unwrap(value)) is not value:
+        return make_plain(plain, convert_record)
+    return _convert_scalar(value)
 
 
 def has_text_keys(value: Any) -> bool:

@@ -151,6 +151,11 @@ _NAMES: dict[type[Any], str] = {
 }
 
 
+def is_standard(cls: type[Any]) -> bool:
+    """Return whether this is one of the standard types itself, and no subclass."""
+    return cls in _NAMES
+
+
 def locate_standard(cls: type[Any]) -> tuple[str, type[Any]] | None:
     """Return the name and class of the nearest standard type among the class and its bases, or None."""
     return next(((_NAMES[base], base) for base in cls.__mro__ if base in _NAMES), None)

@@ -155,7 +155,7 @@ class Restorer:
 
     def _choose_class(self, note: Note, expected: Expected) -> type[Any] | None:
         names, is_record = note.get("class", []), "record" in note
-        cls = expected.choose_class(names, is_model=is_record)
+        cls = expected.choose_class(names, is_model=is_record, is_lost="lost" in note)
         if cls is None and expected.is_open:
             self.unannotated.add(names[0].partition(":")[2])
             return self._classes.get(names[0]) if is_record or "lost" not in note else None
