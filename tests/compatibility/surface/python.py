@@ -50,7 +50,7 @@ RETURNED = {
     "loom.worker": ("Checkpoint", "Received", "Request", "Step", "ThisStep", "Workflow"),
     "loom.client": (
         "DecidedApproval", "Execution", "Firing", "LogEvent", "OpenApproval", "Outcome", "Schedule", "StartOptions",
-        "StepUpdate", "WorkflowRef", "CancelPreview", "CancelReport", "CancelMatch", "Balance",
+        "StepUpdate", "WorkflowRef", "CancelPreview", "CancelReport", "CancelMatch", "Balance", "StepRecord",
     ),
     "loom.kernel": (
         "AuditFinding", "CancelRequested", "Cause", "Ended", "Head", "PastEffect", "Reason", "Repaired", "RerunPreview",

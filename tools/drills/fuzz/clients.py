@@ -5,10 +5,12 @@ from __future__ import annotations
 from collections.abc import Awaitable, Callable
 from typing import Any
 
+from loom.kernel.model.events import EventKind, NewEvent
+from loom.kernel.model.raw_json import encode
 from loom_conformance.approvals import KEY, start_asking
 from loom_conformance.harness import Harness
 from loom_conformance.requests import ID, start_replied
-from loom_event_store.clients import approvals, lists, messages, requests, results, schedules, start
+from loom_event_store.clients import approvals, lists, messages, requests, results, schedules, start, steps
 from loom_event_store.clients.operations import Operation
 from loom_event_store.clients.updates import route as updates
 from loom_event_store.typed_starts.route import DOCUMENT
@@ -55,6 +57,15 @@ async def _updates(harness: Harness) -> Parts:
 async def _list(harness: Harness) -> Parts:
     await harness.start()
     return {"namespace": harness.namespace}, {}
+
+
+@makes(steps.STEPS)
+async def _steps(harness: Harness) -> Parts:
+    execution = await harness.start_owned()
+    step = {"command": "0/charge/0", "type": "step"}
+    started = NewEvent(kind=EventKind.STEP_STARTED, payload=encode(step))
+    await execution.append(started, NewEvent(kind=EventKind.STEP_COMPLETED, payload=encode({**step, "result": 500})))
+    return execution.at, {}
 
 
 @makes(requests.ASK)

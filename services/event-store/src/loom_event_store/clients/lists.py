@@ -12,7 +12,7 @@ from loom.wire.scopes import Scope
 from loom_event_store.clients import results
 from loom_event_store.clients.backend import Backend
 from loom_event_store.clients.client_request import ClientRequest
-from loom_event_store.clients.operations import Operation, describe_text, refer_to
+from loom_event_store.clients.operations import Operation, describe_optional, describe_text, refer_to
 from loom_event_store.clients.parameters import Parameter, tag, text
 
 LIMIT_MAX = 1_000
@@ -82,9 +82,7 @@ def _shorten(head: Head) -> dict[str, Any]:
     }
 
 
-def _describe_optional(kind: str, description: str) -> dict[str, Any]:
-    return {"anyOf": [{"type": kind}, {"type": "null"}], "description": description}
-
+NEXT_PAGE = describe_optional("string", "The text that leads to the next page. The last page has null.")
 
 SCHEMAS = {
     "ShortList": {
@@ -93,7 +91,7 @@ SCHEMAS = {
         "required": ["items", "cursor"],
         "properties": {
             "items": {"type": "array", "items": refer_to("ShortItem"), "description": "The executions, newest first."},
-            "cursor": _describe_optional("string", "The text that leads to the next page. The last page has null."),
+            "cursor": NEXT_PAGE,
         },
     },
     "ShortItem": {
@@ -107,7 +105,7 @@ SCHEMAS = {
                 "The status. It is `runnable` or `blocked` while a worker or an operator is needed."
             ),
             "created_at": {"type": "integer", "description": "When it was started, in milliseconds since 1970."},
-            "ended_at": _describe_optional("integer", "When it ended, in milliseconds since 1970, or null."),
+            "ended_at": describe_optional("integer", "When it ended, in milliseconds since 1970, or null."),
         },
     },
 }

@@ -111,6 +111,11 @@ def describe_text(description: str) -> Schema:
     return {"type": "string", "description": description}
 
 
+def describe_optional(kind: str, description: str) -> Schema:
+    """Return the schema of a member that has this JSON type, or is null."""
+    return {"anyOf": [{"type": kind}, {"type": "null"}], "description": description}
+
+
 def describe_content(description: str, schema: Schema | None, media_type: str = "application/json") -> dict[str, Any]:
     """Return a body or a response as OpenAPI has it."""
     return {"description": description} | ({} if schema is None else {"content": {media_type: {"schema": schema}}})

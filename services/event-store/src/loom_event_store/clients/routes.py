@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from typing import Any
 
-from loom_event_store.clients import approvals, cancel, lists, messages, requests, results, schedules, start
+from loom_event_store.clients import approvals, cancel, lists, messages, requests, results, schedules, start, steps
 from loom_event_store.clients.backend import Backend
 from loom_event_store.clients.updates import route as updates
 from loom_servicekit.api.routes import Route
@@ -16,6 +16,7 @@ OPERATIONS = (
     messages.SEND,
     updates.UPDATES,
     lists.LIST,
+    steps.STEPS,
     requests.ASK,
     requests.REPLY,
     approvals.DECIDE,
@@ -27,6 +28,7 @@ SCHEMAS: dict[str, Any] = {
     **messages.SCHEMAS,
     **updates.SCHEMAS,
     **lists.SCHEMAS,
+    **steps.SCHEMAS,
     **requests.SCHEMAS,
     **approvals.SCHEMAS,
 }

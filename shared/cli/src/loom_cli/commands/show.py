@@ -4,20 +4,18 @@ from __future__ import annotations
 
 from argparse import ArgumentParser, Namespace
 from collections.abc import Iterable
-from dataclasses import replace
 
 from loom.client.conversations import read_descendants
 from loom.client.repeated_tracebacks import Tracebacks
 from loom.client.status import read_status
+from loom.client.timelines import read_edges, read_rows
 from loom.ids import ExecutionId
 from loom.kernel import calls as c
 from loom.kernel.explain.conversations.fold import Conversation
 from loom.kernel.explain.conversations.lines import Tree, list_lines
 from loom.kernel.explain.missed_messages import has_left_its_inbox
 from loom.kernel.explain.text import LEFT_AT_END
-from loom.kernel.explain.timeline.fold import Timeline
 from loom.kernel.explain.timeline.layout import RowGroup, arrange, sort_by_task
-from loom.kernel.explain.timeline.present import apply_children, list_rows
 from loom.kernel.explain.timeline.rows import Row, index_rows
 from loom.kernel.model.heads import Head, Status
 from loom.kernel.model.parks import Edge
@@ -35,7 +33,7 @@ from loom_cli.frame.archived import ArchivedExecution, choose_source
 from loom_cli.frame.arguments import declare_execution
 from loom_cli.frame.command import Command, Session
 from loom_cli.frame.conversations import format_conversation
-from loom_cli.frame.logs import events_table, iterate_slice, read_ending, read_slice, timeline_table
+from loom_cli.frame.logs import events_table, read_ending, read_slice, timeline_table
 from loom_cli.frame.output import Block, FieldsBlock, TableBlock
 from loom_cli.frame.tracebacks import format_traceback, locate_traceback
 
@@ -61,13 +59,13 @@ async def _show(args: Namespace, session: Session) -> Exit:
         first = 1 if args.all else max(1, head.last_seq - args.last + 1)
         tracebacks = Tracebacks(store, head.ref)
         events = tuple([await tracebacks.restore(each) for each in await read_slice(store, head, first, head.last_seq)])
-        children = await _read_children(store, head)
+        children = await read_edges(store, head)
         ending = await read_ending(store, head)
         traceback = await locate_traceback(store, head, ending)
         meta = await store.ask(c.ReadMeta(namespace=args.namespace, execution_id=args.execution))
         missed = await _read_missed(store, head)
         conversation = Conversation(is_whole=args.all)
-        rows, now = ([], 0) if session.output.json else await _read_rows(store, head, children, conversation)
+        rows, now = ([], 0) if session.output.json else await read_rows(store, head, children, conversation.add)
         tree = Tree(head=head, now=now, conversation=conversation, rows=index_rows(rows))
         has_agents = args.conversation or conversation.entries
         talk = await _read_conversation(server.store, tree, is_whole=args.all) if has_agents else []
@@ -90,14 +88,6 @@ async def _show(args: Namespace, session: Session) -> Exit:
     if first > 1:
         session.output.note(f"{first - 1} earlier events not shown; use --all to see them")
     return WaitResult(head=head, last_event=ending).exit
-
-
-async def _read_children(store: EventStore, head: Head) -> tuple[Edge, ...]:
-    call = c.ReadChildren(namespace=head.namespace, execution_id=head.execution_id, incarnation=head.incarnation)
-    edges: list[Edge] = []
-    while page := (await store.ask(replace(call, after=edges[-1].child_key if edges else None))).items:
-        edges += page
-    return tuple(edges)
 
 
 async def _read_missed(store: EventStore, head: Head) -> tuple[c.Reason, ...]:
@@ -124,30 +114,11 @@ async def _read_conversation(store: EventStore, tree: Tree, *, is_whole: bool) -
     async def read_child(row: Row) -> Tree:
         id, conversation = ExecutionId(row.child or ""), Conversation(is_whole=is_whole)
         head = await store.ask(c.ReadHead(namespace=tree.head.namespace, execution_id=id))
-        rows, now = await _read_rows(store, head, await _read_children(store, head), conversation)
+        rows, now = await read_rows(store, head, await read_edges(store, head), conversation.add)
         return Tree(head=head, now=now, conversation=conversation, rows=index_rows(rows))
 
     await read_descendants(store, tree, read_child)
     return format_conversation(*list_lines(tree), is_whole=is_whole)
-
-
-async def _read_rows(
-    store: EventStore, head: Head, children: Iterable[Edge], conversation: Conversation
-) -> tuple[list[Row], int]:
-    """Return the rows of the whole log, and the time at which open ones end. Also fold it into `conversation`."""
-    timeline = Timeline()
-    async for event in iterate_slice(store, head, 1, head.last_seq):
-        timeline.add(event)
-        conversation.add(event)
-    now = head.ended_at or (await store.ask(c.ReadWhy(namespace=head.namespace, execution_id=head.execution_id))).now
-    rows = list_rows(timeline, head, now, children)
-    return rows if head.ended else apply_children(rows, await _read_routed(store, head, rows)), now
-
-
-async def _read_routed(store: EventStore, head: Head, rows: list[Row]) -> dict[str, Head]:
-    """Return the children of the first open routed steps. Only their heads show whether a worker runs the steps."""
-    ids = [row.child for row in rows if row.kind == "step" and row.child and row.state == "running"][:CHILDREN_SHOWN]
-    return {id: await store.ask(c.ReadHead(namespace=head.namespace, execution_id=ExecutionId(id))) for id in ids}
 
 
 def format_head(head: Head, meta: Meta | None = None, missed: Iterable[c.Reason] = ()) -> FieldsBlock:

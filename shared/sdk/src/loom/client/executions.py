@@ -10,7 +10,7 @@ from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
 from functools import partial
-from typing import Any, Generic, ParamSpec, Self, TypeVar, cast, overload
+from typing import TYPE_CHECKING, Any, Generic, ParamSpec, Self, TypeVar, cast, overload
 
 from loom.buckets.opening import Place, open_large_values
 from loom.client.approvals import DecidedApproval, OpenApproval, build_decision, list_approvals
@@ -57,7 +57,11 @@ from loom.kernel import calls as c
 from loom.kernel.model.events import Event
 from loom.kernel.model.heads import Head, Status
 from loom.kernel.model.raw_json import NULL, RawJson
+from loom.kernel.rules.fence import require_not_deleted
 from loom.stores.event_store import EventStore
+
+if TYPE_CHECKING:  # few programs need these modules, which import much of the kernel
+    from loom.client.timelines import StepRecord
 
 P = ParamSpec("P")
 R = TypeVar("R")
@@ -623,6 +627,20 @@ class Client(ScheduleMethods, QueueMethods, BudgetMethods, DebtMethods, ErasureM
             tracebacks = Tracebacks(self.store, head.ref)
             async for event in read_between(self.store, head.ref, from_seq, head.last_seq):
                 yield await self._read_event(await tracebacks.restore(event), head.link)
+
+    async def steps(self, execution_id: str) -> AsyncIterator[StepRecord]:
+        """Yield the steps and undos of the newest run as they are now, oldest first.
+
+            async for step in client.steps("order-17"):
+                print(step.name, step.state, step.attempts, step.result, step.error)
+
+        The steps of a child are in the child's own list. Raises NotFound or Deleted.
+        """
+        from loom.client.timelines import read_steps
+
+        head = require_not_deleted(await self.get(execution_id), ExecutionId(execution_id))
+        async for step in read_steps(self.store, head, self._values):
+            yield step
 
     async def _read_event(self, event: Event, run: int) -> LogEvent:
         payload = (await self._values.read_event(event)).payload.parse()

@@ -11,6 +11,7 @@ from loom.kernel.explain.timeline.fold import Timeline, format_outcome, make_chi
 from loom.kernel.explain.timeline.rows import NOTICED_MS, Row, State
 from loom.kernel.model.heads import Head, Status
 from loom.kernel.model.parks import Edge
+from loom.kernel.store.rates import PLACE, rate_of
 
 
 def list_rows(
@@ -26,6 +27,7 @@ def list_rows(
         elif place is not None and rows[place].ended_at is None and _is_of_edge(rows[place], edge):
             rows[place] = _apply_edge(rows[place], edge)
     present = [row if row.ended_at is not None else _apply_head(row, head, now) for row in (*inherited, *rows.values())]
+    present = _end_given_up(present, head)
     return sorted((*_list_worker_waits(timeline, head, owners, now), *present), key=lambda row: row.began_at)
 
 
@@ -82,6 +84,21 @@ def _apply_head(row: Row, head: Head, now: int) -> Row:
     if row.state == "running" and not is_worked_on:
         return replace(row, state="waiting", note="no worker runs it now")
     return row
+
+
+def _end_given_up(rows: list[Row], head: Head) -> list[Row]:
+    """End the steps that a timeout has left behind between two attempts. No event says so, but parks leave them out."""
+    if head.display_status != "parked":  # a block names no other wait
+        return rows
+    if any(rate_of(wait) == PLACE for wait in head.waits):  # one wait stands for all slow retries
+        return rows
+    needed = {wait.id for wait in head.waits}
+    return [
+        replace(row, state="unfinished", ended_at=row.spans[-1].began_at, spans=row.spans[:-1], due_at=None)
+        if row.state == "retrying" and row.command not in needed
+        else row
+        for row in rows
+    ]
 
 
 def _list_worker_waits(timeline: Timeline, head: Head, owners: Iterable[TokenRecord], now: int) -> Iterator[Row]:

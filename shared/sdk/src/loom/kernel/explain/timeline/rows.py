@@ -84,6 +84,8 @@ def format_lasted(row: Row, now: int) -> str:
 def format_remarks(row: Row, now: int) -> str:
     """Return what is special about the row, such as `attempt 3, next in 4s`. Empty for most rows."""
     is_paused = row.state in ("retrying", "blocked")
+    if row.state == "unfinished" and row.spans:
+        is_paused = row.spans[-1].kind == "failed"  # no further attempt has begun
     attempts = row.failures + (not is_paused)
     waited = sum(min(now, span.ended_at) - span.began_at for span in row.spans if span.kind == "turn")
     remarks = (
