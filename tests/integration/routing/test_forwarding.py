@@ -62,6 +62,18 @@ async def test_each_call_of_a_batch_goes_to_its_own_shard(shards):
     assert (await shards["main"].store.ask(c.ListNamespaces())).items == ("other",)
 
 
+async def test_a_search_of_inputs_goes_to_the_shard_of_its_namespace(shards):
+    """The console's form has its text in the body, which travels with it."""
+    client = loom.Client(shards["main"].client)
+    await client.start(loom.workflow_ref("echo").options(id="order-1"), "Ada")
+
+    page = await shards["main"].http.post("/console/executions/default", data={"text": "ada"})
+
+    assert [head.execution_id for head in (await client.search("ada")).items] == ["order-1"]
+    assert "Searched 1 execution" in page.text
+    assert ">order-1<" in page.text
+
+
 async def test_typed_starts_come_from_the_shard_of_their_namespace(shards):
     """The entry knows no workflow."""
     await shards["b"].store.ask(replace(CLAIM, wait_ms=0))

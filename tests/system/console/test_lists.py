@@ -1,18 +1,22 @@
 """The list of executions, in the console, in `loom list` and in the client."""
 
+import logging
 import re
 import shlex
 from datetime import UTC, datetime, timedelta
 from html import unescape
 
 import pytest
+from playwright.async_api import expect
 
 import loom
 from loom.kernel import calls as c
+from loom.kernel.model.raw_json import RawJson
 from loom.testing.sweeps import sweep
+from loom_event_store.console.listing import PAGE
 from tests.fixtures.cli.shell import Shell
 from tests.fixtures.console_texts import read, words
-from tests.fixtures.kernel.drivers import StoreHarness
+from tests.fixtures.kernel.drivers import StoreHarness, event
 
 LIST = "/console/executions/shop"
 
@@ -141,3 +145,46 @@ async def test_the_search_box_finds_a_tag(http, harness):
 
     assert [await jump(text) for text in ("customer:7", "old", "rep")] == ["?tag=customer%3A7", "/old", "?tag=rep"]
     assert names(await read(http, LIST + await jump("customer:7"))) == ["queued"]
+
+
+async def test_a_row_has_the_error_and_the_beginning_of_the_input(harness, http):
+    """Both are a user's text."""
+    order = harness.start("order", input=RawJson.of(["<b>Ada", "x" * 5_000])).claim()
+    order.append(event("EXECUTION_FAILED", {"type": "Declined", "message": "<i>no funds"}))
+    harness.start("secret", input=RawJson('{"loom.coded":"QWRh"}'))
+
+    page = await read(http, LIST)
+
+    assert ">Declined: &lt;i&gt;no funds<" in page
+    assert ">[&#34;&lt;b&gt;Ada&#34;,&#34;xxx" in page
+    assert "x" * 200 not in page
+    assert "coded input" in page
+
+
+async def test_a_search_has_its_text_in_no_address_and_no_log(harness, console_server, page, caplog):
+    """It keeps the filters, finds children, and offers no button that would act on other executions."""
+    caplog.set_level(logging.DEBUG)
+    ada = RawJson.of({"to": "Ada@example.com"})
+    parent = harness.start("parent").claim()
+    parent.start_child("mail", input=ada)
+    for number in range(PAGE):
+        harness.start(f"order-{number}", input=ada)
+    harness.start("owned", input=ada).claim()
+    addresses = []
+    page.on("request", lambda request: addresses.append(request.url))
+
+    await page.goto(f"{console_server.url}{LIST}?status=pending")
+    await page.get_by_label("Input contains").fill("ada@")
+    await page.get_by_role("button", name="Search", exact=True).click()
+    await expect(page.get_by_text(f"Searched {PAGE} executions, back to")).to_be_visible()
+    await expect(page.locator("main a[href*='console/actions']")).to_have_count(0)
+    await page.get_by_role("button", name="Search older executions").click()
+
+    await expect(page.locator("a.name")).to_have_text(["parent / mail"])
+    await expect(page.get_by_label("Input contains")).to_have_value("ada@")
+    assert not re.search("ada(@|%40)", " ".join([*addresses, caplog.text]))
+
+
+async def test_a_text_in_the_address_is_no_search(http):
+    """Nobody gets used to addresses with personal data."""
+    assert "Searched" not in await read(http, f"{LIST}?text=ada")

@@ -453,6 +453,18 @@ async def _list_executions(harness: Harness) -> c.ListExecutions:
     return c.ListExecutions(namespace=harness.namespace)
 
 
+@makes(c.SearchInputs)
+async def _search_inputs(harness: Harness) -> c.SearchInputs:
+    await harness.start(input=RawJson('["ada@example.com"]'))
+    return c.SearchInputs(namespace=harness.namespace, text="ada@example.com", limit=1)
+
+
+@makes(c.ReadExcerpts)
+async def _read_excerpts(harness: Harness) -> c.ReadExcerpts:
+    started = await harness.start(input=RawJson('["ada@example.com"]'))
+    return c.ReadExcerpts(namespace=harness.namespace, incarnations=(started.ref.incarnation,))
+
+
 @makes(c.CountExecutions)
 async def _count_executions(harness: Harness) -> c.CountExecutions:
     return c.CountExecutions(namespace=harness.namespace)

@@ -752,6 +752,8 @@ _offer_read_of_execution("read_meta")
 _offer_read_of_execution("read_audit")
 _offer_read_of_execution("list_transcripts")
 _offer_read_of_store("list_executions", namespace=Scenario)
+_offer_read_of_store("search_inputs", namespace=Scenario, text="1")
+_offer_read_of_store("read_excerpts", namespace=Scenario, incarnations=())
 _offer_read_of_store("count_executions", namespace=Scenario)
 for _name in ("list_workers", "list_workflows", "list_namespace_needs", "list_failures"):
     _offer_read_of_store(_name, namespace=Scenario)

@@ -10,7 +10,7 @@ from loom.kernel.model.heads import Status
 from loom_conformance.case import Suite
 from loom_conformance.checks import check_equal
 from loom_conformance.harness import Execution, Harness, mint
-from loom_conformance.reruns import rerun_call, start_failed
+from loom_conformance.reruns import make_rerun, rerun_call, start_failed
 from loom_conformance.subject import NotReachable
 from loom_conformance.waits import message, operator
 
@@ -108,3 +108,28 @@ async def a_replaced_run_is_not_counted_and_names_its_reruns(harness: Harness) -
     check_equal((counts.counts.get("failed"), sum(counts.counts.values())), (None, 1))
     page = await harness.store.ask(c.ListExecutions(namespace=old.ref.namespace, rerun_of=result.of.execution_id))
     check_equal([head.ref for head in page.items], [result.execution])
+
+
+@SUITE.case
+async def a_rerun_lists_the_children_that_it_has_kept(harness: Harness) -> None:
+    """Earlier runs have started them. Those of a fork's original and attached ones belong to others."""
+    old = await harness.start_owned()
+    first = await old.start_child("a")
+    stranger = await (await harness.start_owned()).start_child("a")
+    await old.attach("attached", stranger)
+    await old.end("EXECUTION_FAILED")
+    between = await make_rerun(old, keep_children=True)
+    await between.claim()
+    workflow = mint("workflow")
+    second = await between.start_child("b", workflow=workflow)
+    await between.end("EXECUTION_FAILED")
+    fork = await make_rerun(between, new_id=mint("fork"))
+    new = await make_rerun(between, keep_children=True)
+    await new.claim()
+    third = await new.start_child("c")
+
+    await _check_list(harness, [third, second, first], parent=new.ref.incarnation)
+    await _check_list(harness, [third, second, first], parent=new.ref.incarnation, id_prefix=new.ref.execution_id)
+    await _check_list(harness, [second], parent=new.ref.incarnation, workflow=workflow)
+    await _check_list(harness, [first], parent=old.ref.incarnation)
+    await _check_list(harness, [], parent=fork.ref.incarnation)

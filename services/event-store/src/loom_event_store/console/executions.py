@@ -3,12 +3,15 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 
-from htpy import Element, Node, a, button, datalist, div, form, input, label, option, p, select, span, td, tr
+from htpy import Element, Node, a, button, code, datalist, div, form, input, label, option, p, select, span, td, tr
 
 from loom.errors import Deleted, Invalid, NotFound
 from loom.ids import Incarnation, Instant
+from loom.kernel import calls as c
+from loom.kernel.explain.origins import format_origin
+from loom.kernel.inputs.text import format_search
 from loom.kernel.model.heads import Head
 from loom.kernel.model.records import Meta
 from loom.kernel.rules.lists import CHILDREN_MAX
@@ -44,31 +47,53 @@ COLUMNS = ("Execution", "Status", "Workflow", "Details", ">Started", ">Duration"
 DETAIL_MAX = 60  # characters
 _FIELDS = {"workflow": "Workflow", "prefix": "Id begins with", "tag": "Tag", "group": "Group"}
 _TIMES = {"since": ("Started since", "2h, 7d"), "until": ("Started before", "a date")}
+_NO_INPUTS = ("", "null", "[]", "{}")
 _TABS = ("running", "parked", "blocked", "failed", "completed")
 _SCOPES = {"": "automatic", "roots": "only roots", "all": "all runs"}
 
 
 async def make_page(visit: Visit) -> Page:
     """Return the list. If the store rejects a filter, the page keeps the form and names the fault."""
-    asked = Filter.of(visit.query)
+    return await _make_list(visit, Filter.of(visit.query))
+
+
+async def make_search_page(visit: Visit, fields: Mapping[str, str]) -> Page:
+    """Return the list of the executions whose input has a text. `fields` are those of a posted form."""
+    return await _make_list(visit, Filter.of(fields, fields.get("text", "").strip()), is_posted=True)
+
+
+async def _make_list(visit: Visit, asked: Filter, *, is_posted: bool = False) -> Page:
     try:
         listing = await read_listing(visit.store, visit.namespace, asked)
     except (Invalid, NotFound, Deleted) as error:
-        if not asked.query:
+        if not asked.query and not asked.text:
             raise
         refusal = show_card(None, show_empty("This filter doesn't work", error.detail, icon="wanted"))
         return Page(title="Executions", main=(show_header("Executions"), _form(visit, asked), refusal), here=EXECUTIONS)
-    main = (
-        show_header("Executions", about=_describe(asked), actions=_buttons(visit, listing)),
-        _tabs(visit, asked),
-        _form(visit, asked),
-        show_card(
-            None, show_table("Executions", COLUMNS, _list_rows(listing)) if listing.found else _empty(visit, listing)
-        ),
-        _pager(listing),
-        show_lines("list", _format_command(visit, asked)),
-    )
-    return Page(title="Executions", main=main, here=EXECUTIONS, live=True)
+    table = None
+    if listing.found:
+        table = show_table("Executions", COLUMNS, _list_rows(listing, await _read_excerpts(visit, listing)))
+    card = show_card(None, table or _empty(visit, listing))
+    command = show_lines("list", _format_command(visit, asked))
+    main: tuple[Node, ...]
+    if listing.search is None:
+        header = show_header("Executions", about=_describe(asked), actions=_buttons(visit, listing))
+        main = (header, _tabs(visit, asked), _form(visit, asked), _search_form(visit, asked), card, _pager(listing))
+    else:
+        # Buttons and tabs lead to addresses, which lack the text. A button would act on executions that don't match.
+        header = show_header("Executions", about=_describe(asked))
+        main = (header, _form(visit, asked), card, _show_reach(visit, asked, listing.search))
+    # A live page follows its address, which would replace the matches by the whole list.
+    return Page(title="Executions", main=(*main, command), here=EXECUTIONS, live=not is_posted)
+
+
+async def _read_excerpts(visit: Visit, listing: Listing) -> dict[Incarnation, c.Excerpt]:
+    found = [head.incarnation for head, _ in listing.found]
+    children = [child.incarnation for child in listing.children if child.parent_incarnation in found]
+    call = c.ReadExcerpts(namespace=visit.namespace, incarnations=(*found, *children))
+    # A tombstone may have been forgotten since the list was read.
+    empty = {run: c.Excerpt(incarnation=run) for run in call.incarnations}
+    return empty | {excerpt.incarnation: excerpt for excerpt in (await visit.store.ask(call)).items}
 
 
 def _describe(asked: Filter) -> str:
@@ -89,7 +114,7 @@ def _buttons(visit: Visit, listing: Listing) -> Node:
 
 def _format_command(visit: Visit, asked: Filter) -> str:
     filters = {name: value for name, value in asked.query.items() if name != "scope"}
-    return visit.commands.format("list", **filters, roots=asked.is_roots)
+    return visit.commands.format("list", **filters, roots=asked.is_roots, search=asked.text or None)
 
 
 def _tabs(visit: Visit, asked: Filter) -> Element:
@@ -99,7 +124,10 @@ def _tabs(visit: Visit, asked: Filter) -> Element:
 
 
 def _form(visit: Visit, asked: Filter) -> Element:
-    """Return the filters. Those that only links can set are shown as chips, which remove them."""
+    """Return the filters. Those that only links can set are shown as chips, which remove them.
+
+    After a search, the form also has the text, and is posted.
+    """
     query = asked.query
     linked = {name: text for name, text in (("parent", "Children of"), ("cause", "Error")) if name in query}
     chips = [
@@ -108,7 +136,9 @@ def _form(visit: Visit, asked: Filter) -> Element:
         ]
         for name, text in linked.items()
     ]
-    return form(".filters", action=listing_of(visit.namespace), aria_label="Filters")[
+    method = "post" if asked.text else None
+    return form(".filters", action=listing_of(visit.namespace), method=method, aria_label="Filters")[
+        asked.text and _text_field(asked.text),
         _choice("Status", "status", {"": "any", **{word: word for word in STATUSES}}, asked.status),
         [label[text, input(name=name, value=query.get(name, ""))] for name, text in _FIELDS.items()],
         [
@@ -119,9 +149,37 @@ def _form(visit: Visit, asked: Filter) -> Element:
         _choice("Include", "scope", _SCOPES, asked.scope),
         [input(type="hidden", name=name, value=query[name]) for name in linked],
         button["Show"],
-        query and a(".button", href=listing_of(visit.namespace))["Clear"],
+        (query or asked.text) and a(".button", href=listing_of(visit.namespace))["Clear"],
         chips and div(".actions.chips")[chips],
     ]
+
+
+def _search_form(visit: Visit, asked: Filter) -> Element:
+    """Return the search within the current filters. It is posted, so that no history or proxy's log gets the text."""
+    return form(".filters", action=listing_of(visit.namespace), method="post", aria_label="Search of inputs")[
+        _text_field(""), _hide(asked.query), button["Search"]
+    ]
+
+
+def _text_field(text: str) -> Element:
+    field = input(name="text", value=text, placeholder="an e-mail address, an order number", autocomplete="off")
+    return label(".wide")["Input contains", field]
+
+
+def _hide(fields: Mapping[str, str]) -> list[Node]:
+    return [input(type="hidden", name=name, value=value) for name, value in fields.items()]
+
+
+def _show_reach(visit: Visit, asked: Filter, search: c.InputSearch) -> Element:
+    """Return how far the search has looked, and the button that goes on."""
+    sentence = format_search(search)
+    note = f"{sentence[0].upper()}{sentence[1:]}."
+    if search.coded:
+        note += " To search coded inputs, use loom list with --search and --codec."
+    older: Node = None
+    if search.cursor is not None:
+        older = [_hide({**asked.query, "text": asked.text, "cursor": search.cursor}), button["Search older executions"]]
+    return form(".pager", action=listing_of(visit.namespace), method="post")[span(".quiet")[note], older]
 
 
 def _choice(text: str, name: str, words: dict[str, str], chosen: str) -> Element:
@@ -132,7 +190,7 @@ def _choice(text: str, name: str, words: dict[str, str], chosen: str) -> Element
 def _empty(visit: Visit, listing: Listing) -> Element:
     if listing.cursor:
         return show_empty("No match so far", "The search has stopped early. Older executions may match.")
-    if listing.asked.query or listing.asked.cursor:
+    if listing.asked.query or listing.asked.cursor or listing.search:
         return show_empty("No matching executions")
     start = show_command(visit.commands.format("start", "WORKFLOW"))
     return show_empty("No executions yet", p["Start one, and it appears here."], start, icon="Executions")
@@ -148,21 +206,25 @@ def _pager(listing: Listing) -> Node:
     )
 
 
-def _list_rows(listing: Listing) -> Iterator[Element]:
+def _list_rows(listing: Listing, excerpts: Mapping[Incarnation, c.Excerpt]) -> Iterator[Element]:
     children: dict[Incarnation | None, list[Head]] = defaultdict(list)
     for child in listing.children:
         children[child.parent_incarnation].append(child)
     for head, meta in listing.found:
-        yield _row(head, meta, listing.now, name_of(head))
+        yield _row(head, meta, excerpts[head.incarnation], listing.now, name_of(head))
         own = children[head.incarnation]
         for child in own[: CHILDREN_MAX - 1]:
-            yield _row(child, None, listing.now, name_child(child.parent_key or ""), "child")
+            yield _row(
+                child, None, excerpts[child.incarnation], listing.now, name_child(child.parent_key or ""), "child"
+            )
         if len(own) == CHILDREN_MAX:
             everyone = a(href=listing_of(head.namespace, parent=head.execution_id))["All children"]
             yield tr(".child", id=f"more-{int(head.incarnation)}")[td(colspan=len(COLUMNS))[everyone]]
 
 
-def _row(head: Head, meta: Meta | None, now: Instant, name: str, look: str | None = None) -> Element:
+def _row(
+    head: Head, meta: Meta | None, excerpt: c.Excerpt, now: Instant, name: str, look: str | None = None
+) -> Element:
     until = head.ended_at if head.ended_at is not None else now
     return tr(id=f"row-{int(head.incarnation)}", class_=look)[
         td[a(".name", href=address_of(head), title=head.execution_id)[name]],
@@ -171,7 +233,10 @@ def _row(head: Head, meta: Meta | None, now: Instant, name: str, look: str | Non
             a(".plain", href=workflow_of(head.namespace, head.workflow))[shorten(head.workflow, DETAIL_MAX)],
             head.code_version != "0" and span(".quiet")["@", head.code_version],
         ],
-        td[div(".details")[_list_details(head, meta)]],
+        td(".about")[
+            _show_error(excerpt),
+            div(".details")[_list_details(head, meta), _show_input(excerpt)],
+        ],
         td(".number.quiet")[show_time(head.created_at, now)],
         td(class_=["number", {"quiet": not head.ended}])[show_duration(max(0, until - head.created_at))],
     ]
@@ -189,3 +254,21 @@ def _list_details(head: Head, meta: Meta | None) -> Iterator[Node]:
         yield span(".quiet")[shorten(meta.state, DETAIL_MAX)]
     if head.note:
         yield span(".note")["Note: ", shorten(head.note, DETAIL_MAX)]
+
+
+def _show_error(excerpt: c.Excerpt) -> Node:
+    origin = excerpt.origin
+    if origin is None:
+        return None
+    error = ": ".join(filter(None, (origin.error, origin.message)))
+    return div(".error", title=format_origin(origin))[error]
+
+
+def _show_input(excerpt: c.Excerpt) -> Node:
+    if excerpt.is_coded:
+        return span(".quiet")["coded input"]
+    if excerpt.is_large:
+        return span(".quiet")["large input"]
+    if excerpt.beginning in _NO_INPUTS:
+        return None
+    return code(".input", title=excerpt.beginning)[excerpt.beginning]

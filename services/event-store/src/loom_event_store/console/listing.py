@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import asdict, dataclass, fields, replace
 
+from loom.client.inputs import search_inputs
 from loom.client.lists import read_page, split_workflow
 from loom.errors import Invalid
 from loom.ids import ExecutionId, Instant, Namespace
@@ -26,7 +27,8 @@ class Filter:
     """The filters that the reader chose. An empty text matches everything.
 
     `since` and `until` limit the time of the start. `parent` is an execution's id, `cause` that of a group of
-    failures. `scope` is `roots`, or `all` with children and earlier runs.
+    failures. `scope` is `roots`, or `all` with children and earlier runs. `text` is searched for in the inputs. It
+    may be personal, so no address has it.
     """
 
     status: str = ""
@@ -40,11 +42,13 @@ class Filter:
     cause: str = ""
     scope: str = ""
     cursor: str = ""
+    text: str = ""
 
     @classmethod
-    def of(cls, query: Mapping[str, str]) -> Filter:
-        """Read the query of the address. Raises Invalid for an unknown status or scope."""
-        asked = cls(**{field.name: query.get(field.name, "").strip() for field in fields(cls)})
+    def of(cls, query: Mapping[str, str], text: str = "") -> Filter:
+        """Read the query of the address, or the fields of a search. Raises Invalid for an unknown status or scope."""
+        given = {field.name: query.get(field.name, "").strip() for field in fields(cls)}
+        asked = cls(**given | {"text": text})
         for name, known in (("status", STATUSES), ("scope", ("roots", "all"))):
             if getattr(asked, name) not in ("", *known):
                 raise Invalid(f"the {name} in the address is unknown: use one of {', '.join(known)}")
@@ -52,18 +56,23 @@ class Filter:
 
     @property
     def query(self) -> dict[str, str]:
-        """The filters that are set, without the cursor."""
-        return {name: value for name, value in asdict(self).items() if value and name != "cursor"}
+        """The filters that are set, without the cursor and the text."""
+        return {name: value for name, value in asdict(self).items() if value and name not in ("cursor", "text")}
 
     @property
     def is_roots(self) -> bool:
         """Whether only roots are listed. A search also finds children, unless `scope` says otherwise."""
-        return self.scope == "roots" or self.query.keys() <= {"since", "until"}
+        if self.scope == "roots":
+            return True
+        return not self.text and self.query.keys() <= {"since", "until"}
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Listing:
-    """A page of the list, with some `children` of its executions. `cursor` leads to the next page, if there is one."""
+    """A page of the list, with some `children` of its executions. `cursor` leads to the next page, if there is one.
+
+    `search` says how far a search of the inputs has looked.
+    """
 
     namespace: Namespace
     asked: Filter
@@ -71,6 +80,7 @@ class Listing:
     found: tuple[tuple[Head, Meta | None], ...]
     children: tuple[Head, ...]
     cursor: str | None
+    search: c.InputSearch | None = None
 
 
 async def read_listing(store: EventStore, namespace: Namespace, asked: Filter) -> Listing:
@@ -78,6 +88,18 @@ async def read_listing(store: EventStore, namespace: Namespace, asked: Filter) -
     now = Instant((await store.ask(c.ReadStore())).now or 0)
     call = await _make_call(store, namespace, asked, now)
     found: list[tuple[Head, Meta | None]] = []
+    if asked.text:
+        search = await search_inputs(store, call, asked.text, cause=asked.cause or None, calls_max=READS_MAX)
+        found += (item for item in zip(search.items, search.metas, strict=True) if _has_status(item[0], asked.status))
+        return Listing(
+            namespace=namespace,
+            asked=asked,
+            now=now,
+            found=tuple(found),
+            children=(),
+            cursor=search.cursor,
+            search=search,
+        )
     children: list[Head] = []
     for _ in range(READS_MAX):
         page = await read_page(store, call, asked.cause or None)

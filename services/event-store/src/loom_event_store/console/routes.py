@@ -13,9 +13,10 @@ from loom.kernel import calls as c
 from loom.stores.event_store import EventStore
 from loom.wire.scopes import Scope
 from loom_event_store.console import approvals, executions, home, queues, schedules, workflows
+from loom_event_store.console.actions.form import parse_form
 from loom_event_store.console.execution import log, overview, steps, values
 from loom_event_store.console.folded_logs import FoldedLogs
-from loom_event_store.console.links import HOME, PAGES, section_of
+from loom_event_store.console.links import EXECUTIONS, HOME, PAGES, section_of
 from loom_event_store.console.navigation import locate_jump, read_namespaces, show_framed, show_namespaces
 from loom_event_store.console.shards import NAMESPACES, get_router, serve_on_owner
 from loom_event_store.console.visit import MakePage, Visit
@@ -25,6 +26,8 @@ from loom_servicekit.http.addresses import redirect
 from loom_servicekit.pages.errors import show_error
 from loom_servicekit.pages.frame import Page
 from loom_servicekit.pages.live import is_stream, stream_changes
+
+SEARCH_BYTES = 64 << 10  # of the form with the filters and the text
 
 MAKERS: dict[str, MakePage] = {
     "/console": home.make_home,
@@ -59,6 +62,13 @@ def router(store: EventStore, shards: Router, trace_url: str | None = None) -> A
             visit = Visit(store, request, logs=logs, trace_url=trace_url)
             return await serve_on_owner(shards, request, partial(respond, visit))
 
+    @routes.post(f"/{EXECUTIONS}/{{namespace}}")
+    @needs(Scope.READ, on_error=show_error)
+    async def search_inputs(request: Request) -> Response:
+        make = partial(executions.make_search_page, fields=parse_form(await request.body(), SEARCH_BYTES))
+        visit = Visit(store, request, logs=logs, trace_url=trace_url)
+        return await serve_on_owner(shards, request, partial(_show, make, visit))
+
     for path, make in MAKERS.items():
         add(path, partial(_serve, make), anywhere="{namespace}" not in path)
     for section in PAGES:
@@ -72,6 +82,10 @@ def router(store: EventStore, shards: Router, trace_url: str | None = None) -> A
 async def _serve(make: MakePage, visit: Visit) -> Response:
     if is_stream(visit.request):
         return await stream_changes(visit.request, partial(_make_confirmed, make, visit))
+    return await _show(make, visit)
+
+
+async def _show(make: MakePage, visit: Visit) -> Response:
     return await show_framed(await _make_confirmed(make, visit), visit)
 
 

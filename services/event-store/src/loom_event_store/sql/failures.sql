@@ -90,6 +90,13 @@ SELECT child_incarnation FROM own.edges
 SELECT child_incarnation FROM edges
  WHERE child_incarnation IN (SELECT value FROM json_each(:incarnations)) AND on_parent_close = 'abandon';
 
+-- name: sorted_origins (postgres)
+SELECT head, origin FROM own.troubles
+ WHERE head = ANY (ARRAY(SELECT jsonb_array_elements_text(:heads::jsonb)::bigint)) AND origin IS NOT NULL;
+
+-- name: sorted_origins (sqlite)
+SELECT head, origin FROM troubles WHERE head IN (SELECT value FROM json_each(:heads)) AND origin IS NOT NULL;
+
 -- name: troubled_among (postgres)
 SELECT * FROM own.heads WHERE head = ANY (ARRAY(
     SELECT head FROM own.troubles WHERE head = ANY (ARRAY(SELECT jsonb_array_elements_text(:heads::jsonb)::bigint))

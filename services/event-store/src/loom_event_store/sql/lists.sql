@@ -101,6 +101,13 @@ SELECT heads.* FROM json_each(:parents) AS given CROSS JOIN json_each(:statuses)
        AND rerun_as IS NULL
      ORDER BY head DESC LIMIT :limit);
 
+-- name: kept_children
+-- an attached child has no digest
+SELECT heads.namespace, heads.execution_id, heads.incarnation, heads.parent_incarnation
+  FROM own.edges AS edges JOIN own.heads AS heads ON heads.incarnation = edges.child_incarnation
+ WHERE edges.parent_head = :head AND edges.parent_incarnation = :parent AND edges.input_digest IS NOT NULL
+   AND heads.root + 0 = :root AND heads.parent_incarnation <> :parent;
+
 -- name: executions (postgres)
 -- newest first; every filter is null or a value. Reads the newest of each status, then the newest of these.
 -- All characters of ids are below 127. Postgres estimates the rows of a range much better than those of `starts_with`.

@@ -69,6 +69,9 @@ class SqlFailureView(SqlAuditView):
         found = self._all("troubled_among", rows.head_from, heads=json.dumps(heads))
         return {head.row_id for head in found if is_troubled(head)}
 
+    def sorted_origins(self, heads: tuple[int, ...]) -> dict[int, Origin]:
+        return dict(self._all("sorted_origins", lambda row: (row["head"], _origin_from(row)), heads=json.dumps(heads)))
+
     def live_notes(self, ref: str, namespace: Namespace | None, limit: int) -> tuple[tuple[Head, bytes], ...]:
         wanted = {**range_of(namespace), "searched": HEADS_SEARCHED, "limit": limit}
         statement = {failing_steps.REF: "failing_notes", unawaited_steps.REF: "unawaited_notes"}[ref]
@@ -118,13 +121,17 @@ def _unsearched_from(row: Row) -> tuple[str, ...]:
     return tuple(code for code in ("retrying", "returned", "messages-waiting") if row[code] is not None)
 
 
-def _group_from(row: Row) -> TroubleGroup:
+def _origin_from(row: Row) -> Origin:
     origin = json.loads(row["origin"])
+    return Origin(**{**origin, "through": tuple(origin["through"])})
+
+
+def _group_from(row: Row) -> TroubleGroup:
     newest = Trouble(
         **{name: row[name] for name in ("head", "seq", "namespace", "workflow", "status", "at", "cause")},
         incarnation=Incarnation(row["incarnation"]),
         is_child=bool(row["is_child"]),
-        origin=Origin(**{**origin, "through": tuple(origin["through"])}),
+        origin=_origin_from(row),
     )
     return TroubleGroup(newest, row["size"], row["first_at"])
 

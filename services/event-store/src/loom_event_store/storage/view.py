@@ -13,7 +13,7 @@ from loom.kernel.model.approvals import Approval
 from loom.kernel.model.events import Event
 from loom.kernel.model.heads import DebtList, GrantRow, Head, InboxMessage, LeaderLease, Node, Pin, RefusalRow, Status
 from loom.kernel.model.objects import ObjectName
-from loom.kernel.model.pages import fit, size_of_edge, size_of_event, size_of_message, size_of_report
+from loom.kernel.model.pages import fit, size_of, size_of_edge, size_of_event, size_of_message, size_of_report
 from loom.kernel.model.parks import Edge, children_of
 from loom.kernel.model.pins import Ties
 from loom.kernel.model.raw_json import RawJson
@@ -102,6 +102,13 @@ class SqlView(SqlBudgetView, SqlFlowControlView, SqlFailureView, SqlErasureView)
     ) -> tuple[Head, ...]:
         wanted = {"parents": self._list(tuple(map(int, parents))), "statuses": self._list(tuple(map(str, statuses)))}
         return self._all("newest_children", rows.head_from, namespace=namespace, **wanted, limit=limit)
+
+    def kept_children(self, parent: Head) -> tuple[tuple[ExecutionRef, Incarnation], ...]:
+        wanted = {"head": parent.row_id, "parent": int(parent.incarnation), "root": int(parent.root)}
+        return self._all("kept_children", _kept_child_from, **wanted)
+
+    def last_starts(self, heads: tuple[int, ...], chars_max: int) -> tuple[str, ...]:
+        return self._page("last_starts", lambda row: RawJson(row[0]), size_of, heads=self._list(heads), chars=chars_max)
 
     def due(self, kind: str, after: int, limit: int, before: Instant) -> tuple[Head, ...]:
         return self._all(f"due_{kind}", rows.head_from, after=after, limit=limit, before=before)
@@ -489,3 +496,12 @@ def _store_from(row: Row) -> StoreRow:
         kept_off=rows.names_in(row["kept_off"]),
         database=row["database"],
     )
+
+
+def _kept_child_from(row: Row) -> tuple[ExecutionRef, Incarnation]:
+    child = ExecutionRef(
+        namespace=Namespace(row["namespace"]),
+        execution_id=ExecutionId(row["execution_id"]),
+        incarnation=Incarnation(row["incarnation"]),
+    )
+    return child, Incarnation(row["parent_incarnation"])

@@ -10,8 +10,9 @@ from typing import Any
 
 from loom import ids
 from loom.client.lists import STORED, read_page, split_workflow
+from loom.errors import Invalid
 from loom.kernel import calls as c
-from loom.kernel.model.heads import Head
+from loom.kernel.model.heads import Head, Status
 from loom.kernel.model.records import Meta
 from loom.kernel.model.times import read_moment
 from loom.kernel.text.tallies import format_failed
@@ -27,6 +28,9 @@ PAGE_MAX = 500
 
 def _declare(parser: ArgumentParser) -> None:
     declare_filters(parser, STORED)
+    parser.add_argument("--search", metavar="TEXT", help="only executions whose input has this text, in any case")
+    parser.add_argument("--cursor", help="go on with a search where it has stopped")
+    parser.add_argument("--codec", metavar="FILE:NAME", help="codec with which a search reads the inputs")
     parser.add_argument("--limit", type=int, default=50, help="maximum number of executions (default: 50)")
     parser.add_argument(
         "--counts", action="store_true", help="print the number of executions in each status instead, up to 1,000"
@@ -46,11 +50,15 @@ def declare_filters(parser: ArgumentParser, names: Collection[str]) -> None:
     parser.add_argument("--since", metavar="TIME", help="only executions started since: 2h, or 2026-03-10T14:00 in UTC")
     parser.add_argument("--until", metavar="TIME", help="only executions started before this time")
     parser.add_argument("--roots", action="store_true", help="leave out children")
-    parser.add_argument("--parent", metavar="ID", help="only the children that this execution has started")
+    parser.add_argument("--parent", metavar="ID", help="only the children that this execution has started or kept")
     parser.add_argument("--cause", metavar="ID", help="only failures with this cause; the console shows the ID")
 
 
 async def _list(args: Namespace, session: Session) -> Exit:
+    if args.search is not None:
+        return await _search(args, session)
+    if args.cursor is not None or args.codec is not None:
+        raise Invalid("--cursor and --codec belong to a search: add --search TEXT, or leave them out")
     async with session.connect(args.url) as server:
         if args.counts:
             counts = await server.store.ask(c.CountExecutions(namespace=args.namespace))
@@ -64,6 +72,47 @@ async def _list(args: Namespace, session: Session) -> Exit:
         session.output.hint(start, f"no matching executions in namespace {args.namespace}")
     elif more:
         session.output.note(f"these are the newest {len(heads)}; use --limit to see more")
+    return Exit.COMPLETED
+
+
+async def _search(args: Namespace, session: Session) -> Exit:
+    # A plain list would wait for these imports, too.
+    from loom.client.inputs import search_inputs
+    from loom.kernel.inputs.text import format_search
+    from loom_cli.frame.values import open_values
+    from loom_cli.loading.targets import load_codec
+
+    if args.counts:
+        raise Invalid("--counts counts all executions, so it can't be combined with --search: leave one out")
+    output = session.output
+    codec = load_codec(args.codec, output.warn)
+    wanted = set(args.status or ())
+    async with session.connect(args.url) as server:
+        filters = await read_filters(server.store, args)
+        cause = filters.pop("cause")
+        call = c.ListExecutions(
+            namespace=args.namespace,
+            statuses=_list_stored(wanted),
+            blocked=wanted == {"blocked"},
+            cursor=args.cursor,
+            limit=args.limit,
+            **filters,
+        )
+        decoder = None if codec is None else open_values(server.store, args.namespace, codec)
+        search = await search_inputs(server.store, call, args.search, cause=cause, decoder=decoder)
+    found = [(head, meta) for head, meta in zip(search.items, search.metas, strict=True) if _has_status(head, wanted)]
+    heads = tuple(head for head, _ in found)
+    metas = tuple(meta for _, meta in found)
+    reach = {name: getattr(search, name) for name in ("cursor", "searched", "oldest_at", "large", "coded")}
+    document = {"items": heads, "metas": metas, "more": search.cursor is not None, **reach}
+    output.result(document, heads_table(heads, metas))
+    output.note(format_search(search))
+    if search.coded and codec is None:
+        output.note("to search the coded inputs, pass your workers' codec as --codec FILE:NAME")
+    elif search.coded:
+        output.note("the codec can't decode the skipped inputs: they may have another codec, or an erased key")
+    if search.cursor is not None:
+        output.note(f"to search older executions, repeat the command with --cursor {search.cursor}")
     return Exit.COMPLETED
 
 
@@ -102,17 +151,25 @@ async def iterate_heads(
 ) -> AsyncIterator[tuple[Head, Meta | None]]:
     """Yield the heads with these display statuses and their metas, newest first. `filters`: see ListExecutions."""
     wanted = set(statuses or ())
-    stored = tuple({STORED[name] for name in wanted}) or None
+    stored = _list_stored(wanted)
     call = c.ListExecutions(namespace=ids.Namespace(namespace), statuses=stored, limit=min(PAGE_MAX, page), **filters)
     while True:
         found = await read_page(store, call, cause)
         metas = found.metas or (None,) * len(found.items)  # older stores have none
         for head, meta in zip(found.items, metas, strict=True):
-            if not wanted or (head.rerun_as is None and head.has_status(wanted)):
+            if _has_status(head, wanted):
                 yield head, meta
         if found.cursor is None:
             return
         call = replace(call, cursor=found.cursor)
+
+
+def _list_stored(wanted: set[str]) -> tuple[Status, ...] | None:
+    return tuple({STORED[name] for name in wanted}) or None
+
+
+def _has_status(head: Head, wanted: set[str]) -> bool:
+    return not wanted or (head.rerun_as is None and head.has_status(wanted))
 
 
 def heads_table(heads: Iterable[Head], metas: Iterable[Meta | None] = ()) -> TableBlock:
@@ -152,5 +209,8 @@ def format_lifetime(head: Head) -> str:
 DETAILS = """
 --counts includes runnable executions in `running`, and blocked executions in `parked`. A run that a rerun has replaced
 is neither counted nor listed by --status.
+
+--search reads the inputs from the newest on, and stops after --limit matches, 20,000 executions or 80 MiB. It prints
+how far it has looked, and how many large or coded inputs it has skipped. With --codec, the server never gets the text.
 """
 COMMAND = Command("list", _declare, _list, details=DETAILS)

@@ -665,7 +665,7 @@ class Client(ScheduleMethods, QueueMethods, BudgetMethods, DebtMethods, ErasureM
 
         `since` and `until` limit the time of the start. Pass a datetime with a time zone, or a timedelta that counts
         back from now. `roots` leaves out children, and `parent` lists only the children that the run with this id has
-        started. `cause` is the id of a group of failures. `workflow` is a name, or `name@version`.
+        started or kept. `cause` is the id of a group of failures. `workflow` is a name, or `name@version`.
 
         `statuses` accepts the values of `Status`, and raises ValueError for `blocked` and `runnable`. To find blocked
         executions, pass `statuses=["parked"]` and check each `display_status`.
@@ -674,6 +674,40 @@ class Client(ScheduleMethods, QueueMethods, BudgetMethods, DebtMethods, ErasureM
         call = replace(call, statuses=None if statuses is None else read_statuses(statuses))
         async for head in list_heads(self.store, call, cause, limit):
             yield head
+
+    async def search(
+        self,
+        text: str,
+        *,
+        statuses: Iterable[Status | str] | None = None,
+        workflow: str | None = None,
+        id_prefix: str | None = None,
+        group: str | None = None,
+        tags: Iterable[str] = (),
+        since: datetime | timedelta | None = None,
+        until: datetime | timedelta | None = None,
+        roots: bool = False,
+        parent: str | None = None,
+        cause: str | None = None,
+        limit: int = 50,
+        cursor: str | None = None,
+    ) -> c.InputSearch:
+        """Find executions by a text in their input, newest first: `(await client.search("ada@example.com")).items`.
+
+        The text may be a part of any string, key or number, in upper or lower case. The filters are those of `list`.
+
+        A search ends after `limit` matches, 20,000 executions or 80 MiB of inputs. If the result has a `cursor`, pass
+        it to search older executions. The result counts the `large` and `coded` inputs that were skipped. A client
+        with a codec reads the inputs and compares them itself, so the server never gets the text.
+
+        Raises NotFound if the server is too old to search.
+        """
+        from loom.client.inputs import search_inputs  # few programs search
+
+        call = await self._build_list(workflow, id_prefix, group, tags, since, until, roots, parent)
+        call = replace(call, statuses=None if statuses is None else read_statuses(statuses), limit=limit, cursor=cursor)
+        decoder = None if self.codec is None else self._values
+        return await search_inputs(self.store, call, text, cause=cause, decoder=decoder)
 
     async def preview_cancel(
         self,

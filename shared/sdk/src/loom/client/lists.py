@@ -40,15 +40,10 @@ async def read_page(store: EventStore, call: c.ListExecutions, cause: str | None
     """Return a page of the list. With a `cause`, it has only failures of this group, and may be short or empty."""
     if cause is None:
         return await store.ask(call)
-    from loom.kernel.rules.lists import matches  # it imports rules that few clients need
+    from loom.kernel.rules.lists import keep_matches  # it imports rules that few clients need
 
     page = await store.ask(c.ListFailed(namespace=call.namespace, cause=cause, cursor=call.cursor, limit=call.limit))
-    kept = [
-        (head, meta)
-        for head, meta in zip(page.items, page.metas, strict=True)
-        if matches(head, call) and set(call.tags) <= set(meta.tags if meta else ())
-    ]
-    return replace(page, items=tuple(head for head, _ in kept), metas=tuple(meta for _, meta in kept))
+    return keep_matches(page, call)
 
 
 async def list_heads(

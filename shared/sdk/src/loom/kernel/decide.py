@@ -25,6 +25,7 @@ from loom.kernel.explain import queries as explain_queries
 from loom.kernel.failures import needs
 from loom.kernel.failures import queries as failure_queries
 from loom.kernel.failures.rows import FailureView
+from loom.kernel.inputs import queries as input_queries
 from loom.kernel.model.store_limits import Limits
 from loom.kernel.reruns import rules as rerun_rules
 from loom.kernel.reruns import takes
@@ -183,6 +184,8 @@ ANSWERS: dict[type, Callable[[StoreView, Any, Limits], Any]] = {
     c.ListQueues: queue_queries.list_queues,
     c.ExportExecutions: exports.export_executions,
     c.ListExecutions: lists.list_executions,
+    c.SearchInputs: input_queries.search_inputs,
+    c.ReadExcerpts: input_queries.read_excerpts,
     c.CountExecutions: reads.count_executions,
     c.ListNamespaces: reads.list_namespaces,
     c.ListEndedWorkflows: retention_rules.list_ended_workflows,

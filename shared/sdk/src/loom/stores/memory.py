@@ -20,14 +20,15 @@ from loom.kernel.decide import AnyWrite, answer, decide
 from loom.kernel.erasure.rows import RemoveValues
 from loom.kernel.model import objects
 from loom.kernel.model.approvals import Approval, identify_need
-from loom.kernel.model.events import TERMINAL_KINDS, Event, kind_of
+from loom.kernel.model.events import TERMINAL_KINDS, Event, EventKind, kind_of
 from loom.kernel.model.gates import FEATURES
 from loom.kernel.model.heads import LIVE, GrantRow, Head, InboxMessage, LeaderLease, Node, Pin, RefusalRow, Status
 from loom.kernel.model.hints import Envelope
 from loom.kernel.model.objects import ObjectName
-from loom.kernel.model.pages import fit, size_of_edge, size_of_event, size_of_message, size_of_report
+from loom.kernel.model.pages import fit, size_of, size_of_edge, size_of_event, size_of_message, size_of_report
 from loom.kernel.model.parks import Edge, children_of
 from loom.kernel.model.pins import Ties
+from loom.kernel.model.raw_json import RawJson
 from loom.kernel.model.records import Meta, StepReport, Transcript
 from loom.kernel.model.store_limits import TOGETHER_MAX, Limits
 from loom.kernel.rules import backlogs
@@ -383,6 +384,20 @@ class Rows(VersionRows, BudgetRows, RateRows, MessageRows, ScheduleRows, Erasure
             if head.parent_incarnation in parents and head.status in statuses and head.rerun_as is None:
                 found[head.parent_incarnation, head.status].append(head)
         return tuple(head for siblings in found.values() for head in siblings[:limit])
+
+    def kept_children(self, parent: Head) -> tuple[tuple[ExecutionRef, Incarnation], ...]:
+        started = (edge.child.incarnation for edge in self.edges_of_parent(parent.ref) if edge.input_digest)
+        children = (child for child in self.heads_of(started).values() if child.root == parent.root)
+        starters = ((child.ref, child.parent_incarnation) for child in children)
+        return tuple((child, run) for child, run in starters if run is not None and run != parent.incarnation)
+
+    def last_starts(self, heads: tuple[int, ...], chars_max: int) -> tuple[str, ...]:
+        starts = (RawJson(self._read_last_start(head)[:chars_max]) for head in heads)
+        return tuple(fit(starts, size_of))
+
+    def _read_last_start(self, head: int) -> str:
+        kinds = (EventKind.EXECUTION_STARTED, EventKind.EXECUTION_DEBOUNCED)
+        return next((event.payload for event in reversed(self.log[head]) if event.kind in kinds), "")
 
     def ended_workflows(self, call: c.ListEndedWorkflows) -> tuple[c.EndedWorkflow, ...]:
         oldest: dict[str, dict[str, Instant]] = defaultdict(dict)

@@ -8,6 +8,7 @@ from itertools import groupby, islice
 from typing import cast
 
 from loom.ids import ExecutionRef, Incarnation, Instant, Namespace
+from loom.kernel.calls import Origin
 from loom.kernel.debts.samples import name_workflow
 from loom.kernel.explain.origins import EVENTS_SEARCHED, FAILURES_READ
 from loom.kernel.failures.rows import FailureView, InProgress, Trouble, TroubleGroup, is_troubled, sort_troubles
@@ -127,6 +128,10 @@ class FailureRows(LaneRows, AuditRows):
 
     def troubled_among(self, heads: tuple[int, ...]) -> set[int]:
         return {number for number in self.heads.keys() & heads if is_troubled(self.heads[number])}
+
+    def sorted_origins(self, heads: tuple[int, ...]) -> dict[int, Origin]:
+        rows = sort_troubles(cast(FailureView, self), (self.heads[number] for number in heads))
+        return {row.head: row.origin for row in rows}
 
     def in_progress(
         self,

@@ -74,6 +74,8 @@ READ, START, SEND, WORK, OPERATE, ADMIN, SERVE, DECIDE = Scope
 PATHS: tuple[Path, ...] = (
     Path(c.Start, START, "POST", _N + "/executions", "Start an execution", 201),
     Path(c.ListExecutions, READ, "GET", _N + "/executions", "List executions"),
+    Path(c.SearchInputs, READ, "POST", _N + "/executions:search", "Search the inputs of executions for a text"),
+    Path(c.ReadExcerpts, READ, "POST", _N + "/executions:excerpts", "Read the beginnings of inputs, and errors"),
     Path(c.CountExecutions, READ, "GET", _N + "/counts", "Count executions by status"),
     Path(c.ListWorkflows, READ, "GET", _N + "/workflows", "List workflows with their schemas"),
     Path(c.ListWorkers, READ, "GET", _N + "/workers", "List the workers that poll"),

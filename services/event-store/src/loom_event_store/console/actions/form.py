@@ -44,7 +44,7 @@ class Form:
         self._backend = backend
         self.visit = Visit(backend.store, request)
         self.namespace, self.query, self.commands = self.visit.namespace, self.visit.query, self.visit.commands
-        self.data = _parse_form(body, backend.limits.json_bytes)
+        self.data = parse_form(body, backend.limits.json_bytes)
         self.caller = locate_caller(request)
         self.actor = NOBODY if self.caller is None else self.caller.name
         self.nonce: str = self.data.get(NONCE) or secrets.token_hex(16)
@@ -98,7 +98,8 @@ class Form:
         return redirect(self.visit.request.scope["raw_path"], address, 303)
 
 
-def _parse_form(body: bytes, bytes_max: int) -> ImmutableMultiDict[str, str]:
+def parse_form(body: bytes, bytes_max: int) -> ImmutableMultiDict[str, str]:
+    """Return the fields of a posted form. Raises TooLarge, or Invalid if the body isn't a form."""
     if len(body) > bytes_max:
         raise TooLarge(f"the form has more than {bytes_max} bytes: use the command")
     try:

@@ -8,21 +8,6 @@ from loom.kernel.calls.lists import Executions
 
 
 @lenient_dataclass
-class Origin:
-    """An error. Texts that aren't known are empty.
-
-    `place` reads `orders.py:42 in charge`, and `source` is that line. `through`: the names of the children and the step
-    that passed the error on, the outermost first.
-    """
-
-    error: str
-    message: str = ""
-    place: str = ""
-    source: str = ""
-    through: tuple[str, ...] = ()
-
-
-@lenient_dataclass
 class FailureGroup:
     """The executions of one workflow that have failed, or are blocked, with the same error at the same line.
 

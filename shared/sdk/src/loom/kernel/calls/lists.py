@@ -1,10 +1,11 @@
-"""Queries that list and count executions."""
+"""Queries that list, search and count executions."""
 
 from __future__ import annotations
 
 from loom.ids import Incarnation, Instant, Namespace, lenient_dataclass, strict_dataclass
 from loom.kernel.calls.call import Query
 from loom.kernel.model.heads import Head, Status
+from loom.kernel.model.raw_json import RawJson
 from loom.kernel.model.records import Meta
 
 
@@ -32,8 +33,9 @@ class ListExecutions(Query[Executions]):
     metas, too. A page then ends early if they are large.
 
     `roots`: list only executions that no other one has started. `parent`: list only those that the run with this
-    incarnation has started. `blocked`: list only those that wait for an operator. `rerun_of`: list only reruns and
-    forks of the run with this id. `with_children`: also return some children of each item.
+    incarnation has started, or has kept in a rerun. `blocked`: list only those that wait for an operator.
+    `rerun_of`: list only reruns and forks of the run with this id.
+    `with_children`: also return some children of each item.
     `code_version`: list only executions with this version. Pages may then be short or empty.
 
     To get the next page, send the `cursor` of the last response. The last page has none. If you combine other filters
@@ -66,6 +68,119 @@ class ListExecutions(Query[Executions]):
     def filters_metas(self) -> bool:
         """Whether only executions with a meta can match."""
         return self.with_meta or self.name is not None or bool(self.tags) or self.states is not None
+
+
+@lenient_dataclass
+class ListedInput:
+    """The input of an execution.
+
+    `input`: the input as it is stored. `cursor`: the cursor with which a search goes on after this execution.
+    """
+
+    input: RawJson
+    cursor: str
+
+
+@lenient_dataclass
+class InputSearch:
+    """The executions that a search has found, and how far the search has looked.
+
+    `items`: the matches, newest first. `metas`: the meta of each item, or null if the item has none.
+    `cursor`: pass it to search older executions. It is null if there are none.
+    `searched`: the number of executions that the search has looked at, with the skipped ones.
+    `oldest_at`: the start of the last of these, in milliseconds since 1970.
+    `large`: the number of inputs that were skipped because they are stored apart from their event logs.
+    `coded`: the number of inputs that were skipped because they went through a codec.
+    `inputs`: the input of each item, but only if the call had no `text`.
+    """
+
+    items: tuple[Head, ...] = ()
+    metas: tuple[Meta | None, ...] = ()
+    cursor: str | None = None
+    searched: int = 0
+    oldest_at: Instant | None = None
+    large: int = 0
+    coded: int = 0
+    inputs: tuple[ListedInput, ...] = ()
+
+
+@strict_dataclass
+class SearchInputs(Query[InputSearch]):
+    """Find executions by a text in their input, newest first. The filters are those of the list of executions.
+
+    No index helps, so a call looks at up to 1,000 executions with 4 MiB of inputs. To go on, send the `cursor` of the
+    response. A response may have a cursor and no match.
+
+    `text`: a part of a string, a key or a number in the input, in upper or lower case. Without `text`, every execution
+    matches and comes with its input, so that a client with a codec can search.
+    `cause`: search only the failures of this group. `limit`: the most matches in the response.
+    """
+
+    namespace: Namespace
+    text: str | None = None
+    statuses: tuple[Status, ...] | None = None
+    workflow: str | None = None
+    code_version: str | None = None
+    id_prefix: str | None = None
+    tags: tuple[str, ...] = ()
+    group: str | None = None
+    started_since: Instant | None = None
+    started_before: Instant | None = None
+    roots: bool = False
+    parent: Incarnation | None = None
+    blocked: bool = False
+    cause: str | None = None
+    cursor: str | None = None
+    limit: int = 100
+
+
+@lenient_dataclass
+class Origin:
+    """An error. Texts that aren't known are empty.
+
+    `place` reads `orders.py:42 in charge`, and `source` is that line. `through`: the names of the children and the step
+    that passed the error on, the outermost first.
+    """
+
+    error: str
+    message: str = ""
+    place: str = ""
+    source: str = ""
+    through: tuple[str, ...] = ()
+
+
+@lenient_dataclass
+class Excerpt:
+    """The beginning of a run's input, and the run's error.
+
+    `beginning`: up to 200 characters of the input's JSON. It is empty if the input `is_large` or `is_coded`.
+    `is_large`: the input is stored apart from the event log. `is_coded`: the input went through a codec.
+    `origin`: the error of a run that is blocked, has failed or has timed out, unless a rerun has replaced the run.
+    """
+
+    incarnation: Incarnation
+    beginning: str = ""
+    is_large: bool = False
+    is_coded: bool = False
+    origin: Origin | None = None
+
+
+@lenient_dataclass
+class Excerpts:
+    """`items`: an excerpt for each of the runs that the namespace has, newest first."""
+
+    items: tuple[Excerpt, ...]
+
+
+@strict_dataclass
+class ReadExcerpts(Query[Excerpts]):
+    """Read what tells the runs in a list apart: the beginning of each input, and each error.
+
+    `incarnations`: the runs, at most 1,000.
+    """
+
+    namespace: Namespace
+    incarnations: tuple[Incarnation, ...]
 
 
 @lenient_dataclass

@@ -96,6 +96,9 @@ class FailureView(OriginView, Protocol):
     def troubled_among(self, heads: tuple[int, ...]) -> set[int]:
         """Return those of these row ids whose heads are troubled."""
 
+    def sorted_origins(self, heads: tuple[int, ...]) -> dict[int, Origin]:
+        """Return the origins of those of these troubled heads whose rows are sorted, by `row_id`."""
+
     def live_notes(self, ref: str, namespace: Namespace | None, limit: int) -> tuple[tuple[Head, bytes], ...]:
         """Return up to `limit` live heads with their note of `failing_steps` or `unawaited_steps`."""
 

@@ -3,15 +3,17 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from dataclasses import replace
 from itertools import groupby, islice
 
-from loom.ids import Instant
+from loom.ids import ExecutionId, Incarnation, Instant
 from loom.kernel import calls as c
 from loom.kernel.model.heads import ENDED, Head, Status
 from loom.kernel.model.pages import fit, size_of
 from loom.kernel.model.raw_json import encode
 from loom.kernel.model.records import Meta
 from loom.kernel.model.store_limits import Limits
+from loom.kernel.store.digests import chain_id
 from loom.kernel.store.validation import GREATEST
 from loom.kernel.store.view import View
 
@@ -59,6 +61,16 @@ def matches(head: Head, call: c.ListExecutions) -> bool:
     )
 
 
+def keep_matches(page: c.Executions, call: c.ListExecutions) -> c.Executions:
+    """Return a page of failures without the executions that the filters of the call leave out."""
+    kept = [
+        (head, meta)
+        for head, meta in zip(page.items, page.metas, strict=True)
+        if matches(head, call) and set(call.tags) <= set(meta.tags if meta else ())
+    ]
+    return replace(page, items=tuple(head for head, _ in kept), metas=tuple(meta for _, meta in kept))
+
+
 def choose_index(call: c.ListExecutions) -> str | None:
     """Return the member whose index probably has the fewest rows, or None for those of texts, workflow and status."""
     if call.id_prefix or call.filters_metas:
@@ -73,9 +85,10 @@ def _search(view: View, call: c.ListExecutions) -> tuple[tuple[Head, ...], int |
     """Return the newest matches, more than `limit` if there are. Also return where the search gave up, if it did."""
     before, least = int(call.cursor) if call.cursor else GREATEST, 0
     found: list[Head] = []
+    kept = {} if call.parent is None else view.once(_read_kept, call.parent)
     for size in (call.limit + 1, *[BATCH] * BATCHES_MAX):
-        batch = view.executions(call, before, size)
-        found += (head for head in batch if matches(head, call))
+        batch = _read_batch(view, call, set(kept.values()), before, size)
+        found += (head for head in batch if matches(head, call) or _is_kept_match(head, call, kept))
         if len(found) > call.limit or len(batch) < size:
             return tuple(found), None
         before = batch[-1].row_id
@@ -87,6 +100,30 @@ def _search(view: View, call: c.ListExecutions) -> tuple[tuple[Head, ...], int |
         if before <= least:
             return tuple(found), None
     return tuple(found), before
+
+
+def _read_kept(view: View, parent: Incarnation) -> dict[ExecutionId, Incarnation]:
+    """Return the ids of the children that a rerun has kept, each with the earlier run that has started the child."""
+    head = view.head_of(parent)
+    if head is None or head.rerun_of is None:
+        return {}
+    return {chain_id(child): starter for child, starter in view.kept_children(head)}
+
+
+def _read_batch(
+    view: View, call: c.ListExecutions, earlier_runs: set[Incarnation], before: int, size: int
+) -> tuple[Head, ...]:
+    """Return the next candidates. A kept child is in the index under the earlier run that has started the child."""
+    calls = [call, *(replace(call, parent=run) for run in earlier_runs)]
+    heads = {head.row_id: head for each in calls for head in view.executions(each, before, size)}
+    return tuple(heads[row_id] for row_id in sorted(heads, reverse=True)[:size])
+
+
+def _is_kept_match(head: Head, call: c.ListExecutions, kept: dict[ExecutionId, Incarnation]) -> bool:
+    if not kept or head.rerun_as is not None:
+        return False
+    starter = kept.get(chain_id(head.ref))
+    return starter is not None and matches(head, replace(call, parent=starter))
 
 
 def _choose_children(view: View, parents: tuple[Head, ...]) -> Iterator[Head]:

@@ -286,6 +286,18 @@ class View(BudgetView, FlowControlView, Protocol):
     ) -> tuple[Head, ...]:
         """Return the newest `limit` heads in each status that each parent has started, without replaced runs."""
 
+    def kept_children(self, parent: Head) -> tuple[tuple[ExecutionRef, Incarnation], ...]:
+        """Return the run's children that another run under the same root has started, each with that run.
+
+        Leave out attached children. Read no outcomes, since a run may have thousands of children.
+        """
+
+    def last_starts(self, heads: tuple[int, ...], chars_max: int) -> tuple[str, ...]:
+        """Return a page with the first characters of each head's start. `heads` must be in descending order.
+
+        The start is the payload of event 1, or of the last EXECUTION_DEBOUNCED. It is empty for a head without events.
+        """
+
     def ended_workflows(self, call: c.ListEndedWorkflows) -> tuple[c.EndedWorkflow, ...]: ...
 
     def ended(self, call: c.ListEnded) -> tuple[Head, ...]:
