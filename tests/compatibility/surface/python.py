@@ -55,6 +55,7 @@ RETURNED = {
     "loom.kernel": (
         "AuditFinding", "CancelRequested", "Cause", "Ended", "Head", "PastEffect", "Reason", "Repaired", "RerunPreview",
         "RerunResult", "Resumed", "Sent", "Status", "Why", "Budget", "Debt", "DebtCounts", "Tally", "ItemCause",
+        "FailedItem",
     ),
     "loom.retention": ("Erasure", "Remnant"),
     "loom.testing": ("Crash", "Ending", "Report"),

@@ -25,10 +25,7 @@ def type_page(name, tmp_path, code=None):
     page = (DOCS / name).read_text()
     (tmp_path / "shop.py").write_text(code or re.findall(r"```python\n(.*?)```", page, re.DOTALL)[-1])
     with loom_dev(tmp_path, "shop.py", "--port", "0") as (_, started):
-        done = None
         for (program, *words), shown in list_commands(page):
-            if "PART" in words:
-                words[words.index("PART")] = re.search(r"\S+~\S+", done.stdout)[0]
             if program == "loom":
                 done = loom(*words, cwd=tmp_path, LOOM_URL=started["url"])
                 assert re.search(shown, done.stdout.replace(f"{sys.executable} -m ", "")), (

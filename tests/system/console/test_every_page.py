@@ -59,6 +59,8 @@ async def hostile(ctx: loom.Context, part: Literal["parent", "fail", "block", "a
     ctx.set_status(text)
     ctx.emit(text, text)
     await echo.options(label=text)(text, {"parent": 2_000, "fail": 0}.get(part, 1))
+    if part == "parent":
+        await ctx.map(lambda times: echo.options(label=text)(text, times), [0], on_error="collect")
     if part == "block":
         raise KeyError(text)
     if part == "ask":

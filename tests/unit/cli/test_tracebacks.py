@@ -9,7 +9,7 @@ from types import SimpleNamespace
 import pytest
 
 import loom
-from loom.client import event_logs, tracebacks
+from loom.client import event_logs, step_search, tracebacks
 from loom.errors import StoreUnavailable
 from loom.kernel import calls as c
 from loom.kernel.text.tracebacks import drop_loom_frames
@@ -248,7 +248,7 @@ MUTANTS = {
         test_why_restores_a_childs_traceback_that_is_stored_once,
     ),
     "the first attempt counts": (
-        (tracebacks._search_log, "found.failures.setdefault(cause, event)", "found.failures[cause] = event"),
+        (step_search.search_log, "found.failures.setdefault(id, event)", "found.failures[id] = event"),
         test_why_restores_a_childs_traceback_that_is_stored_once,
     ),
 }

@@ -16,6 +16,7 @@ from loom.errors import Gone, NotFound
 from loom.ids import ExecutionId, Incarnation, Namespace, Sequence, Token
 from loom.kernel import calls as c
 from loom.kernel.explain.conversations.fold import Conversation
+from loom.kernel.explain.labels import index_labels
 from loom.kernel.explain.timeline.fold import TEXT_MAX, Timeline
 from loom.kernel.explain.timeline.present import apply_children, list_rows
 from loom.kernel.explain.timeline.rows import Row
@@ -163,6 +164,13 @@ class FoldedLogs:
         """Return whether the execution's log is kept and has a conversation. This reads nothing."""
         entry = self._entries.get((head.namespace, head.execution_id))
         return bool(entry and entry.log and entry.log.conversation.entries)
+
+    def list_labels(self, head: Head) -> dict[str, str]:
+        """Return the labels of the run's steps if its log is kept, as after its overview. This reads nothing."""
+        entry = self._entries.get((head.namespace, head.execution_id))
+        if entry is None or entry.log is None or entry.log.incarnation != head.incarnation:
+            return {}
+        return index_labels(entry.log.timeline.rows.values())
 
     def _evict(self) -> None:
         cost = sum(entry.cost for entry in self._entries.values())

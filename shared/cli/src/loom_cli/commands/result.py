@@ -10,6 +10,7 @@ from dataclasses import dataclass, replace
 from time import monotonic
 
 from loom.client.event_logs import read_other_run
+from loom.client.step_search import search_log
 from loom.client.values import Codec
 from loom.client.values.storage import Values
 from loom.errors import Contended, Gone, LoomError, Shredded, UnsupportedValue
@@ -24,6 +25,7 @@ from loom.kernel.model.raw_json import NULL, RawJson
 from loom.kernel.model.replay_rules import ReplayFor
 from loom.kernel.rules.fence import require_not_deleted
 from loom.kernel.text.events import format_event, format_wait, why_blocked
+from loom.kernel.text.labels import add_labels, list_step_ids
 from loom.kernel.text.tallies import format_causes, format_failed
 from loom.stores.event_store import EventStore
 from loom_cli.exits import Exit
@@ -87,7 +89,9 @@ async def report_end(
         output.hint(output.commands.format("audit", execution))
         return Exit.FAILED
     outcome = await _read_outcome(result, open_values(store, namespace, codec), output)
-    _print_end(output, result, outcome, await locate_traceback(store, result.head, result.last_event))
+    traceback = await locate_traceback(store, result.head, result.last_event)
+    blocked_steps = list_step_ids(why_blocked(result.head.waits) or "")
+    _print_end(output, result, outcome, traceback, (await search_log(store, result.head, blocked_steps)).labels)
     return result.exit
 
 
@@ -104,7 +108,7 @@ async def _read_outcome(result: WaitResult, values: Values, output: Output) -> R
         return result.payload
 
 
-def _print_end(output: Output, result: WaitResult, outcome: RawJson, traceback: str) -> None:
+def _print_end(output: Output, result: WaitResult, outcome: RawJson, traceback: str, labels: dict[str, str]) -> None:
     head = result.head
     if output.json:
         form = {"execution": head.ref, "status": head.display_status, "token": head.token, "ended_at": head.ended_at}
@@ -119,6 +123,7 @@ def _print_end(output: Output, result: WaitResult, outcome: RawJson, traceback: 
         if head.tally and head.tally.failed:
             failed = f"{format_failed(head.tally)}: {format_causes(head.tally)}"
             output.note(f"loom: {head.execution_id} completed, {failed}")
+            output.hint(output.commands.format("show", head.execution_id), "lists the failed items")
             if not head.tally.is_dismissed:
                 is_gate_on = head.replay >= ReplayFor.CAUTIOUS_RERUNS
                 rerun = output.commands.format("rerun", head.execution_id, cautious=is_gate_on)
@@ -128,7 +133,7 @@ def _print_end(output: Output, result: WaitResult, outcome: RawJson, traceback: 
         _print_traceback(output, traceback)
         output.hint(output.commands.format("show", head.execution_id))
     else:
-        output.note(f"loom: {head.execution_id} is blocked: {why_blocked(head.waits)}")
+        output.note(f"loom: {head.execution_id} is blocked: {add_labels(why_blocked(head.waits) or '', labels)}")
         _print_traceback(output, traceback)
         _suggest_resume(output, head)
 

@@ -8,19 +8,20 @@ import secrets
 from argparse import ArgumentParser, ArgumentTypeError, Namespace
 from dataclasses import replace
 
+from loom.client.descendants import list_blocked_descendants
 from loom.client.lists import split_workflow
 from loom.client.once import add_verdict
 from loom.client.quarantine import lift_quarantine
 from loom.client.values.converter import Packed
 from loom.client.values.plain import escape_look_alikes
-from loom.errors import Invalid, NotParked, Refused, ResumeContended
+from loom.errors import Invalid, LoomError, NotParked, Refused, ResumeContended
 from loom.ids import ExecutionRef, Sequence
 from loom.kernel import calls as c
 from loom.kernel.model import parks as p
 from loom.kernel.model.heads import Head
 from loom.kernel.model.once import locate_unsettled
 from loom.kernel.model.questions import check_answers, locate_question
-from loom.kernel.text.events import why_blocked
+from loom.kernel.text.events import make_line, why_blocked
 from loom.stores.event_store import EventStore
 from loom_cli.commands.list import iterate_heads
 from loom_cli.exits import Exit
@@ -28,6 +29,8 @@ from loom_cli.frame.arguments import declare_incarnation, declare_server, filled
 from loom_cli.frame.command import Command, Session
 from loom_cli.frame.inputs import json_text
 from loom_cli.frame.output import Output, TableBlock
+
+DESCENDANTS_NAMED = 10
 
 
 def _declare(parser: ArgumentParser) -> None:
@@ -93,6 +96,7 @@ async def _resume_one(args: Namespace, session: Session) -> Exit:
     async with session.connect(args.url) as server:
         seen = c.ReadPark(namespace=args.namespace, execution_id=args.execution, incarnation=args.incarnation)
         park = await server.store.ask(seen)
+        await _warn_of_descendants(server.store, park.execution, session.output)
         is_plain = not (args.park or args.wait or args.keep or args.repeat or args.result or args.fail)
         if is_plain and (lifted := await lift_quarantine(server.store, park)):
             session.output.value(lifted, f"event {lifted.resumed_seq}")
@@ -109,6 +113,25 @@ async def _resume_one(args: Namespace, session: Session) -> Exit:
     session.output.value(resumed, f"event {resumed.resumed_seq}")
     session.output.note(f"runnable; the next free worker continues the execution (token {resumed.token.display})")
     return Exit.COMPLETED
+
+
+async def _warn_of_descendants(store: EventStore, parent: ExecutionRef, output: Output) -> None:
+    """Name the blocked descendants. The parent would only wait for them again, after a resume that looks successful."""
+    try:
+        why = await store.ask(c.ReadWhy(namespace=parent.namespace, execution_id=parent.execution_id))
+        blocked = await list_blocked_descendants(store, why)
+    except LoomError as error:  # the resume itself may still succeed
+        output.warn(f"can't look for blocked descendants: {error.detail}")
+        return
+    if not blocked:
+        return
+    count = "1 descendant stays" if len(blocked) == 1 else f"{len(blocked):,} descendants stay"
+    output.warn(f"{count} blocked, because a resume of {parent.execution_id} doesn't resume its children")
+    for head in blocked[:DESCENDANTS_NAMED]:
+        output.note(f"  {head.execution_id} ({head.workflow}): {make_line(why_blocked(head.waits) or '')}")
+    if len(blocked) > DESCENDANTS_NAMED:
+        output.note(f"  and {len(blocked) - DESCENDANTS_NAMED:,} more")
+    output.hint(output.commands.format("why", blocked[0].execution_id), "prints the command that ends this block")
 
 
 def plan_resume(park: c.OpenPark, park_seq: int | None, wait: str | None) -> c.Resume:
@@ -199,6 +222,8 @@ async def _try_resume(store: EventStore, head: Head, args: Namespace) -> str:
 DETAILS = """
 The next worker that claims the execution runs the workflow function again, with that worker's code. If the execution
 has moved on in the meantime, the command fails instead of ending a later wait.
+
+A resume doesn't reach the execution's children. The command names the descendants that stay blocked.
 
 For a quarantined execution, the command lifts the quarantine, so that ordinary workers run the execution again.
 

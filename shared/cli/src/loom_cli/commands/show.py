@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 from argparse import ArgumentParser, Namespace
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 
 from loom.client.conversations import read_descendants
+from loom.client.failed_items import list_first_items
 from loom.client.repeated_tracebacks import Tracebacks
 from loom.client.status import read_status
 from loom.client.timelines import read_edges, read_rows
@@ -13,6 +14,8 @@ from loom.ids import ExecutionId
 from loom.kernel import calls as c
 from loom.kernel.explain.conversations.fold import Conversation
 from loom.kernel.explain.conversations.lines import Tree, list_lines
+from loom.kernel.explain.failed_items import FailedItem
+from loom.kernel.explain.labels import index_labels
 from loom.kernel.explain.missed_messages import has_left_its_inbox
 from loom.kernel.explain.text import LEFT_AT_END
 from loom.kernel.explain.timeline.layout import RowGroup, arrange, sort_by_task
@@ -21,9 +24,12 @@ from loom.kernel.model.heads import Head, Status
 from loom.kernel.model.parks import Edge
 from loom.kernel.model.raw_json import encode
 from loom.kernel.model.records import Meta
+from loom.kernel.model.tallies import Tally, count_failed
 from loom.kernel.store.digests import chain_id
 from loom.kernel.text.events import format_wait
+from loom.kernel.text.labels import add_labels
 from loom.kernel.text.missed_messages import format_never_read
+from loom.kernel.text.tallies import OWN_CODE, UNCERTAIN, format_tally
 from loom.kernel.text.times import show_instant
 from loom.stores.event_store import EventStore
 from loom_cli.commands.list import format_lifetime
@@ -38,12 +44,13 @@ from loom_cli.frame.output import Block, FieldsBlock, TableBlock
 from loom_cli.frame.tracebacks import format_traceback, locate_traceback
 
 CHILDREN_SHOWN = 100
+ITEMS_SHOWN = 20
 
 
 def _declare(parser: ArgumentParser) -> None:
     declare_execution(parser)
     parser.add_argument("--last", type=int, default=100, metavar="N", help="show the newest N events (default: 100)")
-    parser.add_argument("--all", action="store_true", help="show all steps, children, events and texts")
+    parser.add_argument("--all", action="store_true", help="show all steps, children, failed items, events and texts")
     parser.add_argument(
         "--conversation", action="store_true", help="show only the conversation of agents, including children"
     )
@@ -61,9 +68,12 @@ async def _show(args: Namespace, session: Session) -> Exit:
         events = tuple([await tracebacks.restore(each) for each in await read_slice(store, head, first, head.last_seq)])
         children = await read_edges(store, head)
         ending = await read_ending(store, head)
-        traceback = await locate_traceback(store, head, ending)
+        why = await _read_why(store, head)
+        traceback = await locate_traceback(store, head, ending, why)
+        tally = why.tally if why else head.tally
+        items, problem = await list_first_items(store, head, tally, None if args.all else ITEMS_SHOWN)
         meta = await store.ask(c.ReadMeta(namespace=args.namespace, execution_id=args.execution))
-        missed = await _read_missed(store, head)
+        missed = _list_missed(store, head, why)
         conversation = Conversation(is_whole=args.all)
         rows, now = ([], 0) if session.output.json else await read_rows(store, head, children, conversation.add)
         tree = Tree(head=head, now=now, conversation=conversation, rows=index_rows(rows))
@@ -73,13 +83,17 @@ async def _show(args: Namespace, session: Session) -> Exit:
         session.output.result(None, *talk)
         return WaitResult(head=head, last_event=ending).exit
     lines = sort_by_task(rows) if args.all else arrange(rows)
-    blocks: list[Block] = [format_head(head, meta, missed), *talk]
+    labels = index_labels(rows)
+    blocks: list[Block] = [format_head(head, meta, missed, tally, labels), *talk]
     if children:
         blocks.append(children_table(children if args.all else _choose_children(children)))
     if rows:
         blocks.append(timeline_table(lines, min(head.created_at, rows[0].began_at), now))
-    blocks.append(events_table(events, head.created_at))
+    blocks.append(events_table(events, head.created_at, labels))
     document = {"head": head, "meta": meta, "children": children, "events": events, "missed": missed}
+    if items:
+        blocks.append(items_table(items))
+        document["failed_items"] = items
     if traceback:
         document["traceback"] = traceback
     session.output.result(document, *blocks, *format_traceback(traceback))
@@ -87,18 +101,31 @@ async def _show(args: Namespace, session: Session) -> Exit:
         session.output.note("similar steps and children are folded; use --all to see each")
     if first > 1:
         session.output.note(f"{first - 1} earlier events not shown; use --all to see them")
+    if problem:
+        session.output.warn(problem)
+    if not args.all and len(items) == ITEMS_SHOWN < count_failed(tally):
+        session.output.note(f"{count_failed(tally) - ITEMS_SHOWN:,} more failed items not shown; use --all to see them")
+    if not all(item.is_certain for item in items):
+        session.output.note(UNCERTAIN)
     return WaitResult(head=head, last_event=ending).exit
 
 
-async def _read_missed(store: EventStore, head: Head) -> tuple[c.Reason, ...]:
+async def _read_why(store: EventStore, head: Head) -> c.Why | None:
+    """Return the explanation of this run, or None if the run is only in the archive or has just lost its id."""
+    if isinstance(store, ArchivedExecution):
+        return None
+    why = await store.ask(c.ReadWhy(namespace=head.namespace, execution_id=head.execution_id))
+    return why if why.head.ref == head.ref else None
+
+
+def _list_missed(store: EventStore, head: Head, why: c.Why | None) -> tuple[c.Reason, ...]:
     """Return reasons for the messages that the execution has left at its end. An archive only counts unread ones."""
     if not has_left_its_inbox(head):
         return ()
     if isinstance(store, ArchivedExecution):
         count = store.manifest.messages
         return (c.Reason(code="never-read", count=count, text=format_never_read(count, None)),) if count else ()
-    why = await store.ask(c.ReadWhy(namespace=head.namespace, execution_id=head.execution_id))
-    return tuple(reason for reason in why.reasons if reason.code in LEFT_AT_END and why.head.ref == head.ref)
+    return tuple(reason for reason in why.reasons if reason.code in LEFT_AT_END) if why else ()
 
 
 def _choose_children(edges: tuple[Edge, ...]) -> Iterable[Edge]:
@@ -121,12 +148,19 @@ async def _read_conversation(store: EventStore, tree: Tree, *, is_whole: bool) -
     return format_conversation(*list_lines(tree), is_whole=is_whole)
 
 
-def format_head(head: Head, meta: Meta | None = None, missed: Iterable[c.Reason] = ()) -> FieldsBlock:
+def format_head(
+    head: Head,
+    meta: Meta | None = None,
+    missed: Iterable[c.Reason] = (),
+    tally: Tally | None = None,
+    labels: Mapping[str, str] | None = None,
+) -> FieldsBlock:
     """Return the main fields of an execution. Fields that don't apply are left out."""
     fields = (
         ("execution", f"{head.namespace}/{head.execution_id}"),
         ("incarnation", str(int(head.incarnation))),
         ("status", head.display_status),
+        ("items", tally and tally.total and format_tally(tally)),
         ("missed messages", "; ".join(reason.text for reason in missed)),
         ("rerun as", head.rerun_as and f"{chain_id(head.ref)}, incarnation {int(head.rerun_as)}"),
         ("rerun of", head.rerun_of),
@@ -146,7 +180,7 @@ def format_head(head: Head, meta: Meta | None = None, missed: Iterable[c.Reason]
         ("not before", head.not_before and show_instant(head.not_before)),
         ("deadline", head.deadline_at and show_instant(head.deadline_at)),
         ("cancel requested", head.cancel_requested_at and _format_cancel(head)),
-        ("waits for", "; ".join(map(format_wait, head.waits)) or None),
+        ("waits for", add_labels("; ".join(map(format_wait, head.waits)), labels or {})),
         (
             "unknown tail",
             "a newer server answered the park with an event that this one doesn't know" if head.unknown_tail else None,
@@ -182,6 +216,12 @@ def children_table(edges: Iterable[Edge]) -> TableBlock:
     return TableBlock(("key", "child", "status"), rows)
 
 
+def items_table(items: Iterable[FailedItem]) -> TableBlock:
+    """Return a table with the failed items of a batch."""
+    rows = tuple((item.label or "-", item.step or OWN_CODE, item.execution_id, item.error or "-") for item in items)
+    return TableBlock(("label", "step", "execution", "error"), rows, title="failed items")
+
+
 def _format_edge(edge: Edge) -> str:
     if edge.consumed_at_seq is not None:
         return f"{edge.status}, taken at event {edge.consumed_at_seq}"
@@ -193,5 +233,7 @@ The timeline covers the whole log, with a row for each step, child and wait. Man
 their failures below. A step that ran again because its first worker was lost is marked, since its effects may have
 happened twice. A deleted execution is read from the archive. An agent's conversation comes first, with the tokens
 and the cost of its whole tree. The traceback of a failure, or of a step that is blocked or keeps failing, comes last.
+
+For a batch, the command lists the first 20 failed items with label, step and error, also those in the batch's parts.
 """
 COMMAND = Command("show", _declare, _show, details=DETAILS)

@@ -6,6 +6,7 @@ from argparse import Namespace
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, replace
 
+from loom.client.step_search import read_labelled
 from loom.errors import ExecutionGone, IllegalTransition, NotFound, StoreUnavailable
 from loom.ids import ExecutionId, Incarnation
 from loom.ids import Namespace as NamespaceName
@@ -42,6 +43,8 @@ async def _why(args: Namespace, session: Session) -> Exit:
             raise
         commands = replace(session.output.commands, gates=(await server.store.ask(c.ReadStore())).features)
         kept = await _read_retention(server.store, why.head)
+        if not session.output.json:  # programs get the texts of the REST API
+            why = await read_labelled(server.store, why)
         causes = [await _ask_timers(server.timers, cause) for cause in why.explained]
         result = WaitResult(head=why.head, last_event=await read_ending(server.store, why.head))
         traceback = await locate_traceback(server.store, why.head, result.last_event, why)

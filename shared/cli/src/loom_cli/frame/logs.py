@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import AsyncIterator, Iterable, Iterator
+from collections.abc import Iterable, Iterator, Mapping
 
 from loom.ids import Instant, Sequence
 from loom.kernel import calls as c
@@ -10,7 +10,7 @@ from loom.kernel.explain.timeline.layout import RowGroup
 from loom.kernel.explain.timeline.rows import Row, format_lasted, format_remarks, format_task
 from loom.kernel.model.events import TERMINAL_KINDS, Event
 from loom.kernel.model.heads import Head
-from loom.kernel.text.events import format_events, shorten
+from loom.kernel.text.events import format_events, label_event, shorten
 from loom.kernel.text.times import show_duration
 from loom.stores.event_store import EventStore
 from loom_cli.frame.output import TableBlock
@@ -35,11 +35,7 @@ async def read_ending(store: EventStore, head: Head) -> Event | None:
 
 async def read_slice(store: EventStore, head: Head, first: int, last: int) -> tuple[Event, ...]:
     """Return the events `first` to `last` of this incarnation. Fewer if the log is shorter or has gaps."""
-    return tuple([event async for event in iterate_slice(store, head, first, last)])
-
-
-async def iterate_slice(store: EventStore, head: Head, first: int, last: int) -> AsyncIterator[Event]:
-    """Yield the same events, and keep only a page of them in memory."""
+    events: list[Event] = []
     while first <= last:
         call = c.ReadEvents(
             namespace=head.namespace,
@@ -51,10 +47,9 @@ async def iterate_slice(store: EventStore, head: Head, first: int, last: int) ->
         page = (await store.ask(call)).events
         if not page:
             break
-        for event in page:
-            if event.seq <= last:
-                yield event
+        events += (event for event in page if event.seq <= last)
         first = page[-1].seq + 1
+    return tuple(events)
 
 
 def timeline_table(lines: Iterable[Row | RowGroup], began_at: int, now: int) -> TableBlock:
@@ -78,8 +73,11 @@ def _list_cells(line: Row | RowGroup, began_at: int, now: int, indent: str = "")
     yield str(line.seq or "-"), began, format_lasted(line, now) or "-", line.part or line.kind, name, state, detail
 
 
-def events_table(events: Iterable[Event], began_at: Instant) -> TableBlock:
-    """Return the events as a table. `when` counts from `began_at`; `token` is the one that wrote the event."""
+def events_table(events: Iterable[Event], began_at: Instant, labels: Mapping[str, str] | None = None) -> TableBlock:
+    """Return the events as a table. `when` counts from `began_at`; `token` is the one that wrote the event.
+
+    `labels`: those of the steps, by their ids.
+    """
     events = tuple(events)
     rows = tuple(
         (
@@ -87,7 +85,7 @@ def events_table(events: Iterable[Event], began_at: Instant) -> TableBlock:
             "+" + show_duration(max(0, event.recorded_at - began_at)),
             event.fence.display,
             event.kind,
-            shorten(text, 160),
+            shorten(label_event(event, text, labels or {}), 160),
         )
         for event, text in zip(events, format_events(events), strict=True)
     )

@@ -62,6 +62,7 @@ from loom.stores.event_store import EventStore
 
 if TYPE_CHECKING:  # few programs need these modules, which import much of the kernel
     from loom.client.timelines import StepRecord
+    from loom.kernel.explain.failed_items import FailedItem
 
 P = ParamSpec("P")
 R = TypeVar("R")
@@ -641,6 +642,22 @@ class Client(ScheduleMethods, QueueMethods, BudgetMethods, DebtMethods, ErasureM
         head = require_not_deleted(await self.get(execution_id), ExecutionId(execution_id))
         async for step in read_steps(self.store, head, self._values):
             yield step
+
+    async def failed_items(self, execution_id: str) -> AsyncIterator[FailedItem]:
+        """Yield the items of a batch whose errors its maps have collected, also those in its parts.
+
+            async for item in client.failed_items("day1"):
+                print(item.label, item.step, item.error)
+
+        Each part's event log is read when its turn comes, so leave the loop when you have enough. Raises NotFound or
+        Deleted. If only some parts were deleted, you get the other items first, and then Deleted.
+        """
+        from loom.client.failed_items import read_failed_items
+
+        why = await self.why(execution_id)
+        head = require_not_deleted(why.head, ExecutionId(execution_id))
+        async for item in read_failed_items(self.store, head, why.tally):
+            yield item
 
     async def _read_event(self, event: Event, run: int) -> LogEvent:
         payload = (await self._values.read_event(event)).payload.parse()

@@ -6,32 +6,29 @@ if a log can't be read, these functions return less, and raise nothing.
 
 from __future__ import annotations
 
-from collections.abc import Collection
 from contextlib import suppress
-from dataclasses import dataclass, field
 from typing import Any
 
-from loom.client.event_logs import locate_run, read_backwards
+from loom.client.event_logs import locate_run
 from loom.client.repeated_tracebacks import Tracebacks
+from loom.client.step_search import search_log
 from loom.client.values.failures import read_failure
 from loom.errors import LoomError
-from loom.ids import ExecutionId, ExecutionRef, Incarnation
+from loom.ids import ExecutionRef
 from loom.kernel import calls as c
 from loom.kernel.explain.why import locate_culprit
 from loom.kernel.model.events import Event
 from loom.kernel.model.events import EventKind as K
-from loom.kernel.model.heads import Head
-from loom.kernel.text.events import format_step
+from loom.kernel.text.labels import format_step
 from loom.kernel.text.tracebacks import drop_loom_frames
 from loom.stores.event_store import EventStore
 
-EVENTS_SEARCHED = 5_000  # of each log, from its end
+EVENTS_SEARCHED = 5_000  # of each failed run's log, from its end
 CAUSES_SHOWN = 3  # of the execution's own exception group; each child only adds its first cause
 DEPTH_MAX = 5  # of children whose logs are read
 
 _UNREADABLE = (AttributeError, LookupError, TypeError, ValueError, RecursionError)  # engines may write any payload
 _OF_FAILING_STEPS = ("blocked-step", "retrying", "retry")  # codes of reasons, the most urgent first
-_OF_CAUSES = (K.STEP_STARTED, K.STEP_RETRIED, K.STEP_FAILED, K.CHILD_STARTED, K.CHILD_OUTCOME)
 
 
 async def read_traceback(store: EventStore, run: ExecutionRef, failure: Any) -> str:
@@ -48,7 +45,7 @@ async def read_step_traceback(store: EventStore, why: c.Why) -> str:
     steps = [reason.key for code in _OF_FAILING_STEPS for reason in culprit.reasons if reason.code == code]
     if not steps or steps[0] is None:
         return ""
-    found = await _search_log(store, culprit.head, [steps[0]])
+    found = await search_log(store, culprit.head, [steps[0]])
     if (event := found.failures.get(steps[0])) is None:
         return ""
     with suppress(LoomError, *_UNREADABLE):
@@ -68,25 +65,21 @@ async def _join_causes(store: EventStore, run: ExecutionRef, failure: Any, depth
     parts = []
     with suppress(LoomError, *_UNREADABLE):
         head = await locate_run(store, run)
-        found = await _search_log(store, head, shown)
+        found = await search_log(store, head, shown, EVENTS_SEARCHED)
         for cause in shown:
             if cause in found.failures:  # a timeout is a cause without a traceback
-                parts.append(await _describe_cause(store, run, found.failures[cause], found.labels.get(cause), depth))
+                parts.append(await _describe_cause(store, found.failures[cause], found.labels.get(cause), depth))
     return "\n".join([*filter(None, parts), own])
 
 
-async def _describe_cause(store: EventStore, run: ExecutionRef, event: Event, label: str | None, depth: int) -> str:
+async def _describe_cause(store: EventStore, event: Event, label: str | None, depth: int) -> str:
     """Return the traceback of a step or child, and the line that leads to that of the workflow."""
     form = event.payload.parse()
     if event.kind != K.CHILD_OUTCOME:
         text = _format_failure(form["failure"])
         source = f"the step {format_step(form['command'], label)}"
     else:
-        child = ExecutionRef(
-            namespace=run.namespace,
-            execution_id=ExecutionId(form["child"]["execution_id"]),
-            incarnation=Incarnation(int(form["child"]["incarnation"])),
-        )
+        child = ExecutionRef.decode(form["child"])
         text = await _join_causes(store, child, form["outcome"], depth + 1)
         source = f"the child {child.execution_id}"
         if not text:
@@ -106,34 +99,3 @@ def _list_causes(failure: Any) -> list[str]:
         case {"cause": list(causes)}:
             return [cause for cause in causes if isinstance(cause, str)]
     return []
-
-
-@dataclass(slots=True)
-class _Found:
-    """The last failure and the label of steps and children, by their ids and keys."""
-
-    failures: dict[str, Event] = field(default_factory=dict)
-    labels: dict[str, str] = field(default_factory=dict)
-
-
-async def _search_log(store: EventStore, head: Head, causes: Collection[str]) -> _Found:
-    """Read the log backwards, until all these steps and children have begun."""
-    found = _Found()
-    missing = set(causes)
-    with suppress(LoomError):
-        async for event in read_backwards(store, head, EVENTS_SEARCHED):
-            if event.kind not in _OF_CAUSES:
-                continue
-            with suppress(*_UNREADABLE):
-                form = event.payload.parse()
-                cause = form["command"] if "command" in form else form["key"]
-                if cause not in missing:
-                    continue
-                if event.kind in (K.STEP_STARTED, K.CHILD_STARTED):
-                    found.labels[cause] = form.get("label", "")
-                    missing.remove(cause)
-                else:
-                    found.failures.setdefault(cause, event)
-            if not missing:
-                break
-    return found

@@ -12,7 +12,7 @@ from loom.errors import NotFound
 from loom.kernel.explain.timeline.fold import TEXT_MAX
 from loom.kernel.model.events import Event, EventKind
 from loom.kernel.model.heads import Head
-from loom.kernel.text.events import format_event, shorten
+from loom.kernel.text.events import format_event, label_event, shorten
 from loom.kernel.text.times import show_instant
 from loom_event_store.console.execution.frame import LOG, make_page, make_view, read_head, read_number, show_view
 from loom_event_store.console.execution.relatives import link_to_trace
@@ -57,12 +57,13 @@ async def make_log_page(visit: Visit) -> Page:
 async def _search(visit: Visit, head: Head, first: int, filters: dict[str, str]) -> tuple[list[tuple[Event, str]], int]:
     """Return a page of matching events with their texts, and the sequence of the last event that was searched."""
     found, chars, wanted = [], 0, filters.get("q", "").casefold()
+    labels = visit.logs.list_labels(head)
     async with aclosing(read_pages(visit.store, head, first, 500 if filters else EVENTS_MAX)) as pages:
         async for events in pages:
             for event in events:
                 chars += len(event.payload)
                 if filters.get("kind", event.kind) == event.kind and wanted in _list_words(event):
-                    found.append((event, shorten(format_event(event), TEXT_MAX)))
+                    found.append((event, shorten(label_event(event, format_event(event), labels), TEXT_MAX)))
                 if len(found) == EVENTS_MAX or chars > SEARCHED_CHARS:
                     return found, event.seq
     return found, head.last_seq

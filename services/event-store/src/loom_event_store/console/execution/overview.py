@@ -9,16 +9,18 @@ from htpy import Element, Node, a, code, details, div, h2, header, li, ol, p, se
 
 from loom.client.status import read_status
 from loom.client.tracebacks import read_traceback
+from loom.errors import NotFound
 from loom.ids import Instant
 from loom.kernel import calls as c
 from loom.kernel.debts.reasons import list_debt_commands
+from loom.kernel.explain.labels import index_labels, label_why, list_named_steps
 from loom.kernel.explain.timeline.layout import arrange, format_counts
 from loom.kernel.model.events import EventKind as K
 from loom.kernel.model.heads import Head, RefusalRow, Status
 from loom.kernel.model.raw_json import encode
 from loom.kernel.model.records import Meta
 from loom.kernel.text.commands import Commands
-from loom.kernel.text.events import shorten
+from loom.kernel.text.events import label_event, shorten
 from loom.kernel.text.times import show_duration
 from loom_event_store.console.buttons import Buttons
 from loom_event_store.console.execution.bars import show_timeline
@@ -32,7 +34,7 @@ from loom_event_store.console.execution.log import show_events
 from loom_event_store.console.execution.panel import add_panel
 from loom_event_store.console.execution.recap import show_recap
 from loom_event_store.console.execution.relatives import read_relatives
-from loom_event_store.console.execution.tallies import show_tally
+from loom_event_store.console.execution.tallies import read_tally
 from loom_event_store.console.execution.values import show_failure, show_value
 from loom_event_store.console.folded_logs import VALUE_CHARS, Reading
 from loom_event_store.console.links import (
@@ -66,15 +68,17 @@ OWNERS_MAX = 10  # the latest ones; those whose writes were refused are always s
 async def make_overview(visit: Visit) -> Page:
     """Return the page. Raises NotFound."""
     reading = await visit.logs.read(visit.store, visit.namespace, visit.execution_id)
-    head, why, buttons = reading.head, reading.story.why, Buttons(visit.request)
+    head = reading.head
+    why = await _read_labelled(visit, reading)
+    buttons = Buttons(visit.request)
     facts = _list_facts(head, reading.story.own_meta, why.now) | {"Started by": reading.log.started_by}
     facts |= await read_relatives(visit, reading)
     work = await _read_work(visit, reading)
     await visit.read_gates()
     main = (
         show_title(head, buttons.for_execution(head, why.reasons)),
-        _headline(reading, facts, buttons, visit),
-        show_tally(why.tally),
+        _headline(reading, why, facts, buttons, visit),
+        await read_tally(visit, why),
         await read_debts(visit, head),
         await read_budgets(visit, head),
         bool(reading.log.latest)
@@ -90,9 +94,22 @@ async def make_overview(visit: Visit) -> Page:
     return Page(title=head.execution_id, main=main, here=EXECUTIONS, live=True)
 
 
-def _headline(reading: Reading, facts: dict[str, Node], buttons: Buttons, visit: Visit) -> Element:
+async def _read_labelled(visit: Visit, reading: Reading) -> c.Why:
+    """Return the explanation with the labels of the execution's steps, and of the child that holds the execution up."""
+    why = reading.story.why
+    labels = {reading.head.incarnation: index_labels(reading.rows)}
+    for cause in why.causes:
+        if cause.head.ref == why.culprit and list_named_steps(cause):
+            with suppress(NotFound):
+                child = await visit.logs.read(visit.store, visit.namespace, cause.head.execution_id)
+                labels[child.head.incarnation] = index_labels(child.rows)
+    return label_why(why, labels)
+
+
+def _headline(reading: Reading, why: c.Why, facts: dict[str, Node], buttons: Buttons, visit: Visit) -> Element:
     server = visit.server
-    head, why, status = reading.head, reading.story.why, read_status(reading.story.own_meta.meta)
+    head = reading.head
+    status = read_status(reading.story.own_meta.meta)
     culprit = next(cause for cause in why.explained if cause.head.ref == why.culprit)
     lines = loom(server, "why", head), loom(server, "show", head), curl(server, head, "/why")
     return section(class_=f"card headline tone-{tone_of(head.display_status)}", id="headline")[
@@ -249,7 +266,9 @@ def _refusal(row: RefusalRow, now: Instant) -> Node:
 
 
 def _latest(reading: Reading) -> Element:
-    return _fold("log", "Latest events", show_events(reading.log.latest, reading.head))
+    labels = index_labels(reading.rows)
+    events = [(event, label_event(event, text, labels)) for event, text in reading.log.latest]
+    return _fold("log", "Latest events", show_events(events, reading.head))
 
 
 def _fold(id: str, title: str, *content: Node, is_open: bool = False) -> Element:

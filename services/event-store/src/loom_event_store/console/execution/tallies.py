@@ -1,21 +1,69 @@
-"""The items of a batch: a progress bar, and the failures by cause."""
+"""The items of a batch: a progress bar, the failures by cause, and the failed items."""
 
 from __future__ import annotations
 
-from htpy import Node, p, rect, svg, td, tr
+from collections.abc import Sequence
 
+from htpy import Element, Node, a, code, p, rect, svg, td, tr
+
+from loom.client.failed_items import list_first_items
+from loom.kernel import calls as c
+from loom.kernel.explain.failed_items import FailedItem
 from loom.kernel.model.tallies import Tally
-from loom.kernel.text.tallies import format_tally, list_causes
-from loom_servicekit.pages.parts import show_card, show_table
+from loom.kernel.text.tallies import OWN_CODE, UNCERTAIN, format_tally, list_causes
+from loom_event_store.console.links import EXECUTIONS, address_of, shorten_id
+from loom_event_store.console.visit import Visit
+from loom_servicekit.pages.parts import show_card, show_pager, show_table
+
+ITEMS_SHOWN = 10
+ITEMS_MAX = 1_000  # if the reader asks for more
 
 
-def show_tally(tally: Tally | None) -> Node:
+def show_tally(tally: Tally | None, *below: Node) -> Node:
     """Return the card, or None for an execution that is no batch."""
     if tally is None or not tally.total:
         return None
     rows = [tr[td[cause], td(".number")[f"{count:,}"]] for cause, count in list_causes(tally)]
     causes = rows and show_table("Failed items", ("Cause", ">Failed items"), rows)
-    return show_card("Items", _show_bar(tally), p[format_tally(tally)], causes, id="items")
+    return show_card("Items", _show_bar(tally), p[format_tally(tally)], causes, below, id="items")
+
+
+async def read_tally(visit: Visit, why: c.Why) -> Node:
+    """Return the same card with the first failed items, also those in parts. The query `items=more` lists more."""
+    head, tally = why.head, why.tally
+    if tally is None:
+        return None
+    limit = ITEMS_MAX if visit.query.get("items") == "more" else ITEMS_SHOWN
+    # A live page only reads the logs again for its first items, and when the batch ends.
+    mark = head.incarnation, head.ended, min(tally.failed, ITEMS_SHOWN)
+    if visit.kept.get("items", (None,))[0] != mark:
+        visit.kept["items"] = mark, await list_first_items(visit.store, head, tally, limit)
+    items, problem = visit.kept["items"][1]
+    more: Node = None
+    if 0 < len(items) < tally.failed and not problem:
+        links = {"List more": f"{address_of(head)}?items=more#items"} if len(items) == ITEMS_SHOWN else {}
+        note = [f"{len(items):,} of {tally.failed:,} failed items. ", code["loom show --all"], " lists all."]
+        more = show_pager(links, note)
+    return show_tally(tally, _show_items(items, problem, head.namespace), more)
+
+
+def _show_items(items: Sequence[FailedItem], problem: str, namespace: str) -> Node:
+    rows = [_show_item(item, namespace) for item in items]
+    return [
+        rows and show_table("The failed items", ("Label", "Step", "Error", "Execution"), rows),
+        not all(item.is_certain for item in items) and p(".quiet")[UNCERTAIN.capitalize(), "."],
+        problem and p(".quiet")[problem],
+    ]
+
+
+def _show_item(item: FailedItem, namespace: str) -> Element:
+    address = f"{EXECUTIONS}/{namespace}/{item.execution_id}"
+    return tr[
+        td[item.label or "-"],
+        td[a(href=f"{address}/log/{item.seq}")[code[item.step]] if item.step else OWN_CODE],
+        td(".what")[item.error or "-"],
+        td[a(href=address)[shorten_id(item.execution_id)]],
+    ]
 
 
 def _show_bar(tally: Tally) -> Node:

@@ -65,7 +65,7 @@ def read_why(view: OriginView, call: c.ReadWhy, limits: Limits) -> c.Why:
         reasons=first.reasons,
         causes=causes[1:],
         culprit=way[-1].head.ref,
-        sentence=format_why(way, reason),
+        sentence=format_why(way, reason, tally),
         next=" ".join((advice, *advise_on_debts(first))).strip(),
         tally=tally,
     )

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import replace
 from itertools import pairwise
 
 from loom.ids import Instant
@@ -14,7 +15,7 @@ from loom.kernel.model.command_ids import name_in
 from loom.kernel.model.heads import Head, Status
 from loom.kernel.model.questions import is_about_key, read_block_code
 from loom.kernel.model.routed_steps import WORKFLOW_PREFIX, read_route
-from loom.kernel.model.tallies import count_unsettled
+from loom.kernel.model.tallies import Tally, count_unsettled
 from loom.kernel.model.times import LAST
 from loom.kernel.store.digests import chain_id
 from loom.kernel.text.budgets import is_spent
@@ -22,7 +23,7 @@ from loom.kernel.text.commands import needs_new_code
 from loom.kernel.text.debts import format_number
 from loom.kernel.text.flow_control import format_full
 from loom.kernel.text.missed_messages import format_message, format_never_read, format_unanswered
-from loom.kernel.text.tallies import NEW_WORK_ADVICE, RERUN_ADVICE, format_causes, format_failed
+from loom.kernel.text.tallies import NEW_WORK_ADVICE, RERUN_ADVICE, format_causes, format_failed, format_tally
 from loom.kernel.text.times import show_duration, show_second
 
 MESSAGES_SHOWN = 20
@@ -398,10 +399,10 @@ def advise_on_debts(cause: Cause) -> Iterator[str]:
     yield from (reason.detail or "" for reason in cause.reasons if reason.code in ("doubt", "kept"))
 
 
-def format_why(way: Sequence[Cause], reason: Reason) -> str:
+def format_why(way: Sequence[Cause], reason: Reason, tally: Tally | None = None) -> str:
     """Explain why the first execution of `way` does not progress.
 
-    Each execution in `way` is a child of the one before. `reason` is that of the last one.
+    Each execution in `way` is a child of the one before. `reason` is that of the last, and `tally` of the first.
     """
     keys = [_key_of(parent, child) for parent, child in pairwise(way)]
     names = " › ".join(_name_child(key, child.head) for key, child in zip(keys, way[1:], strict=True))
@@ -412,7 +413,7 @@ def format_why(way: Sequence[Cause], reason: Reason) -> str:
     else:
         clause = f"which {own_text}"
     text = f"waits for its {'step' if read_route(keys[0]) else 'child'} {names}, {clause}" if keys else own_text
-    return f"{way[0].head.execution_id} {text}.{_format_beside(way, reason)}"
+    return f"{way[0].head.execution_id} {text}.{_format_beside(way, reason, tally)}"
 
 
 def _name_child(key: str, child: Head) -> str:
@@ -429,10 +430,10 @@ def _locate_failing(reason: Reason, reasons: Sequence[Reason]) -> Reason | None:
     return reason if reason.code == "retrying" else None
 
 
-def _format_beside(way: Sequence[Cause], reason: Reason) -> str:
+def _format_beside(way: Sequence[Cause], reason: Reason, tally: Tally | None) -> str:
     """Return the sentences about all that matters besides `reason`."""
     own = ("cancelled-children", "failed-children", "map", "unread", "set-aside", "replaced", *LEFT_AT_END, *OF_DEBTS)
-    beside = [(way[0], each) for each in way[0].reasons if each.code in (*own, "not-counted")]
+    beside = [(way[0], each) for each in _count_parts(way[0].reasons, tally) if each.code in (*own, "not-counted")]
     beside += [
         (cause, each) for cause in way for each in cause.reasons if each.code in ("will-block", "refused-decision")
     ]
@@ -442,6 +443,19 @@ def _format_beside(way: Sequence[Cause], reason: Reason) -> str:
     of_steps = (each for each in way[-1].reasons if each.code in ("worker-failed", "retry", "report"))
     beside += [(way[-1], each) for each in of_steps if (each.code, each.key) not in said and each is not reason]
     return "".join(f" {cause.head.execution_id} {each.text}." for cause, each in beside)
+
+
+def _count_parts(reasons: Sequence[Reason], tally: Tally | None) -> Sequence[Reason]:
+    """Let a map over parts report their items. With "0 of 3 items", a busy batch would seem to stand still."""
+    maps = [reason for reason in reasons if reason.code == "map"]
+    waits_for_children = any(reason.code == "children" for reason in reasons)
+    if tally is None or not maps or not waits_for_children:
+        return reasons
+    parts = maps[0]
+    if tally.total <= (parts.total or 0):  # each child is one item
+        return reasons
+    text = f"has {format_tally(tally)}, and has finished {parts.count} of {parts.total} parts"
+    return [replace(reason, text=text) if reason is parts else reason for reason in reasons]
 
 
 def _format_with_other_messages(reason: Reason, reasons: Sequence[Reason]) -> str:
