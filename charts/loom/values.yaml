@@ -216,6 +216,11 @@ tracing:
   # @schema {pattern: "^(https?://.+)?$"}
   url: ""
 
+logs:
+  # Address of a search in your log viewer, with `{execution_id}` in it, for the console's links to log lines.
+  # @schema {pattern: "^(https?://.+)?$"}
+  url: ""
+
 monitoring:
   podMonitor:
     # Create a PodMonitor, by which the Prometheus operator finds the pods' metrics.

@@ -88,6 +88,9 @@ LOOM_TIMERS_URL: http://{{ $name }}-timers:7302
 {{- with .tracing.url }}
 LOOM_TRACE_URL: {{ . | quote }}
 {{- end }}
+{{- with (.logs).url }}
+LOOM_LOG_URL: {{ . | quote }}
+{{- end }}
 {{- with include "loom.webhooks" $.root | fromYaml }}
 LOOM_WEBHOOKS: |
   {{- range $webhook, $_ := . }}

@@ -62,7 +62,7 @@ def test_chart_renders_without_the_defaults_that_are_new_since_the_release() -> 
     """`helm upgrade --reuse-values` uses the defaults of the installed chart."""
     new = ("workers", "workerDefaults", "kafka.clientCertificate", "tracing.protocol", "jobs.nodeSelector")
     without = ",".join(f"{name}=null" for name in (*new, "jobs.tolerations", "database.role", "archive.s3"))
-    without += ",monitoring.alerts.snapshotTransactions=null"
+    without += ",monitoring.alerts.snapshotTransactions=null,logs=null"
 
     assert render(LOOM, scenario("gitops"), "--set", without) == render(LOOM, scenario("gitops"))
 

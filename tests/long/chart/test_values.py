@@ -26,6 +26,7 @@ OTHERS = {
     "image.digest": f"sha256:{'f' * 64}",
     "tracing.endpoint": "http://elsewhere:4318",
     "tracing.url": "http://elsewhere:16686",
+    "logs.url": "http://elsewhere:3000/?q={execution_id}",
     "kafka.bootstrap": ["elsewhere:9092"],
     "archive.s3.url": "s3://elsewhere",
     "archive.s3.endpoint": "http://elsewhere",

@@ -23,7 +23,7 @@ from tools.generate.sections import format_table
 SECTIONS = {
     "access": "DEV|ACCESS_.*|WEBHOOKS",
     "databases": "DB_.*|DATA",
-    "observing": "LOG|METRICS_.*|TRACING_.*|TRACE_URL",
+    "observing": "LOG|LOG_URL|METRICS_.*|TRACING_.*|TRACE_URL",
     "retention": "KEEP_.*|RETENTION_EVERY_MS|ARCHIVE|S3_.*",
     "kafka": "KAFKA_.*",
     "limits": "LIMITS_.*",

@@ -92,7 +92,7 @@ def build_service(
             *map(router.extend, retention.make_routes(of_retention)),
             *map(router.extend, timers.make_routes(of_timers)),
         ),
-        build_routers=lambda: _build_console(store, backend, settings.trace_url),
+        build_routers=lambda: _build_console(store, backend, settings),
         background=(
             polls,
             ends,
@@ -117,9 +117,9 @@ def build_service(
     )
 
 
-def _build_console(store: EventStore, backend: Backend, trace_url: str | None) -> tuple[APIRouter, ...]:
+def _build_console(store: EventStore, backend: Backend, settings: EventStoreSettings) -> tuple[APIRouter, ...]:
     """A library that serves no pages never imports them."""
     from loom_event_store.console import routes as console
     from loom_event_store.console.actions import routes as actions
 
-    return console.router(store, backend.router, trace_url), actions.router(backend)
+    return console.router(store, backend.router, settings.trace_url, settings.log_url), actions.router(backend)

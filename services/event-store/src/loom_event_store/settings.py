@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field
 from typing import Annotated
 
-from pydantic import PlainValidator
+from pydantic import AfterValidator, PlainValidator
 
 from loom.kernel.model.store_limits import Limits
 from loom.variables import ServiceUrl
@@ -15,6 +15,12 @@ from loom_servicekit.bus.settings import KafkaSettings
 from loom_servicekit.http.bodies import BODIES_BYTES
 from loom_servicekit.process.settings import DatabaseServiceSettings
 from loom_servicekit.settings import Port
+
+
+def _check_log_url(text: str) -> str:
+    if "{execution_id}" not in text:
+        raise ValueError("every link would be the same: put {execution_id} where your viewer's search has the id")
+    return text
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -31,6 +37,9 @@ class EventStoreSettings(DatabaseServiceSettings):
     trace_url: ServiceUrl | None = None
     """Address of Jaeger in your browser, for the console's links to traces. For another viewer, the address of a trace
     with the placeholder `{trace_id}`."""
+    log_url: Annotated[ServiceUrl, AfterValidator(_check_log_url)] | None = None
+    """Address of a search in your log viewer, for the console's [links to log lines](metrics.md#link-to-your-logs).
+    It needs the placeholder `{execution_id}`."""
     webhooks: Annotated[Sequence[Webhook], PlainValidator(read_webhooks)] = field(default=(), repr=False)
     """The [webhooks](webhooks.md) that may start workflows without a key, as TOML."""
     kafka: KafkaSettings = field(default_factory=KafkaSettings)

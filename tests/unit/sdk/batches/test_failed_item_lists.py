@@ -162,7 +162,7 @@ async def test_blocked_part_lists_its_failures_and_resume_of_the_parent_names_it
 
         assert [item.label for item in items] == ["<doc 3>", "<doc 4>"]
         assert not any(item.is_certain for item in items)
-        assert "also has the failures that its items have caught" in await env.loom("show day1")
+        assert "may have caught their failure" in await env.loom("show day1")
         resumed = await env.loom("resume day1")
         assert "1 descendant stays blocked" in resumed
         assert f"{items[0].execution_id} (part): " in resumed

@@ -50,7 +50,7 @@ MAKERS: dict[str, MakePage] = {
 """A page needs the scope `read` in the namespace of its path. If the path names none, the page checks that."""
 
 
-def router(store: EventStore, shards: Router, trace_url: str | None = None) -> APIRouter:
+def router(store: EventStore, shards: Router, trace_url: str | None = None, log_url: str | None = None) -> APIRouter:
     """Return the routes of the console. They aren't part of the API."""
     routes = APIRouter(include_in_schema=False)
     logs = FoldedLogs()
@@ -59,7 +59,7 @@ def router(store: EventStore, shards: Router, trace_url: str | None = None) -> A
         @routes.get(path)
         @needs(Scope.READ, anywhere=anywhere, on_error=show_error)
         async def read_page(request: Request) -> Response:
-            visit = Visit(store, request, logs=logs, trace_url=trace_url)
+            visit = Visit(store, request, logs=logs, trace_url=trace_url, log_url=log_url)
             return await serve_on_owner(shards, request, partial(respond, visit))
 
     @routes.post(f"/{EXECUTIONS}/{{namespace}}")

@@ -27,6 +27,7 @@ class Visit:
     kept: dict[str, Any] = field(default_factory=dict)
     logs: FoldedLogs = field(default_factory=FoldedLogs)  # shared by all visits
     trace_url: str | None = None
+    log_url: str | None = None
 
     @property
     def chosen(self) -> Namespace | None:

@@ -31,6 +31,7 @@ from loom_event_store.console.execution.debts import read_debts
 from loom_event_store.console.execution.frame import CONVERSATION, OVERVIEW, show_title, show_views
 from loom_event_store.console.execution.inputs import name_arguments
 from loom_event_store.console.execution.log import show_events
+from loom_event_store.console.execution.log_viewer import link_to_logs
 from loom_event_store.console.execution.panel import add_panel
 from loom_event_store.console.execution.recap import show_recap
 from loom_event_store.console.execution.relatives import read_relatives
@@ -73,6 +74,7 @@ async def make_overview(visit: Visit) -> Page:
     buttons = Buttons(visit.request)
     facts = _list_facts(head, reading.story.own_meta, why.now) | {"Started by": reading.log.started_by}
     facts |= await read_relatives(visit, reading)
+    facts["Logs"] = link_to_logs(visit.log_url, head, why.now)
     work = await _read_work(visit, reading)
     await visit.read_gates()
     main = (

@@ -23,6 +23,7 @@ from loom.kernel.model.raw_json import RawJson, split_members
 from loom.kernel.text.times import show_duration, show_instant
 from loom_event_store.console.execution.bars import address_of_row, choose_tone
 from loom_event_store.console.execution.choices import Choices, format_path
+from loom_event_store.console.execution.log_viewer import link_to_logs
 from loom_event_store.console.execution.values import PLACES, show_failure, show_text, show_value
 from loom_event_store.console.folded_logs import Reading, read_event
 from loom_event_store.console.links import address_of
@@ -57,7 +58,7 @@ async def _read_panel(visit: Visit, choices: Choices, row: Row, reading: Reading
             show_status(row.state, choose_tone(row)),
             a("#close.button.small", href=closed, data_view=closed, data_focus=f'[data-step="{name}"]')["Close"],
         ],
-        show_facts(list_facts(row, reading)),
+        show_facts(list_facts(visit, row, reading)),
         _show_input(row, events, reading),
         _show_reports(row, reports.get(row.command, ()), head),
         [list(_show_values(event, head)) for event in (events[-1:] if row.kind == "step" else events)],
@@ -74,7 +75,7 @@ async def read_events(visit: Visit, row: Row, head: Head) -> list[Event]:
     return list(visit.kept["events"][1])
 
 
-def list_facts(row: Row, reading: Reading) -> dict[str, Node]:
+def list_facts(visit: Visit, row: Row, reading: Reading) -> dict[str, Node]:
     """Return the facts about a row by their names. Those that it doesn't have are None."""
     entry = reading.log.conversation.entries.get(row.seq)
     return {
@@ -85,6 +86,7 @@ def list_facts(row: Row, reading: Reading) -> dict[str, Node]:
         "Usage": (entry and format_usage(entry.usage)) or None,
         "Remarks": format_remarks(row, reading.story.why.now) or None,
         "Id": code[row.command] if row.command else None,
+        "Logs": link_to_logs(visit.log_url, reading.head, reading.story.why.now, row),
     }
 
 

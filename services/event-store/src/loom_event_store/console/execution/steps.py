@@ -74,7 +74,7 @@ async def make_step_page(visit: Visit) -> Page:
     row = next((row for row in reading.rows if row.seq == seq), None)
     if row is None:
         raise NotFound(f"no step of {head.execution_id} begins there: open it from the timeline")
-    events, facts = await read_events(visit, row, head), list_facts(row, reading)
+    events, facts = await read_events(visit, row, head), list_facts(visit, row, reading)
     earlier = a(href=f"{address_of(head)}/log?kind=STEP_RETRIED&from={row.seq}")[
         "Earlier attempts are in the event log"
     ]

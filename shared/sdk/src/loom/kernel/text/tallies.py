@@ -5,7 +5,7 @@ from __future__ import annotations
 from loom.kernel.model.tallies import Tally
 
 OWN_CODE = "the item's own code"
-UNCERTAIN = "until an execution has ended by itself, the list also has the failures that its items have caught"
+UNCERTAIN = "some of these items may have caught their failure: only the end of a run records which items have failed"
 IF_RECOVERED = "If that work has recovered the items, dismiss them instead"
 RERUN_ADVICE = (
     "Remove the cause, and rerun the execution. Only the failed items run again, after a preview. "
