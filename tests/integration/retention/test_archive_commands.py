@@ -96,7 +96,7 @@ class ArchivingShell(Shell):
     async def work(self, id, codec):
         """Run a worker until this execution and all children have ended."""
         client = loom.Client(self.store, codec=codec)
-        worker = loom.Worker(client, [order, chain, part], idle_ms=10)
+        worker = loom.Worker(client, [order, chain, part, pay], idle_ms=10)
         working = asyncio.create_task(worker.run())
         await client.outcome(id, timeout=30)
         async for child in client.list(workflow="part"):
@@ -372,3 +372,25 @@ def read_lines(result):
 def list_links(result):
     """Return the number in its chain of each execution that a command has printed."""
     return [line["head"]["link"] for line in read_lines(result) if "head" in line]
+
+
+@loom.step(retry=loom.Retry(1))
+async def charge() -> None:
+    """Fail with a cause."""
+    raise RuntimeError("the payment failed") from OSError("422 over the limit")
+
+
+@loom.workflow
+async def pay(ctx: loom.Context, in_child: bool) -> None:
+    """Fail in a step."""
+    await (ctx.run_child(pay, False) if in_child else charge())
+
+
+@pytest.mark.parametrize("in_child", [False, True])
+async def test_archived_failure_has_its_cause_also_from_a_child_that_the_store_still_has(shell, in_child):
+    await shell.finish(pay, in_child)
+
+    await shell.archive("a")
+
+    assert "OSError: 422 over the limit" in (await shell("result", "a")).err
+    assert "OSError: 422 over the limit" in (await shell("show", "a")).out
