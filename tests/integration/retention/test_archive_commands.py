@@ -21,6 +21,7 @@ from loom.kernel.model.raw_json import RawJson
 from loom.kernel.text.times import show_second
 from loom.retention.policies import DAY_MS, RetentionPolicy
 from loom.subjects import KeyedCodec
+from loom.testing.sweeps import sweep
 from loom_cli.frame.command import Server, connect
 from loom_cli.running import run
 from loom_conformance import Subject
@@ -38,6 +39,7 @@ from tests.fixtures.doubles.store_stub import fail_times
 from tests.fixtures.paths import ROOT
 from tests.fixtures.served_store import serve_event_store, write_key
 from tests.fixtures.serving import serve_app
+from tests.fixtures.waiting import until
 
 CODEC = ("--codec", f"{__name__}:Compressed")
 
@@ -388,7 +390,14 @@ async def pay(ctx: loom.Context, in_child: bool) -> None:
 
 @pytest.mark.parametrize("in_child", [False, True])
 async def test_archived_failure_has_its_cause_also_from_a_child_that_the_store_still_has(shell, in_child):
-    await shell.finish(pay, in_child)
+    finishing = asyncio.create_task(shell.finish(pay, in_child))
+
+    async def supervise():
+        await sweep(shell.store)
+        return finishing.done()
+
+    await until(supervise)
+    await finishing
 
     await shell.archive("a")
 
