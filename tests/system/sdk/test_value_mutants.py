@@ -36,10 +36,15 @@ async def leave_as_it_is(self, event):
     return event
 
 
+def forget_unset(self, cls, unset, items, note_record=packing.Packer.note_record):
+    """Note a record as if all its fields were set."""
+    return note_record(self, cls, [], items)
+
+
 MUTANTS = {
     "no notes": (converter, "encode_note", lambda note: None, partial(arrives_plainly, Decimal(10))),
     "no trial": (packing, "is_inert", lambda cls: True, partial(arrives, a.Cents(amount=1), a.Cents)),
-    "no unset fields": (packing, "list_unset", lambda record: [], partial(arrives, a.Patch(city="Oslo"), a.Patch)),
+    "no unset fields": (packing.Packer, "note_record", forget_unset, partial(arrives, a.Patch(city="Oslo"), a.Patch)),
     "no subclasses": (
         expected,
         "_list_subclasses",

@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 from collections.abc import Callable, Collection
 from dataclasses import dataclass
-from functools import lru_cache
+from functools import lru_cache, partial
 from typing import Any, cast
 
 from pydantic import ValidationError
@@ -17,6 +17,7 @@ from loom.client.values.digits import Digits, resolve_digits
 from loom.client.values.encoded_bytes import note_bytes
 from loom.client.values.expected import Expected
 from loom.client.values.members import StoredNames
+from loom.client.values.note_tables import make_table, read_table
 from loom.client.values.notes import NO_NOTE, Names, Note, read_item_note
 from loom.client.values.packing import Packer
 from loom.client.values.parameters import Arguments, Binding, Key, MeaningChanged, read_input_parameters
@@ -74,11 +75,13 @@ class Converter:
         self._reads_base64 = reads_base64
         self._has_base64 = False
 
-    def pack(self, value: Any, subject: str, annotation: Any = UNKNOWN) -> Packed:
-        """Return the value for a receiver with this annotation. Raises UnsupportedValue if it wouldn't arrive whole."""
-        if annotation is UNKNOWN:
-            return self._pack(value, subject, None)
-        return self._pack(value, subject, lambda form, note: unpack(form, note, annotation, subject))
+    def pack(self, value: Any, subject: str, annotation: Any = UNKNOWN, *, as_table: bool = False) -> Packed:
+        """Return the value for a receiver with this annotation. Raises UnsupportedValue if it wouldn't arrive whole.
+
+        `as_table`: every reader knows `note_tables.py`.
+        """
+        receive = None if annotation is UNKNOWN else partial(unpack, annotation=annotation, subject=subject)
+        return self._pack(value, subject, receive, as_table=as_table)
 
     def pack_input(self, arguments: Any, subject: str, function: Function | None, keywords: Collection[str]) -> Packed:
         """Return a list or dict of arguments for this workflow function, or for an unknown one. Raises as `pack`.
@@ -93,12 +96,18 @@ class Converter:
         return self._pack(arguments, subject, lambda form, note: self._unpack_input(function, form, note), names)
 
     def _pack(
-        self, value: Any, subject: str, receive: Callable[[Any, Note], object] | None, of_call: Names | None = None
+        self,
+        value: Any,
+        subject: str,
+        receive: Callable[[Any, Note], object] | None,
+        of_call: Names | None = None,
+        *,
+        as_table: bool = False,
     ) -> Packed:
         packer = Packer(has_codec=self._has_codec)
         try:
             form, note = packer.describe_whole(value, of_call)
-            packed = Packed(encode_form(form), encode_note(note))
+            packed = Packed(encode_form(form), encode_note(make_table(note) if as_table and note else note))
             if packer.has_losses:
                 _check_arrival(receive or packer.restore_on_trial, packed)
         except RecursionError:
@@ -197,7 +206,9 @@ class Converter:
 class FormerConverter(Converter):
     """Converts values as the replay rules before 4 do. It neither writes nor reads notes."""
 
-    def _pack(self, value: Any, subject: str, receive: object, of_call: object = None) -> Packed:
+    def _pack(
+        self, value: Any, subject: str, receive: object, of_call: object = None, *, as_table: bool = False
+    ) -> Packed:
         return Packed(former.encode_value(value))
 
     def parse(self, text: RawJson) -> Any:
@@ -245,7 +256,9 @@ def decode_note(types: RawJson | None) -> Note:
     """Return the note in a member `types`, which has it as an object or in a string."""
     form = None if types is None else types.parse()
     note = json.loads(form) if isinstance(form, str) and form.startswith("{") else form
-    return cast(Note, note) if isinstance(note, dict) else NO_NOTE
+    if not isinstance(note, dict):
+        return NO_NOTE
+    return read_table(cast(Note, note)) if "table" in note else cast(Note, note)
 
 
 def _check_arrival(receive: Callable[[Any, Note], object], packed: Packed) -> None:

@@ -8,7 +8,7 @@ from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from functools import lru_cache
-from types import UnionType
+from types import NoneType, UnionType
 from typing import Annotated, Any, ForwardRef, Literal, NewType, TypeVar, get_args, get_origin
 
 from pydantic import BaseModel, RootModel
@@ -24,16 +24,20 @@ class Expected:
     """The members of an annotation, without unions and aliases. Any is among them if the annotation says nothing.
 
     `is_open`: every value is allowed. `classes`: those of the members, such as `list` for `list[int]`.
+    `has_places`: the items of a list may have different types, as in a tuple.
+    `is_map`: all items of a dict have the same type.
     """
 
     def __init__(self, members: tuple[Any, ...]) -> None:
         self.members = members
         self.is_open = any(member is Any for member in members)
         self.classes = [cls for member in members if member is not Any and isinstance(cls := _class_of(member), type)]
-        self._has_places = any(_derives(cls, tuple) or _derives(cls, RootModel) for cls in self.classes)
+        self.has_places = any(_derives(cls, tuple) or _derives(cls, RootModel) for cls in self.classes)
+        self.is_map = all(cls in (dict, Mapping, NoneType) for cls in self.classes)
         self._item = lru_cache(maxsize=256)(self._expect_item)  # every item of a long list asks the same
         self.admits = cache_by_class(self._admits)
         self.narrow = cache_by_class(self._narrow)
+        self.has_exactly = cache_by_class(self._has_exactly)
 
     @staticmethod
     def of(*annotations: Any) -> Expected:
@@ -47,9 +51,15 @@ class Expected:
         """Return whether a value of this standard type needs no conversion, or gets it from a type of pydantic's."""
         return self.is_open or any(_derives(cls, member) or _is_custom(member) for member in self.classes)
 
+    def _has_exactly(self, cls: type[Any]) -> bool:
+        """Return whether pydantic serializes a record as this class. As one of its bases, it would lose fields."""
+        if any(member is not cls and _derives(cls, member) for member in self.classes):
+            return False
+        return cls in self.classes or (self.is_open and not self.classes)
+
     def at(self, key: int | str) -> Expected:
         """Return what is expected of the item or field with this index or key."""
-        return self._item(key if self._has_places or isinstance(key, str) else 0)
+        return self._item(key if self.has_places or isinstance(key, str) else 0)
 
     def _expect_item(self, key: int | str) -> Expected:
         return Expected.of(*(annotation for member in self.members for annotation in _list_item_types(member, key)))

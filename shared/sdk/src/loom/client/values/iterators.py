@@ -11,6 +11,7 @@ from typing import Any, get_args, get_origin
 
 from pydantic import BaseModel
 
+from loom.client.values.columns.splitting import is_worth_splitting, list_others, split
 from loom.client.values.libraries import is_query
 from loom.client.values.plain import ATOMS
 from loom.client.values.records import is_record, list_excluded, read_fields
@@ -20,12 +21,17 @@ from loom.client.values.unpacking import warn_once
 DEPTH_MAX = 100  # deeper parts are left to the packing, because a RecursionError here would repeat the step
 
 _LEAVES = frozenset({*ATOMS, *SCALAR_NAMES, float})
+_WITHOUT_ITERATORS = _LEAVES | {set, frozenset}
 _LAZY_MODULES = ("builtins", "itertools", "pydantic_core")
 
 
 def read_iterators(result: Any) -> Any:
     """Return the result with a list for each iterator. Only their containers are copied, and nothing is changed."""
-    return result if type(result) in _LEAVES else _Reader().read(result, DEPTH_MAX)
+    if type(result) in _LEAVES:
+        return result
+    if is_worth_splitting(result) and _WITHOUT_ITERATORS.issuperset(map(type, list_others(split(result)))):
+        return result
+    return _Reader().read(result, DEPTH_MAX)
 
 
 def has_iterable(annotation: Any) -> bool:

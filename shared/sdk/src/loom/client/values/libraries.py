@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import inspect
 import sys
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from contextlib import suppress
 from datetime import timedelta
 from functools import cached_property
@@ -12,7 +12,7 @@ from typing import Any
 from uuid import UUID
 
 from loom.client.values.current_rules import read_current_rules
-from loom.client.values.records import cache_by_class, read_fields
+from loom.client.values.records import cache_by_class, list_fields
 
 _LIST_ALL = ("getlist", "getall", "get_list")  # the methods of mappings that keep several values for a key
 
@@ -102,17 +102,23 @@ def why_more_than_row(value: Any) -> str | None:
     return None
 
 
+def list_relationships(cls: type[Any]) -> Collection[str]:
+    """Return the attributes by which a class of SQLModel refers to the rows of other tables."""
+    return getattr(cls, "__sqlmodel_relationships__", ())
+
+
 def list_other_attributes(record: Any) -> list[str]:
     """Return the public attributes of a model or dataclass that have data, but are no fields."""
     cls = type(record)
     attributes = getattr(record, "__dict__", {})
     # A relationship that isn't loaded yet may have rows, too, and would arrive empty.
-    relationships = getattr(cls, "__sqlmodel_relationships__", {})
+    relationships = list_relationships(cls)
+    if not relationships and attributes.keys() <= list_fields(cls).keys():
+        return []
     unloaded = [name for name in relationships if name not in attributes]
-    fields = read_fields(record)
     names = []
     for name, value in attributes.items():
-        if name in fields or name.startswith("_") or value is None:
+        if name in list_fields(cls) or name.startswith("_") or value is None:
             continue
         if isinstance(getattr(cls, name, None), cached_property):  # the receiver computes it again
             continue

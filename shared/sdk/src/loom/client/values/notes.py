@@ -38,6 +38,7 @@ Note = TypedDict(
         "lost": str,  # why the value can't be restored. Readers that only want the JSON can still use it
         "text": str,  # the value as somebody typed it
         "names": Names,  # only in the note of a whole value
+        "table": list[dict[str, Any]],  # stands for all other members but `names`, see `note_tables.py`
     },
     total=False,
 )

@@ -13,6 +13,8 @@ from typing import Any
 
 from pydantic import BaseModel, RootModel, ValidationError
 
+from loom.client.values.columns.describing import describe_by_columns
+from loom.client.values.columns.splitting import FEW_ITEMS, is_worth_splitting
 from loom.client.values.expected import Expected
 from loom.client.values.libraries import (
     list_other_attributes,
@@ -41,7 +43,6 @@ from loom.client.values.records import (
     has_bare_enums,
     is_inert,
     is_record,
-    is_simple,
     key_of,
     list_excluded,
     list_fields,
@@ -73,12 +74,18 @@ class Packer:
 
     def describe_whole(self, value: Any, of_call: Names | None = None) -> Described:
         """Describe a value that is no part of another, with the names in its classes and those of its call."""
-        form, note = self.describe(value)
+        if type(value) not in ATOMS and is_worth_splitting(value):
+            form, note = describe_by_columns(value, self)
+        else:
+            form, note = self.describe(value)
         names: Names = {**(of_call or {}), **(self._names.describe() if self._names else {})}
         return form, {**note, "names": names} if names else note
 
     def describe(self, value: Any) -> Described:
-        """Return the JSON and the note. Raises UnsupportedValue if the value has no JSON, or is a refused secret."""
+        """Return the JSON and the note. Raises UnsupportedValue if the value has no JSON, or is a refused secret.
+
+        This is the walk. It decides for each part on its own, and passes long lists and dicts on to the columns.
+        """
         cls = type(value)
         if cls in ATOMS or (cls is float and math.isfinite(value)):
             return value, NO_NOTE
@@ -150,6 +157,8 @@ class Packer:
         return self.describe(content)
 
     def _describe_list(self, value: Iterable[Any]) -> Described:
+        if type(value) is list and len(value) > FEW_ITEMS:
+            return describe_by_columns(value, self)
         items = [convert_at(index, self.describe, item) for index, item in enumerate(value)]
         if isinstance(value, set | frozenset):
             items.sort(key=lambda item: (dump_sorted(item[0]), dump_sorted(item[1])))
@@ -168,7 +177,9 @@ class Packer:
         return form, note
 
     def _describe_members(self, form: dict[str, Any]) -> Described:
-        """Replace each value in this dict by its JSON."""
+        """Describe a dict with texts as keys, which this may change."""
+        if len(form) > FEW_ITEMS:
+            return describe_by_columns(form, self)
         notes = {}
         for name, item in form.items():
             if type(item) not in ATOMS:
@@ -181,8 +192,8 @@ class Packer:
 
     def _note_class(self, value: Any, form: Any, base: Note) -> Note:
         """Return the note of an enum's member, or of another value that its class can make from a standard one."""
-        note: Note = {**base, "class": self._name_class(value)}
-        self._add_names(value)
+        note: Note = {**base, "class": self.name_class(type(value))}
+        self.add_names(value)
         with suppress(Exception):
             arrived = self.restore_on_trial(form, note, Expected.of(type(value)))
             if type(arrived) is type(value) and is_same(value, arrived) and _has_same_attributes(value, arrived):
@@ -192,13 +203,15 @@ class Packer:
         self._compare_with_standard(value, form, base)
         return self._lose(note, f"Loom can't restore a {type(value).__name__}: use a standard type or a model for it")
 
-    def _add_names(self, value: Any) -> None:
+    def add_names(self, value: Any) -> None:
+        """Note the names of an enum's member or of a named tuple, for the note of the whole value."""
         self._names = self._names or SentNames()
         self._names.add(value)
 
-    def _name_class(self, value: Any) -> list[str]:
-        names = _list_names(type(value))
-        self.classes[names[0]] = type(value)
+    def name_class(self, cls: type[Any]) -> list[str]:
+        """Return the names for a note, and remember the class for trials."""
+        names = _list_names(cls)
+        self.classes[names[0]] = cls
         return names
 
     def _compare_with_standard(self, value: Any, form: Any, base: Note) -> None:
@@ -221,13 +234,6 @@ class Packer:
 
     def _describe_record(self, record: Any) -> Described:
         """Use the JSON of the record's own serializers. Fields that don't survive it also go into the note."""
-        if (
-            is_simple(type(record))
-            and is_flat(fields := read_fields(record))
-            and (form := dump_record(record)) == fields
-        ):
-            self._warn_of_attributes(record, {})
-            return form, self._note_record(record, {})
         own, errors = self._describe_fields(record)
         if has_bare_enums(type(record)):
             self._name_bare_members(record)
@@ -262,7 +268,7 @@ class Packer:
     def _name_bare_members(self, record: Any) -> None:
         for cls, value in list_bare_members(read_fields(record), Expected.of(type(record))):
             with suppress(Exception):  # the value is for another member of a union
-                self._add_names(cls(value))
+                self.add_names(cls(value))
 
     def _note_own_json(
         self, model: BaseModel, form: Any, own: Mapping[str, Described], errors: Mapping[str, UnsupportedValue]
@@ -293,13 +299,16 @@ class Packer:
 
     def _note_record(self, record: Any, of_fields: Mapping[str, Note]) -> Note:
         notes = {key_of(type(record), name): note for name, note in of_fields.items() if note}
-        note: Note = {
-            "class": self._name_class(record),
-            "record": "root" if isinstance(record, RootModel) else "fields",
-        }
-        if unset := list_unset(record):
+        return self.note_record(type(record), list_unset(record), notes)
+
+    def note_record(self, cls: type[Any], unset: list[str], items: dict[str, Note]) -> Note:
+        """Return the note of a record, given its unset fields and the notes of its JSON's members."""
+        note: Note = {"class": self.name_class(cls), "record": "root" if RootModel in cls.__mro__ else "fields"}
+        if unset:
             note["unset"] = unset
-        return {**note, **({"items": notes} if notes else {})}
+        if items:
+            note["items"] = items
+        return note
 
     def _complete_note(
         self, record: Any, form: Any, note: Note, own: Mapping[str, Described], errors: Mapping[str, UnsupportedValue]

@@ -3,10 +3,12 @@
 from __future__ import annotations
 
 import dataclasses
+import inspect
 import json
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from contextlib import suppress
 from functools import lru_cache
+from types import GenericAlias
 from typing import Any, TypeVar, cast
 
 from pydantic import BaseModel, RootModel
@@ -15,6 +17,11 @@ from pydantic_core import PydanticUndefined
 from loom.client.values.annotations import locate_adapter, read_annotation
 
 T = TypeVar("T")
+
+MODEL_SLOTS = ("__dict__", "__pydantic_fields_set__", "__pydantic_extra__", "__pydantic_private__")
+"""The places of a model's data. If a version of pydantic has others, no model counts as ordinary."""
+
+_COPY_HOOKS = ("__copy__", "__deepcopy__", "__reduce_ex__", "__reduce__", "__getstate__", "__setstate__", "__new__")
 
 
 def cache_by_class(function: Callable[[type[Any]], T]) -> Callable[[type[Any]], T]:
@@ -118,6 +125,35 @@ _INERT = frozenset(
 """The kinds of pydantic's schemas that change no value which already fits them."""
 
 
+@cache_by_class
+def is_ordinary_record(cls: type[Any]) -> bool:
+    """Return whether this is a record's class with all data in `__dict__`, and without its own way to be copied."""
+    if not is_record_class(cls) or issubclass(cls, Iterator):
+        return False
+    base: type[Any] = BaseModel if issubclass(cls, BaseModel) else object
+    if base is BaseModel and tuple(BaseModel.__slots__) != MODEL_SLOTS:
+        return False
+    has_hooks = any(getattr(cls, name, None) is not getattr(base, name, None) for name in _COPY_HOOKS)
+    has_slots = any("__slots__" in vars(each) for each in cls.__mro__ if each is not base)
+    return not has_hooks and not has_slots
+
+
+@cache_by_class
+def list_plain_fields(cls: type[Any]) -> list[str]:
+    """Return the names of all fields. Empty if one is excluded, or if the class's own code reads one."""
+    if issubclass(cls, BaseModel):
+        return [] if _list_excluded(cls) else list(list_fields(cls))
+    names = _name_fields(cls)
+    has_descriptor = any(inspect.isdatadescriptor(inspect.getattr_static(cls, name, None)) for name in names)
+    has_own_reader = inspect.getattr_static(cls, "__getattribute__") is not object.__getattribute__
+    return [] if has_descriptor or has_own_reader else names
+
+
+def allows_extra(cls: type[Any]) -> bool:
+    """Return whether this model keeps unknown members as extra fields."""
+    return read_config(cls).get("extra") == "allow"
+
+
 def has_bare_enums(cls: type[Any]) -> bool:
     """Return whether the class keeps the values of enums instead of their members."""
     return bool(read_config(cls).get("use_enum_values"))
@@ -190,6 +226,15 @@ def validate_record(cls: type[Any], fields: Any, *, is_json: bool = False) -> An
             with suppress(Exception):  # a validator may only parse in pydantic's mode for JSON
                 return adapter.validate_json(json.dumps(fields), by_name=True, by_alias=True)
         raise
+
+
+def validate_records(cls: type[Any], rows: list[dict[str, Any]]) -> list[Any]:
+    """Return a new record for each row. The class must read its fields as they are. Raises as `validate_record`."""
+    adapter = locate_adapter(GenericAlias(list, cls))
+    assert adapter is not None
+    strict = None if issubclass(cls, BaseModel) else False
+    records: list[Any] = adapter.validate_python(rows, by_name=True, by_alias=True, strict=strict)
+    return records
 
 
 def _prepare_fields(cls: type[BaseModel], fields: dict[str, Any]) -> dict[str, Any]:

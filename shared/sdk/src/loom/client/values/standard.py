@@ -63,7 +63,9 @@ def _write_moment(value: datetime | time) -> list[Any]:
 
 
 def _read_moment(cls: type[datetime] | type[time], form: Any) -> datetime | time:
-    text, key, fold = (form, None, 0) if isinstance(form, str) else form
+    if isinstance(form, str):
+        return cls.fromisoformat(form)
+    text, key, fold = form
     fixed = cls.fromisoformat(text).replace(fold=fold)
     if key is None:
         return fixed

@@ -6,20 +6,24 @@ A note never causes an import, and never spares a value its validation.
 
 from __future__ import annotations
 
+import dataclasses
 import json
 import logging
 from collections import deque
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from contextlib import suppress
 from copy import deepcopy
 from enum import Enum
 from functools import lru_cache
+from itertools import chain, islice, repeat
+from operator import attrgetter, itemgetter, setitem
 from types import GenericAlias
 from typing import Any
 
 from pydantic import BaseModel, RootModel
 
 from loom.client.values.annotations import locate_adapter
+from loom.client.values.columns.kinds import call_each
 from loom.client.values.expected import Expected
 from loom.client.values.guesses import warn_of_guess
 from loom.client.values.members import StoredNames, list_loaded, name_class
@@ -30,13 +34,13 @@ from loom.client.values.records import (
     has_bare_enums,
     is_record,
     is_record_class,
-    is_simple,
     key_of,
     list_fields,
     list_unset,
     read_config,
     read_fields,
     validate_record,
+    validate_records,
     write_field,
 )
 from loom.client.values.sameness import is_same
@@ -47,7 +51,10 @@ logger = logging.getLogger("loom.client.payloads")
 
 OPEN = Expected.of(Any)
 _CONTAINERS = (list, tuple, dict, deque)
-_OF_FLAT_RECORD = {"class", "record"}  # the members of its note
+_OF_CONTAINER = {"items", "each"}  # the members of a note that only speaks of the items
+_OF_SEQUENCE = {"type", *_OF_CONTAINER}
+_OF_RECORD = {"class", "record", "items", "unset"}  # the members of a note that has no exception for a field
+FEW_VALUES = 2  # no more values are quicker to restore one by one
 
 
 def unpack(
@@ -134,6 +141,7 @@ class Restorer:
         self.may_change_again = False  # a record has validators that pydantic also runs for its instances
         self._classes = classes or {}
         self._names = names
+        self._takes_columns = True
 
     def restore(self, form: Any, note: Note, expected: Expected) -> Any:
         """Return the value. Raises UnsupportedValue if it is expected, but can't be restored."""
@@ -188,6 +196,12 @@ class Restorer:
             item_note = read_item_note(note, key)
             return convert_at(key, self.restore, item, item_note, expected.at(key)) if item_note else item
 
+        if self._takes_columns and isinstance(form, list | dict) and len(form) > FEW_VALUES:
+            try:
+                if (restored := self._restore_by_columns(form, note, expected)) is not None:
+                    return restored
+            except Exception:
+                self._takes_columns = False  # one by one, the first bad item raises the error with its place
         if isinstance(form, list):
             return [restore_item(index, item) for index, item in enumerate(form)]
         if not isinstance(form, dict):
@@ -210,14 +224,6 @@ class Restorer:
 
     def _build_record(self, cls: type[Any], form: Any, note: Note, expected: Expected) -> Any:
         """Validate the fields, and then put back those that the sender has seen change in its trial."""
-        if (
-            note.keys() == _OF_FLAT_RECORD
-            and is_simple(cls)
-            and not _validates_instances(cls)
-            and _has_all_fields(form, cls)
-        ):
-            with suppress(ValueError):  # a strict class may only accept its JSON
-                return validate_record(cls, form)
         if issubclass(cls, RootModel):
             form, expected = {"root": form}, Expected.of(GenericAlias(dict, (str, list_fields(cls)["root"].annotation)))
         if _validates_instances(cls):
@@ -252,9 +258,109 @@ class Restorer:
             for name, (form, own_note) in note.get("kept", {}).items()
         }
 
+    # Columns: many values that have the same note, and so need each decision only once.
 
-def _has_all_fields(form: Any, cls: type[Any]) -> bool:
-    return type(form) is dict and form.keys() == list_fields(cls).keys()
+    def _restore_by_columns(self, form: list[Any] | dict[str, Any], note: Note, expected: Expected) -> Any:
+        """Return what `_restore_items` does. None if each item may have its own type."""
+        if isinstance(form, list):
+            return None if expected.has_places else self._restore_list(form, note, expected.at(0))
+        if not note.get("each") or not expected.is_map:
+            return None
+        items = self._restore_column(list(form.values()), note["each"], expected.at(""))
+        if "keys" not in note:
+            return dict(zip(form, items, strict=True))
+        expected_key = expected.key()
+        return dict(zip([self._restore_key(key, note["keys"], expected_key) for key in form], items, strict=True))
+
+    def _restore_list(self, forms: list[Any], note: Note, expected: Expected) -> list[Any]:
+        """Restore the items of a list, of each of which `expected` is expected."""
+        if note.get("each"):
+            return self._restore_column(forms, note["each"], expected)
+        values = forms.copy()
+        for item_note, indexes in _group_items(note):
+            column = self._restore_column(list(map(forms.__getitem__, indexes)), item_note, expected)
+            call_each(values.__setitem__, indexes, column)
+        return values
+
+    def _restore_column(self, forms: list[Any], note: Note, expected: Expected) -> list[Any]:
+        """Return what `restore` returns for each form. The first value goes that way, which also checks the names."""
+        first = self.restore(forms[0], note, expected)
+        rest = forms[1:]
+        if len(forms) <= FEW_VALUES:
+            return [first, *[self.restore(form, note, expected) for form in rest]]
+        cls = type(first)
+        types = set(map(type, forms))
+        scalar = SCALARS.get(note.get("type", ""))
+        if note.keys() == {"type"} and scalar is not None and expected.admits(scalar.cls):
+            return [first, *map(scalar.read, rest)]
+        if note.keys() == {"class"} and isinstance(first, Enum):
+            return [first, *map(cls, rest)]
+        is_sequence = note.keys() <= _OF_SEQUENCE and note.get("type") in (None, "tuple")
+        if types == {list} and is_sequence:
+            if note.get("each") and not expected.has_places and any(rest):
+                items = iter(self._restore_column(list(chain.from_iterable(rest)), note["each"], expected.at(0)))
+                return [first, *[cls(islice(items, len(form))) for form in rest]]
+            if set(map(len, rest)) == {len(first)} and len(first) <= len(rest):
+                return [first, *map(cls, self._restore_rows(rest, note, expected))]
+        if types == {dict} and list(chain.from_iterable(rest)) == list(forms[0]) * len(rest):
+            if note.keys() <= _OF_CONTAINER:
+                return [first, *self._restore_rows(rest, note, expected)]
+            is_plain = (
+                note.keys() <= _OF_RECORD and _reads_plain_fields(cls) and cls is self._choose_class(note, expected)
+            )
+            if is_plain and forms[0].keys() == list_fields(cls).keys():
+                return [first, *self._build_records(cls, rest, note, expected)]
+        return [first, *[self.restore(form, note, expected) for form in rest]]
+
+    def _restore_rows(self, forms: list[Any], note: Note, expected: Expected) -> list[Any]:
+        """Restore the items of dicts that have the same keys, or of lists that have the same length."""
+        rows = list(map(type(forms[0]).copy, forms))
+        keys: Iterable[Any] = forms[0] if isinstance(forms[0], dict) else range(len(forms[0]))
+        for key in keys:
+            if item_note := read_item_note(note, key):
+                column = self._restore_column(list(map(itemgetter(key), forms)), item_note, expected.at(key))
+                call_each(setitem, rows, repeat(key), column)
+        return rows
+
+    def _build_records(self, cls: type[Any], forms: list[Any], note: Note, expected: Expected) -> list[Any]:
+        """Do what `_build_record` does, for forms that have all fields of the class and nothing else."""
+        rows = self._restore_rows(forms, note, expected.narrow(cls))
+        containers = [key for key in note.get("items", ()) if isinstance(rows[0][key], _CONTAINERS)]
+        unset = note.get("unset", [])
+        restored = [{key: row[key] for key in containers} for row in rows] if containers else []
+        for name in unset:
+            default = list_fields(cls)[name].default
+            for row in rows:
+                if row[name] is default or is_same(default, row[name]):
+                    del row[name]
+        records = validate_records(cls, rows)
+        call_each(_keep_subclasses, records, restored)
+        if unset and issubclass(cls, BaseModel):
+            call_each(set.difference_update, map(attrgetter("model_fields_set"), records), repeat(unset))
+        return records
+
+
+def _group_items(note: Note) -> Iterable[tuple[Note, list[int]]]:
+    """Return each distinct note of a list's items, with the indexes of those items."""
+    groups: dict[str, tuple[Note, list[int]]] = {}
+    texts: dict[int, str] = {}  # many items may share one object
+    for key, item_note in note.get("items", {}).items():
+        if id(item_note) not in texts:
+            texts[id(item_note)] = repr(item_note)
+        groups.setdefault(texts[id(item_note)], (item_note, []))[1].append(int(key))
+    return groups.values()
+
+
+@cache_by_class
+def _reads_plain_fields(cls: type[Any]) -> bool:
+    """Return whether this is a record's class that only needs a dict of its fields, and one validation."""
+    if not is_record_class(cls) or issubclass(cls, RootModel) or _validates_instances(cls) or has_bare_enums(cls):
+        return False
+    if locate_adapter(cls) is None or any(field.key != name for name, field in list_fields(cls).items()):
+        return False
+    if issubclass(cls, BaseModel):
+        return not cls.__pydantic_computed_fields__ and not cls.__pydantic_custom_init__
+    return all(field.init for field in dataclasses.fields(cls))
 
 
 def _build_container(container: Container, items: Any, note: Note, expected: Expected) -> Any:

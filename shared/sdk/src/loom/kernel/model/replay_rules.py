@@ -123,6 +123,9 @@ class ReplayRules:
     expires_after_moves: bool = _since(10)
     """The `start_within` of a schedule outlasts a move to another version. Older event stores would refuse the drop."""
 
+    tables_notes: bool = _since(10)
+    """The note of a local step's result has each distinct part once. Older workers would take it for no note."""
+
 
 @cache
 def rules_of(number: int) -> ReplayRules:

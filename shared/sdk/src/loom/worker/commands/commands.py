@@ -50,7 +50,7 @@ from loom.worker.commands.conversations import OPEN_CALLS
 from loom.worker.commands.fingerprints import Fingerprint
 from loom.worker.commands.maps import Maps
 from loom.worker.commands.names import ID_CHARS_MAX, check_id, check_name, tolerate_label
-from loom.worker.commands.snapshots import Snapshot
+from loom.worker.commands.snapshots import Snapshot, thaw
 from loom.worker.event_loop.call_sites import CallSite, locate_handled
 from loom.worker.event_loop.interest import WatchedFuture, is_loser
 from loom.worker.event_loop.loop import WorkflowLoop
@@ -81,10 +81,15 @@ class RunStep:
         return [["context" if arg is self.context else ["value", arg] for arg in args], kwargs]
 
     @property
+    def frozen(self) -> dict[str, Any]:
+        """The arguments by index or keyword, for a fingerprint. Some may be `Frozen`."""
+        by_index = {str(index): arg for index, arg in enumerate(self.arguments.frozen_args) if arg is not self.context}
+        return by_index | self.arguments.frozen_kwargs
+
+    @property
     def compared(self) -> dict[str, Any]:
-        """The arguments by index or keyword, for a fingerprint."""
-        by_index = {str(index): arg for index, arg in enumerate(self.arguments.args) if arg is not self.context}
-        return by_index | self.arguments.kwargs
+        """The same arguments as ordinary values."""
+        return {key: thaw(value) for key, value in self.frozen.items()}
 
     def name_argument(self, key: str) -> str:
         """Return the name of the parameter for an index or keyword, or its place if there is no such parameter."""
@@ -621,7 +626,7 @@ class Commands:
         request = RunStep(step, arguments, self.context, result_type)
         name = check_name(step.name)
         future = None if step.undo is None else WatchedFuture(self.loop.create_result().number, loop=self.loop)
-        return self.ask(name, request, future, compared=request.compared)
+        return self.ask(name, request, future, compared=request.frozen)
 
     def _has_completed(self, step: Step[..., Any, Any]) -> bool:
         """Return whether the replayed log has the result of this call, and no undo needs its arguments."""
@@ -649,7 +654,7 @@ class Commands:
             if compared is not None:
                 self._add_digest(command, compared)
                 if self.on_call is not None:
-                    self.on_call(command, compared)
+                    self.on_call(command, {key: thaw(value) for key, value in compared.items()})
             if (handled := locate_handled()) is not None:
                 command.handled_bug, command.is_of_handler = locate_bug(handled), True
                 self.loop.check_raised(handled)

@@ -3,10 +3,12 @@
 from __future__ import annotations
 
 import hashlib
-from collections.abc import Mapping
-from functools import lru_cache
+from collections.abc import Iterable, Mapping
+from functools import lru_cache, partial
 from typing import Any
 
+from loom.client.values.columns.kinds import Records
+from loom.client.values.columns.visits import visit
 from loom.client.values.converter import Function, Packed, decode_note
 from loom.client.values.parameters import (
     Key,
@@ -19,6 +21,7 @@ from loom.client.values.parameters import (
 from loom.client.values.plain import TOO_DEEP, convert_at, dump_record, dump_sorted, is_flat, make_plain
 from loom.client.values.records import list_excluded, read_fields
 from loom.errors import UnsupportedValue
+from loom.worker.commands.snapshots import Frozen, thaw
 
 HINT_CHARS = 8  # of the digest of each argument, which only serves to name the one that differs
 INPUT = "input"  # the argument of a child's start that has the arguments of the child, as a list or a dict
@@ -44,12 +47,20 @@ class Fingerprint:
         if input is not None and (text := decode_note(input.types).get("names", {}).get("parameters")):
             self._parameters, self._is_of_child = _parse_parameters(text), True
         self._fields: dict[str, list[str]] = {}
+        outlines = {}
         try:
-            outlines = {name: convert_at(name, make_plain, value, self._outline) for name, value in arguments.items()}
+            for name, value in arguments.items():
+                if type(value) is Frozen:
+                    outlines[name] = convert_at(name, self._outline_frozen, value)
+                else:
+                    outlines[name] = convert_at(name, make_plain, value, self._outline)
         except RecursionError:
             raise UnsupportedValue(TOO_DEEP) from None
         self._digests = {name: _digest(outline) for name, outline in outlines.items()}
-        self._outlines = outlines if self._fields or self._is_of_child else None
+        self._outlines: dict[str, Any] | None = None
+        if self._fields or self._is_of_child:
+            # The JSON of columns doesn't show its classes. `list_differences` rarely needs them, and then walks.
+            self._outlines = outlines | {name: value for name, value in arguments.items() if type(value) is Frozen}
         self._keys = list(_by_key(outlines[INPUT]) if self._is_of_child else outlines)
         self.digest = _digest(self._digests)
 
@@ -70,6 +81,9 @@ class Fingerprint:
             return None
         digests = self._digests
         if outlines is not None:
+            for name, outline in outlines.items():
+                if type(outline) is Frozen:
+                    outlines[name] = make_plain(thaw(outline), self._outline)
             outlines = {name: _restrict(outline, details.get("fields", {})) for name, outline in outlines.items()}
             digests = {name: _digest(outline) for name, outline in outlines.items()}
         logged = self._match_keys(details)
@@ -109,6 +123,22 @@ class Fingerprint:
         logged = {place: str(key) for key, place in places.items()}
         return {key: logged.get(now.prefer_index(_read_key(key)), f"new {key}") for key in self._keys}
 
+    def _outline_frozen(self, value: Frozen) -> Any:
+        known = {name: fields.copy() for name, fields in self._fields.items()}
+        try:
+            others = visit(value.column, partial(make_plain, convert_record=self._outline), on_records=self._add_class)
+        except UnsupportedValue:  # the model around the part may have a serializer for it
+            self._fields = known
+            return make_plain(thaw(value), self._outline)
+        return value.column.make_forms(others)[0]
+
+    def _add_class(self, column: Records) -> None:
+        self._add_fields(column.cls.__qualname__, column.keys)
+
+    def _add_fields(self, cls: str, names: Iterable[str]) -> None:
+        known = self._fields.setdefault(cls, [])
+        known += [name for name in names if name not in known]
+
     def _outline(self, record: Any) -> _Record:
         fields, outline = read_fields(record), _Record(type(record).__qualname__)
         for name in list_excluded(record):
@@ -116,8 +146,8 @@ class Fingerprint:
         if not is_flat(fields):
             fields = {name: convert_at(name, self._outline_field, record, name, each) for name, each in fields.items()}
         outline.update(fields)
-        if (known := self._fields.setdefault(outline.name, [])) != list(outline):
-            known += [name for name in outline if name not in known]
+        if self._fields.get(outline.name) != list(outline):
+            self._add_fields(outline.name, outline)
         return outline
 
     def _outline_field(self, record: Any, name: str, value: Any) -> Any:

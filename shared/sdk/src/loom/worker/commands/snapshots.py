@@ -6,7 +6,7 @@ import dataclasses
 import json
 from collections import deque
 from collections.abc import Callable, Iterable, Iterator, KeysView, Mapping, Sequence, ValuesView
-from copy import copy, deepcopy
+from copy import deepcopy
 from datetime import date, datetime, timezone
 from decimal import Decimal
 from enum import Enum
@@ -17,13 +17,28 @@ from uuid import UUID
 
 from pydantic import BaseModel
 
+from loom.client.values.columns.kinds import Column, Others
+from loom.client.values.columns.splitting import is_worth_splitting, list_others, split
 from loom.client.values.plain import has_text_keys
-from loom.client.values.records import cache_by_class, is_record_class
+from loom.client.values.records import is_ordinary_record
 from loom.kernel.model.events import Event, EventKind
 
 _IMMUTABLE = frozenset({type(None), bool, int, float, str, bytes, date, Decimal, UUID})
 _BEFORE_ID = '{"command":'
-_COPY_HOOKS = ("__copy__", "__deepcopy__", "__reduce_ex__", "__reduce__", "__getstate__", "__setstate__", "__new__")
+
+
+class Frozen:
+    """An argument by columns, from which its digest and each attempt's copy are made."""
+
+    __slots__ = ("column",)
+
+    def __init__(self, column: Column) -> None:
+        self.column = column
+
+
+def thaw(value: Any) -> Any:
+    """Return a frozen argument as a value that the caller must not change. Return any other value itself."""
+    return value.column.make_copies(lambda other: other)[0] if type(value) is Frozen else value
 
 
 class Snapshot:
@@ -38,14 +53,13 @@ class Snapshot:
         self, args: tuple[Any, ...], kwargs: dict[str, Any], *, shared: object, is_needless: Callable[[], bool] = bool
     ) -> None:
         self._shared: dict[int, Any] = {id(shared): shared}
-        self.args, self.kwargs = args, kwargs
-        self._is_immutable = all(type(value) in _IMMUTABLE for value in (*args, *kwargs.values()))
+        self.frozen_args = args
+        self.frozen_kwargs = kwargs
+        self._is_immutable = _IMMUTABLE.issuperset(map(type, (*args, *kwargs.values())))
         if self._is_immutable:
             return
         try:
-            stand_ins, parts = self._find_stand_ins((args, kwargs))
-            if not (is_needless() and all(map(_is_copied_exactly, parts))):
-                self.args, self.kwargs = _copy_arguments(args, kwargs, self._shared | stand_ins)
+            self._freeze(args, kwargs, is_needless)
         except RecursionError:
             raise TypeError("an argument of the step is nested too deeply") from None
         except TypeError as error:
@@ -53,15 +67,54 @@ class Snapshot:
                 f"an argument of the step can't be copied ({error}): pass only data, and open connections in the step"
             ) from None
 
+    @property
+    def args(self) -> tuple[Any, ...]:
+        return tuple(map(thaw, self.frozen_args))
+
+    @property
+    def kwargs(self) -> dict[str, Any]:
+        return {name: thaw(value) for name, value in self.frozen_kwargs.items()}
+
     def copy(self) -> tuple[tuple[Any, ...], dict[str, Any]]:
         """Return a copy for one attempt."""
         if self._is_immutable:
-            return self.args, self.kwargs
-        return _copy_arguments(self.args, self.kwargs, dict(self._shared))
+            return self.frozen_args, self.frozen_kwargs
+        return _copy_arguments(self.frozen_args, self.frozen_kwargs, dict(self._shared), _copy_for_attempt)
 
     def clear(self) -> None:
         """Free the copies, when no further attempt can start."""
-        self.args, self.kwargs, self._shared = (), {}, {}
+        self.frozen_args = ()
+        self.frozen_kwargs = {}
+        self._shared = {}
+
+    def _freeze(self, args: tuple[Any, ...], kwargs: dict[str, Any], is_needless: Callable[[], bool]) -> None:
+        """Split the arguments into columns, which are a copy in themselves, and copy what the columns leave out."""
+        in_columns: set[int] = set()
+        others: list[Any] = []
+
+        def freeze(value: Any) -> Any:
+            if type(value) in _IMMUTABLE:
+                return value
+            column = split(value, in_columns) if is_worth_splitting(value) else None
+            if column is None or type(column) is Others:
+                others.append(value)
+                return value
+            others.extend(list_others(column))
+            return Frozen(column)
+
+        self.frozen_args = tuple(map(freeze, args))
+        self.frozen_kwargs = {name: freeze(value) for name, value in kwargs.items()}
+        if not others:
+            return
+        stand_ins, parts = self._find_stand_ins(others)
+        if is_needless() and all(map(_is_copied_exactly, parts)):
+            return
+        memo = self._shared | stand_ins
+        copies = _copy_arguments(self.frozen_args, self.frozen_kwargs, memo, _copy_others)
+        if not in_columns.isdisjoint(memo):
+            # An object is both in a column and outside. The step must find one object at both places, too.
+            copies = _copy_arguments(args, kwargs, self._shared | stand_ins, _copy)
+        self.frozen_args, self.frozen_kwargs = copies
 
     def _find_stand_ins(self, root: object) -> tuple[dict[int, Any], Iterable[Any]]:
         """Note the shared objects. Return replacements by id for objects that `deepcopy` refuses, and all parts."""
@@ -76,8 +129,6 @@ class Snapshot:
             seen[id(value)] = value
             if type(value) is list or type(value) is dict:
                 waiting += value if isinstance(value, list) else value.values()
-            elif _is_ordinary_record(type(value)) and _has_only_immutables(value):
-                pass
             elif isinstance(value, Iterator | KeysView | ValuesView | MappingProxyType):
                 content = dict(value) if isinstance(value, Mapping) else list(value)
                 uncopyable.append((value, content))
@@ -124,13 +175,31 @@ class CompletedSteps:
 
 
 def _copy_arguments(
-    args: tuple[Any, ...], kwargs: dict[str, Any], memo: dict[int, Any]
+    args: tuple[Any, ...], kwargs: dict[str, Any], memo: dict[int, Any], copy: Callable[[Any, dict[int, Any]], Any]
 ) -> tuple[tuple[Any, ...], dict[str, Any]]:
-    return tuple([_copy(arg, memo) for arg in args]), _copy(kwargs, memo)
+    return tuple([copy(arg, memo) for arg in args]), {name: copy(value, memo) for name, value in kwargs.items()}
+
+
+def _copy_others(argument: Any, memo: dict[int, Any]) -> Any:
+    """Return the argument with copies of the parts that have no columns."""
+    if type(argument) is not Frozen:
+        return _copy(argument, memo)
+    for column in argument.column.list_columns():
+        if type(column) is Others:
+            column.values = [_copy(value, memo) for value in column.values]
+    return argument
+
+
+def _copy_for_attempt(argument: Any, memo: dict[int, Any]) -> Any:
+    if type(argument) is not Frozen:
+        return _copy(argument, memo)
+    return argument.column.make_copies(lambda other: _copy(other, memo))[0]
 
 
 def _copy(value: Any, memo: dict[int, Any]) -> Any:
     """Do what `deepcopy` does, but without a call for each text and number."""
+    if type(value) in _IMMUTABLE:
+        return value
     if id(value) in memo:
         return memo[id(value)]
     if type(value) is list or has_text_keys(value):
@@ -139,8 +208,6 @@ def _copy(value: Any, memo: dict[int, Any]) -> Any:
             if type(item) not in _IMMUTABLE:
                 copied[key] = _copy(item, memo)
         return copied
-    if _is_ordinary_record(type(value)) and _has_only_immutables(value):
-        return memo.setdefault(id(value), copy(value))
     return deepcopy(value, memo)
 
 
@@ -149,26 +216,8 @@ def _is_copied_exactly(part: Any) -> bool:
     cls = type(part)
     is_fixed_time = cls is datetime and (part.tzinfo is None or type(part.tzinfo) is timezone)
     return (
-        cls in (list, tuple)
-        or has_text_keys(part)
-        or is_fixed_time
-        or issubclass(cls, Enum)
-        or _is_ordinary_record(cls)
+        cls in (list, tuple) or has_text_keys(part) or is_fixed_time or issubclass(cls, Enum) or is_ordinary_record(cls)
     )
-
-
-@cache_by_class
-def _is_ordinary_record(cls: type[Any]) -> bool:
-    """Return whether this is a record's class with all data in `__dict__`, and without its own way to be copied."""
-    base: type[Any] = BaseModel if issubclass(cls, BaseModel) else object
-    has_hooks = any(getattr(cls, name, None) is not getattr(base, name, None) for name in _COPY_HOOKS)
-    has_slots = any("__slots__" in vars(each) for each in cls.__mro__ if each is not base)
-    return is_record_class(cls) and not (has_hooks or has_slots or issubclass(cls, Iterator))
-
-
-def _has_only_immutables(record: Any) -> bool:
-    has_more = getattr(record, "__pydantic_extra__", None) or getattr(record, "__pydantic_private__", None)
-    return not has_more and _IMMUTABLE.issuperset(map(type, vars(record).values()))
 
 
 class _Items(list[Any]):

@@ -1,0 +1,211 @@
+"""The kinds of columns. A column has the values at one place of a value, in the order in which a walk meets them."""
+
+from __future__ import annotations
+
+from abc import ABC, abstractmethod
+from collections import deque
+from collections.abc import Callable, Iterable, Iterator, Mapping
+from dataclasses import dataclass, field
+from itertools import chain, repeat
+from operator import attrgetter, setitem
+from typing import Any
+
+from pydantic import BaseModel
+from pydantic_core import to_jsonable_python
+
+from loom.client.values.plain import make_plain
+from loom.client.values.records import MODEL_SLOTS, allows_extra
+
+Path = tuple[tuple[float, int | str], ...]
+"""The position and the key at each level, from the whole value down to a part. Paths sort in the order of a walk."""
+
+Locate = Callable[[int], Path]
+"""Returns the path of a column's value with this index."""
+
+Copy = Callable[[Any], Any]
+
+FormsOfOthers = Mapping["Others", list[Any]]
+
+
+@dataclass(slots=True, eq=False)
+class Column(ABC):
+    """Values of one kind. `parts` has the columns of their items or fields."""
+
+    parts: dict[Any, Column] = field(default_factory=dict, kw_only=True)
+
+    @abstractmethod
+    def make_forms(self, others: FormsOfOthers) -> list[Any]:
+        """Return the parsed JSON of each value, which the caller must not change."""
+
+    @abstractmethod
+    def make_copies(self, copy_other: Copy) -> list[Any]:
+        """Return a deep copy of each value, as the value was when it was split."""
+
+    def list_columns(self) -> list[Column]:
+        """Return this column and all columns below it."""
+        columns = [self]
+        for column in columns:
+            columns += column.parts.values()
+        return columns
+
+
+@dataclass(slots=True, eq=False)
+class Others(Column):
+    """Values that are left to a walk."""
+
+    values: list[Any]
+    locate: Locate
+
+    def make_forms(self, others: FormsOfOthers) -> list[Any]:
+        return others[self]
+
+    def make_copies(self, copy_other: Copy) -> list[Any]:
+        return list(map(copy_other, self.values))
+
+
+@dataclass(slots=True, eq=False)
+class Atoms(Column):
+    """Immutable values that are their own JSON. The subclasses have other immutable values."""
+
+    values: list[Any]
+
+    def make_forms(self, others: FormsOfOthers) -> list[Any]:
+        return self.values
+
+    def make_copies(self, copy_other: Copy) -> list[Any]:
+        return self.values
+
+
+@dataclass(slots=True, eq=False)
+class Scalars(Atoms):
+    """Values of one standard type. `fit_text`: each value's JSON is a text that has all its data."""
+
+    fit_text: bool
+
+    def make_forms(self, others: FormsOfOthers) -> list[Any]:
+        if self.fit_text:
+            forms: list[Any] = to_jsonable_python(self.values)
+            return forms
+        return list(map(make_plain, self.values))
+
+
+@dataclass(slots=True, eq=False)
+class Members(Atoms):
+    """Members of one enum, whose values are numbers or texts."""
+
+    locate: Locate
+
+    def make_forms(self, others: FormsOfOthers) -> list[Any]:
+        return list(map(attrgetter("_value_"), self.values))
+
+
+@dataclass(slots=True, eq=False)
+class Lists(Column):
+    """Lists, or tuples. The only part has the items of all, and `cuts` has each list's share of them."""
+
+    cls: type[Any]
+    cuts: list[slice]
+
+    def cut(self, items: list[Any]) -> Iterator[list[Any]]:
+        """Return what belongs to each list, given something for every item."""
+        return map(items.__getitem__, self.cuts)
+
+    def make_forms(self, others: FormsOfOthers) -> list[Any]:
+        return list(self.cut(self.parts[0].make_forms(others)))
+
+    def make_copies(self, copy_other: Copy) -> list[Any]:
+        return list(map(self.cls, self.cut(self.parts[0].make_copies(copy_other))))
+
+
+@dataclass(slots=True, eq=False)
+class Maps(Lists):
+    """Dicts such as articles by name or by number. `keys` has the key of every item: all texts, or all integers."""
+
+    keys: list[Any]
+
+    @property
+    def has_numbers(self) -> bool:
+        return bool(self.keys) and type(self.keys[0]) is int
+
+    def name_keys(self) -> list[str]:
+        """Return the keys as they are in the JSON."""
+        return list(map(str, self.keys)) if self.has_numbers else self.keys
+
+    def make_forms(self, others: FormsOfOthers) -> list[Any]:
+        return self._make_dicts(self.name_keys(), self.parts[0].make_forms(others))
+
+    def make_copies(self, copy_other: Copy) -> list[Any]:
+        return self._make_dicts(self.keys, self.parts[0].make_copies(copy_other))
+
+    def _make_dicts(self, keys: list[Any], items: list[Any]) -> list[Any]:
+        return list(map(dict, map(zip, self.cut(keys), self.cut(items))))
+
+
+@dataclass(slots=True, eq=False)
+class Rows(Column):
+    """Dicts with the same keys. `rows` has a shallow copy of each, so only keys with more than atoms have a part."""
+
+    keys: list[str]
+    rows: list[dict[str, Any]]
+
+    def make_forms(self, others: FormsOfOthers) -> list[Any]:
+        if not self.parts:
+            return self.rows
+        forms = list(map(dict.copy, self.rows))
+        for key, part in self.parts.items():
+            call_each(setitem, forms, repeat(key), part.make_forms(others))
+        return forms
+
+    def make_copies(self, copy_other: Copy) -> list[Any]:
+        return self._copy_rows(copy_other)
+
+    def _copy_rows(self, copy_other: Copy) -> list[dict[str, Any]]:
+        copies = list(map(dict.copy, self.rows))
+        for key, part in self.parts.items():
+            if not isinstance(part, Atoms):
+                call_each(setitem, copies, repeat(key), part.make_copies(copy_other))
+        return copies
+
+
+@dataclass(slots=True, eq=False)
+class Records(Rows):
+    """Models or dataclasses of one class. `given` has the fields that are set in each model. Dataclasses have None."""
+
+    cls: type[Any]
+    values: list[Any]
+    locate: Locate
+    given: list[frozenset[str]] | None
+
+    def make_copies(self, copy_other: Copy) -> list[Any]:
+        rows = self._copy_rows(copy_other)
+        copies = list(map(object.__new__, repeat(self.cls, len(rows))))  # as in `deepcopy`, no user's code runs
+        if self.given is None:
+            call_each(object.__setattr__, copies, repeat("__dict__"), rows)
+            return copies
+        extras: Iterable[Any] = [{} for _ in rows] if allows_extra(self.cls) else repeat(None)
+        for slot, values in zip(MODEL_SLOTS, (rows, map(set, self.given), extras, repeat(None)), strict=True):
+            call_each(BaseModel.__dict__[slot].__set__, copies, values)
+        return copies
+
+
+@dataclass(slots=True, eq=False)
+class Merged(Column):
+    """Values of several kinds, or with repeats. `order` has each value's index among the values of all parts."""
+
+    order: list[int]
+
+    def merge(self, of_parts: Iterable[list[Any]]) -> list[Any]:
+        """Return something for each value, given that for the values of each part."""
+        joined = list(chain.from_iterable(of_parts))
+        return list(map(joined.__getitem__, self.order))
+
+    def make_forms(self, others: FormsOfOthers) -> list[Any]:
+        return self.merge([part.make_forms(others) for part in self.parts.values()])
+
+    def make_copies(self, copy_other: Copy) -> list[Any]:
+        return self.merge([part.make_copies(copy_other) for part in self.parts.values()])
+
+
+def call_each(function: Callable[..., object], *arguments: Iterable[Any]) -> None:
+    """Call the function with the first of all arguments, then with the second, and so on. The loop runs in C."""
+    deque(map(function, *arguments), maxlen=0)

@@ -1,0 +1,275 @@
+"""Splits a value into columns. No iterator is read, no validator or serializer runs, and nothing is refused."""
+
+from __future__ import annotations
+
+import math
+from bisect import bisect_right
+from collections.abc import Hashable
+from datetime import date, datetime, time, timedelta, timezone
+from decimal import Decimal
+from enum import Enum, Flag
+from itertools import accumulate, chain
+from operator import attrgetter
+from typing import Any
+from uuid import UUID
+from zoneinfo import ZoneInfo
+
+from pydantic import BaseModel
+from pydantic_core import TzInfo
+
+from loom.client.values.columns.kinds import (
+    Atoms,
+    Column,
+    Lists,
+    Locate,
+    Maps,
+    Members,
+    Merged,
+    Others,
+    Path,
+    Records,
+    Rows,
+    Scalars,
+)
+from loom.client.values.plain import ATOMS, is_flat
+from loom.client.values.records import (
+    allows_extra,
+    cache_by_class,
+    is_ordinary_record,
+    is_record_class,
+    list_plain_fields,
+)
+from loom.client.values.standard import SCALAR_NAMES
+
+FEW_ITEMS = 8  # a walk is quicker for a container with no more items
+DEPTH_MAX = 32  # deeper parts are left to a walk, which reports a value that is nested too deeply
+KEYS_PER_ROW_MAX = 8  # a few dicts with many keys would make many short columns
+SHAPES_MAX = 8  # dicts with more sets of keys would do the same
+
+_JSON = ATOMS | {float}
+_MINUTE = timedelta(minutes=1)
+_flatten = chain.from_iterable
+
+
+def split(value: Any, seen: set[int] | None = None) -> Column:
+    """Return a column with this one value.
+
+    `seen` gets the ids of the lists, dicts and records in the columns. If one of them turns up again at another place,
+    it is among the `Others` there.
+    """
+    return _split([value], _locate_whole, set() if seen is None else seen, DEPTH_MAX)
+
+
+def is_worth_splitting(value: Any) -> bool:
+    """Return whether columns may be quicker than a walk. They aren't for a few scalars, or a flat list."""
+    cls = type(value)
+    if cls is not dict and cls is not list and cls is not tuple:
+        return is_ordinary_record(cls)
+    if len(value) > FEW_ITEMS:
+        return not is_flat(value)
+    for item in value.values() if cls is dict else value:
+        if type(item) not in ATOMS and type(item) not in SCALAR_NAMES and not is_flat(item):
+            return True
+    return False
+
+
+def list_others(column: Column) -> list[Any]:
+    """Return all values in and below the column that are left to a walk."""
+    return [value for each in column.list_columns() if type(each) is Others for value in each.values]
+
+
+def _locate_whole(index: int) -> Path:
+    return ()
+
+
+def _split(values: list[Any], locate: Locate, seen: set[int], depth: int) -> Column:
+    types = set(map(type, values))
+    if _are_atoms(values, types):
+        return Atoms(values)
+    if len(types) > 1:
+        return _split_groups(values, list(map(type, values)), locate, seen, depth)
+    (cls,) = types
+    if cls in (Decimal, UUID, date):
+        return Scalars(values, fit_text=True)
+    if cls in (bytes, timedelta):
+        return Scalars(values, fit_text=False)
+    if cls in (datetime, time):
+        return _split_moments(values, locate)
+    if _is_plain_enum(cls):
+        return Members(values, locate)
+    if depth and cls is tuple:
+        return _split_lists(values, locate, seen, depth - 1)
+    if depth and (cls in (list, dict) or is_ordinary_record(cls)):
+        return _split_mutables(values, locate, seen, depth - 1)
+    return Others(values, locate)
+
+
+def _are_atoms(values: list[Any], types: set[type[Any]]) -> bool:
+    if float not in types:
+        return types <= ATOMS
+    # JSON has no NaN and no infinity.
+    return types <= _JSON and math.isfinite(sum([value for value in values if type(value) is float]))
+
+
+def _split_moments(values: list[Any], locate: Locate) -> Column:
+    fit_text = not any(map(attrgetter("fold"), values))
+    for zone in {id(each.tzinfo): each.tzinfo for each in values}.values():
+        if zone is None:
+            continue
+        if type(zone) in (timezone, TzInfo):
+            fit_text = fit_text and not zone.utcoffset(None) % _MINUTE
+        elif type(zone) is ZoneInfo and zone.key is not None:
+            fit_text = False
+            if zone is not _locate_zone(zone.key):  # a copy of the time gets the rules that the key has here
+                return Others(values, locate)
+        else:
+            return Others(values, locate)
+    return Scalars(values, fit_text)
+
+
+def _locate_zone(key: str) -> ZoneInfo | None:
+    try:
+        return ZoneInfo(key)
+    except (KeyError, ValueError, OSError):  # the zone was read from a file, under a key of the user's choice
+        return None
+
+
+@cache_by_class
+def _is_plain_enum(cls: type[Any]) -> bool:
+    if not issubclass(cls, Enum) or issubclass(cls, Flag) or is_record_class(cls):
+        return False
+    for member in cls.__members__.values():
+        value = member._value_
+        if type(value) not in (int, str) or member.value is not value:
+            return False
+        if cls._value2member_map_.get(value) is not member:  # the class has changed the value afterwards
+            return False
+    return True
+
+
+def _split_groups(values: list[Any], kinds: list[Hashable], locate: Locate, seen: set[int], depth: int) -> Column:
+    """Give the values of each kind their own column."""
+    groups: dict[Hashable, list[int]] = {kind: [] for kind in dict.fromkeys(kinds)}
+    for index, kind in enumerate(kinds):
+        groups[kind].append(index)
+    parts = {kind: _split_some(values, indexes, locate, seen, depth) for kind, indexes in groups.items()}
+    joined = list(_flatten(groups.values()))
+    return Merged(sorted(range(len(joined)), key=joined.__getitem__), parts=parts)
+
+
+def _split_some(values: list[Any], indexes: list[int], locate: Locate, seen: set[int], depth: int) -> Column:
+    return _split(list(map(values.__getitem__, indexes)), lambda index: locate(indexes[index]), seen, depth)
+
+
+def _split_mutables(values: list[Any], locate: Locate, seen: set[int], depth: int) -> Column:
+    ids = set(map(id, values))
+    if len(ids) < len(values):
+        return _split_repeats(values, locate, seen, depth)
+    if not ids.isdisjoint(seen):
+        # The value may contain itself. Or it has one object at two places, and so must a copy.
+        return Others(values, locate)
+    cls = type(values[0])
+    if cls is dict:
+        return _split_dicts(values, locate, seen, depth)
+    if cls is not list and not _have_only_fields(cls, values):
+        return Others(values, locate)
+    seen |= ids
+    if cls is list:
+        return _split_lists(values, locate, seen, depth)
+    return _split_records(values, locate, seen, depth)
+
+
+def _split_repeats(values: list[Any], locate: Locate, seen: set[int], depth: int) -> Column:
+    """Split each object once, such as the customer of many orders. The copies then share an object, too."""
+    firsts: dict[int, int] = {}
+    for index, value in enumerate(values):
+        firsts.setdefault(id(value), index)
+    places = {key: place for place, key in enumerate(firsts)}
+    part = _split_some(values, list(firsts.values()), locate, seen, depth)
+    return Merged([places[id(value)] for value in values], parts={0: part})
+
+
+def _split_lists(values: list[Any], locate: Locate, seen: set[int], depth: int) -> Column:
+    cuts, locate_item = _cut(values, locate, None)
+    items = _split(list(_flatten(values)), locate_item, seen, depth)
+    return Lists(type(values[0]), cuts, parts={0: items})
+
+
+def _split_dicts(values: list[Any], locate: Locate, seen: set[int], depth: int) -> Column:
+    keys = list(_flatten(values))
+    types = set(map(type, keys))
+    if types == {int}:
+        return _split_maps(values, keys, locate, seen, depth)
+    if not types <= {str}:
+        return Others(values, locate)
+    first = list(values[0])
+    are_alike = len(keys) == len(first) * len(values) and keys == first * len(values)
+    if not are_alike and len(values) > SHAPES_MAX:
+        shapes: list[Hashable] = list(map(tuple, values))
+        if len(set(shapes)) <= SHAPES_MAX:
+            return _split_groups(values, shapes, locate, seen, depth)
+    if not are_alike or len(first) > KEYS_PER_ROW_MAX * len(values):
+        return _split_maps(values, keys, locate, seen, depth)
+    seen.update(map(id, values))
+    return Rows(first, list(map(dict.copy, values)), parts=_split_cells(values, first, locate, seen, depth))
+
+
+def _split_maps(values: list[Any], keys: list[Any], locate: Locate, seen: set[int], depth: int) -> Column:
+    seen.update(map(id, values))
+    cuts, locate_item = _cut(values, locate, keys)
+    items = _split(list(_flatten(map(dict.values, values))), locate_item, seen, depth)
+    return Maps(dict, cuts, keys, parts={0: items})
+
+
+def _cut(values: list[Any], locate: Locate, keys: list[Any] | None) -> tuple[list[slice], Locate]:
+    """Return each container's share of the column of all items, and the paths of those items."""
+    starts = [0, *accumulate(map(len, values))]
+
+    def locate_item(index: int) -> Path:
+        container = bisect_right(starts, index) - 1
+        position = index - starts[container]
+        return (*locate(container), (position, position if keys is None else str(keys[index])))
+
+    return list(map(slice, starts, starts[1:])), locate_item
+
+
+def _have_only_fields(cls: type[Any], records: list[Any]) -> bool:
+    """Return whether the records have all their fields, and no extra field, private attribute or cached property."""
+    keys = list_plain_fields(cls)
+    if not keys or list(_flatten(map(vars, records))) != keys * len(records):
+        return False
+    if BaseModel not in cls.__mro__:
+        return True
+    nothing: tuple[dict[str, Any] | None, None] = ({} if allows_extra(cls) else None, None)
+    more = list(map(attrgetter("__pydantic_extra__", "__pydantic_private__"), records))
+    return more.count(nothing) == len(records)
+
+
+def _split_records(values: list[Any], locate: Locate, seen: set[int], depth: int) -> Column:
+    cls = type(values[0])
+    keys = list_plain_fields(cls)
+    rows: list[dict[str, Any]] = list(map(dict.copy, map(attrgetter("__dict__"), values)))
+    given = None
+    if BaseModel in cls.__mro__:
+        given = list(map(frozenset, map(attrgetter("__pydantic_fields_set__"), values)))
+    return Records(keys, rows, cls, values, locate, given, parts=_split_cells(rows, keys, locate, seen, depth))
+
+
+def _split_cells(rows: list[Any], keys: list[str], locate: Locate, seen: set[int], depth: int) -> dict[str, Column]:
+    """Return the column of each key that has more than atoms."""
+    cells = list(_flatten(map(dict.values, rows)))
+    if ATOMS.issuperset(map(type, cells)):
+        return {}
+    parts = {}
+    for position, key in enumerate(keys):
+        values = cells[position :: len(keys)]
+        if ATOMS.issuperset(map(type, values)):
+            continue
+        part = _split(values, _locate_cell(locate, position, key), seen, depth)
+        if type(part) is not Atoms:
+            parts[key] = part
+    return parts
+
+
+def _locate_cell(locate: Locate, position: int, key: str) -> Locate:
+    return lambda index: (*locate(index), (position, key))
