@@ -8,6 +8,7 @@ bench-targets: ## Measure the event store beside pgbench; ARGS=--short takes a m
 bench-peers: .kafka .npm ## Compare Loom with other durable-execution systems; ARGS="--only loom,dbos --rounds 1" is shorter
 bench-fence: ## Measure what the fence costs, and write it to docs/benchmarks.md
 bench-release: .kafka ## Measure plain steps beside the last release, and write them to docs/benchmarks.md
+bench-python-calls: ## Count the function calls of a worker for three plain steps, beside the last release
 bench-replicas: .kafka ## Measure Loom with 1, 2 and 4 event stores, and write the size of a cluster to docs/sizing.md
 bench-shards: .kafka ## Measure the CPU time and WAL of 1, 2 and 4 shards, and write them to docs/sizing.md
 bench-console: ## Measure each page of the console beside 500,000 executions; ARGS="--large 50000" is shorter

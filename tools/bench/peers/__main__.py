@@ -107,7 +107,9 @@ if __name__ == "__main__":
     parser.add_argument("--workers", type=_numbers, default=[1, 2], help="numbers of workers (default: 1,2)")
     parser.add_argument("--rounds", type=int, default=3, help="rounds (default: 3)")
     parser.add_argument("--long-rounds", type=int, help="rounds that have the long shapes (default: all)")
-    parser.add_argument("--seconds", type=float, default=2, help="seconds of each measurement (default: 2)")
+    parser.add_argument(
+        "--seconds", type=float, default=2, help="seconds of a measurement (default: 2); `order` takes 3 or more"
+    )
     parser.add_argument("--in-flight", type=int, default=64, help="workflows at the same time (default: 64)")
     try:
         sys.exit(main(parser.parse_args()))

@@ -28,6 +28,7 @@ from tools.bench.peers.protocol import (
     reply,
     take_orders,
 )
+from tools.bench.peers.purchases import Purchase, count_paid, make_purchase
 
 CONNECTIONS = 4
 CONCURRENCY = 16  # tasks at the same time on each connection
@@ -99,6 +100,22 @@ async def backlog(params: Any, ctx: Any) -> None:
     await conversation(params, ctx)
 
 
+async def order(params: Any, ctx: Any) -> None:
+    """Run three steps, of which one returns an order and two receive it. Absurd only stores plain JSON."""
+
+    async def load_purchase() -> Any:
+        await do_step(params["id"], "first")
+        return make_purchase(params["id"]).model_dump(mode="json")
+
+    async def check_purchase(point: str, purchase: Purchase) -> int:
+        await do_step(params["id"], point)
+        return count_paid(purchase)
+
+    purchase = Purchase.model_validate(await ctx.step("first", load_purchase))
+    for point in ("second", "third"):
+        await ctx.step(point, partial(check_purchase, point, purchase))
+
+
 async def models(params: Any, ctx: Any) -> None:
     """Run three steps, of which one returns a catalogue and two receive it. Absurd only stores plain JSON."""
 
@@ -141,7 +158,7 @@ async def work(url: str) -> None:
     workers = []
     for _ in range(CONNECTIONS):
         parents, leaves = AsyncAbsurd(url, queue_name=QUEUE), AsyncAbsurd(url, queue_name=CHILD_QUEUE)
-        for task in (three, parent, children, sleep, message, fanout, conversation, backlog, models):
+        for task in (three, parent, children, sleep, message, fanout, conversation, backlog, order, models):
             parents.register_task(task.__name__)(task)
         leaves.register_task("child")(child)
         workers += [parents, leaves]

@@ -22,6 +22,7 @@ from tools.bench.peers.protocol import (
     take_orders,
     tenant_of,
 )
+from tools.bench.peers.purchases import Purchase, count_paid, make_purchase
 
 POLL_S = 0.05  # for the queue and its results; with the default of a second, polls alone would set the pace
 
@@ -36,6 +37,20 @@ async def leave_mark(workflow: str, point: str) -> None:
 async def answer(workflow: str, number: int) -> None:
     """Reply to a message."""
     reply(workflow, number)
+
+
+@DBOS.step()
+async def load_purchase(workflow: str) -> Purchase:
+    """Return an order."""
+    await do_step(workflow, "first")
+    return make_purchase(workflow)
+
+
+@DBOS.step()
+async def check_purchase(workflow: str, point: str, purchase: Purchase) -> int:
+    """Receive an order."""
+    await do_step(workflow, point)
+    return count_paid(purchase)
 
 
 @DBOS.step()
@@ -130,6 +145,14 @@ async def backlog(id: str) -> None:
 
 
 @DBOS.workflow()
+async def order(id: str) -> None:
+    """Run three steps, of which one returns an order and two receive it."""
+    purchase = await load_purchase(id)
+    await check_purchase(id, "second", purchase)
+    await check_purchase(id, "third", purchase)
+
+
+@DBOS.workflow()
 async def models(id: str) -> None:
     """Run three steps, of which one returns a catalogue and two receive it."""
     articles = await load_catalogue(id)
@@ -138,7 +161,8 @@ async def models(id: str) -> None:
 
 
 WORKFLOWS = {
-    each.__name__: each for each in (three, parent, children, sleep, message, fanout, conversation, backlog, models)
+    each.__name__: each
+    for each in (three, parent, children, sleep, message, fanout, conversation, backlog, order, models)
 }
 
 

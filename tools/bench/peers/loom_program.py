@@ -23,6 +23,7 @@ from tools.bench.peers.protocol import (
     take_orders,
     tenant_of,
 )
+from tools.bench.peers.purchases import Purchase, count_paid, make_purchase
 
 
 @loom.step
@@ -35,6 +36,20 @@ async def leave_mark(workflow: str, point: str) -> None:
 async def answer(workflow: str, number: int) -> None:
     """Reply to a message."""
     reply(workflow, number)
+
+
+@loom.step
+async def load_purchase(workflow: str) -> Purchase:
+    """Return an order."""
+    await do_step(workflow, "first")
+    return make_purchase(workflow)
+
+
+@loom.step
+async def check_purchase(workflow: str, point: str, purchase: Purchase) -> int:
+    """Receive an order."""
+    await do_step(workflow, point)
+    return count_paid(purchase)
 
 
 @loom.step
@@ -141,6 +156,14 @@ async def backlog(ctx: loom.Context, id: str) -> None:
 
 
 @loom.workflow
+async def order(ctx: loom.Context, id: str) -> None:
+    """Run three steps, of which one returns an order and two receive it."""
+    purchase = await load_purchase(id)
+    await check_purchase(id, "second", purchase)
+    await check_purchase(id, "third", purchase)
+
+
+@loom.workflow
 async def models(ctx: loom.Context, id: str) -> None:
     """Run three steps, of which one returns a catalogue and two receive it."""
     articles = await load_catalogue(id)
@@ -163,6 +186,7 @@ WORKFLOWS = {
         three,
         strict,
         budget,
+        order,
         models,
         tenants,
         parent,

@@ -30,6 +30,7 @@ POINTS = {
     "three": ("first", "second", "third"),
     "strict": ("first", "second", "third"),
     "budget": ("first", "second", "third"),
+    "order": ("first", "second", "third"),
     "models": ("first", "second", "third"),
     "tenants": ("first", "second", "third"),
     "children": (*(f"child-{number}" for number in range(CHILDREN)), "parent"),

@@ -12,6 +12,7 @@ from tools.generate.sections import format_table
 _CALLS = "Loom commits the start, the first step's start and each result on their own"
 _CHILDREN = "Each child is a whole execution, with a start, a claim, a log and an edge"
 _MESSAGE = "A message takes three commits: the park, the delivery and the step's start"
+_VALUES = "Loom stores JSON with its types, and copies and hashes each argument, so that a replay finds changes"
 _TWO_COMMITS = "One commit hands the execution to a worker, and a second records the step's start"
 
 REASONS = {
@@ -24,7 +25,8 @@ REASONS = {
     "message": _MESSAGE,
     "conversation": _MESSAGE,
     "backlog": "Loom commits a message's consumption, the step's start and its result on their own",
-    "models": "Loom stores JSON with its types, and copies and hashes each argument, so that a replay finds changes",
+    "order": _VALUES,
+    "models": _VALUES,
     "start to first step": _TWO_COMMITS,
     "message to next step": _TWO_COMMITS,
     "last child's step to parent's": "Three commits: the child's end, the copy of the outcomes, and the step's start",

@@ -7,7 +7,7 @@ from collections.abc import Iterator, Mapping
 
 from tools.bench.document import format_table
 from tools.bench.peers.results import Results
-from tools.bench.peers.tables import LONG_SHAPES, NAMES, SHAPES
+from tools.bench.peers.tables import HEADLINE, LONG_SHAPES, NAMES, SHAPES
 
 FORMS = {"loom": "As services", "embedded": "Embedded"}
 """The forms of Loom, with the words that begin a sentence about them."""
@@ -15,7 +15,11 @@ FORMS = {"loom": "As services", "embedded": "Embedded"}
 IN_HEADLINE = {**NAMES, "temporal": "Temporal's development server"}  # the README has no list of caveats
 LINE = 120
 
-RATES = {"three": ("three steps a second", "dbos"), "children": ("parents a second", "restate")}
+RATES = {
+    "order": ("orders a second", "dbos"),
+    "three": ("three steps a second", "dbos"),
+    "children": ("parents a second", "restate"),
+}
 """The shapes whose rates are compared with one peer, each with its title and that peer."""
 LATENCIES = ("start to first step", "message to next step", "last child's step to parent's")
 """The spans whose medians are compared with the fastest peer's."""
@@ -53,16 +57,22 @@ def _read_rates(results: Results, shape: str) -> dict[str, float]:
 
 def format_headline(results: Results) -> str:
     """Return sentences with the rates of three steps. Empty if the run lacks Loom's, or those of all peers."""
-    rates = _read_rates(results, "three")
+    if rates := _read_rates(results, HEADLINE):
+        opening = "Each workflow has three steps, which pass an order of 2 KB as pydantic models. "
+        unit = "workflows a second"
+    else:  # the run has left that shape out
+        rates = _read_rates(results, "three")
+        opening = ""
+        unit = "workflows of three steps a second"
     forms = [form for form in FORMS if form in rates]
     peers = sorted(rates.keys() - FORMS.keys(), key=rates.__getitem__, reverse=True)
     if not forms or not peers:
         return ""
-    ours = " ".join(f"{FORMS[form]}, Loom ran {rates[form]:.0f} workflows of three steps a second." for form in forms)
+    ours = " ".join(f"{FORMS[form]}, Loom ran {rates[form]:.0f} {unit}." for form in forms)
     theirs = ", ".join(f"{IN_HEADLINE[peer]} {rates[peer]:.0f}" for peer in peers)
     cores = results.facts["CPU"].partition(",")[0]
     loss = " ".join(filter(None, (_describe_worst_shape(results, forms[0]), _describe_worst_span(results, forms[0]))))
-    return textwrap.fill(f"{ours} On the same {cores}, the other systems reached: {theirs}. {loss}", LINE)
+    return textwrap.fill(f"{opening}{ours} On the same {cores}, the other systems reached: {theirs}. {loss}", LINE)
 
 
 def _describe_worst_shape(results: Results, form: str) -> str:

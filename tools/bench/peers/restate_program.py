@@ -34,6 +34,7 @@ from tools.bench.peers.protocol import (
     reply,
     take_orders,
 )
+from tools.bench.peers.purchases import Purchase, count_paid, make_purchase
 
 STREAMS = 2**31 - 1  # on one connection; Hypercorn's default would limit a worker to 100 workflows at the same time
 JSON = {"content-type": "application/json"}
@@ -53,6 +54,26 @@ async def three(ctx: restate.Context, id: str) -> None:
     """Run three steps."""
     for point in ("first", "second", "third"):
         await ctx.run_typed(point, leave_mark, workflow=id, point=point)
+
+
+async def load_purchase(workflow: str) -> Purchase:
+    """Return an order."""
+    await do_step(workflow, "first")
+    return make_purchase(workflow)
+
+
+async def check_purchase(workflow: str, point: str, purchase: Purchase) -> int:
+    """Receive an order."""
+    await do_step(workflow, point)
+    return count_paid(purchase)
+
+
+@service.handler()
+async def order(ctx: restate.Context, id: str) -> None:
+    """Run three steps, of which one returns an order and two receive it."""
+    purchase = await ctx.run_typed("first", load_purchase, restate.RunOptions(type_hint=Purchase), workflow=id)
+    for point in ("second", "third"):
+        await ctx.run_typed(point, check_purchase, workflow=id, point=point, purchase=purchase)
 
 
 @service.handler()

@@ -14,12 +14,13 @@ from pathlib import Path
 from tools.bench.peers.marks import SPANS, read_backlog_s, read_latencies
 from tools.bench.peers.results import Results
 from tools.bench.peers.systems import Runner, System
-from tools.bench.peers.tables import LONG_SHAPES, NAMES, SHAPES
+from tools.bench.peers.tables import HEADLINE, LONG_SHAPES, NAMES, SHAPES
 from tools.bench.peers.turn import Turn, run_turn
 
 PAUSE_MS = 150  # before a message, so that the workflow already waits for it
 ONE_S = 0.1  # long enough to start one workflow, and too short for a long one to end
 LATENCY_S = 1.0  # at least, or the pauses would leave too few messages for a median
+HEADLINE_S = 3.0  # at least, because the start and the end of a shorter window distort its rate
 SLOW_WORKERS = 2
 FAILURES_MAX = 2  # then a system gets no more turns, because each hang costs minutes
 
@@ -108,7 +109,8 @@ class Rounds:
     def _measure_rates(self, turn: Turn, of: tuple[str, int], shapes: Sequence[str], in_flight: int) -> None:
         """Measure many workflows at a time."""
         for shape in [shape for shape in SHAPES if shape in shapes]:
-            found = turn.measure(shape, seconds=self.plan.seconds, in_flight=in_flight)
+            seconds = max(self.plan.seconds, HEADLINE_S) if shape == HEADLINE else self.plan.seconds
+            found = turn.measure(shape, seconds=seconds, in_flight=in_flight)
             self.results.throughput_of(*of, shape).add(found.rate, found.cpu_ms)
 
     def _measure_latencies(self, turn: Turn, name: str, shapes: Sequence[str]) -> None:

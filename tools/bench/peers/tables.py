@@ -19,6 +19,7 @@ NAMES = {
     "pgqueuer": "PgQueuer",
 }
 SHAPES = {
+    "order": "Three steps with an order of 2 KB",
     "three": "Three steps",
     "strict": "Three steps with strict=True",
     "budget": "Three steps with a budget and a status",
@@ -30,6 +31,9 @@ SHAPES = {
     "slow": f"A parent with five children of {SLOW_S * 1000:.0f} ms",
 }
 """The shapes whose rates are measured, with their titles."""
+
+HEADLINE = "order"
+"""The shape of the headline. Real steps pass data."""
 
 LONG_SHAPES = {
     "conversation": f"A conversation of {MESSAGES} messages",

@@ -11,6 +11,7 @@ from datetime import timedelta
 
 from temporalio import activity, workflow
 from temporalio.client import Client
+from temporalio.contrib.pydantic import pydantic_data_converter
 from temporalio.worker import PollerBehaviorAutoscaling, UnsandboxedWorkflowRunner, Worker
 
 from tools.bench.peers.protocol import (
@@ -24,6 +25,7 @@ from tools.bench.peers.protocol import (
     reply,
     take_orders,
 )
+from tools.bench.peers.purchases import Purchase, count_paid, make_purchase
 
 QUEUE = "bench"
 STEP_TIMEOUT = timedelta(hours=1)  # the server would process shorter timeouts during the turns of other systems
@@ -41,6 +43,20 @@ async def leave_mark(id: str, point: str) -> None:
 async def answer(id: str, number: int) -> None:
     """Reply to a message."""
     reply(id, number)
+
+
+@activity.defn
+async def load_purchase(workflow: str) -> Purchase:
+    """Return an order."""
+    await do_step(workflow, "first")
+    return make_purchase(workflow)
+
+
+@activity.defn
+async def check_purchase(workflow: str, point: str, purchase: Purchase) -> int:
+    """Receive an order."""
+    await do_step(workflow, point)
+    return count_paid(purchase)
 
 
 async def run_step(id: str, point: str) -> None:
@@ -67,6 +83,18 @@ class Three:
     async def run(self, id: str) -> None:
         for point in ("first", "second", "third"):
             await run_step(id, point)
+
+
+@workflow.defn(name="order")
+class Ordering:
+    """Three steps, of which one returns an order and two receive it."""
+
+    @workflow.run
+    async def run(self, id: str) -> None:
+        purchase = await workflow.execute_activity(load_purchase, id, start_to_close_timeout=STEP_TIMEOUT)
+        for point in ("second", "third"):
+            args = [id, point, purchase]
+            await workflow.execute_activity(check_purchase, args=args, start_to_close_timeout=STEP_TIMEOUT)
 
 
 @workflow.defn(name="child")
@@ -157,10 +185,10 @@ class Conversation(Receiver):
 async def work(address: str) -> None:
     """Run a worker until the process is stopped."""
     await Worker(
-        await Client.connect(address),
+        await Client.connect(address, data_converter=pydantic_data_converter),
         task_queue=QUEUE,
-        workflows=[Three, Child, Parent, Children, Fanout, Sleep, Message, Conversation],
-        activities=[leave_mark, answer],
+        workflows=[Three, Ordering, Child, Parent, Children, Fanout, Sleep, Message, Conversation],
+        activities=[leave_mark, answer, load_purchase, check_purchase],
         workflow_runner=UnsandboxedWorkflowRunner(),  # the sandbox would import this module again for each workflow
         workflow_task_poller_behavior=PollerBehaviorAutoscaling(),
         activity_task_poller_behavior=PollerBehaviorAutoscaling(),

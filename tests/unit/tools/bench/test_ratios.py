@@ -62,3 +62,15 @@ def test_headline_names_the_shape_that_loom_loses_most_clearly():
 
     assert "worst rate was a parent with 500 children, where Restate was 2.0 times as fast." in headline
     assert headline.endswith("worst latency was from step to next step, where Restate was 3.0 times as fast.")
+
+
+def test_headline_has_the_rates_with_an_order():
+    """Empty steps would flatter Loom."""
+    results = with_rates(loom=200, dbos=100)
+    results.throughput_of("loom", 1, "order").add(90, {})
+    results.throughput_of("dbos", 1, "order").add(80, {})
+
+    headline = format_headline(results).replace("\n", " ")
+
+    assert "pass an order of 2 KB as pydantic models. As services, Loom ran 90 workflows a second." in headline
+    assert "reached: DBOS 80." in headline
