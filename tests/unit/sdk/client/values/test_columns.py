@@ -17,8 +17,8 @@ from unittest.mock import patch
 import pytest
 from pydantic import AfterValidator, BaseModel, Field, PlainSerializer, create_model, field_validator
 
-from loom.client.values import iterators, packing, records, unpacking
-from loom.client.values.columns import describing, kinds, splitting, visits
+from loom.client.values import column_packing, iterators, packing, records, unpacking
+from loom.client.values.columns import kinds, splitting, visits
 from loom.client.values.converter import Converter, decode_note
 from loom.worker.commands import snapshots
 from loom.worker.commands.fingerprints import Fingerprint
@@ -90,7 +90,9 @@ COUNTS = [Annotated[int, each] for each in (AfterValidator(abs), AfterValidator(
 @contextmanager
 def only_walks():
     with ExitStack() as patches:
-        for module in (packing, iterators, snapshots, defaults):
+        for module in (iterators, defaults):
+            patches.enter_context(patch.object(module, "list_classes", lambda value: None))
+        for module in (packing, snapshots):
             patches.enter_context(patch.object(module, "is_worth_splitting", lambda value: False))
         patches.enter_context(patch.object(packing, "FEW_ITEMS", 10**9))
         patches.enter_context(patch.object(unpacking, "FEW_VALUES", 10**9))
@@ -127,6 +129,7 @@ def observe(value, annotation):
             seen["untyped"] = attempt(lambda: receive(packed.types, Any))
             tabled = converter.pack(value, "it", annotation, as_table=True)
             assert decode_note(tabled.types) == decode_note(packed.types)
+            seen["without notes"] = attempt(lambda: receive(None, annotation)[1])
     seen["copy"] = dissect(Snapshot((value,), {}, shared=None).copy()[0][0])
     return seen
 
@@ -319,19 +322,24 @@ def at_edge(name):
 
 MUTANTS = {
     "bases serialize all": (
-        describing._Describer._is_usual,
+        column_packing._Describer._is_usual,
         " or not expected.has_exactly(cls)",
         "",
         at_edge("a subclass in a field of its base"),
     ),
     "tuples have one type": (
-        describing._Describer._leave_unusual_parts,
+        column_packing._Describer._leave_unusual_parts,
         "expected.has_places",
         "False",
         at_edge("a subclass at a tuple's second place"),
     ),
-    "no trial": (describing._Describer._is_usual, "not is_inert(cls)", "False", at_edge("a validator that changes")),
-    "no serializers": (describing._Describer._is_usual, "not _shows_fields(cls) or ", "", at_edge("a serializer")),
+    "no trial": (
+        column_packing._Describer._is_usual,
+        "not is_inert(cls)",
+        "False",
+        at_edge("a validator that changes"),
+    ),
+    "no serializers": (column_packing._Describer._is_usual, "not _shows_fields(cls) or ", "", at_edge("a serializer")),
     "enums by column": (
         visits.visit,
         "itemgetter(0)",

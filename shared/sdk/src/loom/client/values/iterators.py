@@ -7,29 +7,30 @@ import io
 from collections import deque
 from collections.abc import Iterable, Iterator
 from copy import copy
+from enum import Enum
 from typing import Any, get_args, get_origin
 
 from pydantic import BaseModel
 
-from loom.client.values.columns.splitting import is_worth_splitting, list_others, split
+from loom.client.values.columns.contents import list_classes
 from loom.client.values.libraries import is_query
 from loom.client.values.plain import ATOMS
-from loom.client.values.records import is_record, list_excluded, read_fields
+from loom.client.values.records import cache_by_class, is_record, is_record_class, list_excluded, read_fields
 from loom.client.values.standard import SCALAR_NAMES
 from loom.client.values.unpacking import warn_once
 
 DEPTH_MAX = 100  # deeper parts are left to the packing, because a RecursionError here would repeat the step
 
 _LEAVES = frozenset({*ATOMS, *SCALAR_NAMES, float})
-_WITHOUT_ITERATORS = _LEAVES | {set, frozenset}
 _LAZY_MODULES = ("builtins", "itertools", "pydantic_core")
 
 
 def read_iterators(result: Any) -> Any:
     """Return the result with a list for each iterator. Only their containers are copied, and nothing is changed."""
-    if type(result) in _LEAVES:
+    if _is_flat(result):
         return result
-    if is_worth_splitting(result) and _WITHOUT_ITERATORS.issuperset(map(type, list_others(split(result)))):
+    classes = list_classes(result)
+    if classes is not None and all(map(_needs_no_reading, classes)):
         return result
     return _Reader().read(result, DEPTH_MAX)
 
@@ -69,6 +70,12 @@ class _Reader:
         parts = ((key, part, self.read(part, depth)) for key, part in _list_parts(value))
         changed = {key: new for key, old, new in parts if new is not old}
         return _replace_parts(value, changed) if changed else value
+
+
+@cache_by_class
+def _needs_no_reading(cls: type[Any]) -> bool:
+    """Return whether this is no iterator, and `list_classes` has seen all that the reader would find in it."""
+    return cls in _LEAVES or cls in (list, tuple, dict, set, frozenset) or issubclass(cls, Enum) or is_record_class(cls)
 
 
 def _is_lazy(value: Any) -> bool:

@@ -45,6 +45,9 @@ Note = TypedDict(
 
 NO_NOTE: Note = {}
 
+Described = tuple[Any, Note]
+"""The parsed JSON of a value, and its note."""
+
 
 def note_items(notes: Mapping[str, Note], count: int) -> Note:
     """Return the note of a container with `count` items, given the notes of those that have one."""

@@ -13,7 +13,7 @@ from typing import Any
 
 from pydantic import BaseModel, RootModel, ValidationError
 
-from loom.client.values.columns.describing import describe_by_columns
+from loom.client.values.column_packing import describe_by_columns
 from loom.client.values.columns.splitting import FEW_ITEMS, is_worth_splitting
 from loom.client.values.expected import Expected
 from loom.client.values.libraries import (
@@ -25,7 +25,7 @@ from loom.client.values.libraries import (
     why_more_than_standard,
 )
 from loom.client.values.members import SentNames, list_bare_members, name_class
-from loom.client.values.notes import NO_NOTE, Names, Note, note_items
+from loom.client.values.notes import NO_NOTE, Described, Names, Note, note_items
 from loom.client.values.plain import (
     ATOMS,
     LISTED,
@@ -53,9 +53,6 @@ from loom.client.values.sameness import is_same, list_changed
 from loom.client.values.standard import CONTAINERS, SCALAR_NAMES, SCALARS, SECRETS, Scalar, locate_standard
 from loom.client.values.unpacking import OPEN, Restorer
 from loom.errors import UnsupportedValue
-
-Described = tuple[Any, Note]
-"""The parsed JSON of a value, and its note."""
 
 
 class SecretRefused(UnsupportedValue):

@@ -8,6 +8,8 @@ import json
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import suppress
 from functools import lru_cache
+from itertools import repeat
+from operator import attrgetter
 from types import GenericAlias
 from typing import Any, TypeVar, cast
 
@@ -127,15 +129,38 @@ _INERT = frozenset(
 
 @cache_by_class
 def is_ordinary_record(cls: type[Any]) -> bool:
-    """Return whether this is a record's class with all data in `__dict__`, and without its own way to be copied."""
+    """Return whether this is a record's class without its own way to be copied, whose data `list_attributes` finds."""
     if not is_record_class(cls) or issubclass(cls, Iterator):
         return False
     base: type[Any] = BaseModel if issubclass(cls, BaseModel) else object
     if base is BaseModel and tuple(BaseModel.__slots__) != MODEL_SLOTS:
         return False
-    has_hooks = any(getattr(cls, name, None) is not getattr(base, name, None) for name in _COPY_HOOKS)
-    has_slots = any("__slots__" in vars(each) for each in cls.__mro__ if each is not base)
-    return not has_hooks and not has_slots
+    for name in _COPY_HOOKS:
+        hook = getattr(cls, name, None)
+        is_generated = getattr(hook, "__module__", None) == "dataclasses"  # for a frozen class with slots
+        if hook is not getattr(base, name, None) and not is_generated:
+            return False
+    slots = {name for each in cls.__mro__ if each is not base for name in vars(each).get("__slots__", ())}
+    slots.discard("__weakref__")
+    return slots == set(_name_fields(cls)) if has_only_slots(cls) else not slots
+
+
+def has_only_slots(cls: type[Any]) -> bool:
+    """Return whether the instances have no `__dict__`."""
+    return cls.__dictoffset__ == 0
+
+
+def list_attributes(records: list[Any]) -> list[dict[str, Any]]:
+    """Return the attributes of these ordinary records of one class, to be read only. Empty if a slot has no value."""
+    cls = type(records[0])
+    if not has_only_slots(cls):
+        return list(map(attrgetter("__dict__"), records))
+    names = _name_fields(cls)
+    try:
+        columns = [list(map(attrgetter(name), records)) for name in names]
+    except AttributeError:
+        return []
+    return list(map(dict, map(zip, repeat(names), zip(*columns, strict=True))))
 
 
 @cache_by_class
@@ -143,10 +168,13 @@ def list_plain_fields(cls: type[Any]) -> list[str]:
     """Return the names of all fields. Empty if one is excluded, or if the class's own code reads one."""
     if issubclass(cls, BaseModel):
         return [] if _list_excluded(cls) else list(list_fields(cls))
-    names = _name_fields(cls)
-    has_descriptor = any(inspect.isdatadescriptor(inspect.getattr_static(cls, name, None)) for name in names)
-    has_own_reader = inspect.getattr_static(cls, "__getattribute__") is not object.__getattribute__
-    return [] if has_descriptor or has_own_reader else names
+    if inspect.getattr_static(cls, "__getattribute__") is not object.__getattribute__:
+        return []
+    for name in _name_fields(cls):
+        member = inspect.getattr_static(cls, name, None)
+        if inspect.isdatadescriptor(member) and not inspect.ismemberdescriptor(member):
+            return []
+    return _name_fields(cls)
 
 
 def allows_extra(cls: type[Any]) -> bool:

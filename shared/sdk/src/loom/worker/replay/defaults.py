@@ -7,12 +7,19 @@ from typing import Any
 
 from pydantic import RootModel
 
-from loom.client.values.columns.kinds import Others, Records
-from loom.client.values.columns.splitting import is_worth_splitting, split
+from loom.client.values.columns.contents import list_classes
 from loom.client.values.converter import Converter, Packed, decode_note, encode_note
 from loom.client.values.notes import read_item_note
 from loom.client.values.plain import ATOMS, is_flat
-from loom.client.values.records import cache_by_class, is_record, is_simple, list_fields, read_fields, write_field
+from loom.client.values.records import (
+    cache_by_class,
+    is_record,
+    is_record_class,
+    is_simple,
+    list_fields,
+    read_fields,
+    write_field,
+)
 from loom.client.values.sameness import is_same
 from loom.errors import UnsupportedValue
 from loom.kernel.model.events import Event, EventKind
@@ -50,9 +57,7 @@ class Defaults:
     def fill(self, value: Any, form: Any, types: RawJson | None, origin: str) -> None:
         """Give a value that was made from the JSON `form` its recorded defaults. Note new defaults."""
         has_records = types is not None and "record" in types  # their sender has seen what the validators do
-        if value is form or type(value) in ATOMS:
-            return
-        if is_worth_splitting(value) and not _may_have_defaults(value, has_records):
+        if value is form or type(value) in ATOMS or not _may_have_defaults(value, has_records):
             return
         for path, record, name in list(_list_omitted(value, form, origin)):
             if has_records and not _has_factory(type(record)):
@@ -78,14 +83,11 @@ class Defaults:
 
 def _may_have_defaults(value: Any, has_records: bool) -> bool:
     """Return False if the classes in the value show that a walk would find nothing to record."""
-    for column in split(value).list_columns():
-        if type(column) is Records and (not has_records or _has_factory(column.cls)):
-            return True
-        if type(column) is Others:
-            sample = column.values[0]
-            if isinstance(sample, list | tuple | dict) or is_record(sample):
-                return True
-    return False
+    classes = list_classes(value)
+    if classes is None:
+        return True
+    records = list(filter(is_record_class, classes))
+    return any(map(_has_factory, records)) if has_records else bool(records)
 
 
 @cache_by_class

@@ -1,8 +1,8 @@
 """Values by columns: the names of 1,000 articles are one list, and their prices another.
 
 A walk through a value decides anew for each item. Here Python decides once for each column, and C loops over its items.
-`splitting.py` turns a value into the columns of `kinds.py`, which make its JSON and its copies. `describing.py` makes
-the notes.
+`splitting.py` turns a value into the columns of `kinds.py`, which make its JSON and its copies. `../column_packing.py`
+makes the notes.
 
 Columns only take ordinary parts. All others, such as a set or a model with a serializer, are left to the walks. Columns
 must give exactly what the walks give, because event logs hold that JSON and its digests.

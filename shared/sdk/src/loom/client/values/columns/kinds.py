@@ -7,14 +7,14 @@ from collections import deque
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import dataclass, field
 from itertools import chain, repeat
-from operator import attrgetter, setitem
+from operator import attrgetter, itemgetter, setitem
 from typing import Any
 
 from pydantic import BaseModel
 from pydantic_core import to_jsonable_python
 
 from loom.client.values.plain import make_plain
-from loom.client.values.records import MODEL_SLOTS, allows_extra
+from loom.client.values.records import MODEL_SLOTS, allows_extra, has_only_slots
 
 Path = tuple[tuple[float, int | str], ...]
 """The position and the key at each level, from the whole value down to a part. Paths sort in the order of a walk."""
@@ -179,6 +179,10 @@ class Records(Rows):
     def make_copies(self, copy_other: Copy) -> list[Any]:
         rows = self._copy_rows(copy_other)
         copies = list(map(object.__new__, repeat(self.cls, len(rows))))  # as in `deepcopy`, no user's code runs
+        if has_only_slots(self.cls):
+            for key in self.keys:
+                call_each(object.__setattr__, copies, repeat(key), map(itemgetter(key), rows))
+            return copies
         if self.given is None:
             call_each(object.__setattr__, copies, repeat("__dict__"), rows)
             return copies

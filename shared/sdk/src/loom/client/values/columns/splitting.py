@@ -37,6 +37,7 @@ from loom.client.values.records import (
     cache_by_class,
     is_ordinary_record,
     is_record_class,
+    list_attributes,
     list_plain_fields,
 )
 from loom.client.values.standard import SCALAR_NAMES
@@ -171,10 +172,8 @@ def _split_mutables(values: list[Any], locate: Locate, seen: set[int], depth: in
     cls = type(values[0])
     if cls is dict:
         return _split_dicts(values, locate, seen, depth)
-    if cls is not list and not _have_only_fields(cls, values):
-        return Others(values, locate)
-    seen |= ids
     if cls is list:
+        seen |= ids
         return _split_lists(values, locate, seen, depth)
     return _split_records(values, locate, seen, depth)
 
@@ -233,26 +232,28 @@ def _cut(values: list[Any], locate: Locate, keys: list[Any] | None) -> tuple[lis
     return list(map(slice, starts, starts[1:])), locate_item
 
 
-def _have_only_fields(cls: type[Any], records: list[Any]) -> bool:
-    """Return whether the records have all their fields, and no extra field, private attribute or cached property."""
-    keys = list_plain_fields(cls)
-    if not keys or list(_flatten(map(vars, records))) != keys * len(records):
-        return False
-    if BaseModel not in cls.__mro__:
-        return True
-    nothing: tuple[dict[str, Any] | None, None] = ({} if allows_extra(cls) else None, None)
-    more = list(map(attrgetter("__pydantic_extra__", "__pydantic_private__"), records))
-    return more.count(nothing) == len(records)
-
-
 def _split_records(values: list[Any], locate: Locate, seen: set[int], depth: int) -> Column:
     cls = type(values[0])
     keys = list_plain_fields(cls)
-    rows: list[dict[str, Any]] = list(map(dict.copy, map(attrgetter("__dict__"), values)))
+    rows = list_attributes(values) if keys else []
+    if not rows or list(_flatten(rows)) != keys * len(rows):
+        # A field has no value, or there are other attributes, such as that of a cached property.
+        return Others(values, locate)
     given = None
     if BaseModel in cls.__mro__:
+        if _have_more_than_fields(values):
+            return Others(values, locate)
         given = list(map(frozenset, map(attrgetter("__pydantic_fields_set__"), values)))
-    return Records(keys, rows, cls, values, locate, given, parts=_split_cells(rows, keys, locate, seen, depth))
+    seen.update(map(id, values))
+    parts = _split_cells(rows, keys, locate, seen, depth)
+    return Records(keys, list(map(dict.copy, rows)), cls, values, locate, given, parts=parts)
+
+
+def _have_more_than_fields(models: list[Any]) -> bool:
+    """Return whether one of the models has an extra field or a private attribute."""
+    no_extra: dict[str, Any] | None = {} if allows_extra(type(models[0])) else None
+    more = list(map(attrgetter("__pydantic_extra__", "__pydantic_private__"), models))
+    return more.count((no_extra, None)) < len(models)
 
 
 def _split_cells(rows: list[Any], keys: list[str], locate: Locate, seen: set[int], depth: int) -> dict[str, Column]:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import json
 from types import GenericAlias
-from typing import TYPE_CHECKING, Any
+from typing import Any, Protocol
 
 from pydantic import BaseModel
 
@@ -14,21 +14,32 @@ from loom.client.values.columns.splitting import list_others, split
 from loom.client.values.columns.visits import visit
 from loom.client.values.expected import Expected
 from loom.client.values.libraries import list_relationships
-from loom.client.values.notes import NO_NOTE, Note, note_items
+from loom.client.values.notes import NO_NOTE, Described, Note, note_items
 from loom.client.values.plain import ATOMS
 from loom.client.values.records import cache_by_class, has_bare_enums, is_inert, list_fields
 from loom.client.values.standard import SCALAR_NAMES
 from loom.client.values.unpacking import OPEN
-
-if TYPE_CHECKING:
-    from loom.client.values.packing import Described, Packer
 
 _NOTHING = Expected.of()
 _HOOKS = ("serialization", "computed_fields", "serialization_exclude", "serialization_exclude_if", "serialize_by_alias")
 """The members of pydantic's schemas by which a model's JSON may differ from its fields."""
 
 
-def describe_by_columns(value: Any, packer: Packer) -> Described:
+class Walker(Protocol):
+    """The methods of `Packer` that the columns need."""
+
+    def describe(self, value: Any) -> Described: ...
+
+    def restore_on_trial(self, form: Any, note: Note, expected: Expected) -> Any: ...
+
+    def add_names(self, value: Any) -> None: ...
+
+    def name_class(self, cls: type[Any]) -> list[str]: ...
+
+    def note_record(self, cls: type[Any], unset: list[str], items: dict[str, Note]) -> Note: ...
+
+
+def describe_by_columns(value: Any, packer: Walker) -> Described:
     """Return what the packer's walk would return for the value. Raises as that walk."""
     describer = _Describer(packer)
     whole = describer.leave_unusual(split(value), OPEN, needs_trial=True)
@@ -39,7 +50,7 @@ def describe_by_columns(value: Any, packer: Packer) -> Described:
 
 
 class _Describer:
-    def __init__(self, packer: Packer) -> None:
+    def __init__(self, packer: Walker) -> None:
         self.notes_of_others: dict[Others, list[Note]] = {}
         self._packer = packer
 
