@@ -18,7 +18,7 @@ import pytest
 from pydantic import AfterValidator, BaseModel, Field, PlainSerializer, create_model, field_validator
 
 from loom.client.values import column_packing, iterators, packing, records, unpacking
-from loom.client.values.columns import kinds, splitting, visits
+from loom.client.values.columns import contents, kinds, splitting, visits
 from loom.client.values.converter import Converter, decode_note
 from loom.worker.commands import snapshots
 from loom.worker.commands.fingerprints import Fingerprint
@@ -90,8 +90,7 @@ COUNTS = [Annotated[int, each] for each in (AfterValidator(abs), AfterValidator(
 @contextmanager
 def only_walks():
     with ExitStack() as patches:
-        for module in (iterators, defaults):
-            patches.enter_context(patch.object(module, "list_classes", lambda value: None))
+        patches.enter_context(patch.object(contents, "list_classes", lambda value: None))
         for module in (packing, snapshots):
             patches.enter_context(patch.object(module, "is_worth_splitting", lambda value: False))
         patches.enter_context(patch.object(packing, "FEW_ITEMS", 10**9))

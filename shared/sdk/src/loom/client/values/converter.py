@@ -14,11 +14,9 @@ from pydantic_core import PydanticCustomError
 from loom.client.values import former
 from loom.client.values.annotations import read_annotation, read_result_type
 from loom.client.values.digits import Digits, resolve_digits
-from loom.client.values.encoded_bytes import note_bytes
 from loom.client.values.expected import Expected
 from loom.client.values.members import StoredNames
-from loom.client.values.note_tables import make_table, read_table
-from loom.client.values.notes import NO_NOTE, Names, Note, read_item_note
+from loom.client.values.notes import NO_NOTE, Names, Note, make_table, read_item_note, read_table
 from loom.client.values.packing import Packer
 from loom.client.values.parameters import Arguments, Binding, Key, MeaningChanged, read_input_parameters
 from loom.client.values.plain import TOO_DEEP, encode_form, encode_plain
@@ -78,7 +76,7 @@ class Converter:
     def pack(self, value: Any, subject: str, annotation: Any = UNKNOWN, *, as_table: bool = False) -> Packed:
         """Return the value for a receiver with this annotation. Raises UnsupportedValue if it wouldn't arrive whole.
 
-        `as_table`: every reader knows `note_tables.py`.
+        `as_table`: every reader knows the notes of `make_table`.
         """
         receive = None if annotation is UNKNOWN else partial(unpack, annotation=annotation, subject=subject)
         return self._pack(value, subject, receive, as_table=as_table)
@@ -149,6 +147,8 @@ class Converter:
         if self._has_digits:
             form = resolve_digits(form, Expected.of(annotation))
         if self._has_base64 and (not note or "text" in note):
+            from loom.client.values.encoded_bytes import note_bytes  # few values have bytes without a note
+
             note = note_bytes(form, Expected.of(annotation)) or note
         try:
             return unpack(form, note, annotation, subject, warns=self._warns, names=stored)

@@ -13,8 +13,6 @@ from typing import Any
 
 from pydantic import BaseModel, RootModel, ValidationError
 
-from loom.client.values.column_packing import describe_by_columns
-from loom.client.values.columns.splitting import FEW_ITEMS, is_worth_splitting
 from loom.client.values.expected import Expected
 from loom.client.values.libraries import (
     list_other_attributes,
@@ -28,6 +26,7 @@ from loom.client.values.members import SentNames, list_bare_members, name_class
 from loom.client.values.notes import NO_NOTE, Described, Names, Note, note_items
 from loom.client.values.plain import (
     ATOMS,
+    FEW_ITEMS,
     LISTED,
     convert_at,
     dump_as_json,
@@ -35,6 +34,7 @@ from loom.client.values.plain import (
     dump_sorted,
     has_text_keys,
     is_flat,
+    is_worth_splitting,
     make_plain,
     name_items,
 )
@@ -72,7 +72,7 @@ class Packer:
     def describe_whole(self, value: Any, of_call: Names | None = None) -> Described:
         """Describe a value that is no part of another, with the names in its classes and those of its call."""
         if type(value) not in ATOMS and is_worth_splitting(value):
-            form, note = describe_by_columns(value, self)
+            form, note = self._describe_by_columns(value)
         else:
             form, note = self.describe(value)
         names: Names = {**(of_call or {}), **(self._names.describe() if self._names else {})}
@@ -104,6 +104,11 @@ class Packer:
         if cls is base or (base is None and isinstance(value, (Mapping, *LISTED))):
             return form, note
         return form, self._note_class(value, form, note)
+
+    def _describe_by_columns(self, value: Any) -> Described:
+        from loom.client.values.column_packing import describe_by_columns
+
+        return describe_by_columns(value, self)
 
     def restore_on_trial(self, form: Any, note: Note, expected: Expected = OPEN) -> Any:
         """Return what a receiver gets whose annotations name all classes. Validators only see a copy of the JSON."""
@@ -155,7 +160,7 @@ class Packer:
 
     def _describe_list(self, value: Iterable[Any]) -> Described:
         if type(value) is list and len(value) > FEW_ITEMS:
-            return describe_by_columns(value, self)
+            return self._describe_by_columns(value)
         items = [convert_at(index, self.describe, item) for index, item in enumerate(value)]
         if isinstance(value, set | frozenset):
             items.sort(key=lambda item: (dump_sorted(item[0]), dump_sorted(item[1])))
@@ -176,7 +181,7 @@ class Packer:
     def _describe_members(self, form: dict[str, Any]) -> Described:
         """Describe a dict with texts as keys, which this may change."""
         if len(form) > FEW_ITEMS:
-            return describe_by_columns(form, self)
+            return self._describe_by_columns(form)
         notes = {}
         for name, item in form.items():
             if type(item) not in ATOMS:

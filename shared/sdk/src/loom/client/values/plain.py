@@ -15,7 +15,7 @@ from pydantic_core import to_jsonable_python
 
 from loom.client.values.annotations import locate_adapter
 from loom.client.values.libraries import unwrap
-from loom.client.values.records import is_record, key_of, read_fields
+from loom.client.values.records import is_ordinary_record, is_record, key_of, read_fields
 from loom.client.values.standard import SCALAR_NAMES, SCALARS, locate_standard
 from loom.errors import UnsupportedValue
 from loom.kernel.model.raw_json import RawJson
@@ -24,6 +24,8 @@ T = TypeVar("T")
 
 ATOMS = frozenset({type(None), bool, int, str})
 """Types whose values are all their own JSON. A float may be NaN."""
+
+FEW_ITEMS = 8  # a walk is quicker for a container with no more items
 
 _TEXT = frozenset({str})
 
@@ -139,6 +141,24 @@ def is_flat(value: Any) -> bool:
         if type(item) not in ATOMS and not (type(item) is float and math.isfinite(item)):
             return False
     return True
+
+
+def is_worth_splitting(value: Any) -> bool:
+    """Return whether columns may be quicker than a walk. They aren't for a few scalars, or a flat list."""
+    cls = type(value)
+    if cls is not dict and cls is not list and cls is not tuple:
+        return is_ordinary_record(cls)
+    if len(value) > FEW_ITEMS:
+        return not is_flat(value)
+    for item in value.values() if cls is dict else value:
+        if type(item) not in ATOMS and type(item) not in SCALAR_NAMES and not is_flat(item):
+            return True
+    return False
+
+
+def call_each(function: Callable[..., object], *arguments: Iterable[Any]) -> None:
+    """Call the function with the first of all arguments, then with the second, and so on. The loop runs in C."""
+    deque(map(function, *arguments), maxlen=0)
 
 
 def convert_at(key: int | str, convert: Callable[..., T], *args: Any) -> T:

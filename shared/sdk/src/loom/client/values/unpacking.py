@@ -23,12 +23,11 @@ from typing import Any
 from pydantic import BaseModel, RootModel
 
 from loom.client.values.annotations import locate_adapter
-from loom.client.values.columns.kinds import call_each
 from loom.client.values.expected import Expected
 from loom.client.values.guesses import warn_of_guess
 from loom.client.values.members import StoredNames, list_loaded, name_class
 from loom.client.values.notes import Note, read_item_note
-from loom.client.values.plain import ATOMS, convert_at
+from loom.client.values.plain import ATOMS, call_each, convert_at
 from loom.client.values.records import (
     cache_by_class,
     has_bare_enums,

@@ -5,10 +5,8 @@ from __future__ import annotations
 import hashlib
 from collections.abc import Iterable, Mapping
 from functools import lru_cache, partial
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
-from loom.client.values.columns.kinds import Records
-from loom.client.values.columns.visits import visit
 from loom.client.values.converter import Function, Packed, decode_note
 from loom.client.values.parameters import (
     Key,
@@ -22,6 +20,9 @@ from loom.client.values.plain import TOO_DEEP, convert_at, dump_record, dump_sor
 from loom.client.values.records import list_excluded, read_fields
 from loom.errors import UnsupportedValue
 from loom.worker.commands.snapshots import Frozen, thaw
+
+if TYPE_CHECKING:
+    from loom.client.values.columns.kinds import Records
 
 HINT_CHARS = 8  # of the digest of each argument, which only serves to name the one that differs
 INPUT = "input"  # the argument of a child's start that has the arguments of the child, as a list or a dict
@@ -124,6 +125,8 @@ class Fingerprint:
         return {key: logged.get(now.prefer_index(_read_key(key)), f"new {key}") for key in self._keys}
 
     def _outline_frozen(self, value: Frozen) -> Any:
+        from loom.client.values.columns.visits import visit
+
         known = {name: fields.copy() for name, fields in self._fields.items()}
         try:
             others = visit(value.column, partial(make_plain, convert_record=self._outline), on_records=self._add_class)

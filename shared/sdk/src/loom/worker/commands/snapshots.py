@@ -17,9 +17,7 @@ from uuid import UUID
 
 from pydantic import BaseModel
 
-from loom.client.values.columns.kinds import Column, Others
-from loom.client.values.columns.splitting import is_worth_splitting, list_others, split
-from loom.client.values.plain import has_text_keys
+from loom.client.values.plain import has_text_keys, is_worth_splitting
 from loom.client.values.records import is_ordinary_record
 from loom.kernel.model.events import Event, EventKind
 
@@ -28,12 +26,19 @@ _BEFORE_ID = '{"command":'
 
 
 class Frozen:
-    """An argument by columns, from which its digest and each attempt's copy are made."""
+    """An argument by columns, from which its digest and each attempt's copy are made.
 
-    __slots__ = ("column",)
+    `others` has the columns of the parts that are left to `deepcopy`. `seen` is as for `split`.
+    """
 
-    def __init__(self, column: Column) -> None:
-        self.column = column
+    __slots__ = ("column", "others")
+
+    def __init__(self, value: Any, seen: set[int]) -> None:
+        from loom.client.values.columns.kinds import Others
+        from loom.client.values.columns.splitting import split
+
+        self.column = split(value, seen)
+        self.others = [column for column in self.column.list_columns() if type(column) is Others]
 
 
 def thaw(value: Any) -> Any:
@@ -95,12 +100,13 @@ class Snapshot:
         def freeze(value: Any) -> Any:
             if type(value) in _IMMUTABLE:
                 return value
-            column = split(value, in_columns) if is_worth_splitting(value) else None
-            if column is None or type(column) is Others:
+            if not is_worth_splitting(value):
                 others.append(value)
                 return value
-            others.extend(list_others(column))
-            return Frozen(column)
+            frozen = Frozen(value, in_columns)
+            for column in frozen.others:
+                others.extend(column.values)
+            return frozen
 
         self.frozen_args = tuple(map(freeze, args))
         self.frozen_kwargs = {name: freeze(value) for name, value in kwargs.items()}
@@ -184,9 +190,8 @@ def _copy_others(argument: Any, memo: dict[int, Any]) -> Any:
     """Return the argument with copies of the parts that have no columns."""
     if type(argument) is not Frozen:
         return _copy(argument, memo)
-    for column in argument.column.list_columns():
-        if type(column) is Others:
-            column.values = [_copy(value, memo) for value in column.values]
+    for column in argument.others:
+        column.values = [_copy(value, memo) for value in column.values]
     return argument
 
 

@@ -7,7 +7,6 @@ from typing import Any
 
 from pydantic import RootModel
 
-from loom.client.values.columns.contents import list_classes
 from loom.client.values.converter import Converter, Packed, decode_note, encode_note
 from loom.client.values.notes import read_item_note
 from loom.client.values.plain import ATOMS, is_flat
@@ -57,7 +56,7 @@ class Defaults:
     def fill(self, value: Any, form: Any, types: RawJson | None, origin: str) -> None:
         """Give a value that was made from the JSON `form` its recorded defaults. Note new defaults."""
         has_records = types is not None and "record" in types  # their sender has seen what the validators do
-        if value is form or type(value) in ATOMS or not _may_have_defaults(value, has_records):
+        if value is form or type(value) in ATOMS or is_flat(value) or not _may_have_defaults(value, has_records):
             return
         for path, record, name in list(_list_omitted(value, form, origin)):
             if has_records and not _has_factory(type(record)):
@@ -83,6 +82,8 @@ class Defaults:
 
 def _may_have_defaults(value: Any, has_records: bool) -> bool:
     """Return False if the classes in the value show that a walk would find nothing to record."""
+    from loom.client.values.columns.contents import list_classes
+
     classes = list_classes(value)
     if classes is None:
         return True

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from abc import ABC, abstractmethod
-from collections import deque
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import dataclass, field
 from itertools import chain, repeat
@@ -13,7 +12,7 @@ from typing import Any
 from pydantic import BaseModel
 from pydantic_core import to_jsonable_python
 
-from loom.client.values.plain import make_plain
+from loom.client.values.plain import call_each, make_plain
 from loom.client.values.records import MODEL_SLOTS, allows_extra, has_only_slots
 
 Path = tuple[tuple[float, int | str], ...]
@@ -208,8 +207,3 @@ class Merged(Column):
 
     def make_copies(self, copy_other: Copy) -> list[Any]:
         return self.merge([part.make_copies(copy_other) for part in self.parts.values()])
-
-
-def call_each(function: Callable[..., object], *arguments: Iterable[Any]) -> None:
-    """Call the function with the first of all arguments, then with the second, and so on. The loop runs in C."""
-    deque(map(function, *arguments), maxlen=0)

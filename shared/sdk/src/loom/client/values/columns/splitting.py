@@ -31,7 +31,7 @@ from loom.client.values.columns.kinds import (
     Rows,
     Scalars,
 )
-from loom.client.values.plain import ATOMS, is_flat
+from loom.client.values.plain import ATOMS
 from loom.client.values.records import (
     allows_extra,
     cache_by_class,
@@ -40,9 +40,7 @@ from loom.client.values.records import (
     list_attributes,
     list_plain_fields,
 )
-from loom.client.values.standard import SCALAR_NAMES
 
-FEW_ITEMS = 8  # a walk is quicker for a container with no more items
 DEPTH_MAX = 32  # deeper parts are left to a walk, which reports a value that is nested too deeply
 KEYS_PER_ROW_MAX = 8  # a few dicts with many keys would make many short columns
 SHAPES_MAX = 8  # dicts with more sets of keys would do the same
@@ -59,19 +57,6 @@ def split(value: Any, seen: set[int] | None = None) -> Column:
     it is among the `Others` there.
     """
     return _split([value], _locate_whole, set() if seen is None else seen, DEPTH_MAX)
-
-
-def is_worth_splitting(value: Any) -> bool:
-    """Return whether columns may be quicker than a walk. They aren't for a few scalars, or a flat list."""
-    cls = type(value)
-    if cls is not dict and cls is not list and cls is not tuple:
-        return is_ordinary_record(cls)
-    if len(value) > FEW_ITEMS:
-        return not is_flat(value)
-    for item in value.values() if cls is dict else value:
-        if type(item) not in ATOMS and type(item) not in SCALAR_NAMES and not is_flat(item):
-            return True
-    return False
 
 
 def list_others(column: Column) -> list[Any]:
