@@ -3,6 +3,7 @@ from __future__ import annotations
 import json
 import time
 from functools import partial
+from itertools import product
 from typing import Any
 
 import pytest
@@ -16,7 +17,7 @@ from loom.kernel.model.store_limits import Limits
 from loom.wire import scanner
 from loom.wire.members import carried_in, dataclasses_within, fields_of, is_carried
 from loom.wire.paths import PATHS
-from loom.wire.scanner import _end_of_deep, _is_plainly_valid, _Scan, carry_payloads, depth_of
+from loom.wire.scanner import _end_of_deep, _is_plainly_valid, _keep_marks, _Scan, carry_payloads, depth_of
 
 LIMITS = Limits()
 CARRIED = frozenset(name for path in PATHS for noun in (path.call, path.answer) for name in carried_in(noun))
@@ -303,6 +304,22 @@ def test_nesting_beyond_pythons_own_limit_is_too_large() -> None:
 def test_brackets_in_strings_do_not_count_as_nesting() -> None:
     """Depth is that of the value, not of the text."""
     assert depth_of('{"a":"[[[[\\"[[","b":[{}]}') == 3
+
+
+def test_depth_is_that_of_the_parsed_value_for_all_short_strings() -> None:
+    """Quotes, backslashes and brackets in strings may follow each other in any order."""
+    for length in range(6):
+        for chars in product('"\\[}é', repeat=length):
+            text = "".join(chars)
+
+            assert depth_of(json.dumps([text, "", {text: [text]}, text], ensure_ascii=False)) == 3, text
+
+
+def test_the_check_of_depth_only_looks_at_the_brackets_of_records() -> None:
+    """The cost of a scan follows the bytes that are left for its regular expression and its sum."""
+    records = json.dumps([{"name": 'a "b"', "cents": number} for number in range(3_000)])
+
+    assert _keep_marks(records) == b"[" + b"{}" * 3_000 + b"]"
 
 
 def test_unterminated_strings_are_scanned_in_linear_time() -> None:

@@ -29,9 +29,9 @@ _NEVER = "(?!)"
 _NEXT = re.compile(r"[ \t\n\r]*([,}\]])[ \t\n\r]*")
 _NUMBER = re.compile(r"-?(?:0|[1-9][0-9]*)(\.[0-9]+)?([eE][-+]?[0-9]+)?")
 _WORD = re.compile(r"true|false|null")
-_NO_BRACKET = re.compile(r'(?:"(?:[^"\\]++|\\.)*+"?|[^"\[\]{}]++)++', re.DOTALL)
-_STRETCH = re.compile(r'(?:"(?:[^"\\]++|\\.)*+"?|[^"]{1,256}){1,256}', re.DOTALL)  # never ends inside a string
-_STEPS = {"[": 1, "{": 1, "]": -1, "}": -1}
+_NO_MARKS = bytes(range(256)).translate(None, b'"[]{}')
+_STRETCH = re.compile(rb'(?:"[^"]*+"?|[^"]{1,256}){1,256}')  # of marks; never ends inside a string
+_STEPS = {ord("["): 1, ord("{"): 1, ord("]"): -1, ord("}"): -1}
 _LONE = re.compile("[\ud800-\udfff]")
 _GREATEST = 2**63 - 1
 _quote = json.encoder.encode_basestring
@@ -97,8 +97,19 @@ def _is_plainly_valid(text: str, taken: frozenset[str]) -> bool:
 
 def depth_of(text: str) -> int:
     """Return how deep brackets nest in JSON text. Takes linear time and doesn't parse it."""
-    brackets = (_NO_BRACKET.sub("", stretch[0]) for stretch in _STRETCH.finditer(text))  # `sub` keeps all its pieces
-    return max(accumulate(map(_STEPS.__getitem__, chain.from_iterable(brackets)), initial=0))
+    # In stretches, because a list of all pieces would take many times the memory of the text.
+    outside_strings = (b"".join(stretch[0].split(b'"')[::2]) for stretch in _STRETCH.finditer(_keep_marks(text)))
+    return max(accumulate(map(_STEPS.__getitem__, chain.from_iterable(outside_strings)), initial=0))
+
+
+def _keep_marks(text: str) -> bytes:
+    """Return the brackets of JSON text, and the quotes that show which of them are inside strings."""
+    data = text.encode("utf-8", "surrogatepass")
+    if b"\\" in data:
+        # An escaped backslash goes first, or it would seem to escape the quote that ends its string.
+        data = data.replace(b"\\\\", b"").replace(b'\\"', b"")
+    # Few strings have a bracket. Without two adjacent quotes, each bracket is still inside or outside of a string.
+    return data.translate(None, _NO_MARKS).replace(b'""', b"")
 
 
 def _is_deeper(text: str, limit: int) -> bool:
