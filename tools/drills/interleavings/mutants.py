@@ -174,7 +174,7 @@ def _mark_without_lock() -> Iterator[None]:
     """Let the kernel write edges that it hasn't locked, which overwrites the end of a child."""
     with (
         patch_function("_edges_of", lambda call, heads: frozenset(), kernel_decisions)(),
-        patch_function("_edges_written", lambda writes, view: frozenset(), kernel_decisions)(),
+        patch_function("_edges_written", lambda writes, view, new_heads: frozenset(), kernel_decisions)(),
     ):
         yield
 

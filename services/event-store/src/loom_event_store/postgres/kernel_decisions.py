@@ -5,7 +5,7 @@ Any call can run this way. Those do that neither an SQL function nor `optimistic
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Iterator, Mapping
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass, replace
 from functools import partial
 from typing import Any
@@ -22,6 +22,7 @@ from loom.kernel.model.heads import Head
 from loom.kernel.model.parks import Edge, Wait, children_of
 from loom.kernel.model.store_limits import Limits
 from loom.kernel.rules import budgets
+from loom.kernel.rules.outcomes import STOPPED
 from loom.kernel.store.change import (
     Change,
     MoveEdge,
@@ -203,10 +204,12 @@ async def _change(statements: Statements, locks: Locks, decider: Decide, context
         statements = await prepare_rerun(statements, view.heads.values())
     await contexts.read(statements)
     decision = await _decide(statements, locks, view, decider, contexts)
-    if isinstance(decision, Change) and not view.locked_edges and (edges := _edges_written(decision.writes, view)):
-        await _lock_edges(statements, view, edges)
-        await contexts.read(statements)
-        decision = await _decide(statements, locks, view, decider, contexts)
+    if isinstance(decision, Change) and not view.locked_edges:
+        edges = _edges_written(decision.writes, view, contexts.new_heads)
+        if edges:
+            await _lock_edges(statements, view, edges)
+            await contexts.read(statements)
+            decision = await _decide(statements, locks, view, decider, contexts)
     if isinstance(decision, Change) and decision.writes:
         _check_locked(decision.writes, locks, view, contexts)
         encoded = await statements.compute(partial(encode_writes, decision.writes))
@@ -233,9 +236,40 @@ async def _lock(statements: Statements, locks: Locks) -> LockedView:
     if isinstance(call := locks.call, c.RequestPermit):
         await statements.run("lock_rate", namespace=call.namespace, rate=call.rate, key=call.key or "")
     edges = locks.edges | _edges_of(locks.call, view.heads)
+    if (old := _locate_rerun(locks.call, view.heads)) is not None:
+        # An edge that is only locked after the decision makes the store decide again, on the whole log.
+        edges |= await _read_edges_around(statements, view, old)
     if edges:
         await _lock_edges(statements, view, edges)
     return view
+
+
+def _locate_rerun(call: c.Call[Any] | None, heads: Heads) -> Head | None:
+    """Return the run that the call will probably replace. A wrong guess only costs time."""
+    if isinstance(call, c.Rerun) and not call.dry_run and call.new_id is None:
+        return heads[call.namespace, call.execution_id]
+    if isinstance(call, c.StartChild) and call.kept is not None:
+        child = heads[call.namespace, call.kept.child_id]
+        if child is None:
+            return None
+        has_failed_items = child.tally is not None and child.tally.failed > 0
+        if has_failed_items or child.status in STOPPED:
+            return child
+    return None
+
+
+async def _read_edges_around(statements: Statements, view: LockedView, run: Head) -> frozenset[EdgeKey]:
+    """Return the edges from the run's parents and to its children.
+
+    A parent that continues as new may still move its edge. `_check_locked` notices that.
+    """
+    while True:
+        try:
+            edges = (*view.edges_of_child(run.ref), *view.edges_of_parent(run.ref))
+        except Unread as question:
+            await view.answer(question, statements)
+        else:
+            return frozenset((int(edge.parent.incarnation), edge.child_key) for edge in edges)
 
 
 async def _lock_edges(statements: Statements, view: LockedView, keys: frozenset[EdgeKey]) -> None:
@@ -287,17 +321,22 @@ def _check_locked(writes: tuple[Write, ...], locks: Locks, view: LockedView, con
     assert all(write.head.row_id in heads for write in writes if isinstance(write, WriteHead)), (
         "a head without its lock"
     )
-    edges = _edges_written(writes, view)
+    edges = _edges_written(writes, view, contexts.new_heads)
     if not edges <= view.locked_edges:
         raise RetryWithLocks(replace(locks, edges=locks.edges | edges))
 
 
-def _edges_written(writes: Iterable[Write], view: StoreView) -> frozenset[EdgeKey]:
-    """Return the edges that these writes change, move or remove, by the parents they have before."""
+def _edges_written(writes: Iterable[Write], view: StoreView, new_heads: Collection[int]) -> frozenset[EdgeKey]:
+    """Return the edges that these writes change, move or remove, by the parents they have before.
+
+    The edges of a head that this transaction makes need no lock, because nobody else can see them.
+    """
     edges: list[Edge] = []
     made: set[Incarnation] = set()
     for write in writes:
         match write:
+            case WriteHead(head) if head.row_id in new_heads:
+                made.add(head.incarnation)
             case WriteEdge(edge):
                 edges.append(edge)
             case MoveEdge(edge, parent):
