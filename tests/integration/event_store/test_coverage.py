@@ -44,6 +44,7 @@ CALLS = [
     ),
     c.Append(**OWNED, batch_id="b", events=WORK),
     c.Append(**OWNED, batch_id="b", events=(NewEvent(kind="MESSAGE_CONSUMED", message_id="m", wait="w"),)),
+    c.Append(**OWNED, batch_id="b", events=(*WORK, NewEvent(kind="MESSAGE_CONSUMED", message_id="m", wait="w"))),
     c.Append(**OWNED, batch_id="b", events=(NewEvent(kind="CHILD_OUTCOME", child_key="k", wait="w"),)),
     c.Park(**OWNED, batch_id="b", waits=WAITS, events=WORK),
     c.Resume(**OWNED, incarnation="*", park_seq=2),

@@ -153,6 +153,7 @@ def test_every_sql_function_has_marks_between_its_statements() -> None:
         "edges_v1",
         "fence",
         "for_7cbf6e46",
+        "for_7f458fe6",
         "for_d31bbab8",
         "locks",
         "moment_v1",

@@ -78,7 +78,8 @@ CALLS = {
     "hand over": """hand_over_v1(('n', '{pending100001}', '{"(pending,{w@0},1,mine,me,1000,5,)"}', 9, 9, 999))""",
     "append": APPEND.replace("STATUS", "NULL"),
     "complete": APPEND.replace("STATUS", "'completed'"),
-    "consume": "consume_v2(ARRAY[(OWNED, 'b', 'd', NULL, 'first', 'w', 1000, NULL)::event_store.consume_call_v1])",
+    "consume": "consume_v3(ARRAY[(OWNED, 'b', 'd', NULL, 'first', 'w', 1000, NULL, NULL, NULL, NULL)"
+    "::event_store.consume_call_v3])",
     "end quietly": APPEND.replace("STATUS", "'completed'").replace("append_v5", "end_quietly_v1"),
     "take outcomes": """take_outcomes_v1(
         ARRAY[(OWNED, 'b', 'd', NULL, '{child}', '{w}', 1000, NULL)::event_store.outcomes_call_v1])""",

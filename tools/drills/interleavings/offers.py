@@ -160,6 +160,7 @@ def append(scenario: Scenario) -> Iterator[Any]:
         yield scenario.it.append_call(timed_out())
         yield scenario.it.append_call(requested("another"))
         yield scenario.it.append_call(event("EXECUTION_MESSAGE_REPLIED", 1, message_id="received"))
+    yield from (scenario.it.append_call("STEP_COMPLETED", message) for message in _consume_unread(scenario))
 
 
 def _consume_unread(scenario: Scenario) -> Iterator[Any]:

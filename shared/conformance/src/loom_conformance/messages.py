@@ -9,11 +9,14 @@ from typing import Any
 
 from loom.errors import Deleted, Gone, IllegalTransition, InboxFull, Invalid, KeyReused, NotFound, Stale, TooLarge
 from loom.kernel import calls as c
+from loom.kernel.model.debts import DebtCounts
 from loom.kernel.model.events import Event, NewEvent
 from loom.kernel.model.raw_json import RawJson
 from loom.kernel.rules.polls import encode_log
+from loom.wire.codec import decode_answer
 from loom_conformance.case import Suite
 from loom_conformance.checks import check, check_equal, check_refused, drop_caller, run_concurrently
+from loom_conformance.debts import pay
 from loom_conformance.harness import WORKFLOW, Execution, Harness, mint
 from loom_conformance.subject import NotReachable
 from loom_conformance.waits import message, timer
@@ -463,4 +466,30 @@ async def an_append_of_a_message_returns_it(harness: Harness) -> None:
     taken = await harness.store.ask(call)
 
     check_equal(taken.log, encode_log((await execution.log())[-1:]))
+    check_equal(await harness.store.ask(call), taken)
+
+
+@SUITE.case
+async def a_result_travels_with_the_next_message(harness: Harness) -> None:
+    """I3, I16: both are written or neither. The response has the message alone, also that to a retry."""
+    execution = await harness.start_owned()
+    await execution.send(value="é", message_id="m")
+    begun, completed = pay()
+    await execution.append(begun)
+    async with harness.check_unchanged(execution):
+        await check_refused(
+            IllegalTransition, execution.append(completed, NewEvent(kind="MESSAGE_CONSUMED", message_id="x"))
+        )
+
+    taken = await harness.store.ask(
+        call := execution.append_call(completed, NewEvent(kind="MESSAGE_CONSUMED", message_id="m"))
+    )
+
+    log, head = await execution.log(), await execution.head()
+    check_equal([each.kind for each in log[2:]], ["STEP_COMPLETED", "MESSAGE_CONSUMED"])
+    check_equal(taken, c.Appended(first_seq=log[2].seq, last_seq=log[3].seq, pending=c.PendingWork(), log=taken.log))
+    check_equal(decode_answer(c.Log, (taken.log or "").encode()).events, log[3:])
+    check_equal(head.log_bytes, sum(len(each.payload.encode()) for each in log))
+    check_equal(head.debts, DebtCounts(owed=1))
+    check_equal(await execution.inbox(), [])
     check_equal(await harness.store.ask(call), taken)

@@ -117,6 +117,23 @@ CREATE TYPE event_store.consume_call_v1 AS (
 	room bigint,
 	traceparent text
 );
+CREATE TYPE event_store.consume_call_v3 AS (
+	namespace text,
+	execution_id text,
+	incarnation bigint,
+	token bigint,
+	grant_hash text,
+	batch_id text,
+	digest text,
+	expected_seq bigint,
+	message_id text,
+	wait text,
+	room bigint,
+	traceparent text,
+	events event_store.new_event_v4[],
+	bytes bigint,
+	tally integer[]
+);
 CREATE TYPE event_store.new_child_v5 AS (
 	id text,
 	incarnation bigint,
@@ -1479,6 +1496,21 @@ $$;
 CREATE FUNCTION event_store.consume_v2(p_calls event_store.consume_call_v1[]) RETURNS TABLE(item integer, first_seq bigint, last_seq bigint, messages boolean, outcomes boolean, cancel_seq bigint, log json)
     LANGUAGE plpgsql SECURITY DEFINER
     SET search_path TO 'event_store', 'pg_temp'
+    AS $$
+BEGIN
+    PERFORM check_isolation();
+    RETURN QUERY SELECT * FROM consume_v3(ARRAY(
+        SELECT (
+            namespace, execution_id, incarnation, token, grant_hash, batch_id, digest, expected_seq, message_id, wait,
+            room, traceparent, NULL, NULL, NULL
+        )::consume_call_v3
+          FROM unnest(p_calls) WITH ORDINALITY ORDER BY ordinality
+    ));
+END
+$$;
+CREATE FUNCTION event_store.consume_v3(p_calls event_store.consume_call_v3[]) RETURNS TABLE(item integer, first_seq bigint, last_seq bigint, messages boolean, outcomes boolean, cancel_seq bigint, log json)
+    LANGUAGE plpgsql SECURITY DEFINER
+    SET search_path TO 'event_store', 'pg_temp'
     SET plan_cache_mode TO 'force_generic_plan'
     SET enable_seqscan TO 'off'
     SET enable_hashjoin TO 'off'
@@ -1497,8 +1529,8 @@ BEGIN
     free_heads := lock_free(p_calls);
     SELECT array_agg(ordinality), array_agg(place), array_agg((
                namespace, execution_id, incarnation, token, grant_hash, batch_id, digest, expected_seq,
-               NULL, NULL, true, NULL, NULL, ARRAY[('MESSAGE_CONSUMED', consumed, NULL, true, types)::new_event_v4],
-               size_of(consumed, types), room, traceparent, NULL, NULL
+               NULL, NULL, true, NULL, NULL, events || ARRAY[('MESSAGE_CONSUMED', consumed, NULL, true, types)::new_event_v4],
+               coalesce(bytes, 0) + size_of(consumed, types), room, traceparent, NULL, tally
            )::append_call_v5)
       INTO items, places, appends
       FROM unnest(free_heads, p_calls) WITH ORDINALITY AS given (head)
@@ -4474,320 +4506,322 @@ CREATE TABLE timers.timers (
     made_at bigint DEFAULT 0 NOT NULL
 );
 INSERT INTO event_store.approvals OVERRIDING SYSTEM VALUE VALUES
-	(1, 21, 'conformance', 'dump-a338e9d32c54', 137219636330662986, 137219636330662986, 'conformance', 'refund', 'null', '{}', '[]', NULL, 'open', 1798755902272, NULL, NULL, NULL, NULL, NULL, NULL, NULL);
+	(1, 21, 'conformance', 'dump-2a98286bcae2', 2507908525740364322, 2507908525740364322, 'conformance', 'refund', 'null', '{}', '[]', NULL, 'open', 1798769045395, NULL, NULL, NULL, NULL, NULL, NULL, NULL);
 INSERT INTO event_store.audit_cursors VALUES
 	('all', 2);
 INSERT INTO event_store.audits VALUES
-	(1, 1, 923319659246518045, true, 1, 'fdfc81c3520d3c978a923e02cfff7c7c1658407c32945451c8c6216e56e0dd1c', '{"port_version":18,"fold":{"last_seq":1},"digest":"fdfc81c3520d3c978a923e02cfff7c7c1658407c32945451c8c6216e56e0dd1c","size":116,"workflow":"conformance"}', NULL, NULL, NULL),
-	(2, 1, 3186634790576239438, true, 1, 'f7cd821357022176ca297dbeb5e631aa02a547b30c698c9892af3608e3707288', '{"port_version":18,"fold":{"last_seq":1},"digest":"f7cd821357022176ca297dbeb5e631aa02a547b30c698c9892af3608e3707288","size":100,"workflow":"conformance"}', NULL, NULL, NULL),
-	(22, 1, 8582446332122050595, true, 2, '7aa5b1d58b1944a59b9d38097e7fed75ccebaa9f50e23ed4bb12a5e0d310ba89', '{"port_version":18,"fold":{"status":"parked","last_seq":2,"park_seq":2,"greatest_fence":"4294967297"},"digest":"7aa5b1d58b1944a59b9d38097e7fed75ccebaa9f50e23ed4bb12a5e0d310ba89","size":215,"has_begun":true,"workflow":"conformance"}', '[{"id":"timer","timer":{"wake_at":1798755902254,"delay_ms":null}}]', NULL, NULL);
+	(1, 1, 1190702955218186166, true, 1, '34dacb0e921ab01413cef03ca0de96173c95c55978be6ac8b48a51bbe9377d09', '{"port_version":19,"fold":{"last_seq":1},"digest":"34dacb0e921ab01413cef03ca0de96173c95c55978be6ac8b48a51bbe9377d09","size":116,"workflow":"conformance"}', NULL, NULL, NULL),
+	(2, 1, 3698184606427440294, true, 1, 'a0d3bbebe5cb6ce6b2e035075f55dde00af35a9483030fa8ebce1b332e559004', '{"port_version":19,"fold":{"last_seq":1},"digest":"a0d3bbebe5cb6ce6b2e035075f55dde00af35a9483030fa8ebce1b332e559004","size":100,"workflow":"conformance"}', NULL, NULL, NULL),
+	(22, 1, 8126578839342100293, true, 2, 'bae3c1525127037e86b7d137c1dff3c9ce1a3056573f30622472e3c22e6cddc8', '{"port_version":19,"fold":{"status":"parked","last_seq":2,"park_seq":2,"greatest_fence":"4294967297"},"digest":"bae3c1525127037e86b7d137c1dff3c9ce1a3056573f30622472e3c22e6cddc8","size":215,"has_begun":true,"workflow":"conformance"}', '[{"id":"timer","timer":{"wake_at":1798769045392,"delay_ms":null}}]', NULL, NULL);
 INSERT INTO event_store.blobs VALUES
 	(5, 'turns/1', 4294967297, '40aff2e9d2d8922e47afd4648e6967497158785fbd1da870e7110266bf944880', '\x000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff');
 INSERT INTO event_store.budget_waits VALUES
-	('conformance', 'c080aaa6a1f4ceab6d0d4b25608e262b', 5269312268241337812, false, 2, 5, 1798755902433);
+	('conformance', '5641abf52f48bae562ff8c8d5dc9b7dc', 3670440983947476681, false, 2, 5, 1798769045448);
 INSERT INTO event_store.budgets VALUES
-	('conformance', 'c080aaa6a1f4ceab6d0d4b25608e262b', 'budget-980921e61272', 'acme', 'usd', NULL, '10', NULL, '7.5', 2.5, false, NULL, NULL);
+	('conformance', '5641abf52f48bae562ff8c8d5dc9b7dc', 'budget-c616fd747e10', 'acme', 'usd', NULL, '10', NULL, '7.5', 2.5, false, NULL, NULL);
 INSERT INTO event_store.descriptions VALUES
 	('dumped', 'q', 'conformance', '0', 'Does nothing.', NULL, NULL);
 INSERT INTO event_store.edges OVERRIDING SYSTEM VALUE VALUES
-	(2, 5, 3674281379243874977, 'open', 'conformance', 'dump-7624625cbbd8~c4undpqnisksmz4d5gwud645bkj', 6347916946333288654, 'open', NULL, 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, false, NULL),
-	(1, 5, 3674281379243874977, 'done', 'conformance', 'dump-7624625cbbd8~cqmbh33oki42jzue46qsmgqejca', 40474267237138348, 'completed', '{"paid":3}', 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, false, NULL),
-	(3, 19, 3230187173742361617, 'kept', 'conformance', 'dump-f79277f755aa~cbubwqhlaqgpql6ycklndx7tkec', 6691470847525662427, 'open', NULL, 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, NULL, NULL);
+	(2, 5, 6650453837104830465, 'open', 'conformance', 'dump-64361b0c843a~c23egdbrnjhiy2teuy2mp6mtr2d', 3717795985996554100, 'open', NULL, 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, false, NULL),
+	(1, 5, 6650453837104830465, 'done', 'conformance', 'dump-64361b0c843a~cq3vdzdonm2h42cj7jcrq44s6xp', 3745741244844225734, 'completed', '{"paid":3}', 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, false, NULL),
+	(3, 19, 8903778315137183570, 'kept', 'conformance', 'dump-f96cc2b67960~c4jbexxfdnfc5agsrtunut7phht', 8559925134162269986, 'open', NULL, 'cancel', 'chain', false, NULL, 'conformance@0', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', false, false, NULL, NULL, NULL);
 INSERT INTO event_store.events VALUES
-	(1, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-8c913de644df","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-a325b0056029', '931aeb6be3e1f6a877a94d94883206f371639d2644899aa6ddc7122adf5444ad', NULL, 1798755900046, NULL),
-	(2, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":null,"input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-162a235cb498', '6bce6bc0c47a5c881fd07ae4eec6de681fa4c5d60d5471e3ec30aff2095d14e0', NULL, 1798755900116, NULL),
-	(3, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-94157bd8992a","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-42abe5225c70', 'db26e8d129936a7ea0ff0ba2a664b72f14549466a027b2dbd6b6bfc79c0a723a', NULL, 1798755900271, NULL),
-	(4, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-94157bd8992a","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-15e1dd0593c1', '37bf59e1abcd48dfbd5664aaedb7ac1a76ab192abe987e82764f3ab45170fcce', NULL, 1798755900459, NULL),
-	(5, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-8c913de644df","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-a5ba1c62e830', '4bdabdb207703d731de3488e81a126f1d3661fd501717303946c91c4f1076e23', NULL, 1798755900476, NULL),
-	(5, 2, 'loaded', '{"loom.value":"8dd8c429f56aeaccae1c540f78a366e07f80c0a73bb128291b6bca3ba349abc9","bytes":7}', NULL, 4294967297, false, NULL, NULL, 'key-0027a13d140c', 'bcb19239d3a7bb0a449e463dcd0ef8549e2fbe32b5724170643dd71ec7d72d7a', NULL, 1798755900601, NULL),
-	(6, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-8c913de644df","input":null,"parent":{"namespace":"conformance","execution_id":"dump-7624625cbbd8","incarnation":"3674281379243874977","key":"done"},"cancel":false,"by_name":true}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798755900683, NULL),
-	(5, 3, 'CHILD_STARTED', '{"key":"done","child":{"namespace":"conformance","execution_id":"dump-7624625cbbd8~cqmbh33oki42jzue46qsmgqejca","incarnation":"40474267237138348"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-35c60eda6061', 'c136917e2a0ac31543d1947c85616a0b3335c2e6d3c33de522d7b47831798c40', NULL, 1798755900683, NULL),
-	(7, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-8c913de644df","input":null,"parent":{"namespace":"conformance","execution_id":"dump-7624625cbbd8","incarnation":"3674281379243874977","key":"open"},"cancel":false,"by_name":true}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798755900808, NULL),
-	(5, 4, 'CHILD_STARTED', '{"key":"open","child":{"namespace":"conformance","execution_id":"dump-7624625cbbd8~c4undpqnisksmz4d5gwud645bkj","incarnation":"6347916946333288654"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-1d9c32b83a07', '6d43cea51152d5cd21b162d60d5fa43beeb2552de92eac0f015daf6b12c22037', NULL, 1798755900808, NULL),
-	(6, 2, 'EXECUTION_COMPLETED', '{"paid":3}', NULL, 4294967297, true, NULL, NULL, 'key-ca3455dcaab1', '329c1795c12cbc8e7bd80763e731010281e6caad7cb9aea629aae6e52b372e21', NULL, 1798755900930, NULL),
-	(5, 5, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"open","child":{"key":"open"}},{"id":"mail","message":{"name":"mail","key":"k"}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-94b8fe1ed216', 'cca68d3229a81bbc5fe4b8f4d7338517746287c4e4906cb3b7ae50d9dbadf266', NULL, 1798755901116, NULL),
-	(8, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-8c913de644df","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-d0ae9b50e59a', '58782e34cb478e100a98ca7d0c417a37f9fd860f07d25098438ee8f3fe7e8636', NULL, 1798755901226, NULL),
-	(8, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"mail","message":{"name":"mail","key":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-63c0add8b005', '7f82d565b7d6e0c75b5b255ee7bb8a387602dc19a0ad476d73288ee6d06187b9', NULL, 1798755901257, NULL),
-	(8, 3, 'MESSAGE_CONSUMED', '{"message_id":"message-a8c7337003d7","name":"mail","key":null,"payload":{"text":"é\\u0000"},"wait":"mail"}', NULL, 4294967298, true, NULL, NULL, NULL, NULL, NULL, 1798755901272, NULL),
-	(8, 4, 'EXECUTION_RESUMED', '{"wait":"mail","keys":null,"by":"send"}', NULL, 4294967298, true, NULL, 2, NULL, NULL, NULL, 1798755901272, NULL),
-	(9, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-8c913de644df","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-e97bec2c65b3', 'b6a0b9c9c6c5e6a1f5bef1ee14b3c104579bdbf9a15ee8193137189702872e8b', NULL, 1798755901288, NULL),
-	(9, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"timer","timer":{"wake_at":1798759501304,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-73657099f354', '77c7e21c12ac6e6dfddfa6cff17b7d9221c71cc63017ac37ab99c28d8f76b603', NULL, 1798755901304, NULL),
-	(9, 3, 'EXECUTION_CANCEL_REQUESTED', '{"by":"request","reason":null}', NULL, 4294967297, true, NULL, NULL, NULL, NULL, NULL, 1798755901335, NULL),
-	(9, 4, 'EXECUTION_RESUMED', '{"wait":null,"keys":null,"by":"cancel"}', NULL, 4294967298, true, NULL, 2, NULL, NULL, NULL, 1798755901335, NULL),
-	(10, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-8c913de644df","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-7760d7142f4f', '1915da7064b95e55f0054ffb82042226df6aa7e013c33a1ce027e48ce82a9d7e', NULL, 1798755901356, NULL),
-	(10, 2, 'EXECUTION_COMPLETED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-fc61e9a9ad3e', '122aa822e3015e3e8b31619704539a1ffbe246e70ed8eb283fa275c867ebdc5f', NULL, 1798755901388, NULL),
-	(11, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-8c913de644df","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-6b556082ec88', '497b29adcb7e5d89dfa8d175ffe148061bed17befca9e8477597e99994b7ca31', NULL, 1798755901392, NULL),
-	(11, 2, 'EXECUTION_FAILED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-7b2e91b45b4c', 'bf6813be45c9579d865bc8e722fe157fb1c4f4cb3d8318641919839bcaf01e2f', NULL, 1798755901420, NULL),
-	(12, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-8c913de644df","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-ec18ed35e9ac', '12002c17f5869a4d9a7e7a70767f4e47c94cab24e0ea67f005145133b3f5d6b3', NULL, 1798755901428, NULL),
-	(12, 2, 'EXECUTION_CANCEL_REQUESTED', '{"by":"request","reason":null}', NULL, 4294967297, true, NULL, NULL, NULL, NULL, NULL, 1798755901461, NULL),
-	(12, 3, 'EXECUTION_CANCELLED', '{"by":"request","reason":null,"detail":null}', NULL, 4294967297, true, NULL, NULL, 'key-9829cb2330e0', '5ce1a4012dd44b4ebc7441d5019c6a8ec3e4cb1b115be9d60e362c7337f1a588', NULL, 1798755901482, NULL),
-	(13, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-8c913de644df","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-e0730fcb70df', '9334610f27616b8000c58974fe50c874a1a470ca00f997431ef54f771d322565', NULL, 1798755901505, NULL),
-	(13, 2, 'EXECUTION_COMPLETED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-1661cd3aefa5', '8c81f0cdb91a75cd6cc4a471325a0c668c20d16b5153259f0de09922c5985460', NULL, 1798755901524, NULL),
-	(15, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"serial","input":null,"parent":null,"cancel":false,"by_name":true}', NULL, 0, true, NULL, NULL, 'first', 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', NULL, 1798755901682, NULL),
-	(15, 2, 'EXECUTION_CANCELLED', '{"by":"request","reason":"a later start has replaced it","detail":null}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798755901763, NULL),
-	(16, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"serial","input":null,"parent":null,"cancel":false,"by_name":true}', NULL, 0, true, NULL, NULL, 'replacement', 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', NULL, 1798755901763, NULL),
-	(17, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-8c913de644df","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-791259487673', '76355af237408bdd77b08b5aeb4de5a273d519c2aee82bf0afe412e90c4c4fc8', NULL, 1798755901826, NULL),
-	(18, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-8c913de644df","input":null,"parent":{"namespace":"conformance","execution_id":"dump-f79277f755aa","incarnation":"1103934744370672870","key":"kept"},"cancel":false,"by_name":true}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798755901874, NULL),
-	(17, 2, 'CHILD_STARTED', '{"key":"kept","child":{"namespace":"conformance","execution_id":"dump-f79277f755aa~cbubwqhlaqgpql6ycklndx7tkec","incarnation":"6691470847525662427"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-f7235e65f6d6', '349c5271ebb52f487a0cf6f40d0ecb58345b43fde0eca1691a9bedd9e9ab1573', NULL, 1798755901874, NULL),
-	(17, 3, 'MESSAGE_CONSUMED', '{"message_id":"read","name":"mail","key":null,"payload":null,"wait":null}', NULL, 4294967297, true, NULL, NULL, 'key-ec2cfd764de1', 'ced08d2cd81529d216cb92b14e2fa6a4ae926e615eeb35e0a8bd56be154fe472', NULL, 1798755901946, NULL),
-	(17, 4, 'EXECUTION_CONTINUED', '{"next":{"namespace":"conformance","execution_id":"dump-f79277f755aa","incarnation":"3230187173742361617"}}', NULL, 4294967297, true, NULL, NULL, 'key-9e65923a270f', '03d440914e98bed0c189083154d51c7245437e763e666807e79520e8cbb94463', NULL, 1798755902024, NULL),
-	(19, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-8c913de644df","input":null,"parent":null,"cancel":false}', NULL, 4294967297, true, NULL, NULL, 'start of the chain key-791259487673', NULL, NULL, 1798755902024, NULL),
-	(20, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-8c913de644df","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-32482021175b', '91788024df596f866e7876008a45a95ce8244cdd407df80107eb70a206ff4d44', NULL, 1798755902081, NULL),
-	(21, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-8c913de644df","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-4b505c7eac14', '18e8b118ec8b6e6ffcd3b8e88b6f7aa8f516b6b03b4af65052d7f1f02c5e6d5a', NULL, 1798755902220, NULL),
-	(22, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-8c913de644df","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-0b4c30d92ad2', '849c6aa3a3c5789edb6d216295f07b1e93af82c0e3eaf401b198e2e1a9cc2ef9', NULL, 1798755902233, NULL),
-	(22, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"timer","timer":{"wake_at":1798755902254,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-b27e1d4d3c24', 'f1cce985ad681c88017ec00a62de46aac64726790bbbf3edb7af72c10d16b4cf', NULL, 1798755902254, NULL),
-	(21, 2, 'EXECUTION_APPROVAL_REQUESTED', '{"key":"refund"}', NULL, 4294967297, true, NULL, NULL, 'key-f3bd2f7327e0', '6ea08031d6d78996e9421a4930fae0cd5bcb377608b4c925db9f8173d7ae0331', NULL, 1798755902272, NULL),
-	(23, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-8c913de644df","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-787df8342f53', 'a5bd1ee5ef46e759d04152335f162b10b614df72cf519d4556203085aef7b1ec', NULL, 1798755902361, NULL),
-	(23, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"~budget c080aaa6a1f4ceab6d0d4b25608e262b 5 wait","timer":{"wake_at":null,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-d4f71c69692c', '0bf431625c6abd464ee12ff612ccef63d0242c2da50385c086e576114991d5ed', NULL, 1798755902433, NULL),
-	(25, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"q","input":null,"parent":null,"cancel":false,"by_name":true,"schedule":{"name":"nightly","time":1798755902000,"offset_s":3600,"zone":"Europe/Berlin","rules":"VFppZjIAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAQAAAAEAAAAAAAAAVFppZjIAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA8AAAABAAAABL/////b6Jh+P////+bDBdg/////5vV2vD/////nNmukP////+dpLWQ/////565kJD/////n4SXkP/////ICXGQ/////8znSxD/////zakXkP/////OokMQ/////8+SNBD/////0IIlEP/////RchYQ/////9G2lgD/////0li+gP/////SoU8Q/////9NjG5D/////1EsjkP/////VOdEg/////9Vn55D/////1ahzAP/////WKbQQ/////9csGhD/////2AmWEP/////ZAsGQ/////9npeBAAAAAAE01EEAAAAAAUM/qQAAAAABUj65AAAAAAFhPckAAAAAAXA82QAAAAABfzvpAAAAAAGOOvkAAAAAAZ06CQAAAAABrDkZAAAAAAG7y9EAAAAAAcrK4QAAAAAB2cnxAAAAAAHoyQEAAAAAAffIEQAAAAACBschAAAAAAIVxjEAAAAAAiTFQQAAAAACM8RRAAAAAAJCw2EAAAAAAlHCcQAAAAACYMGBAAAAAAJwVDkAAAAAAn9TSQAAAAACjlJZAAAAAAKdUWkAAAAAAqxQeQAAAAACu0+JAAAAAALKTpkAAAAAAtlNqQAAAAAC6Ey5AAAAAAL3S8kAAAAAAwZK2QAAAAADFd2RACAQIBAgECAQIBAgECAQMBAgECAQMBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgEAAAyIAAAAABwgAQQAAA4QAAkAACowAQ1MTVQAQ0VTVABDRVQAQ0VNVAAKQ0VULTFDRVNULE0zLjUuMCxNMTAuNS4wLzMK"}}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798755902586, NULL);
+	(1, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-f0832481a95f","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-63079edc957e', '943dc641c577af49df6b91418a8cece0a4553d4941cf05ecf5eb992086bb44be', NULL, 1798769044854, NULL),
+	(2, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":null,"input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-17bc17141394', 'a267be51e8a8101e17a2df59cb820bc2678206bcfce50e2f2939842c34be9353', NULL, 1798769044866, NULL),
+	(3, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-8406fdfeff98","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-e39668e09219', '9c03e8a137223b0770875bc4ac72b47c0dc94ccd873b23006205b5f99df4f9c9', NULL, 1798769044885, NULL),
+	(4, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-8406fdfeff98","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-eb942a937ba2', 'aeab7fe675a0a15f146208d615d8ea3670e4edd017d7cafd1f249f151a7efc60', NULL, 1798769044927, NULL),
+	(5, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-f0832481a95f","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-c41418fb3f9d', 'a206eb84c8214a83a5af09beec255a0998ef89b45f6aea2f3d4bb212708a68a3', NULL, 1798769044938, NULL),
+	(5, 2, 'loaded', '{"loom.value":"8dd8c429f56aeaccae1c540f78a366e07f80c0a73bb128291b6bca3ba349abc9","bytes":7}', NULL, 4294967297, false, NULL, NULL, 'key-6d10b5f15ae8', 'a24cb9c29a4a7e4d364a7d681177c9734c4e6002c0081d183ef78c9d845c728b', NULL, 1798769044998, NULL),
+	(6, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-f0832481a95f","input":null,"parent":{"namespace":"conformance","execution_id":"dump-64361b0c843a","incarnation":"6650453837104830465","key":"done"},"cancel":false,"by_name":true}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798769045026, NULL),
+	(5, 3, 'CHILD_STARTED', '{"key":"done","child":{"namespace":"conformance","execution_id":"dump-64361b0c843a~cq3vdzdonm2h42cj7jcrq44s6xp","incarnation":"3745741244844225734"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-8f2d71e65c8e', '12787cd64e8a2c18b1162fc0200a5b2151cce6178d3630ec7aad5b4dd29853f6', NULL, 1798769045026, NULL),
+	(7, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-f0832481a95f","input":null,"parent":{"namespace":"conformance","execution_id":"dump-64361b0c843a","incarnation":"6650453837104830465","key":"open"},"cancel":false,"by_name":true}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798769045049, NULL),
+	(5, 4, 'CHILD_STARTED', '{"key":"open","child":{"namespace":"conformance","execution_id":"dump-64361b0c843a~c23egdbrnjhiy2teuy2mp6mtr2d","incarnation":"3717795985996554100"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-89333f4534f4', 'bf730e9715b66ae3210e7e15b437eef398333c961b1f4aaf460967913dd6375f', NULL, 1798769045049, NULL),
+	(6, 2, 'EXECUTION_COMPLETED', '{"paid":3}', NULL, 4294967297, true, NULL, NULL, 'key-dfefd6363844', '24d99cd318503f7d13cd7afb8536e6ca940d6b07194b9de32aa862df4c64ada8', NULL, 1798769045071, NULL),
+	(5, 5, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"open","child":{"key":"open"}},{"id":"mail","message":{"name":"mail","key":"k"}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-37520965417e', '81aa1648b9b502e22b122b073d0f99001fcc5cddc1c6ef1aecaf6270281b957b', NULL, 1798769045117, NULL),
+	(8, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-f0832481a95f","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-1a8682028be9', '897d4e6fb6ebf855b0b78cabe69a8651103b19a0044c7a44369d595fb1e226f4', NULL, 1798769045147, NULL),
+	(8, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"mail","message":{"name":"mail","key":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-bd32ac072e1d', '332f4481044e4eb5384d0c745ce0092f25e3d48f4954fca0a78c511d518ca7ab', NULL, 1798769045157, NULL),
+	(8, 3, 'MESSAGE_CONSUMED', '{"message_id":"message-ae9c48c8e929","name":"mail","key":null,"payload":{"text":"é\\u0000"},"wait":"mail"}', NULL, 4294967298, true, NULL, NULL, NULL, NULL, NULL, 1798769045159, NULL),
+	(8, 4, 'EXECUTION_RESUMED', '{"wait":"mail","keys":null,"by":"send"}', NULL, 4294967298, true, NULL, 2, NULL, NULL, NULL, 1798769045159, NULL),
+	(9, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-f0832481a95f","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-be3972442533', '060056524241ecd8f8dc3d11aa108db5701daf94182125999338ff45465c89de', NULL, 1798769045165, NULL),
+	(9, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"timer","timer":{"wake_at":1798772645168,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-701845bb0d36', 'd51d04e4cdaa6ff3c0e83d5994dd0883c15bf7ee1b8374fcc6654958504e2d60', NULL, 1798769045168, NULL),
+	(9, 3, 'EXECUTION_CANCEL_REQUESTED', '{"by":"request","reason":null}', NULL, 4294967297, true, NULL, NULL, NULL, NULL, NULL, 1798769045175, NULL),
+	(9, 4, 'EXECUTION_RESUMED', '{"wait":null,"keys":null,"by":"cancel"}', NULL, 4294967298, true, NULL, 2, NULL, NULL, NULL, 1798769045175, NULL),
+	(10, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-f0832481a95f","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-1ab000f4a26d', 'd4444ba244a51e38b8dcddba1cd266e2483e37289d3ff8a085ca9b2b1800eb1d', NULL, 1798769045179, NULL),
+	(10, 2, 'EXECUTION_COMPLETED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-89b84a785eb5', 'cc3d2f5c1a143a10ee7c792d33a239fdd2efc802b7c2af1bb0a99fa4a4badf6b', NULL, 1798769045185, NULL),
+	(11, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-f0832481a95f","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-3389f222e8f2', '2fd7095c293c500bc58b610c5affd20dc3f6a9dbced4152e00d0077613d08200', NULL, 1798769045186, NULL),
+	(11, 2, 'EXECUTION_FAILED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-4c5773c5b1b5', 'b5e2aa5cd40bc2765a04f4a61aa5dd67cbcccec2b9f6b47e69e81a200c5230e7', NULL, 1798769045193, NULL),
+	(12, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-f0832481a95f","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-4690925c4fe6', 'e260a113d6e7b60071db3203d4184dcb7a03cea1abe4592abc827bc70b0755b0', NULL, 1798769045196, NULL),
+	(12, 2, 'EXECUTION_CANCEL_REQUESTED', '{"by":"request","reason":null}', NULL, 4294967297, true, NULL, NULL, NULL, NULL, NULL, 1798769045203, NULL),
+	(12, 3, 'EXECUTION_CANCELLED', '{"by":"request","reason":null,"detail":null}', NULL, 4294967297, true, NULL, NULL, 'key-568aa602a4a7', '7d55ef769836526104a52b4b1f2e425ee71868caa34ceac96c305b86b358d472', NULL, 1798769045212, NULL),
+	(13, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-f0832481a95f","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-5c9efff4750b', 'cf2de1610f2123fd552983f737ab6606dc0d23f772fcd22e7c31f755e3acacd8', NULL, 1798769045216, NULL),
+	(13, 2, 'EXECUTION_COMPLETED', 'null', NULL, 4294967297, true, NULL, NULL, 'key-dfb09f814e44', '90fef3d6f564f443f6f0fc8b51a75763a73e44066b57e11c8462fc3d97299c44', NULL, 1798769045225, NULL),
+	(15, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"serial","input":null,"parent":null,"cancel":false,"by_name":true}', NULL, 0, true, NULL, NULL, 'first', 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', NULL, 1798769045252, NULL),
+	(15, 2, 'EXECUTION_CANCELLED', '{"by":"request","reason":"a later start has replaced it","detail":null}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798769045261, NULL),
+	(16, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"serial","input":null,"parent":null,"cancel":false,"by_name":true}', NULL, 0, true, NULL, NULL, 'replacement', 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', NULL, 1798769045261, NULL),
+	(17, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-f0832481a95f","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-5b99beae701b', 'fb558e9468ebf5e4aacee80ddadf8b1a7d98bc515c444806f892f28c4f1033c9', NULL, 1798769045276, NULL),
+	(18, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-f0832481a95f","input":null,"parent":{"namespace":"conformance","execution_id":"dump-f96cc2b67960","incarnation":"59816453938451683","key":"kept"},"cancel":false,"by_name":true}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798769045287, NULL),
+	(17, 2, 'CHILD_STARTED', '{"key":"kept","child":{"namespace":"conformance","execution_id":"dump-f96cc2b67960~c4jbexxfdnfc5agsrtunut7phht","incarnation":"8559925134162269986"},"workflow":"conformance","attached":false}', NULL, 4294967297, true, NULL, NULL, 'key-ac0e46eaab26', 'a2431dcb24e3ff18f5537eb66444ec14baf6b222ea9640a98fa7c4c792fdeda4', NULL, 1798769045287, NULL),
+	(17, 3, 'MESSAGE_CONSUMED', '{"message_id":"read","name":"mail","key":null,"payload":null,"wait":null}', NULL, 4294967297, true, NULL, NULL, 'key-6c42296a8093', 'ec52cc8de75c71915fd97eebe84abc0656b640892a21ffee1f60b8828b6a3914', NULL, 1798769045309, NULL),
+	(17, 4, 'EXECUTION_CONTINUED', '{"next":{"namespace":"conformance","execution_id":"dump-f96cc2b67960","incarnation":"8903778315137183570"}}', NULL, 4294967297, true, NULL, NULL, 'key-6f7b651fdaef', '42b161847cd8db29dc71f6688ce3978e61b8df31ba077757f4f06ab528f65a7f', NULL, 1798769045327, NULL),
+	(19, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-f0832481a95f","input":null,"parent":null,"cancel":false}', NULL, 4294967297, true, NULL, NULL, 'start of the chain key-5b99beae701b', NULL, NULL, 1798769045327, NULL),
+	(20, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-f0832481a95f","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-d4a49eb09590', 'b9b8269044d27e050c1ecd8411544d3c9960185b8fb6dc212b2fb3ed30b625f5', NULL, 1798769045345, NULL),
+	(21, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-f0832481a95f","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-937bdcb0ccec', 'a4bcb16e498a25b5a14a0321a85b9335243f15b3360a706f97d6e4350d01404b', NULL, 1798769045384, NULL),
+	(22, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-f0832481a95f","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-db63468f7e51', 'dc30a769d702df472fe36a97ec6c7cd57ac26945d93fae8005f90b6104e0f0cf', NULL, 1798769045387, NULL),
+	(22, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"timer","timer":{"wake_at":1798769045392,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-fe2719c55033', 'a6a4f4018f040c1d40f838eeb80ea94711d46f9746d088371d473efd0905e571', NULL, 1798769045392, NULL),
+	(21, 2, 'EXECUTION_APPROVAL_REQUESTED', '{"key":"refund"}', NULL, 4294967297, true, NULL, NULL, 'key-665089052bd7', 'acf67838e2dd9b740798b8f198a4390793d623e7fdbe08413e60088c262e4f83', NULL, 1798769045395, NULL),
+	(23, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"queue-f0832481a95f","input":null,"parent":null,"cancel":false}', NULL, 0, true, NULL, NULL, 'key-b5bd61e493a8', '518cd4fbcfbd3b1ec090194e01a73ab2f8c7ad1a33daf7357fa85fe32f3af5c7', NULL, 1798769045421, NULL),
+	(23, 2, 'EXECUTION_SUSPENDED', '{"waits":[{"id":"~budget 5641abf52f48bae562ff8c8d5dc9b7dc 5 wait","timer":{"wake_at":null,"delay_ms":null}}],"seen_cancel_seq":null}', NULL, 4294967297, true, NULL, NULL, 'key-f4e846843dca', '0e10cbc4e134d825eb1613d95ec7f3de4a082e378e2ca37c5ad50ea6595f7a33', NULL, 1798769045448, NULL),
+	(25, 1, 'EXECUTION_STARTED', '{"workflow":"conformance","code_version":"0","queue":"q","input":null,"parent":null,"cancel":false,"by_name":true,"schedule":{"name":"nightly","time":1798769045000,"offset_s":3600,"zone":"Europe/Berlin","rules":"VFppZjIAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAQAAAAEAAAAAAAAAVFppZjIAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA8AAAABAAAABL/////b6Jh+P////+bDBdg/////5vV2vD/////nNmukP////+dpLWQ/////565kJD/////n4SXkP/////ICXGQ/////8znSxD/////zakXkP/////OokMQ/////8+SNBD/////0IIlEP/////RchYQ/////9G2lgD/////0li+gP/////SoU8Q/////9NjG5D/////1EsjkP/////VOdEg/////9Vn55D/////1ahzAP/////WKbQQ/////9csGhD/////2AmWEP/////ZAsGQ/////9npeBAAAAAAE01EEAAAAAAUM/qQAAAAABUj65AAAAAAFhPckAAAAAAXA82QAAAAABfzvpAAAAAAGOOvkAAAAAAZ06CQAAAAABrDkZAAAAAAG7y9EAAAAAAcrK4QAAAAAB2cnxAAAAAAHoyQEAAAAAAffIEQAAAAACBschAAAAAAIVxjEAAAAAAiTFQQAAAAACM8RRAAAAAAJCw2EAAAAAAlHCcQAAAAACYMGBAAAAAAJwVDkAAAAAAn9TSQAAAAACjlJZAAAAAAKdUWkAAAAAAqxQeQAAAAACu0+JAAAAAALKTpkAAAAAAtlNqQAAAAAC6Ey5AAAAAAL3S8kAAAAAAwZK2QAAAAADFd2RACAQIBAgECAQIBAgECAQMBAgECAQMBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgECAQIBAgEAAAyIAAAAABwgAQQAAA4QAAkAACowAQ1MTVQAQ0VTVABDRVQAQ0VNVAAKQ0VULTFDRVNULE0zLjUuMCxNMTAuNS4wLzMK"}}', NULL, 0, true, NULL, NULL, NULL, NULL, NULL, 1798769045487, NULL);
 INSERT INTO event_store.firings VALUES
-	(2113831625549601756, 1, 1798755902000, NULL, 1798755902586, 'run', 'started', 'nightly~run-312abcf02015', NULL);
+	(7823013645956034602, 1, 1798769045000, NULL, 1798769045487, 'run', 'started', 'nightly~run-802d2278f2f1', NULL);
 INSERT INTO event_store.grants VALUES
-	(5, 4294967297, 'claim', 'owner-7ce6b000182f', 1798755900507),
-	(6, 4294967297, 'claim', 'owner-07e3b7e3ff3b', 1798755900871),
-	(8, 4294967297, 'claim', 'owner-73b13cfda579', 1798755901252),
-	(9, 4294967297, 'claim', 'owner-a48fefa18010', 1798755901300),
-	(10, 4294967297, 'claim', 'owner-7356e443f32e', 1798755901360),
-	(11, 4294967297, 'claim', 'owner-66de23ce224b', 1798755901409),
-	(12, 4294967297, 'claim', 'owner-b678d7280b04', 1798755901442),
-	(13, 4294967297, 'claim', 'owner-43cbe20c4aa4', 1798755901517),
-	(17, 4294967297, 'claim', 'owner-465f5851c02c', 1798755901838),
-	(20, 4294967297, 'claim', 'owner-83c5a21336fb', 1798755902089),
-	(20, 4294967298, 'claim', 'owner-b844339cdc8c', 1798755902137),
-	(21, 4294967297, 'claim', 'owner-ffce526c2746', 1798755902228),
-	(22, 4294967297, 'claim', 'owner-fe5527b30eed', 1798755902249),
-	(23, 4294967297, 'claim', 'owner-9820488e3a8b', 1798755902369);
+	(5, 4294967297, 'claim', 'owner-b1853c7dee2a', 1798769044957),
+	(6, 4294967297, 'claim', 'owner-d246fa562821', 1798769045058),
+	(8, 4294967297, 'claim', 'owner-86fc3cd057d6', 1798769045152),
+	(9, 4294967297, 'claim', 'owner-0a50ebbc7f3d', 1798769045167),
+	(10, 4294967297, 'claim', 'owner-92ad61b51111', 1798769045181),
+	(11, 4294967297, 'claim', 'owner-294885bd65b6', 1798769045188),
+	(12, 4294967297, 'claim', 'owner-1f2e7c3cbed1', 1798769045198),
+	(13, 4294967297, 'claim', 'owner-8784478af69e', 1798769045218),
+	(17, 4294967297, 'claim', 'owner-8a35fef0c73c', 1798769045280),
+	(20, 4294967297, 'claim', 'owner-11527087fad4', 1798769045347),
+	(20, 4294967298, 'claim', 'owner-ea97b198e8fa', 1798769045361),
+	(21, 4294967297, 'claim', 'owner-4fb9628e825b', 1798769045386),
+	(22, 4294967297, 'claim', 'owner-6142e031d8f8', 1798769045389),
+	(23, 4294967297, 'claim', 'owner-166ef142846d', 1798769045425);
 INSERT INTO event_store.heads VALUES
-	(1, 'conformance', 'dump-c3b2b0a4c5a9', 923319659246518045, 923319659246518045, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-8c913de644df', NULL, NULL, NULL, NULL, NULL, 923319659246518045, NULL, NULL, NULL, 0, NULL, 116, 1798755900046, 1798755900046, NULL, NULL, NULL, NULL, 10, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(2, 'conformance', 'dump-f3df2d24d925', 3186634790576239438, 3186634790576239438, 1, true, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', NULL, NULL, 1798759500116, NULL, NULL, NULL, 3186634790576239438, NULL, NULL, NULL, 0, NULL, 100, 1798755900116, 1798755900116, NULL, NULL, NULL, NULL, 10, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(3, 'conformance', 'lanes-d6c457d55a80', 8375731094677835398, 8375731094677835398, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-94157bd8992a', NULL, NULL, NULL, NULL, NULL, 8375731094677835398, NULL, NULL, NULL, 0, NULL, 116, 1798755900271, 1798755900271, NULL, NULL, NULL, NULL, 10, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 'acme', 1, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(4, 'conformance', 'lanes-f044b8ed9402', 787932783129956501, 787932783129956501, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-94157bd8992a', NULL, NULL, NULL, NULL, NULL, 787932783129956501, NULL, NULL, NULL, 0, NULL, 116, 1798755900459, 1798755900459, NULL, NULL, NULL, NULL, 10, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 'globex', NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(7, 'conformance', 'dump-7624625cbbd8~c4undpqnisksmz4d5gwud645bkj', 6347916946333288654, 6347916946333288654, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-8c913de644df', NULL, NULL, 5, 3674281379243874977, 'open', 3674281379243874977, NULL, NULL, NULL, 0, NULL, 238, 1798755900808, 1798755900808, NULL, NULL, NULL, NULL, 10, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(6, 'conformance', 'dump-7624625cbbd8~cqmbh33oki42jzue46qsmgqejca', 40474267237138348, 40474267237138348, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-8c913de644df', NULL, NULL, 5, 3674281379243874977, 'done', 3674281379243874977, NULL, NULL, NULL, 0, NULL, 248, 1798755900683, 1798755900930, 1798755900930, 'completed', 'fa6e5718bd5d9417beaa3c279f83459c1c26d04df67ecbcdd5a0083389af72ab', NULL, 10, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(5, 'conformance', 'dump-7624625cbbd8', 3674281379243874977, 3674281379243874977, 1, false, 4294967297, '4b98feb53ba2d2c26ed63c3c1cf22b0fc827062e36fa8b5880d0ac67fcf30119', NULL, 1798755960507, 'parked', 5, NULL, 5, '[{"id": "open", "child": {"key": "open"}}, {"id": "mail", "message": {"key": "k", "name": "mail"}}]', NULL, false, 'conformance', '0', 'queue-8c913de644df', NULL, NULL, NULL, NULL, NULL, 3674281379243874977, NULL, NULL, NULL, 0, NULL, 708, 1798755900476, 1798755901116, NULL, NULL, NULL, NULL, 10, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(8, 'conformance', 'dump-3c164c45db07', 1718615506946626165, 1718615506946626165, 1, false, 4294967298, NULL, NULL, NULL, 'running', 4, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-8c913de644df', NULL, NULL, NULL, NULL, NULL, 1718615506946626165, NULL, NULL, NULL, 0, NULL, 347, 1798755901226, 1798755901272, NULL, NULL, NULL, NULL, 10, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(9, 'conformance', 'dump-ec147c6b386e', 8449539084420234033, 8449539084420234033, 1, false, 4294967298, NULL, NULL, NULL, 'running', 4, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-8c913de644df', NULL, NULL, NULL, NULL, NULL, 8449539084420234033, 1798755901335, 3, 1798756501335, 0, NULL, 284, 1798755901288, 1798755901335, NULL, NULL, NULL, NULL, 10, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(10, 'conformance', 'dump-1288ce4d789c', 363182771238257538, 363182771238257538, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-8c913de644df', NULL, NULL, NULL, NULL, NULL, 363182771238257538, NULL, NULL, NULL, 0, NULL, 120, 1798755901356, 1798755901388, 1798755901388, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 10, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(11, 'conformance', 'dump-9524d2b5ba95', 3313946508934367702, 3313946508934367702, 1, false, 4294967297, NULL, NULL, NULL, 'failed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-8c913de644df', NULL, NULL, NULL, NULL, NULL, 3313946508934367702, NULL, NULL, NULL, 0, NULL, 120, 1798755901392, 1798755901420, 1798755901420, 'failed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 10, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(12, 'conformance', 'dump-558c758d9999', 2296540178538301655, 2296540178538301655, 1, false, 4294967297, NULL, NULL, NULL, 'cancelled', 3, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-8c913de644df', NULL, NULL, NULL, NULL, NULL, 2296540178538301655, 1798755901461, 2, NULL, 0, NULL, 190, 1798755901428, 1798755901482, 1798755901482, 'cancelled', 'a723364d1fcd892c771c8d912aed4007e60b5995ed3239220993916027c3b112', NULL, 10, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(13, 'conformance', 'dump-5058275eabe5', 2126533141526954035, 2126533141526954035, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-8c913de644df', NULL, NULL, NULL, NULL, NULL, 2126533141526954035, NULL, NULL, NULL, 0, NULL, 120, 1798755901505, 1798755901524, 1798755901524, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 10, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(14, 'conformance', 'dump-e695512257d3', 4651985931664607728, 4651985931664607728, 1, false, 4294967297, NULL, NULL, NULL, 'deleted', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-8c913de644df', NULL, NULL, NULL, NULL, NULL, 4651985931664607728, NULL, NULL, NULL, 0, NULL, 0, 1798755901554, 1798755901599, 1798755901585, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 10, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, 'a request of a client', NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(15, 'conformance', 'serial~5818522490383872584', 5818522490383872584, 5818522490383872584, 1, false, 0, NULL, NULL, NULL, 'cancelled', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'serial', NULL, NULL, NULL, NULL, NULL, 5818522490383872584, NULL, NULL, NULL, 0, NULL, 190, 1798755901682, 1798755901763, 1798755901763, 'cancelled', '4cfd92ec61b574b658c6e2b96f6b26bb57a57ff7a9a94a1d853e54d15e06f8d9', NULL, 10, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 4918948658744816097, '', NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(16, 'conformance', 'serial', 4918948658744816097, 4918948658744816097, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'serial', NULL, NULL, NULL, NULL, NULL, 4918948658744816097, NULL, NULL, NULL, 0, NULL, 119, 1798755901763, 1798755901763, NULL, NULL, NULL, NULL, 10, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, '', NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(18, 'conformance', 'dump-f79277f755aa~cbubwqhlaqgpql6ycklndx7tkec', 6691470847525662427, 6691470847525662427, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-8c913de644df', NULL, NULL, 17, 1103934744370672870, 'kept', 1103934744370672870, NULL, NULL, NULL, 0, NULL, 238, 1798755901874, 1798755901874, NULL, NULL, NULL, NULL, 10, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(21, 'conformance', 'dump-a338e9d32c54', 137219636330662986, 137219636330662986, 1, false, 4294967297, 'c2ec3f5153edc1cdcf2341218ff8dc4ba88678d3a1bcb5a0c6e508b60e6258e3', 'owner-ffce526c2746', 1798755962228, 'running', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-8c913de644df', NULL, NULL, NULL, NULL, NULL, 137219636330662986, NULL, NULL, NULL, 0, NULL, 132, 1798755902220, 1798755902228, NULL, NULL, NULL, NULL, 10, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(17, 'conformance', 'dump-f79277f755aa~1103934744370672870', 1103934744370672870, 1103934744370672870, 1, false, 4294967297, NULL, NULL, NULL, 'continued', 4, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-8c913de644df', NULL, NULL, NULL, NULL, NULL, 1103934744370672870, NULL, NULL, NULL, 0, NULL, 487, 1798755901826, 1798755902024, 1798755902024, 'continued', '65e32b70beb0225bbd015a81a94a440a8fe299f27acbfce3cd1f04f39af6c8e7', NULL, 10, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(19, 'conformance', 'dump-f79277f755aa', 3230187173742361617, 1103934744370672870, 2, false, 4294967297, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-8c913de644df', NULL, NULL, NULL, NULL, NULL, 1103934744370672870, NULL, NULL, NULL, 0, NULL, 116, 1798755902024, 1798755902024, NULL, NULL, NULL, NULL, 10, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(20, 'conformance', 'dump-d1a58cc753b3', 8356283609262449065, 8356283609262449065, 1, false, 4294967298, '7c0fdc1903b4d942f40e59af307241072b975d6cd6de71acf6242103abe3f98b', 'owner-b844339cdc8c', 1798755962137, 'running', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-8c913de644df', NULL, NULL, NULL, NULL, NULL, 8356283609262449065, NULL, NULL, NULL, 1, NULL, 116, 1798755902081, 1798755902089, NULL, NULL, NULL, NULL, 10, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(23, 'conformance', 'dump-36ea18e02bde', 5269312268241337812, 5269312268241337812, 1, false, 4294967297, 'e821626b6d7e7710df401781330e45b31277925f8f018070881bac1f9b63c1ea', NULL, 1798755962369, 'parked', 2, NULL, 2, '[{"id": "~budget c080aaa6a1f4ceab6d0d4b25608e262b 5 wait", "timer": {"wake_at": null, "delay_ms": null}}]', NULL, false, 'conformance', '0', 'queue-8c913de644df', NULL, NULL, NULL, NULL, NULL, 5269312268241337812, NULL, NULL, NULL, 0, NULL, 248, 1798755902361, 1798755902433, NULL, NULL, NULL, NULL, 10, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, '[{"id":"c080aaa6a1f4ceab6d0d4b25608e262b","unit":"usd","amount":"10","name":"budget-980921e61272","key":"acme","chain":null,"then":"wait"}]', NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(22, 'conformance', 'dump-18883137fa6a', 8582446332122050595, 8582446332122050595, 1, false, 4294967297, NULL, NULL, NULL, 'parked', 2, NULL, 2, '[{"id": "timer", "timer": {"wake_at": 1798755902254, "delay_ms": null}}]', 1798755902254, false, 'conformance', '0', 'queue-8c913de644df', NULL, NULL, NULL, NULL, NULL, 8582446332122050595, NULL, NULL, NULL, 0, NULL, 215, 1798755902233, 1798755902254, NULL, NULL, NULL, NULL, 10, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(25, 'dumped', 'nightly~run-312abcf02015', 5699516279244366166, 5699516279244366166, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'q', NULL, NULL, NULL, NULL, NULL, 5699516279244366166, NULL, NULL, NULL, 0, NULL, 1155, 1798755902586, 1798755902586, NULL, NULL, NULL, NULL, 10, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL);
+	(1, 'conformance', 'dump-9b39433805c7', 1190702955218186166, 1190702955218186166, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-f0832481a95f', NULL, NULL, NULL, NULL, NULL, 1190702955218186166, NULL, NULL, NULL, 0, NULL, 116, 1798769044854, 1798769044854, NULL, NULL, NULL, NULL, 10, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(2, 'conformance', 'dump-ba9d2cf52364', 3698184606427440294, 3698184606427440294, 1, true, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', NULL, NULL, 1798772644866, NULL, NULL, NULL, 3698184606427440294, NULL, NULL, NULL, 0, NULL, 100, 1798769044866, 1798769044866, NULL, NULL, NULL, NULL, 10, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(3, 'conformance', 'lanes-332a7d560496', 1705776303466775549, 1705776303466775549, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-8406fdfeff98', NULL, NULL, NULL, NULL, NULL, 1705776303466775549, NULL, NULL, NULL, 0, NULL, 116, 1798769044885, 1798769044885, NULL, NULL, NULL, NULL, 10, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 'acme', 1, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(4, 'conformance', 'lanes-e93fa67775c3', 3404242704808708503, 3404242704808708503, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-8406fdfeff98', NULL, NULL, NULL, NULL, NULL, 3404242704808708503, NULL, NULL, NULL, 0, NULL, 116, 1798769044927, 1798769044927, NULL, NULL, NULL, NULL, 10, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 'globex', NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(7, 'conformance', 'dump-64361b0c843a~c23egdbrnjhiy2teuy2mp6mtr2d', 3717795985996554100, 3717795985996554100, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-f0832481a95f', NULL, NULL, 5, 6650453837104830465, 'open', 6650453837104830465, NULL, NULL, NULL, 0, NULL, 238, 1798769045049, 1798769045049, NULL, NULL, NULL, NULL, 10, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(6, 'conformance', 'dump-64361b0c843a~cq3vdzdonm2h42cj7jcrq44s6xp', 3745741244844225734, 3745741244844225734, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-f0832481a95f', NULL, NULL, 5, 6650453837104830465, 'done', 6650453837104830465, NULL, NULL, NULL, 0, NULL, 248, 1798769045026, 1798769045071, 1798769045071, 'completed', 'fa6e5718bd5d9417beaa3c279f83459c1c26d04df67ecbcdd5a0083389af72ab', NULL, 10, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(5, 'conformance', 'dump-64361b0c843a', 6650453837104830465, 6650453837104830465, 1, false, 4294967297, '5490abff2389d05c41a1703c43b5b7803199054b7a0ceceee94eefecf3ff3dd9', NULL, 1798769104957, 'parked', 5, NULL, 5, '[{"id": "open", "child": {"key": "open"}}, {"id": "mail", "message": {"key": "k", "name": "mail"}}]', NULL, false, 'conformance', '0', 'queue-f0832481a95f', NULL, NULL, NULL, NULL, NULL, 6650453837104830465, NULL, NULL, NULL, 0, NULL, 710, 1798769044938, 1798769045117, NULL, NULL, NULL, NULL, 10, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(8, 'conformance', 'dump-fc189bf5a884', 408582122138136301, 408582122138136301, 1, false, 4294967298, NULL, NULL, NULL, 'running', 4, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-f0832481a95f', NULL, NULL, NULL, NULL, NULL, 408582122138136301, NULL, NULL, NULL, 0, NULL, 347, 1798769045147, 1798769045159, NULL, NULL, NULL, NULL, 10, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(9, 'conformance', 'dump-6a70fe1a75d9', 3964310791377481653, 3964310791377481653, 1, false, 4294967298, NULL, NULL, NULL, 'running', 4, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-f0832481a95f', NULL, NULL, NULL, NULL, NULL, 3964310791377481653, 1798769045175, 3, 1798769645175, 0, NULL, 284, 1798769045165, 1798769045175, NULL, NULL, NULL, NULL, 10, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(10, 'conformance', 'dump-1c8d37087357', 5172381105204038727, 5172381105204038727, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-f0832481a95f', NULL, NULL, NULL, NULL, NULL, 5172381105204038727, NULL, NULL, NULL, 0, NULL, 120, 1798769045179, 1798769045185, 1798769045185, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 10, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(11, 'conformance', 'dump-becd3ec020da', 2176204294906331541, 2176204294906331541, 1, false, 4294967297, NULL, NULL, NULL, 'failed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-f0832481a95f', NULL, NULL, NULL, NULL, NULL, 2176204294906331541, NULL, NULL, NULL, 0, NULL, 120, 1798769045186, 1798769045193, 1798769045193, 'failed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 10, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(12, 'conformance', 'dump-bc316e69acde', 2238707544040687707, 2238707544040687707, 1, false, 4294967297, NULL, NULL, NULL, 'cancelled', 3, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-f0832481a95f', NULL, NULL, NULL, NULL, NULL, 2238707544040687707, 1798769045203, 2, NULL, 0, NULL, 190, 1798769045196, 1798769045212, 1798769045212, 'cancelled', 'a723364d1fcd892c771c8d912aed4007e60b5995ed3239220993916027c3b112', NULL, 10, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(13, 'conformance', 'dump-849e061b6a41', 6098824394043564773, 6098824394043564773, 1, false, 4294967297, NULL, NULL, NULL, 'completed', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-f0832481a95f', NULL, NULL, NULL, NULL, NULL, 6098824394043564773, NULL, NULL, NULL, 0, NULL, 120, 1798769045216, 1798769045225, 1798769045225, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 10, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(14, 'conformance', 'dump-81e92575b6cb', 7533386339731544993, 7533386339731544993, 1, false, 4294967297, NULL, NULL, NULL, 'deleted', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-f0832481a95f', NULL, NULL, NULL, NULL, NULL, 7533386339731544993, NULL, NULL, NULL, 0, NULL, 0, 1798769045229, 1798769045238, 1798769045236, 'completed', '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', NULL, 10, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, 'a request of a client', NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(15, 'conformance', 'serial~708292522104402181', 708292522104402181, 708292522104402181, 1, false, 0, NULL, NULL, NULL, 'cancelled', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'serial', NULL, NULL, NULL, NULL, NULL, 708292522104402181, NULL, NULL, NULL, 0, NULL, 190, 1798769045252, 1798769045261, 1798769045261, 'cancelled', '4cfd92ec61b574b658c6e2b96f6b26bb57a57ff7a9a94a1d853e54d15e06f8d9', NULL, 10, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 7693801750717426216, '', NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(16, 'conformance', 'serial', 7693801750717426216, 7693801750717426216, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'serial', NULL, NULL, NULL, NULL, NULL, 7693801750717426216, NULL, NULL, NULL, 0, NULL, 119, 1798769045261, 1798769045261, NULL, NULL, NULL, NULL, 10, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, '', NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(18, 'conformance', 'dump-f96cc2b67960~c4jbexxfdnfc5agsrtunut7phht', 8559925134162269986, 8559925134162269986, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-f0832481a95f', NULL, NULL, 17, 59816453938451683, 'kept', 59816453938451683, NULL, NULL, NULL, 0, NULL, 236, 1798769045287, 1798769045287, NULL, NULL, NULL, NULL, 10, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(21, 'conformance', 'dump-2a98286bcae2', 2507908525740364322, 2507908525740364322, 1, false, 4294967297, '6bea17e674a9a8553f07aadb5309d9ed6bc03e127e0de4f9b40f8dee428444ad', 'owner-4fb9628e825b', 1798769105386, 'running', 2, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-f0832481a95f', NULL, NULL, NULL, NULL, NULL, 2507908525740364322, NULL, NULL, NULL, 0, NULL, 132, 1798769045384, 1798769045386, NULL, NULL, NULL, NULL, 10, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(17, 'conformance', 'dump-f96cc2b67960~59816453938451683', 59816453938451683, 59816453938451683, 1, false, 4294967297, NULL, NULL, NULL, 'continued', 4, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-f0832481a95f', NULL, NULL, NULL, NULL, NULL, 59816453938451683, NULL, NULL, NULL, 0, NULL, 487, 1798769045276, 1798769045327, 1798769045327, 'continued', 'b43449102817cd4c133dcc782d62791f616dfc369051b15d8fbb86cff88876ac', NULL, 10, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(19, 'conformance', 'dump-f96cc2b67960', 8903778315137183570, 59816453938451683, 2, false, 4294967297, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-f0832481a95f', NULL, NULL, NULL, NULL, NULL, 59816453938451683, NULL, NULL, NULL, 0, NULL, 116, 1798769045327, 1798769045327, NULL, NULL, NULL, NULL, 10, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(20, 'conformance', 'dump-af54139f7148', 2687335174678083041, 2687335174678083041, 1, false, 4294967298, 'ae01b872756266178f26292966d7f188993c4b6d7a54b40b69149e546b72eccc', 'owner-ea97b198e8fa', 1798769105361, 'running', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'queue-f0832481a95f', NULL, NULL, NULL, NULL, NULL, 2687335174678083041, NULL, NULL, NULL, 1, NULL, 116, 1798769045345, 1798769045347, NULL, NULL, NULL, NULL, 10, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(23, 'conformance', 'dump-982f6433e8c2', 3670440983947476681, 3670440983947476681, 1, false, 4294967297, 'c579d9cb151819f57232b903703f8f596b78fe42e735cb2045dd18f3998759d1', NULL, 1798769105425, 'parked', 2, NULL, 2, '[{"id": "~budget 5641abf52f48bae562ff8c8d5dc9b7dc 5 wait", "timer": {"wake_at": null, "delay_ms": null}}]', NULL, false, 'conformance', '0', 'queue-f0832481a95f', NULL, NULL, NULL, NULL, NULL, 3670440983947476681, NULL, NULL, NULL, 0, NULL, 248, 1798769045421, 1798769045448, NULL, NULL, NULL, NULL, 10, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, '[{"id":"5641abf52f48bae562ff8c8d5dc9b7dc","unit":"usd","amount":"10","name":"budget-c616fd747e10","key":"acme","chain":null,"then":"wait"}]', NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(22, 'conformance', 'dump-d4762389c083', 8126578839342100293, 8126578839342100293, 1, false, 4294967297, NULL, NULL, NULL, 'parked', 2, NULL, 2, '[{"id": "timer", "timer": {"wake_at": 1798769045392, "delay_ms": null}}]', 1798769045392, false, 'conformance', '0', 'queue-f0832481a95f', NULL, NULL, NULL, NULL, NULL, 8126578839342100293, NULL, NULL, NULL, 0, NULL, 215, 1798769045387, 1798769045392, NULL, NULL, NULL, NULL, 10, NULL, 0, NULL, NULL, 60000, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(25, 'dumped', 'nightly~run-802d2278f2f1', 6155806971169507778, 6155806971169507778, 1, false, 0, NULL, NULL, NULL, 'pending', 1, NULL, NULL, NULL, NULL, false, 'conformance', '0', 'q', NULL, NULL, NULL, NULL, NULL, 6155806971169507778, NULL, NULL, NULL, 0, NULL, 1155, 1798769045487, 1798769045487, NULL, NULL, NULL, NULL, 10, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL);
 INSERT INTO event_store.inbox VALUES
-	(5, 'message-7f3c6a9bc0c6', 1, 'mail', 'other', '{"x":1}', NULL, 1798755901208, false, NULL, NULL, '{"x":"Decimal"}', NULL, NULL, NULL, NULL, NULL, NULL),
-	(8, 'message-a8c7337003d7', 1, 'mail', NULL, '{"text":"é\\u0000"}', NULL, 1798755901272, true, 3, 1798755901272, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(17, 'read', 1, 'mail', NULL, 'null', NULL, 1798755901896, false, 3, 1798755901946, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(19, 'message-9b51bd3d8bec', 2, 'mail', NULL, 'null', NULL, 1798755901960, false, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL);
+	(5, 'message-08f08458fecd', 1, 'mail', 'other', '{"x":1}', NULL, 1798769045142, false, NULL, NULL, '{"x":"Decimal"}', NULL, NULL, NULL, NULL, NULL, NULL),
+	(8, 'message-ae9c48c8e929', 1, 'mail', NULL, '{"text":"é\\u0000"}', NULL, 1798769045159, true, 3, 1798769045159, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(17, 'read', 1, 'mail', NULL, 'null', NULL, 1798769045296, false, 3, 1798769045309, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(19, 'message-eb4123e15f4f', 2, 'mail', NULL, 'null', NULL, 1798769045312, false, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL);
 INSERT INTO event_store.lane_changes OVERRIDING SYSTEM VALUE VALUES
-	(2, 'conformance/queue-94157bd8992a', 'globex', 0, NULL);
+	(2, 'conformance/queue-8406fdfeff98', 'globex', 0, NULL);
 INSERT INTO event_store.lanes VALUES
-	('conformance/queue-94157bd8992a', 'acme', 3182078306771502440, 'conformance@0', 10, false, 1, true, NULL, 1, 0);
+	('conformance/queue-8406fdfeff98', 'acme', 3182078306771502440, 'conformance@0', 10, false, 1, true, NULL, 1, 0);
 INSERT INTO event_store.large_values VALUES
 	('conformance', '8dd8c429f56aeaccae1c540f78a366e07f80c0a73bb128291b6bca3ba349abc9', '\x226c6172676522', NULL, NULL, NULL);
 INSERT INTO event_store.leader_leases VALUES
-	('dumped', 'somebody', 1, 1798755904093, NULL, 1000);
+	('dumped', 'somebody', 1, 1798769046592, NULL, 1000);
 INSERT INTO event_store.limits OVERRIDING SYSTEM VALUE VALUES
-	(1, 'conformance', 'queue-94157bd8992a', '*', NULL, 0, NULL, NULL, NULL, 1798755900161, NULL);
+	(1, 'conformance', 'queue-8406fdfeff98', '*', NULL, 0, NULL, NULL, NULL, 1798769044872, NULL);
 INSERT INTO event_store.metas VALUES
 	(5, 1, 4294967297, '{"step":2}', 'nightly', '{a,b}', 'loading');
 INSERT INTO event_store.namespaces VALUES
 	('dumped', NULL, false);
 INSERT INTO event_store.nodes VALUES
-	('timers.old', 'timers', '0.1.0', '{redrives}', 1798755903126);
+	('timers.old', 'timers', '0.1.0', '{redrives}', 1798769045594);
 INSERT INTO event_store.outbox OVERRIDING SYSTEM VALUE VALUES
-	(1, 1, 'loom.notify-resume.v1', 'conformance/dump-c3b2b0a4c5a9', '{"namespace" : "conformance", "execution" : "dump-c3b2b0a4c5a9", "incarnation" : "923319659246518045", "queue" : "queue-8c913de644df", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798755900046, 0, NULL),
-	(2, 3, 'loom.notify-resume.v1', 'conformance/lanes-d6c457d55a80', '{"namespace" : "conformance", "execution" : "lanes-d6c457d55a80", "incarnation" : "8375731094677835398", "queue" : "queue-94157bd8992a", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798755900271, 0, NULL),
-	(3, 4, 'loom.notify-resume.v1', 'conformance/lanes-f044b8ed9402', '{"namespace" : "conformance", "execution" : "lanes-f044b8ed9402", "incarnation" : "787932783129956501", "queue" : "queue-94157bd8992a", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798755900459, 0, NULL),
-	(4, 5, 'loom.notify-resume.v1', 'conformance/dump-7624625cbbd8', '{"namespace" : "conformance", "execution" : "dump-7624625cbbd8", "incarnation" : "3674281379243874977", "queue" : "queue-8c913de644df", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798755900476, 0, NULL),
-	(5, 6, 'loom.notify-resume.v1', 'conformance/dump-7624625cbbd8~cqmbh33oki42jzue46qsmgqejca', '{"namespace":"conformance","execution":"dump-7624625cbbd8~cqmbh33oki42jzue46qsmgqejca","incarnation":"40474267237138348","queue":"queue-8c913de644df","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798755900683, 0, NULL),
-	(6, 7, 'loom.notify-resume.v1', 'conformance/dump-7624625cbbd8~c4undpqnisksmz4d5gwud645bkj', '{"namespace":"conformance","execution":"dump-7624625cbbd8~c4undpqnisksmz4d5gwud645bkj","incarnation":"6347916946333288654","queue":"queue-8c913de644df","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798755900808, 0, NULL),
-	(7, 6, 'loom.child-done.v1', 'conformance/dump-7624625cbbd8', '{"namespace" : "conformance", "parent" : "dump-7624625cbbd8", "parent_incarnation" : "3674281379243874977", "child_key" : "done", "child" : "dump-7624625cbbd8~cqmbh33oki42jzue46qsmgqejca", "child_incarnation" : "40474267237138348", "status" : "completed", "sequence" : 2}', NULL, 1798755900930, 0, NULL),
-	(8, 5, 'loom.execution-parked.v1', 'conformance/dump-7624625cbbd8', '{"namespace" : "conformance", "execution" : "dump-7624625cbbd8", "incarnation" : "3674281379243874977", "park_seq" : 5, "wait_kinds" : ["child","message"]}', NULL, 1798755901116, 0, NULL),
-	(9, 8, 'loom.notify-resume.v1', 'conformance/dump-3c164c45db07', '{"namespace" : "conformance", "execution" : "dump-3c164c45db07", "incarnation" : "1718615506946626165", "queue" : "queue-8c913de644df", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798755901226, 0, NULL),
-	(10, 8, 'loom.execution-parked.v1', 'conformance/dump-3c164c45db07', '{"namespace" : "conformance", "execution" : "dump-3c164c45db07", "incarnation" : "1718615506946626165", "park_seq" : 2, "wait_kinds" : ["message"]}', NULL, 1798755901257, 0, NULL),
-	(11, 8, 'loom.notify-resume.v1', 'conformance/dump-3c164c45db07', '{"namespace" : "conformance", "execution" : "dump-3c164c45db07", "incarnation" : "1718615506946626165", "queue" : "queue-8c913de644df", "workflow" : "conformance", "reason" : "send", "sequence" : 4}', NULL, 1798755901272, 0, NULL),
-	(12, 9, 'loom.notify-resume.v1', 'conformance/dump-ec147c6b386e', '{"namespace" : "conformance", "execution" : "dump-ec147c6b386e", "incarnation" : "8449539084420234033", "queue" : "queue-8c913de644df", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798755901288, 0, NULL),
-	(13, 9, 'loom.execution-parked.v1', 'conformance/dump-ec147c6b386e', '{"namespace" : "conformance", "execution" : "dump-ec147c6b386e", "incarnation" : "8449539084420234033", "park_seq" : 2, "wait_kinds" : ["timer"]}', NULL, 1798755901304, 0, NULL),
-	(14, 9, 'loom.execution-parked.v1', 'conformance/dump-ec147c6b386e', '{"namespace":"conformance","execution":"dump-ec147c6b386e","incarnation":"8449539084420234033","park_seq":2,"wait_kinds":[]}', NULL, 1798755901335, 0, NULL),
-	(15, 9, 'loom.notify-resume.v1', 'conformance/dump-ec147c6b386e', '{"namespace":"conformance","execution":"dump-ec147c6b386e","incarnation":"8449539084420234033","queue":"queue-8c913de644df","workflow":"conformance","reason":"cancel","sequence":4}', NULL, 1798755901335, 0, NULL),
-	(16, 10, 'loom.notify-resume.v1', 'conformance/dump-1288ce4d789c', '{"namespace" : "conformance", "execution" : "dump-1288ce4d789c", "incarnation" : "363182771238257538", "queue" : "queue-8c913de644df", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798755901356, 0, NULL),
-	(17, 11, 'loom.notify-resume.v1', 'conformance/dump-9524d2b5ba95', '{"namespace" : "conformance", "execution" : "dump-9524d2b5ba95", "incarnation" : "3313946508934367702", "queue" : "queue-8c913de644df", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798755901392, 0, NULL),
-	(18, 12, 'loom.notify-resume.v1', 'conformance/dump-558c758d9999', '{"namespace" : "conformance", "execution" : "dump-558c758d9999", "incarnation" : "2296540178538301655", "queue" : "queue-8c913de644df", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798755901428, 0, NULL),
-	(19, 12, 'loom.notify-resume.v1', 'conformance/dump-558c758d9999', '{"namespace":"conformance","execution":"dump-558c758d9999","incarnation":"2296540178538301655","queue":null,"workflow":"conformance","reason":"cancel","sequence":2}', NULL, 1798755901461, 0, NULL),
-	(20, 13, 'loom.notify-resume.v1', 'conformance/dump-5058275eabe5', '{"namespace" : "conformance", "execution" : "dump-5058275eabe5", "incarnation" : "2126533141526954035", "queue" : "queue-8c913de644df", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798755901505, 0, NULL),
-	(21, 14, 'loom.notify-resume.v1', 'conformance/dump-e695512257d3', '{"namespace" : "conformance", "execution" : "dump-e695512257d3", "incarnation" : "4651985931664607728", "queue" : "queue-8c913de644df", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798755901554, 0, NULL),
-	(22, 15, 'loom.notify-resume.v1', 'conformance/serial', '{"namespace":"conformance","execution":"serial","incarnation":"5818522490383872584","queue":"serial","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798755901682, 0, NULL),
-	(23, 16, 'loom.notify-resume.v1', 'conformance/serial', '{"namespace":"conformance","execution":"serial","incarnation":"4918948658744816097","queue":"serial","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798755901763, 0, NULL),
-	(24, 17, 'loom.notify-resume.v1', 'conformance/dump-f79277f755aa', '{"namespace" : "conformance", "execution" : "dump-f79277f755aa", "incarnation" : "1103934744370672870", "queue" : "queue-8c913de644df", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798755901826, 0, NULL),
-	(25, 18, 'loom.notify-resume.v1', 'conformance/dump-f79277f755aa~cbubwqhlaqgpql6ycklndx7tkec', '{"namespace":"conformance","execution":"dump-f79277f755aa~cbubwqhlaqgpql6ycklndx7tkec","incarnation":"6691470847525662427","queue":"queue-8c913de644df","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798755901874, 0, NULL),
-	(26, 17, 'loom.notify-resume.v1', 'conformance/dump-f79277f755aa', '{"namespace" : "conformance", "execution" : "dump-f79277f755aa", "incarnation" : "1103934744370672870", "queue" : null, "workflow" : "conformance", "reason" : "send", "sequence" : 2}', NULL, 1798755901896, 0, NULL),
-	(27, 17, 'loom.notify-resume.v1', 'conformance/dump-f79277f755aa', '{"namespace" : "conformance", "execution" : "dump-f79277f755aa", "incarnation" : "1103934744370672870", "queue" : null, "workflow" : "conformance", "reason" : "send", "sequence" : 3}', NULL, 1798755901960, 0, NULL),
-	(28, 19, 'loom.notify-resume.v1', 'conformance/dump-f79277f755aa', '{"namespace":"conformance","execution":"dump-f79277f755aa","incarnation":"3230187173742361617","queue":"queue-8c913de644df","workflow":"conformance","reason":"continued","sequence":1}', NULL, 1798755902024, 0, NULL),
-	(29, 20, 'loom.notify-resume.v1', 'conformance/dump-d1a58cc753b3', '{"namespace" : "conformance", "execution" : "dump-d1a58cc753b3", "incarnation" : "8356283609262449065", "queue" : "queue-8c913de644df", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798755902081, 0, NULL),
-	(30, 20, 'loom.notify-resume.v1', 'conformance/dump-d1a58cc753b3', '{"namespace" : "conformance", "execution" : "dump-d1a58cc753b3", "incarnation" : "8356283609262449065", "queue" : "queue-8c913de644df", "workflow" : "conformance", "reason" : "released", "sequence" : 1}', NULL, 1798755902125, 0, NULL),
-	(31, 21, 'loom.notify-resume.v1', 'conformance/dump-a338e9d32c54', '{"namespace" : "conformance", "execution" : "dump-a338e9d32c54", "incarnation" : "137219636330662986", "queue" : "queue-8c913de644df", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798755902220, 0, NULL),
-	(32, 22, 'loom.notify-resume.v1', 'conformance/dump-18883137fa6a', '{"namespace" : "conformance", "execution" : "dump-18883137fa6a", "incarnation" : "8582446332122050595", "queue" : "queue-8c913de644df", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798755902233, 0, NULL),
-	(33, 22, 'loom.execution-parked.v1', 'conformance/dump-18883137fa6a', '{"namespace" : "conformance", "execution" : "dump-18883137fa6a", "incarnation" : "8582446332122050595", "park_seq" : 2, "wait_kinds" : ["timer"]}', NULL, 1798755902254, 0, NULL),
-	(34, 23, 'loom.notify-resume.v1', 'conformance/dump-36ea18e02bde', '{"namespace" : "conformance", "execution" : "dump-36ea18e02bde", "incarnation" : "5269312268241337812", "queue" : "queue-8c913de644df", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798755902361, 0, NULL),
-	(35, 23, 'loom.execution-parked.v1', 'conformance/dump-36ea18e02bde', '{"namespace":"conformance","execution":"dump-36ea18e02bde","incarnation":"5269312268241337812","park_seq":2,"wait_kinds":["timer"]}', NULL, 1798755902433, 0, NULL),
-	(36, 0, 'loom.execution-parked.v1', 'dumped/nightly~schedule', '{"namespace":"dumped","execution":"nightly~schedule","incarnation":"0","park_seq":0,"wait_kinds":["schedule"]}', NULL, 1798755902509, 0, NULL),
-	(37, 25, 'loom.notify-resume.v1', 'dumped/nightly~run-312abcf02015', '{"namespace":"dumped","execution":"nightly~run-312abcf02015","incarnation":"5699516279244366166","queue":"q","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798755902586, 0, NULL),
-	(38, 22, 'loom.execution-parked.v1', 'conformance/dump-18883137fa6a', '{"namespace":"conformance","execution":"dump-18883137fa6a","incarnation":"8582446332122050595","park_seq":2,"wait_kinds":["timer"]}', NULL, 1798755902823, 0, NULL);
+	(1, 1, 'loom.notify-resume.v1', 'conformance/dump-9b39433805c7', '{"namespace" : "conformance", "execution" : "dump-9b39433805c7", "incarnation" : "1190702955218186166", "queue" : "queue-f0832481a95f", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798769044854, 0, NULL),
+	(2, 3, 'loom.notify-resume.v1', 'conformance/lanes-332a7d560496', '{"namespace" : "conformance", "execution" : "lanes-332a7d560496", "incarnation" : "1705776303466775549", "queue" : "queue-8406fdfeff98", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798769044885, 0, NULL),
+	(3, 4, 'loom.notify-resume.v1', 'conformance/lanes-e93fa67775c3', '{"namespace" : "conformance", "execution" : "lanes-e93fa67775c3", "incarnation" : "3404242704808708503", "queue" : "queue-8406fdfeff98", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798769044927, 0, NULL),
+	(4, 5, 'loom.notify-resume.v1', 'conformance/dump-64361b0c843a', '{"namespace" : "conformance", "execution" : "dump-64361b0c843a", "incarnation" : "6650453837104830465", "queue" : "queue-f0832481a95f", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798769044938, 0, NULL),
+	(5, 6, 'loom.notify-resume.v1', 'conformance/dump-64361b0c843a~cq3vdzdonm2h42cj7jcrq44s6xp', '{"namespace":"conformance","execution":"dump-64361b0c843a~cq3vdzdonm2h42cj7jcrq44s6xp","incarnation":"3745741244844225734","queue":"queue-f0832481a95f","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798769045026, 0, NULL),
+	(6, 7, 'loom.notify-resume.v1', 'conformance/dump-64361b0c843a~c23egdbrnjhiy2teuy2mp6mtr2d', '{"namespace":"conformance","execution":"dump-64361b0c843a~c23egdbrnjhiy2teuy2mp6mtr2d","incarnation":"3717795985996554100","queue":"queue-f0832481a95f","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798769045049, 0, NULL),
+	(7, 6, 'loom.child-done.v1', 'conformance/dump-64361b0c843a', '{"namespace" : "conformance", "parent" : "dump-64361b0c843a", "parent_incarnation" : "6650453837104830465", "child_key" : "done", "child" : "dump-64361b0c843a~cq3vdzdonm2h42cj7jcrq44s6xp", "child_incarnation" : "3745741244844225734", "status" : "completed", "sequence" : 2}', NULL, 1798769045071, 0, NULL),
+	(8, 5, 'loom.execution-parked.v1', 'conformance/dump-64361b0c843a', '{"namespace" : "conformance", "execution" : "dump-64361b0c843a", "incarnation" : "6650453837104830465", "park_seq" : 5, "wait_kinds" : ["child","message"]}', NULL, 1798769045117, 0, NULL),
+	(9, 8, 'loom.notify-resume.v1', 'conformance/dump-fc189bf5a884', '{"namespace" : "conformance", "execution" : "dump-fc189bf5a884", "incarnation" : "408582122138136301", "queue" : "queue-f0832481a95f", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798769045147, 0, NULL),
+	(10, 8, 'loom.execution-parked.v1', 'conformance/dump-fc189bf5a884', '{"namespace" : "conformance", "execution" : "dump-fc189bf5a884", "incarnation" : "408582122138136301", "park_seq" : 2, "wait_kinds" : ["message"]}', NULL, 1798769045157, 0, NULL),
+	(11, 8, 'loom.notify-resume.v1', 'conformance/dump-fc189bf5a884', '{"namespace" : "conformance", "execution" : "dump-fc189bf5a884", "incarnation" : "408582122138136301", "queue" : "queue-f0832481a95f", "workflow" : "conformance", "reason" : "send", "sequence" : 4}', NULL, 1798769045159, 0, NULL),
+	(12, 9, 'loom.notify-resume.v1', 'conformance/dump-6a70fe1a75d9', '{"namespace" : "conformance", "execution" : "dump-6a70fe1a75d9", "incarnation" : "3964310791377481653", "queue" : "queue-f0832481a95f", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798769045165, 0, NULL),
+	(13, 9, 'loom.execution-parked.v1', 'conformance/dump-6a70fe1a75d9', '{"namespace" : "conformance", "execution" : "dump-6a70fe1a75d9", "incarnation" : "3964310791377481653", "park_seq" : 2, "wait_kinds" : ["timer"]}', NULL, 1798769045168, 0, NULL),
+	(14, 9, 'loom.execution-parked.v1', 'conformance/dump-6a70fe1a75d9', '{"namespace":"conformance","execution":"dump-6a70fe1a75d9","incarnation":"3964310791377481653","park_seq":2,"wait_kinds":[]}', NULL, 1798769045175, 0, NULL),
+	(15, 9, 'loom.notify-resume.v1', 'conformance/dump-6a70fe1a75d9', '{"namespace":"conformance","execution":"dump-6a70fe1a75d9","incarnation":"3964310791377481653","queue":"queue-f0832481a95f","workflow":"conformance","reason":"cancel","sequence":4}', NULL, 1798769045175, 0, NULL),
+	(16, 10, 'loom.notify-resume.v1', 'conformance/dump-1c8d37087357', '{"namespace" : "conformance", "execution" : "dump-1c8d37087357", "incarnation" : "5172381105204038727", "queue" : "queue-f0832481a95f", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798769045179, 0, NULL),
+	(17, 11, 'loom.notify-resume.v1', 'conformance/dump-becd3ec020da', '{"namespace" : "conformance", "execution" : "dump-becd3ec020da", "incarnation" : "2176204294906331541", "queue" : "queue-f0832481a95f", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798769045186, 0, NULL),
+	(18, 12, 'loom.notify-resume.v1', 'conformance/dump-bc316e69acde', '{"namespace" : "conformance", "execution" : "dump-bc316e69acde", "incarnation" : "2238707544040687707", "queue" : "queue-f0832481a95f", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798769045196, 0, NULL),
+	(19, 12, 'loom.notify-resume.v1', 'conformance/dump-bc316e69acde', '{"namespace":"conformance","execution":"dump-bc316e69acde","incarnation":"2238707544040687707","queue":null,"workflow":"conformance","reason":"cancel","sequence":2}', NULL, 1798769045203, 0, NULL),
+	(20, 13, 'loom.notify-resume.v1', 'conformance/dump-849e061b6a41', '{"namespace" : "conformance", "execution" : "dump-849e061b6a41", "incarnation" : "6098824394043564773", "queue" : "queue-f0832481a95f", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798769045216, 0, NULL),
+	(21, 14, 'loom.notify-resume.v1', 'conformance/dump-81e92575b6cb', '{"namespace" : "conformance", "execution" : "dump-81e92575b6cb", "incarnation" : "7533386339731544993", "queue" : "queue-f0832481a95f", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798769045229, 0, NULL),
+	(22, 15, 'loom.notify-resume.v1', 'conformance/serial', '{"namespace":"conformance","execution":"serial","incarnation":"708292522104402181","queue":"serial","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798769045252, 0, NULL),
+	(23, 16, 'loom.notify-resume.v1', 'conformance/serial', '{"namespace":"conformance","execution":"serial","incarnation":"7693801750717426216","queue":"serial","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798769045261, 0, NULL),
+	(24, 17, 'loom.notify-resume.v1', 'conformance/dump-f96cc2b67960', '{"namespace" : "conformance", "execution" : "dump-f96cc2b67960", "incarnation" : "59816453938451683", "queue" : "queue-f0832481a95f", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798769045276, 0, NULL),
+	(25, 18, 'loom.notify-resume.v1', 'conformance/dump-f96cc2b67960~c4jbexxfdnfc5agsrtunut7phht', '{"namespace":"conformance","execution":"dump-f96cc2b67960~c4jbexxfdnfc5agsrtunut7phht","incarnation":"8559925134162269986","queue":"queue-f0832481a95f","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798769045287, 0, NULL),
+	(26, 17, 'loom.notify-resume.v1', 'conformance/dump-f96cc2b67960', '{"namespace" : "conformance", "execution" : "dump-f96cc2b67960", "incarnation" : "59816453938451683", "queue" : null, "workflow" : "conformance", "reason" : "send", "sequence" : 2}', NULL, 1798769045296, 0, NULL),
+	(27, 17, 'loom.notify-resume.v1', 'conformance/dump-f96cc2b67960', '{"namespace" : "conformance", "execution" : "dump-f96cc2b67960", "incarnation" : "59816453938451683", "queue" : null, "workflow" : "conformance", "reason" : "send", "sequence" : 3}', NULL, 1798769045312, 0, NULL),
+	(28, 19, 'loom.notify-resume.v1', 'conformance/dump-f96cc2b67960', '{"namespace":"conformance","execution":"dump-f96cc2b67960","incarnation":"8903778315137183570","queue":"queue-f0832481a95f","workflow":"conformance","reason":"continued","sequence":1}', NULL, 1798769045327, 0, NULL),
+	(29, 20, 'loom.notify-resume.v1', 'conformance/dump-af54139f7148', '{"namespace" : "conformance", "execution" : "dump-af54139f7148", "incarnation" : "2687335174678083041", "queue" : "queue-f0832481a95f", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798769045345, 0, NULL),
+	(30, 20, 'loom.notify-resume.v1', 'conformance/dump-af54139f7148', '{"namespace" : "conformance", "execution" : "dump-af54139f7148", "incarnation" : "2687335174678083041", "queue" : "queue-f0832481a95f", "workflow" : "conformance", "reason" : "released", "sequence" : 1}', NULL, 1798769045358, 0, NULL),
+	(31, 21, 'loom.notify-resume.v1', 'conformance/dump-2a98286bcae2', '{"namespace" : "conformance", "execution" : "dump-2a98286bcae2", "incarnation" : "2507908525740364322", "queue" : "queue-f0832481a95f", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798769045384, 0, NULL),
+	(32, 22, 'loom.notify-resume.v1', 'conformance/dump-d4762389c083', '{"namespace" : "conformance", "execution" : "dump-d4762389c083", "incarnation" : "8126578839342100293", "queue" : "queue-f0832481a95f", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798769045387, 0, NULL),
+	(33, 22, 'loom.execution-parked.v1', 'conformance/dump-d4762389c083', '{"namespace" : "conformance", "execution" : "dump-d4762389c083", "incarnation" : "8126578839342100293", "park_seq" : 2, "wait_kinds" : ["timer"]}', NULL, 1798769045392, 0, NULL),
+	(34, 23, 'loom.notify-resume.v1', 'conformance/dump-982f6433e8c2', '{"namespace" : "conformance", "execution" : "dump-982f6433e8c2", "incarnation" : "3670440983947476681", "queue" : "queue-f0832481a95f", "workflow" : "conformance", "reason" : "started", "sequence" : 1}', NULL, 1798769045421, 0, NULL),
+	(35, 23, 'loom.execution-parked.v1', 'conformance/dump-982f6433e8c2', '{"namespace":"conformance","execution":"dump-982f6433e8c2","incarnation":"3670440983947476681","park_seq":2,"wait_kinds":["timer"]}', NULL, 1798769045448, 0, NULL),
+	(36, 0, 'loom.execution-parked.v1', 'dumped/nightly~schedule', '{"namespace":"dumped","execution":"nightly~schedule","incarnation":"0","park_seq":0,"wait_kinds":["schedule"]}', NULL, 1798769045471, 0, NULL),
+	(37, 25, 'loom.notify-resume.v1', 'dumped/nightly~run-802d2278f2f1', '{"namespace":"dumped","execution":"nightly~run-802d2278f2f1","incarnation":"6155806971169507778","queue":"q","workflow":"conformance","reason":"started","sequence":1}', NULL, 1798769045487, 0, NULL),
+	(38, 22, 'loom.execution-parked.v1', 'conformance/dump-d4762389c083', '{"namespace":"conformance","execution":"dump-d4762389c083","incarnation":"8126578839342100293","park_seq":2,"wait_kinds":["timer"]}', NULL, 1798769045539, 0, NULL);
 INSERT INTO event_store.past_messages VALUES
-	('conformance', 1103934744370672870, 1103934744370672870, '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', 'read', 1, 'mail', NULL, NULL, false, 1798755901946, NULL, NULL, NULL);
+	('conformance', 59816453938451683, 59816453938451683, '74234e98afe7498fb5daf1f36ac2d78acc339464f950703b8c019892f982b90b', 'read', 1, 'mail', NULL, NULL, false, 1798769045309, NULL, NULL, NULL);
 INSERT INTO event_store.pins VALUES
 	(13, 'operator', 'to be looked at', NULL);
 INSERT INTO event_store.placements VALUES
 	('dumped', 'main');
 INSERT INTO event_store.polls VALUES
-	('conformance', 'queue-94157bd8992a', 'conformance@0', 'owner-c8e5f820d105', 1798755900427, NULL, NULL),
-	('dumped', 'q', 'conformance@0', 'worker', 1798755902208, NULL, NULL);
+	('conformance', 'queue-8406fdfeff98', 'conformance@0', 'owner-0e4ec9fe7eca', 1798769044921, NULL, NULL),
+	('dumped', 'q', 'conformance@0', 'worker', 1798769045380, NULL, NULL);
 INSERT INTO event_store.queues VALUES
-	('conformance', 'queue-94157bd8992a', true, 1798755900472, NULL, 0, NULL, 0);
+	('conformance', 'queue-8406fdfeff98', true, 1798769044933, NULL, 0, NULL, 0);
 INSERT INTO event_store.rates VALUES
-	('conformance', 'rate-271a484da2d4', '', 1798755902330000, 1000000000000000, 0, 1798755902330, 2798755920000, '{}', 0);
+	('conformance', 'rate-bb83b8e92e08', '', 1798769045414000, 1000000000000000, 0, 1798769045414, 2798769060000, '{}', 0);
 INSERT INTO event_store.refusals VALUES
-	(1, 20, 4294967297, 'events', 'stale', 4294967298, 1, 1798755902161, 1798755902161);
+	(1, 20, 4294967297, 'events', 'stale', 4294967298, 1, 1798769045371, 1798769045371);
 INSERT INTO event_store.repairs OVERRIDING SYSTEM VALUE VALUES
-	(1, 22, 1798755902823, NULL, '["head-behind: wake_at is 1 in the head, but 1798755902254 by the log"]', '{"head":{"wake_at":1},"edges":[]}', NULL);
+	(1, 22, 1798769045539, NULL, '["head-behind: wake_at is 1 in the head, but 1798769045392 by the log"]', '{"head":{"wake_at":1},"edges":[]}', NULL);
 INSERT INTO event_store.reports OVERRIDING SYSTEM VALUE VALUES
-	(1, 5, 'answer', 0, '["The","cat"]', 4294967297, 1798755900617);
+	(1, 5, 'answer', 0, '["The","cat"]', 4294967297, 1798769045008);
 INSERT INTO event_store.reservations VALUES
-	('conformance', 'c080aaa6a1f4ceab6d0d4b25608e262b', 5269312268241337812, 4294967297, 0, '7.5');
+	('conformance', '5641abf52f48bae562ff8c8d5dc9b7dc', 3670440983947476681, 4294967297, 0, '7.5');
 INSERT INTO event_store.restores VALUES
-	(2, 'dumped', 'postgres', 1798755903662);
+	(2, 'dumped', 'postgres', 1798769045700);
 INSERT INTO event_store.rollouts VALUES
-	('dumped', 'q', 'rolled', '2', NULL, 0, NULL, 1798755902488, NULL);
+	('dumped', 'q', 'rolled', '2', NULL, 0, NULL, 1798769045460, NULL);
 INSERT INTO event_store.schedules VALUES
-	('dumped', 'nightly', 2113831625549601756, 3, '0 3 * * *', 'Europe/Berlin', NULL, 0, 'skip', 'latest', '{"workflow":"conformance","queue":"q","recreate":false}', 1798755902509, NULL, true, 'so that it stays as it is', NULL, NULL, NULL, 1798755902650, NULL, 1, 'nightly~run-312abcf02015', false, NULL, 0, NULL, NULL, NULL, NULL, false, NULL, NULL, 'null', NULL, NULL, NULL, NULL, NULL);
+	('dumped', 'nightly', 7823013645956034602, 3, '0 3 * * *', 'Europe/Berlin', NULL, 0, 'skip', 'latest', '{"workflow":"conformance","queue":"q","recreate":false}', 1798769045471, NULL, true, 'so that it stays as it is', NULL, NULL, NULL, 1798769045503, NULL, 1, 'nightly~run-802d2278f2f1', false, NULL, 0, NULL, NULL, NULL, NULL, false, NULL, NULL, 'null', NULL, NULL, NULL, NULL, NULL);
 INSERT INTO event_store.seen_keys VALUES
-	('conformance', 'serial', 'call first', 5818522490383872584, 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', '{"execution":{"namespace":"conformance","execution_id":"serial","incarnation":"5818522490383872584"},"chain":"5818522490383872584","token":"0","status":"pending","created":true}', 1798755901682),
-	('conformance', 'serial', 'chain 5818522490383872584', 5818522490383872584, NULL, NULL, 1798755901763),
-	('conformance', 'serial', 'call replacement', 4918948658744816097, 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', '{"execution":{"namespace":"conformance","execution_id":"serial","incarnation":"4918948658744816097"},"chain":"4918948658744816097","token":"0","status":"pending","created":true}', 1798755901763);
+	('conformance', 'serial', 'call first', 708292522104402181, 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', '{"execution":{"namespace":"conformance","execution_id":"serial","incarnation":"708292522104402181"},"chain":"708292522104402181","token":"0","status":"pending","created":true}', 1798769045252),
+	('conformance', 'serial', 'chain 708292522104402181', 708292522104402181, NULL, NULL, 1798769045261),
+	('conformance', 'serial', 'call replacement', 7693801750717426216, 'ee372e06c32c0af7a66b5aa436711fc1c8eb383035e553a7a907f32c37ffe062', '{"execution":{"namespace":"conformance","execution_id":"serial","incarnation":"7693801750717426216"},"chain":"7693801750717426216","token":"0","status":"pending","created":true}', 1798769045261);
 INSERT INTO event_store.shards VALUES
 	('main', 'http://127.0.0.1:7300', true);
 INSERT INTO event_store.splits VALUES
 	('b', '1', 'main', '{dumped}', 'planned', NULL, NULL, NULL);
 INSERT INTO event_store.store VALUES
-	(true, 2, '{flow-control,redrives,replay-10,replay-2,replay-3,replay-4,replay-5,replay-6,replay-7,replay-8,replay-9,schedules,shards,workflow-policies}', 7725597713000503207, 1, '2026-12-31 22:24:55.100462+00', '{}');
+	(true, 2, '{flow-control,redrives,replay-10,replay-2,replay-3,replay-4,replay-5,replay-6,replay-7,replay-8,replay-9,schedules,shards,workflow-policies}', 7725654211125855885, 1, '2027-01-01 02:04:03.984482+00', '{}');
 INSERT INTO event_store.tallies VALUES
-	(60000, 'conformance', 'conformance', 1798755900000, 'cancelled', 0, 2, 0),
-	(60000, 'conformance', '', 1798755900000, 'cancelled', 0, 2, 0),
-	(60000, '', '', 1798755900000, 'cancelled', 0, 2, 0),
-	(1800000, 'conformance', 'conformance', 1798754400000, 'cancelled', 0, 2, 0),
-	(1800000, 'conformance', '', 1798754400000, 'cancelled', 0, 2, 0),
-	(1800000, '', '', 1798754400000, 'cancelled', 0, 2, 0),
-	(60000, 'conformance', 'conformance', 1798755900000, 'completed', 10, 1, 19),
-	(60000, 'conformance', '', 1798755900000, 'completed', 0, 4, 329),
-	(60000, '', '', 1798755900000, 'completed', 0, 4, 329),
-	(1800000, 'conformance', 'conformance', 1798754400000, 'completed', 10, 1, 19),
-	(1800000, 'conformance', '', 1798754400000, 'completed', 0, 4, 329),
-	(1800000, '', '', 1798754400000, 'completed', 0, 4, 329),
-	(60000, 'conformance', 'conformance', 1798755900000, 'completed', 200, 1, 247),
-	(1800000, 'conformance', 'conformance', 1798754400000, 'completed', 200, 1, 247),
-	(60000, 'conformance', 'conformance', 1798755900000, 'completed', 30, 2, 63),
-	(1800000, 'conformance', 'conformance', 1798754400000, 'completed', 30, 2, 63),
-	(60000, 'conformance', 'conformance', 1798755900000, 'failed', 0, 1, 0),
-	(60000, 'conformance', '', 1798755900000, 'failed', 0, 1, 0),
-	(60000, '', '', 1798755900000, 'failed', 0, 1, 0),
-	(1800000, 'conformance', 'conformance', 1798754400000, 'failed', 0, 1, 0),
-	(1800000, 'conformance', '', 1798754400000, 'failed', 0, 1, 0),
-	(1800000, '', '', 1798754400000, 'failed', 0, 1, 0),
-	(60000, 'conformance', 'conformance', 1798755900000, 'started', 0, 22, 0),
-	(60000, 'conformance', '', 1798755900000, 'started', 0, 22, 0),
-	(60000, '', '', 1798755900000, 'started', 0, 23, 0),
-	(1800000, 'conformance', 'conformance', 1798754400000, 'started', 0, 22, 0),
-	(1800000, 'conformance', '', 1798754400000, 'started', 0, 22, 0),
-	(1800000, '', '', 1798754400000, 'started', 0, 23, 0),
-	(60000, 'dumped', 'conformance', 1798755900000, 'started', 0, 1, 0),
-	(60000, 'dumped', '', 1798755900000, 'started', 0, 1, 0),
-	(1800000, 'dumped', 'conformance', 1798754400000, 'started', 0, 1, 0),
-	(1800000, 'dumped', '', 1798754400000, 'started', 0, 1, 0),
-	(60000, 'conformance', '', 1798755900000, 'waiting', 0, 9, 0),
-	(60000, 'dumped', '', 1798755900000, 'waiting', 0, 1, 0),
-	(60000, '', '', 1798755900000, 'waiting', 0, 10, 0),
-	(1800000, 'conformance', '', 1798754400000, 'waiting', 0, 9, 0),
-	(1800000, 'dumped', '', 1798754400000, 'waiting', 0, 1, 0),
-	(1800000, '', '', 1798754400000, 'waiting', 0, 10, 0);
+	(60000, 'conformance', 'conformance', 1798769040000, 'cancelled', 0, 2, 0),
+	(60000, 'conformance', '', 1798769040000, 'cancelled', 0, 2, 0),
+	(60000, '', '', 1798769040000, 'cancelled', 0, 2, 0),
+	(1800000, 'conformance', 'conformance', 1798768800000, 'cancelled', 0, 2, 0),
+	(1800000, 'conformance', '', 1798768800000, 'cancelled', 0, 2, 0),
+	(1800000, '', '', 1798768800000, 'cancelled', 0, 2, 0),
+	(60000, 'conformance', 'conformance', 1798769040000, 'completed', 40, 1, 45),
+	(60000, 'conformance', '', 1798769040000, 'completed', 0, 4, 67),
+	(60000, '', '', 1798769040000, 'completed', 0, 4, 67),
+	(1800000, 'conformance', 'conformance', 1798768800000, 'completed', 40, 1, 45),
+	(1800000, 'conformance', '', 1798768800000, 'completed', 0, 4, 67),
+	(1800000, '', '', 1798768800000, 'completed', 0, 4, 67),
+	(60000, 'conformance', 'conformance', 1798769040000, 'completed', 6, 1, 6),
+	(1800000, 'conformance', 'conformance', 1798768800000, 'completed', 6, 1, 6),
+	(60000, 'conformance', 'conformance', 1798769040000, 'completed', 7, 1, 7),
+	(1800000, 'conformance', 'conformance', 1798768800000, 'completed', 7, 1, 7),
+	(60000, 'conformance', 'conformance', 1798769040000, 'completed', 9, 1, 9),
+	(1800000, 'conformance', 'conformance', 1798768800000, 'completed', 9, 1, 9),
+	(60000, 'conformance', 'conformance', 1798769040000, 'failed', 0, 1, 0),
+	(60000, 'conformance', '', 1798769040000, 'failed', 0, 1, 0),
+	(60000, '', '', 1798769040000, 'failed', 0, 1, 0),
+	(1800000, 'conformance', 'conformance', 1798768800000, 'failed', 0, 1, 0),
+	(1800000, 'conformance', '', 1798768800000, 'failed', 0, 1, 0),
+	(1800000, '', '', 1798768800000, 'failed', 0, 1, 0),
+	(60000, 'conformance', 'conformance', 1798769040000, 'started', 0, 22, 0),
+	(60000, 'conformance', '', 1798769040000, 'started', 0, 22, 0),
+	(60000, '', '', 1798769040000, 'started', 0, 23, 0),
+	(1800000, 'conformance', 'conformance', 1798768800000, 'started', 0, 22, 0),
+	(1800000, 'conformance', '', 1798768800000, 'started', 0, 22, 0),
+	(1800000, '', '', 1798768800000, 'started', 0, 23, 0),
+	(60000, 'dumped', 'conformance', 1798769040000, 'started', 0, 1, 0),
+	(60000, 'dumped', '', 1798769040000, 'started', 0, 1, 0),
+	(1800000, 'dumped', 'conformance', 1798768800000, 'started', 0, 1, 0),
+	(1800000, 'dumped', '', 1798768800000, 'started', 0, 1, 0),
+	(60000, 'conformance', '', 1798769040000, 'waiting', 0, 9, 0),
+	(60000, 'dumped', '', 1798769040000, 'waiting', 0, 1, 0),
+	(60000, '', '', 1798769040000, 'waiting', 0, 10, 0),
+	(1800000, 'conformance', '', 1798768800000, 'waiting', 0, 9, 0),
+	(1800000, 'dumped', '', 1798768800000, 'waiting', 0, 1, 0),
+	(1800000, '', '', 1798768800000, 'waiting', 0, 10, 0);
 INSERT INTO event_store.tally_cursor VALUES
-	(true, 1798755903002, '{"conformance": 9, "dumped": 1, "": 10}', '057d04d1c3c4981b');
+	(true, 1798769045572, '{"conformance": 9, "dumped": 1, "": 10}', '4894f7fcff64d7e3');
 INSERT INTO event_store.troubles VALUES
-	(11, 3313946508934367702, 0, 'conformance', 'f05de1efbe7cca16', 'conformance', 'failed', 1798755901420, false, '{"error": "failed", "message": "", "place": "", "source": "", "through": []}');
+	(11, 2176204294906331541, 0, 'conformance', 'f05de1efbe7cca16', 'conformance', 'failed', 1798769045193, false, '{"error": "failed", "message": "", "place": "", "source": "", "through": []}');
 INSERT INTO event_store.value_uses VALUES
 	(5, 'conformance', '8dd8c429f56aeaccae1c540f78a366e07f80c0a73bb128291b6bca3ba349abc9');
 INSERT INTO event_store.versions VALUES
-	('conformance', 'queue-94157bd8992a', 'conformance', '0', 1798755900450),
-	('dumped', 'q', 'conformance', '0', 1798755902214);
+	('conformance', 'queue-8406fdfeff98', 'conformance', '0', 1798769044924),
+	('dumped', 'q', 'conformance', '0', 1798769045380);
 INSERT INTO loom.migrations VALUES
-	('event_store', 1, '0001_event_store', '7064fd02befef122a8009acc7fc7a1ae58ae5a9ffa5a1e7b1a63f3a5f7350f7c', '2026-12-31 22:24:56.197549+00'),
-	('event_store', 2, '0002_records', '237e576b7c0c14b1b61aef5097d2278bcf911ab8936fbdfca64917f17e8f1fbb', '2026-12-31 22:24:56.288449+00'),
-	('event_store', 3, '0003_lists', '2aa29979f7077ce36e80ad5f3dce8ae77d0cb3046637f8207afe3311c86c68fa', '2026-12-31 22:24:56.338083+00'),
-	('event_store', 4, '0004_reports', '71998c14109dbafa5798d9fe0e21bd6eb0f3888bd621d8da56d59f03f59f9df3', '2026-12-31 22:24:56.359114+00'),
-	('event_store', 5, '0005_versions', 'ec498d9cdc6c395fa541cfabed0956a653a5de7d8ddcc5c7e3234cf770293bcf', '2026-12-31 22:24:56.417861+00'),
-	('event_store', 6, '0006_append_v1', 'b37be9aa257f5a0933d9208d67e5305a5324262189f6704f609fe23d6a018162', '2026-12-31 22:24:56.4481+00'),
-	('event_store', 7, '0007_reads', '2f1b979a3b122c0364d83bdebb9c9a54c4e8b9b6a4d6c74092390c304482535c', '2026-12-31 22:24:56.453568+00'),
-	('event_store', 8, '0008_sets', '28cba0ff600ccfc3b94bd4370b77ba47408126e46add1a5b6e48a657b4b7927b', '2026-12-31 22:24:56.47742+00'),
-	('event_store', 9, '0009_prefixes', 'b6c5f5238bfe985cf4980d910cfc4ae8b175053763addbb4d5a7f2464f4ca19b', '2026-12-31 22:24:56.511071+00'),
-	('event_store', 10, '0010_server', '6be4e12d2a61928d40193c49858ee8bc89e93617b27733e4491cfb014776d49a', '2026-12-31 22:24:56.613253+00'),
-	('event_store', 11, '0011_types', 'f0b02f36a1c328b0022fde9609759bf0d15675e353f7d26774b34da5be632637', '2026-12-31 22:24:56.658666+00'),
-	('event_store', 12, '0012_heads', '1fa5167e49378cfd9d9ba1b686942a04b8376c30fe9dca3ed06580759cce27b2', '2026-12-31 22:24:56.727898+00'),
-	('event_store', 13, '0013_expiring', '5537f1d354c26d862929b7a1c6841bd8eb306036e95341767e0b5264bf6a5dfa', '2026-12-31 22:24:56.812474+00'),
-	('event_store', 14, '0014_descriptions', 'a402ccf9889552f0110f61086904b571144fd9df8de1c2a9db465035a25f3894', '2026-12-31 22:24:56.835357+00'),
-	('event_store', 15, '0015_audits', 'c3cff30e66ea0c07bdc0edab8b349f9f8b98c0d52899fea860f03cf5d06166cf', '2026-12-31 22:24:56.902416+00'),
-	('event_store', 16, '0016_approvals', '1a8b46c7cae8b72d66519c4aa80b702024f391d3e5af553194ab0bb894bf6e46', '2026-12-31 22:24:56.96222+00'),
-	('event_store', 17, '0017_awaited', '1c83ad74ed4797de3fbb578b6653636744dfd10b8ae998e116297ad6b061c132', '2026-12-31 22:24:56.998196+00'),
-	('event_store', 18, '0018_awaited_indexes', '36424bcc4d43da10c92aded6172590ed6d02c35b16be60d5d888ffd49cf7e6e4', '2026-12-31 22:24:57.024539+00'),
-	('event_store', 19, '0019_groups', 'b1d4968616d49095404b49e7aa740b7b43ae7e0955d7497a3863ecfca3ade2b7', '2026-12-31 22:24:57.139177+00'),
-	('event_store', 20, '0020_troubles', 'cc6c64015ecb6b48ecbeddac28dffe86ff8c594d3958dc1c2b82c10eb1e37d8c', '2026-12-31 22:24:57.178376+00'),
-	('event_store', 21, '0021_earlier_troubles', 'cbe8a0e33629f47d350de5528477726a4bf810fc1916509126c33059bca2a726', '2026-12-31 22:24:57.212824+00'),
-	('event_store', 22, '0022_lists', '4c773abcb9ab84a9fe1e6102d73d495f32cabdd41baad3714a6bd3d7826f2638', '2026-12-31 22:24:57.396718+00'),
-	('event_store', 23, '0023_rates', '09105196783fc41927116d0214e78d1560d487cb7c49f721bbaf411ae1d8099c', '2026-12-31 22:24:57.506389+00'),
-	('event_store', 24, '0024_schedules', '69aad8786f602d88edd311577b368db9a20da25a945e09c8f0f81e6d18bad9e2', '2026-12-31 22:24:57.608604+00'),
-	('event_store', 25, '0025_lane_indexes', '34f0784ead2af546f7bf6e2492691f5a588f3400fa1fa460e8ad8dfbe8ed9541', '2026-12-31 22:24:57.778134+00'),
-	('event_store', 26, '0026_rate_lines', '7c83835e2c95b22e2c3d2c466f75322f7c9892f5365df70eabda8d5a72466eb1', '2026-12-31 22:24:58.095568+00'),
-	('event_store', 27, '0027_schedule_limits', '3f03910eb7f673a7890a6ec53c3d45b025a2e887227d4814303668d384c6feef', '2026-12-31 22:24:58.157521+00'),
-	('event_store', 28, '0028_successors', '401685ecf562aab552cdb851fedaeadcf19b051a56354058bce838acfa50283c', '2026-12-31 22:24:58.220125+00'),
-	('event_store', 29, '0029_costs_and_heartbeats', '84856435d89226a5b008c6fa057b4c5d385210340b8cc3f8ef10b3d2685b83f0', '2026-12-31 22:24:58.28254+00'),
-	('event_store', 30, '0030_objects', '17e218649df93495205bcb4116818b669ef30735a3c5e624bf354e83e423fd3e', '2026-12-31 22:24:58.340732+00'),
-	('event_store', 31, '0031_budgets', '7d1e599dcfc962b59bd2e5c2dabdc9792c76288669a129bb41bae2bec03d63e7', '2026-12-31 22:24:58.446328+00'),
-	('event_store', 32, '0032_shards', '1d50330c255e71a4852fa8e8853f0d340dc6effc9d4db3ada531764b81924b01', '2026-12-31 22:24:58.508295+00'),
-	('event_store', 33, '0033_erasure', '1a607d25405c2657debbe8f00703a8c094aa499128c0d60fd831636d79d3dd64', '2026-12-31 22:24:58.602568+00'),
-	('event_store', 34, '0034_debts', '1646fc38fc7da9f3e2322ef06479ad97717698211d38d9389a04897ddb3a279b', '2026-12-31 22:24:58.638021+00'),
-	('event_store', 35, '0035_debt_indexes', '65f7bfeae0651d498ad34f777f4538cf3f0244738b838cb758c1124fc0ef0424', '2026-12-31 22:24:58.675472+00'),
-	('event_store', 36, '0036_forced_runs', '40c151ec1ec900cce9a22bce175de51d8034257d0fb519d06afc60ccc57faac0', '2026-12-31 22:24:58.693282+00'),
-	('event_store', 37, '0037_cancelled_parents', 'b721d4eedbd184920d779ebbad4449f54c04e153c2c0e1553ff325bdde7ee026', '2026-12-31 22:24:58.706818+00'),
-	('event_store', 38, '0038_full_leases', '3773051185ce8d48b0ed0b0bf2e5b90ba871b5edb6f57888b0444a6068f60554', '2026-12-31 22:24:58.711632+00'),
-	('event_store', 39, '0039_timeouts', 'c578927b001a3ac49184de792448de377bbe3effe269fa9b9bce0dcfcaff2616', '2026-12-31 22:24:58.716653+00'),
-	('event_store', 40, '0040_attention', '3a51293e1366c1aa0176f9364ab8818f9caf4e578cb2e3a8a64e996433c5cb79', '2026-12-31 22:24:58.73635+00'),
-	('event_store', 41, '0041_outcomes', '5774da0c38c3b0f35f47eea4a8ff945c43b5d52b7e73679d8755b1701bbadf3f', '2026-12-31 22:24:58.742119+00'),
-	('event_store', 42, '0042_gates', 'e15cae0313d56d055f2451f2f47fc97349a0d5a98bed42b3d533a91c9a393881', '2026-12-31 22:24:58.760339+00'),
-	('event_store', 43, '0043_unawaited', 'c21823f7ad44a12d6377b5d490dfcbf8675ec5179adbc65eaac74bf4b9f7a688', '2026-12-31 22:24:58.77085+00'),
-	('event_store', 44, '0044_unawaited_index', '4c1b715f25fc1a3e64c1ec16bfbb99a47b3758081f3dc67d8d01428bf741eea5', '2026-12-31 22:24:58.777558+00'),
-	('event_store', 45, '0045_heirs', 'fe82af48ab0a662829e45319d1cd16b5c815710d31c4f88ff0a071604b6c9b05', '2026-12-31 22:24:58.786471+00'),
-	('event_store', 46, '0046_debt_kinds', '5ae25b619496573d134336d3e037f017f51824d56f59fb35b537b96814454b13', '2026-12-31 22:24:58.797238+00'),
-	('event_store', 47, '0047_debt_kind_indexes', 'e39d55151022f4f1ab82f2cd57cb176ed3ec4b55535ba0f0f1362e4808784e5f', '2026-12-31 22:24:58.811495+00'),
-	('event_store', 48, '0048_past_messages', 'ca53e117e2f38008c2388963b41d0f333e49315a0f8e3835e9fd643395c77a9f', '2026-12-31 22:24:58.824437+00'),
-	('event_store', 49, '0049_optimistic', '07d55f28a61e28170d06bc1a07347ddcf7062e4eca65fed08c021af33981467f', '2026-12-31 22:24:58.837308+00'),
-	('event_store', 50, '0050_tallies', '5083f5fe1c10c49d9a1cca7b2846a21d4aa9c4590540bd7d7a07c95122ef6362', '2026-12-31 22:24:58.868743+00'),
-	('event_store', 51, '0051_tally_indexes', 'ae3725af40997a103ce9db507c20db90bfe913da0494d0f3a6ec4011eef09c7b', '2026-12-31 22:24:58.904483+00'),
-	('event_store', 52, '0052_rollouts', '5d0191819669b01e3901ca233af0bac1249c203666107911aa8864a05862aab6', '2026-12-31 22:24:58.919344+00'),
-	('event_store', 53, '0053_callers', 'f62033222f0358e869ad8734e1c98ef9c2e8a614fdf7774c5453385179ab1dcd', '2026-12-31 22:24:58.943699+00'),
-	('event_store', 54, '0054_remove_lanes', '1e11d0fee7e7158fa362d07f337871ee2ba9e6de5c3346bb0b2ace83eae3b574', '2026-12-31 22:24:58.957737+00'),
-	('retention', 1, '0001_policies_sweeps_archives', 'a2e3d6aa3592591d8f3fed74c3c615c1963b3b7aa5dd4ec12f85df1057fbbb6f', '2026-12-31 22:24:59.015043+00'),
-	('retention', 2, '0002_batches', 'a5d84baca4b74d7a2f83acdc188ce220b19aff49ca59c3b7e124ae9db23135c9', '2026-12-31 22:24:59.032839+00'),
-	('retention', 3, '0003_sweep_keys', 'f220c60288f48ca6e12a9ef89199ee6e37eee2a5eb61997032212b07a6d10c70', '2026-12-31 22:24:59.055146+00'),
-	('event_store', 55, '0055_totals', 'e14aaa5e69ee94bb7a01102d17eea1115d3fcd5f26bb7644cbb0de94e2dacb95', '2026-12-31 22:24:59.077685+00'),
-	('timers', 1, '0001_timers', '1d0aca609213c92ef782d663ad08d3f1ec10bc4ab157edb0db09ef80a55a1988', '2026-12-31 22:24:59.108206+00'),
-	('retention', 4, '0004_erasures', '509d95cf8b0e7a6fb802910ee451c93c310f6f34680c60d53b2b1722ba4bedc6', '2026-12-31 22:24:59.192676+00');
+	('event_store', 1, '0001_event_store', '7064fd02befef122a8009acc7fc7a1ae58ae5a9ffa5a1e7b1a63f3a5f7350f7c', '2027-01-01 02:04:04.242186+00'),
+	('event_store', 2, '0002_records', '237e576b7c0c14b1b61aef5097d2278bcf911ab8936fbdfca64917f17e8f1fbb', '2027-01-01 02:04:04.260149+00'),
+	('event_store', 3, '0003_lists', '2aa29979f7077ce36e80ad5f3dce8ae77d0cb3046637f8207afe3311c86c68fa', '2027-01-01 02:04:04.265301+00'),
+	('event_store', 4, '0004_reports', '71998c14109dbafa5798d9fe0e21bd6eb0f3888bd621d8da56d59f03f59f9df3', '2027-01-01 02:04:04.270778+00'),
+	('event_store', 5, '0005_versions', 'ec498d9cdc6c395fa541cfabed0956a653a5de7d8ddcc5c7e3234cf770293bcf', '2027-01-01 02:04:04.28034+00'),
+	('event_store', 6, '0006_append_v1', 'b37be9aa257f5a0933d9208d67e5305a5324262189f6704f609fe23d6a018162', '2027-01-01 02:04:04.284895+00'),
+	('event_store', 7, '0007_reads', '2f1b979a3b122c0364d83bdebb9c9a54c4e8b9b6a4d6c74092390c304482535c', '2027-01-01 02:04:04.286683+00'),
+	('event_store', 8, '0008_sets', '28cba0ff600ccfc3b94bd4370b77ba47408126e46add1a5b6e48a657b4b7927b', '2027-01-01 02:04:04.288391+00'),
+	('event_store', 9, '0009_prefixes', 'b6c5f5238bfe985cf4980d910cfc4ae8b175053763addbb4d5a7f2464f4ca19b', '2027-01-01 02:04:04.293418+00'),
+	('event_store', 10, '0010_server', '6be4e12d2a61928d40193c49858ee8bc89e93617b27733e4491cfb014776d49a', '2027-01-01 02:04:04.302695+00'),
+	('event_store', 11, '0011_types', 'f0b02f36a1c328b0022fde9609759bf0d15675e353f7d26774b34da5be632637', '2027-01-01 02:04:04.306341+00'),
+	('event_store', 12, '0012_heads', '1fa5167e49378cfd9d9ba1b686942a04b8376c30fe9dca3ed06580759cce27b2', '2027-01-01 02:04:04.311938+00'),
+	('event_store', 13, '0013_expiring', '5537f1d354c26d862929b7a1c6841bd8eb306036e95341767e0b5264bf6a5dfa', '2027-01-01 02:04:04.319571+00'),
+	('event_store', 14, '0014_descriptions', 'a402ccf9889552f0110f61086904b571144fd9df8de1c2a9db465035a25f3894', '2027-01-01 02:04:04.323773+00'),
+	('event_store', 15, '0015_audits', 'c3cff30e66ea0c07bdc0edab8b349f9f8b98c0d52899fea860f03cf5d06166cf', '2027-01-01 02:04:04.332191+00'),
+	('event_store', 16, '0016_approvals', '1a8b46c7cae8b72d66519c4aa80b702024f391d3e5af553194ab0bb894bf6e46', '2027-01-01 02:04:04.345109+00'),
+	('event_store', 17, '0017_awaited', '1c83ad74ed4797de3fbb578b6653636744dfd10b8ae998e116297ad6b061c132', '2027-01-01 02:04:04.349574+00'),
+	('event_store', 18, '0018_awaited_indexes', '36424bcc4d43da10c92aded6172590ed6d02c35b16be60d5d888ffd49cf7e6e4', '2027-01-01 02:04:04.354203+00'),
+	('event_store', 19, '0019_groups', 'b1d4968616d49095404b49e7aa740b7b43ae7e0955d7497a3863ecfca3ade2b7', '2027-01-01 02:04:04.373543+00'),
+	('event_store', 20, '0020_troubles', 'cc6c64015ecb6b48ecbeddac28dffe86ff8c594d3958dc1c2b82c10eb1e37d8c', '2027-01-01 02:04:04.378568+00'),
+	('event_store', 21, '0021_earlier_troubles', 'cbe8a0e33629f47d350de5528477726a4bf810fc1916509126c33059bca2a726', '2027-01-01 02:04:04.386775+00'),
+	('event_store', 22, '0022_lists', '4c773abcb9ab84a9fe1e6102d73d495f32cabdd41baad3714a6bd3d7826f2638', '2027-01-01 02:04:04.399862+00'),
+	('event_store', 23, '0023_rates', '09105196783fc41927116d0214e78d1560d487cb7c49f721bbaf411ae1d8099c', '2027-01-01 02:04:04.405102+00'),
+	('event_store', 24, '0024_schedules', '69aad8786f602d88edd311577b368db9a20da25a945e09c8f0f81e6d18bad9e2', '2027-01-01 02:04:04.410264+00'),
+	('event_store', 25, '0025_lane_indexes', '34f0784ead2af546f7bf6e2492691f5a588f3400fa1fa460e8ad8dfbe8ed9541', '2027-01-01 02:04:04.419464+00'),
+	('event_store', 26, '0026_rate_lines', '7c83835e2c95b22e2c3d2c466f75322f7c9892f5365df70eabda8d5a72466eb1', '2027-01-01 02:04:04.423101+00'),
+	('event_store', 27, '0027_schedule_limits', '3f03910eb7f673a7890a6ec53c3d45b025a2e887227d4814303668d384c6feef', '2027-01-01 02:04:04.426594+00'),
+	('event_store', 28, '0028_successors', '401685ecf562aab552cdb851fedaeadcf19b051a56354058bce838acfa50283c', '2027-01-01 02:04:04.432476+00'),
+	('event_store', 29, '0029_costs_and_heartbeats', '84856435d89226a5b008c6fa057b4c5d385210340b8cc3f8ef10b3d2685b83f0', '2027-01-01 02:04:04.439547+00'),
+	('event_store', 30, '0030_objects', '17e218649df93495205bcb4116818b669ef30735a3c5e624bf354e83e423fd3e', '2027-01-01 02:04:04.447437+00'),
+	('event_store', 31, '0031_budgets', '7d1e599dcfc962b59bd2e5c2dabdc9792c76288669a129bb41bae2bec03d63e7', '2027-01-01 02:04:04.458888+00'),
+	('event_store', 32, '0032_shards', '1d50330c255e71a4852fa8e8853f0d340dc6effc9d4db3ada531764b81924b01', '2027-01-01 02:04:04.466833+00'),
+	('event_store', 33, '0033_erasure', '1a607d25405c2657debbe8f00703a8c094aa499128c0d60fd831636d79d3dd64', '2027-01-01 02:04:04.483643+00'),
+	('event_store', 34, '0034_debts', '1646fc38fc7da9f3e2322ef06479ad97717698211d38d9389a04897ddb3a279b', '2027-01-01 02:04:04.490319+00'),
+	('event_store', 35, '0035_debt_indexes', '65f7bfeae0651d498ad34f777f4538cf3f0244738b838cb758c1124fc0ef0424', '2027-01-01 02:04:04.500366+00'),
+	('event_store', 36, '0036_forced_runs', '40c151ec1ec900cce9a22bce175de51d8034257d0fb519d06afc60ccc57faac0', '2027-01-01 02:04:04.509146+00'),
+	('event_store', 37, '0037_cancelled_parents', 'b721d4eedbd184920d779ebbad4449f54c04e153c2c0e1553ff325bdde7ee026', '2027-01-01 02:04:04.517579+00'),
+	('event_store', 38, '0038_full_leases', '3773051185ce8d48b0ed0b0bf2e5b90ba871b5edb6f57888b0444a6068f60554', '2027-01-01 02:04:04.518972+00'),
+	('event_store', 39, '0039_timeouts', 'c578927b001a3ac49184de792448de377bbe3effe269fa9b9bce0dcfcaff2616', '2027-01-01 02:04:04.520771+00'),
+	('event_store', 40, '0040_attention', '3a51293e1366c1aa0176f9364ab8818f9caf4e578cb2e3a8a64e996433c5cb79', '2027-01-01 02:04:04.53635+00'),
+	('event_store', 41, '0041_outcomes', '5774da0c38c3b0f35f47eea4a8ff945c43b5d52b7e73679d8755b1701bbadf3f', '2027-01-01 02:04:04.538084+00'),
+	('event_store', 42, '0042_gates', 'e15cae0313d56d055f2451f2f47fc97349a0d5a98bed42b3d533a91c9a393881', '2027-01-01 02:04:04.542818+00'),
+	('event_store', 43, '0043_unawaited', 'c21823f7ad44a12d6377b5d490dfcbf8675ec5179adbc65eaac74bf4b9f7a688', '2027-01-01 02:04:04.54857+00'),
+	('event_store', 44, '0044_unawaited_index', '4c1b715f25fc1a3e64c1ec16bfbb99a47b3758081f3dc67d8d01428bf741eea5', '2027-01-01 02:04:04.553441+00'),
+	('event_store', 45, '0045_heirs', 'fe82af48ab0a662829e45319d1cd16b5c815710d31c4f88ff0a071604b6c9b05', '2027-01-01 02:04:04.559498+00'),
+	('event_store', 46, '0046_debt_kinds', '5ae25b619496573d134336d3e037f017f51824d56f59fb35b537b96814454b13', '2027-01-01 02:04:04.566256+00'),
+	('event_store', 47, '0047_debt_kind_indexes', 'e39d55151022f4f1ab82f2cd57cb176ed3ec4b55535ba0f0f1362e4808784e5f', '2027-01-01 02:04:04.577836+00'),
+	('event_store', 48, '0048_past_messages', 'ca53e117e2f38008c2388963b41d0f333e49315a0f8e3835e9fd643395c77a9f', '2027-01-01 02:04:04.586966+00'),
+	('event_store', 49, '0049_optimistic', '07d55f28a61e28170d06bc1a07347ddcf7062e4eca65fed08c021af33981467f', '2027-01-01 02:04:04.588903+00'),
+	('event_store', 50, '0050_tallies', '5083f5fe1c10c49d9a1cca7b2846a21d4aa9c4590540bd7d7a07c95122ef6362', '2027-01-01 02:04:04.595788+00'),
+	('event_store', 51, '0051_tally_indexes', 'ae3725af40997a103ce9db507c20db90bfe913da0494d0f3a6ec4011eef09c7b', '2027-01-01 02:04:04.60711+00'),
+	('event_store', 52, '0052_rollouts', '5d0191819669b01e3901ca233af0bac1249c203666107911aa8864a05862aab6', '2027-01-01 02:04:04.609973+00'),
+	('event_store', 53, '0053_callers', 'f62033222f0358e869ad8734e1c98ef9c2e8a614fdf7774c5453385179ab1dcd', '2027-01-01 02:04:04.617229+00'),
+	('event_store', 54, '0054_remove_lanes', '1e11d0fee7e7158fa362d07f337871ee2ba9e6de5c3346bb0b2ace83eae3b574', '2027-01-01 02:04:04.618745+00'),
+	('retention', 1, '0001_policies_sweeps_archives', 'a2e3d6aa3592591d8f3fed74c3c615c1963b3b7aa5dd4ec12f85df1057fbbb6f', '2027-01-01 02:04:04.632551+00'),
+	('retention', 2, '0002_batches', 'a5d84baca4b74d7a2f83acdc188ce220b19aff49ca59c3b7e124ae9db23135c9', '2027-01-01 02:04:04.640013+00'),
+	('retention', 3, '0003_sweep_keys', 'f220c60288f48ca6e12a9ef89199ee6e37eee2a5eb61997032212b07a6d10c70', '2027-01-01 02:04:04.647183+00'),
+	('event_store', 55, '0055_totals', 'e14aaa5e69ee94bb7a01102d17eea1115d3fcd5f26bb7644cbb0de94e2dacb95', '2027-01-01 02:04:04.656862+00'),
+	('timers', 1, '0001_timers', '1d0aca609213c92ef782d663ad08d3f1ec10bc4ab157edb0db09ef80a55a1988', '2027-01-01 02:04:04.663426+00'),
+	('retention', 4, '0004_erasures', '509d95cf8b0e7a6fb802910ee451c93c310f6f34680c60d53b2b1722ba4bedc6', '2027-01-01 02:04:04.678424+00');
 INSERT INTO retention.archive_copies VALUES
 	('n/batch', 7, 'n', 'e', 7, NULL, 1, '[]', '', '', false);
 INSERT INTO retention.archives VALUES
@@ -4797,7 +4831,7 @@ INSERT INTO retention.erasure_notes VALUES
 INSERT INTO retention.erasures VALUES
 	('e', 'n', 'nobody', 3, '{"id":"e","namespace":"n","subject":"nobody","execution_id":null,"root":null,"reason":null,"force":false,"requested_by":null,"requested_at":3,"is_repeat":false,"state":"running","done_at":null,"executions":0,"archived":0,"large_values":0,"schedules":0,"remaining":{},"remnants":[],"beyond_reach":[],"debt_count":0,"debts":[]}', NULL, 0, 0);
 INSERT INTO retention.installation VALUES
-	('5765691710257297');
+	('00655007818226272');
 INSERT INTO retention.new_batches VALUES
 	('n/batch', 1, 2, false);
 INSERT INTO retention.policies VALUES
@@ -4807,8 +4841,8 @@ INSERT INTO retention.searched_batches VALUES
 INSERT INTO retention.sweeps VALUES
 	(1, false, '{"started_at":1,"dry_run":false,"finished":true,"counts":{},"items":[]}', 0);
 INSERT INTO timers.timers VALUES
-	('n', 'e', 7, 4, 'timer', 'redrive', 1798755903267, 0, NULL, 0, NULL, 1798755903267),
-	('n', 'e', 7, 2, 'timer', 'wake', 1798755903261, 0, 'claim', 1798755904281, NULL, 1798755903261);
+	('n', 'e', 7, 4, 'timer', 'redrive', 1798769045633, 0, NULL, 0, NULL, 1798769045633),
+	('n', 'e', 7, 2, 'timer', 'wake', 1798769045630, 0, 'claim', 1798769046636, NULL, 1798769045630);
 SELECT pg_catalog.setval('event_store.approvals_number_seq', 1, true);
 SELECT pg_catalog.setval('event_store.edges_edge_seq', 3, true);
 SELECT pg_catalog.setval('event_store.heads_head_seq', 25, true);

@@ -16,6 +16,7 @@ from loom.kernel.model.legality import LEGAL
 from loom.kernel.model.payloads import DebtChange
 from loom.kernel.model.store_limits import Limits
 from loom.kernel.rules.append import encode_copies, is_next_position
+from loom.kernel.rules.carried_events import can_carry
 from loom.kernel.rules.sizes import size_of
 from loom.kernel.store.digests import digest_of, digest_of_text
 from loom.tracing import current
@@ -34,9 +35,9 @@ def prepare_append(call: c.Append, limits: Limits) -> FunctionCall[c.Appended] |
     if not has_writer or not fits(call) or not 0 < len(call.events) <= limits.append_events:
         return None
     read = _appended_from
-    match call.events[0].kind:
+    match call.events[-1].kind:
         case EventKind.MESSAGE_CONSUMED if coverage.CONSUMPTION.covers(call):
-            statement, parameters, read = "make_consumptions", _describe_message(*call.events), _taken_from
+            statement, parameters, read = "make_consumptions", _describe_message(call.events, limits), _taken_from
         case EventKind.CHILD_OUTCOME if coverage.OUTCOMES.covers(call):
             statement, parameters, read = "make_outcomes", _describe_outcomes(call.events), _taken_from
         case _:
@@ -102,8 +103,20 @@ def _tally(changes: list[DebtChange]) -> list[int]:
     return [begun[-1], owed[-1], -min(begun), -min(owed)]
 
 
-def _describe_message(event: NewEvent, *others: NewEvent) -> dict[str, Any] | None:
-    return {"message_id": event.message_id, "wait": event.wait} if not others else None
+def _describe_message(events: tuple[NewEvent, ...], limits: Limits) -> dict[str, Any] | None:
+    """Return the parameters for one message, perhaps after ordinary work. None for other or too large events."""
+    carried = events[:-1]
+    message = events[-1]
+    if not coverage.MESSAGE.covers(message) or not all(map(can_carry, carried)):
+        return None
+    parameters = {"message_id": message.message_id, "wait": message.wait}
+    if not carried:
+        return parameters
+    work = _describe_work(carried, limits)
+    if work is None:
+        return None
+    del work["completes"]  # a message always counts as progress
+    return parameters | work
 
 
 def _describe_outcomes(events: tuple[NewEvent, ...]) -> dict[str, Any] | None:

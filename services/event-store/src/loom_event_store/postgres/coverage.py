@@ -74,7 +74,9 @@ CHILDREN = Coverage(
 )
 
 WORK = Coverage({c.Append: f"{_APPEND} ttl_ms", NewEvent: "kind payload types position", **_CREDENTIAL})
-CONSUMPTION = Coverage({c.Append: _APPEND, NewEvent: "kind wait message_id", **_CREDENTIAL})
+CONSUMPTION = Coverage({c.Append: _APPEND, NewEvent: "kind payload types wait message_id", **_CREDENTIAL})
+MESSAGE = Coverage({NewEvent: "kind wait message_id"})
+"""The last event of a consumption. Only the events before it may have a payload."""
 OUTCOMES = Coverage({c.Append: _APPEND, NewEvent: "kind wait child_key", **_CREDENTIAL})
 
 PARK = Coverage(

@@ -40,7 +40,7 @@ SELECT * FROM own.append_v5(:calls);
 SELECT * FROM own.end_quietly_v1(:calls);
 
 -- name: make_consumptions (postgres)
-SELECT * FROM own.consume_v2(:calls);
+SELECT * FROM own.consume_v3(:calls);
 
 -- name: make_outcomes (postgres)
 SELECT * FROM own.take_outcomes_v1(:calls);

@@ -10,7 +10,7 @@ import pytest
 
 import loom
 from loom.kernel import calls as c
-from loom.kernel.model.gates import REDRIVES
+from loom.kernel.model.gates import REDRIVES, REPLAY_10
 from loom.testing import Loom, run_virtually
 from loom.worker.received import Received
 
@@ -250,8 +250,15 @@ def count_calls(calls, names):
     return fill
 
 
-def test_a_waiting_message_and_its_step_need_three_calls_and_few_reads():
+@pytest.mark.parametrize(("has_gate", "least", "most"), [(True, 200, 230), (False, 300, 320)])
+def test_a_waiting_message_and_its_step_need_two_calls_and_few_reads(has_gate, least, most):
+    """A store of 0.5.0 wouldn't return a message that travels with a result, so the result goes alone there."""
     calls = Counter()
+
+    async def prepare(env):
+        await count_calls(calls, ["job"] * 100)(env)
+        if not has_gate:
+            env.memory.rows.features_on = tuple(set(env.memory.rows.features_on) - {REPLAY_10})
 
     async def echo(value):
         return value
@@ -260,8 +267,33 @@ def test_a_waiting_message_and_its_step_need_three_calls_and_few_reads():
     async def backlog(ctx):
         return [await ctx.step("echo", echo, await ctx.receive("job")) for _ in range(100)]
 
-    assert play(backlog, before=count_calls(calls, ["job"] * 100)) == list(range(100))
-    assert calls.total() <= 320, calls
+    assert play(backlog, before=prepare) == list(range(100))
+    assert least <= calls.total() <= most, calls
+
+
+def test_a_result_is_kept_if_the_message_that_it_travels_with_is_withdrawn():
+    runs = []
+
+    async def withdraw(value):
+        runs.append(value)
+        if value == 1:  # the worker has read the next message ahead
+            (waiting, *_) = (await stores[0].ask(c.ReadInbox(namespace="default", execution_id="w"))).items
+            call = c.WithdrawMessage(namespace="default", execution_id="w", chain="*", message_id=waiting.message_id)
+            await stores[0].ask(call)
+        return value
+
+    async def fill(env):
+        stores.append(env.memory)
+        await send_all(env, ["job"] * 4)
+
+    @loom.workflow
+    async def backlog(ctx):
+        return [await ctx.step("withdraw", withdraw, await ctx.receive("job")) for _ in range(3)]
+
+    stores = []
+
+    assert play(backlog, before=fill) == [0, 1, 3]
+    assert runs == [0, 1, 3]
 
 
 @pytest.mark.parametrize(("between", "refused"), [("batch", 1), ("names", 0)])

@@ -34,7 +34,11 @@ class PendingWork:
 
 @lenient_dataclass
 class Appended:
-    """The result of an append. `log`: its events, as in a claim, if all are short messages or short outcomes."""
+    """The result of an append.
+
+    `log`: its events, as in a claim, if all are short messages or short outcomes. If one short message follows ordinary
+    events, the log only has that message.
+    """
 
     first_seq: Sequence
     last_seq: Sequence

@@ -21,6 +21,7 @@ from loom.kernel.model.legality import Writer, check_appendable, check_legal
 from loom.kernel.model.replay_rules import ReplayFor
 from loom.kernel.model.store_limits import TOGETHER_MAX
 from loom.kernel.rules import approvals, budgets, local_children, rates, requests, versions
+from loom.kernel.rules.carried_events import can_carry
 from loom.kernel.rules.change_builder import ChangeBuilder, PendingEdges, merge_changes
 from loom.kernel.rules.end import cancelled_payload, end, read_cancel_request
 from loom.kernel.rules.fence import authorize_writer, check_own, require_live
@@ -65,12 +66,12 @@ def append_to(
     `edges` are those that the same transaction has changed already.
     """
     check_own(call.credential, call.namespace, call.execution_id)
-    has_copies = batch is None and {event.kind for event in call.events} in _COPIES
+    copies = _count_copies(call.events) if batch is None else 0
     earlier = named_head(view, call)
     repeat = first_event(view, earlier, call, batch)
     if repeat is not None and earlier is not None:
         last = Sequence(repeat.seq + len(call.events) - 1)
-        log = encode_copies(view.events(earlier.row_id, repeat.seq, len(call.events))) if has_copies else None
+        log = encode_copies(view.events(earlier.row_id, Sequence(last - copies + 1), copies)) if copies else None
         return None, c.Appended(first_seq=repeat.seq, last_seq=last, pending=read_pending_work(view, earlier), log=log)
     head = view.head_named(call.namespace, call.execution_id)
     writer = authorize_writer(head, call.credential, call.incarnation, tx)
@@ -96,8 +97,18 @@ def append_to(
     if call.settlements:
         changes.write(*budgets.write_settlements(view, tx, head, call.settlements))
     waiting = _read_pending_after(view, changes, call)
-    first_seq, log = Sequence(head.last_seq + 1), encode_copies(tuple(changes.events)) if has_copies else None
+    first_seq = Sequence(head.last_seq + 1)
+    log = encode_copies(tuple(changes.events[len(call.events) - copies :])) if copies else None
     return changes, c.Appended(first_seq=first_seq, last_seq=changes.head.last_seq, pending=waiting, log=log)
+
+
+def _count_copies(events: tuple[NewEvent, ...]) -> int:
+    """Return how many of the last events the response contains, because the store writes their payloads."""
+    if {event.kind for event in events} in _COPIES:
+        return len(events)
+    if events and events[-1].kind == EventKind.MESSAGE_CONSUMED and all(map(can_carry, events[:-1])):
+        return 1  # the result of the last step has travelled with the next message
+    return 0
 
 
 def encode_copies(events: tuple[Event, ...]) -> str | None:

@@ -8,6 +8,7 @@ from collections.abc import Iterable
 from loom.kernel import calls as c
 from loom.kernel.model.heads import InboxMessage
 from loom.worker.commands.commands import AwaitBatch, AwaitMessage, Command
+from loom.worker.event_log.gates import Gates
 from loom.worker.event_log.owned_log import OwnedLog
 
 PAGE = 100
@@ -22,8 +23,9 @@ class Inbox:
     two reads could be overtaken. Only the owner consumes messages, so it needs to read each of them only once.
     """
 
-    def __init__(self, log: OwnedLog) -> None:
+    def __init__(self, log: OwnedLog, gates: Gates) -> None:
         self._log = log
+        self._gates = gates
         self._unread: dict[str, _Label] = {}  # by message id, oldest first: those up to `_after`
         self._after = 0
         self._repeated: _Label | None = None  # of the last wait, if that was the only one
@@ -55,12 +57,13 @@ class Inbox:
         for name, key in wanted:
             if self._repeated != (name, key):
                 self._repeated, self._ahead, self._page = (name, key), deque(), 1
-            if self._ahead:
-                await self._log.flush()  # as a read does: a message without other events is cheaper to consume
-            else:
+            if not self._ahead:
                 page = await self._read(name=name, key=key, limit=self._page)
                 self._ahead += ((message.message_id, (message.name, message.key)) for message in page)
                 self._page = min(PAGE, 2 * len(page) or 1)
+            elif not (self._gates.has_replay_10 and self._log.can_carry):
+                # The store would take its slow path for a message behind these events, and not return the message.
+                await self._log.flush()
             if self._ahead:
                 message_id, label = self._ahead.popleft()
                 self._unread[message_id] = label

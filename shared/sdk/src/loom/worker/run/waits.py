@@ -49,7 +49,7 @@ class Waits:
         self._batches: dict[Command, MessageBatch] = {}  # those among them for a batch of messages
         self._sleeps = Deadlines()
         self.undated: list[tuple[Command, Instant]] = []  # sleeps whose deadline isn't in the log yet
-        self._inbox = Inbox(owned.log)
+        self._inbox = Inbox(owned.log, owned.runtime.gates)
         self._children = owned.instance.child_waits
         self._local = owned.local
         self._ended_children = EndedChildren(owned.log, self._children)

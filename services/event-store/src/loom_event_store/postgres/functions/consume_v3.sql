@@ -1,16 +1,17 @@
--- Let the owners of different executions consume a short message each. Returns the rows of append_v5, which checks and
--- writes the events, each with its event. The kernel decides about the other calls.
+-- Let the owners of different executions consume a short message each, perhaps after ordinary events. Returns the rows of
+-- append_v5, which checks and writes the events, each with its message's event. The kernel decides about the other calls.
 -- Locking: leaves out the calls whose head is locked. The next statement reads the inboxes.
 
 DO $$ BEGIN
-    CREATE TYPE event_store.consume_call_v1 AS (
+    CREATE TYPE event_store.consume_call_v3 AS (
         namespace text, execution_id text, incarnation bigint, token bigint, grant_hash text, batch_id text,
-        digest text, expected_seq bigint, message_id text, wait text, room bigint, traceparent text
+        digest text, expected_seq bigint, message_id text, wait text, room bigint, traceparent text,
+        events event_store.new_event_v4[], bytes bigint, tally integer[] -- those before the message, as for append_v5
     );
 EXCEPTION WHEN duplicate_object THEN NULL;
 END $$;
 
-CREATE OR REPLACE FUNCTION event_store.consume_v2(p_calls event_store.consume_call_v1[])
+CREATE OR REPLACE FUNCTION event_store.consume_v3(p_calls event_store.consume_call_v3[])
 RETURNS TABLE (item integer, first_seq bigint, last_seq bigint, messages boolean, outcomes boolean, cancel_seq bigint, log json)
 LANGUAGE plpgsql VOLATILE SECURITY DEFINER
 SET search_path = event_store, pg_temp SET plan_cache_mode = force_generic_plan
@@ -27,8 +28,8 @@ BEGIN
     free_heads := lock_free(p_calls);
     SELECT array_agg(ordinality), array_agg(place), array_agg((
                namespace, execution_id, incarnation, token, grant_hash, batch_id, digest, expected_seq,
-               NULL, NULL, true, NULL, NULL, ARRAY[('MESSAGE_CONSUMED', consumed, NULL, true, types)::new_event_v4],
-               size_of(consumed, types), room, traceparent, NULL, NULL
+               NULL, NULL, true, NULL, NULL, events || ARRAY[('MESSAGE_CONSUMED', consumed, NULL, true, types)::new_event_v4],
+               coalesce(bytes, 0) + size_of(consumed, types), room, traceparent, NULL, tally
            )::append_call_v5)
       INTO items, places, appends
       FROM unnest(free_heads, p_calls) WITH ORDINALITY AS given (head)
