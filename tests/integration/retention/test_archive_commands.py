@@ -390,6 +390,7 @@ async def pay(ctx: loom.Context, in_child: bool) -> None:
 
 @pytest.mark.parametrize("in_child", [False, True])
 async def test_archived_failure_has_its_cause_also_from_a_child_that_the_store_still_has(shell, in_child):
+    """The archive only answers for the parent."""
     finishing = asyncio.create_task(shell.finish(pay, in_child))
 
     async def supervise():

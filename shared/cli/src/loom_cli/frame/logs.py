@@ -10,7 +10,8 @@ from loom.kernel.explain.timeline.layout import RowGroup
 from loom.kernel.explain.timeline.rows import Row, format_lasted, format_remarks, format_task
 from loom.kernel.model.events import TERMINAL_KINDS, Event
 from loom.kernel.model.heads import Head
-from loom.kernel.text.events import format_events, label_event, shorten
+from loom.kernel.text.events import format_events, shorten
+from loom.kernel.text.labels import label_event
 from loom.kernel.text.times import show_duration
 from loom.stores.event_store import EventStore
 from loom_cli.frame.output import TableBlock

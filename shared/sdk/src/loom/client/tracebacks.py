@@ -19,7 +19,7 @@ from loom.kernel import calls as c
 from loom.kernel.explain.why import locate_culprit
 from loom.kernel.model.events import Event
 from loom.kernel.model.events import EventKind as K
-from loom.kernel.text.labels import format_step
+from loom.kernel.text.events import format_step
 from loom.kernel.text.tracebacks import drop_loom_frames
 from loom.stores.event_store import EventStore
 

@@ -12,7 +12,8 @@ from loom.errors import NotFound
 from loom.kernel.explain.timeline.fold import TEXT_MAX
 from loom.kernel.model.events import Event, EventKind
 from loom.kernel.model.heads import Head
-from loom.kernel.text.events import format_event, label_event, shorten
+from loom.kernel.text.events import format_event, shorten
+from loom.kernel.text.labels import label_event
 from loom.kernel.text.times import show_instant
 from loom_event_store.console.execution.frame import LOG, make_page, make_view, read_head, read_number, show_view
 from loom_event_store.console.execution.relatives import link_to_trace

@@ -20,7 +20,8 @@ from loom.kernel.model.heads import Head, RefusalRow, Status
 from loom.kernel.model.raw_json import encode
 from loom.kernel.model.records import Meta
 from loom.kernel.text.commands import Commands
-from loom.kernel.text.events import label_event, shorten
+from loom.kernel.text.events import shorten
+from loom.kernel.text.labels import label_event
 from loom.kernel.text.times import show_duration
 from loom_event_store.console.buttons import Buttons
 from loom_event_store.console.execution.bars import show_timeline

@@ -20,7 +20,6 @@ from loom.kernel.model.routed_steps import Route, read_route
 from loom.kernel.model.tallies import Tally, read_tally
 from loom.kernel.store import map_progress
 from loom.kernel.store.rates import PLACE, WAIT_PREFIX, rate_of
-from loom.kernel.text.labels import add_labels, format_step, list_step_ids
 from loom.kernel.text.tallies import format_tally
 from loom.kernel.text.times import show_duration, show_instant
 
@@ -56,16 +55,6 @@ def format_events(events: Iterable[Event]) -> Iterator[str]:
         if route := _route_of(event):  # any owner may record the end of a step that a child runs
             began.pop(route.command, None)
         yield f"{text} (by {event.actor})".lstrip() if event.actor else text
-
-
-def label_event(event: Event, text: str, labels: Mapping[str, str]) -> str:
-    """Return the event's text with the labels of its steps, which only their first events have."""
-    if event.kind in (K.EXECUTION_SUSPENDED, K.EXECUTION_DEBTS_CHANGED):
-        return add_labels(text, labels)
-    if event.kind in (K.STEP_RETRIED, K.STEP_COMPLETED, K.STEP_FAILED, K.EXECUTION_STEP_BEGUN, _DELAYED):
-        own = list_step_ids(text)[:1]  # the rest of the text is the user's
-        return add_labels(text, {id: labels[id] for id in own if id in labels})
-    return text
 
 
 def describe_repeat(event: Event, began_under: Token) -> str:
@@ -237,6 +226,11 @@ def _format_cancelled(form: payloads.ExecutionCancelled) -> str:
 def format_failure(form: Mapping[str, Any]) -> str:
     """Return the type and message of a failure. Raises KeyError or TypeError if it has another form."""
     return f"{form['type']}: {form['message']}"
+
+
+def format_step(id: str, label: str | None) -> str:
+    """Return a step's id, with its label if it has one: `0.7/parse/0 (invoice 8)`."""
+    return f"{id} ({label})" if label else id
 
 
 def _format_step_started(form: payloads.StepStarted) -> str:

@@ -5,13 +5,24 @@ from __future__ import annotations
 import re
 from collections.abc import Mapping
 
+from loom.kernel.model.events import Event
+from loom.kernel.model.events import EventKind as K
+from loom.kernel.text.events import format_step
+
+_OF_STEPS = (K.STEP_RETRIED, K.STEP_COMPLETED, K.STEP_FAILED, K.EXECUTION_STEP_BEGUN, K.EXECUTION_STEP_DELAYED)
+
 _STEP = re.compile(r"(--[a-z]+ '?)?(?<![\w./])(0(?:\.\d+)*/[^/\n]{1,200}/\d+)(?![\w/#=])")
 """The id of a step, perhaps after the flag of a command."""
 
 
-def format_step(id: str, label: str | None) -> str:
-    """Return a step's id, with its label if it has one: `0.7/parse/0 (invoice 8)`."""
-    return f"{id} ({label})" if label else id
+def label_event(event: Event, text: str, labels: Mapping[str, str]) -> str:
+    """Return the event's text with the labels of its steps, which only their first events have."""
+    if event.kind in (K.EXECUTION_SUSPENDED, K.EXECUTION_DEBTS_CHANGED):
+        return add_labels(text, labels)
+    if event.kind in _OF_STEPS:
+        own = list_step_ids(text)[:1]  # the rest of the text is the user's
+        return add_labels(text, {id: labels[id] for id in own if id in labels})
+    return text
 
 
 def list_step_ids(text: str) -> list[str]:
