@@ -122,7 +122,8 @@ class ItemLog:
             self._labels.setdefault(key, key)
 
     def _end_child(self, form: ChildOutcome, event: Event) -> None:
-        key, status = form["key"], form["status"]
+        key = form["key"]
+        status = form["status"]
         if read_route(key):
             return
         run = ExecutionRef.decode(form["child"])

@@ -41,7 +41,8 @@ def _count(
     view: OriginView, queue_ref: QueueRef, pause: c.QueueState | None, now: Instant
 ) -> tuple[c.Backlog, Waiter | None]:
     """Return the numbers of a queue, and the execution that has waited longest for a worker."""
-    waiting, limited = view.list_unclaimed(*queue_ref, now, COUNTED_MAX), view.list_limited(queue_ref, now, COUNTED_MAX)
+    waiting = view.list_unclaimed(*queue_ref, now, COUNTED_MAX)
+    limited = view.list_limited(queue_ref, now, COUNTED_MAX)
     backlog = c.Backlog(
         namespace=queue_ref.namespace,
         queue=queue_ref.queue,

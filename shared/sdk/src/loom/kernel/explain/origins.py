@@ -82,11 +82,17 @@ def trace_origins(view: OriginView, heads: Iterable[Head], depth: int = DEPTH_MA
     children = view.heads_of(wanted) if wanted and depth else {}
     deeper = trace_origins(view, children.values(), depth - 1) if children else {}
     below: dict[Incarnation | None, Origin | None] = {key: deeper.get(each.row_id) for key, each in children.items()}
-    return {
-        **{head.row_id: _read_timeout(head) for head in heads if head.status == "cancelled" and head.has_timed_out},
-        **{head.row_id: _read_block(w) for head in heads for w in head.waits[::-1] if isinstance(w, OperatorWait)},
-        **{number: _refine(lead.origin, below.get(lead.child)) for number, lead in leads.items()},
-    }
+    origins = {}
+    for head in heads:
+        blocks = [wait for wait in head.waits if isinstance(wait, OperatorWait)]
+        if head.row_id in leads:
+            lead = leads[head.row_id]
+            origins[head.row_id] = _refine(lead.origin, below.get(lead.child))
+        elif blocks:
+            origins[head.row_id] = _read_block(blocks[0])
+        elif head.status == "cancelled" and head.has_timed_out:
+            origins[head.row_id] = _read_timeout(head)
+    return origins
 
 
 def read_origin(failure: Any) -> Origin:
@@ -95,7 +101,8 @@ def read_origin(failure: Any) -> Origin:
     through: list[str] = []
     while error in _WRAPPERS and len(parts := message.split(": ", 2)) > 1 and len(through) <= DEPTH_MAX:
         through.append(parts[0])
-        error, message = parts[1].removesuffix(":"), "".join(parts[2:])
+        error = parts[1].removesuffix(":")
+        message = "".join(parts[2:])
     return _make_origin(error, message, locate_frame(cut_causes(traceback)), tuple(through))
 
 
@@ -107,7 +114,8 @@ def format_origin(origin: Origin) -> str:
 def _read_lead(failures: list[Event]) -> _Lead:
     forms = [(event.kind, _parse(event)) for event in failures]
     own = next((form for kind, form in forms if kind == EventKind.EXECUTION_FAILED), None)
-    origin, raised = read_origin(own), _read_raised(own)
+    origin = read_origin(own)
+    raised = _read_raised(own)
     if not origin.through:
         return _Lead(origin)
     passed = raised.message.partition(": ")[2]

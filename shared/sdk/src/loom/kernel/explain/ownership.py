@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from dataclasses import replace
 
 from loom.ids import Sequence
 from loom.kernel.calls import Ownership, TokenRecord
@@ -29,19 +30,27 @@ def list_token_records(ownership: Ownership, first_events: Mapping[Sequence, Eve
     tokens = sorted({*grants, *writes, *(refusal.token for refusal in ownership.refusals)})
     records = []
     for token in tokens:
-        grant, write = grants.get(token), writes.get(token)
-        first = first_events.get(write.first_seq) if write else None
-        records.append(
-            TokenRecord(
-                token=token,
-                display=token.display,
-                rule=grant.rule if grant else _RULES.get(first.kind, "-") if first else "-",
-                owner=grant.owner if grant else None,
-                at=grant.at if grant else first.recorded_at if first else None,
-                first_seq=write.first_seq if write else None,
-                last_seq=write.last_seq if write else None,
-                events=write.count if write else 0,
-                refused=tuple(row for row in ownership.refusals if row.token == token),
-            )
+        refused = tuple(row for row in ownership.refusals if row.token == token)
+        record = TokenRecord(
+            token=token,
+            display=token.display,
+            rule="-",
+            owner=None,
+            at=None,
+            first_seq=None,
+            last_seq=None,
+            events=0,
+            refused=refused,
         )
+        write = writes.get(token)
+        if write is not None:
+            record = replace(record, first_seq=write.first_seq, last_seq=write.last_seq, events=write.count)
+        if token in grants:
+            grant = grants[token]
+            record = replace(record, rule=grant.rule, owner=grant.owner, at=grant.at)
+        elif write is not None and write.first_seq in first_events:
+            # No worker has had this token: a call such as a resume or a terminate has made it.
+            first = first_events[write.first_seq]
+            record = replace(record, rule=_RULES.get(first.kind, "-"), at=first.recorded_at)
+        records.append(record)
     return tuple(records)

@@ -19,8 +19,10 @@ from loom.kernel.explain.tallies import count_items, list_uncounted
 from loom.kernel.explain.text import advise_on_debts, format_next, format_why
 from loom.kernel.explain.why import CHILDREN_SHOWN, Diagnostics, locate_culprit, why
 from loom.kernel.model import open_waits
+from loom.kernel.model.approvals import Approval
 from loom.kernel.model.events import Event
 from loom.kernel.model.heads import LIVE, Head, Status
+from loom.kernel.model.parks import Wait
 from loom.kernel.model.records import Meta
 from loom.kernel.model.replay_rules import ReplayFor
 from loom.kernel.model.store_limits import Limits
@@ -102,38 +104,53 @@ def _cause(
     after_failure: str | None = None,
 ) -> c.Cause:
     """Explain one execution. Only with its last `events`, also mention its maps and the messages that it has missed."""
-    is_owned = head.status is Status.RUNNING and head.holds_lease(now)
-    noted = open_waits.read_note(view.transcript_bytes(head.row_id, open_waits.REF), head.token) if is_owned else ()
-    blocked = _read_blocked_steps(view, head, CHILDREN_SHOWN if depth else blocked_steps.STEPS_MAX)
+    is_root = depth == 0
+    polled_since = Instant(now - POLL_SEEN_MS)
+    noted: tuple[Wait, ...] = ()
+    if head.status is Status.RUNNING and head.holds_lease(now):
+        # Only a park stores its waits in the head. While a step runs, the other branches may wait, too.
+        noted = open_waits.read_note(view.transcript_bytes(head.row_id, open_waits.REF), head.token)
+    waits = head.waits or noted
+    blocked = _read_blocked_steps(view, head, blocked_steps.STEPS_MAX if is_root else CHILDREN_SHOWN)
+    steps: tuple[c.Reason, ...] = ()
+    if head.status in LIVE:
+        steps = tuple(_explain_steps(view, head, events, now))
+    missed = tuple(list_missed(view, head, waits, events))
+    failed_children: tuple[c.Reason, ...] = ()
+    if is_root:  # what an ended child has left behind holds up no parent
+        missed += tuple(list_left(view, head))
+        failed_children = tuple(list_failed_children(view, head))
+    approvals: tuple[Approval, ...] = ()
+    if head.replay >= ReplayFor.ANNOUNCEMENTS:  # earlier logs store no approvals
+        approvals = view.open_approvals(head.namespace, head.row_id, 0, CAUSES_MAX, now)
+    circle = locate_way(view, head, head.chain) or ()
     diagnostics = Diagnostics(
         noted=noted,
-        edges=read_all_awaited(view, [replace(head, waits=head.waits or noted)])[head.incarnation],
+        edges=read_all_awaited(view, [replace(head, waits=waits)])[head.incarnation],
         blocked_steps=blocked,
-        budgets=tuple(list_shortages(view, head, head.waits or noted, now)),
-        steps=tuple(_explain_steps(view, head, events, now)) if head.status in LIVE else (),
-        circle=tuple(link.execution_id for link in locate_way(view, head, head.chain) or ()),
+        budgets=tuple(list_shortages(view, head, waits, now)),
+        steps=steps,
+        circle=tuple(link.execution_id for link in circle),
         outbox=view.hints(head.row_id),
-        pollers=view.pollers(head, since=Instant(now - POLL_SEEN_MS)),
+        pollers=view.pollers(head, since=polled_since),
         busy=view.busy(head, now),
         outdated=count_outdated(view, head, now),
-        known=view.known_workflows(head, since=Instant(now - POLL_SEEN_MS)),
+        known=view.known_workflows(head, since=polled_since),
         running_steps=_read_running_steps(view, head),
         maps=(*map_progress.list_progress(events, has_blocked_steps=bool(blocked)), *list_uncounted(view, head)),
-        missed=(*list_missed(view, head, head.waits or noted, events), *(() if depth else list_left(view, head))),
-        failed_children=() if depth else tuple(list_failed_children(view, head)),
+        missed=missed,
+        failed_children=failed_children,
         error=_read_error(view, head),
         after_failure=after_failure,
         limited=why_limited(view, head, now),
         replacement=locate_replacement(view, head),
         is_debounced=locate_window(view, head) is not None,
         pins=view.pins(head.row_id),
-        approvals=view.open_approvals(head.namespace, head.row_id, 0, CAUSES_MAX, now)
-        if head.replay >= ReplayFor.ANNOUNCEMENTS
-        else (),
+        approvals=approvals,
         limits=limits,
         now=now,
     )
-    reasons = tuple(add_choice(view, head, each, Instant(now - POLL_SEEN_MS)) for each in why(head, diagnostics))
+    reasons = tuple(add_choice(view, head, each, polled_since) for each in why(head, diagnostics))
     return c.Cause(depth=depth, head=head, reasons=reasons)
 
 
@@ -218,7 +235,8 @@ def read_story(view: OriginView, call: c.ReadStory, limits: Limits) -> c.Story:
 
 
 def _read_owners(view: OriginView, head: Head) -> tuple[c.TokenRecord, ...]:
-    grants, refusals = view.grants(head.row_id), view.refusals(head.row_id)
+    grants = view.grants(head.row_id)
+    refusals = view.refusals(head.row_id)
     ownership = c.Ownership(token=head.token, owner=None, lease_until=None, grants=grants, refusals=refusals, writes=())
     return list_token_records(ownership, {})
 

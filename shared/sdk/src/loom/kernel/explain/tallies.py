@@ -45,8 +45,10 @@ def _count_generation(
     view: OriginView, heads: Sequence[Head], depth: int, mapped: int = 0
 ) -> dict[Incarnation, Tally | None]:
     """Count with three reads for each generation."""
-    runs, share = tuple(head.incarnation for head in heads), RUNNING_MAX // len(heads) + 1
-    own, ended = view.last_progress(tuple(head.row_id for head in heads)), view.child_tallies(runs)
+    runs = tuple(head.incarnation for head in heads)
+    share = RUNNING_MAX // len(heads) + 1
+    own = view.last_progress(tuple(head.row_id for head in heads))
+    ended = view.child_tallies(runs)
     stopped = {head.incarnation for head in heads if head.ended}
     statuses = (*_STATUSES, *_STOPPED) if stopped else _STATUSES
     found = view.newest_children(heads[0].namespace, runs, statuses, share) if depth else ()
@@ -58,12 +60,16 @@ def _count_generation(
         parts[parent].append(tally)
     waiting = {child.parent_incarnation for child in others}
     with_parts = {child.parent_incarnation for child in others if below.get(child.incarnation)}
-    return {
-        run: head.tally
-        if head.ended and head.tally and run not in with_parts
-        else _add_parts(_read_own(head, own.get(head.row_id, NULL)), parts[run], mapped, is_waiting=run in waiting)
-        for run, head in zip(runs, heads, strict=True)
-    }
+    tallies: dict[Incarnation, Tally | None] = {}
+    for head in heads:
+        run = head.incarnation
+        if head.ended and head.tally and run not in with_parts:
+            # The run's last tally is exact, unless it lacks the items of parts that have stopped with the run.
+            tallies[run] = head.tally
+        else:
+            counted = _read_own(head, own.get(head.row_id, NULL))
+            tallies[run] = _add_parts(counted, parts[run], mapped, is_waiting=run in waiting)
+    return tallies
 
 
 def _read_own(head: Head, payload: RawJson) -> Tally | None:
@@ -77,9 +83,11 @@ def _add_parts(own: Tally | None, parts: Sequence[Tally | None], mapped: int, *,
     """The open items of a parent that waits for parts are those parts. Unknown ones get the size of the others."""
     if not (known := list(filter(None, parts))):
         return own
-    theirs, own = add_tallies(known), own or Tally()
+    theirs = add_tallies(known)
+    own = own or Tally()
     if is_waiting:
-        own, expected = replace(own, total=own.done + own.failed, running=0), max(mapped, len(parts))
+        own = replace(own, total=own.done + own.failed, running=0)
+        expected = max(mapped, len(parts))
         if expected > len(known):
             theirs = replace(theirs, total=theirs.total * expected // len(known), is_estimate=True)
     return add_tallies((own, theirs))

@@ -62,7 +62,8 @@ _NEXT = {
 
 def format_reason(head: Head, reason: Reason, now: Instant) -> str:
     """Describe the reason, without the subject of the sentence: the execution."""
-    past, left = show_duration(now - (reason.since or now)), show_duration((reason.until or now) - now)
+    past = show_duration(now - (reason.since or now))
+    left = show_duration((reason.until or now) - now)
     match reason.code:
         case "blocked":
             return f"has been blocked for {past}: {reason.detail}"
@@ -255,7 +256,8 @@ def format_next(head: Head, reason: Reason, now: Instant, parents: Sequence[Head
         case "blocked":
             return _advise_on_block(head, reason)
         case "message" if head.wake_at is not None and head.wake_at > now:
-            left, cause = show_duration(head.wake_at - now), "batch is full" if reason.total else "message is sent"
+            left = show_duration(head.wake_at - now)
+            cause = "batch is full" if reason.total else "message is sent"
             return f"The execution continues when the {cause}, or when its timer fires in {left}."
         case "message" if head.cancel_deadline is not None and head.cancel_deadline <= now:
             return "The supervisor should terminate the cancelled execution. Check that the supervisor is running."
@@ -408,7 +410,8 @@ def format_why(way: Sequence[Cause], reason: Reason, tally: Tally | None = None)
     names = " › ".join(_name_child(key, child.head) for key, child in zip(keys, way[1:], strict=True))
     own_text = _format_with_other_messages(reason, way[-1].reasons)
     if keys and not read_route(keys[-1]) and (failing := _locate_failing(reason, way[-1].reasons)):
-        reason, times = failing, format_number(failing.count or 1, "time")
+        reason = failing
+        times = format_number(failing.count or 1, "time")
         clause = f"whose step {name_in(failing.key or '')} has failed {times}: {failing.detail}"
     else:
         clause = f"which {own_text}"

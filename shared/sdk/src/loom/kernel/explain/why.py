@@ -178,7 +178,8 @@ def _why_waiting(head: Head, wait: Wait, diagnostics: Diagnostics) -> Iterator[R
             yield Reason(code="message", since=head.status_at, message=message.name, key=message.key, total=total)
         case OperatorWait(operator=operator):
             detail = describe_question([wait]) or format_block(operator)
-            name, step = locate_question([wait]), locate_unsettled([wait])
+            name = locate_question([wait])
+            step = locate_unsettled([wait])
             yield Reason(code="blocked", since=head.status_at, key=name, unsettled=step, detail=detail)
         case ChildWait() | GroupWait():
             yield from _why_waiting_for_children(wait, diagnostics)

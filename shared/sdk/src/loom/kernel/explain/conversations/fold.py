@@ -55,11 +55,13 @@ class Conversation:
     # Beginnings.
 
     def _begin(self, event: Event, form: payloads.StepStarted) -> None:
-        command, kind = form["command"], form[PART].get("kind") if PART in form else None
+        command = form["command"]
+        kind = form[PART].get("kind") if PART in form else None
         if "key" in form.get(UNDER, ()):
             self._children[form[UNDER]["key"]] = self._enter(form)
         elif kind == "model":
-            self._steps[command], self._tokens[command] = self._begin_turn(event, form), event.fence
+            self._steps[command] = self._begin_turn(event, form)
+            self._tokens[command] = event.fence
         elif kind == "tool":
             self._steps[command] = self._begin_tool(event, form)
         elif UNDER in form and kind is None:
@@ -68,7 +70,9 @@ class Conversation:
             self._starts[command] = event.seq
 
     def _begin_turn(self, event: Event, form: payloads.StepStarted) -> Entry:
-        part, thread, branch = form[PART], self._enter(form), branch_in(form["command"])
+        part = form[PART]
+        thread = self._enter(form)
+        branch = branch_in(form["command"])
         agent, model, run = (_read_name(part, member) for member in ("agent", "name", "run"))
         turn = Turn(seq=event.seq, usage=Totals(calls=1), agent=agent, model=model, run=run, branch=branch)
         if INPUT in form:
@@ -97,7 +101,9 @@ class Conversation:
 
     def _begin_tool(self, event: Event, form: payloads.StepStarted) -> Entry:
         """The ids around a tool's step may end with its own. A sub-agent's model may use the same id again."""
-        id, ids, branch = _read_name(form[PART], "call_id"), _list_ids(form), branch_in(form["command"])
+        id = _read_name(form[PART], "call_id")
+        ids = _list_ids(form)
+        branch = branch_in(form["command"])
         thread = self._enter(form)
         if ids[-1:] == [id] and not thread.latest:
             thread = _descend(self.top, ids[:-1], branch)
@@ -106,8 +112,12 @@ class Conversation:
             earlier = Entry(seq=call.seq, usage=call.usage, error=call.error)
             self._steps |= {command: earlier for command, entry in self._steps.items() if entry is call}
             self._append(call.inside, earlier)
-        call.seq, call.name, call.usage = event.seq, _read_name(form[PART], "name"), NOTHING
-        call.result, call.error, call.is_error = None, "", False
+        call.seq = event.seq
+        call.name = _read_name(form[PART], "name")
+        call.usage = NOTHING
+        call.result = None
+        call.error = ""
+        call.is_error = False
         self.entries[event.seq] = call
         return call
 
@@ -164,13 +174,15 @@ class Conversation:
         elif isinstance(entry, Call):
             self._set_result(entry, message)
         elif isinstance(entry, Turn):
-            entry.answer, entry.reasoning = self._keep(message.get("content")), self._keep(message.get("reasoning"))
+            entry.answer = self._keep(message.get("content"))
+            entry.reasoning = self._keep(message.get("reasoning"))
             entry.hides_calls = message is not answer
             for call in message.get("calls", ()):
                 entry.add_call(self._read_call(call))
 
     def _set_result(self, call: Call, message: Form) -> None:
-        call.result, call.is_error = self._keep(message.get("content")), bool(message.get("is_error"))
+        call.result = self._keep(message.get("content"))
+        call.is_error = bool(message.get("is_error"))
 
     def _read_call(self, form: Form) -> Call:
         id, name, handoff = (_read_name(form, member) for member in ("id", "name", "handoff"))

@@ -43,7 +43,8 @@ class Line:
     @property
     def state(self) -> str:
         """That of its row, or what an approval or a tool's result adds. Empty if the log doesn't show it."""
-        entry, row = self.entry, self.row
+        entry = self.entry
+        row = self.row
         if isinstance(entry, Call) and entry.is_error:
             return "failed"
         if row is None:
@@ -63,7 +64,9 @@ class Line:
     @property
     def facts(self) -> str:
         """Its remarks, usage and time: `attempt 2 · 900 in · 40 out · $0.0033 · 1.2s`."""
-        row, now, usage = self.row, self.tree.now, format_usage(self.totals)
+        row = self.row
+        now = self.tree.now
+        usage = format_usage(self.totals)
         return " · ".join(filter(None, (format_remarks(row, now), usage, format_lasted(row, now)))) if row else usage
 
     @property
@@ -127,7 +130,8 @@ def _add_entry(lines: list[Line], entry: Entry, tree: Tree, depth: int) -> Total
 def _sort_by_run(entries: Iterable[Entry]) -> list[Entry]:
     """Keep the turns of each run together. Other entries stay behind the turn that precedes them in the log."""
     firsts: dict[str, int] = {}
-    places, place = {}, 0
+    places = {}
+    place = 0
     for entry in sorted(entries, key=_find_beginning):
         if isinstance(entry, Turn):
             place = firsts.setdefault(entry.run, entry.seq) if entry.run else entry.seq

@@ -63,14 +63,22 @@ def read_usages(form: Any) -> Totals:
 def _read_usage(form: Any) -> Totals:
     match form:
         case {"model": str(model), "input_tokens": int(read), "output_tokens": int(written)} if min(read, written) >= 0:
-            cost, cached = form.get("cost"), form.get("cached_tokens")
+            cost = form.get("cost")
+            cached = form.get("cached_tokens")
+            costs = {}
+            unpriced: frozenset[str] = frozenset()
             is_priced = isinstance(cost, int | float) and 0 <= cost < 2**53
+            if is_priced and cost:
+                costs[shorten(str(form.get("currency", "USD")), NAME_CHARS)] = cost
+            elif not is_priced and read + written > 0:
+                # Without the model's name, the sum of the other costs would look like the whole bill.
+                unpriced = frozenset([shorten(model, NAME_CHARS)])
             return Totals(
                 input_tokens=read,
                 output_tokens=written,
                 cached_tokens=cached if isinstance(cached, int) else 0,
-                costs={shorten(str(form.get("currency", "USD")), NAME_CHARS): cost} if is_priced and cost else {},
-                unpriced=frozenset(() if is_priced or not read + written else [shorten(model, NAME_CHARS)]),
+                costs=costs,
+                unpriced=unpriced,
             )
     return UNMEASURED
 

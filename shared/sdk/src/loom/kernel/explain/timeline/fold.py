@@ -81,7 +81,8 @@ class Timeline:
     # Steps.
 
     def _begin_step(self, event: Event, form: payloads.StepStarted) -> None:
-        command, type = _read_text(form, "command"), form.get("type")
+        command = _read_text(form, "command")
+        type = form.get("type")
         if type == "sleep":
             self._begin_timer(event, command, form.get("wake_at"))
         elif type == "child" and "child_key" in form:
@@ -93,7 +94,8 @@ class Timeline:
             self._tokens["step", command] = event.fence
 
     def _retry_step(self, event: Event, form: payloads.StepRetried) -> None:
-        error, is_blocked = format_failure(form["failure"]), bool(form.get("blocks"))
+        error = format_failure(form["failure"])
+        is_blocked = bool(form.get("blocks"))
         row, at = self._end_attempt(event, form)
         retry_at = max(at, _read_time(form.get("retry_at")) or at)
         failed = Span(kind="failed", began_at=row.attempt_began_at, ended_at=at)
@@ -103,7 +105,8 @@ class Timeline:
         self._update(("step", form["command"]), event, row)
 
     def _delay_step(self, event: Event, form: payloads.StepDelayed) -> None:
-        key, note = ("step", form["command"]), "budget" if "budget" in form else _cut(f"rate {form['rate']}")
+        key = ("step", form["command"])
+        note = "budget" if "budget" in form else _cut(f"rate {form['rate']}")
         self._tokens.pop(key, None)  # it hasn't run
         row, at = self._end_attempt(event, form)
         until = max(at, _read_time(form.get("until")) or at)
@@ -112,7 +115,8 @@ class Timeline:
         self._update(key, event, replace(row, spans=spans, due_at=due_at, state="waiting", note=note))
 
     def _end_step(self, event: Event, form: Form) -> None:
-        command, type = _read_text(form, "command"), form.get("type")
+        command = _read_text(form, "command")
+        type = form.get("type")
         state: State
         if event.kind == K.STEP_FAILED:
             text = format_failure(form["failure"])
@@ -122,7 +126,8 @@ class Timeline:
         elif type in _UNSEEN:
             return None
         else:
-            state, text = "completed", "" if form.get("result") is None else format_value(form["result"])
+            state = "completed"
+            text = "" if form.get("result") is None else format_value(form["result"])
             text = outline_answer(form) or text
         row, at = self._end_attempt(event, form)
         note = "result replaced in a rerun" if "replaced" in form else "kept in a rerun" if "kept" in form else row.note
@@ -135,7 +140,8 @@ class Timeline:
         if key not in self._open:
             self._begin(key, _make_step(event, form))
         row = self._rows[self._open[key]]
-        at, ran_ms = _read_time(form.get("at")) or event.recorded_at, _read_time(form.get("ran_ms"))
+        at = _read_time(form.get("at")) or event.recorded_at
+        ran_ms = _read_time(form.get("ran_ms"))
         if ran_ms is not None and not row.spans:  # the worker's idea of the store's clock is a little behind
             at = max(at, row.began_at + ran_ms)
         at = max(row.began_at, min(at, event.recorded_at))
@@ -227,7 +233,8 @@ class Timeline:
     def _receive(self, event: Event, form: payloads.MessageConsumed) -> None:
         if form["name"] == DECISION:
             return
-        command, text = command_of(form["wait"] or ""), format_value(form["payload"])
+        command = command_of(form["wait"] or "")
+        text = format_value(form["payload"])
         key = "wait", command or str(event.seq)
         self._begin_once(key, _make_row(event, "message", form["name"], command))
         self._end(key, event, "completed", name=_cut(form["name"]), label=_cut(form["key"] or ""), text=_cut(text))
@@ -254,10 +261,12 @@ class Timeline:
     # Children.
 
     def _begin_child(self, event: Event, form: Form) -> None:
-        key, child = _read_text(form, "key"), _read_text(form["child"], "execution_id")
+        key = _read_text(form, "key")
+        child = _read_text(form["child"], "execution_id")
         if (route := read_route(key)) and (step := ("step", route.command)) in self._open:
             self._tokens.pop(step, None)  # any owner may record its end
-            self.children[key], note = self._open[step], _cut(f"on the queue {route.queue}")
+            self.children[key] = self._open[step]
+            note = _cut(f"on the queue {route.queue}")
             return self._update(
                 step, event, replace(self._rows[self._open[step]], child=child, note=note, state="running")
             )
@@ -281,7 +290,8 @@ class Timeline:
             self.runnable_at[event.fence] = event.recorded_at
 
     def _debounce(self, event: Event, form: payloads.ExecutionDebounced) -> None:
-        text, self._starts = _cut(f"input {format_value(form['input'])}"), self._starts + 1
+        text = _cut(f"input {format_value(form['input'])}")
+        self._starts = self._starts + 1
         note = f"the last of {self._starts} starts"
         self._rows.pop(self._debounced, None)
         self._debounced = self._add(
@@ -383,7 +393,8 @@ def format_outcome(status: str, outcome: Any) -> str:
 
 
 def _make_step(event: Event, form: Form, label: str = "") -> Row:
-    command, kind = form["command"], _KINDS.get(form.get("type", ""), "step")
+    command = form["command"]
+    kind = _KINDS.get(form.get("type", ""), "step")
     name = name_in(command).removeprefix("send ") if kind == "send" else name_in(command)
     return replace(_make_row(event, kind, name, command, label=label, state="running"), command=command)
 

@@ -76,7 +76,8 @@ def _name_common(name: str, rows: Sequence[Row]) -> str:
 def _fold_middle(lines: list[Row | RowGroup]) -> list[Row | RowGroup]:
     if len(lines) <= LINES_MAX:
         return lines
-    first, last = LINES_MAX // 3, LINES_MAX // 3 + 1 - LINES_MAX
+    first = LINES_MAX // 3
+    last = LINES_MAX // 3 + 1 - LINES_MAX
     rows = (row for line in lines[first:last] for row in (line.rows if isinstance(line, RowGroup) else (line,)))
     return [*lines[:first], RowGroup(kind=OTHERS, name="more rows", rows=put_failures_first(rows)), *lines[last:]]
 

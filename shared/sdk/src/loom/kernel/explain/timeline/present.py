@@ -18,7 +18,8 @@ def list_rows(
     timeline: Timeline, head: Head, now: int, edges: Iterable[Edge] = (), owners: Iterable[TokenRecord] = ()
 ) -> list[Row]:
     """Return all rows in the order in which they began. `edges`: at least those whose outcome isn't in the log."""
-    rows, inherited = timeline.rows, []
+    rows = timeline.rows
+    inherited = []
     for edge in edges:
         place = timeline.children.get(edge.child_key)
         if place is None and head.link > 1:  # an earlier run has started it
@@ -93,12 +94,16 @@ def _end_given_up(rows: list[Row], head: Head) -> list[Row]:
     if any(rate_of(wait) == PLACE for wait in head.waits):  # one wait stands for all slow retries
         return rows
     needed = {wait.id for wait in head.waits}
-    return [
-        replace(row, state="unfinished", ended_at=row.spans[-1].began_at, spans=row.spans[:-1], due_at=None)
-        if row.state == "retrying" and row.command not in needed
-        else row
-        for row in rows
-    ]
+    present = []
+    for row in rows:
+        if row.state == "retrying" and row.command not in needed:
+            *attempts, pause = row.spans
+            present.append(
+                replace(row, state="unfinished", ended_at=pause.began_at, spans=tuple(attempts), due_at=None)
+            )
+        else:
+            present.append(row)
+    return present
 
 
 def _list_worker_waits(timeline: Timeline, head: Head, owners: Iterable[TokenRecord], now: int) -> Iterator[Row]:
