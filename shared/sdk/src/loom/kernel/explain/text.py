@@ -139,11 +139,7 @@ def format_reason(head: Head, reason: Reason, now: Instant) -> str:
         case "no-queue":
             return "has no queue, so no worker can find it"
         case "quarantined":
-            since = f"has been quarantined for {past}: the last {reason.count} claims ended without progress"
-            report = f' and its worker reported "{reason.detail}"' if reason.detail else ""
-            polls = "no worker polls" if not reason.pollers else _format_pollers(reason.pollers)
-            queue = f"the queue {head.queue} for quarantined executions of {head.workflow_key}"
-            return f"{since}{report}, and {polls} {queue}"
+            return _format_quarantined(head, reason, past)
         case "runnable":
             return f"can run, and {_format_pollers(reason.count or 0)} the queue {head.queue} for {head.workflow_key}"
         case "debounced":
@@ -176,6 +172,14 @@ def format_reason(head: Head, reason: Reason, now: Instant) -> str:
             return f"was deleted after it {_format_end(reason.detail or '')}{by}"
         case _:
             return _format_ended(head, reason, past)
+
+
+def _format_quarantined(head: Head, reason: Reason, past: str) -> str:
+    since = f"has been quarantined for {past}: the last {reason.count} claims ended without progress"
+    report = f' and its worker reported "{reason.detail}"' if reason.detail else ""
+    polls = "no worker polls" if not reason.pollers else _format_pollers(reason.pollers)
+    queue = f"the queue {head.queue} for quarantined executions of {head.workflow_key}"
+    return f"{since}{report}, and {polls} {queue}"
 
 
 def _format_ended(head: Head, reason: Reason, past: str) -> str:
