@@ -58,7 +58,7 @@ RETURNED = {
         "FailedItem",
     ),
     "loom.retention": ("Erasure", "Remnant"),
-    "loom.testing": ("Crash", "Ending", "Report"),
+    "loom.testing": ("Call", "Crash", "Ending", "Report"),
     "loom": ("Embedded", "ExecutionRef"),
 }  # fmt: skip
 """Classes that programs get from public calls. Nobody imports them, so they may move to any module of their package."""

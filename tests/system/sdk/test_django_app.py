@@ -6,6 +6,7 @@ import shutil
 import signal
 import subprocess
 import sys
+from urllib.request import urlopen
 
 import pytest
 
@@ -54,6 +55,9 @@ class Case(SimpleTestCase):
     test_two = test_one
 """
 
+CODEC = "import zlib\nclass Zip:\n    encode, decode = staticmethod(zlib.compress), staticmethod(zlib.decompress)"
+ROLE = 'DATABASES["default"]["OPTIONS"] = {{"assume_role": "{role}"}}'
+
 
 class Project:
     """A copy of the example with the app `extra`, and persistent connections."""
@@ -101,7 +105,7 @@ def test_the_tests_of_the_project_pass_and_their_database_is_dropped(project):
     """LOOM_URL isn't even a URL, so any use of it would fail."""
     output = project.run("-m", "pytest", "-q", "-Werror", "-pno:asyncio", "-pno:schemathesis", LOOM_URL="nowhere")
 
-    assert "12 passed" in output
+    assert "13 passed" in output
     name = f"test_{project.environ['PGDATABASE']}"
     assert asyncio.run(fetch(project.url, f"SELECT FROM pg_database WHERE datname = '{name}'")) == []
 
@@ -111,6 +115,38 @@ def test_one_client_works_in_views_commands_steps_and_forks_on_the_projects_data
     asyncio.run(postgres.execute(table.CREATE + receipts.CREATE, project.environ["PGDATABASE"]))
 
     project.shop()
+
+
+def test_manage_py_runs_commands_with_the_projects_workflows_database_namespace_and_codec(project):
+    """The commands run in another folder. The schemas belong to the role of `assume_role`, as Django's tables do."""
+    role = f"owner_{project.environ['PGDATABASE']}"
+    asyncio.run(fetch(project.url, f"CREATE ROLE {role}"))
+    asyncio.run(fetch(project.url, f"ALTER DATABASE {project.environ['PGDATABASE']} OWNER TO {role}"))
+    project.configure(f"LOOM_NAMESPACE = 'shop'\nLOOM_CODEC = 'codec:Zip'\n{ROLE.format(role=role)}")
+    (project.folder / "codec.py").write_text(CODEC)
+    manage = str(project.folder / "manage.py")
+    project.folder = project.folder.parent
+
+    project.run(manage, "loom", "migrate")
+    started = project.run(manage, "loom", "start", "fulfil", "17", "--id", "order-17")
+    replayed = project.run(manage, "loom", "replay")
+    words = [sys.executable, manage, "loom", "console", "--port", "0"]
+    with subprocess.Popen(words, env=project.environ, stdout=subprocess.PIPE, text=True) as console:
+        try:
+            link = console.stdout.readline().strip()
+            with urlopen(link.replace("/home/", "/executions/"), timeout=60) as page:
+                listed = page.read().decode()
+        finally:
+            console.send_signal(signal.SIGTERM)
+
+    assert f"python {manage} loom " in started
+    assert replayed.endswith("1 fits\n")
+    assert "order-17" in listed
+    assert console.returncode == 0
+    owners = "SELECT DISTINCT nspowner::regrole::text FROM pg_namespace WHERE nspname IN ('loom', 'event_store')"
+    assert [tuple(row) for row in asyncio.run(fetch(project.url, owners))] == [(role,)]
+    payloads = asyncio.run(fetch(project.url, "SELECT payload::text FROM event_store.events"))
+    assert "[17]" not in payloads[0][0]
 
 
 def test_the_project_works_with_a_server(project, tmp_path):

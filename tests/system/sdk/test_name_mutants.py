@@ -10,7 +10,7 @@ from loom.client.values import converter, members, parameters, storage, unpackin
 from loom.errors import ExecutionFailed
 from loom.worker.commands import routed_calls
 from loom.worker.commands.fingerprints import Fingerprint
-from loom.worker.replay.instance import WorkflowInstance
+from loom.worker.replay.main_task import MainTask
 from loom.worker.step_options import declared_errors
 from tests.fixtures.mutants.rewriting import rewrite_in_place
 from tests.unit.sdk.client.values import test_names as n
@@ -61,7 +61,7 @@ MUTANTS = {
     "bare values pass": (unpacking.Restorer._build_record, "has_bare_enums(cls)", "False", holds(law.draw_enum)),
     "fields shift": (members._check_fields, "key == place", "True", holds(law.draw_tuple)),
     "an input fails": (
-        WorkflowInstance._prepare,
+        MainTask._prepare,
         "poison = error",
         "poison = None",
         partial(n.test_each_kind_of_start_blocks_after_a_swap_until_the_code_fits, way=n.start),

@@ -113,6 +113,35 @@ def test_only_async_tests_can_have_the_fixture(tmp_path: Path):
     assert "a test with the fixture local_loom must be an async function" in output
 
 
+SLEEPER = """
+import asyncio, datetime, loom, pytest
+
+pytestmark = pytest.mark.loom(start=datetime.datetime(2031, 1, 31, tzinfo=datetime.UTC))
+
+@loom.workflow
+async def order(ctx):
+    return {}[ctx.now().year]
+
+async def test_sleeps(local_loom):
+    local_loom.work(order)
+    await local_loom.client.start(order.options(id="o"))
+    await asyncio.sleep(60)
+"""
+
+
+def test_the_summary_lists_a_block_that_a_test_has_slept_through(tmp_path: Path):
+    """The key in its reason shows that the mark has set the time."""
+    (tmp_path / "conftest.py").write_text('pytest_plugins = ["loom.testing.fixtures"]')
+    (tmp_path / "test_sleeper.py").write_text(SLEEPER)
+
+    code, output = run_pytest(tmp_path, "--strict-markers")
+
+    assert code == 0
+    assert re.search(r"blocked workflows =+\ntest_sleeper.py::test_sleeps: o is blocked: KeyError.*2031", output), (
+        output
+    )
+
+
 # --- time -------------------------------------------------------------------------------------------------------------
 
 

@@ -5,7 +5,7 @@ from unittest.mock import patch
 
 import pytest
 
-from loom_cli.commands.replay.differences import Comparison
+from loom.worker.replay.differences import Comparison
 from loom_cli.commands.replay.verdicts import ReplayJob, judge
 from tests.fixtures.mutants.rewriting import rewrite_in_place
 from tools.drills.shop import trials

@@ -1,7 +1,10 @@
 """Projects as people lay them out. A workflow's module has the name by which a client imports it."""
 
 import importlib
+import os
+import re
 import sys
+from unittest.mock import patch
 
 import pytest
 
@@ -241,3 +244,34 @@ def test_lazy_objects_in_a_module_are_not_evaluated(project):
     write_files(project, {"flows.py": flow("order", lazy)})
 
     assert find("flows.py") == ["flows.order"]
+
+
+@pytest.mark.parametrize(
+    ("line", "warned"),
+    [
+        ('os.environ["LOOM_NAMESPACE"] = "staging"', ["LOOM_NAMESPACE"]),
+        ('os.environ["LOOM_URL"] = "postgresql://app:hunter2@db/shop"', ["LOOM_URL"]),
+        ('os.environ["LOOM_NAMESPACE"] = "default"', []),
+    ],
+)
+def test_an_import_that_sets_a_variable_too_late_causes_a_warning(project, line, warned):
+    """`load_dotenv()` does that. The worker would run the jobs of another namespace than the client's."""
+    write_files(project, {"orders.py": flow("order", f"import os\n{line}")})
+    warnings = []
+
+    with patch.dict(os.environ, clear=True):
+        Targets(warnings.append).find_workflows("orders.py")
+
+    assert re.findall(r"sets (\w+) .* pass --env-file", "".join(warnings)) == warned
+    assert "hunter2" not in "".join(warnings)
+
+
+def test_a_workflow_in_a_class_causes_a_warning(project):
+    """Its executions would wait for a worker without any sign of the cause."""
+    method = "class Orders:\n    @loom.workflow\n    async def pay(self, ctx): ..."
+    write_files(project, {"orders.py": flow("order", method)})
+    warnings = []
+
+    Targets(warnings.append).find_workflows("orders.py")
+
+    assert warnings == ["the workflow Orders.pay doesn't run, because it is a method: move it out of its class"]

@@ -37,7 +37,7 @@ SECTIONS = {
     "schedules": "loom.Cron loom.Every Schedule Firing loom.flow.*",
     "workers": "loom.run_worker loom.Worker *.Warm loom.embedded Embedded",
     "codecs": "loom.Codec *.KeyedCodec",
-    "testing": "loom.testing.Loom loom.testing.[a-z]* loom.testing.* Report Crash Ending",
+    "testing": "loom.testing.Loom loom.testing.[a-z]* loom.testing.* Report Crash Ending Call",
     "responses": "Outcome Head Status Why Reason Cause LogEvent StepUpdate OpenApproval [A-Z]*",
     "errors": "*.LoomError *.Superseded *.WorkflowError loom.*Failed loom.[A-Z]* *.Shredded loom.errors.*",
     "frameworks": "loom.django.* loom.agents.*",

@@ -16,8 +16,8 @@ GC_THRESHOLDS = (50_000, 20, 100)
 which wastes CPU time in services and workers."""
 
 
-def main(argv: Sequence[str] | None = None) -> int:
-    """Run one command and return the exit code."""
+def main(argv: Sequence[str] | None = None, *, program: tuple[str, ...] = ()) -> int:
+    """Run one command and return the exit code. `program`: the words in place of `loom` in suggested commands."""
     gc.set_threshold(*GC_THRESHOLDS)
     for stream in (sys.stdout, sys.stderr):
         if isinstance(stream, TextIOWrapper):
@@ -37,7 +37,7 @@ def main(argv: Sequence[str] | None = None) -> int:
                 return code
         from loom_cli.running import run_alone
 
-        return run_alone(words)
+        return run_alone(words, program)
     except KeyboardInterrupt:
         return 130
     except BrokenPipeError:  # the reader of our output has gone, as in `loom list | head -1`: end quietly

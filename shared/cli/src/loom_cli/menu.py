@@ -17,6 +17,7 @@ MENU = {
         "result": "wait for an execution to end and print its result",
         "why": "explain what an execution is waiting for",
         "needs": "list what needs attention",
+        "console": "serve the console of an embedded Loom, or print a server's address for it",
     },
     "Talk to an execution": {
         "send": "send a message to an execution",

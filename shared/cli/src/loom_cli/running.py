@@ -31,10 +31,11 @@ from loom_servicekit.observing.span_export import export_spans, is_wanted, traci
 from loom_servicekit.settings import SettingsError
 
 
-def run_alone(words: Sequence[str]) -> int:
+def run_alone(words: Sequence[str], program: tuple[str, ...] = ()) -> int:
     """Run the command in `words` as the only work of this process, and return its exit code."""
     show_warnings()
-    program = ("loom",) if shutil.which("loom") else (sys.executable, "-m", "loom")
+    if not program:
+        program = ("loom",) if shutil.which("loom") else (sys.executable, "-m", "loom")
     loop = _make_loop(words)
     asyncio.set_event_loop(loop)  # libraries may remember it when a user's file imports them
     work = _begin(words, connect, Output(commands=Commands(program=program)))

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 from collections.abc import Awaitable, Callable
+from contextlib import AbstractAsyncContextManager
 from dataclasses import replace
 from pathlib import Path
 from typing import Any, Self, TypeVar
@@ -12,6 +13,7 @@ import uvloop
 from starlette.types import Receive, Scope, Send
 
 from loom.client.loop_thread import LoopThread
+from loom.debuggers import exempt_thread
 from loom.kernel import calls as c
 from loom.stores.event_store import SharedStore
 from loom_embedded.host_request import HostRequest
@@ -29,9 +31,11 @@ class EmbeddedStore(SharedStore):
     """
 
     def __init__(self, open_cluster: Callable[[], Cluster], address: tuple[str, int] | None = None) -> None:
-        self._thread = LoopThread[Process](
-            "loom-services", lambda: run_services(open_cluster(), address), uvloop.new_event_loop
-        )
+        def open_services() -> AbstractAsyncContextManager[Process]:
+            exempt_thread()
+            return run_services(open_cluster(), address)
+
+        self._thread = LoopThread("loom-services", open_services, uvloop.new_event_loop)
         self.is_mounted = False
         self.timers = _Timers(self)
         self._claims: set[asyncio.Event] | None = set()  # each poll for claims ends when its event is set

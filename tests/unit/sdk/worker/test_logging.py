@@ -1,175 +1,72 @@
-"""A replay repeats no log line of a workflow function and loses none. Records name their execution."""
-# ruff: noqa: D103 - workflows and steps are named by what they do
+"""A worker logs, whatever the application has done to the loggers that existed before its configuration."""
 
-import asyncio
 import logging
-from logging.handlers import BufferingHandler
+import logging.config
 
 import pytest
 
 import loom
 from loom.testing import Loom, run_virtually
-from loom.worker.event_log import owned_log
-
-log = logging.getLogger("shop.orders")
-
-LINES = ["began", "charged", "slept", "received", "child ended", "left"]
 
 
-@pytest.fixture
-def records():
-    """Return the records of a handler without a level, on a logger that passes nothing on to the root."""
-    handler = BufferingHandler(10_000)
-    log.addHandler(handler)
-    log.setLevel(logging.DEBUG)
-    log.propagate = False
-    yield handler.buffer
-    log.removeHandler(handler)
+@pytest.fixture(autouse=True)
+def _restore_loggers():
+    loggers = [each for each in logging.root.manager.loggerDict.values() if isinstance(each, logging.Logger)]
+    before = [(each, each.disabled, each.level) for each in loggers]
+    yield
+    for logger, disabled, level in before:
+        logger.disabled = disabled
+        logger.setLevel(level)
 
 
-def lines_of(records):
-    return [record.getMessage() for record in records]
+def run_failing_workflow():
+    """Run a workflow that fails, which the worker logs."""
 
-
-@loom.step
-async def charge() -> None:
-    await asyncio.sleep(1)
-
-
-@loom.workflow
-async def child(ctx: loom.Context) -> None:
-    await ctx.sleep(5)
-
-
-@loom.workflow
-async def order(ctx: loom.Context) -> None:
-    try:
-        log.info("began")
-        await charge()
-        log.critical("charged")
-        await ctx.sleep(60)
-        log.info("slept")
-        await ctx.receive("go")
-        log.info("received")
-        await ctx.run_child(child)
-        log.info("child ended")
-    finally:
-        log.info("left")
-
-
-async def play_order(**options):
-    async with Loom() as env:
-        env.work(order, **options)
-        env.work(child)
-        execution = await env.client.start(order.options(id="o"))
-        await asyncio.sleep(1000)
-        await execution.send("go")
-        await execution.result()
-
-
-@pytest.mark.parametrize("page", [None, 1, 2, 3])
-def test_each_line_appears_once_however_often_the_execution_parks(records, monkeypatch, page):
-    """A long log arrives in pages, which may end between the events of a resume."""
-    if page:
-        monkeypatch.setattr(owned_log, "PAGE", page)
-        monkeypatch.setattr(owned_log, "_decode_log", lambda text: ())
-
-    run_virtually(play_order)
-
-    assert lines_of(records) == LINES
-
-
-@pytest.mark.exhaustive(every=5)
-@pytest.mark.parametrize("crash_at", range(1, 9))
-def test_a_crash_loses_no_line_and_repeats_only_the_last_ones(records, crash_at):
-    run_virtually(lambda: play_order(crash_at=crash_at))
-
-    assert list(dict.fromkeys(lines_of(records))) == LINES
-    assert len(records) <= len(LINES) + 2
-
-
-def test_a_line_after_a_step_that_ended_during_a_deploy_appears(records):
-    """The stopping worker records the step, but its workflow function is closed by then."""
+    @loom.workflow
+    async def order(ctx):
+        raise ValueError("sold out")
 
     async def scenario():
         async with Loom() as env:
-            first = env.work(order)
-            await env.client.start(order.options(id="o"))
-            await asyncio.sleep(0.5)
-            await env.stop(first)
-            assert (await env.kinds("o"))[-1] == "STEP_COMPLETED"
             env.work(order)
-            await env.until("o", "parked")
+            await env.client.start(order.options(id="o"))
+            await env.until("o", "failed")
 
     run_virtually(scenario)
 
-    assert lines_of(records) == ["began", "charged"]
+
+def disable_existing_loggers(*named):
+    """Do what `dictConfig` does to the loggers. That function would also close the handlers of pytest."""
+    existing = [name for name in logging.root.manager.loggerDict if name not in named]
+    children = [name for name in existing if name.startswith(tuple(f"{each}." for each in named))]
+    logging.config._handle_existing_loggers(existing, children, True)
 
 
-def test_the_lines_of_fixed_code_appear_after_a_resume(records):
-    prices = {}
+def test_the_worker_logs_after_a_default_configuration(caplog):
+    """The application's other loggers stay as it has left them."""
+    other = logging.getLogger("shop.other")
+    disable_existing_loggers()
 
-    @loom.workflow
-    async def buggy(ctx: loom.Context) -> None:
-        log.info("began")
-        await charge()
-        log.info("costs %d", prices["tea"])
+    run_failing_workflow()
 
-    async def scenario():
-        async with Loom() as env:
-            env.work(buggy)
-            execution = await env.client.start(buggy.options(id="o"))
-            await env.until("o", "blocked")
-            prices["tea"] = 3
-            await env.client.resume("o")
-            await execution.result()
-
-    run_virtually(scenario)
-
-    assert lines_of(records) == ["began", "costs 3"]
+    assert "failed: ValueError" in caplog.text
+    assert other.disabled
 
 
-def test_records_name_the_execution_and_the_step_and_leave_extra_alone(records):
-    @loom.step
-    def pack() -> None:
-        log.info("sync", extra={"execution_id": "mine", "step": "mine"})
+def test_a_level_in_the_configuration_holds(caplog):
+    """The configuration names `loom`."""
+    disable_existing_loggers("loom")
+    logging.getLogger("loom").setLevel(logging.CRITICAL)
 
-    @loom.step
-    async def ship() -> None:
-        log.info("async")
-        if loom.this_step().attempt == 1:
-            raise ConnectionError
+    run_failing_workflow()
 
-    @loom.workflow
-    async def deliver(ctx: loom.Context) -> None:
-        log.info("workflow")
-        await pack()
-        await ship()
-
-    async def scenario():
-        async with Loom() as env:
-            env.work(deliver)
-            await (await env.client.start(deliver.options(id="o"))).result()
-            log.info("outside")
-
-    run_virtually(scenario)
-
-    names = ("msg", "loom_execution_id", "loom_step", "loom_attempt")
-    assert [tuple(getattr(record, name, None) for name in names) for record in records] == [
-        ("workflow", "o", None, None),
-        ("sync", "o", "pack", 1),
-        ("async", "o", "ship", 1),
-        ("async", "o", "ship", 2),
-        ("outside", None, None, None),
-    ]
+    assert not caplog.records
 
 
-def test_the_programs_own_record_factory_stays(records, monkeypatch):
-    class Own(logging.LogRecord):
-        pass
+def test_a_logger_that_was_disabled_by_hand_stays_so():
+    """No configuration has disabled the others."""
+    logging.getLogger("loom.worker.watchdog").disabled = True
 
-    monkeypatch.setattr(logging, "_logRecordFactory", Own)
+    run_failing_workflow()
 
-    run_virtually(play_order)
-
-    assert [type(record) for record in records] == [Own] * len(LINES)
+    assert logging.getLogger("loom.worker.watchdog").disabled

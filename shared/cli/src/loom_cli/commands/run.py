@@ -35,6 +35,7 @@ from loom_cli.frame.arguments import declare_log_level, declare_server, duration
 from loom_cli.frame.command import Command, Session, describe_url, embed, point_at
 from loom_cli.frame.inputs import ask_with_notes, read_arguments
 from loom_cli.frame.output import Output
+from loom_cli.frame.terminals import keep_input_from_subprocesses
 from loom_cli.frame.values import open_values
 from loom_cli.loading.modules import NoTarget
 from loom_cli.loading.reload import Sources, end_with_parent, list_failed, run_until_change
@@ -131,6 +132,8 @@ class _Code:
 
 def _run(args: Namespace, session: Session) -> Awaitable[Exit]:
     """Import the user's code before the event loop runs: `asyncio.run` and Django's queries refuse to work in one."""
+    if args.dev:
+        keep_input_from_subprocesses()
     targets = Targets(session.output.warn)
     sources = Sources(targets.folders)
     return _run_code(args, session, targets, sources, _load(args, targets))
@@ -222,7 +225,7 @@ async def _run_workflows(args: Namespace, session: Session, code: _Code) -> Exit
 
 
 async def _work(args: Namespace, session: Session, code: _Code) -> Exit:
-    start_logging(args.log_level)
+    start_logging(args.log_level, shows_program_info=bool(args.dev))
     if is_trial():  # a worker has started this process to run one quarantined execution on its own
         async with _open_store(args, leads=False) as store:
             await _make_workers(args, store, code)[0].run(owns_process=True)

@@ -95,13 +95,22 @@ def declare_log_level(parser: ArgumentParser) -> None:
     )
 
 
-def start_logging(level: str | None) -> None:
-    """Log to stderr, unless the user's code has configured logging. A `level` applies even then."""
+def start_logging(level: str | None, *, shows_program_info: bool = False) -> None:
+    """Log to stderr, unless the user's code has configured logging. A `level` applies even then.
+
+    `shows_program_info`: without a `level`, also show the records of `log.info`, except Loom's own.
+    """
     from loom_servicekit.observing.logs import log_settings, log_to_stderr
 
+    root = logging.getLogger()
+    is_configured = bool(root.handlers)
     log_to_stderr(log_settings(os.environ).log, logging.WARNING)
     if level is not None:
-        logging.getLogger().setLevel(level.upper())
+        root.setLevel(level.upper())
+    elif shows_program_info and not is_configured:
+        root.setLevel(logging.INFO)
+        own = logging.getLogger("loom")
+        own.setLevel(own.level or logging.WARNING)  # the program may have chosen a level
 
 
 def declare_incarnation(parser: ArgumentParser) -> None:

@@ -113,12 +113,15 @@ async def connect(url: str) -> AsyncIterator[Server]:
         yield Server(store=store, timers=timers)
 
 
-def embed(url: str, *, leads: bool) -> EmbeddedStore:
-    """Return the services for this process, on an embedded Loom's database. Only one that `leads` creates tables."""
+def embed(url: str, *, leads: bool, address: tuple[str, int] | None = None) -> EmbeddedStore:
+    """Return the services for this process, on an embedded Loom's database. Only one that `leads` creates tables.
+
+    `address`: the host and port for the console and the REST API.
+    """
     from loom_embedded.store import EmbeddedStore
 
     try:
-        return EmbeddedStore.on(read_data(url), leads=leads, creates=leads, connections=CONNECTIONS)
+        return EmbeddedStore.on(read_data(url), leads=leads, creates=leads, connections=CONNECTIONS, address=address)
     except ValueError as error:
         raise Invalid(str(error)) from None
 

@@ -3,12 +3,22 @@
 from __future__ import annotations
 
 import os
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
+from contextlib import contextmanager
 from io import StringIO
 from pathlib import Path
 
 from loom.errors import Invalid
 from loom.text_files import decode_text
+from loom_cli.frame.command import DEFAULT_URL
+
+_READ_EARLY = {
+    "LOOM_URL": DEFAULT_URL,
+    "LOOM_NAMESPACE": "default",
+    "OTEL_EXPORTER_OTLP_ENDPOINT": "",
+    "OTEL_EXPORTER_OTLP_TRACES_ENDPOINT": "",
+}
+"""The variables that a command reads before it imports the user's files, with their defaults."""
 
 
 def load_env_files(paths: Iterable[str]) -> None:
@@ -16,6 +26,22 @@ def load_env_files(paths: Iterable[str]) -> None:
     pairs = [pair for path in paths for pair in _read_pairs(path)]
     if pairs:
         os.environ.update(_expand(pairs, os.environ))
+
+
+@contextmanager
+def watch_variables(warn: Callable[[str], None]) -> Iterator[None]:
+    """Warn if an import in this block changes a variable that the command has read, as `load_dotenv()` does.
+
+    The program's own clients would then use another server or namespace than the command. A value may be secret.
+    """
+    before = {name: os.environ.get(name, default) for name, default in _READ_EARLY.items()}
+    yield
+    changed = [name for name, default in _READ_EARLY.items() if os.environ.get(name, default) != before[name]]
+    if changed:
+        warn(
+            f"your code sets {' and '.join(changed)} when it is imported, which is too late for this command: "
+            "pass --env-file .env, so that the command and your code use the same values"
+        )
 
 
 def _expand(pairs: Iterable[tuple[str, str]], environ: Mapping[str, str]) -> dict[str, str]:

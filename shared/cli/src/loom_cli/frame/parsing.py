@@ -75,6 +75,13 @@ def parse_words(command: Command, words: Sequence[str]) -> Namespace:
     return Namespace(**{name: _unmask(value) for name, value in vars(parsed).items()})
 
 
+def has_option(command: Command, words: Sequence[str], option: str) -> bool:
+    """Return whether the command has this option, in the act that the words choose."""
+    parser = parser_of(command)
+    own = parser.acts.choose_help(parser, words) if parser.acts else parser
+    return option in own._option_string_actions
+
+
 def list_env_files(command: Command, words: Sequence[str]) -> list[str]:
     """Return the values of --env-file. They are needed first, because defaults of other options come from them."""
     parser = ArgumentParser(prog=f"loom {command.name}", add_help=False, allow_abbrev=False)

@@ -7,6 +7,8 @@ import functools
 import gc
 import importlib
 import inspect
+import os
+import sys
 from argparse import ArgumentParser
 from collections.abc import Callable, Iterable, Iterator
 from pathlib import Path
@@ -18,10 +20,14 @@ from loom.client.values import Codec
 from loom.errors import Invalid
 from loom.worker.registry import Workflow
 from loom.worker.steps import Step
+from loom_cli.frame.env_files import watch_variables
 from loom_cli.loading.modules import NoTarget, choose_sources, import_file, import_location
 
 AnyWorkflow = Workflow[..., Any]
 AnyStep = Step[..., Any, Any]
+
+NEEDS_DJANGO = "_LOOM_DJANGO_FOLDER"
+"""The variable with the folder of `manage.py`, by which `manage.py loom` lets its child processes set Django up."""
 
 _LOADERS = ("importlib", "loom", "loom_cli")  # packages whose frames say nothing about a mistake in the user's file
 
@@ -50,7 +56,9 @@ class Targets:
         `takes_named`: `:name` may also be a step's, whatever its queue. A target with such steps needs no workflow.
         """
         locations = [split_target(target) for target in targets]
-        imported = [self._import(location, name, one=one) for location, name in locations]
+        with watch_variables(self._warn):
+            _set_up_django()
+            imported = [self._import(location, name, one=one) for location, name in locations]
         finder, workflows, steps = WorkflowFinder(), list[AnyWorkflow](), list[AnyStep]()
         for modules, (location, name) in zip(imported, locations, strict=True):
             reached = _list_steps(modules)
@@ -64,7 +72,8 @@ class Targets:
     def find_codec(self, target: str) -> Codec:
         """Return the codec that `module:name` names, or an instance if that is a class. Raises NoTarget."""
         location, name = split_target(target)
-        found: Any = getattr(import_location(location, self._warn), name, None)
+        with watch_variables(self._warn):
+            found: Any = getattr(import_location(location, self._warn), name, None)
         if not (hasattr(found, "encode") and hasattr(found, "decode")):
             raise NoTarget(f"--codec {target} is no object with `encode` and `decode`; use the form secure.py:codec")
         codec: Codec = found() if isinstance(found, type) else found
@@ -102,11 +111,33 @@ class Targets:
     ) -> list[AnyWorkflow]:
         """Return the target's workflows. Of two with one name and version, a package's `__init__.py` can choose one."""
         found = _filter((each for module in modules for each in finder.list_workflows(module)), name)
+        if not name:
+            self._warn_of_methods(modules, found)
         if not found and not is_optional:
             missing = f"workflow {name}" if name else "function decorated with @loom.workflow"
             raise NoTarget(f"{location} has no {missing}")
         chosen = finder.list_workflows(modules[0]) if hasattr(modules[0], "__path__") else []
         return [each for each in found if each in chosen or each.key not in {own.key for own in chosen}]
+
+    def _warn_of_methods(self, modules: list[ModuleType], found: list[AnyWorkflow]) -> None:
+        """Warn of workflows in classes, whose executions would wait for a worker without any sign of the cause."""
+        for module in modules:
+            classes = [value for value in vars(module).values() if issubclass(type(value), type)]
+            members = [each for cls in classes if cls.__module__ == module.__name__ for each in vars(cls).values()]
+            for method in members:
+                if _is_workflow(method) and method not in found:
+                    name = method.function.__qualname__
+                    self._warn(f"the workflow {name} doesn't run, because it is a method: move it out of its class")
+
+
+def _set_up_django() -> None:
+    if (folder := os.environ.get(NEEDS_DJANGO)) is None:
+        return
+    if folder not in sys.path:
+        sys.path.insert(0, folder)
+    import loom.django
+
+    loom.django.setup()
 
 
 def _list_steps(modules: list[ModuleType]) -> list[AnyStep]:
@@ -157,6 +188,8 @@ def format_file_error(error: BaseException) -> list[str]:
     lines = "".join(report.format()).splitlines()
     if isinstance(error, SystemExit):
         lines.append('loom: the file exits when it is imported: put its program under `if __name__ == "__main__":`')
+    if type(error).__module__ == "django.core.exceptions" and NEEDS_DJANGO not in os.environ:
+        lines.append("loom: Django isn't set up: use `manage.py loom` or `manage.py loomworker`, or loom.django.setup")
     return lines
 
 

@@ -15,7 +15,7 @@ from loom.hooks import around_steps
 
 try:
     import django
-    from django.apps import apps
+    from django.apps import apps as registry  # `apps` becomes this package's module once Django loads the app
 
     from loom.django.connections import StepConnections
 except ImportError as error:
@@ -30,7 +30,7 @@ def setup(settings: str | None = None) -> None:
     """
     if settings is not None:
         os.environ.setdefault("DJANGO_SETTINGS_MODULE", settings)
-    if not apps.loading:
+    if not registry.loading:
         django.setup()
     around_steps(StepConnections)
 

@@ -74,11 +74,12 @@ class PausingLoop:
 class ThreadedLoom:
     """A `Loom` on a loop of its own. `before_call` runs there before each call from outside."""
 
-    def __init__(self) -> None:
+    def __init__(self, options: dict[str, Any]) -> None:
+        of_project: dict[str, Any] = {"namespace": project.read_namespace(), "codec": project.load_codec()}
+        self.env = Loom(**of_project, **options)
         self.thread = PausingLoop()
         self.stack = AsyncExitStack()
         self.before_call: Callable[[], Coroutine[Any, Any, None]] | None = None
-        self.env = Loom(namespace=project.read_namespace(), codec=project.load_codec())
         self.thread.submit(self.stack.enter_async_context(self.env)).result()
 
     async def ask(self, call: Call[T]) -> T:
@@ -124,14 +125,19 @@ class _Current:
     loom: ThreadedLoom | BorrowedLoom | None = None
     test = ""
     prepare: Callable[[ThreadedLoom], None] | None = None
+    options: dict[str, Any] | None = None
 
 
-def begin_test(name: str, prepare: Callable[[ThreadedLoom], None] | None = None) -> None:
-    """End the last test's Loom. `name`: pytest's id of the next test. `prepare` gets its Loom, if that is opened."""
+def begin_test(
+    name: str, prepare: Callable[[ThreadedLoom], None] | None = None, options: dict[str, Any] | None = None
+) -> None:
+    """End the last test's Loom. `name`: pytest's id of the next test. `prepare` gets its Loom, which has `options`."""
     try:
         end_test()
     finally:
-        _Current.test, _Current.prepare = name, prepare
+        _Current.test = name
+        _Current.prepare = prepare
+        _Current.options = options
 
 
 def borrow(env: Loom) -> None:
@@ -147,7 +153,7 @@ def find_test_loom() -> ThreadedLoom | BorrowedLoom:
         if _Current.prepare is None and _Current.test != _name_test():  # pytest without the plugin
             begin_test(_name_test())
         if _Current.loom is None:
-            _Current.loom = opened = ThreadedLoom()
+            _Current.loom = opened = ThreadedLoom(_Current.options or {})
             if _Current.prepare:
                 _Current.prepare(opened)
         return _Current.loom

@@ -1,27 +1,21 @@
-"""The settings and the workflows of a Django project."""
+"""The settings of a Django project."""
 
 from __future__ import annotations
 
 import os
-from collections.abc import Callable, Iterator
-from contextlib import suppress
-from importlib import import_module
 from pkgutil import resolve_name
 from typing import Any
 from urllib.parse import quote, urlencode
 
-from django.apps import apps
 from django.conf import settings
 from django.db import connection
-from django.utils.module_loading import module_has_submodule
 
 from loom.client.values import Codec
-from loom.worker.process.step_workflows import Work
 
 NO_PLACE = "Loom has no place for its data, because the default database isn't Postgres and LOOM_URL isn't set"
 USE_DEV = "run `loom dev`, and set LOOM_URL=http://127.0.0.1:7300"
 
-_OPTIONS = ("connect_timeout", "options", "passfile", "service", "target_session_attrs")
+_OPTIONS = ("assume_role", "connect_timeout", "options", "passfile", "service", "target_session_attrs")
 """Options of a database for Loom's driver, besides those of TLS. The others are Django's or psycopg's."""
 
 
@@ -67,23 +61,3 @@ def _write_host(host: str) -> str:
 def _is_of_security(option: str) -> bool:
     """Loom's driver must honour or refuse these options, and never lose them."""
     return option.startswith(("ssl", "gss")) or option in ("channel_binding", "require_auth")
-
-
-def find_work(serves: Callable[[str], bool]) -> dict[str, list[Work]]:
-    """Return by module the workflows of all apps, and the steps whose queue the caller `serves`, as `loom run` does."""
-    loading = import_module("loom_cli.loading.targets")  # by its name, because the SDK never imports the CLI
-    found = {}
-    for module in _list_modules():
-        with suppress(loading.NoTarget):
-            workflows, steps = loading.Targets(lambda _: None).find_work(
-                module, one=False, serves=serves, takes_named=False
-            )
-            found[module] = [*workflows, *steps]
-    return found
-
-
-def _list_modules() -> Iterator[str]:
-    """Import each module, so that its errors aren't taken for a lack of workflows."""
-    for app in apps.get_app_configs():
-        if module_has_submodule(app.module, "workflows"):
-            yield import_module(f"{app.name}.workflows").__name__

@@ -15,13 +15,14 @@ import pytest
 from django.db.backends.signals import connection_created
 
 from loom.clock import Duration, ms_of
-from loom.django import project
 from loom.django.local_database import LocalDatabase, refuse_blocked_queries
 from loom.django.local_looms import ThreadedLoom, begin_test, borrow, find_test_loom
 from loom.hooks import around_steps
 from loom.kernel.model.heads import Head
+from loom.testing.fixtures import read_options
 from loom.testing.local_loom import Loom
 from loom.worker.process.step_workflows import Work
+from loom_cli.loading.django_apps import NO_WORKFLOWS, find_work
 
 pytest_plugins = ["loom.testing.fixtures"]
 
@@ -64,9 +65,9 @@ def loom_worker(request: pytest.FixtureRequest) -> LocalWorker:
 
 @cache
 def _find_all_work() -> tuple[Work, ...]:
-    found = project.find_work(lambda queue: True)
+    found = find_work(lambda queue: True)
     if not found:
-        pytest.fail("no installed app has workflows: put them into an app's workflows.py", pytrace=False)
+        pytest.fail(NO_WORKFLOWS, pytrace=False)
     return tuple(dict.fromkeys(each for work in found.values() for each in work))
 
 
@@ -87,7 +88,7 @@ def pytest_runtest_setup(item: pytest.Item) -> Generator[None, Any, Any]:
     database = item.stash[_DATABASE] = LocalDatabase()
     connection_created.connect(database.note_connection)
     around_steps(refuse_blocked_queries)
-    begin_test(item.nodeid, partial(_relay_for, item, database))
+    begin_test(item.nodeid, partial(_relay_for, item, database), read_options(item))
     return (yield)
 
 

@@ -3,9 +3,10 @@
 `virtual_time.py` is the event loop, `local_store.py` detects deadlocks, and `sweeps.py` replaces the services.
 """
 
+from loom.testing.backtests import backtest
 from loom.testing.explorer import explore
 from loom.testing.histories import replay
 from loom.testing.local_loom import Loom
 from loom.testing.virtual_time import Deadlock, run_virtually
 
-__all__ = ["Deadlock", "Loom", "explore", "replay", "run_virtually"]
+__all__ = ["Deadlock", "Loom", "backtest", "explore", "replay", "run_virtually"]

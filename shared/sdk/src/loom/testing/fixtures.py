@@ -14,16 +14,32 @@ from typing import Any
 import pytest
 
 from loom.testing.async_fixtures import SharedLoop
-from loom.testing.local_loom import Loom
+from loom.testing.local_loom import Loom, take_blocks
 from loom.worker.mistakes.findings import take_warnings
 
 _LOOP = pytest.StashKey[SharedLoop]()
 
 
 @pytest.fixture
-def local_loom() -> Loom:
-    """A complete Loom for one test. Write the test as an async function, which runs on virtual time."""
-    return Loom()
+def local_loom(request: pytest.FixtureRequest) -> Loom:
+    """A complete Loom for one test. Write the test as an async function, which runs on virtual time.
+
+    A mark passes options to `Loom`: `@pytest.mark.loom(start=datetime(2030, 1, 31, tzinfo=UTC))`.
+    """
+    return Loom(**read_options(request.node))
+
+
+def read_options(item: pytest.Item) -> dict[str, Any]:
+    """Return the options in the marks `loom` of a test. The test's own mark overrides that of its class or file."""
+    options: dict[str, Any] = {}
+    for mark in reversed(list(item.iter_markers("loom"))):
+        options |= mark.kwargs
+    return options
+
+
+def pytest_configure(config: pytest.Config) -> None:
+    """Declare the mark, for projects with `--strict-markers`."""
+    config.addinivalue_line("markers", "loom(**options): options of loom.testing.Loom, such as start and patience")
 
 
 @pytest.hookimpl(tryfirst=True)
@@ -76,17 +92,20 @@ def _find_loop(item: pytest.Item) -> SharedLoop:
 
 
 @pytest.hookimpl(wrapper=True)
-def pytest_runtest_makereport() -> Generator[None, Any, Any]:
-    """Add new warnings to the report, which also reaches the summary from the processes of pytest-xdist."""
+def pytest_runtest_makereport(item: pytest.Item) -> Generator[None, Any, Any]:
+    """Add warnings and blocks to the report, which also reaches the summary from the processes of pytest-xdist."""
     report = yield
     if warnings := take_warnings():
         report.loom_warnings = warnings
+    if blocks := take_blocks():
+        report.loom_blocks = [f"{item.nodeid}: {block}" for block in blocks]
     return report
 
 
 def pytest_terminal_summary(terminalreporter: Any) -> None:
-    """List the mistakes in workflows. They aren't warnings of Python, so `-W error` fails no test for them."""
-    reports = (report for reports in terminalreporter.stats.values() for report in reports)
-    if warnings := sorted({warning for report in reports for warning in getattr(report, "loom_warnings", ())}):
-        terminalreporter.section("mistakes in workflows", yellow=True)
-        terminalreporter.line("\n".join(warnings))
+    """List mistakes and unnoticed blocks. They aren't warnings of Python, so `-W error` fails no test for them."""
+    reports = [report for reports in terminalreporter.stats.values() for report in reports]
+    for title, member in (("mistakes in workflows", "loom_warnings"), ("blocked workflows", "loom_blocks")):
+        if lines := sorted({line for report in reports for line in getattr(report, member, ())}):
+            terminalreporter.section(title, yellow=True)
+            terminalreporter.line("\n".join(lines))

@@ -16,6 +16,7 @@ from loom.kernel import calls as c
 from loom.kernel.model.debounce import merge_starts
 from loom.kernel.model.events import Event
 from loom.kernel.model.heads import Head
+from loom.testing.virtual_time import leave_running_loop
 from loom.text_files import decode_text
 from loom.wire.codec import decode_answer
 from loom.worker.commands.bugs import locate_bug
@@ -42,15 +43,20 @@ def replay(path: str | os.PathLike[str], *workflows: Workflow[..., Any], codec: 
     block the execution. Raises ValueError if the file isn't a complete event log, or if none of the `workflows` has the
     recorded name and version.
     """
-    history = _read(Path(path))
-    workflow = register(workflows).get(history.head.workflow_key)
+    head, events = read_history(Path(path), codec)
+    workflow = register(workflows).get(head.workflow_key)
     if workflow is None:
-        raise ValueError(f"{path} is an event log of {history.head.workflow_key}: pass this workflow and version")
-    events = tuple(_read_values(event, history.head, codec) for event in merge_starts(history.events))
-    with replay_events(workflow, history.head, events) as instance:
-        bug = locate_bug(instance.outcome) if instance.done and not history.head.ended else None
+        raise ValueError(f"{path} is an event log of {head.workflow_key}: pass this workflow and version")
+    with leave_running_loop(), replay_events(workflow, head, events) as instance:
+        bug = locate_bug(instance.outcome) if instance.done and not head.ended else None
     if bug is not None:
         raise bug
+
+
+def read_history(path: Path, codec: Codec | None) -> tuple[Head, tuple[Event, ...]]:
+    """Return the head and the events of a recording, with decoded values. Raises ValueError if it isn't complete."""
+    history = _read(path)
+    return history.head, tuple(_read_values(event, history.head, codec) for event in merge_starts(history.events))
 
 
 @contextmanager

@@ -4,8 +4,10 @@ from __future__ import annotations
 
 import asyncio
 import secrets
-from collections.abc import Generator, Iterable
+from collections import deque
+from collections.abc import Generator, Iterable, Iterator
 from contextlib import contextmanager, suppress
+from datetime import datetime
 from random import Random
 from typing import Any, Self
 
@@ -13,16 +15,19 @@ from loom import acting
 from loom.buckets.opening import Place
 from loom.client.executions import Client
 from loom.client.values import Codec
+from loom.clock import Duration, ms_of
 from loom.errors import ExecutionFailed
-from loom.ids import ExecutionRef
+from loom.ids import ExecutionRef, Instant
 from loom.kernel.model.callers import Identity
 from loom.kernel.model.heads import Head
+from loom.kernel.model.parks import OperatorWait
 from loom.kernel.model.store_limits import Limits
 from loom.kernel.store.change import WriteDescription
 from loom.stores.event_store import EventStore
 from loom.testing.checked_cache import CheckedCache
 from loom.testing.crashes import CrashingStore
 from loom.testing.local_store import LocalStore
+from loom.testing.schedule_waits import PATIENCE_S
 from loom.testing.sweeps import sweep
 from loom.testing.virtual_time import VirtualLoop
 from loom.worker.process.step_workflows import Work, split_by_queue
@@ -31,6 +36,15 @@ from loom.worker.schemas.workflows import describe_workflow
 from loom.worker.warm import Warm
 
 _AGELESS = Warm(age_ms=None)  # days pass between the wakes of a test, and each replay would take real time
+
+_blocks: deque[str] = deque(maxlen=10)  # of the Looms that have closed; without pytest, nobody takes them
+
+
+def take_blocks() -> list[str]:
+    """Return a line for each block that a test has passed over since the last call."""
+    taken = list(_blocks)
+    _blocks.clear()
+    return taken
 
 
 class StoredTraceback(Exception):
@@ -58,6 +72,9 @@ class Loom:
     `client` is an ordinary `loom.Client`, with this `namespace`, `codec` and `large_values`, but never with
     `LOOM_LARGE_VALUES`. Workers use the same settings. `limits` replaces the store's limits. Only `run_virtually` and
     the fixture `local_loom` provide virtual time.
+
+    `start`: the time at which the test begins, with a zone. `patience`: the real time after which a wait fails if only
+    schedules keep time going.
     """
 
     def __init__(
@@ -67,8 +84,13 @@ class Loom:
         namespace: str = "default",
         codec: Codec | None = None,
         large_values: Place | None = None,
+        start: datetime | None = None,
+        patience: Duration = PATIENCE_S,
     ) -> None:
-        self.memory = LocalStore(limits)
+        if start is not None and getattr(start, "tzinfo", None) is None:
+            raise TypeError(f"start needs a datetime with a time zone, not {start!r}: add one, such as datetime.UTC")
+        self._start_at = None if start is None else Instant(round(start.timestamp() * 1000))
+        self.memory = LocalStore(limits, ms_of(patience) / 1000)
         self.client: Client = _ExplainingClient(
             self.memory, namespace=namespace, codec=codec, large_values=large_values or ""
         )
@@ -83,6 +105,8 @@ class Loom:
             raise RuntimeError(
                 "Loom needs virtual time: use the fixture local_loom, or run the test with run_virtually"
             )
+        if self._start_at is not None:
+            self.memory.loop_clock.set(self._start_at)
         loop.on_idle = self.memory.report_deadlock
         self._sweeping = asyncio.create_task(self._sweep_forever())
         return self
@@ -93,8 +117,15 @@ class Loom:
             with suppress(*([Exception] if exc[0] else [])):  # the test's own error is more useful
                 await self.stop(worker)
         if exc[0] is None:
+            _blocks.extend(self._list_unnoticed_blocks())
             for crash in self._crashes:
                 crash.check_crashed()
+
+    def _list_unnoticed_blocks(self) -> Iterator[str]:
+        for head in self.memory.rows.heads.values():
+            if head.display_status == "blocked" and head.execution_id not in self.memory.noticed:
+                reasons = (wait.operator.reason for wait in head.waits if isinstance(wait, OperatorWait))
+                yield f"{head.execution_id} is blocked: {' '.join(reasons)}"
 
     def work(
         self,
@@ -164,6 +195,8 @@ class Loom:
                     task.result()
             head = await self.client.get(execution_id)
             if head.display_status in statuses:
+                if head.display_status == "blocked":
+                    self.memory.noticed.add(head.execution_id)
                 return head
             await self.memory.wait_for_change(head.execution_id)
 

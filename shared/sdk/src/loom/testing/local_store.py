@@ -17,6 +17,7 @@ from loom.kernel.rules.cancel_deadlines import cancel_ends_at
 from loom.stores.event_store import is_enough
 from loom.stores.memory import MemoryEventStore
 from loom.testing.indexed_rows import IndexedRows
+from loom.testing.schedule_waits import PATIENCE_S, ScheduleWaits
 from loom.testing.virtual_time import Deadlock, LoopClock, VirtualLoop, to_loop_time
 
 A = TypeVar("A")
@@ -32,9 +33,12 @@ class LocalStore(MemoryEventStore):
     polls, and there would always be a timer, so that no deadlock could be detected.
     """
 
-    def __init__(self, limits: Limits | None = None) -> None:
-        super().__init__(LoopClock(), limits=limits, rng=Random(7))
-        self.rows: IndexedRows = IndexedRows(LoopClock())
+    def __init__(self, limits: Limits | None = None, patience_s: float = PATIENCE_S) -> None:
+        self.loop_clock = LoopClock()
+        super().__init__(self.loop_clock, limits=limits, rng=Random(7))
+        self.rows: IndexedRows = IndexedRows(self.loop_clock)
+        self.noticed: set[ExecutionId] = set()  # the test has waited for their block, or got a Deadlock for them
+        self._schedule_waits = ScheduleWaits(self.rows, self._has_timer, patience_s)
         self._polls: dict[asyncio.Future[None], ExecutionId | None] = {}  # with the execution that a reader waits for
         self._leaving: set[str] = set()  # workers that are stopping
         self._progress_at = Instant(0)
@@ -76,7 +80,7 @@ class LocalStore(MemoryEventStore):
             async with asyncio.timeout_at(self._locate_next_due()):
                 await self.wait_for_change()
         except TimeoutError:
-            self._report_blocked()
+            self._report_hopeless()
             self.notify()
 
     def notify(self) -> None:
@@ -103,18 +107,27 @@ class LocalStore(MemoryEventStore):
             living = [head.execution_id for head in self.rows.heads.values() if head.status in LIVE]
             raise Deadlock(". ".join(["the test waits, but nothing is left to happen", *map(self._explain, living)]))
 
-    def _report_blocked(self) -> None:
-        """Raise Deadlock where the test waits for a blocked execution. With a schedule, the loop is never idle."""
+    def _report_hopeless(self) -> None:
+        """Raise Deadlock where the test waits in vain. With a schedule, the loop is never idle."""
         if not self.rows.next_schedules(LAST, 1) or cast(VirtualLoop, asyncio.get_running_loop()).has_timers():
             return
-        for poll, execution_id in self._polls.items():
-            if execution_id is not None and not poll.done() and self._is_stuck(self._find_head(execution_id)):
-                poll.set_exception(Deadlock(self._explain(execution_id)))
+        awaited = {poll: self._find_head(id) for poll, id in self._polls.items() if id is not None and not poll.done()}
+        hopeless = self._schedule_waits.list_hopeless(awaited.values())
+        for poll, head in awaited.items():
+            if self._is_stuck(head):
+                poll.set_exception(Deadlock(self._explain(head.execution_id)))
+            elif head in hopeless:
+                cause = f"Only schedules have kept time going for {self._schedule_waits.patience_s:g} real seconds"
+                advice = "if one of them continues this execution later, pass a greater `patience`"
+                poll.set_exception(Deadlock(f"{self._explain(head.execution_id)} {cause}: {advice}"))
+
+    def _has_timer(self, head: Head) -> bool:
+        now = self.rows.now()
+        return any(at is not None and at > now for at in self._list_instants(head, now))
 
     def _is_stuck(self, head: Head) -> bool:
         """Return whether only an operator can continue it: it is blocked, or only waits for children that are stuck."""
-        now = self.rows.now()
-        if any(at is not None and at > now for at in self._list_instants(head, now)):
+        if self._has_timer(head):
             return False
         if head.display_status != "parked":
             return head.display_status == "blocked"
@@ -131,7 +144,7 @@ class LocalStore(MemoryEventStore):
         instants = (at for head in self.rows.list_next_due(now) for at in self._list_instants(head, now))
         looks = (schedule.look_at for schedule in self.rows.next_schedules(LAST, 1))
         future = [at for at in (*instants, *looks) if at is not None and at > now]
-        return to_loop_time(min(future)) if future else None
+        return to_loop_time(min(future), self.loop_clock.begun_ms) if future else None
 
     def _check_progress(self) -> None:
         """Report a deadlock if workers have done nothing but renew their leases for too long."""
@@ -143,6 +156,7 @@ class LocalStore(MemoryEventStore):
 
     def _explain(self, execution_id: ExecutionId) -> str:
         head = self._find_head(execution_id)
+        self.noticed.add(execution_id)
         if head.display_status == "running":
             return f"{execution_id} has been running for a day without a new event: one of its steps hangs"
         call = c.ReadWhy(namespace=head.namespace, execution_id=execution_id)

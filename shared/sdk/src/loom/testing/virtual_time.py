@@ -7,7 +7,7 @@ import selectors
 import sys
 import time
 from collections.abc import Callable, Coroutine, Iterator
-from contextlib import contextmanager
+from contextlib import ExitStack, contextmanager
 from typing import Any, TypeVar, cast
 
 from loom.ids import Instant
@@ -28,10 +28,28 @@ def run_virtually(work: Callable[..., Coroutine[Any, Any, T]]) -> T:
     """Run an async function on virtual time, and return the result: `run_virtually(scenario)`.
 
     Sleeps and timeouts take no time. While a thread works or a connection is in use, time passes as usual. Raises
-    Deadlock if the function waits for something that can never happen.
+    Deadlock if the function waits for something that can never happen. In an async test or a notebook, the running
+    event loop waits meanwhile.
     """
-    with asyncio.Runner(loop_factory=VirtualLoop) as runner:
+    with leave_running_loop(), asyncio.Runner(loop_factory=VirtualLoop) as runner:
         return runner.run(work())
+
+
+@contextmanager
+def leave_running_loop() -> Iterator[None]:
+    """Let this block run another event loop, also in an async test or a notebook.
+
+    A second thread would do the same, but neither a debugger's steps nor Ctrl-C would reach it.
+    """
+    loop = asyncio._get_running_loop()
+    task = None if loop is None else asyncio.current_task(loop)
+    with ExitStack() as stack:
+        if loop is not None and task is not None:
+            asyncio._leave_task(loop, task)  # documented for implementations of tasks, despite its name
+            stack.callback(asyncio._enter_task, loop, task)
+        asyncio._set_running_loop(None)
+        stack.callback(asyncio._set_running_loop, loop)
+        yield
 
 
 class VirtualLoop(asyncio.SelectorEventLoop):
@@ -87,13 +105,19 @@ _FOR_THREADS = (asyncio.wrap_future.__code__, asyncio.BaseEventLoop.shutdown_def
 class LoopClock:
     """A clock for the store that follows the running loop's time."""
 
+    begun_ms = BEGUN_MS
+
     def now(self) -> Instant:
-        return Instant(BEGUN_MS + round(asyncio.get_running_loop().time() * 1000))
+        return Instant(self.begun_ms + round(asyncio.get_running_loop().time() * 1000))
+
+    def set(self, now: Instant) -> None:
+        """Go on from this instant."""
+        self.begun_ms += now - self.now()
 
 
-def to_loop_time(instant: Instant) -> float:
+def to_loop_time(instant: Instant, begun_ms: int = BEGUN_MS) -> float:
     """Return the loop's time at this instant of a `LoopClock`."""
-    return (instant - BEGUN_MS) / 1000
+    return (instant - begun_ms) / 1000
 
 
 class _JumpingSelector(selectors.DefaultSelector):

@@ -93,7 +93,9 @@ class Approvals:
         while True:
             ended = await self._ask_once(question, problem)
             if ended.cancelled():
-                raise MessageTimeout(f"nobody decided {name} within {timeout_ms} ms")
+                timed_out = MessageTimeout(f"nobody decided {name} within {timeout_ms} ms")
+                self._commands.loop.note_error(timed_out)
+                raise timed_out
             if isinstance(error := ended.exception(), StepFailed):
                 problem = explain_misfit(error)
             elif ended.result() is not _OUTDATED:

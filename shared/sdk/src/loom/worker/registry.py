@@ -28,6 +28,7 @@ R = TypeVar("R")
 
 _MISSING: Any = object()
 _ARGUMENTS = (str, int, float, list, dict, UUID, BaseModel)  # no test passes one of these in place of the context
+_CONTEXT = re.compile(r"ctx|context|^_$")  # the usual names of its parameter
 
 logger = logging.getLogger("loom.worker.registry")
 
@@ -83,6 +84,27 @@ class Workflow(WorkflowRef[P, R]):
     def result_type(self) -> Any:
         """The function's return annotation, or Any if the function has no annotation."""
         return read_result_type(self.function)
+
+    def _why_lacks_context(self, *, has_misfit: bool = False) -> str | None:
+        """Return why the first parameter isn't meant for the context, with the fix. None if it may be.
+
+        `has_misfit`: the arguments of a start didn't fit the parameters, so an unusual name is suspicious, too.
+        """
+        parameters = list(read_signature(self.function).parameters.values())
+        fix = f"write `async def {self.function.__name__}(ctx: loom.Context, ...)`"
+        if not parameters or parameters[0].kind in (parameters[0].KEYWORD_ONLY, parameters[0].VAR_KEYWORD):
+            return f"the workflow {self.name} lacks the parameter for its context: {fix}"
+        first = parameters[0]
+        if first.name in ("self", "cls"):
+            return f"the workflow {self.name} is a method, but gets no `{first.name}`: {fix} outside the class"
+        annotation = read_annotation(self.function, first.name)
+        if annotation is Any:
+            is_argument = has_misfit and first.kind is not first.VAR_POSITIONAL and not _CONTEXT.search(first.name)
+        else:
+            is_argument = isinstance(annotation, type) and issubclass(annotation, _ARGUMENTS)
+        if is_argument:
+            return f"the workflow {self.name} gets its context as `{first.name}`, its first parameter: {fix}"
+        return None
 
     def arrange_input(self, args: Sequence[Any], kwargs: dict[str, Any]) -> list[Any] | dict[str, Any]:
         """Return the arguments by position if possible, otherwise by name.
@@ -220,6 +242,13 @@ def register(workflows: Iterable[Workflow[..., Any]]) -> Mapping[str, Workflow[.
     if not by_key:
         raise ValueError("a worker needs at least one workflow")
     return by_key
+
+
+def warn_of_contexts(workflows: Iterable[Workflow[..., Any]]) -> None:
+    """Log a warning for each workflow that is a method, or has no parameter for the context."""
+    for each in workflows:
+        if reason := each._why_lacks_context():
+            warn(reason, each._own_code.locate_definition())
 
 
 def warn_of_constraints(workflows: Iterable[Workflow[..., Any]]) -> None:

@@ -43,8 +43,8 @@ from loom.worker.process.descriptions import publish_workflows
 from loom.worker.process.flow_control import Declaration
 from loom.worker.process.schedules import declare_schedules, list_declared, warn_of_left_schedules
 from loom.worker.process.step_workflows import Work, list_workflows
-from loom.worker.registry import register, warn_of_constraints, warn_of_order
-from loom.worker.replay.log_records import mark_log_records
+from loom.worker.registry import register, warn_of_constraints, warn_of_contexts, warn_of_order
+from loom.worker.replay.log_records import enable_own_loggers, mark_log_records
 from loom.worker.retry import DEFAULT_RETRY, Retry, read_retry
 from loom.worker.run.backlogs import Backlogs
 from loom.worker.run.exits import RunResult
@@ -230,6 +230,7 @@ class Worker:
         if trial:
             trial.listen(self.stop)
         mark_log_records()
+        enable_own_loggers()
         with default_signals_in_forks(), ExitStack() as stack:
             if self._name and not trial:
                 stack.enter_context(self._name)
@@ -304,6 +305,7 @@ class Worker:
 
     async def _work(self, runtime: WorkerRuntime) -> None:
         warn_of_constraints(self._workflows.values())
+        warn_of_contexts(self._workflows.values())
         warn_of_order(self._workflows.values())
         if self._name:
             await self._name.shorten_old_leases(self._store, runtime.limits.lease_min_ms)

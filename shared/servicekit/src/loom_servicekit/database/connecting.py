@@ -17,6 +17,7 @@ import asyncpg
 
 from loom.errors import StoreUnavailable
 from loom.variables import read_again
+from loom_servicekit.database.tables import read_statements
 from loom_servicekit.database.urls import ENCODE, InvalidUrl, Target, check_url, parse_url, replace_login
 
 log = logging.getLogger(__name__)
@@ -26,10 +27,13 @@ FAULTS = (OSError, TimeoutError, asyncpg.PostgresError, asyncpg.InterfaceError, 
 
 _CONNECT_FAULTS = (*FAULTS, ValueError, OverflowError)
 _NO_FILE = FileNotFoundError | PermissionError | IsADirectoryError
+_OF_ROLES = ("22023", "42501", "42704")  # the SQLSTATEs of a role that is unknown or not granted
+_SQL = read_statements(__package__, "loom")
 URLS_MAX = 64  # the URLs whose last login a process remembers
 
 NO_BINDING = "the database's URL requires channel binding, which Loom's driver doesn't have, so it only requires TLS"
 VERIFY = "to authenticate the server, replace channel_binding by sslmode=verify-full and sslrootcert=system or a file"
+NO_ROLE = "the login can't take the role in `assume_role`: create that role, and grant it to the login"
 NO_RESPONSE = "the database can't be reached (no response in time): check the URL's host and port, and any firewall"
 
 _PASSWORD = f"the database rejected the role or its password: check that the role exists and has one, and {ENCODE}"
@@ -76,10 +80,24 @@ async def connect(url: str, **options: Any) -> asyncpg.Connection[asyncpg.Record
     if target.wants_binding:
         _warn_of_binding()
     try:
-        return await logins.connect(target, options)
+        connection = await logins.connect(target, options)
+        if target.role is not None:
+            await _assume_role(connection, target.role)
     except _CONNECT_FAULTS as error:
         kind = ParameterRefused if "startup parameter" in str(error) else StoreUnavailable
         raise kind(_explain(error, target)) from None
+    return connection
+
+
+async def _assume_role(connection: asyncpg.Connection[asyncpg.Record], role: str) -> None:
+    """Let the connection act as the role, or close the connection and raise."""
+    try:
+        await connection.execute(_SQL["assume_role"].text, role)
+    except BaseException as error:
+        connection.terminate()
+        if getattr(error, "sqlstate", None) in _OF_ROLES:
+            raise StoreUnavailable(NO_ROLE) from None
+        raise
 
 
 def _read_current_url(url: str) -> str:

@@ -24,6 +24,7 @@ from typing import Any, Generic, TypeVar, cast
 from tenacity import Retrying, retry_if_exception, stop_after_delay, wait_random
 
 from loom.clock import Clock, SystemClock
+from loom.debuggers import exempt_thread
 from loom.errors import Busy, StoreUnavailable
 from loom.ids import Instant
 from loom_servicekit.database.bridges import LEADS_TO, Bridge
@@ -269,7 +270,7 @@ class _Writer:
         self._identity = identity
         self._flushes = True  # as `_connect` has set it
         self._waiting: deque[_Write[Any]] = deque()
-        self._thread = ThreadPoolExecutor(1, thread_name_prefix="sqlite-write")
+        self._thread = ThreadPoolExecutor(1, thread_name_prefix="sqlite-write", initializer=exempt_thread)
 
     def submit(self, work: Work[_T], deadline: float, *, flush: bool) -> Future[_T]:
         """Queue the work. It fails with Busy if its transaction can't begin before `deadline`."""
@@ -383,7 +384,7 @@ class _ThreadPool:
 
     def __init__(self, name: str, connections: list[sqlite3.Connection]) -> None:
         self._connections = connections
-        self._threads = ThreadPoolExecutor(len(connections), thread_name_prefix=name)
+        self._threads = ThreadPoolExecutor(len(connections), thread_name_prefix=name, initializer=exempt_thread)
         self._free: SimpleQueue[sqlite3.Connection] = SimpleQueue()
         for connection in connections:
             self._free.put(connection)

@@ -10,7 +10,7 @@ import re
 import ssl
 from dataclasses import dataclass, field
 from typing import Annotated
-from urllib.parse import quote
+from urllib.parse import quote, unquote
 
 from pydantic import AfterValidator
 
@@ -53,13 +53,14 @@ class InvalidUrl(ValueError):
 class Target:
     """A parsed URL. `wants_binding`: it requires channel binding, which the driver doesn't have.
 
-    `names`: those of the parameters that messages may show.
+    `names`: those of the parameters that messages may show. `role`: the parameter `assume_role`, as Django has it.
     """
 
     dsn: str = field(repr=False)
     connect_s: float
     wants_binding: bool
     names: tuple[str, ...]
+    role: str | None = None
 
 
 def parse_url(url: str) -> Target:
@@ -73,13 +74,14 @@ def parse_url(url: str) -> Target:
     given = {name: value for name, _, value in pairs if value and name not in WITHOUT_EFFECT}
     connect_s = _read_timeout(given.pop("connect_timeout", "0"))
     wants_binding = given.pop("channel_binding", None) == "require"
+    role = unquote(given.pop("assume_role", "")) or None
     if "," in found["place"].partition("/")[0] and not os.environ.get("PGTARGETSESSIONATTRS"):
         given.setdefault("target_session_attrs", "read-write")  # or each new connection may go to a demoted primary
     query = "&".join(f"{name}={value}" for name, value in _translate_security(given, wants_binding).items())
     login = (found["login"] or "").replace("[", "%5B").replace("]", "%5D")  # or the driver takes them for IPv6
     names = () if given.keys() & {"password", "sslpassword"} else tuple(given)  # an & may have split a password
     dsn = f"postgresql://{login}{found['place']}?{query}"
-    return Target(dsn=dsn, connect_s=connect_s, wants_binding=wants_binding, names=names)
+    return Target(dsn=dsn, connect_s=connect_s, wants_binding=wants_binding, names=names, role=role)
 
 
 def check_url(url: str) -> str:

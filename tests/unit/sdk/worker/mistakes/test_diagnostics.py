@@ -31,7 +31,7 @@ def run(function, **options):
 
     async def scenario():
         async with Loom() as env:
-            env.work(workflow, **options)
+            env.work(workflow, declined, endless, **options)
             await env.client.start(workflow.options(id="o"))
             head = await env.until("o", "completed", "failed", "blocked")
             return head.display_status, [*findings.take_warnings(), *(wait.operator.reason for wait in head.waits)]
@@ -93,6 +93,59 @@ def test_a_clause_that_misses_only_warns(order):
     assert status == ("completed" if order is caught_later else "failed")
     assert "`except" in warning or "`with suppress(ValueError" in warning
     assert "misses the ConnectionResetError of step optional" in warning
+
+
+@loom.workflow
+async def declined(ctx):
+    raise ValueError("declined")
+
+
+@loom.workflow
+async def endless(ctx):
+    await ctx.receive("never")
+
+
+async def time_out(ctx):
+    async with ctx.timeout(60):
+        await ctx.receive("never")
+
+
+MISSED = {
+    "receive": (lambda ctx: ctx.receive("paid", timeout=60), TimeoutError, "catch loom.MessageTimeout"),
+    "approval": (lambda ctx: ctx.approval("pay", timeout=60), asyncio.TimeoutError, "catch loom.MessageTimeout"),
+    "block": (time_out, loom.MessageTimeout, "catch TimeoutError"),
+    "child": (lambda ctx: ctx.run_child(declined), ValueError, "the ValueError of child declined"),
+    "class of clients": (lambda ctx: ctx.run_child(declined), loom.ExecutionFailed, "catch loom.ChildFailed"),
+    "slow child": (lambda ctx: ctx.run_child(endless.options(timeout=60)), TimeoutError, "timeout of child endless"),
+}
+
+
+@pytest.mark.parametrize("case", MISSED)
+def test_a_clause_that_misses_a_timeout_or_a_child_warns(case):
+    """An outer clause takes the error, as one that refunds the order would."""
+    wait, meant, advice = MISSED[case]
+
+    async def order(ctx):
+        with suppress(Exception):
+            try:
+                await wait(ctx)
+            except meant:
+                pass
+
+    status, (warning,) = run(order)
+
+    assert status == "completed"
+    assert advice in warning
+
+
+def test_a_clause_for_the_network_is_not_meant_for_a_message():
+    """TimeoutError is an OSError."""
+
+    async def order(ctx):
+        with suppress(loom.MessageTimeout), suppress(OSError):
+            await ctx.receive("paid", timeout=60)
+
+    assert run(order) == ("completed", [])
 
 
 def test_a_clause_that_catches_or_is_for_another_class_is_right():

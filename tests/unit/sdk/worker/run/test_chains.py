@@ -18,6 +18,7 @@ from loom.kernel.model.raw_json import encode
 from loom.testing import Loom, run_virtually
 from loom.worker.commands.commands import Commands
 from loom.worker.replay.instance import WorkflowInstance
+from loom.worker.replay.main_task import MainTask
 from loom.worker.run import exits
 from loom.worker.run.exits import Exits
 from loom.worker.run.other_executions import OtherExecutions
@@ -540,7 +541,8 @@ def treat_continuation_as_failure(patch: pytest.MonkeyPatch) -> None:
 def request_cancel_before_the_workflow_begins(patch: pytest.MonkeyPatch) -> None:
     def begin(body: WorkflowInstance, event: Any, payload: Any) -> None:
         body.state.advance_time(event.recorded_at)
-        body._task = body.loop.start(body._main(payload["input"]))
+        main = MainTask(body._workflow, body.loop, body.converter, None)
+        body._task = body.loop.start(main.run(body.context, payload["input"], event.types))
         if payload["cancel"]:
             body._request_cancel(event.seq, event.recorded_at)
 

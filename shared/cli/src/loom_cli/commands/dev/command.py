@@ -224,6 +224,7 @@ Each TARGET runs in a worker process of its own:
   and runs again.
 - If the file has an error, the command prints the error, and starts the worker after your next change.
 - A crashed worker starts again after a second.
+- The worker shows your program's `log.info`, and `breakpoint()` opens a prompt in this terminal.
 
 The services read their settings from the environment, such as `LOOM_KEEP_COMPLETED`. The services require API keys only
 if `LOOM_ACCESS_KEYS` is set. Then set `LOOM_API_KEY` for the workers.

@@ -14,9 +14,11 @@ from asyncio.subprocess import Process, create_subprocess_exec
 from collections.abc import Sequence
 from contextlib import suppress
 
+from loom import debuggers
 from loom.kernel.text.commands import list_words
 from loom_cli.exits import Exit
 from loom_cli.frame.output import Output
+from loom_cli.frame.terminals import is_in_foreground
 
 PAUSE_S = 1.0  # before a worker that crashed is started again
 
@@ -58,8 +60,9 @@ class DevWorkers:
                 await asyncio.sleep(PAUSE_S)
 
     async def _start(self, target: str) -> Process:
-        """Start `loom run` in a process group of its own: Ctrl-C must not end it before its executions are released.
+        """Start `loom run` in a session of its own: Ctrl-C must not end it before its executions are released.
 
+        A mere process group would be in the terminal's background, where a debugger can't read the user's input.
         With the same name, the next worker doesn't wait for the leases of one that crashed.
         """
         port, digest = self._url.rpartition(":")[2], hashlib.sha256(os.fsencode(target)).hexdigest()
@@ -69,6 +72,7 @@ class DevWorkers:
         return await create_subprocess_exec(
             sys.executable,
             *("-P", "-m", "loom_cli", "run", *words),  # -P: a file queue.py must not hide Python's module
-            stdin=subprocess.DEVNULL,
-            process_group=0,
+            stdin=None if is_in_foreground() else subprocess.DEVNULL,
+            env={debuggers.SETTING: "1", **os.environ},
+            start_new_session=True,
         )

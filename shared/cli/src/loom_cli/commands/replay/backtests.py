@@ -8,8 +8,8 @@ from collections.abc import Iterable, Iterator
 from dataclasses import asdict, dataclass, field
 from typing import Any
 
-from loom_cli.commands.replay.differences import Difference
-from loom_cli.commands.replay.frames import SourceLine
+from loom.worker.replay.differences import Difference
+from loom.worker.replay.frames import SourceLine
 from loom_cli.commands.replay.replay_check import Finding
 from loom_cli.commands.replay.report import IDS_SHOWN, format_count
 from loom_cli.commands.replay.verdicts import Result

@@ -16,12 +16,13 @@ from dataclasses import dataclass
 from types import FrameType
 from typing import BinaryIO
 
+from loom import debuggers
 from loom.client.values import guesses
 from loom.worker.mistakes import findings
 from loom.worker.process.schedules import list_declared
 from loom.worker.process.step_workflows import StepWorkflow
 from loom.worker.registry import register
-from loom_cli.commands.replay.frames import locate_innermost
+from loom.worker.replay.frames import locate_innermost
 from loom_cli.commands.replay.verdicts import InputJob, Result, Verdict, judge, judge_input
 from loom_cli.loading.modules import NoTarget
 from loom_cli.loading.targets import AnyWorkflow, Targets, format_file_error
@@ -48,6 +49,10 @@ class BrokenCode:
     is_missing: bool
 
 
+class Stopped:
+    """The message that a debugger holds the replay, so that its verdict may take any time."""
+
+
 def pack(message: object) -> bytes:
     """Return the bytes of a message."""
     data = pickle.dumps(message)
@@ -55,9 +60,17 @@ def pack(message: object) -> bytes:
 
 
 def main() -> None:
-    """Serve until the parent closes the pipe. The arguments are the seconds for each replay, and the targets."""
-    limit_s, targets, warnings = float(sys.argv[1]), sys.argv[2:], list[str]()
+    """Serve until the parent closes the pipe.
+
+    The arguments are the seconds for each replay, the path of the user's terminal or an empty word, and the targets.
+    """
+    limit, terminal, *targets = sys.argv[1:]
+    limit_s = float(limit)
+    warnings: list[str] = []
     jobs, verdicts = _take_pipes()
+    if terminal:
+        sys.stdin = open(terminal)  # noqa: SIM115 - until the process ends
+        sys.stdout = open(terminal, "w", buffering=1)  # noqa: SIM115
     try:
         workflows = register(_load(Targets(warnings.append), targets))
     except NoTarget as error:
@@ -119,6 +132,8 @@ def _list_patches(workflows: Iterable[AnyWorkflow]) -> tuple[str, ...]:
 
 def _give_up(verdicts: BinaryIO, frame: FrameType | None, limit_s: float) -> None:
     """Report where the code hangs, and exit. An exception could be caught by that code."""
+    if debuggers.is_at_prompt():
+        return _send(verdicts, Stopped())
     place = locate_innermost(reversed(list(traceback.walk_stack(frame))))
     _send(verdicts, Verdict(result=Result.HANGS, detail=f"the replay took more than {limit_s:g} s", place=place))
     os._exit(1)

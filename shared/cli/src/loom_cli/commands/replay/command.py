@@ -28,6 +28,7 @@ from loom_cli.exits import Exit
 from loom_cli.frame.arguments import declare_server, duration, filled_text
 from loom_cli.frame.command import Command, Session
 from loom_cli.frame.output import Output, TextBlock, visible
+from loom_cli.frame.terminals import is_in_foreground
 from loom_cli.loading.targets import declare_codec, load_codec
 
 PROCESSES_MAX = 4
@@ -48,6 +49,7 @@ def _declare(parser: ArgumentParser) -> None:
     )
     parser.add_argument("--queue", type=filled_text, help="only executions of this queue")
     parser.add_argument("--id", type=filled_text, help="only this execution, which may have ended")
+    parser.add_argument("--calls", action="store_true", help="with --id: print each call's arguments and outcome")
     parser.add_argument("--locals", action="store_true", help="with --id: print the workflow's variables")
     parser.add_argument("--at", type=int, metavar="SEQ", help="with --locals: after this event (default: the last)")
     parser.add_argument(
@@ -60,6 +62,8 @@ def _declare(parser: ArgumentParser) -> None:
 def _check_arguments(args: Namespace) -> None:
     if args.locals and args.id is None:
         raise Invalid("--locals needs --id")
+    if args.calls and (args.id is None or args.ended or args.move):
+        raise Invalid("--calls needs --id, and can't be combined with --ended or --move")
     if args.at is not None and (not args.locals or args.move):
         raise Invalid("--at needs --locals, and can't be combined with --move")
     if args.since is not None and (not args.ended or args.id):
@@ -73,7 +77,9 @@ def _check_arguments(args: Namespace) -> None:
 async def _replay(args: Namespace, session: Session) -> Exit:
     _check_arguments(args)
     codec, output = load_codec(args.codec, session.output.warn), session.output
-    replayers = [Replayer(args.targets, args.timeout / 1000) for _ in range(min(PROCESSES_MAX, os.cpu_count() or 1))]
+    has_terminal = args.id is not None and is_in_foreground()  # a breakpoint must not stop thousands of replays
+    processes = min(PROCESSES_MAX, os.cpu_count() or 1) if args.id is None else 1
+    replayers = [Replayer(args.targets, args.timeout / 1000, has_terminal=has_terminal) for _ in range(processes)]
     try:
         async with session.connect(args.url) as server:
             code = await replayers[0].start()
@@ -102,7 +108,8 @@ async def _check_code(
     if args.id is not None:
         head = await _read_one(args, store, code.workflows)
         check = ReplayCheck(store, replayers[:1], code.workflows, codec, moves=args.move)
-        return Report([await check.check(head, until=args.at, wants_scopes=args.locals)], (), is_whole=False)
+        finding = await check.check(head, until=args.at, wants_scopes=args.locals, wants_calls=args.calls)
+        return Report([finding], (), is_whole=False)
     heads = await _list_open(args, store, code.workflows, output)
     check = ReplayCheck(store, replayers[: 1 + len(heads) // LOGS_PER_PROCESS], code.workflows, codec, moves=args.move)
     with output.progress(lines=False) as show:
@@ -227,5 +234,7 @@ def _suggest(args: Namespace, report: Report, output: Output) -> None:
 
 DETAILS = """
 No step runs, and only --move writes. The exit code is 1 if an execution differs, hangs, wasn't checked or wasn't moved.
+
+With --id on a terminal, `breakpoint()` in the workflow function opens a prompt, and --timeout no longer applies.
 """
 COMMAND = Command("replay", _declare, _replay, details=DETAILS)

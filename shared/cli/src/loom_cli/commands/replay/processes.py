@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import os
 import pickle
 import sys
 from asyncio.subprocess import DEVNULL, PIPE, Process
@@ -10,7 +11,7 @@ from collections.abc import Sequence
 from contextlib import suppress
 from typing import Any
 
-from loom_cli.commands.replay.child import SIZE_BYTES, BrokenCode, Code, pack
+from loom_cli.commands.replay.child import SIZE_BYTES, BrokenCode, Code, Stopped, pack
 from loom_cli.commands.replay.verdicts import InputJob, ReplayJob, Result, Verdict
 
 IMPORT_S = 120.0
@@ -27,16 +28,21 @@ class NotImported(Exception):
 
 
 class Replayer:
-    """One child process, which is started when needed and replaced after a hang. It judges one job at a time."""
+    """One child process, which is started when needed and replaced after a hang. It judges one job at a time.
 
-    def __init__(self, targets: Sequence[str], limit_s: float) -> None:
+    `has_terminal`: the user's code may use the terminal, for the prompt of a debugger.
+    """
+
+    def __init__(self, targets: Sequence[str], limit_s: float, *, has_terminal: bool = False) -> None:
+        self._has_terminal = has_terminal
         self._targets = targets
         self._limit_s = limit_s
         self._process: Process | None = None
 
     async def start(self) -> Code:
         """Start the process and return what it has imported. Raises NotImported."""
-        words = (sys.executable, "-P", "-c", _PROGRAM, str(self._limit_s), *self._targets)
+        terminal = os.ttyname(0) if self._has_terminal else ""
+        words = (sys.executable, "-P", "-c", _PROGRAM, str(self._limit_s), terminal, *self._targets)
         self._process = await asyncio.create_subprocess_exec(*words, stdin=PIPE, stdout=PIPE, stderr=DEVNULL)
         try:
             code: Code | BrokenCode = await asyncio.wait_for(self._receive(), IMPORT_S)
@@ -56,7 +62,8 @@ class Replayer:
         self._process.stdin.write(pack(job))
         try:
             async with asyncio.timeout(self._limit_s + GRACE_S):
-                verdict: Verdict = await self._receive()
+                message: Verdict | Stopped = await self._receive()
+            verdict: Verdict = await self._receive() if isinstance(message, Stopped) else message
         except TimeoutError:
             verdict = Verdict(result=Result.HANGS, detail=f"the replay took more than {self._limit_s:g} s")
         except EOFError:

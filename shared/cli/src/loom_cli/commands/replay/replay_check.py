@@ -108,7 +108,9 @@ class ReplayCheck:
             await asyncio.wait(readers)
         return sorted(findings, key=lambda finding: finding.head.execution_id)
 
-    async def check(self, listed: Head, *, until: int | None = None, wants_scopes: bool = False) -> Finding:
+    async def check(
+        self, listed: Head, *, until: int | None = None, wants_scopes: bool = False, wants_calls: bool = False
+    ) -> Finding:
         """Return the finding for one execution. It may only have ended if it had when `listed` was read."""
         try:
             head, events = await (logs.read_log if listed.ended else logs.read_newest_run)(self._store, listed)
@@ -132,8 +134,17 @@ class ReplayCheck:
                 raise
             advice = "" if self._codec or isinstance(error, NotFound | UnsupportedValue) else " (--codec FILE:NAME)"
             return _skip(head, Result.UNCHECKED, f"a value can't be read: {type(error).__name__}: {error}{advice}")
-        job = ReplayJob(workflow=workflow, head=head, events=decoded, has_codec=self._codec is not None)
-        job = replace(job, until=until, wants_scopes=wants_scopes, is_backtest=self._is_backtest, next_start=next_start)
+        job = ReplayJob(
+            workflow=workflow,
+            head=head,
+            events=decoded,
+            has_codec=self._codec is not None,
+            until=until,
+            wants_scopes=wants_scopes,
+            wants_calls=wants_calls,
+            is_backtest=self._is_backtest,
+            next_start=next_start,
+        )
         finding = Finding(head=head, workflow=workflow, verdict=await self._judge(job))
         if not (self._moves and finding.can_move):
             return finding

@@ -8,7 +8,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import asdict, dataclass
 from typing import Any
 
-from loom_cli.commands.replay.frames import SourceLine
+from loom.worker.replay.frames import SourceLine
 from loom_cli.commands.replay.replay_check import Finding
 from loom_cli.commands.replay.verdicts import Result
 
@@ -84,11 +84,14 @@ class Report:
             "moved": [each.head.execution_id for each in self.findings if each.is_moved],
             "not_moved": {each.head.execution_id: each.why_not_moved for each in self.findings if each.why_not_moved},
             "scopes": [asdict(scope) for each in self.findings for scope in each.verdict.scopes],
+            "calls": [asdict(call) for each in self.findings for call in each.verdict.calls],
         }
 
     def format_lines(self) -> Iterator[str]:
         """Yield the report for people. Its last line is the summary."""
         linecache.checkcache()
+        for call in (call for finding in self.findings for call in finding.verdict.calls):
+            yield from call.format_lines()
         for scope in (scope for finding in self.findings for scope in finding.verdict.scopes):
             yield f"{scope.place}" + (f" (branch {scope.branch})" if scope.branch != "0" else "")
             yield from (f"  {name} = {value}" for name, value in scope.variables.items())

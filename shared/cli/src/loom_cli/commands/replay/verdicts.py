@@ -7,6 +7,7 @@ from dataclasses import dataclass, field, replace
 from enum import StrEnum
 from typing import Any
 
+from loom import debuggers
 from loom.client.values.converter import Converter, Packed
 from loom.client.values.guesses import take_guesses
 from loom.errors import NonDeterminism, NotReplaySafe, UnsupportedValue
@@ -18,9 +19,10 @@ from loom.worker.commands.commands import Emit, LoggedRequest
 from loom.worker.mistakes.findings import take_warnings
 from loom.worker.registry import Workflow
 from loom.worker.replay.calls import feed_events
+from loom.worker.replay.differences import Comparison, Difference, name_call
+from loom.worker.replay.frames import Frames, Scope, SourceLine, locate_error, shorten_path
 from loom.worker.replay.instance import WorkflowInstance
-from loom_cli.commands.replay.differences import Comparison, Difference, name_call
-from loom_cli.commands.replay.frames import Frames, Scope, SourceLine, locate_error, shorten_path
+from loom_cli.commands.replay.call_lists import CallList, ListedCall
 from loom_cli.commands.replay.risks import list_risks
 
 DETAIL_CHARS_MAX = 400
@@ -51,6 +53,7 @@ class ReplayJob:
     has_codec: bool
     until: int | None = None
     wants_scopes: bool = False
+    wants_calls: bool = False
     is_backtest: bool = False
     next_start: Event | None = None  # in the backtest of a run that has continued: the first event of the next run
 
@@ -74,6 +77,7 @@ class Verdict:
     patches: dict[str, bool] = field(default_factory=dict)
     starts: tuple[str, ...] = ()
     scopes: tuple[Scope, ...] = ()
+    calls: tuple[ListedCall, ...] = ()
     warnings: tuple[str, ...] = ()  # only the first replay in a process reports a mistake or a guess
     difference: Difference | None = None  # the first in a backtest
     further: tuple[Difference, ...] = ()
@@ -89,7 +93,10 @@ def judge(workflow: Workflow[..., Any], job: ReplayJob) -> Verdict:
     try:
         if job.is_backtest:
             return _backtest(instance, frames, job)
-        verdict = _decide(workflow, job.head, instance, frames, _replay(instance, job, instance.apply))
+        if job.wants_calls:
+            verdict = _list_calls(workflow, instance, frames, job)
+        else:
+            verdict = _decide(workflow, job.head, instance, frames, _replay(instance, job, instance.apply))
         scopes = frames.list_scopes() if job.wants_scopes else ()
         verdict = replace(verdict, patches=dict(instance.state.patches.decided), scopes=scopes)
         risks = set(list_risks(workflow, job.head, job.events, instance))
@@ -110,7 +117,10 @@ def judge_input(workflow: Workflow[..., Any], job: InputJob) -> Verdict:
 
 def _backtest(instance: WorkflowInstance, frames: Frames, job: ReplayJob) -> Verdict:
     comparison = Comparison(instance, frames, job.head, job.next_start)
-    found = comparison.conclude(_replay(instance, job, comparison.apply))
+    error = _replay(instance, job, comparison.apply)
+    if stop := _judge_quit(instance):
+        return stop
+    found = comparison.conclude(error)
     return Verdict(
         result=Result.DIFFERS if found else Result.FITS,
         difference=found[0] if found else None,
@@ -118,6 +128,24 @@ def _backtest(instance: WorkflowInstance, frames: Frames, job: ReplayJob) -> Ver
         defaults=frozenset(comparison.list_defaults()),
         warnings=tuple(take_guesses()),
     )
+
+
+def _list_calls(workflow: Workflow[..., Any], instance: WorkflowInstance, frames: Frames, job: ReplayJob) -> Verdict:
+    calls = CallList(instance, frames)
+    verdict = _decide(workflow, job.head, instance, frames, _replay(instance, job, calls.apply))
+    if calls.difference is not None:
+        # A worker would have stopped there, before any later difference.
+        detail, place = calls.difference
+        verdict = Verdict(result=Result.DIFFERS, detail=detail, place=place)
+    return replace(verdict, calls=calls.list_calls())
+
+
+def _judge_quit(instance: WorkflowInstance) -> Verdict | None:
+    """Return the verdict if a debugger has ended the function, because the user has quit or there is no terminal."""
+    if not instance.done or not debuggers.is_quit(instance.outcome):
+        return None
+    detail = "the replay ended at a breakpoint: remove it, or stop there with --id on a terminal"
+    return Verdict(result=Result.UNCHECKED, detail=detail, place=locate_error(instance.outcome))
 
 
 def _replay(instance: WorkflowInstance, job: ReplayJob, apply: Callable[[Event], None]) -> BaseException | None:
@@ -132,6 +160,8 @@ def _replay(instance: WorkflowInstance, job: ReplayJob, apply: Callable[[Event],
 def _decide(
     workflow: Workflow[..., Any], head: Head, instance: WorkflowInstance, frames: Frames, error: BaseException | None
 ) -> Verdict:
+    if stop := _judge_quit(instance):
+        return stop
     raised = instance.outcome if instance.done and isinstance(instance.outcome, Exception) else None
     if isinstance(error, NonDeterminism) and raised is None:
         return Verdict(result=Result.DIFFERS, detail=str(error), place=frames.locate(branch_in_label(error.expected)))

@@ -126,6 +126,9 @@ class ReplayRules:
     tables_notes: bool = _since(10)
     """The note of a local step's result has each distinct part once. Older workers would take it for no note."""
 
+    blocks_after_quit: bool = _since(10)
+    """Code that a debugger has ended blocks, or a forgotten breakpoint would repeat an effect or refund an order."""
+
 
 @cache
 def rules_of(number: int) -> ReplayRules:

@@ -15,7 +15,7 @@ from datetime import UTC, datetime, timedelta
 from random import Random
 from typing import TYPE_CHECKING, Any, Protocol, cast
 
-from loom import metrics, tracing
+from loom import debuggers, metrics, tracing
 from loom.client.values.converter import Packed
 from loom.client.values.iterators import copy_item, read_iterators
 from loom.hooks import HOOKS
@@ -132,6 +132,7 @@ class RunningAttempt:
         return (
             self.command.is_spent
             or self._ends_at(error)
+            or self._has_quit(error)
             or self.retry.is_over(self.view.attempt, error, self._failing_ms(now))
         )
 
@@ -141,12 +142,18 @@ class RunningAttempt:
             return self.is_last(error, now)
         if self.command.is_spent:
             return self.leaves_doubt
+        if self._has_quit(error):
+            return not self.command.is_repeat
         if self._ends_at(error):
             return not self.command.is_repeat and self.command.at_bug == "block"
         return not self.command.is_repeat and self.retry.blocks_after(self.view.attempt, error, self._failing_ms(now))
 
     def _ends_at(self, error: BaseException) -> bool:
         return self.command.at_bug != "retry" and is_bug(error) and not is_declared_final(self.retry, error)
+
+    def _has_quit(self, error: BaseException) -> bool:
+        rules = cast(WorkflowLoop, self.command.future.get_loop()).rules
+        return debuggers.is_quit(error) and rules is not None and rules.blocks_after_quit
 
     @property
     def leaves_doubt(self) -> bool:
@@ -379,7 +386,7 @@ class Attempts:
             with tracing.step(step.name, running.command.id, running.view.attempt):
                 args, kwargs = running.request.copy_arguments()
                 if step.timeout_ms is not None:
-                    _set_timer(running, step.timeout_ms / 1000, self._expect_end, "timeout")
+                    _set_timer(running, step.timeout_ms / 1000, self._time_out)
                 if running.heartbeat is None:
                     return await run_attempt(step, args, kwargs, running.view, submit)
                 async with self._watch_heartbeat(running, running.heartbeat):
@@ -444,7 +451,7 @@ class Attempts:
             nonlocal timer
             if (left_ms := limit_ms - heartbeat.count_silent_ms()) > 0:
                 timer = loop.call_later(left_ms / 1000, check)
-            elif not running.cancels:
+            elif not running.cancels and not debuggers.has_stopped():
                 running.is_silent = True
                 deadline.reschedule(loop.time())
                 self._expect_end(running, "timeout")
@@ -477,6 +484,10 @@ class Attempts:
         if not running.task.done():
             self._expect_end(running, reason)
             running.task.cancel()
+
+    def _time_out(self, running: RunningAttempt) -> None:
+        if not debuggers.has_stopped():
+            self._expect_end(running, "timeout")
 
     def _expect_end(self, running: RunningAttempt, reason: Ending) -> None:
         """Give the step the reason why it is being cancelled, and limit the time that it has to end."""
@@ -616,6 +627,7 @@ async def run_attempt(step: Step[..., Any, Any], args: Any, kwargs: Any, view: T
         raise _describe_timeout(step)
     view = replace(view, deadline=datetime.now(UTC) + timedelta(milliseconds=step.timeout_ms))
     deadline = asyncio.timeout(step.timeout_ms / 1000)
+    just_before = asyncio.get_running_loop().call_later((step.timeout_ms - 1) / 1000, _lift_after_stop, deadline)
     try:
         async with deadline:
             return await _call(step, args, kwargs, view, submit)
@@ -623,6 +635,13 @@ async def run_attempt(step: Step[..., Any, Any], args: Any, kwargs: Any, view: T
         if deadline.expired():
             raise _describe_timeout(step) from error
         raise
+    finally:
+        just_before.cancel()
+
+
+def _lift_after_stop(deadline: asyncio.Timeout) -> None:
+    if debuggers.has_stopped():
+        deadline.reschedule(None)
 
 
 def _can_outlast_lease(running: RunningAttempt) -> bool:

@@ -253,6 +253,11 @@ class WorkflowLoop(_Abstract):  # type: ignore[misc]
             self.watcher.has_read_replay_flag = True
         return (self.is_replaying or self.is_detached) and asyncio._get_running_loop() is self
 
+    def note_error(self, error: BaseException) -> None:
+        """Note an error that the function is about to get, for the warning about clauses that miss it."""
+        if self.findings:
+            self.findings.raised.append(error)
+
     def check_raised(self, error: BaseException) -> None:
         """Set `poison` if a library has raised this error because of the loop. Older logs may depend on the error."""
         for each in error.exceptions if isinstance(error, BaseExceptionGroup) else ():

@@ -6,10 +6,11 @@ import asyncio
 from collections.abc import AsyncIterator, Callable, Iterable
 from contextlib import asynccontextmanager
 from functools import partial
-from typing import Any
+from typing import Any, cast
 
 from loom.worker.event_loop import groups
 from loom.worker.event_loop.interest import note_race
+from loom.worker.event_loop.loop import WorkflowLoop
 from loom.worker.event_loop.tasks import WorkflowTask
 
 Members = list[asyncio.Future[Any]]
@@ -110,6 +111,7 @@ async def timeout(sleep: asyncio.Future[None], due: asyncio.Future[None] | None 
         if expired and task.uncancel() <= asked_before:
             timed_out = TimeoutError()
             vars(timed_out)[SLEEP_OF_TIMEOUT] = sleep
+            cast(WorkflowLoop, task.get_loop()).note_error(timed_out)
             raise timed_out from error
         raise
     finally:

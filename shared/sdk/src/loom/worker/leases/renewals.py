@@ -17,6 +17,7 @@ from functools import partial
 from random import Random
 from typing import Any
 
+from loom import debuggers
 from loom.errors import Refused, Superseded
 from loom.ids import Credential, Incarnation
 from loom.kernel import calls as c
@@ -211,6 +212,7 @@ class ThreadedLeaseRenewer(LeaseRenewer):
         return super()._is_held(lease)
 
     def _run(self) -> None:
+        debuggers.exempt_thread()
         with asyncio.Runner(loop_factory=lambda: self._loop) as runner:
             runner.run(self._work())
 

@@ -15,6 +15,7 @@ from collections.abc import Awaitable, Callable, Mapping
 from dataclasses import dataclass
 from types import FrameType
 
+from loom import debuggers
 from loom.ids import Credential, ExecutionRef, Incarnation
 from loom.worker.attempts.attempts import run_attempt
 from loom.worker.leases.process import OwnProcess
@@ -63,7 +64,11 @@ class Watchdog:
         while True:
             self._loop.call_soon_threadsafe(self._on_response)
             await asyncio.sleep(self._tick_s)
-            self._silent_s += self._tick_s
+            if debuggers.notice_stop():
+                # Another worker would take over, and repeat the step that the user is looking at.
+                self._silent_s = 0.0
+            else:
+                self._silent_s += self._tick_s
             self._check_loop()
             if self._process and (reason := self._process.why_end(self._silent_s, self._tick_s)):
                 await self._end(self._process, reason, release_all)
@@ -75,9 +80,8 @@ class Watchdog:
             self.is_responsive.set()
         if self._silent_s >= NAMED_AFTER_S and not self._is_named:
             self._is_named = True
-            logger.error(
-                "%s blocks the worker's event loop; move blocking code into a sync step\n%s", *self._inspect_loop()
-            )
+            culprit, stack = self._inspect_loop()
+            logger.error("%s blocks the worker's event loop; %s\n%s", culprit, _advise(), stack)
 
     async def _end(self, process: OwnProcess, reason: str, release_all: ReleaseAll) -> None:
         """End the process and release its executions, so that other workers can claim them at once.
@@ -89,9 +93,7 @@ class Watchdog:
         if self._silent_s < self._lease_s:
             await release_all({})
         elif culprit.execution is not None:
-            failure = (
-                f"{culprit.code} blocked its worker for {self._silent_s:.1f} s; move blocking code into a sync step"
-            )
+            failure = f"{culprit.code} blocked its worker for {self._silent_s:.1f} s; {_advise()}"
             await release_all({culprit.execution.incarnation: failure})
         process.end(reason, culprit, stack)
 
@@ -105,6 +107,12 @@ class Watchdog:
         """Return the code that the loop is running now, and the innermost frames of its stack."""
         frame = sys._current_frames()[self._thread]
         return _locate_culprit(frame), "".join(traceback.format_stack(frame, FRAMES_SHOWN)).rstrip()
+
+
+def _advise() -> str:
+    if debuggers.is_at_prompt():
+        return f"remove the breakpoint, or set {debuggers.SETTING}=1, so that the worker waits for the debugger"
+    return "move blocking code into a sync step"
 
 
 def _locate_culprit(frame: FrameType | None) -> Culprit:

@@ -44,6 +44,7 @@ class Findings:
         self.own = own
         self.is_new = is_new
         self.passed: set[Frame | None] = set()  # these lines only cause warnings, also in later turns of a loop
+        self.raised: list[BaseException] = []  # the errors that the function has got with the current event
         self._block = block
 
     def report(self, error: NotReplaySafe, place: Frame | None) -> bool:
@@ -61,8 +62,15 @@ class Findings:
             self._block(error._at(place))
         return True
 
+    def check_new_errors(self, *, is_replaying: bool) -> None:
+        """Check the clauses that the errors in `raised` have passed, unless an earlier owner has done so."""
+        errors, self.raised = self.raised, []
+        if not is_replaying:
+            for error in errors:
+                self.check_handlers(error)
+
     def check_handlers(self, error: BaseException) -> None:
-        """Warn if a step's error has passed an `except` clause for its original class. The program may be right."""
+        """Warn if the error has passed an `except` clause that seems to be meant for it. The program may be right."""
         from loom.worker.mistakes.missed_handlers import list_missed
 
         for text, place in list_missed(error, self.own):

@@ -26,6 +26,9 @@ from loom.worker.replay.arguments import compare_arguments
 from loom.worker.replay.instance import WorkflowInstance
 from loom.worker.step_options.undos import DEFAULT, list_sources
 
+OnCall = Callable[[Command, dict[str, Any]], None]
+"""Gets a call's own objects, by the names of their parameters, before the function goes on and may change them."""
+
 
 def feed_events(
     instance: WorkflowInstance, events: Sequence[Event], apply: Callable[[Event], None], until: int | None = None
@@ -57,11 +60,17 @@ class Calls:
     """
 
     def __init__(
-        self, instance: WorkflowInstance, *, takes_patches: bool, on_difference: Callable[[Call], None] | None = None
+        self,
+        instance: WorkflowInstance,
+        *,
+        takes_patches: bool,
+        on_call: OnCall | None = None,
+        on_difference: Callable[[Call], None] | None = None,
     ) -> None:
         self.by_id: dict[str, Call] = {}
         self.is_conditional = False  # from now on, the function may compute with a value that it wouldn't have got
         self._instance = instance
+        self._on_call = on_call
         self._on_difference = on_difference
         self._differing_steps: set[str] = set()  # their ids
         self._differing_children: set[str] = set()  # their keys
@@ -87,9 +96,12 @@ class Calls:
         return False
 
     def _note_call(self, command: Command, arguments: dict[str, Any]) -> None:
+        named = {command.name_argument(key): value for key, value in arguments.items()}
+        if self._on_call is not None and command.id not in self.by_id:  # each event of an undo repeats its call
+            self._on_call(command, named)
         plain = {}
         with suppress(*RAISED_BY_USERS):  # older replay rules allow arguments without JSON
-            plain = {command.name_argument(key): make_plain(each) for key, each in arguments.items()}
+            plain = {name: make_plain(value) for name, value in named.items()}
         self.by_id[command.id] = Call(command, plain, self._list_defaults(command), self.is_conditional)
 
     def _list_defaults(self, command: Command) -> tuple[str, ...]:

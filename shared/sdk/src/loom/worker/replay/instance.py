@@ -12,7 +12,6 @@ from typing import Any, NamedTuple, cast
 from loom.client.values.converter import Packed, choose_converter
 from loom.client.values.failures import RAISED_BY_USERS, read_failure
 from loom.client.values.iterators import has_iterable, read_iterators
-from loom.client.values.parameters import Arguments, Key, MeaningChanged
 from loom.errors import (
     BudgetUsedUp,
     ChildFailed,
@@ -32,7 +31,6 @@ from loom.kernel.model.events import PARSED_KINDS, Event, EventKind
 from loom.kernel.model.heads import Head
 from loom.kernel.model.late_starts import is_too_late
 from loom.kernel.model.parks import WITHIN_MARK, OperatorWait, wait_from
-from loom.kernel.model.raw_json import RawJson
 from loom.kernel.model.replay_rules import rules_of
 from loom.kernel.model.routed_steps import KEY_PREFIX, read_route
 from loom.kernel.store import map_progress, rates
@@ -74,6 +72,7 @@ from loom.worker.replay.child_waits import WAIT_IDS, ChildWaits
 from loom.worker.replay.children import check_unfit_result, list_interrupted, read_child_failure, settle_child
 from loom.worker.replay.leftovers import Leftovers
 from loom.worker.replay.lost_owners import LostOwners
+from loom.worker.replay.main_task import MainTask
 from loom.worker.replay.old_undos import OldUndos
 from loom.worker.replay.once import EarlierCalls, keep_question
 from loom.worker.replay.receipts import OpenReceipts
@@ -81,7 +80,6 @@ from loom.worker.replay.result_cache import ResultCache
 from loom.worker.replay.routed_steps import RoutedSteps
 from loom.worker.replay.unawaited import report_unawaited
 from loom.worker.replay.unwindings import Unwinding, Unwindings
-from loom.worker.step_calls.variables import isolate_decimals
 from loom.worker.step_options.declared_errors import restore_declared
 from loom.worker.workflow_state import WorkflowState
 
@@ -227,6 +225,8 @@ class WorkflowInstance:
             if not self.debts.is_undo_run or event.seq > self._copied:
                 raise
             self.unwindings.note_difference(error)
+        if self.findings.raised:
+            self.findings.check_new_errors(is_replaying=self.loop.is_replaying)
         if self.ended_under is None and self._task and self._task.done():
             self.debts.is_ending = True
             self.ended_under = event.fence.next(self._claimed.token.epoch) if event.kernel else event.fence
@@ -424,31 +424,12 @@ class WorkflowInstance:
         if origin := payload.get("rerun"):
             self._copied, self.debts.is_undo_run = origin["copied"], "undo" in origin
             self.state.take_origin(ExecutionRef.decode(origin["execution"]), origin["run"])
-        self._task = self.loop.start(self._main(payload["input"], event.types))
+        recorded = self.defaults if self.rules.records_defaults else None
+        main = MainTask(self._workflow, self.loop, self.converter, recorded)
+        self._task = self.loop.start(main.run(self.context, payload["input"], event.types))
         if payload["cancel"] and not self.rules.hears_cancels:
             self.run()  # inherited from the previous run: raised at the first await, not before the function starts
             self._request_cancel(event.seq, event.recorded_at)
-
-    async def _main(self, form: Any, types: RawJson | None) -> Any:
-        watcher = self.loop.watcher
-        args, kwargs = watcher.call_unwatched(self._prepare, form, types) if watcher else self._prepare(form, types)
-        try:
-            return await self._workflow.function(self.context, *args, **kwargs)
-        except Exception as error:
-            self.loop.check_raised(error)
-            raise
-
-    def _prepare(self, form: Any, types: RawJson | None) -> Arguments:
-        def fill(key: Key, value: Any, item: Any) -> None:
-            self._fill_defaults(value, item, types, f"input.{key}")
-
-        isolate_decimals()
-        function, constraints = self._workflow.function, bool(self._workflow.constraints)
-        try:
-            return self.converter.unpack_input(function, form, types, constraints=constraints, complete=fill)
-        except MeaningChanged as error:
-            self.loop.poison = error
-            raise
 
     def _begin_rerun(self, event: Event, payload: p.ExecutionRerun) -> None:
         """Continue as the new run. Only commands that are open here take over their old deadlines."""
@@ -618,16 +599,16 @@ class WorkflowInstance:
             self.debts.apply_result(debt, self._make_key(step))
             if step.has_undo and self.debts.is_logged and not self.loop.is_detached:
                 debt.undo = call.make_undo(
-                    step.id, self._copy_result(step, event, payload.get("result")), self.converter
+                    step.id, self.copy_result(step, event, payload.get("result")), self.converter
                 )
 
     def _register_old_undo(self, step: Command, event: Event, payload: p.StepCompleted) -> None:
         if self._workflow.serves_step:
             return self.old_undos.note_failure(step)
-        result = self._copy_result(step, event, payload.get("result"))
+        result = self.copy_result(step, event, payload.get("result"))
         self.old_undos.note_result(step, result, self._make_key(step), is_kept="kept" in payload)
 
-    def _copy_result(self, step: Command, event: Event, form: Any) -> Any:
+    def copy_result(self, step: Command, event: Event, form: Any) -> Any:
         """Return a copy of the result for the undo. A result that doesn't fit its type is decoded without the type."""
         assert isinstance(step.request, RunStep | ChildRequest)
         name = name_in(step.id)
@@ -642,16 +623,13 @@ class WorkflowInstance:
             value = self.converter.unpack(form, event.types, receiver.annotation, receiver.subject)
             if self.rules.lists_iterables and has_iterable(receiver.annotation):
                 value = read_iterators(value)
-            self._fill_defaults(value, form, event.types, receiver.id)
+            if self.rules.records_defaults:
+                self.defaults.fill(value, form, event.types, receiver.id)
         except UnsupportedValue:
             raise
         except RAISED_BY_USERS as mismatch:  # pydantic's ValidationError, or an exception from a user's validator
             return receiver.error(receiver.name, type(mismatch).__name__, str(mismatch), is_bug=True)
         return value
-
-    def _fill_defaults(self, value: Any, form: Any, types: RawJson | None, origin: str) -> None:
-        if self.rules.records_defaults:
-            self.defaults.fill(value, form, types, origin)
 
     def _wake(self, command: Command) -> None:
         assert isinstance(command.request, Sleep)
@@ -732,7 +710,7 @@ class WorkflowInstance:
         else:
             outcome = read_child_failure(started.request, payload)
         if self.debts.is_used or self.state.sagas.children:
-            settle_child(self.state, started, payload, partial(self._copy_result, started, event, payload["outcome"]))
+            settle_child(self.state, started, payload, partial(self.copy_result, started, event, payload["outcome"]))
         self.state.add_outcome(started, payload, outcome)
         for command in self.child_waits.end(key, failed=isinstance(outcome, BaseException)):
             if isinstance(command.request, AwaitGroup):
@@ -907,6 +885,7 @@ class WorkflowInstance:
                 self.loop.failed.append(command.future)
                 self.debts.kept.apply_failure(command, result)
             command.future.set_exception(result)
+            self.loop.note_error(result)
         else:
             command.hand_over(result)
 

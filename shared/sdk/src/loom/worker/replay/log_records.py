@@ -14,6 +14,13 @@ from loom.worker.this_step import locate_step
 
 SILENT = logging.NOTSET - 1  # below the level of every handler
 
+_OWN_PACKAGES = frozenset(
+    {"loom", "loom_embedded", "loom_event_store", "loom_retention", "loom_servicekit", "loom_supervisor", "loom_timers"}
+)
+
+_WITNESS = logging.getLogger("loom_witness")
+"""A logger that nobody names. It is only disabled if a configuration has disabled all existing loggers."""
+
 
 def mark_log_records() -> None:
     """Add Loom to the process's factory of log records, which all loggers use. A second call changes nothing.
@@ -23,6 +30,20 @@ def mark_log_records() -> None:
     factory = logging.getLogRecordFactory()
     if not isinstance(factory, _MarkingFactory):
         logging.setLogRecordFactory(_MarkingFactory(factory))
+
+
+def enable_own_loggers() -> None:
+    """Enable the loggers of Loom that a configuration has disabled only because they existed before it.
+
+    That is the default of `dictConfig` and `fileConfig`, after which a worker would log no retry and no failure. Both
+    spare a logger that the configuration names, with its children.
+    """
+    if not _WITNESS.disabled:
+        return  # somebody may have disabled a single logger on purpose
+    _WITNESS.disabled = False
+    for name, logger in list(logging.root.manager.loggerDict.items()):
+        if isinstance(logger, logging.Logger) and name.partition(".")[0] in _OWN_PACKAGES:
+            logger.disabled = False
 
 
 def count_logged(events: Sequence[Event]) -> int:

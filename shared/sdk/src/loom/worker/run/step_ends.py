@@ -152,8 +152,6 @@ class StepEnds:
         if event.kind == EventKind.STEP_FAILED and self._is_cancelled_by_others(command, event):
             event = event_factory.add_to_end(event, {"wanted": True})
         await self._log.record(event)
-        if command.failure is not None:
-            self._instance.findings.check_handlers(command.failure)
         if command.failure is None or not self._instance.done:
             return True
         is_declared, in_doubt = as_plain(command.failure) is not command.failure, event.payload.parse().get("in_doubt")

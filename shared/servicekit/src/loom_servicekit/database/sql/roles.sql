@@ -56,3 +56,8 @@ SELECT EXISTS (
        AND nspname <> ALL (CAST(:schemas AS text[]))
        AND NOT EXISTS (SELECT FROM pg_depend WHERE classid = 'pg_class'::regclass AND objid = pg_class.oid AND deptype = 'e')
 );
+
+-- name: assume_role
+-- The role is to own new schemas. It couldn't use schemas that the login has made for itself, so these keep the login.
+SELECT set_config('role', :role::text, false)
+ WHERE NOT EXISTS (SELECT FROM pg_namespace WHERE nspname = 'loom' AND NOT pg_has_role(:role::text::name, nspowner, 'USAGE'));

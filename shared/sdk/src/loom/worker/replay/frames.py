@@ -12,17 +12,13 @@ from dataclasses import dataclass
 from pathlib import Path
 from types import FrameType
 
-import pydantic
-
-import loom
+from loom.errors import NotReplaySafe
+from loom.worker.context import Context
 from loom.worker.event_loop.tasks import WorkflowTask
-from loom.worker.mistakes.own_code import walk_awaits
+from loom.worker.mistakes.own_code import name_module, walk_awaits
 from loom.worker.replay.instance import WorkflowInstance
 
-_NOT_OWN = (
-    *(f"{Path(file).parent}{os.sep}" for file in (loom.__file__, pydantic.__file__, __file__)),
-    "<frozen ",
-)
+_NOT_OWN = ("loom", "loom_cli", "pydantic")  # packages
 _STDLIB = sysconfig.get_path("stdlib")
 
 _REPR = reprlib.Repr()
@@ -97,7 +93,7 @@ class Frames:
 
 def locate_error(error: BaseException) -> SourceLine | None:
     """Return the line of the user's code that raised the error, or at which it arrived."""
-    if isinstance(error, loom.NotReplaySafe) and (place := error._place):
+    if isinstance(error, NotReplaySafe) and (place := error._place):
         return SourceLine(shorten_path(place.file), int(place.line), place.function)
     return locate_innermost(traceback.walk_tb(error.__traceback__))
 
@@ -114,9 +110,16 @@ def shorten_path(text: str) -> str:
     return text.removeprefix(f"{Path.cwd()}{os.sep}")
 
 
+def show_value(value: object) -> str:
+    """Return the value's `repr`, with long texts and lists cut short."""
+    return _REPR.repr(value)
+
+
 def _is_own(frame: FrameType) -> bool:
     file = frame.f_code.co_filename
-    return not file.startswith(_NOT_OWN) and (not file.startswith(_STDLIB) or _is_installed(file))
+    if name_module(frame).partition(".")[0] in _NOT_OWN or file.startswith("<frozen "):
+        return False
+    return not file.startswith(_STDLIB) or _is_installed(file)
 
 
 def _is_installed(file: str) -> bool:
@@ -129,4 +132,4 @@ def _make_source_line(frame: FrameType, line: int) -> SourceLine:
 
 def _show_variables(frame: FrameType) -> dict[str, str]:
     variables = frame.f_locals.items()
-    return {name: _REPR.repr(value) for name, value in variables if not isinstance(value, loom.Context)}
+    return {name: show_value(value) for name, value in variables if not isinstance(value, Context)}

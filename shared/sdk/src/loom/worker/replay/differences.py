@@ -19,9 +19,9 @@ from loom.kernel.model.heads import Head
 from loom.kernel.model.raw_json import RawJson
 from loom.worker.commands.commands import Announce, Command, RunStep
 from loom.worker.commands.outcomes import continuation_in
-from loom.worker.replay.calls import Call, Calls
+from loom.worker.replay.calls import Call, Calls, OnCall
+from loom.worker.replay.frames import Frames, SourceLine
 from loom.worker.replay.instance import WorkflowInstance
-from loom_cli.commands.replay.frames import Frames, SourceLine
 
 _DECIDERS = ("by", "groups", "not_by")
 _ID = re.compile(r"\b\d[^ /]*/(.+)/\d\S*")  # of a command, with its name
@@ -38,6 +38,7 @@ class Difference:
     branch: str | None = FIRST_BRANCH  # that still stands at the difference; None if the function has gone on
     place: SourceLine | None = None  # of that branch
     is_conditional: bool = False  # it rests on the recorded outcome of a call that differs
+    is_of_values: bool = False  # the code makes the same calls, with other arguments or another result
 
 
 class Comparison:
@@ -46,12 +47,19 @@ class Comparison:
     The function takes the new branch of each patch, as a new execution would.
     """
 
-    def __init__(self, instance: WorkflowInstance, frames: Frames, head: Head, next_start: Event | None) -> None:
+    def __init__(
+        self,
+        instance: WorkflowInstance,
+        frames: Frames,
+        head: Head,
+        next_start: Event | None,
+        on_call: OnCall | None = None,
+    ) -> None:
         self._instance = instance
         self._head = head
         self._next_start = next_start
         self._frames = frames
-        self._calls = Calls(instance, takes_patches=True, on_difference=self._note_arguments)
+        self._calls = Calls(instance, takes_patches=True, on_call=on_call, on_difference=self._note_arguments)
         self._marked = 0  # how many calls `_mark_due` has seen
         self._due: list[Command] = []  # calls that a worker would have recorded by now
         self._found: list[Difference] = []
@@ -110,7 +118,7 @@ class Comparison:
         else:
             change = f"would call {name_call(command)} with other arguments"
             values = call.arguments
-        difference = Difference(change, values, name_in(command.id), names, branch_in(command.id))
+        difference = Difference(change, values, name_in(command.id), names, branch_in(command.id), is_of_values=True)
         self._add(difference, is_conditional=call.is_conditional)
 
     def _compare_call(self, payload: dict[str, Any]) -> None:
@@ -124,7 +132,8 @@ class Comparison:
             payload.get("arguments", {})
         ):
             change = f"would call {name_call(command)} with another class or further fields"
-            self._other_model = self._other_model or replace(self._describe(command, change), branch=None)
+            difference = replace(self._describe(command, change), branch=None, is_of_values=True)
+            self._other_model = self._other_model or difference
 
     def _compare_undo(self, command: Command) -> Difference | None:
         if not isinstance(undo := command.request, RunStep) or undo.undoes is None:
@@ -195,7 +204,11 @@ class Comparison:
                 old = _describe_continuation(start["workflow"], start["input"])
             case _:
                 old = Difference(f"would raise {asyncio.CancelledError.__name__}", new.values)
-        return None if (new.change, dump_sorted(new.values)) == (old.change, dump_sorted(old.values)) else new
+        if new.change != old.change:
+            return new
+        if dump_sorted(new.values) != dump_sorted(old.values):
+            return replace(new, is_of_values=True)
+        return None
 
     def _describe_end(self) -> Difference:
         outcome = self._instance.outcome
@@ -218,7 +231,7 @@ def name_call(command: Command) -> str:
 
 
 def _describe_return(result: Any) -> Difference:
-    return Difference("would return another result", {"result": result})
+    return Difference("would return another result", {"result": result}, is_of_values=True)
 
 
 def _describe_continuation(workflow: str, input: Any) -> Difference:
@@ -239,7 +252,7 @@ def _compare_announcement(command: Command, logged: Event | None) -> Difference 
     else:
         values = {each: new.get(each) for each in _DECIDERS if (new.get(each) or []) != (old.get(each) or [])}
     change = f"would call {name_call(command)} with another {' and '.join(values)}"
-    return Difference(change, values, name_in(command.id), tuple(values)) if values else None
+    return Difference(change, values, name_in(command.id), tuple(values), is_of_values=True) if values else None
 
 
 def _list_fields(details: dict[str, Any]) -> set[tuple[str, str]]:

@@ -1,0 +1,71 @@
+"""`loom console` serves the console of an embedded Loom, which may have no port of its own."""
+
+from __future__ import annotations
+
+import asyncio
+import os
+import signal
+import socket
+from argparse import ArgumentParser, Namespace
+from urllib.parse import quote
+
+from loom.embedding import is_database
+from loom.errors import Invalid
+from loom_cli.exits import Exit
+from loom_cli.frame.advice import DEFAULT_PORT
+from loom_cli.frame.arguments import declare_server
+from loom_cli.frame.command import Command, Session, embed
+from loom_cli.frame.output import Output
+
+HOST = "127.0.0.1"
+
+
+def _declare(parser: ArgumentParser) -> None:
+    parser.add_argument(
+        "--port",
+        type=int,
+        default=DEFAULT_PORT,
+        help=f"port to listen on; 0 picks a free one (default: {DEFAULT_PORT})",
+    )
+    declare_server(parser)
+
+
+async def _console(args: Namespace, session: Session) -> Exit:
+    if not is_database(args.url):
+        _announce(session.output, args.url, args.namespace)
+        return Exit.COMPLETED
+    port = _check_port(args.port)
+    os.environ.setdefault("LOOM_DEV", "1")  # as in `loom dev`, the loopback address only needs keys if there are some
+    stopping = asyncio.Event()
+    for number in (signal.SIGINT, signal.SIGTERM):
+        asyncio.get_running_loop().add_signal_handler(number, stopping.set)
+    async with embed(args.url, leads=False, address=(HOST, port)):
+        _announce(session.output, f"http://{HOST}:{port}", args.namespace)
+        session.output.note("Ctrl-C stops the console")
+        await stopping.wait()
+    return Exit.COMPLETED
+
+
+def _check_port(port: int) -> int:
+    """Return the port if it is free. An embedded Loom would wait for it, while the link led to another program."""
+    try:
+        with socket.create_server((HOST, port)) as listening:
+            free: int = listening.getsockname()[1]
+            return free
+    except (OSError, OverflowError) as error:
+        advice = "stop the process that uses this port, or pass --port"
+        raise Invalid(f"can't listen on {HOST}:{port} ({error}): {advice}") from None
+
+
+def _announce(output: Output, url: str, namespace: str) -> None:
+    link = f"{url}/console/home/{quote(namespace, safe='')}"
+    output.value({"console": link}, link)
+
+
+DETAILS = """
+With the URL of an embedded Loom's database, the command serves the console and the REST API on 127.0.0.1 until you stop
+it. The command runs no workflow. With the URL of a server, the command prints the address of that server's console.
+
+Every user of this machine can reach the port, with all rights. On a shared machine, set `LOOM_ACCESS_KEYS`.
+"""
+COMMAND = Command("console", _declare, _console, details=DETAILS)

@@ -1,0 +1,117 @@
+"""The commands `loom` and `loomworker` of Django's `manage.py`. They run `loom` with the settings of the project."""
+
+from __future__ import annotations
+
+import os
+import sys
+from argparse import REMAINDER, ArgumentParser
+from collections.abc import Callable, Sequence
+from contextlib import AbstractContextManager, nullcontext
+from typing import Any
+
+from django.core.management.base import BaseCommand, CommandError
+from django.db import connections
+
+from loom.django import project
+from loom.embedding import embedded, is_database
+from loom.errors import StoreUnavailable
+from loom.worker.isolation.trial import is_trial
+from loom_cli.__main__ import main
+from loom_cli.commands import load_command
+from loom_cli.frame.parsing import has_option
+from loom_cli.loading.django_apps import NO_WORKFLOWS, find_work
+from loom_cli.loading.targets import NEEDS_DJANGO
+from loom_cli.menu import SUMMARIES
+
+_PASSED_ON = {
+    "concurrency": "steps to run at the same time (default: 10)",
+    "hung-threads": "hung threads that may give up their places (default: 100, or 0 with --concurrency)",
+    "lease": "time until others take over after a crash (default: 60s)",
+    "drain": "time for steps to finish after SIGTERM (default: 20s)",
+    "name": "worker name; after a crash, a restart with the same name doesn't wait",
+    "metrics-port": "port for metrics (default: LOOM_METRICS_PORT)",
+}
+
+
+class LoomCommand(BaseCommand):  # type: ignore[misc]
+    """Runs any command of `loom`."""
+
+    help = "Run a command of Loom with the project's workflows, database, namespace and codec."
+    requires_system_checks: Sequence[str] = ()  # a broken view must not keep an operator from Loom
+
+    def add_arguments(self, parser: ArgumentParser) -> None:
+        parser.add_argument("words", nargs=REMAINDER, metavar="COMMAND", help="such as `list`; without one, list all")
+
+    def handle(self, **options: Any) -> None:
+        words = options["words"]
+        if words and words[0] in SUMMARIES:
+            words = [words[0], *_prepare(words[0], words[1:])]
+        _run(words)
+
+
+class WorkerCommand(BaseCommand):  # type: ignore[misc]
+    """Runs a worker until SIGTERM or SIGINT."""
+
+    help = "Run a Loom worker with the workflows of all apps, and relay the outbox."
+    requires_migrations_checks = True
+
+    def add_arguments(self, parser: ArgumentParser) -> None:
+        parser.add_argument("--queue", default="default", help="queue to take executions from (default: default)")
+        for name, help in _PASSED_ON.items():
+            parser.add_argument(f"--{name}", dest=name, help=help)
+
+    def handle(self, **options: Any) -> None:
+        url = _require_loom()
+        modules = _require_modules(lambda queue: queue == options["queue"])
+        flags = {name: options[name] for name in ("queue", *_PASSED_ON)}
+        # The words stay in this process, so neither a list of processes nor a step's subprocess gets the password.
+        flags |= {"url": url, "namespace": project.read_namespace(), "codec": project.read_setting("LOOM_CODEC")}
+        try:
+            with _open_relay(url):
+                _run(["run", *modules, *(f"--{name}={value}" for name, value in flags.items() if value)])
+        except (ImportError, StoreUnavailable) as error:
+            raise CommandError(str(error)) from None
+
+
+def _prepare(name: str, given: Sequence[str]) -> list[str]:
+    """Set the variables for the command with this name, and return its words. Those that the user has `given` win."""
+    if name == "run":
+        # Such a worker would leave the outbox's starts and messages waiting.
+        raise CommandError("`loom run` doesn't relay the outbox: use `manage.py loomworker`")
+    os.environ["LOOM_NAMESPACE"] = project.read_namespace()
+    os.environ[NEEDS_DJANGO] = sys.path[0]
+    words = []
+    if name != "dev":  # it makes the server that the project may lack
+        os.environ["LOOM_URL"] = _require_loom()
+    if name == "migrate" and is_database(os.environ["LOOM_URL"]):
+        words += ["--embedded", f"--database={os.environ['LOOM_URL']}"]
+    if name in ("outbox", "receipts") and (database := project.locate_database()):
+        os.environ.setdefault("LOOM_OUTBOX_URL", database)
+    if name == "replay":
+        words += _require_modules(lambda _: True)
+    codec = project.read_setting("LOOM_CODEC")
+    if codec and has_option(load_command(name), given, "--codec"):
+        words.append(f"--codec={codec}")
+    return [*words, *given]
+
+
+def _run(words: Sequence[str]) -> None:
+    connections.close_all()  # checks and imports may have opened them, and this thread makes no further query
+    sys.exit(main(words, program=("python", sys.argv[0], "loom")))
+
+
+def _require_loom() -> str:
+    if (url := project.locate_loom()) is None:
+        raise CommandError(f"{project.NO_PLACE}: {project.USE_DEV}")
+    return url
+
+
+def _require_modules(serves: Callable[[str], bool]) -> list[str]:
+    if not (found := find_work(serves)):
+        raise CommandError(NO_WORKFLOWS)
+    return list(found)
+
+
+def _open_relay(url: str) -> AbstractContextManager[object]:
+    database = None if is_trial() else project.locate_database()
+    return embedded(url, namespace=project.read_namespace(), outbox=database) if database else nullcontext()

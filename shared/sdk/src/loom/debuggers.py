@@ -1,0 +1,64 @@
+"""Stops in a debugger, such as at `breakpoint()`.
+
+A stop can hold all executions of a worker. So the worker only waits for the debugger with LOOM_DEBUG=1, and a forgotten
+breakpoint in production counts as blocking code.
+"""
+
+from __future__ import annotations
+
+import logging
+import os
+import sys
+import threading
+import traceback
+
+SETTING = "LOOM_DEBUG"
+
+_PROMPTS = {("pdb.py", "interaction"), ("pydevd.py", "do_wait_suspend")}
+"""The functions in which debuggers wait for the user. ipdb builds on pdb, and debugpy and PyCharm on pydevd."""
+
+_has_stopped = threading.Event()
+
+logger = logging.getLogger("loom.worker.debuggers")
+
+
+def is_at_prompt() -> bool:
+    """Return whether a debugger holds any thread of this process."""
+    for innermost in sys._current_frames().values():
+        for frame, _ in traceback.walk_stack(innermost):
+            if (os.path.basename(frame.f_code.co_filename), frame.f_code.co_name) in _PROMPTS:
+                return True
+    return False
+
+
+def notice_stop() -> bool:
+    """Return whether a debugger holds a thread, and the worker must wait for it. Any thread may call this."""
+    if not _is_allowed() or not is_at_prompt():
+        return False
+    if not _has_stopped.is_set():
+        _has_stopped.set()
+        logger.warning(
+            "a debugger has stopped this process, so the worker keeps its leases, and enforces no step's timeout or "
+            "heartbeat until it restarts"
+        )
+    return True
+
+
+def has_stopped() -> bool:
+    """Return whether the worker has ever waited for a debugger. Otherwise a timeout would repeat a step's effect."""
+    return _has_stopped.is_set() or notice_stop()
+
+
+def is_quit(error: object) -> bool:
+    """Return whether this is BdbQuit, which pdb raises for `quit`, and at a breakpoint without a terminal."""
+    return type(error).__module__ == "bdb"  # importing that module would slow each start
+
+
+def exempt_thread() -> None:
+    """Let the calling thread run on during a stop, because leases depend on it. pydevd stops all other threads."""
+    if _is_allowed():
+        vars(threading.current_thread()).update(pydev_do_not_trace=True, is_pydev_daemon_thread=True)
+
+
+def _is_allowed() -> bool:
+    return os.environ.get(SETTING, "").lower() in ("1", "true")

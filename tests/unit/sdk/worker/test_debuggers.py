@@ -1,0 +1,81 @@
+"""Time limits after a stop, and a forgotten breakpoint in production, where pdb has no terminal and raises BdbQuit."""
+# ruff: noqa: D103 - workflows and steps are named by what they do
+
+import asyncio
+import threading
+from bdb import BdbQuit
+from dataclasses import replace
+from unittest.mock import patch
+
+import pytest
+
+import loom
+from loom import debuggers
+from loom.kernel.model.replay_rules import rules_of
+from loom.testing import Loom, run_virtually
+from loom.worker.replay import instance
+
+
+def run(place):
+    """Return the status and the effects of an order that has a breakpoint in this place."""
+    ledger = []
+
+    @loom.step
+    async def refund() -> None:
+        ledger.append("refund")
+
+    @loom.step
+    async def charge() -> None:
+        ledger.append("charge")
+        if place == "step":
+            raise BdbQuit
+
+    @loom.workflow
+    async def order(ctx):
+        await charge.options(undo=refund)()
+        raise BdbQuit
+
+    async def scenario():
+        async with Loom() as env:
+            env.work(order)
+            await env.client.start(order.options(id="o"))
+            return (await env.until("o", "blocked", "failed")).display_status, ledger
+
+    return run_virtually(scenario)
+
+
+@pytest.mark.parametrize("place", ["step", "workflow"])
+def test_a_quit_blocks_without_a_second_effect_or_a_refund(place):
+    assert run(place) == ("blocked", ["charge"])
+
+
+@pytest.mark.parametrize(("place", "ledger"), [("step", ["charge"] * 5), ("workflow", ["charge", "refund"])])
+def test_an_execution_with_earlier_rules_keeps_them(place, ledger):
+    with patch.object(instance, "rules_of", lambda number: replace(rules_of(number), blocks_after_quit=False)):
+        assert run(place) == ("failed", ledger)
+
+
+@pytest.mark.parametrize("limit", ["timeout", "heartbeat"])
+@pytest.mark.parametrize(("setting", "status"), [("1", "completed"), ("", "failed")])
+def test_a_stop_only_lifts_the_limits_of_steps_with_the_setting(limit, setting, status, monkeypatch):
+    """The step isn't even told that it should end."""
+    monkeypatch.setenv("LOOM_DEBUG", setting)
+    monkeypatch.setattr(debuggers, "is_at_prompt", lambda: True)
+    monkeypatch.setattr(debuggers, "_has_stopped", threading.Event())
+
+    @loom.step(retry=None, **{limit: 5})
+    async def charge() -> None:
+        await asyncio.sleep(60)
+        assert loom.this_step().ending is None
+
+    @loom.workflow
+    async def order(ctx):
+        await charge()
+
+    async def scenario():
+        async with Loom() as env:
+            env.work(order)
+            await env.client.start(order.options(id="o"))
+            return (await env.until("o", "completed", "failed", "blocked")).display_status
+
+    assert run_virtually(scenario) == status
