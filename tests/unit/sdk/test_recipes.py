@@ -3,7 +3,7 @@
 import asyncio
 import sys
 from contextlib import closing
-from unittest.mock import AsyncMock, Mock
+from unittest.mock import ANY, AsyncMock, Mock
 
 import pytest
 
@@ -34,7 +34,7 @@ async def test_the_saga_cancels_the_flight_if_there_is_no_hotel(env):
     with pytest.raises(loom.ExecutionFailed):
         await (await env.client.start(names["trip"], "Rome")).result()
 
-    airline.cancel.assert_awaited_once_with("LH 400")
+    airline.cancel.assert_awaited_once_with("LH 400", key=ANY)
 
 
 @virtually
