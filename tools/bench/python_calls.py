@@ -23,7 +23,7 @@ from tests.fixtures.served_store import run_worker, serve_store
 from tests.fixtures.shapes import WORKFLOWS, three
 
 VERSION, COMMIT = "0.5.0", "7f458fe6"
-RUNS = 30  # the median counts, because the first runs fill caches and others meet periodic work
+RUNS = 30  # the least counts, because the first runs fill caches and others meet periodic work
 PAUSE_S = 0.1  # lets the worker begin its next poll
 
 
@@ -46,7 +46,7 @@ def count_in(tree: Path) -> int:
 
 
 async def count_here() -> Counter[str]:
-    """Return the calls of the median run."""
+    """Return each function's least number of calls in a run."""
     own = asyncio.get_running_loop()
     begun: asyncio.Future[tuple[asyncio.AbstractEventLoop, loom.Client, str]] = own.create_future()
     done = Event()
@@ -72,7 +72,7 @@ async def count_here() -> Counter[str]:
     finally:
         done.set()
         await serving
-    return sorted(runs, key=Counter.total)[RUNS // 2]
+    return Counter({name: min(run[name] for run in runs) for name in set().union(*runs)})
 
 
 if __name__ == "__main__":

@@ -308,8 +308,7 @@ def test_the_calls_for_a_value_do_not_grow_with_its_records():
             snapshot = Snapshot((value,), {}, shared=None)
             Fingerprint({"0": snapshot.frozen_args[0]})
             snapshot.copy()
-        # The check of pydantic's result looks at each item once.
-        return sum(times for name, times in counts.items() if not name.endswith(":is_same"))
+        return counts.total()
 
     count(MANY)  # fills the caches
     assert count(1000) == count(100)

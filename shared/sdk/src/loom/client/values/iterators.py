@@ -26,7 +26,7 @@ _LAZY_MODULES = ("builtins", "itertools", "pydantic_core")
 
 def read_iterators(result: Any) -> Any:
     """Return the result with a list for each iterator. Only their containers are copied, and nothing is changed."""
-    if _is_flat(result):
+    if type(result) in _LEAVES or _is_flat(result):
         return result
     from loom.client.values.columns.contents import list_classes
 

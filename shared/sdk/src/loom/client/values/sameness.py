@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import operator
 import pickle
 from collections import deque
 from collections.abc import Mapping
@@ -33,7 +34,10 @@ def is_same(sent: Any, arrived: Any) -> bool:
         case Mapping():
             return len(sent) == len(arrived) and all(is_same(sent[key], arrived.get(key, _MISSING)) for key in sent)
         case list() | tuple() | deque():
-            return len(sent) == len(arrived) and all(map(is_same, sent, arrived))
+            if len(sent) != len(arrived):
+                return False
+            # pydantic keeps the items of most lists, and the first check needs no call for each.
+            return all(map(operator.is_, sent, arrived)) or all(map(is_same, sent, arrived))
         case set() | frozenset():
             return len(sent) == len(arrived) and _is_same_set(sent, arrived)
         case float() | Decimal() | complex():
