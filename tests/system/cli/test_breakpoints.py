@@ -118,6 +118,8 @@ def test_loom_run_keeps_its_leases_with_the_setting(folder):
             pass_stops(terminal, lambda: outlast_lease(url))
 
             assert loom("result", "o", cwd=folder, LOOM_URL=url).returncode == 0
+            terminal.type("\x03")  # pdb has taken this signal at `continue`
+            assert terminal.process.wait(PATIENCE_S) == 0
 
     assert "enforces no step's timeout or heartbeat" in terminal.seen
     assert read_ledger(folder) == ["charge", "ship"]

@@ -152,10 +152,11 @@ def test_a_blocked_execution_fails_the_test_until_the_bug_is_fixed(record):
     assert len(backtest(path, as_order(rounds))) == 2
 
 
-def test_an_open_execution_shows_the_calls_up_to_its_wait(record):
+def test_an_open_execution_shows_the_calls_up_to_its_wait_and_warns(record, caplog):
     path = record(waits, "parked")
 
     assert len(backtest(path, as_order(waits))) == 2
+    assert "lacks the calls after its wait" in caplog.text
     with pytest.raises(AssertionError, match="step charge"):
         backtest(path, as_order(charges_twice))
 

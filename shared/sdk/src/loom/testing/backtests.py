@@ -17,6 +17,7 @@ from loom.testing.virtual_time import leave_running_loop
 from loom.worker.commands.bugs import locate_bug
 from loom.worker.commands.commands import Command
 from loom.worker.commands.snapshots import Snapshot
+from loom.worker.mistakes.findings import warn
 from loom.worker.registry import Workflow, order_naturally, register
 from loom.worker.replay.calls import feed_events
 from loom.worker.replay.differences import Comparison, Difference
@@ -43,7 +44,8 @@ def backtest(path: str | os.PathLike[str], *workflows: Workflow[..., Any], codec
         assert charge.arguments["cents"] == 1194
 
     Record the log with `loom show ID --all --json > order-17.json`. No step runs. The code takes the new branch of each
-    patch, in the highest version among `workflows`. `codec`: the codec of your workers.
+    patch, in the highest version among `workflows`. `codec`: the codec of your workers. A child's code doesn't run:
+    the child has an event log of its own.
 
     Arguments and the result may differ from the recording. Raises AssertionError if the code adds or leaves out a call,
     or raises a new exception, because the recording has no results for what would follow. Raises ValueError as `replay`
@@ -59,6 +61,8 @@ def backtest(path: str | os.PathLike[str], *workflows: Workflow[..., Any], codec
     if difference is not None:
         place = f", at {difference.place}" if difference.place else ""
         raise AssertionError(f"on {path}, the code {difference.change}{place}") from raised
+    if not head.ended and head.display_status != "blocked":
+        warn(f"{path} was recorded before its execution ended, so `backtest` lacks the calls after its wait")
     return calls
 
 

@@ -68,6 +68,11 @@ class OwnProcess:
         _end_after(self._drain_s)
         self._loop.call_soon_threadsafe(self._stop)
 
+    def restore_interrupt(self) -> None:
+        """Let Ctrl-C stop the worker again. After `continue`, pdb takes that signal for a new prompt."""
+        if self._drain_left_s is None:  # otherwise a signal has come, and the next one must end the process
+            signal.signal(signal.SIGINT, self._on_signal)
+
     def why_end(self, silent_s: float, passed_s: float) -> str | None:
         """Return the reason why the process must end now, or None. Call this every `passed_s` seconds.
 

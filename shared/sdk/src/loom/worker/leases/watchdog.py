@@ -67,6 +67,8 @@ class Watchdog:
             if debuggers.notice_stop():
                 # Another worker would take over, and repeat the step that the user is looking at.
                 self._silent_s = 0.0
+                if self._process:
+                    self._loop.call_soon_threadsafe(self._process.restore_interrupt)
             else:
                 self._silent_s += self._tick_s
             self._check_loop()
