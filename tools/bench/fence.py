@@ -20,12 +20,11 @@ from tools.generate.sections import write_sections
 INTRODUCTION = """## The cost of the fence
 
 `make bench NAME=fence` makes 64 calls at a time on two event stores. One of them lacks the SQL conditions that reject
-stale writes. An execution is a start, a claim, an append and an end. The table divides the rates, so 1 means no cost.
-The last column has the ratios that the design which Loom implements reported for its own system."""
+stale writes. An execution is a start, a claim, an append and an end. The table divides the rates, so 1 means no cost."""
 
 ROWS = {
-    "execution": ("Fenced execution / unfenced", 0.85),
-    "resume": ("Conditional resume / unconditional", 0.77),
+    "execution": "Fenced execution / unfenced",
+    "resume": "Conditional resume / unconditional",
 }
 
 
@@ -44,11 +43,11 @@ def main(options: argparse.Namespace) -> None:
 def format_section(series: Mapping[str, Series]) -> str:
     """Return the section of the page."""
     rows = []
-    for name, (title, reported) in ROWS.items():
+    for name, title in ROWS.items():
         pairs = zip(series[name].values, series[f"{name} without guards"].values, strict=True)
         ratios = [guarded / unguarded for guarded, unguarded in pairs]
-        rows.append([title, f"{median(ratios):.2f}", f"{min(ratios):.2f} to {max(ratios):.2f}", str(reported)])
-    table = format_table(("ratio", "median", "least to most", "the design"), rows)
+        rows.append([title, f"{median(ratios):.2f}", f"{min(ratios):.2f} to {max(ratios):.2f}"])
+    table = format_table(("ratio", "median", "least to most"), rows)
     return f"{INTRODUCTION}\n\n{table}\n\n{describe_run()}"
 
 

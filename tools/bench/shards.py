@@ -2,7 +2,7 @@
 
 Each shard has a Postgres server, services, a namespace, a worker and a client. All share one Kafka broker. Processes
 that share cores make each other dearer, so the shards run beside as many installations that were never split.
-A quiet run writes its table into docs/sizing.md.
+docs/sizing.md explains the columns of the printed table.
 """
 
 from __future__ import annotations
@@ -25,11 +25,10 @@ from tests.fixtures.doubles.collector import running_collector
 from tests.fixtures.kafka import started_kafka
 from tests.fixtures.shard_stacks import join_shards, running_shard, url_of
 from tests.fixtures.stack import Stack
-from tools.bench.document import SIZING, describe_run, format_table, wait_until_quiet
+from tools.bench.document import describe_run, format_table
 from tools.bench.peers.programs import running_programs
 from tools.bench.peers.systems import PROGRAM, System, configure_services, pid_of
 from tools.bench.peers.turn import Turn
-from tools.generate.sections import write_sections
 
 NAMES = ("main", "b", "c", "d")
 ROLES = ("event-store", "supervisor", "timers")
@@ -60,12 +59,8 @@ class Row:
 
 
 def main(options: argparse.Namespace) -> None:
-    """Measure each setup. Print the table and write it into the document."""
-    writes = not (options.print_only or options.only) and wait_until_quiet()
-    text = f"{format_rows(list(measure_setups(options)))}\n\n{describe_run()}"
-    print(text)
-    if writes:
-        write_sections({"shards": text}, SIZING)
+    """Measure each setup, and print the table."""
+    print(f"{format_rows(list(measure_setups(options)))}\n\n{describe_run()}")
 
 
 def measure_setups(options: argparse.Namespace) -> Iterator[Row]:
@@ -173,5 +168,4 @@ if __name__ == "__main__":
     parser.add_argument("--rounds", type=int, default=6, help="rounds for each row (default: 6)")
     parser.add_argument("--in-flight", type=int, default=256, help="workflows at a time on each shard (default: 256)")
     parser.add_argument("--only", type=int, choices=range(1, 5), help="print only the row for this number of shards")
-    parser.add_argument("--print-only", action="store_true", help="don't wait for a quiet machine, and write no file")
     main(parser.parse_args())

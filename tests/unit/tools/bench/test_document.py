@@ -58,8 +58,6 @@ def test_the_benchmarks_of_sizes_write_every_section_of_their_page():
         bench.add(name, 1234)
     sections = sizes.format_sections([row], sizes.Messages(publisher_ms=0.2, reader_ms=0.1))
     sections |= retention.format_sections(bench)
-    costs = [shards.Cost(cpu_ms=[1], wal_bytes=[1])]
-    sections |= {"shards": shards.format_rows([shards.Row(has_hop=False, shards=costs, separate=costs)])}
 
     page = replace_sections(sections, SIZING)
 
