@@ -14,11 +14,11 @@ from loom.worker.approvals import Decided
 
 @loom.step
 async def book(subject: str, amount: int) -> str:
-    """Book the trip. Large amounts need an approval first."""
+    """Book the trip. A real step would send `loom.this_step().idempotency_key` to the agency."""
     return f"{subject} booked for {amount}"
 
 
-@loom.workflow(strict=True)
+@loom.workflow(strict=True, retry=loom.Retry(duration=3600))
 async def purchase(ctx: loom.Context, subject: str, amount: int) -> str:
     """Book at once if the amount is small, otherwise after an approval."""
     if amount >= 1000:

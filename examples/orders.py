@@ -1,10 +1,9 @@
-"""An order: reserve, charge, ship. If the charge fails or the order is cancelled, the reservation is released.
+"""An order: reserve, charge, ship. If the order fails or is cancelled, the reservation and the charge are undone.
 
 loom dev examples/orders.py
 loom start order '{"id": "ord-17", "item": "loom", "cents": 1900}' --wait
 """
 
-import asyncio
 import random
 
 from pydantic import BaseModel
@@ -49,17 +48,19 @@ async def release(shelf: str) -> None:
     """Release the reservation."""
 
 
-@loom.workflow(strict=True)
+@loom.step
+async def refund(receipt: str) -> None:
+    """Pay the money back. A real step would send `loom.this_step().idempotency_key`, too."""
+
+
+@loom.workflow(strict=True, retry=loom.Retry(duration=3600))
 async def order(ctx: loom.Context, order: Order) -> str:
     """Process one order."""
-    shelf = await reserve(order)
     try:
-        receipt = await charge(order)
+        async with ctx.saga():
+            shelf = await reserve.options(undo=release)(order)
+            receipt = await charge.options(undo=refund)(order)
     except CardDeclined:  # an ordinary end, for which `loom needs` shouldn't call an operator
-        await release(shelf)
         return "declined"
-    except (loom.StepFailed, asyncio.CancelledError):
-        await release(shelf)
-        raise
     await ctx.emit("shipped", {"order": order.id, "from": shelf})
     return receipt

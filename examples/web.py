@@ -2,7 +2,7 @@
 
 loom dev
 uvicorn --app-dir examples web:app
-curl -X POST 'localhost:8000/orders?item=tea'                             # prints the order's id
+curl -X POST 'localhost:8000/orders?cart=17&item=tea'                     # prints the order's id
 curl -X POST 'localhost:8000/payments?order=ID&payment=p-1&cents=500'     # the payment service calls this
 curl 'localhost:8000/orders/ID/receipt'                                   # waits for the receipt
 """
@@ -25,11 +25,11 @@ client = loom.Client(os.environ.get("LOOM_URL", "http://127.0.0.1:7300"))
 
 @loom.step
 async def ship(item: str) -> str:
-    """Send the parcel."""
+    """Send the parcel. A real step would send `loom.this_step().idempotency_key` to the carrier."""
     return f"{item} is on its way"
 
 
-@loom.workflow(strict=True)
+@loom.workflow(strict=True, retry=loom.Retry(duration=3600))
 async def web_order(ctx: loom.Context, item: str) -> str:
     """Wait up to three days for the payment, then ship. The page shows the status."""
     ctx.set_status("waiting for your payment")
@@ -58,9 +58,9 @@ async def report_error(request: Request, error: LoomError) -> Response:
 
 
 @app.post("/orders")
-async def create_order(item: str) -> str:
-    """Start an order and return its id. The order survives a crash of this server."""
-    return (await client.start(web_order, item)).id
+async def create_order(cart: str, item: str) -> str:
+    """Start an order and return its id. If the request comes twice, the cart still has one order."""
+    return (await client.start(web_order.options(id=f"order-{cart}", if_exists="return"), item)).id
 
 
 @app.post("/payments")

@@ -66,7 +66,7 @@ def test_pipeline_example_stores_the_good_documents(tmp_path, monkeypatch):
 
 
 def test_orders_example_charges_or_compensates(monkeypatch: pytest.MonkeyPatch):
-    """examples/orders.py runs. Its warehouse fails at random, and could do so in all five attempts."""
+    """examples/orders.py runs. Its warehouse fails at random."""
     monkeypatch.setattr("random.random", cycle([0.0, 0.9, 0.9]).__next__)
     order = {"id": "ord-17", "item": "loom", "cents": 1900}
 
@@ -156,7 +156,9 @@ def test_web_example_answers_within_its_timeout():
             app = load("web", env)["app"]
             http = httpx.AsyncClient(transport=httpx.ASGITransport(app), base_url="http://shop")
             async with app.router.lifespan_context(app), http:
-                order = (await http.post("/orders", params={"item": "tea"})).json()
+                cart = {"cart": "17", "item": "tea"}
+                order = (await http.post("/orders", params=cart)).json()
+                assert (await http.post("/orders", params=cart)).json() == order
                 early = await http.get(f"/orders/{order}/receipt")
                 page = (await http.get(f"/orders/{order}")).text
                 payment = {"order": order, "payment": "p-1", "cents": 500}
