@@ -20,7 +20,8 @@ for names in sys.argv[1:]:
 
 def test_import_of_loom_is_enough_for_the_names_in_the_manual():
     """Each module is tried without those that another one imports."""
-    blocks = [block for page in [ROOT / "README.md", *ROOT.glob("docs/*.md")] for block in list_blocks(page)]
+    pages = [ROOT / "README.md", *ROOT.glob("docs/*.md"), *ROOT.glob("docs/reference/*.md")]
+    blocks = [block for page in pages for block in list_blocks(page)]
     code = re.sub(r"""(?m)^\s*(from|import) .*|".*"|#.*""", "", "".join(blocks))
     by_module = {}
     for name in set(re.findall(r"\bloom(?:\.\w+)+", code)):

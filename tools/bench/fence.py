@@ -20,7 +20,7 @@ from tools.generate.sections import write_sections
 INTRODUCTION = """## The cost of the fence
 
 `make bench NAME=fence` makes 64 calls at a time on two event stores. One of them lacks the SQL conditions that reject
-stale writes. An execution is a start, a claim, an append and an end. The table divides the rates, so 1 means no cost."""
+stale writes. An execution is a start, a claim, an append and an end. The table divides the rates: 1 means no cost."""
 
 ROWS = {
     "execution": "Fenced execution / unfenced",
