@@ -19,7 +19,6 @@ from loom.django.local_database import LocalDatabase, refuse_blocked_queries
 from loom.django.local_looms import ThreadedLoom, begin_test, borrow, find_test_loom
 from loom.hooks import around_steps
 from loom.kernel.model.heads import Head
-from loom.testing.fixtures import read_options
 from loom.testing.local_loom import Loom
 from loom.worker.process.step_workflows import Work
 from loom_cli.loading.django_apps import NO_WORKFLOWS, find_work
@@ -85,6 +84,9 @@ def pytest_fixture_setup(fixturedef: Any, request: pytest.FixtureRequest) -> Gen
 @pytest.hookimpl(wrapper=True)
 def pytest_runtest_setup(item: pytest.Item) -> Generator[None, Any, Any]:
     """Watch the connections of the test's steps. Its Loom only opens if it is used."""
+    # pytest must import its plugin first. Otherwise pytest warns, which fails every run under `-Werror`.
+    from loom.testing.fixtures import read_options
+
     database = item.stash[_DATABASE] = LocalDatabase()
     connection_created.connect(database.note_connection)
     around_steps(refuse_blocked_queries)
