@@ -173,7 +173,7 @@ def test_virtual_time_begins_when_the_page_on_testing_says():
             env.work(look)
             return await (await env.client.start(look)).result()
 
-    assert f"Time begins on {run_virtually(scenario)}." in (ROOT / "docs" / "testing.md").read_text("utf-8")
+    assert f"time begins on {run_virtually(scenario)}." in (ROOT / "docs" / "testing.md").read_text("utf-8")
 
 
 def test_the_agent_in_the_readme_runs() -> None:

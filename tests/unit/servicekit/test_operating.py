@@ -95,6 +95,7 @@ def test_every_metric_recommended_for_alerts_exists() -> None:
 
 def test_documented_role_settings_are_those_that_migrate_sets() -> None:
     """H25: operators compare the table with the server's settings."""
-    documented = {cells[0]: cells[1] for cells in rows_of("reference/postgres.md", "Isolation, and the role's settings")}
+    rows = rows_of("reference/postgres.md", "Isolation, and the role's settings")
+    documented = {cells[0]: cells[1] for cells in rows}
 
     assert documented == ROLE_SETTINGS
