@@ -55,7 +55,8 @@ def make_issuer() -> FastAPI:
     @app.post("/token")
     async def grant(request: Request) -> dict[str, Any]:
         name = dict(parse_qsl((await request.body()).decode()))["code"]
-        person: dict[str, Any] = {"sub": f"id-{name}", "email": f"{name}@example.com", "groups": GROUPS[name]}
+        person: dict[str, Any] = {"email": f"{name}@example.com", "groups": GROUPS[name]}
+        person |= {"oid": f"id-{name}", "sub": secrets.token_hex(8)}  # as at Entra ID, the `sub` names no person
         signed = token(iss=str(request.base_url).rstrip("/"), scope=None, **person)
         return {"access_token": "unused", "token_type": "Bearer", "expires_in": 600, "id_token": signed}
 
@@ -111,7 +112,7 @@ async def check_login(url: str, harness: Harness) -> AsyncIterator[Claim]:
         await approve.click()
         await page.get_by_role("button", name="Approve", exact=True).click()
         await page.get_by_text("was decided by bob@example.com").wait_for()
-        yield expect("the decider is the sub", (await execution.log())[-1].payload.parse()["decided_by"], "id-bob")
+        yield expect("the decider is the id claim", (await execution.log())[-1].payload.parse()["decided_by"], "id-bob")
         api = await page.goto(f"{url}/v1/store")
         yield expect("the login's cookie doesn't reach the API", api and api.status, 404)
         await page.goto(f"{url}/oauth2/sign_out")
