@@ -40,17 +40,21 @@ async def _list(args: Namespace, session: Session) -> Exit:
 
 
 def _show(need: c.Need, now: Instant, commands: Commands) -> Iterator[Block]:
-    times = {"first": need.since, **({"last": need.failure.last_at} if need.failure and need.count > 1 else {})}
-    pairs = (
-        (need.code, need.text),
-        ("namespace", need.namespace),
-        *((name, f"{show_duration(max(0, now - at))} ago") for name, at in times.items()),
-        *([("oldest", ", ".join(each.execution_id for each in need.oldest))] if need.oldest else []),
-        *([("first key", need.debt.key)] if need.debt and need.debt.key else []),
-        *([("next", advice)] if (advice := advise(need)) else []),
-    )
-    yield FieldsBlock(pairs)
+    pairs = [(need.code, need.text), ("namespace", need.namespace), ("first", _format_age(need.since, now))]
+    if need.failure and need.count > 1:
+        pairs.append(("last", _format_age(need.failure.last_at, now)))
+    if need.oldest:
+        pairs.append(("oldest", ", ".join(each.execution_id for each in need.oldest)))
+    if need.debt and need.debt.key:
+        pairs.append(("first key", need.debt.key))
+    if advice := advise(need):
+        pairs.append(("next", advice))
+    yield FieldsBlock(tuple(pairs))
     yield from (TextBlock(f"  {line}") for line in commands.list_for_need(need))
+
+
+def _format_age(at: Instant, now: Instant) -> str:
+    return f"{show_duration(max(0, now - at))} ago"
 
 
 def _show_gate(gate: c.PendingGate, commands: Commands) -> Iterator[Block]:

@@ -7,7 +7,6 @@ from argparse import ArgumentParser, Namespace
 from collections import defaultdict
 from collections.abc import AsyncIterator, Mapping, Sequence
 from contextlib import suppress
-from dataclasses import replace
 from typing import Any
 
 from loom.errors import Contended, Forbidden, Invalid, Refused
@@ -16,7 +15,7 @@ from loom.kernel.model.heads import LIVE, Head, Status
 from loom.kernel.rollouts.differences import list_differences
 from loom.kernel.rollouts.queries import COUNTS
 from loom.kernel.rollouts.text import describe_choice, describe_pinned, format_counts, format_retirable
-from loom.stores.event_store import EventStore
+from loom.stores.event_store import EventStore, iterate_pages
 from loom_cli.frame.arguments import declare_server, filled_text
 from loom_cli.frame.command import Act, Command, with_store
 from loom_cli.frame.output import Output, TableBlock, TextBlock, visible
@@ -180,12 +179,8 @@ async def _move(store: EventStore, args: Namespace, output: Output) -> None:
 
 async def _list_open(store: EventStore, args: Namespace) -> AsyncIterator[Sequence[Head]]:
     call = c.ListExecutions(namespace=args.namespace, workflow=args.workflow, statuses=tuple(sorted(LIVE)), limit=500)
-    while True:
-        page = await store.ask(call)
+    async for page in iterate_pages(store.ask, call):
         yield page.items
-        if page.cursor is None:
-            return
-        call = replace(call, cursor=page.cursor)
 
 
 def _report_moves(output: Output, ids: Mapping[str, list[str]], key: str) -> None:

@@ -20,7 +20,7 @@ from loom.kernel.model.records import Meta
 from loom.kernel.store.digests import ended_link_id
 from loom.kernel.text.times import show_instant, show_second
 from loom.retention.archives import Manifest, ReadArchive, ReadArchives
-from loom.stores.event_store import EventStore
+from loom.stores.event_store import EventStore, iterate_pages
 from loom.wire.shapes import parser_of
 from loom_cli.frame.output import Output
 
@@ -98,12 +98,8 @@ async def read_pages(store: EventStore, manifest: Manifest) -> AsyncIterator[str
         execution_id=ExecutionId(manifest.execution_id),
         incarnation=manifest.incarnation,
     )
-    while True:
-        page = await store.ask(call)
+    async for page in iterate_pages(store.ask, call):
         yield page.lines
-        if page.cursor is None:
-            return
-        call = replace(call, cursor=page.cursor)
 
 
 @dataclass(slots=True, kw_only=True)

@@ -48,8 +48,14 @@ def read_request(body: Mapping[str, Any], provider: Provider | None = None) -> R
 def read_reply(response: Mapping[str, Any]) -> Reply:
     """Return the reply with this body. Of several choices it has the first."""
     choice = (response.get("choices") or [{}])[0]
+    if response.get("output"):  # OpenAI's API for responses
+        items = response["output"]
+    elif choice.get("message"):  # chat completions
+        items = [choice["message"]]
+    else:  # the body itself is the message, as Anthropic has it
+        items = [{**response, "role": "assistant"}]
     return Reply(
-        message=_read_answer(response.get("output") or [choice.get("message") or {**response, "role": "assistant"}]),
+        message=_read_answer(items),
         tokens=read_tokens(response),
         body=response,
         model=response.get("model"),

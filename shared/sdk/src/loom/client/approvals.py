@@ -12,7 +12,7 @@ from loom.client.values.plain import escape_look_alikes
 from loom.ids import Instant
 from loom.kernel import calls as c
 from loom.kernel.model.approvals import Approval
-from loom.stores.event_store import EventStore
+from loom.stores.event_store import EventStore, iterate_pages
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -54,13 +54,9 @@ class DecidedApproval(OpenApproval):
 
 async def list_approvals(store: EventStore, call: c.ListApprovals) -> AsyncIterator[Approval]:
     """Yield the approvals of all pages, oldest first."""
-    while True:
-        page = await store.ask(call)
+    async for page in iterate_pages(store.ask, call):
         for approval in page.items:
             yield approval
-        if page.cursor is None:
-            return
-        call = replace(call, cursor=page.cursor)
 
 
 def build_decision(decision: Any, groups: Iterable[str], **members: Any) -> c.Decide:

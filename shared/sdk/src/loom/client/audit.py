@@ -6,20 +6,14 @@ from collections.abc import AsyncIterator
 
 from loom.ids import ExecutionId, Namespace, SeenIncarnation
 from loom.kernel import calls as c
-from loom.stores.event_store import EventStore
+from loom.stores.event_store import EventStore, iterate_pages
 
 
 async def audit_pages(store: EventStore, namespace: Namespace | None, *, full: bool) -> AsyncIterator[c.AuditPage]:
     """Audit a namespace or, with None, the whole store. Yield the result of each call."""
-    cursor = None
-    while True:
-        if namespace is None:
-            page = await store.ask(c.AuditStore(full=full, cursor=cursor))
-        else:
-            page = await store.ask(c.AuditNamespace(namespace=namespace, full=full, cursor=cursor))
+    call = c.AuditStore(full=full) if namespace is None else c.AuditNamespace(namespace=namespace, full=full)
+    async for page in iterate_pages(store.ask, call):
         yield page
-        if (cursor := page.cursor) is None:
-            return
 
 
 async def audit_one(store: EventStore, namespace: Namespace, execution_id: ExecutionId, *, full: bool) -> c.AuditReport:

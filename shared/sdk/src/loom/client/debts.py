@@ -6,14 +6,13 @@ import secrets
 from collections import Counter
 from collections.abc import AsyncIterator, Iterable
 from contextlib import suppress
-from dataclasses import replace
 
 from loom.client.reruns import apply_plan, plan_undos
 from loom.errors import ExecutionGone, IllegalTransition, Invalid, LoomError, NotFound, UnchangedMismatch
 from loom.ids import ExecutionId, ExecutionRef, Namespace
 from loom.kernel import calls as c
 from loom.kernel.model.tallies import FAILED_ITEMS
-from loom.stores.event_store import EventStore
+from loom.stores.event_store import EventStore, iterate_pages
 
 OVERTAKEN: tuple[type[LoomError], ...] = (ExecutionGone, IllegalTransition, NotFound, UnchangedMismatch)
 """The errors for a run whose debts have changed since they were listed."""
@@ -80,12 +79,9 @@ async def read_debts(store: EventStore, chosen: c.ListDebts) -> list[c.Debt]:
 
 async def read_pages(store: EventStore, chosen: c.ListDebts) -> AsyncIterator[c.Debts]:
     """Yield the pages that aren't empty."""
-    while True:
-        if (page := await store.ask(chosen)).items:
+    async for page in iterate_pages(store.ask, chosen):
+        if page.items:
             yield page
-        if page.cursor is None:
-            return
-        chosen = replace(chosen, cursor=page.cursor)
 
 
 async def dismiss_debts(store: EventStore, chosen: c.ListDebts, reason: str) -> list[c.Debt]:

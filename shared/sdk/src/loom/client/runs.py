@@ -15,7 +15,7 @@ from loom.kernel.model import payloads
 from loom.kernel.model.events import Event, EventKind, read_next, read_start
 from loom.kernel.model.heads import ENDED, Head, Status
 from loom.kernel.store.digests import ended_link_id
-from loom.stores.event_store import EventStore
+from loom.stores.event_store import EventStore, iterate_pages
 
 _MAY_BE_KEPT = (EventKind.STEP_STARTED, EventKind.STEP_COMPLETED, EventKind.CHILD_STARTED)
 
@@ -211,13 +211,9 @@ class Runs:
     async def _list_runs(self) -> AsyncIterator[Head]:
         """Yield all runs whose ids begin with this one. A filter by status would hide those that were rerun."""
         call = c.ListExecutions(namespace=self._namespace, id_prefix=f"{self._id}~", limit=PAGE)
-        while True:
-            page = await self._store.ask(call)
+        async for page in iterate_pages(self._store.ask, call):
             for head in page.items:
                 yield head
-            if page.cursor is None:
-                return
-            call = replace(call, cursor=page.cursor)
 
     def _ref(self, cursor: Cursor) -> ExecutionRef:
         return ExecutionRef(namespace=self._namespace, execution_id=self._id, incarnation=cursor.incarnation)

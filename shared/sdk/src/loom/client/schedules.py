@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import AsyncIterator
 from dataclasses import dataclass, replace
 from datetime import UTC, date, datetime
+from functools import partial
 from typing import Any, ParamSpec, TypeVar, overload
 
 from loom.client.outgoing import Outgoing
@@ -13,7 +14,7 @@ from loom.client.workflow_ref import WorkflowRef, as_ref
 from loom.errors import NO_ROUTE, NotFound
 from loom.ids import Instant, Namespace
 from loom.kernel import calls as c
-from loom.stores.event_store import EventStore
+from loom.stores.event_store import EventStore, iterate_pages
 
 P = ParamSpec("P")
 A = TypeVar("A")
@@ -159,13 +160,9 @@ class ScheduleMethods:
         ```
         """
         call = c.ListFirings(namespace=self.namespace, name=name, limit=100)
-        while True:
-            page = await ask_about_schedules(self.store, call)
+        async for page in iterate_pages(partial(ask_about_schedules, self.store), call):
             for each in page.items:
                 yield Firing.of(each)
-            if page.cursor is None:
-                return
-            call = replace(call, cursor=page.cursor)
 
     async def pause_schedule(self, name: str, *, reason: str | None = None) -> Schedule:
         """Start no scheduled runs until you resume the schedule: `await client.pause_schedule("report")`."""

@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 from abc import ABC, abstractmethod
-from collections.abc import Mapping
-from typing import Any, Protocol, TypeVar, runtime_checkable
+from collections.abc import AsyncIterator, Awaitable, Callable, Mapping
+from dataclasses import replace
+from typing import Any, Protocol, TypeVar, cast, runtime_checkable
 
 from loom.ids import ExecutionRef, Sequence
 from loom.kernel.calls import Call, Claims, Log, News, Reply
@@ -79,3 +80,21 @@ class DamageHook(Protocol):
 
     async def overwrite(self, execution: ExecutionRef, head: Mapping[str, Any], edges: Mapping[str, Any]) -> None:
         """Set these fields of the head and of the edges to its parents without any check, as manual SQL would."""
+
+
+class _Page(Protocol):
+    @property
+    def cursor(self) -> str | None: ...
+
+
+P = TypeVar("P", bound=_Page)
+
+
+async def iterate_pages(ask: Callable[[Call[P]], Awaitable[P]], call: Call[P]) -> AsyncIterator[P]:
+    """Yield the response to a call that has a `cursor`, and then each later page."""
+    while True:
+        page = await ask(call)
+        yield page
+        if page.cursor is None:
+            return
+        call = replace(cast(Any, call), cursor=page.cursor)

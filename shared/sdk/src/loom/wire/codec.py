@@ -100,12 +100,13 @@ _BRIEF = Encoders(lambda cls: {field.name: (field.default,) for field in _fields
 def url_of(path: Path, call: Any) -> str:
     """Return the URL path of `call`, with its query."""
     address = path.template.format_map({name: _escape(name, str(getattr(call, name))) for name in path.in_path})
-    query = [
-        f"{name}={text if _is_unreserved(text) else quote_plus(text)}"
-        for name, omitted in _layout_of(path).query.items()
-        if (value := getattr(call, name)) not in omitted
-        for text in _texts(value)
-    ]
+    query = []
+    for name, omitted in _layout_of(path).query.items():
+        value = getattr(call, name)
+        if value in omitted:
+            continue
+        for text in _texts(value):
+            query.append(f"{name}={text if _is_unreserved(text) else quote_plus(text)}")
     return f"{address}?{'&'.join(query)}" if query else address
 
 

@@ -99,7 +99,12 @@ async def _list(args: Namespace, session: Session) -> Exit:
     for shard in splits:
         session.output.warn(f"the split to {shard} isn't finished: repeat its command")
     placed = sorted({namespace for each in maps for namespace in each.shards})
-    if twice := [name for name in placed if len({each.own for each in maps if each.is_here(name)}) > 1]:
+    twice = []
+    for name in placed:
+        claimants = {each.own for each in maps if each.is_here(name)}
+        if len(claimants) > 1:
+            twice.append(name)
+    if twice:
         session.output.warn(f"two shards claim {', '.join(twice)}: run `loom shard place` with --settle")
     return Exit.FAILED if twice else Exit.COMPLETED
 

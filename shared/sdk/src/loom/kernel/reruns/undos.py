@@ -12,7 +12,7 @@ from math import inf
 
 from loom.errors import IllegalTransition, Invalid
 from loom.kernel.model import payloads as p
-from loom.kernel.model.command_ids import branch_in
+from loom.kernel.model.command_ids import branch_in, iterate_branches
 from loom.kernel.model.events import EventKind as K
 from loom.kernel.model.heads import Head
 from loom.kernel.reruns.effects import Effect, Effects
@@ -66,9 +66,10 @@ def check_names_clear(
 
 def _count_shared(branch: str, branches: Collection[str]) -> int:
     """Return the depth of the nearest of `branches` at or above this one, or 0."""
-    while branch and branch not in branches:
-        branch = branch.rpartition(".")[0]
-    return len(branch.split(".")) if branch else 0
+    for above in iterate_branches(branch):
+        if above in branches:
+            return len(above.split("."))
+    return 0
 
 
 def check_undos_ended(old: Head, log: Sequence[Entry]) -> None:

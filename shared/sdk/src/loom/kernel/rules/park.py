@@ -185,14 +185,13 @@ def has_unseen_cancel(head: Head, seen_cancel_seq: Sequence | None) -> bool:
 
 
 def _find_oldest_message(changes: ChangeBuilder) -> tuple[InboxMessage, MessageWait] | None:
-    found = [
-        (message, wait)
-        for wait in changes.head.waits
-        if isinstance(wait, MessageWait)
-        and count_batch(wait) is None
-        and (message := changes.view.oldest_message(changes.head.row_id, wait.message.name, wait.message.key))
-        is not None
-    ]
+    found = []
+    for wait in changes.head.waits:
+        if not isinstance(wait, MessageWait) or count_batch(wait) is not None:
+            continue
+        message = changes.view.oldest_message(changes.head.row_id, wait.message.name, wait.message.key)
+        if message is not None:
+            found.append((message, wait))
     return min(found, key=lambda pair: pair[0].inbox_seq, default=None)
 
 

@@ -10,7 +10,7 @@ from traceback import format_tb
 from typing import TYPE_CHECKING, NamedTuple
 
 from loom.errors import ChildFailed
-from loom.kernel.model.command_ids import name_in
+from loom.kernel.model.command_ids import iterate_branches, name_in
 from loom.kernel.text.tracebacks import Frame, locate_frame
 from loom.worker.commands.commands import BeginChild, Command, Commands, RunStep
 from loom.worker.event_loop.interest import WatchedTask, is_loser
@@ -192,9 +192,7 @@ def _list_with_main(branch: str) -> list[str]:
 
 def _iterate_up(branch: str) -> Iterator[str]:
     """Yield the branch and its ancestors, without the main branch."""
-    while "." in branch:
-        yield branch
-        branch = branch.rpartition(".")[0]
+    return (each for each in iterate_branches(branch) if "." in each)
 
 
 def _join_names(steps: Iterable[Command]) -> str:

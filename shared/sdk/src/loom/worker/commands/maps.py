@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Any
 
 from loom.kernel.model import payloads as p
 from loom.kernel.model.blocks import BlockCode, read_code
-from loom.kernel.model.command_ids import branch_in
+from loom.kernel.model.command_ids import branch_in, iterate_branches
 from loom.kernel.model.events import Event, EventKind
 from loom.kernel.model.parks import Operator
 from loom.kernel.model.tallies import write_tally
@@ -112,10 +112,11 @@ class Maps:
 
     def _iterate_around(self, branch: str) -> Iterator[MapProgress]:
         """Yield the maps of this branch and of its ancestors, the innermost first."""
-        while branch and self._running:
-            if branch in self._running:
-                yield self._running[branch]
-            branch = branch.rpartition(".")[0]
+        if not self._running:
+            return
+        for above in iterate_branches(branch):
+            if above in self._running:
+                yield self._running[above]
 
     # Failures.
 

@@ -6,7 +6,7 @@ from collections.abc import Callable, Iterable, Iterator, Mapping
 from typing import Any
 
 from loom.errors import MessageTimeout
-from loom.worker.commands.commands import Command, Sleep
+from loom.worker.commands.commands import Command, EndSaga, Sleep
 from loom.worker.commands.sagas import LEFT_BLOCK
 from loom.worker.event_loop.waiting import SLEEP_OF_TIMEOUT
 
@@ -57,3 +57,13 @@ def _follow(error: BaseException, sources: dict[int, str], last_timeout: str | N
             waiting += reversed(each.exceptions)
         elif (earlier := each.__cause__ or each.__context__) is not None:
             waiting.append(earlier)
+
+
+def has_errors(commands: Iterable[Command], outcomes: Iterable[object]) -> bool:
+    """Return whether a command or a child may have raised an error in the workflow function."""
+    for command in commands:
+        if command.failure is not None:
+            return True
+        if isinstance(command.request, Sleep | EndSaga) and command.ended:  # a `ctx.timeout`, or a failed `saga` block
+            return True
+    return any(isinstance(outcome, BaseException) for outcome in outcomes)

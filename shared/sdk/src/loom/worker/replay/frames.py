@@ -13,6 +13,7 @@ from pathlib import Path
 from types import FrameType
 
 from loom.errors import NotReplaySafe
+from loom.kernel.model.command_ids import iterate_branches
 from loom.worker.context import Context
 from loom.worker.event_loop.tasks import WorkflowTask
 from loom.worker.mistakes.own_code import name_module, walk_awaits
@@ -68,9 +69,8 @@ class Frames:
     def locate(self, branch: str) -> SourceLine | None:
         """Return where this branch waits. If it doesn't exist, its nearest ancestor counts, at last the main one."""
         branches = self._list_branches(branch)
-        while branch not in branches and "." in branch:
-            branch = branch.rpartition(".")[0]
-        return locate_innermost((frame, frame.f_lineno) for frame in branches.get(branch) or branches["0"])
+        nearest = next((each for each in iterate_branches(branch) if each in branches), "0")
+        return locate_innermost((frame, frame.f_lineno) for frame in branches[nearest])
 
     def list_scopes(self) -> tuple[Scope, ...]:
         """Return the variables of the user's frames in all branches, the outermost frame first."""
@@ -85,7 +85,7 @@ class Frames:
         if above is None or above not in self._tasks:  # each item of a large map may ask for its own place
             found = sorted((each for each in asyncio.all_tasks(self._loop) if isinstance(each, WorkflowTask)), key=hash)
             self._tasks = {task.branch: task for task in found}
-        names = list(self._tasks) if above is None else [above.rsplit(".", n)[0] for n in range(above.count(".") + 1)]
+        names = list(self._tasks) if above is None else list(iterate_branches(above))
         tasks = [self._tasks[name] for name in names if name in self._tasks and not self._tasks[name].done()]
         stacks = {task.branch: list(filter(_is_own, walk_awaits(task.get_coro()))) for task in tasks}
         return {"0": self._main} | {branch: frames for branch, frames in stacks.items() if frames}

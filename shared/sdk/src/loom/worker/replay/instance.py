@@ -67,7 +67,7 @@ from loom.worker.registry import Workflow
 from loom.worker.replay import child_waits, defaults, message_batches
 from loom.worker.replay.arguments import compare_arguments
 from loom.worker.replay.blocked_steps import BlockedSteps
-from loom.worker.replay.causes import list_causes
+from loom.worker.replay.causes import has_errors, list_causes
 from loom.worker.replay.child_waits import WAIT_IDS, ChildWaits
 from loom.worker.replay.children import check_unfit_result, list_interrupted, read_child_failure, settle_child
 from loom.worker.replay.leftovers import Leftovers
@@ -374,11 +374,9 @@ class WorkflowInstance:
 
     def list_causes(self, error: BaseException) -> list[str] | None:
         """Return the commands and children whose errors have led to this one. None if none has failed or timed out."""
-        commands, outcomes = self.commands.by_id.values(), self.state.list_outcomes()
-        has_errors = any(isinstance(outcome, BaseException) for outcome in outcomes.values()) or any(
-            each.failure is not None or (isinstance(each.request, Sleep | EndSaga) and each.ended) for each in commands
-        )
-        return list_causes(error, commands, outcomes) if has_errors else None
+        commands = self.commands.by_id.values()
+        outcomes = self.state.list_outcomes()
+        return list_causes(error, commands, outcomes) if has_errors(commands, outcomes.values()) else None
 
     def children_out_of_reach(self) -> set[str]:
         """Return the keys of children that were not awaited and that no later run can refer to."""

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from loom.kernel.model.command_ids import iterate_branches
 from loom.worker.commands.commands import WAITS, AwaitMessage, Command, Sleep
 from loom.worker.event_loop.blocks import Block
 from loom.worker.event_loop.tasks import WorkflowTask
@@ -82,5 +83,4 @@ class Leftovers:
 
 
 def _iterate_above(branch: str) -> Iterator[str]:
-    while branch := branch.rpartition(".")[0]:
-        yield branch
+    return iterate_branches(branch.rpartition(".")[0])

@@ -67,12 +67,13 @@ def _is_sequence(schema: Any) -> bool:
 
 def _is_rewritten(schema: Any) -> bool:
     """Return whether the user's code or settings may have changed the shape of the JSON Schema."""
-    metadata, cls = schema.get("metadata") or {}, schema.get("cls")
+    metadata = schema.get("metadata") or {}
+    if metadata.get("pydantic_js_annotation_functions"):  # such as WithJsonSchema
+        return True
+    for function in metadata.get("pydantic_js_functions", ()):
+        if not getattr(function, "__module__", "").startswith("pydantic."):  # the hook of a user's class
+            return True
+    cls = schema.get("cls")
     config = getattr(cls, "model_config", None) or getattr(cls, "__pydantic_config__", {})
     extras = metadata.get("pydantic_js_extra"), config.get("json_schema_extra")
-    functions = metadata.get("pydantic_js_functions", ())
-    return bool(
-        metadata.get("pydantic_js_annotation_functions")
-        or any(not getattr(each, "__module__", "").startswith("pydantic.") for each in functions)
-        or any(callable(extra) or _SHAPE & extra.keys() for extra in extras if extra)
-    )
+    return any(callable(extra) or _SHAPE & extra.keys() for extra in extras if extra)

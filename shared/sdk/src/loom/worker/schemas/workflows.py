@@ -56,16 +56,18 @@ def _arrange(parameters: list[Parameter], schemas: Mapping[str, Any]) -> dict[st
     """Return the schema of an object that has the arguments by name."""
     packed = {each.kind: schemas.get(each.name, {}) for each in parameters}
     named = [each for each in parameters if each.kind not in (each.VAR_POSITIONAL, each.VAR_KEYWORD)]
-    only = [each.name for each in named if each.kind is each.POSITIONAL_ONLY]
-    return {
+    arranged = {
         "type": "object",
         "properties": {each.name: _add_preset(schemas.get(each.name, {}), each.default) for each in named},
         "required": [each.name for each in named if each.default is each.empty],
         "additionalProperties": packed.get(Parameter.VAR_KEYWORD, False),
         POSITIONAL: [each.name for each in named if each.kind is not each.KEYWORD_ONLY],
-        **({POSITIONAL_ONLY: only} if only else {}),
-        **({REST: packed[Parameter.VAR_POSITIONAL]} if Parameter.VAR_POSITIONAL in packed else {}),
     }
+    if only := [each.name for each in named if each.kind is each.POSITIONAL_ONLY]:
+        arranged[POSITIONAL_ONLY] = only
+    if Parameter.VAR_POSITIONAL in packed:
+        arranged[REST] = packed[Parameter.VAR_POSITIONAL]
+    return arranged
 
 
 def _add_preset(schema: dict[str, Any], default: object) -> dict[str, Any]:
