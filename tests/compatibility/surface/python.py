@@ -55,7 +55,7 @@ RETURNED = {
     "loom.kernel": (
         "AuditFinding", "CancelRequested", "Cause", "Ended", "Head", "PastEffect", "Reason", "Repaired", "RerunPreview",
         "RerunResult", "Resumed", "Sent", "Status", "Why", "Budget", "Debt", "DebtCounts", "Tally", "ItemCause",
-        "FailedItem",
+        "FailedItem", "InputSearch",
     ),
     "loom.retention": ("Erasure", "Remnant"),
     "loom.testing": ("Call", "Crash", "Ending", "Report"),
@@ -69,6 +69,7 @@ NOT_CONSTRUCTED = {"ChildHandle", "Context", "Decided"}
 INTERNAL = {
     "Checkpoint": {"ref", "used"},
     "Client": {"codec"},
+    "InputSearch": {"inputs", "metas"},
     "Context": {
         "add_outcome", "advance_time", "arrivals_of", "ask_anew", "board", "budgets", "cancels", "forget_children",
         "is_tolerant", "list_outcomes", "maps", "own_keys", "patches", "preview", "replay", "take_origin", "take_over",

@@ -11,6 +11,7 @@ from loom.testing import Loom, run_virtually
 
 @pytest.fixture(autouse=True)
 def _restore_loggers():
+    logging.getLogger("loom")  # a test sets its level, but it may not exist yet
     loggers = [each for each in logging.root.manager.loggerDict.values() if isinstance(each, logging.Logger)]
     before = [(each, each.disabled, each.level) for each in loggers]
     yield
