@@ -24,7 +24,7 @@ REASONS = {
     "slow": "The end of a slow child passes the outbox, the bus and the supervisor",
     "message": _MESSAGE,
     "conversation": _MESSAGE,
-    "backlog": "Loom commits a message's consumption, the step's start and its result on their own",
+    "backlog": "A message takes two commits: its consumption with the last step's result, and the next step's start",
     "order": _VALUES,
     "models": _VALUES,
     "start to first step": _TWO_COMMITS,
