@@ -45,6 +45,7 @@ OTHERS = {
     "defaults.tolerations": [{"operator": "Exists"}],
     "httpRoute.parentRefs": [{"name": "other"}],
     "httpRoute.timeout": "1h",
+    "workerDefaults.hungThreads": 7,
     "networkPolicy.extraIngress": [{"from": []}],
     **{
         f"{section}.{name}": other
