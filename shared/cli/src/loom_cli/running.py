@@ -23,7 +23,6 @@ from loom_cli.commands import load_command, services
 from loom_cli.exits import Exit
 from loom_cli.frame.advice import exit_of_error
 from loom_cli.frame.command import Command, Connect, Session, connect, point_at
-from loom_cli.frame.env_files import load_env_files
 from loom_cli.frame.output import Output, TextBlock
 from loom_cli.frame.parsing import list_env_files, parse_words
 from loom_cli.menu import SUMMARIES, answer_at_once
@@ -93,7 +92,9 @@ def _read_arguments(command: Command, words: Sequence[str], output: Output) -> N
     """Load the files of --env-file, parse the words, and tell `output` what they mean for it."""
     env_files = list_env_files(command, words)
     output.json = "--json" in words
-    if not is_trial():  # that process has inherited the variables, and a pipe can't be read again
+    if env_files and not is_trial():  # that process has inherited the variables, and a pipe can't be read again
+        from loom_cli.frame.env_files import load_env_files
+
         load_env_files(env_files)
     args = parse_words(command, words)
     commands = replace(output.commands, env_files=tuple(filter(os.path.isfile, env_files)))
