@@ -24,7 +24,7 @@ from tools.bench.peers.tables import NAMES
 from tools.bench.peers.turn import WARM_IN_FLIGHT, Turn, run_turn
 from tools.generate.sections import write_sections
 
-VERSION, COMMIT = "0.4.0", "d31bbab8"
+VERSION, COMMIT = "0.5.0", "7f458fe6"
 INTRODUCTION = f"""## Beside release {VERSION}
 
 `make bench NAME=release` lets both versions take turns at workflows of three steps. The table divides today's results
