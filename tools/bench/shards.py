@@ -168,4 +168,5 @@ if __name__ == "__main__":
     parser.add_argument("--rounds", type=int, default=6, help="rounds for each row (default: 6)")
     parser.add_argument("--in-flight", type=int, default=256, help="workflows at a time on each shard (default: 256)")
     parser.add_argument("--only", type=int, choices=range(1, 5), help="print only the row for this number of shards")
+    parser.add_argument("--print-only", action="store_true", help=argparse.SUPPRESS)  # released, so scripts may pass it
     main(parser.parse_args())
