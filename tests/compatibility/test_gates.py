@@ -30,7 +30,7 @@ async def idle(ctx):
 
 def restore(folder, release, *statements, workers=(), closed_s=0):
     """Leave a folder as a release has, so many seconds ago. `workers`: the replay numbers of those that polled."""
-    restore_sqlite(DUMPS / f"sqlite/event-store.{SQLITE[release]}.sql", folder / "event-store.db")
+    restore_sqlite(DUMPS / f"sqlite/event-store.{SQLITE[release]}.sql.xz", folder / "event-store.db")
     at = int((time.time() - closed_s) * 1000)
     with closing(sqlite3.connect(folder / "event-store.db")) as file, file:
         for statement in ("DELETE FROM polls", "DELETE FROM nodes", *statements):
@@ -147,7 +147,7 @@ async def test_the_gates_follow_when_the_older_worker_has_gone(tmp_path, monkeyp
     ("release", "gate", "risk"), [("0.3.0", "replay-8", "refund"), ("0.4.0", "replay-9", "deploy")]
 )
 async def test_postgres_names_a_forgotten_gate_which_needs_no_server(postgres, caplog, release, gate, risk):
-    dump = DUMPS / f"postgres/event_store.{POSTGRES[release]}-timers.1-retention.4.sql"
+    dump = DUMPS / f"postgres/event_store.{POSTGRES[release]}-timers.1-retention.4.sql.xz"
     async with restored_database(postgres, dump) as name:
         url = postgres.database_url(name)
         await postgres.execute("DELETE FROM event_store.nodes", name)
@@ -165,7 +165,7 @@ async def test_postgres_names_a_forgotten_gate_which_needs_no_server(postgres, c
 async def test_services_of_the_last_release_never_see_the_gate_of_unawaited_steps(postgres):
     """A service is unready while a gate is on that it doesn't know."""
     known = tuple(each for each in FEATURES if each not in ("replay-9", "replay-10", "unawaited-steps"))
-    async with restored_database(postgres, DUMPS / "postgres/event_store.41-timers.1-retention.4.sql") as name:
+    async with restored_database(postgres, DUMPS / "postgres/event_store.41-timers.1-retention.4.sql.xz") as name:
         url = postgres.database_url(name)
         async with loom.embedded(url, migrate=True) as client:
             await client.store.ask(c.SwitchFeature(name="replay-9", on=False))

@@ -8,13 +8,13 @@ from loom.kernel.calls import SwitchFeature
 from loom.kernel.model.gates import FEATURES, NODE_LIVE_MS
 from loom_conformance import Case, Subject
 from loom_conformance.pytest_plugin import assert_passes, each_case
-from tests.compatibility.dumps.keeping import POSTGRES, SQLITE
+from tests.compatibility.dumps.keeping import POSTGRES, SQLITE, name_dump
 from tests.fixtures.stores import upgraded_postgres, upgraded_sqlite
 
-DUMPS = [*sorted(POSTGRES.glob("*.sql")), *sorted(SQLITE.glob("event-store.*.sql"))]
+DUMPS = [*sorted(POSTGRES.glob("*.sql.xz")), *sorted(SQLITE.glob("event-store.*.sql.xz"))]
 
 
-@pytest_asyncio.fixture(scope="module", loop_scope="module", params=DUMPS, ids=lambda dump: dump.stem)
+@pytest_asyncio.fixture(scope="module", loop_scope="module", params=DUMPS, ids=name_dump)
 async def subject(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[Subject]:
     """A store of an earlier release, with its old rows, upgraded to the last step: all feature gates are on."""
     dump: Path = request.param

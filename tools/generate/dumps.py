@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import lzma
 import tempfile
 from pathlib import Path
 
@@ -22,18 +23,18 @@ from tests.fixtures.postgres import running_postgres
 async def main() -> None:
     """Write one dump for Postgres and one for each SQLite file, and delete those that they replace."""
     with running_postgres() as server:
-        write(POSTGRES / f"{name_postgres_dump()}.sql", await dump_postgres(server))
+        write(POSTGRES / f"{name_postgres_dump()}.sql.xz", await dump_postgres(server))
     with tempfile.TemporaryDirectory() as folder:
         for file in FILES:
-            write(SQLITE / f"{name_sqlite_dump(file)}.sql", await dump_sqlite(file, Path(folder)))
+            write(SQLITE / f"{name_sqlite_dump(file)}.sql.xz", await dump_sqlite(file, Path(folder)))
     for dump in list_outdated():
         dump.unlink()
         print(f"{dump.name}: deleted, because no release had this schema")
 
 
 def write(path: Path, text: str) -> None:
-    """Write the dump and print its name."""
-    path.write_text(text, "utf-8")
+    """Write the dump compressed, and print its name."""
+    path.write_bytes(lzma.compress(text.encode("utf-8")))
     print(f"{path.name}: {len(text)} characters")
 
 

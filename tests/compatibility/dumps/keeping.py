@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import lzma
 import sqlite3
 import subprocess
 from collections.abc import AsyncIterator
@@ -50,7 +51,20 @@ def list_outdated() -> list[Path]:
     """Return the dumps of schemas that neither a release nor today's Loom has."""
     current = (name_postgres_dump(), *map(name_sqlite_dump, FILES))
     kept = {name for names in (*RELEASED.values(), current) for name in names}
-    return [dump for dump in sorted(HERE.glob("*/*.sql")) if dump.stem not in kept]
+    return [dump for dump in sorted(HERE.glob("*/*.sql.xz")) if name_dump(dump) not in kept]
+
+
+def read_dump(dump: Path) -> str:
+    """Return the SQL of a dump. To read it yourself, run `xzcat FILE`."""
+    if dump.suffix == ".sql":
+        # The record of a release is compressed as a whole, so a dump that was unpacked from it is plain.
+        return dump.read_text("utf-8")
+    return lzma.decompress(dump.read_bytes()).decode("utf-8")
+
+
+def name_dump(dump: Path) -> str:
+    """Return the name of a dump without its suffixes, such as `timers.1`."""
+    return dump.name.removesuffix(".sql.xz")
 
 
 def name_postgres_dump() -> str:
@@ -94,14 +108,10 @@ def pg_dump(server: Postgres, database: str) -> str:
 async def restore_postgres(server: Postgres, dump: Path) -> str:
     """Restore the dump into a new database. Returns its name."""
     # An earlier `PLANNED_SPLIT` placed the namespace `*`, which no release can write.
-    text = _read(dump).replace("('*', 'main')", "('dumped', 'main')")
+    text = read_dump(dump).replace("('*', 'main')", "('dumped', 'main')")
     name = await server.create_database()
     await server.execute(text, name)
     return name
-
-
-def _read(dump: Path) -> str:
-    return dump.read_text("utf-8")
 
 
 async def dump_sqlite(file: str, folder: Path) -> str:
@@ -130,7 +140,7 @@ def restore_sqlite(dump: Path, path: Path) -> int:
     """Restore a file as its release left it. Returns the latest time that its clock has seen."""
     with closing(sqlite3.connect(path)) as connection:
         connection.execute("PRAGMA journal_mode = WAL")
-        connection.executescript(dump.read_text("utf-8"))
+        connection.executescript(read_dump(dump))
         (seen_at,) = connection.execute("SELECT seen_at FROM clock").fetchone()
         return int(seen_at)
 

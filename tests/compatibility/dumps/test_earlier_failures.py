@@ -23,7 +23,7 @@ async def check_grouped(store):
 
 async def test_postgres_groups_the_failures_of_a_release(postgres):
     """A migration adds their rows."""
-    async with restored_database(postgres, POSTGRES / "event_store.9-timers.1-retention.1.sql") as name:
+    async with restored_database(postgres, POSTGRES / "event_store.9-timers.1-retention.1.sql.xz") as name:
         await migrate(postgres.database_url(name), SCHEMAS)
         store = await PostgresEventStore.open(postgres.database_url(name, APPLICATION))
         try:
@@ -34,5 +34,5 @@ async def test_postgres_groups_the_failures_of_a_release(postgres):
 
 async def test_sqlite_groups_the_failures_of_a_release(tmp_path):
     """A migration adds their rows."""
-    async with upgraded_sqlite(SQLITE / "event-store.4.sql", tmp_path) as subject:
+    async with upgraded_sqlite(SQLITE / "event-store.4.sql.xz", tmp_path) as subject:
         await check_grouped(subject.store)

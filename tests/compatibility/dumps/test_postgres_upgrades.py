@@ -12,13 +12,20 @@ from loom.kernel import calls as c
 from loom_embedded.schemas import SCHEMAS
 from loom_event_store.postgres.store import PostgresEventStore
 from loom_servicekit.database.migrations import APPLICATION, FileChanged, migrate, migrations_of
-from tests.compatibility.dumps.keeping import POSTGRES, UNUSED, list_empty_tables, name_postgres_dump, restored_database
+from tests.compatibility.dumps.keeping import (
+    POSTGRES,
+    UNUSED,
+    list_empty_tables,
+    name_dump,
+    name_postgres_dump,
+    restored_database,
+)
 from tests.fixtures.postgres import Postgres, fetch
 
-DUMPS = sorted(POSTGRES.glob("*.sql"))
+DUMPS = sorted(POSTGRES.glob("*.sql.xz"))
 
 
-@pytest.fixture(params=DUMPS, ids=lambda dump: dump.stem)
+@pytest.fixture(params=DUMPS, ids=name_dump)
 def dump(request: pytest.FixtureRequest) -> Path:
     """The dump of one release."""
     path: Path = request.param
@@ -35,7 +42,7 @@ async def name(postgres: Postgres, dump: Path) -> AsyncIterator[str]:
 async def test_dump_has_rows_in_every_table(postgres: Postgres, name: str, dump: Path) -> None:
     """Upgrading an empty table would test nothing."""
     url = postgres.database_url(name)
-    unused = [f"event_store.{table}" for table in UNUSED if dump.stem.startswith("event_store.1-")]
+    unused = [f"event_store.{table}" for table in UNUSED if name_dump(dump).startswith("event_store.1-")]
     assert await list_empty_tables(url) == unused
 
     await postgres.execute("DELETE FROM retention.sweeps", name)
@@ -87,4 +94,4 @@ async def test_changed_migration_is_detected(postgres: Postgres, name: str) -> N
 
 def test_current_postgres_schema_has_a_dump() -> None:
     """After adding a migration, run `make dumps`."""
-    assert name_postgres_dump() in {dump.stem for dump in DUMPS}
+    assert name_postgres_dump() in {name_dump(dump) for dump in DUMPS}

@@ -10,16 +10,16 @@ from pathlib import Path
 import pytest
 
 from loom_servicekit.database.sqlite import NewerFile, open_file, read_migrations
-from tests.compatibility.dumps.keeping import FILES, SQLITE, UNUSED, name_sqlite_dump, restore_sqlite
+from tests.compatibility.dumps.keeping import FILES, SQLITE, UNUSED, name_dump, name_sqlite_dump, restore_sqlite
 from tests.compatibility.dumps.upgrading import upgrade
 from tests.fixtures.cli.processes import loom
 
-DUMPS = sorted(SQLITE.glob("*.sql"))
+DUMPS = sorted(SQLITE.glob("*.sql.xz"))
 NEXT = "CREATE TABLE next_release (one INTEGER);\nINSERT INTO next_release VALUES (1);"
 """A migration of a future release. It fails if it runs twice."""
 
 
-@pytest.fixture(params=DUMPS, ids=lambda dump: dump.stem)
+@pytest.fixture(params=DUMPS, ids=name_dump)
 def dump(request: pytest.FixtureRequest) -> Path:
     """The dump of one file of one release."""
     path: Path = request.param
@@ -36,7 +36,7 @@ def path(dump: Path, tmp_path: Path) -> Path:
 
 def parse_file(dump: Path) -> str:
     """Return which file the dump belongs to."""
-    return dump.stem.partition(".")[0]
+    return name_dump(dump).partition(".")[0]
 
 
 def fetch(path: Path, query: str) -> list[tuple[object, ...]]:
@@ -65,7 +65,7 @@ def read_schema(path: Path) -> list[tuple[object, ...]]:
 
 def test_dump_has_rows_in_every_table(path: Path, dump: Path) -> None:
     """Upgrading an empty table would test nothing."""
-    unused = UNUSED if dump.stem == "event-store.1" else ()
+    unused = UNUSED if name_dump(dump) == "event-store.1" else ()
     assert [name for name, count in count_rows(path).items() if not count] == [*unused]
 
 
@@ -114,7 +114,8 @@ def test_failed_migration_changes_nothing(dump: Path, path: Path) -> None:
     with pytest.raises(Exception, match="no_such_table"):
         open_file(path, (*migrations, NEXT, "DELETE FROM no_such_table;"))
 
-    assert (read_schema(path), fetch(path, "PRAGMA user_version")) == (before, [(int(dump.stem.partition(".")[2]),)])
+    assert read_schema(path) == before
+    assert fetch(path, "PRAGMA user_version") == [(int(name_dump(dump).partition(".")[2]),)]
 
 
 def test_newer_file_is_refused(dump: Path, tmp_path: Path) -> None:
@@ -137,4 +138,4 @@ def test_newer_file_is_refused(dump: Path, tmp_path: Path) -> None:
 @pytest.mark.parametrize("file", FILES)
 def test_current_sqlite_schema_has_a_dump(file: str) -> None:
     """After adding a migration, run `make dumps`."""
-    assert name_sqlite_dump(file) in {dump.stem for dump in DUMPS}
+    assert name_sqlite_dump(file) in {name_dump(dump) for dump in DUMPS}

@@ -13,7 +13,7 @@ from loom_servicekit.database import migrations
 from loom_servicekit.database.migrations import migrate
 from tests.compatibility.dumps.keeping import POSTGRES, restored_database
 
-RELEASED = POSTGRES / "event_store.9-timers.1-retention.1.sql"
+RELEASED = POSTGRES / "event_store.9-timers.1-retention.1.sql.xz"
 REPEATED = (asyncpg.InvalidCachedStatementError, asyncpg.InvalidSQLStatementNameError)
 """The errors after which that release repeats a call. It responds to others with status 500."""
 

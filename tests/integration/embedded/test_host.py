@@ -23,7 +23,7 @@ from tests.fixtures.paths import ROOT
 from tests.fixtures.pgbouncer import running_pgbouncer
 from tests.fixtures.waiting import until
 
-EARLIER = ROOT / "tests/compatibility/dumps/postgres/event_store.25-timers.1-retention.2.sql"
+EARLIER = ROOT / "tests/compatibility/dumps/postgres/event_store.25-timers.1-retention.2.sql.xz"
 STORED_SETTINGS = """
 SELECT setrole, setconfig FROM pg_db_role_setting
  WHERE setdatabase IN (0, (SELECT oid FROM pg_database WHERE datname = current_database())) ORDER BY 1

@@ -113,7 +113,7 @@ async def test_pages_count_the_types(harness):
 @pytest.mark.exhaustive
 async def test_migration_gives_way_to_a_call_that_locks_the_tables_in_another_order(postgres):
     """Otherwise Postgres would end one of them because of a deadlock."""
-    async with restored_database(postgres, POSTGRES / "event_store.9-timers.1-retention.1.sql") as name:
+    async with restored_database(postgres, POSTGRES / "event_store.9-timers.1-retention.1.sql.xz") as name:
         url = postgres.database_url(name)
         reader = await asyncpg.connect(url)
         async with reader.transaction():
@@ -129,7 +129,7 @@ async def test_migration_gives_way_to_a_call_that_locks_the_tables_in_another_or
 @pytest.mark.exhaustive
 async def test_call_of_the_last_release_that_waits_for_the_migration_succeeds(postgres):
     """It continues with the old text of its function, so all that this calls must still exist."""
-    async with restored_database(postgres, POSTGRES / "event_store.9-timers.1-retention.1.sql") as name:
+    async with restored_database(postgres, POSTGRES / "event_store.9-timers.1-retention.1.sql.xz") as name:
         url, finish, claims = postgres.database_url(name), migrations._finish, []
         service = await asyncpg.connect(url)
         await service.execute("""SELECT event_store.start_v2('{"(n,e,7,w,0,q,{},,,b,d,)"}')""")

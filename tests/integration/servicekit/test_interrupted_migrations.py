@@ -69,7 +69,7 @@ async def test_an_interrupted_first_migration_ends_with_all_gates_on(postgres, n
 @pytest.mark.exhaustive
 async def test_an_interrupted_upgrade_leaves_services_unready_and_gates_off(postgres):
     """With the old functions, calls of the new services would fail or follow old rules."""
-    async with restored_database(postgres, POSTGRES / "event_store.9-timers.1-retention.1.sql") as name:
+    async with restored_database(postgres, POSTGRES / "event_store.9-timers.1-retention.1.sql.xz") as name:
         url = postgres.database_url(name)
         await postgres.execute("UPDATE event_store.store SET features = '{}'", name)
 

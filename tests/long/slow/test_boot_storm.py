@@ -5,13 +5,13 @@ from pathlib import Path
 
 import pytest
 
-from tests.compatibility.dumps.keeping import POSTGRES
+from tests.compatibility.dumps.keeping import POSTGRES, name_dump
 from tests.fixtures.postgres import Postgres
 from tools.drills.boot_storm.storm import DOCUMENTED, Round, run
 
 
 @pytest.mark.parametrize(
-    "dump", [None, *sorted(POSTGRES.glob("*.sql"))], ids=lambda dump: getattr(dump, "stem", "empty")
+    "dump", [None, *sorted(POSTGRES.glob("*.sql.xz"))], ids=lambda dump: "empty" if dump is None else name_dump(dump)
 )
 async def test_migrations_and_services_started_at_once_all_succeed(postgres: Postgres, dump: Path | None) -> None:
     """Every exit code is allowed, each migration has one row, and every service becomes ready."""

@@ -10,7 +10,7 @@ from loom_cli.commands.doctor.checks.database import check_database
 from loom_cli.commands.doctor.checks.settings import DoctorSettings
 from loom_embedded.schemas import SCHEMAS
 from loom_servicekit.database.migrations import APPLICATION, MigrationFailed, migrate
-from tests.compatibility.dumps.keeping import POSTGRES
+from tests.compatibility.dumps.keeping import POSTGRES, read_dump
 from tests.fixtures.documents import list_blocks
 from tests.fixtures.postgres import fetch, initialised_folder, locate, started_postgres
 from tools.drills.failover.manual import RESTORE, finish_restore, restore_dump, run_shell
@@ -38,7 +38,7 @@ async def backup(server):
     """Return an earlier release's dump and its heads. The database `loom` has been upgraded since."""
     await server.execute(f"CREATE ROLE {OWNER} LOGIN CREATEROLE")
     await server.execute(f"CREATE DATABASE loom OWNER {OWNER}")
-    earlier = (POSTGRES / "event_store.9-timers.1-retention.1.sql").read_text("utf-8")
+    earlier = read_dump(POSTGRES / "event_store.9-timers.1-retention.1.sql.xz")
     await server.execute(f"SET ROLE {OWNER}; {earlier}", "loom")
     await server.execute("CREATE PUBLICATION everything FOR ALL TABLES", "loom")
     url = server.database_url("loom", OWNER)

@@ -31,7 +31,7 @@ def show(number: int, one: Round, *, control: bool = False) -> None:
 async def main() -> int:
     """Return 1 if a round is broken, or if no round breaks without the lock."""
     with running_postgres({**FAST, "max_connections": "300"}) as server:
-        databases: list[Path | None] = [None] * ROUNDS + sorted(POSTGRES.glob("*.sql"))
+        databases: list[Path | None] = [None] * ROUNDS + sorted(POSTGRES.glob("*.sql.xz"))
         broken = 0
         for number, dump in enumerate(databases, 1):
             one = await run(server, dump)

@@ -14,7 +14,7 @@ import httpx
 
 from loom_embedded.schemas import SCHEMAS
 from loom_servicekit.database.migrations import APPLICATION, LockNotTaken, migrations_of
-from tests.compatibility.dumps.keeping import restore_postgres
+from tests.compatibility.dumps.keeping import name_dump, restore_postgres
 from tests.fixtures.postgres import Postgres
 from tools.drills.boot_storm.processes import SERVICES, ports, start_migrate, start_service
 
@@ -51,7 +51,7 @@ async def run(server: Postgres, dump: Path | None = None, *, locked: bool = True
     """Run a round on an empty database, or on a dump of an earlier release."""
     name = await (server.create_database() if dump is None else restore_postgres(server, dump))
     try:
-        return await _storm(server, name, "empty" if dump is None else dump.stem, locked)
+        return await _storm(server, name, "empty" if dump is None else name_dump(dump), locked)
     finally:
         await server.drop_database(name)
 
