@@ -39,7 +39,8 @@ _SPANS = {"failed": "bar tone-bad", "pause": "thread tone-stopped", "turn": "thr
 def show_timeline(lines: Iterable[Row | RowGroup], reading: Reading, choices: Choices) -> Element:
     """Return the lines below an axis that spans the execution, and the children that are open inside it."""
     readings = [reading, *filter(None, map(choices.readings.get, choices.opened))]
-    rows, until = [row for each in readings for row in each.rows], max(each.until for each in readings)
+    rows = [row for each in readings for row in each.rows]
+    until = max(each.until for each in readings)
     axis = Axis(rows, reading.head.created_at, until)
     return div(".timeline")[_scale(axis), ol[list(_list_items(lines, _Level(axis, reading, choices)))]]
 
@@ -68,10 +69,18 @@ def _list_items(lines: Iterable[Row | RowGroup], level: _Level) -> Iterator[Elem
     for each in lines:
         if isinstance(each, RowGroup):
             yield _group(each, level)
-            rows, place, task = _list_members(each, level), "member", ""
+            rows = _list_members(each, level)
+            place = "member"
+            task = ""
         else:
-            place = "" if each.branch == "0" else "in-task" if each.branch == task else "in-task first"
-            rows, task = [each], each.branch
+            if each.branch == "0":  # the workflow function itself
+                place = ""
+            elif each.branch == task:
+                place = "in-task"
+            else:
+                place = "in-task first"
+            rows = [each]
+            task = each.branch
         for row in rows:
             yield _row(row, level, place)
             yield from _list_inner(row, level)
@@ -80,7 +89,8 @@ def _list_items(lines: Iterable[Row | RowGroup], level: _Level) -> Iterator[Elem
 def _list_members(group: RowGroup, level: _Level) -> list[Row]:
     """A row that the reader has opened stays in sight when it completes."""
     paths = (*level.choices.opened, level.choices.step) if level.choices else ()
-    seqs, notable = {path[-1] for path in paths if path and path[:-1] == level.path}, group.notable
+    seqs = {path[-1] for path in paths if path and path[:-1] == level.path}
+    notable = group.notable
     return notable + [row for row in group.rows if row.seq in seqs and row not in notable]
 
 
@@ -98,34 +108,46 @@ def _list_inner(row: Row, level: _Level) -> Iterator[Element]:
 
 
 def _scale(axis: Axis) -> Element:
-    ticks, cuts = list(axis.list_ticks()), [piece for piece in axis.pieces if piece.is_cut]
+    ticks = list(axis.list_ticks())
+    cuts = [piece for piece in axis.pieces if piece.is_cut]
+    labelled = [cut for cut in cuts if cut.width >= LABEL_WIDTH]  # a narrower cut has no room for its duration
     return svg(".scale", aria_hidden="true")[
         [rect(".cut", x=_percent(cut.left), width=_percent(cut.width), height="100%") for cut in cuts],
         [line(x1=_percent(place), x2=_percent(place), y1="8", y2="100%") for place, _ in ticks],
         [text(x=_percent(place), dx="5", y="20")[label] for place, label in ticks],
         [
             text(".skipped", x=_percent(cut.left + cut.width / 2), y="20")[show_duration(cut.ended_at - cut.began_at)]
-            for cut in cuts
-            if cut.width >= LABEL_WIDTH
+            for cut in labelled
         ],
     ]
 
 
 def _row(row: Row, level: _Level, place: str) -> Element:
-    axis, reading, path = level.axis, level.reading, (*level.path, row.seq)
-    tone, remarks = choose_tone(row), format_remarks(row, reading.story.why.now)
+    axis = level.axis
+    reading = level.reading
+    path = (*level.path, row.seq)
+    tone = choose_tone(row)
+    remarks = format_remarks(row, reading.story.why.now)
     is_in_headline = not level.path and (row.kind, row.name) == ("event", "failed")
     text = "" if is_in_headline else row.text
     is_error = row.state in (*TROUBLED, "retrying") and text
     name = [row.name, row.label and [" ", span(".label")[row.label]]]
+    is_grey_wait = row.kind not in (*WORK, "event") and tone == "stopped"
+    names_task = place != "in-task" and row.branch != "0"  # later rows of a task don't repeat its name
+    if remarks:
+        aside = span(".remark")[remarks]
+    elif is_error:
+        aside = None  # the error has a line of its own, below the bar
+    else:
+        aside = span(".result")[text]
     return li(class_=level.name_classes(tone, place), id=f"row-{format_path(path)}" if row.seq else None)[
         div(".name")[
-            show_icon("waiting" if row.kind not in (*WORK, "event") and tone == "stopped" else tone),
+            show_icon("waiting" if is_grey_wait else tone),
             _tag(row, path, level.choices),
             _link(row, path, level)[name],
             span(".unseen")[f" {row.state} "],
-            span(".remark")[remarks] if remarks else not is_error and span(".result")[text],
-            place != "in-task" and row.branch != "0" and span(".task")[format_task(row.branch)],
+            aside,
+            names_task and span(".task")[format_task(row.branch)],
         ],
         svg(".track", aria_hidden="true")[title[show_instant(Instant(row.began_at))], list(_draw(row, axis))],
         span(".lasted")[format_lasted(row, reading.until)],
@@ -173,7 +195,8 @@ def address_of_row(row: Row, head: Head) -> str | None:
 def _draw(row: Row, axis: Axis) -> Iterator[Element]:
     end = axis.place(row.ended_at)
     for part in row.spans:
-        left, right = axis.place(part.began_at), min(end, axis.place(part.ended_at))
+        left = axis.place(part.began_at)
+        right = min(end, axis.place(part.ended_at))
         if part.kind == "failed" or right - left >= BAR_MIN:
             yield _rect(_SPANS[part.kind], left, right)
     left = min(end, axis.place(row.attempt_began_at))
@@ -181,13 +204,18 @@ def _draw(row: Row, axis: Axis) -> Iterator[Element]:
         yield _rect("thread", left, end)
     elif row.kind not in WORK and row.ended_at == row.began_at:
         yield _rect("moment", left, left)
+    elif row.kind not in WORK or row.state == "unfinished":
+        yield _rect("wait", left, end)
+    elif row.kind == "child":
+        yield _rect("bar child", left, end)
     else:
-        is_wait = row.kind not in WORK or row.state == "unfinished"
-        yield _rect("wait" if is_wait else "bar child" if row.kind == "child" else "bar", left, end)
+        yield _rect("bar", left, end)
 
 
 def _group(group: RowGroup, level: _Level) -> Element:
-    axis, reading, first = level.axis, level.reading, group.rows[0]
+    axis = level.axis
+    reading = level.reading
+    first = group.rows[0]
     query = {} if group.kind == OTHERS else {"type": group.kind, "group": name_group(first)}
     tone = choose_tone(first) if first.state in TROUBLED | OPEN or group.kind != OTHERS else "stopped"
     return li(class_=level.name_classes(tone, "group"))[
@@ -210,7 +238,9 @@ def _draw_many(rows: Sequence[Row], axis: Axis) -> Node:
         tone: [] for tone in ("stopped", "good", "waiting", "going", "wanted", "bad")
     }
     for row in sorted(rows, key=lambda row: row.began_at):
-        bars, left, right = merged[choose_tone(row)], axis.place(row.began_at), axis.place(row.ended_at)
+        bars = merged[choose_tone(row)]
+        left = axis.place(row.began_at)
+        right = axis.place(row.ended_at)
         if bars and left <= max(bars[-1][1], bars[-1][0] + BAR_MIN) + BAR_MIN / 2:
             bars[-1][1] = max(bars[-1][1], right)
         else:
@@ -220,7 +250,12 @@ def _draw_many(rows: Sequence[Row], axis: Axis) -> Node:
 
 def _rect(classes: str, left: float, right: float) -> Element:
     width = max(BAR_MIN, right - left)
-    height = 2 if classes.startswith("thread") else 20 if classes.endswith("bad of-many") else 12
+    if classes.startswith("thread"):
+        height = 2
+    elif classes.endswith("bad of-many"):
+        height = 20  # one failure must stand out among thousands of bars
+    else:
+        height = 12
     top = (TRACK_PX - height) // 2
     return rect(class_=classes, x=_percent(min(left, 100 - width)), width=_percent(width), y=top, height=height, rx="3")
 

@@ -44,7 +44,8 @@ async def read_conversation(visit: Visit, reading: Reading, choices: Choices) ->
     lines, totals = list_lines(tree)
     last_page = max(0, len(lines) - LINES_MAX)
     first = min(last_page, read_number(visit.query.get("from"), last_page + 1) - 1)
-    shown, pager = lines[first : first + LINES_MAX], _show_pager(first, len(lines), choices)
+    shown = lines[first : first + LINES_MAX]
+    pager = _show_pager(first, len(lines), choices)
     view = _View(visit, choices, await _read_approvals(visit, shown), visit.kept.get("values", {}))
     visit.kept["values"] = view.values
     notes = " ".join([*list_gaps(totals), *([NO_PROMPTS] if lacks_prompts(lines) else [])])
@@ -62,7 +63,8 @@ async def read_conversation(visit: Visit, reading: Reading, choices: Choices) ->
 
 
 def _make_tree(reading: Reading) -> Tree:
-    conversation, rows = reading.log.conversation, index_rows(reading.rows)
+    conversation = reading.log.conversation
+    rows = index_rows(reading.rows)
     return Tree(head=reading.head, now=reading.until, conversation=conversation, rows=rows)
 
 
@@ -85,8 +87,13 @@ def _show_totals(totals: Totals, head: Head) -> Element:
 def _show_pager(first: int, count: int, choices: Choices) -> Node:
     if count <= LINES_MAX:
         return None
-    starts = {"First": "1", "Earlier": str(max(0, first - LINES_MAX) + 1)} if first else {}
-    starts |= {"Later": str(first + LINES_MAX + 1), "Latest": ""} if first + LINES_MAX < count else {}
+    starts = {}
+    if first:
+        starts["First"] = "1"
+        starts["Earlier"] = str(max(0, first - LINES_MAX) + 1)
+    if first + LINES_MAX < count:
+        starts["Later"] = str(first + LINES_MAX + 1)
+        starts["Latest"] = ""  # without a number, the page follows the agent
     links = {text: choices.change(**{"from": start}) for text, start in starts.items()}
     return show_pager(links, f"Entries {first + 1:,} to {first + LINES_MAX:,} of {count:,}")
 
@@ -116,7 +123,8 @@ class _View:
         return ol(".talk")[items]
 
     def _show_line(self, line: Line, inside: Node) -> Iterator[Element]:
-        entry, id = line.entry, f"line-{format_path((*line.tree.path, line.entry.seq))}"
+        entry = line.entry
+        id = f"line-{format_path((*line.tree.path, line.entry.seq))}"
         if inside and line.totals.calls:
             inside = details(".inside", open=True)[summary[f"Model calls: {line.totals.calls:,}"], inside]
         if isinstance(entry, Turn):
@@ -153,11 +161,11 @@ class _View:
         arguments = self._lay_out(call.arguments, line)
         result = self._lay_out(call.result.cut(VALUE_CHARS) if call.result and line.row else call.result, line)
         icon = show_icon("handoff" if call.handoff else "tool")
+        returned = None
+        if result and not call.handoff:
+            returned = span(".returned")[span(".unseen")["returned "], result.outline]
         return details(class_=f"box tone-{_choose_tone(line)}")[
-            summary[
-                span(".heading")[icon, span[title], arguments and arguments.outline, _show_facts(line)],
-                result and not call.handoff and span(".returned")[span(".unseen")["returned "], result.outline],
-            ],
+            summary[span(".heading")[icon, span[title], arguments and arguments.outline, _show_facts(line)], returned],
             arguments and [p(".role")["Arguments"], arguments.whole],
             result and [p(".role")["Result"], result.whole],
             p[self._link(line, "Open the step")] if line.row else p(".quiet")["No step is recorded for this call."],

@@ -12,7 +12,10 @@ from loom_event_store.console.visit import Visit
 from loom_servicekit.pages.frame import Page
 from loom_servicekit.pages.parts import show_header, show_status, show_tabs
 
-CONVERSATION, OVERVIEW, STEPS, LOG = "Conversation", "Timeline", "All steps", "Event log"
+CONVERSATION = "Conversation"
+OVERVIEW = "Timeline"
+STEPS = "All steps"
+LOG = "Event log"
 
 
 def make_page(head: Head, title: str, *content: Node, badge: Node = None, under: str | None = None) -> Page:
@@ -66,4 +69,8 @@ async def read_head(visit: Visit) -> Head:
 
 def read_number(text: str | None, default: int = 1) -> int:
     """Return the positive number in an address, or the default for any other text."""
-    return int(text) or default if text and text.isascii() and text.isdecimal() and len(text) < 10 else default
+    if not text or len(text) >= 10:
+        return default
+    if not (text.isascii() and text.isdecimal()):
+        return default
+    return int(text) or default

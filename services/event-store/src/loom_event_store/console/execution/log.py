@@ -30,20 +30,23 @@ SEARCHED_CHARS = 32 << 20  # of payloads for one page; the next page goes on fro
 
 async def make_log_page(visit: Visit) -> Page:
     """Return the first events from `from` on that match the query."""
-    head, first = await read_head(visit), read_number(visit.query.get("from"))
+    head = await read_head(visit)
+    first = read_number(visit.query.get("from"))
     filters = {name: visit.query[name] for name in ("q", "kind") if visit.query.get(name)}
     found, last = await _search(visit, head, first, filters)
     address = f"{address_of(head)}/log"
-    others = {
-        "First": first > 1 and 1,
-        "Previous": first > 1 and not filters and max(1, first - EVENTS_MAX),
-        "Next": last < head.last_seq and last + 1,
-        "Last": last < head.last_seq and not filters and max(1, head.last_seq - EVENTS_MAX + 1),
-    }
+    # A filtered page covers an unknown number of events, so no link can count backwards from it or from the end.
+    others = {}
+    if first > 1:
+        others["First"] = 1
+        if not filters:
+            others["Previous"] = max(1, first - EVENTS_MAX)
+    if last < head.last_seq:
+        others["Next"] = last + 1
+        if not filters:
+            others["Last"] = max(1, head.last_seq - EVENTS_MAX + 1)
     links = {
-        text: f"{address}?{urlencode(filters | {'from': str(seq)}, errors='replace')}"
-        for text, seq in others.items()
-        if seq
+        text: f"{address}?{urlencode(filters | {'from': str(seq)}, errors='replace')}" for text, seq in others.items()
     }
     note = f"{'Searched events' if filters else 'Events'} {min(first, last):,} to {last:,} of {head.last_seq:,}"
     content = (
@@ -57,7 +60,9 @@ async def make_log_page(visit: Visit) -> Page:
 
 async def _search(visit: Visit, head: Head, first: int, filters: dict[str, str]) -> tuple[list[tuple[Event, str]], int]:
     """Return a page of matching events with their texts, and the sequence of the last event that was searched."""
-    found, chars, wanted = [], 0, filters.get("q", "").casefold()
+    found = []
+    chars = 0
+    wanted = filters.get("q", "").casefold()
     labels = visit.logs.list_labels(head)
     async with aclosing(read_pages(visit.store, head, first, 500 if filters else EVENTS_MAX)) as pages:
         async for events in pages:

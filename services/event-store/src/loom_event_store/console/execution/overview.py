@@ -115,13 +115,21 @@ def _headline(reading: Reading, why: c.Why, facts: dict[str, Node], buttons: But
     status = read_status(reading.story.own_meta.meta)
     culprit = next(cause for cause in why.explained if cause.head.ref == why.culprit)
     lines = loom(server, "why", head), loom(server, "show", head), curl(server, head, "/why")
+    parts: list[Node] = []
+    if head.status in (Status.FAILED, Status.CANCELLED):
+        parts.append(show_recap(reading.rows))
+    parts.append(p("#why")[why.sentence])
+    if why.next:
+        parts.append(p(".quiet")[why.next])
+    if culprit.depth > 0:
+        # The buttons in the title act on this execution, but the wait ends in a descendant.
+        parts.append(_culprit(culprit, buttons))
+    if status is not None:
+        parts.append(p("#own-status")[strong["Own status: "], code[shorten(encode(status), STATUS_MAX)]])
+    if head.note:
+        parts.append(p(".note")[strong["Note: "], head.note])
     return section(class_=f"card headline tone-{tone_of(head.display_status)}", id="headline")[
-        head.status in (Status.FAILED, Status.CANCELLED) and show_recap(reading.rows),
-        p("#why")[why.sentence],
-        why.next and p(".quiet")[why.next],
-        culprit.depth > 0 and _culprit(culprit, buttons),
-        status is not None and p("#own-status")[strong["Own status: "], code[shorten(encode(status), STATUS_MAX)]],
-        head.note and p(".note")[strong["Note: "], head.note],
+        parts,
         div(".about")[show_facts(facts), show_lines("why", *lines, *_list_commands(culprit, visit.commands))],
     ]
 
@@ -150,18 +158,22 @@ def _list_facts(head: Head, meta: Meta, now: Instant) -> dict[str, Node]:
         "Cancel requested": head.cancel_requested_at,
         "Cleanup cut at the earliest" if head.undos_ahead else "Terminated at the earliest": head.cancel_deadline,
     }
-    tags: list[Node] = [[a(".tag", href=listing_of(head.namespace, tag=tag))[tag], " "] for tag in meta.tags]
-    return {
+    facts: dict[str, Node] = {
         "Id": code[head.execution_id] if name_of(head) != head.execution_id else None,
         "Workflow": a(href=workflow_of(head.namespace, head.workflow))[head.workflow_key],
         "Queue": head.queue and a(href=queue_of(head.namespace, head.queue))[head.queue],
         "Group": head.group and a(href=listing_of(head.namespace, group=head.group))[head.group],
         "Priority": head.priority and str(head.priority),
         "Started": show_time(head.created_at, now),
-        "Lasted": None if head.ended_at is None else show_duration(max(0, head.ended_at - head.created_at)),
-        **{name: show_time(at, now) for name, at in dates.items() if at and head.ended_at is None},
-        "Tags": tags or None,
     }
+    if head.ended_at is None:
+        facts |= {name: show_time(at, now) for name, at in dates.items() if at}
+    else:
+        # A deadline or timer of an ended execution would announce something that never happens.
+        facts["Lasted"] = show_duration(max(0, head.ended_at - head.created_at))
+    tags: list[Node] = [[a(".tag", href=listing_of(head.namespace, tag=tag))[tag], " "] for tag in meta.tags]
+    facts["Tags"] = tags or None
+    return facts
 
 
 def _chain(why: c.Why) -> Node:
@@ -189,23 +201,25 @@ async def _read_work(visit: Visit, reading: Reading) -> Element:
 def _timeline(reading: Reading, choices: Choices) -> Element:
     has_agents = any(each.log.conversation.entries for each in choices.readings.values() if each)
     lines = arrange(reading.rows)
-    work = {
-        name: format_counts(rows)
-        for kind, name in (("step", "Steps"), ("child", "Children"))
-        if (rows := [row for row in reading.rows if row.kind == kind])
-    }
+    counts = []
+    for kind, name in (("step", "Steps"), ("child", "Children")):
+        rows = [row for row in reading.rows if row.kind == kind]
+        if rows:
+            counts.append(f"{name}: {format_counts(rows)}")
     return section(".card", id="timeline")[
         header[
             h2(".unseen")[OVERVIEW],
             show_views(reading.head, OVERVIEW, has_agents=has_agents),
-            span(".quiet")[" · ".join(f"{name}: {counts}" for name, counts in work.items())],
+            span(".quiet")[" · ".join(counts)],
         ],
         show_timeline(lines, reading, choices) if lines else show_empty("No step yet", icon="waiting"),
     ]
 
 
 async def _read_values(visit: Visit, reading: Reading) -> Element:
-    head, end, input = reading.head, reading.log.end, reading.log.start.get("input")
+    head = reading.head
+    end = reading.log.end
+    input = reading.log.start.get("input")
     cards: list[tuple[int, str, Node]] = [
         (
             reading.log.input_seq,
@@ -225,7 +239,8 @@ async def _read_values(visit: Visit, reading: Reading) -> Element:
 
 async def _read_traceback(visit: Visit, reading: Reading) -> Node:
     """Fold the error of a failed execution, which the headline has named."""
-    head, end = reading.head, reading.log.end
+    head = reading.head
+    end = reading.log.end
     if end is None or end.kind != K.EXECUTION_FAILED:
         return None
     kept_as = f"traceback of {head.incarnation}"
@@ -238,7 +253,8 @@ async def _read_traceback(visit: Visit, reading: Reading) -> Node:
 
 
 def _owners(reading: Reading, server: str) -> Node:
-    head, records = reading.head, reading.story.records
+    head = reading.head
+    records = reading.story.records
     shown = [each for place, each in enumerate(records) if each.refused or len(records) - place <= OWNERS_MAX]
     rows = (_owner(record, reading) for record in shown)
     return bool(records) and _fold(
@@ -252,8 +268,14 @@ def _owners(reading: Reading, server: str) -> Node:
 
 
 def _owner(record: c.TokenRecord, reading: Reading) -> Node:
-    now, (first, last) = reading.story.why.now, reading.log.writes.get(record.token, (0, 0))
-    wrote = "nothing" if not first else f"event {first}" if first == last else f"events {first} to {last}"
+    now = reading.story.why.now
+    first, last = reading.log.writes.get(record.token, (0, 0))
+    if not first:
+        wrote = "nothing"
+    elif first == last:
+        wrote = f"event {first}"
+    else:
+        wrote = f"events {first} to {last}"
     return [
         tr[
             td[code[record.display]], td[record.owner or "-"], td[record.rule], td[show_time(record.at, now)], td[wrote]

@@ -49,9 +49,18 @@ async def add_panel(card: Element, visit: Visit, choices: Choices) -> Element:
 
 
 async def _read_panel(visit: Visit, choices: Choices, row: Row, reading: Reading) -> Element:
-    head, name, closed = reading.head, format_path(choices.step), choices.change(step="")
+    head = reading.head
+    name = format_path(choices.step)
+    closed = choices.change(step="")
     events = await read_events(visit, row, head)
     reports = await read_reports(visit.store, head) if row.kind == "step" and row.state in OPEN else {}
+    if row.kind == "step":
+        # The list of attempts has the earlier errors, so only the last event shows its values.
+        with_values = events[-1:]
+        attempts = _show_attempts(row, [event for event in events if event.kind in _ENDS], head)
+    else:
+        with_values = events
+        attempts = None
     return section(".card.panel", id=f"panel-{name}", tabindex="0", aria_label=f"Details of {row.title}")[
         header[
             h2[row.title],
@@ -61,8 +70,8 @@ async def _read_panel(visit: Visit, choices: Choices, row: Row, reading: Reading
         show_facts(list_facts(visit, row, reading)),
         _show_input(row, events, reading),
         _show_reports(row, reports.get(row.command, ()), head),
-        [list(_show_values(event, head)) for event in (events[-1:] if row.kind == "step" else events)],
-        row.kind == "step" and _show_attempts(row, [event for event in events if event.kind in _ENDS], head),
+        [list(_show_values(event, head)) for event in with_values],
+        attempts,
         p[a(href=address_of_row(row, head))["Open the child" if row.child else "Open its events in full"]],
     ]
 
@@ -93,7 +102,8 @@ def list_facts(visit: Visit, row: Row, reading: Reading) -> dict[str, Node]:
 def _show_input(row: Row, events: Sequence[Event], reading: Reading) -> Node:
     if row.kind != "step" or not events:
         return None
-    head, recorded = reading.head, split_payload(events[0]).get("input")
+    head = reading.head
+    recorded = split_payload(events[0]).get("input")
     if row.part == "model":
         return _part("New messages", _show_messages(recorded, head) if recorded else _advise("transcript=True"))
     if row.part == "tool" and not recorded:
@@ -118,7 +128,8 @@ def _show_reports(row: Row, values: Sequence[Any], head: Head) -> Node:
 
 
 def _show_values(event: Event, head: Head) -> Iterator[Node]:
-    members, place = split_members(event.payload), PLACES.get(event.kind, "")
+    members = split_members(event.payload)
+    place = PLACES.get(event.kind, "")
     if event.kind == K.STEP_COMPLETED and ANSWER in members:
         yield _part("Answer", _show_messages(members[ANSWER], head))
         yield details(".lines")[summary["the recorded result"], show_value(members[place], head, VALUE_CHARS)]
@@ -154,13 +165,19 @@ def _show_attempts(row: Row, ends: Sequence[Event], head: Head) -> Node:
 
 def _show_attempt(number: int, event: Event, head: Head) -> Element:
     members = split_payload(event)
-    ran_ms, failure = members["ran_ms"], members["failure"]
+    ran_ms = members["ran_ms"]
+    failure = members["failure"]
+    duration = None
+    if ran_ms.isdecimal() and len(ran_ms) < 16:  # a log may have any JSON here
+        duration = span(".quiet")[show_duration(int(ran_ms))]
+    error = None
+    if event.kind == K.STEP_RETRIED:
+        error = details[summary[format_outcome("failed", failure.parse()) or "Error"], show_failure(failure, head)]
     return li(id=f"attempt-{event.seq}")[
         a(href=f"{address_of(head)}/log/{event.seq}")[f"Attempt {number}"],
         show_status("completed" if event.kind == K.STEP_COMPLETED else "failed"),
-        ran_ms.isdecimal() and len(ran_ms) < 16 and span(".quiet")[show_duration(int(ran_ms))],
-        event.kind == K.STEP_RETRIED
-        and details[summary[format_outcome("failed", failure.parse()) or "Error"], show_failure(failure, head)],
+        duration,
+        error,
     ]
 
 
