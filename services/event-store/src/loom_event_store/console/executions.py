@@ -136,20 +136,24 @@ def _form(visit: Visit, asked: Filter) -> Element:
         ]
         for name, text in linked.items()
     ]
-    method = "post" if asked.text else None
+    fields = [label[text, input(name=name, value=query.get(name, ""))] for name, text in _FIELDS.items()]
+    times = [
+        label[text, input(name=name, value=query.get(name, ""), placeholder=hint, list="times", autocomplete="off")]
+        for name, (text, hint) in _TIMES.items()
+    ]
+    statuses = {"": "any", **{word: word for word in STATUSES}}
+    is_filtered = bool(query or asked.text)
+    method = "post" if asked.text else None  # the text may be personal, so it stays out of the address
     return form(".filters", action=listing_of(visit.namespace), method=method, aria_label="Filters")[
         asked.text and _text_field(asked.text),
-        _choice("Status", "status", {"": "any", **{word: word for word in STATUSES}}, asked.status),
-        [label[text, input(name=name, value=query.get(name, ""))] for name, text in _FIELDS.items()],
-        [
-            label[text, input(name=name, value=query.get(name, ""), placeholder=hint, list="times", autocomplete="off")]
-            for name, (text, hint) in _TIMES.items()
-        ],
+        _choice("Status", "status", statuses, asked.status),
+        fields,
+        times,
         datalist("#times")[[option(value=ago) for ago in ("15m", "1h", "24h", "7d")]],
         _choice("Include", "scope", _SCOPES, asked.scope),
-        [input(type="hidden", name=name, value=query[name]) for name in linked],
+        _hide({name: query[name] for name in linked}),
         button["Show"],
-        (query or asked.text) and a(".button", href=listing_of(visit.namespace))["Clear"],
+        is_filtered and a(".button", href=listing_of(visit.namespace))["Clear"],
         chips and div(".actions.chips")[chips],
     ]
 
@@ -197,7 +201,8 @@ def _empty(visit: Visit, listing: Listing) -> Element:
 
 
 def _pager(listing: Listing) -> Node:
-    namespace, query = listing.namespace, listing.asked.query
+    namespace = listing.namespace
+    query = listing.asked.query
     return show_pager(
         {
             "Newest": listing.asked.cursor and listing_of(namespace, **query),

@@ -65,13 +65,19 @@ async def make_home(visit: Visit) -> Page:
     others = [each.others for each in found]
     if namespaces and len(namespaces) > 1:
         others = [f"In {namespace}: {text} " for namespace, text in zip(namespaces, others, strict=False)]
+    notes = []
+    if missing:
+        notes.append(p(role="alert")[format_missing(missing)])
+    if len(calls) > NEAR_MAX:
+        notes.append(p[f"This page covers your first {NEAR_MAX} namespaces. Choose one to see another."])
+    if any(each.is_partial for each in found):
+        notes.append(p(".quiet")[PARTIAL])
+    is_well = not (items or gates or folded or missing)  # a shard that doesn't respond may hide failures
     main = (
         show_header(title, about=others),
-        bool(missing) and p(role="alert")[format_missing(missing)],
-        len(calls) > NEAR_MAX and p[f"This page covers your first {NEAR_MAX} namespaces. Choose one to see another."],
-        any(each.is_partial for each in found) and p(".quiet")[PARTIAL],
+        notes,
         _show_sections(visit, items, gates, now),
-        not (items or gates or folded or missing) and show_card(None, show_empty("All is well", _ADVICE, icon="good")),
+        is_well and show_card(None, show_empty("All is well", _ADVICE, icon="good")),
         _show_other_failures(visit, folded, now),
         await _show_charts(visit, [ALL] if namespaces is None else namespaces[:NEAR_MAX], now),
     )

@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import asdict, dataclass, fields, replace
+from dataclasses import asdict, dataclass, fields
+from functools import partial
 
 from loom.client.inputs import search_inputs
 from loom.client.lists import read_page, split_workflow
@@ -13,7 +14,7 @@ from loom.kernel import calls as c
 from loom.kernel.model.heads import Head, Status
 from loom.kernel.model.records import Meta
 from loom.kernel.model.times import read_moment
-from loom.stores.event_store import EventStore
+from loom.stores.event_store import EventStore, iterate_pages
 
 PAGE = 50
 READS_MAX = 5  # calls to fill one page; then it stays short, and leads on
@@ -101,32 +102,45 @@ async def read_listing(store: EventStore, namespace: Namespace, asked: Filter) -
             search=search,
         )
     children: list[Head] = []
-    for _ in range(READS_MAX):
-        page = await read_page(store, call, asked.cause or None)
+    reads = 0
+    async for page in iterate_pages(partial(read_page, store, cause=asked.cause or None), call):
         found += (item for item in zip(page.items, page.metas, strict=True) if _has_status(item[0], asked.status))
         children += page.children
-        if page.cursor is None or len(found) >= PAGE:
+        reads += 1
+        if len(found) >= PAGE or reads == READS_MAX:
             break
-        call = replace(call, cursor=page.cursor)
     return Listing(
         namespace=namespace, asked=asked, now=now, found=tuple(found), children=tuple(children), cursor=page.cursor
     )
 
 
 async def _make_call(store: EventStore, namespace: Namespace, asked: Filter, now: Instant) -> c.ListExecutions:
-    parent = c.ReadHead(namespace=namespace, execution_id=ExecutionId(asked.parent))
-    statuses = (SHOWN.get(asked.status) or Status(asked.status),) if asked.status else CURRENT
+    statuses: tuple[Status, ...] | None
+    if asked.status:
+        statuses = (SHOWN.get(asked.status) or Status(asked.status),)
+    elif asked.scope == "all":
+        statuses = None
+    else:
+        # Otherwise the earlier runs of one long chain would fill the page.
+        statuses = CURRENT
+    workflow = split_workflow(asked.workflow or None)
+    since = read_moment(asked.since, now) if asked.since else None
+    until = read_moment(asked.until, now) if asked.until else None
+    parent = None
+    if asked.parent:
+        head = await store.ask(c.ReadHead(namespace=namespace, execution_id=ExecutionId(asked.parent)))
+        parent = head.incarnation
     return c.ListExecutions(
         namespace=namespace,
-        statuses=None if asked.scope == "all" and not asked.status else statuses,
+        statuses=statuses,
         blocked=asked.status == "blocked",
-        **split_workflow(asked.workflow or None),
+        **workflow,
         group=asked.group or None,
         tags=(asked.tag,) if asked.tag else (),
         id_prefix=asked.prefix or None,
-        started_since=read_moment(asked.since, now) if asked.since else None,
-        started_before=read_moment(asked.until, now) if asked.until else None,
-        parent=(await store.ask(parent)).incarnation if asked.parent else None,
+        started_since=since,
+        started_before=until,
+        parent=parent,
         roots=asked.is_roots,
         with_children=asked.is_roots or bool(asked.parent),
         cursor=asked.cursor or None,

@@ -63,41 +63,52 @@ def _show_gate(visit: Visit, gate: c.PendingGate) -> Element:
 
 def _show_need(visit: Visit, need: c.Need, now: Instant) -> Element:
     group = need.failure
-    name = group.cause if group else _name(need)
     tone = "stopped" if group and group.is_child else _TONES.get(need.code, "wanted")
-    times = ["first ", show_time(need.since, now), ", last ", show_time(group.last_at, now)] if group else None
+    if group:
+        name = group.cause
+        title = _show_cause(need, group)
+        count = a(".need-count", href=_locate(need))[strong[format_count(need.count, need.more)], need.code]
+    else:
+        name = _name(need)
+        title = p[a(".need-title", href=_locate(need))[need.text[:1].upper() + need.text[1:]]]
+        count = None
     facts = (
         None if visit.chosen else span(".tag")[need.namespace],
-        span[
-            times
-            if need.count > 1 and times
-            else ["first " if len(need.oldest) > 1 else "", show_time(need.since, now)]
-        ],
+        span[_show_times(need, now)],
         _show_executions(need.oldest, 1 if need.schedule else need.count),
         span["first key ", code[need.debt.key]] if need.debt and need.debt.key else None,
     )
-    count = (
-        a(".need-count", href=_locate(need))[strong[format_count(need.count, need.more)], need.code] if group else None
-    )
     lines = visit.commands.list_for_need(need)
+    advice = advise(need)
     return li(id=f"need-{name}", class_=f"tone-{tone}")[
         show_icon(tone),
-        div[
-            _show_cause(need, group)
-            if group
-            else p[a(".need-title", href=_locate(need))[need.text[:1].upper() + need.text[1:]]],
-            (advice := advise(need)) and p(".quiet")[advice],
-            div(".need-facts.quiet")[facts, lines and show_lines(name, *lines)],
-        ],
+        div[title, advice and p(".quiet")[advice], div(".need-facts.quiet")[facts, lines and show_lines(name, *lines)]],
         count,
         div(".need-buttons")[_show_buttons(visit, need)],
     ]
 
 
+def _show_times(need: c.Need, now: Instant) -> Node:
+    since = show_time(need.since, now)
+    if need.failure and need.count > 1:
+        # The last time shows whether the failure still happens.
+        return ["first ", since, ", last ", show_time(need.failure.last_at, now)]
+    if len(need.oldest) > 1:
+        return ["first ", since]
+    return since
+
+
 def _name(need: c.Need) -> str:
     """Return a name that is unique on the page, and that live updates seldom change."""
     subject = need.oldest[0].incarnation if need.oldest else f"{need.namespace}/{need.queue}"
-    detail = need.debt.step if need.debt else need.key if need.code == "failed-items" else None
+    # One execution can have several needs of these kinds.
+    detail: str | None
+    if need.debt:
+        detail = need.debt.step
+    elif need.code == "failed-items":
+        detail = need.key
+    else:
+        detail = None
     return quote(f"{need.code}-{subject}" + (f"-{detail}" if detail else ""))
 
 
@@ -106,9 +117,10 @@ def _show_cause(need: c.Need, group: c.FailureGroup) -> Node:
         a(href=workflow_of(group.namespace, group.workflow))[group.workflow],
         [f" › {n}" for n in group.through],
     ]
+    title = group.error or group.message or group.status  # the link always needs a text
     return (
         p[
-            a(".need-title", href=_locate(need), title=group.text)[group.error or group.message or group.status],
+            a(".need-title", href=_locate(need), title=group.text)[title],
             group.error and span(".need-message")[group.message],
         ],
         p(".need-place.quiet")[span[path], group.place and code[group.place], group.source and code[group.source]],
@@ -138,7 +150,12 @@ def _show_buttons(visit: Visit, need: c.Need) -> Node:
     if needs_verdicts(need) and need.count > 1:  # each needs a verdict of its own
         return a(".button", href=_locate(need))["Review"]
     if need.failure and not need.failure.is_child:
-        verb = RERUN if need.code != "blocked" else ANSWER if need.key else RESUME
+        if need.code != "blocked":
+            verb = RERUN
+        elif need.key:
+            verb = ANSWER
+        else:
+            verb = RESUME
         if need.count == 1:
             return buttons.link(verb, need.namespace, id=need.oldest[0].execution_id)
         group = urlencode({"cause": need.failure.cause, "status": need.failure.status})

@@ -15,6 +15,7 @@ from loom.kernel import calls as c
 from loom.kernel.failures.text import PARTIAL, format_count
 from loom.kernel.store.argument_check import format_parameters
 from loom.kernel.text.events import shorten
+from loom.stores.event_store import iterate_pages
 from loom_event_store.console import charts
 from loom_event_store.console.buttons import Buttons
 from loom_event_store.console.links import WORKFLOWS, listing_of, queue_of, section_of, workflow_of
@@ -35,17 +36,23 @@ from loom_servicekit.pages.parts import (
     tone_of,
 )
 
-VERSIONS_MAX, CAUSES_MAX = 1_000, 100  # that a page reads
-VERSIONS_SHOWN, ROLLOUTS_SHOWN, WORKERS_NAMED = 20, 5, 3
-SUMMARY_CHARS_MAX, OWNER_CHARS_MAX = 120, 60
+VERSIONS_MAX = 1_000  # that a page reads
+CAUSES_MAX = 100  # that a page reads
+VERSIONS_SHOWN = 20
+ROLLOUTS_SHOWN = 5
+WORKERS_NAMED = 3
+SUMMARY_CHARS_MAX = 120
+OWNER_CHARS_MAX = 60
 
 _ALL_VERSIONS = ("There are more than this page shows. ", code["loom workflows"], " prints all.")
 
 
 async def make_workflows(visit: Visit) -> Page:
     """Return the list of the workflows that workers know, or that have started or ended in the last day."""
-    known, stats = await _read_versions(visit, None), locate_stats(visit.store)
-    versions, totals = defaultdict[str, list[c.KnownWorkflow]](list), defaultdict[str, list[Tally]](list)
+    known = await _read_versions(visit, None)
+    stats = locate_stats(visit.store)
+    versions = defaultdict[str, list[c.KnownWorkflow]](list)
+    totals = defaultdict[str, list[Tally]](list)
     for item in known.items:
         versions[item.workflow].append(item)
     for tally in await stats.read_totals(DAY, known.now, visit.namespace) if stats else ():
@@ -96,12 +103,12 @@ async def make_workflow(visit: Visit) -> Page:
 
 
 async def _read_versions(visit: Visit, workflow: str | None) -> c.Workflows:
-    call = c.ListWorkflows(namespace=visit.namespace, workflow=workflow)
-    found = await visit.store.ask(call)
-    while found.cursor is not None and len(found.items) < VERSIONS_MAX:
-        page = await visit.store.ask(replace(call, cursor=found.cursor))
-        found = replace(page, items=found.items + page.items)
-    return found
+    items: tuple[c.KnownWorkflow, ...] = ()
+    async for page in iterate_pages(visit.store.ask, c.ListWorkflows(namespace=visit.namespace, workflow=workflow)):
+        items += page.items
+        if len(items) >= VERSIONS_MAX:
+            break
+    return replace(page, items=items)  # the last cursor shows whether there are more
 
 
 async def _show_row(
@@ -180,18 +187,29 @@ async def _show_versions(visit: Visit, known: c.Workflows) -> Element:
     firsts = {item.queue: item for item in reversed(known.items)}
     starting = [item for item in known.items if item.percent or item is firsts[item.queue]]
     rows = [
-        tr[
-            td(".nowrap")[item.code_version, " ", item in starting and span(".tag")["gets new starts"]],
-            td[a(href=queue_of(visit.namespace, item.queue))[item.queue]],
-            td[await _name_workers(visit, item)],
-            td["long ago" if item.polled_at is None else show_time(item.polled_at, known.now)],
-            td[code[format_parameters(item.input_schema.parse()) or "none"] if item.input_schema else "unknown"],
-        ]
+        await _show_version(visit, item, known.now, gets_starts=item in starting)
         for item in known.items[:VERSIONS_SHOWN]
     ]
     columns = ("Version", "Queue", "Workers", "Last poll", "Arguments")
     more = len(known.items) > VERSIONS_SHOWN and p(".quiet")[_ALL_VERSIONS]
     return show_card("Versions", show_table("Versions", columns, rows), more, id="versions")
+
+
+async def _show_version(visit: Visit, item: c.KnownWorkflow, now: Instant, *, gets_starts: bool) -> Element:
+    return tr[
+        td(".nowrap")[item.code_version, " ", gets_starts and span(".tag")["gets new starts"]],
+        td[a(href=queue_of(visit.namespace, item.queue))[item.queue]],
+        td[await _name_workers(visit, item)],
+        td["long ago" if item.polled_at is None else show_time(item.polled_at, now)],
+        td[_show_arguments(item)],
+    ]
+
+
+def _show_arguments(item: c.KnownWorkflow) -> Node:
+    if not item.input_schema:
+        # The worker has published no schema, so the workflow may well have arguments.
+        return "unknown"
+    return code[format_parameters(item.input_schema.parse()) or "none"]
 
 
 async def _name_workers(visit: Visit, item: c.KnownWorkflow) -> Node:

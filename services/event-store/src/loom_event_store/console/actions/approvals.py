@@ -17,6 +17,7 @@ from loom.kernel.model.approvals import Approval, format_deciders
 from loom.kernel.model.events import EventKind
 from loom.kernel.model.raw_json import NULL, RawJson, encode
 from loom.kernel.text.events import format_event
+from loom.stores.event_store import iterate_pages
 from loom.wire.codec import decode_answer
 from loom_event_store.console.actions.form import SEEN, Form
 from loom_event_store.console.actions.questions import Choice, Dialog, Question, pin, show_tick
@@ -35,7 +36,8 @@ from loom_event_store.console.forms.typed import locate_value, read_value
 from loom_event_store.console.links import APPROVALS, link_to, section_of
 from loom_servicekit.pages.parts import show_status, show_time
 
-DECISION, SCHEMA = "decision", f"{SEEN}-schema"
+DECISION = "decision"
+SCHEMA = f"{SEEN}-schema"
 NAME = Field(name="by", label="Your name", kind="line", hint="This server has no keys, so it believes you.")
 GROUP = Field(name="group", label="Your group", kind="line")
 PAGES_MAX = 10  # of one execution's approvals, among which a key is looked for
@@ -51,8 +53,10 @@ class SeenApproval:
 
 
 async def _ask(form: Form) -> Question:
-    execution_id, key = ExecutionId(form.require("id")), form.require("key")
-    subject, back = f"{key} of {execution_id}", section_of(APPROVALS, form.namespace)
+    execution_id = ExecutionId(form.require("id"))
+    key = form.require("key")
+    subject = f"{key} of {execution_id}"
+    back = section_of(APPROVALS, form.namespace)
     if (first := await _locate_open(form, execution_id, key)) is None:
         late = "late" in form.query and p(".notice.tone-wanted")["Your decision came too late, and doesn't count."]
         shown = late, await _show_closed(form, execution_id, key)
@@ -64,15 +68,27 @@ async def _ask(form: Form) -> Question:
         )
         return Question(title=subject, text=text, back=back, shown=show_approval(first, now))
     approvals = await _list_alike(form, first) if "alike" in form.query else [first]
-    decision, answers = _make_decision(first.schema), _list_answers(form, first)
-    words = answers or [locate_value(decision, form.data) or "DECISION"]
+    decision = _make_decision(first.schema)
+    answers = _list_answers(form, first)
+    fields: list[Field] = []
+    if answers:
+        words = answers
+        choices = [Choice(*ANSWERS[each], DECISION, each) for each in answers]
+    else:
+        # No button can express this decision, so the reader fills in a field.
+        words = [locate_value(decision, form.data) or "DECISION"]
+        choices = [Choice("Decide")]
+        fields.append(decision)
+    if form.caller is None:
+        # Without a key, nothing else names the reader in the log.
+        fields += _list_own_fields(first)
     return Question(
         title=f"Decide {subject if approvals == [first] else format_count(len(approvals), 'approval')}",
         text="The first decision counts, and you can't change it.",
         back=back,
         shown=([_show_one(form, approval, now) for approval in approvals], pin(first.schema, SCHEMA)),
-        fields=[*([] if answers else [decision]), *(_list_own_fields(first) if form.caller is None else [])],
-        choices=[Choice(*ANSWERS[each], DECISION, each) for each in answers] or [Choice("Decide")],
+        fields=fields,
+        choices=choices,
         commands=[_format_command(form, each, word) for word in words for each in approvals],
     )
 
@@ -153,13 +169,16 @@ async def _decide(form: Form, seen: SeenApproval, decision: RawJson) -> None:
 
 
 async def _locate_open(form: Form, execution_id: ExecutionId, key: str) -> Approval | None:
-    cursor = None
-    for _ in range(PAGES_MAX):
-        page = await form.ask(c.ListApprovals(namespace=form.namespace, execution_id=execution_id, cursor=cursor))
-        found = next((each for each in page.items if each.key == key), None)
-        if found or (cursor := page.cursor) is None:
-            return found
-    raise Invalid(f"{execution_id} has too many approvals to find {key}: use loom decide")
+    pages_read = 0
+    async for page in iterate_pages(form.ask, c.ListApprovals(namespace=form.namespace, execution_id=execution_id)):
+        for approval in page.items:
+            if approval.key == key:
+                return approval
+        pages_read += 1
+        if pages_read == PAGES_MAX and page.cursor is not None:
+            # None would show the approval as closed, although a later page may have it.
+            raise Invalid(f"{execution_id} has too many approvals to find {key}: use loom decide")
+    return None
 
 
 async def _list_alike(form: Form, first: Approval) -> list[Approval]:

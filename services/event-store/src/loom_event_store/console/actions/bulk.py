@@ -28,7 +28,8 @@ from loom_event_store.console.listing import Filter, read_listing
 
 AT, CURSOR, EXTENT, DONE = (f"{SEEN}-{name}" for name in ("at", "cursor", "extent", "done"))
 """The fields with the time of the question, the next portion, the reader's choice, and the count so far."""
-ALL, REST = "all", "rest"  # the extents beyond the ticked runs: those and the older ones, or only the older ones
+ALL = "all"  # the extent of the ticked runs and the older ones
+REST = "rest"  # the extent of only the older ones
 WARNINGS_MAX = 5
 
 
@@ -36,7 +37,8 @@ async def ask(action: Action, form: Form) -> Question:
     """Show the first portion."""
     now = (await form.ask(c.ReadStore())).now or Instant(0)
     heads, cursor = await _read_portion(form, form.query.get("cursor"))
-    report, found = Report(), list[tuple[Head, Preview]]()
+    report = Report()
+    found = list[tuple[Head, Preview]]()
     choices: dict[str | None, Node] = {}  # one for all executions with the same doubt
     for head in heads:
         with report.count(head.execution_id):
@@ -44,13 +46,19 @@ async def ask(action: Action, form: Form) -> Question:
             choices.setdefault(preview.doubt, preview.choice)
             found.append((head, _require_sure(preview)))
     warnings = list(dict.fromkeys(warning for _, preview in found for warning in preview.warnings))
-    more = " or more" if cursor else ""
-    count = format_count(len(found)) + more if found or not any(choices.values()) else "this group"
+    if not found and any(choices.values()):
+        # The reader's choice can still settle the doubts, so a count of 0 would mislead.
+        count = "this group"
+    elif cursor:
+        count = f"{format_count(len(found))} or more"
+    else:
+        count = format_count(len(found))
     asked = {field.name: field for _, preview in found for field in preview.fields}
     text = next((preview.text for _, preview in found if preview.text), action.text)
     filters = ", ".join(
         "same cause" if name == "cause" else f"{name} {value}" for name, value in _read_filters(form).items()
     )
+    can_act = bool(found or cursor)  # older executions may qualify even if none of this portion does
     return Question(
         title=action.title.format(count),
         text=f"{text} This group has the {filters}." if heads else f"No execution has the {filters}.",
@@ -63,7 +71,7 @@ async def ask(action: Action, form: Form) -> Question:
             pin(str(now), AT),
             _pin_next(cursor),
         ),
-        fields=(*action.fields, *asked.values()) if found or cursor else (),
+        fields=(*action.fields, *asked.values()) if can_act else (),
         note=cursor and _explain_rest(form, now),
         choices=_list_choices(action, form, has_some=bool(found), has_more=cursor is not None),
         commands=[action.format_command(form, preview.seen) for _, preview in found],
@@ -104,7 +112,8 @@ def _is_datable(form: Form) -> bool:
 
 async def act(action: Action, form: Form, ticked: Sequence[Seen]) -> Response:
     """Act on the ticked runs or the next portion, and lead to the portion after that."""
-    report, cursor = Report(done=_read_number(form, DONE)), form.data.get(CURSOR)
+    report = Report(done=_read_number(form, DONE))
+    cursor = form.data.get(CURSOR)
     if form.data.get(EXTENT) == REST:
         heads, cursor = await _read_portion(form, cursor)
         for head in heads:
