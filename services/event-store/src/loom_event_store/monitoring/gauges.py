@@ -12,7 +12,7 @@ from loom.errors import Contended
 from loom.ids import Incarnation, Instant, Sequence
 from loom.kernel.calls import ListDue, ListDueSchedules
 from loom.kernel.store.flow_control import QueueRef
-from loom.stores.event_store import EventStore
+from loom.stores.event_store import EventStore, iterate_pages
 from loom_event_store.monitoring.queue_gauge import LISTED_MAX, QueueGauge
 from loom_event_store.settings import EventStoreSettings
 from loom_event_store.storage.gauges import GaugeValues
@@ -118,12 +118,12 @@ class Gauges:
 
     async def _read_satisfied(self) -> None:
         """Measure the age from when this process first saw the park, because no row says when the last child ended."""
-        found, cursor = [], None
-        for _ in range(PAGES_MAX):
-            page = await self._store.ask(ListDue(kind="satisfied", cursor=cursor))
+        found = []
+        pages_read = 0
+        async for page in iterate_pages(self._store.ask, ListDue(kind="satisfied")):
             found += [(due.execution.incarnation, due.park_seq) for due in page.items]
-            cursor = page.cursor
-            if cursor is None:
+            pages_read += 1
+            if pages_read == PAGES_MAX:
                 break
         now = self._monotonic()
         self._satisfied = {park: self._satisfied.get(park, now) for park in found}

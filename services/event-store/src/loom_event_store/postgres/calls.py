@@ -268,7 +268,8 @@ def _add_claim(made: FunctionCall[c.ChildrenStarted], terms: c.ChildClaim) -> Fu
 
 def _are_startable(children: list[c.StartChild], limits: Limits) -> bool:
     """Return True if the function can start these children: they are distinct, and not too large."""
-    keys, batches = {child.child_key for child in children}, {child.batch_id for child in children}
+    keys = {child.child_key for child in children}
+    batches = {child.batch_id for child in children}
     return len(keys) == len(batches) == len(children) in range(1, limits.append_events + 1) and all(
         child.code_version is not None
         and len(child.tags) <= limits.meta_tags
@@ -321,6 +322,13 @@ def _park(call: c.Park, limits: Limits, incarnations: Incarnations) -> FunctionC
         return None
     messages = [wait for wait in call.waits if isinstance(wait, MessageWait)]
     waits = [encode(wait) for wait in call.waits]
+    delays = [wait.timer.delay_ms if isinstance(wait, TimerWait) else None for wait in call.waits]
+    kinds = sorted({_WAIT_KINDS[type(wait).__name__] for wait in call.waits})
+    child_keys = list({key for wait in call.waits for key in children_of(wait)})
+    room = limits.log_events
+    if call.events:
+        # The reserve is for the kernel's events. Without it, a full log would have no room for the execution's end.
+        room -= limits.log_reserved + len(call.events)
     return _make(
         "make_parks",
         call,
@@ -329,9 +337,9 @@ def _park(call: c.Park, limits: Limits, incarnations: Incarnations) -> FunctionC
         size=carried["bytes"] + sum(map(len, waits)),
         **identify_writer(call),
         waits=waits,
-        delays=[wait.timer.delay_ms if isinstance(wait, TimerWait) else None for wait in call.waits],
-        kinds=sorted({_WAIT_KINDS[type(wait).__name__] for wait in call.waits}),
-        keys=list({key for wait in call.waits for key in children_of(wait)}),
+        delays=delays,
+        kinds=kinds,
+        keys=child_keys,
         message_waits=[wait.id for wait in messages],
         names=[wait.message.name for wait in messages],
         message_keys=[wait.message.key for wait in messages],
@@ -339,7 +347,7 @@ def _park(call: c.Park, limits: Limits, incarnations: Incarnations) -> FunctionC
         seen_cancel_seq=call.seen_cancel_seq,
         batch_id=call.batch_id,
         digest=digest_of(call),
-        room=limits.log_events - (limits.log_reserved + len(call.events) if call.events else 0),
+        room=room,
         **carried,
         take_outcomes=call.take_outcomes,
         traceparent=current(),
@@ -422,7 +430,9 @@ async def renew_batch(connection: Connection, call: c.RenewBatch) -> c.BatchRene
 
 def read_pending_work(row: Row) -> c.PendingWork:
     """Return what waits for the owner."""
-    messages, outcomes, cancel_seq = row["messages"], row["outcomes"], row["cancel_seq"]
+    messages = row["messages"]
+    outcomes = row["outcomes"]
+    cancel_seq = row["cancel_seq"]
     if not messages and not outcomes and cancel_seq is None:
         return _NO_WORK
     return c.PendingWork(messages=messages, outcomes=outcomes, cancel_seq=cancel_seq)
@@ -478,12 +488,14 @@ def _send(call: c.Send, limits: Limits, incarnations: Incarnations) -> FunctionC
 
 
 def _sender(sender: Credential | None) -> _Parameters:
+    if sender is None:
+        return dict.fromkeys(("sender_namespace", "sender_id", "sender_incarnation", "sender_token", "sender_hash"))
     return {
-        "sender_namespace": sender and sender.namespace,
-        "sender_id": sender and sender.execution_id,
-        "sender_incarnation": sender and int(sender.incarnation),
-        "sender_token": sender and int(sender.token),
-        "sender_hash": sender and grant_hash(sender.grant_secret),
+        "sender_namespace": sender.namespace,
+        "sender_id": sender.execution_id,
+        "sender_incarnation": int(sender.incarnation),
+        "sender_token": int(sender.token),
+        "sender_hash": grant_hash(sender.grant_secret),
     }
 
 

@@ -49,13 +49,14 @@ def _merge_queues(answers: Answers[c.Queues]) -> c.Queues:
 
 
 def _merge_needs(answers: Answers[c.Needs]) -> c.Needs:
+    gates = {gate.name: gate for each in answers.all for gate in each.gates}  # several shards may report the same gate
     return c.Needs(
         now=answers.own.now,
         items=answers.collect(lambda each: each.items, lambda need: need.namespace),
         others=" ".join(f"Shard {shard}: {each.others}" for shard, each in answers.by_shard.items()),
         other_failures=answers.collect(lambda each: each.other_failures, lambda group: group.namespace),
         is_partial=any(each.is_partial for each in answers.all),
-        gates=tuple({gate.name: gate for each in answers.all for gate in each.gates}.values()),
+        gates=tuple(gates.values()),
     )
 
 
@@ -84,13 +85,16 @@ def _merge_policies(answers: Answers[PolicyTable]) -> PolicyTable:
     warnings += [
         f"the shard {shard} has another default policy: set it again, or correct LOOM_KEEP_*" for shard in differing
     ]
+    effect = None
+    if answers.own.effect:
+        effect = _add_effects([each.effect for each in answers.all if each.effect])
     return replace(
         answers.own,
         namespaces=collect(lambda each: each.namespaces),
         inherited=collect(lambda each: each.inherited),
         workflows=collect(lambda each: each.workflows),
         warnings=tuple(dict.fromkeys(warnings)),
-        effect=answers.own.effect and _add_effects([each.effect for each in answers.all if each.effect]),
+        effect=effect,
     )
 
 

@@ -14,6 +14,7 @@ from loom.errors import TooLarge, UnknownWorkflow
 from loom.ids import Namespace
 from loom.kernel import calls as c
 from loom.kernel.store.validation import text_form
+from loom.stores.event_store import iterate_pages
 from loom.wire.scopes import Scope
 from loom_event_store.clients.backend import Backend
 from loom_event_store.clients.client_request import ClientRequest
@@ -42,7 +43,8 @@ async def make_document(ask: Asker, namespace: Namespace, workflows: Sequence[st
     """Return the JSON for these workflows, or for all. A thread makes it. Raises UnknownWorkflow or TooLarge."""
     from loom_event_store.typed_starts.document import build_document
 
-    known, chars = list[c.KnownWorkflow](), 0
+    known = list[c.KnownWorkflow]()
+    chars = 0
     for workflow in dict.fromkeys(workflows) or (None,):
         async for item in _list_versions(ask, c.ListWorkflows(namespace=namespace, workflow=workflow)):
             known.append(item)
@@ -53,15 +55,16 @@ async def make_document(ask: Asker, namespace: Namespace, workflows: Sequence[st
 
 
 async def _list_versions(ask: Asker, call: c.ListWorkflows) -> AsyncIterator[c.KnownWorkflow]:
-    page = await ask(call)
-    if call.workflow is not None and not page.items:
-        raise UnknownWorkflow(f"no worker has published the workflow {call.workflow}: check the name, or run a worker")
-    while True:
+    is_first = True
+    async for page in iterate_pages(ask, call):
+        if is_first and call.workflow is not None and not page.items:
+            # A misspelt name would otherwise give a client that silently lacks the workflow.
+            raise UnknownWorkflow(
+                f"no worker has published the workflow {call.workflow}: check the name, or run a worker"
+            )
+        is_first = False
         for item in page.items:
             yield item
-        if page.cursor is None:
-            return
-        page = await ask(replace(call, cursor=page.cursor))
 
 
 DOCUMENT = Operation(

@@ -76,9 +76,10 @@ async def _take_notes(round: Round, page: Sequence[c.Erasable]) -> list[c.Erasab
             items.append(each)
         else:
             round.remnants.add(describe_later(each.head.execution_id))
+    stored = [each.head for each in items if each.head.status is not Status.DELETED]  # the receipt counts no tombstones
     await round.notes.write(
         {
-            "execution": (str(int(each.head.incarnation)) for each in items if each.head.status is not Status.DELETED),
+            "execution": (str(int(head.incarnation)) for head in stored),
             "value": (digest for each in items for digest in each.digests),
             "remnant": (encode(describe_holder(holder)) for each in items for holder in each.holders),
         }
@@ -107,7 +108,8 @@ async def _handle_page(round: Round, items: Sequence[c.Erasable]) -> int:
 
 def choose_stop(item: c.Erasable, erasure: Erasure) -> c.Cancel | c.Terminate | None:
     """Return the call that ends an open execution, or None to wait. Other subjects' parents may get its reason."""
-    head, reason = item.head, f"the erasure {erasure.id}"
+    head = item.head
+    reason = f"the erasure {erasure.id}"
     if erasure.force:
         return c.Terminate(
             namespace=head.namespace, execution_id=head.execution_id, incarnation=head.incarnation, reason=reason
