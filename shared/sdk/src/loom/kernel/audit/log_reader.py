@@ -46,37 +46,39 @@ def advance(before: AuditProgress, seal: Seal, events: list[Event]) -> AuditProg
         return before
     digest, is_changed = _digest(before, seal, events)
     folded, faults = _fold(before.fold, events)
-    faults += [format_changed(seal)] if is_changed else []
-    result_digest, children, outcomes, messages = (
-        before.result_digest,
-        before.children,
-        before.outcomes,
-        before.messages,
-    )
+    if is_changed:
+        faults.append(format_changed(seal))
+    result_digest = before.result_digest
+    children = before.children
+    outcomes = before.outcomes
+    messages = before.messages
     ended_at = before.ended_at
     for event in events:
         if event.kind in TERMINAL_KINDS:
-            result_digest, ended_at = digest_of_text(event.payload), event.recorded_at
+            result_digest = digest_of_text(event.payload)
+            ended_at = event.recorded_at
         elif event.kernel and event.kind == EventKind.CHILD_STARTED:
             children += 1
         elif event.kernel and event.kind == EventKind.CHILD_OUTCOME:
             outcomes = outcomes.add(event.seq)
         elif event.kernel and event.kind == EventKind.MESSAGE_CONSUMED:
             messages = messages.add(event.seq)
+    has_begun = before.has_begun or any(event.kind in _OF_WORK for event in events)
+    approvals = before.approvals + sum(_APPROVALS.get(event.kind, 0) for event in events if event.kernel)
     unknown = (event.kind for event in events if event.kernel and kind_of(event.kind) is None)
     return AuditProgress(
         port_version=PORT_VERSION,
         fold=folded,
         digest=digest,
         size=before.size + sum(map(size_of_event, events)),
-        has_begun=before.has_begun or any(event.kind in _OF_WORK for event in events),
+        has_begun=has_begun,
         workflow=before.workflow or _read_workflow(events[0]),
         ended_at=ended_at,
         result_digest=result_digest,
         children=children,
         outcomes=outcomes,
         messages=messages,
-        approvals=before.approvals + sum(_APPROVALS.get(event.kind, 0) for event in events if event.kernel),
+        approvals=approvals,
         replay=max(before.replay, *map(_read_needed_replay, events)),
         dangling_steps=() if folded.status in ENDED else _list_dangling(before, events),
         faults=(*before.faults, *faults)[-FAULTS_MAX:],
@@ -139,7 +141,8 @@ def _fold(before: Execution, events: list[Event]) -> tuple[Execution, list[str]]
 
 
 def _find_misplaced(before: Execution, events: list[Event]) -> Iterator[str]:
-    last_seq, has_ended = before.last_seq, before.status in ENDED
+    last_seq = before.last_seq
+    has_ended = before.status in ENDED
     for event in events:
         if event.seq != last_seq + 1:
             yield format_missing(last_seq + 1, event.seq - 1)
@@ -147,7 +150,9 @@ def _find_misplaced(before: Execution, events: list[Event]) -> Iterator[str]:
             yield f"event {event.seq} is {event.kind}, but a log has one EXECUTION_STARTED, at its beginning"
         if has_ended and event.kind in _ANSWERING:
             yield f"event {event.seq} is {event.kind}, but the log has ended before"
-        last_seq, has_ended = event.seq, has_ended or event.kind in TERMINAL_KINDS
+        last_seq = event.seq
+        if event.kind in TERMINAL_KINDS:
+            has_ended = True
 
 
 def renew_seal(seal: Seal, progress: AuditProgress) -> Seal:

@@ -98,13 +98,17 @@ def audit_page(view: AuditView, call: c.AuditNamespace | c.AuditStore, limits: L
     cursor: str | None
     if len(finished) < len(examined):
         cursor = str(2 * (examined[-1].row.head - 1) + 1)
+    elif len(numbers) == call.limit:  # a full page may have a successor
+        cursor = str(2 * numbers[-1])
     else:
-        cursor = str(2 * numbers[-1]) if len(numbers) == call.limit else None
+        cursor = None
+    findings = tuple(finding for each in finished for finding in each.row.findings)
+    unchecked = tuple(_build_report(each).execution for each in finished if each.verdict == "unchecked")
     page = c.AuditPage(
         executions=len(finished),
         events=sum(each.events for each in examined),
-        findings=tuple(finding for each in finished for finding in each.row.findings),
-        unchecked=tuple(_build_report(each).execution for each in finished if each.verdict == "unchecked"),
+        findings=findings,
+        unchecked=unchecked,
         cursor=cursor,
     )
     return _note(page, examined)
@@ -122,7 +126,8 @@ def _up_to_unfinished(examined: Iterable[Examined]) -> Iterator[Examined]:
 
 def audit_next(view: AuditView, call: c.AuditNext, limits: Limits) -> Noted[c.AuditRound]:
     """Audit the next executions of a lane, at least one, and move its cursor. All lanes but `new` begin again."""
-    after, limit = view.lane_cursor(call.lane), max(1, call.limit // EVENTS_FOR_HEAD // 2)
+    after = view.lane_cursor(call.lane)
+    limit = max(1, call.limit // EVENTS_FOR_HEAD // 2)
     subjects = view.subjects(view.numbers_in_lane(call.lane, after, limit))
     if call.lane == "new":
         now = view.now()

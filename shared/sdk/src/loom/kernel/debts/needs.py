@@ -20,7 +20,8 @@ from loom.kernel.text.debts import format_number, name_subject
 
 GROUPS_MAX = 20  # of each code
 OLDEST_SHOWN = 5
-EVENTS_MAX, LOG_BYTES_MAX = 20_000, 8 << 20  # of all logs in which doubts are looked up
+EVENTS_MAX = 20_000  # of all logs in which doubts are looked up
+LOG_BYTES_MAX = 8 << 20  # of the same logs
 PARENTS_ASKED = 10  # whether their child is blocked; the others are listed once they have waited too long
 
 
@@ -34,7 +35,8 @@ class DebtNeeds(NamedTuple):
 
 def list_debt_needs(view: View, namespace: Namespace | None, held_before: Instant) -> DebtNeeds:
     """Return up to `GROUPS_MAX` needs of each code. A parent parked since `held_before` has a stuck child."""
-    debtors, parents = sample_debtors(view, namespace), sample_parents(view, namespace)
+    debtors = sample_debtors(view, namespace)
+    parents = sample_parents(view, namespace)
     owing = _group_by_workflow(head for head in debtors.heads if head.undos_left)
     held = _group_by_workflow(_find_held(view, parents.heads, held_before))
     late = _group_by_workflow(head for head in debtors.heads if head.is_cut and head.undos_ahead)
@@ -144,16 +146,20 @@ def _fit_logs(heads: Iterable[Head]) -> Iterator[Head]:
     events = size = 0
     for head in heads:
         if events + head.last_seq <= EVENTS_MAX and size + head.log_bytes <= LOG_BYTES_MAX:
-            events, size = events + head.last_seq, size + head.log_bytes
+            events += head.last_seq
+            size += head.log_bytes
             yield head
 
 
 def _make_need(code: str, heads: list[Head], what: str, *, more: bool) -> c.Need:
     workflow = heads[0].workflow if len({head.workflow for head in heads}) == 1 else None
-    subject = format_number(len(heads), "execution", more=more) + (f" of {workflow}" if workflow else "")
+    subject = format_number(len(heads), "execution", more=more)
+    if workflow:
+        subject += f" of {workflow}"
+    verb = "has" if len(heads) == 1 and not more else "have"
     return c.Need(
         code=code,
-        text=f"{subject} {'has' if len(heads) == 1 and not more else 'have'} {what}",
+        text=f"{subject} {verb} {what}",
         namespace=heads[0].namespace,
         workflow=workflow,
         count=len(heads),

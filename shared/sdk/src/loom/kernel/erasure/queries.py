@@ -25,7 +25,8 @@ _Relatives = Mapping[Incarnation, Head]
 
 def list_erasable(view: ErasureView, call: c.ListErasable, limits: Limits) -> c.Erasables:
     """Return a page of the selected executions. The first also has the subject's schedules."""
-    found, now = view.erasable(call), view.now()
+    found = view.erasable(call)
+    now = view.now()
     page = tuple(fit_logs(found))
     schedules = view.subject_schedules(call, TOGETHER_MAX) if call.subject is not None and not call.after else ()
     digests: dict[int, list[str]] = defaultdict(list)
@@ -36,23 +37,28 @@ def list_erasable(view: ErasureView, call: c.ListErasable, limits: Limits) -> c.
     kept = find_kept(view, drop_debts(head for head in page if head.ended), ties, now, call.requested_at)
     holders = _find_holders(view, call, page, ties, relatives)
     debts = read_debts(view, page)
-    items = (
-        c.Erasable(
-            head=head,
-            began_at=relatives[head.root].created_at if head.root in relatives else None,
-            pin=(pin := why_pinned((), (), ties[head.row_id].pins, now)),
-            needed=None if pin else kept.get(head.row_id),
-            is_spared=head.status in LIVE and is_spared(head, ties[head.row_id], relatives, call),
-            digests=tuple(digests[head.row_id]),
-            holders=tuple(sorted(holders[head.row_id].values(), key=lambda holder: holder.execution_id)),
-            debts=debts[head.row_id],
+    items = []
+    for head in page:
+        root = relatives.get(head.root)
+        pin = why_pinned((), (), ties[head.row_id].pins, now)
+        own_holders = sorted(holders[head.row_id].values(), key=lambda holder: holder.execution_id)
+        items.append(
+            c.Erasable(
+                head=head,
+                began_at=None if root is None else root.created_at,
+                pin=pin,
+                needed=None if pin else kept.get(head.row_id),
+                is_spared=head.status in LIVE and is_spared(head, ties[head.row_id], relatives, call),
+                digests=tuple(digests[head.row_id]),
+                holders=tuple(own_holders),
+                debts=debts[head.row_id],
+            )
         )
-        for head in page
-    )
+    is_last_page = len(page) == len(found) < call.limit
     return c.Erasables(
         items=tuple(items),
         schedules=tuple(_describe_schedule(each, digests[holder_of(each)]) for each in schedules),
-        after=None if len(page) == len(found) < call.limit else page[-1].row_id,
+        after=None if is_last_page else page[-1].row_id,
     )
 
 
@@ -72,7 +78,8 @@ def _read_relatives(view: ErasureView, page: Sequence[Head], ties: dict[int, Tie
         parents = {head.parent_incarnation for head in level if head.parent_incarnation is not None}
         if unread := (wanted | parents | {Incarnation(head.chain) for head in level}) - known.keys():
             known |= view.heads_of(sorted(unread))
-        wanted, level = set(), [known[parent] for parent in parents if parent in known]
+        wanted = set()
+        level = [known[parent] for parent in parents if parent in known]
     return known
 
 

@@ -54,9 +54,11 @@ class Tally:
 
 def add_tallies(tallies: Iterable[Tally]) -> Tally:
     """Return the sum."""
-    parts, causes = list(tallies), Counter[tuple[str, str]]()
-    for cause in (cause for part in parts for cause in part.causes):
-        causes[cause.step, cause.error] += cause.count
+    parts = list(tallies)
+    causes = Counter[tuple[str, str]]()
+    for part in parts:
+        for cause in part.causes:
+            causes[cause.step, cause.error] += cause.count
     return Tally(
         total=sum(part.total for part in parts),
         done=sum(part.done for part in parts),

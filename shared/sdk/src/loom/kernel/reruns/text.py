@@ -181,12 +181,11 @@ def summarize_many(previews: Sequence[c.RerunPreview]) -> Iterator[tuple[str, st
     if after:
         count = sum(bool(preview.after_failure) for preview in previews)
         yield "careful", f"{count:,} of the executions ran {format_names(after)} after the failure. {_KEEPS}"
-    yield from _describe_repeats(
-        [each for preview in previews for each in preview.undone],
-        [each for preview in previews for each in preview.twice],
-        [each for preview in previews for each in preview.asks],
-        previews[0].condition if previews else "",
-    )
+    undone = [each for preview in previews for each in preview.undone]
+    twice = [each for preview in previews for each in preview.twice]
+    asks = [each for preview in previews for each in preview.asks]
+    condition = previews[0].condition if previews else ""
+    yield from _describe_repeats(undone, twice, asks, condition)
     yield from _describe_expired([each for preview in previews for each in preview.expired])
 
 

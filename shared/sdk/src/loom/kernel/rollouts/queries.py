@@ -14,8 +14,10 @@ from loom.kernel.rollouts.rows import RolloutView
 from loom.kernel.rules.start import VERSION_SEEN_MS, read_rollout
 from loom.kernel.store.view import View
 
-COUNTED, COUNTED_THOROUGHLY = 10_000, 1_000_000  # of each status; an index by version would slow down every write
-VERSIONS_MAX, WORKERS_MAX = 100, 1_000
+COUNTED = 10_000  # of each status; an index by version would slow down every write
+COUNTED_THOROUGHLY = 1_000_000
+VERSIONS_MAX = 100
+WORKERS_MAX = 1_000
 
 COUNTS = ("open", "pending", "blocked", "failed", "completed")
 _COUNTS_OF = {
@@ -37,30 +39,32 @@ def show_rollout(view: RolloutView, call: c.ReadRollout, limits: Limits) -> c.Sh
     counts, more = _count(view, call)
     pinned = tuple(list_pinned(view, call, rollout, now))
     uncounted = "not all open executions were counted" if "open" in more else None
-    needs = {  # the last reason wins
-        **{each.code_version: uncounted or "recent starts are pinned to it" for each in pinned},
-        **dict.fromkeys(view.scheduled_versions(call), "a schedule names the version"),
-        **dict.fromkeys(view.indebted_versions(call), "executions have debts"),
-        **{version: "executions are open" for version in counts if counts[version]["open"]},
-        **{version: "gets starts" for version in listed if rollout.percent_of(version)},
-    }
+    # A version shows one reason why it is needed. The last one wins.
+    needs = {each.code_version: uncounted or "recent starts are pinned to it" for each in pinned}
+    needs |= dict.fromkeys(view.scheduled_versions(call), "a schedule names the version")
+    needs |= dict.fromkeys(view.indebted_versions(call), "executions have debts")
+    needs |= {version: "executions are open" for version in counts if counts[version]["open"]}
+    needs |= {version: "gets starts" for version in listed if rollout.percent_of(version)}
     failed = [version for version in counts if counts[version]["failed"]]
-    items = (
-        c.VersionUse(
-            code_version=version,
-            percent=rollout.percent_of(version),
-            workers=len(list_present(view, call, version, now)) if version in listed or version in needs else 0,
-            counts={name: counts[version][name] for name in COUNTS},
-            needed=needs.get(version, uncounted),
+    items = []
+    for version in dict.fromkeys([*listed, *sorted(needs), *sorted(failed)]):
+        is_in_use = version in listed or version in needs
+        items.append(
+            c.VersionUse(
+                code_version=version,
+                percent=rollout.percent_of(version),
+                workers=len(list_present(view, call, version, now)) if is_in_use else 0,
+                counts={name: counts[version][name] for name in COUNTS},
+                needed=needs.get(version, uncounted),
+            )
         )
-        for version in dict.fromkeys([*listed, *sorted(needs), *sorted(failed)])
-    )
     return c.ShownRollout(rollout=rollout, items=tuple(items), more=tuple(sorted(more)), pinned=pinned)
 
 
 def _count(view: RolloutView, call: c.ReadRollout) -> tuple[dict[str, Counter[str]], set[str]]:
     """Return the counts by version, and the names of the counts that have met their limit."""
-    counts, more = defaultdict[str, Counter[str]](Counter), set[str]()
+    counts = defaultdict[str, Counter[str]](Counter)
+    more = set[str]()
     for status, names in _COUNTS_OF.items():
         limit = COUNTED_THOROUGHLY if call.thorough and "open" in names else COUNTED
         found = view.version_counts(call, status, limit)

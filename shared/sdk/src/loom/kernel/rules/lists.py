@@ -18,7 +18,8 @@ from loom.kernel.store.validation import GREATEST
 from loom.kernel.store.view import View
 
 WHOLE_METAS = 50  # in one read, which can then have 13 MB
-BATCH, BATCHES_MAX = 250, 4  # rows that a call checks beyond its page; then the page is short, and has a cursor
+BATCH = 250  # rows
+BATCHES_MAX = 4  # that a call checks beyond its page; then the page is short, and has a cursor
 CHILDREN_MAX = 4
 CHILD_STATUSES = (Status.FAILED, Status.PARKED, Status.RUNNING, Status.PENDING, Status.CANCELLED, Status.COMPLETED)
 """The order in which `with_children` chooses them."""
@@ -43,6 +44,7 @@ def matches(head: Head, call: c.ListExecutions) -> bool:
     return (
         head.namespace == call.namespace
         and (call.statuses is None or head.status in call.statuses)
+        # A list by status leaves out a run that a rerun has replaced, or a repaired failure would still look open.
         and (head.rerun_as is None or call.statuses is None or call.id_prefix is not None)
         and (not call.blocked or head.display_status == "blocked")
         and (not call.roots or head.parent_incarnation is None)
@@ -83,7 +85,8 @@ def choose_index(call: c.ListExecutions) -> str | None:
 
 def _search(view: View, call: c.ListExecutions) -> tuple[tuple[Head, ...], int | None]:
     """Return the newest matches, more than `limit` if there are. Also return where the search gave up, if it did."""
-    before, least = int(call.cursor) if call.cursor else GREATEST, 0
+    before = int(call.cursor) if call.cursor else GREATEST
+    least = 0
     found: list[Head] = []
     kept = {} if call.parent is None else view.once(_read_kept, call.parent)
     for size in (call.limit + 1, *[BATCH] * BATCHES_MAX):
@@ -96,7 +99,11 @@ def _search(view: View, call: c.ListExecutions) -> tuple[tuple[Head, ...], int |
             # Row ids only roughly follow the clock, so no row outside the time proves that the rest are outside, too.
             until = GREATEST if call.started_before is None else call.started_before
             span = view.started_between(call.started_since or Instant(0), Instant(until))
-            least, before = (span[0], min(before, span[1] + 1)) if span else (GREATEST, before)
+            if span:
+                least = span[0]
+                before = min(before, span[1] + 1)
+            else:  # nothing has started in this time, so the search is over
+                least = GREATEST
         if before <= least:
             return tuple(found), None
     return tuple(found), before

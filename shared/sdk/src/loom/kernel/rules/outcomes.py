@@ -23,11 +23,11 @@ def release_edges(
     """
     results = [edge for edge in as_child if edge.status == "completed" and edge.consumed_at_seq is None]
     parents = view.heads_of(sorted({edge.parent.incarnation for edge in results})) if results else {}
-    keepers = {
-        number: head
-        for number, head in parents.items()
-        if head.status in statuses and (head.is_rerunnable or head.successor is not None) and head.row_id not in going
-    }
+    keepers = {}
+    for number, head in parents.items():
+        may_need_results = head.is_rerunnable or head.successor is not None
+        if head.status in statuses and may_need_results and head.row_id not in going:
+            keepers[number] = head
     kept = {edge: keepers[edge.parent.incarnation] for edge in results if edge.parent.incarnation in keepers}
     yield from map(WriteEdge, empty_edges(edge for edge in as_child if edge not in kept))
     for edge, parent in kept.items():

@@ -42,14 +42,17 @@ def read_events(view: View, call: c.ReadEvents, limits: Limits) -> c.Log:
         head = require_not_deleted(other)
     elif call.incarnation != ANY:
         require_live(head, call.incarnation)
+    events = () if wants_end else view.events(head.row_id, call.from_seq, call.limit)
     after = call.after_report
+    reports = () if after is None else view.reports(head.row_id, after, call.limit)
+    end = view.terminal_event(head.row_id) if wants_end and head.ended else None
     return c.Log(
-        events=() if wants_end else view.events(head.row_id, call.from_seq, call.limit),
+        events=events,
         last_seq=head.last_seq,
         incarnation=head.incarnation,
         status=head.status,
-        reports=() if after is None else view.reports(head.row_id, after, call.limit),
-        end=view.terminal_event(head.row_id) if wants_end and head.ended else None,
+        reports=reports,
+        end=end,
         chain=head.chain if wants_end else None,
     )
 

@@ -76,14 +76,22 @@ def replace_meta(view: View, head: Head, given: NewMeta, tx: TxContext) -> Write
 
 def merge_meta(stored: Meta, given: NewMeta, fence: Token, version: int | None = None) -> Meta:
     """Return the new meta, with the stored texts where the given one has none."""
+    meta = (stored.meta or NULL) if given.meta is None else given.meta
+    tags = stored.tags if given.tags is None else tuple(dict.fromkeys(given.tags))
     return Meta(
         version=stored.version if version is None else version,
-        meta=(stored.meta or NULL) if given.meta is None else given.meta,
-        name=stored.name if given.name is None else given.name or None,
-        tags=stored.tags if given.tags is None else tuple(dict.fromkeys(given.tags)),
-        state=stored.state if given.state is None else given.state or None,
+        meta=meta,
+        name=_merge_text(stored.name, given.name),
+        tags=tags,
+        state=_merge_text(stored.state, given.state),
         fence=fence,
     )
+
+
+def _merge_text(stored: str | None, given: str | None) -> str | None:
+    if given is None:
+        return stored
+    return given or None  # None already means "keep", so a caller removes a text with an empty one
 
 
 def put_transcript(view: View, call: c.PutTranscript, tx: TxContext) -> Change:

@@ -54,7 +54,8 @@ def start_if_absent(view: View, call: c.Send | c.Claim, existing: Head | None, t
     if how is None or not (existing is None or is_startable_tombstone(existing, call)):
         return None
     check_payload_size(how.input, "an input", tx.limits, how.types)
-    address, incarnation = (call.namespace, call.execution_id), recreated_incarnation(call) if how.recreate else None
+    address = (call.namespace, call.execution_id)
+    incarnation = recreated_incarnation(call) if how.recreate else None
     changes = open_head(view, tx, how, existing, address=address, queue=how.queue, incarnation=incarnation)
     record_start(changes, how, caller=choose_caller(call, tx.caller))
     return changes
@@ -174,14 +175,23 @@ def open_head(
     version = call.code_version or choose_version(read_rollout(view, address[0], queue, call.workflow, now), address[1])
     if call.follows_rollout:
         version = follow_choice(view, tx, address, queue, call.workflow, version)
+    inbox_mark = None
+    if existing is None:
+        row_id = tx.new_head()
+        token = Token(0)
+    else:
+        row_id = existing.row_id
+        token = existing.token  # a new count could match the token of the deleted execution's owner
+        if existing.deletion == ERASED:
+            inbox_mark = existing.inbox_mark  # for its seen keys
     head = Head(
-        row_id=existing.row_id if existing else tx.new_head(),
+        row_id=row_id,
         namespace=address[0],
         execution_id=address[1],
         incarnation=incarnation,
         chain=Chain(incarnation),
         unfenced=queue is None,
-        token=existing.token if existing else Token(0),
+        token=token,
         status=Status.PENDING,
         last_seq=Sequence(0),
         workflow=call.workflow,
@@ -198,7 +208,7 @@ def open_head(
         status_at=now,
         replay=replay_of(tx.features),
         skips_unawaited=UNAWAITED_STEPS not in tx.features or None,
-        inbox_mark=existing.inbox_mark if existing and existing.deletion == ERASED else None,  # for its seen keys
+        inbox_mark=inbox_mark,
     )
     if parent is not None and isinstance(call, c.StartChild):
         head = replace(head, budgets=inherit_budgets(parent.budgets, is_cleanup=call.is_cleanup))

@@ -98,15 +98,14 @@ def _list_satisfied(view: View, after: int, limit: int) -> Looked:
     looked = [parents[parent] for parent in ended if parent in parents]
     awaited = read_deciding_edges(view, looked)
     due = {head.incarnation: _find_satisfied(head, awaited[head.incarnation]) for head in looked}
-    return Looked(
-        items=tuple(_add_late_ms(view, looked, awaited, due)),
-        cursor=str(page[-1].number) if len(page) < len(found) or len(found) == limit else None,
-        unmet=tuple(
-            Unmet(parent=head.incarnation, park_seq=head.park_seq, child_keys=tuple(ended[head.incarnation]))
-            for head in looked
-            if due[head.incarnation] is None and _is_readable(head)
-        ),
+    items = tuple(_add_late_ms(view, looked, awaited, due))
+    unmet = tuple(
+        Unmet(parent=head.incarnation, park_seq=head.park_seq, child_keys=tuple(ended[head.incarnation]))
+        for head in looked
+        if due[head.incarnation] is None and _is_readable(head)
     )
+    has_more = len(page) < len(found) or len(found) == limit
+    return Looked(items=items, cursor=str(page[-1].number) if has_more else None, unmet=unmet)
 
 
 def _is_readable(head: Head) -> bool:
