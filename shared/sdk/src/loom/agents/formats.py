@@ -31,16 +31,18 @@ def read_request(body: Mapping[str, Any], provider: Provider | None = None) -> R
     body = _flatten(body)
     kinds = [kind for tool in body.get("tools") or () if (kind := _read_kind(tool)) not in _OWN_TOOLS]
     hosted = [kind for kind in kinds if not kind.startswith(_BUILT_IN_TOOLS)]
+    hosted += [name for name in _HOSTING if body.get(name) is not None]
+    limits = [body[name] for name in _LIMITS if body.get(name)]
     unseen = [name for name in _STORED_INPUT if body.get(name)] + [f"the tool {kind}" for kind in kinds]
     return Request(
         model=body.get("model") or "",
         provider=provider or Provider(),
         messages=list(_read_conversation(body)),
         content=body,
-        max_tokens=max((body[name] for name in _LIMITS if body.get(name)), default=None),
+        max_tokens=max(limits, default=None),
         choices=body.get("n") or 1,
         unseen=next(iter(unseen), None),
-        hosted_tools=hosted + [name for name in _HOSTING if body.get(name) is not None],
+        hosted_tools=hosted,
         variant=read_variant(body),
     )
 
@@ -111,7 +113,9 @@ def _read_user(blocks: list[Any]) -> Iterator[Message]:
 
 
 def _read_answer(items: list[Any]) -> Message:
-    texts, thoughts, calls = [], [], []
+    texts = []
+    thoughts = []
+    calls = []
     for block in (block for item in items for block in _open_message(item)):
         match block:
             case {"text": str(text)} | {"refusal": str(text)}:

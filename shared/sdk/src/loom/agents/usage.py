@@ -31,10 +31,14 @@ def read_tokens(body: Mapping[str, Any]) -> Tokens:
         return Tokens(input_tokens=sent, total_tokens=of_gemini.get("totalTokenCount") or 0)
     usage = body.get("usage") or {}
     of_input = usage.get("input_tokens_details") or usage.get("prompt_tokens_details") or {}
-    read, written = usage.get("cache_read_input_tokens") or 0, usage.get("cache_creation_input_tokens") or 0
+    read = usage.get("cache_read_input_tokens") or 0
+    written = usage.get("cache_creation_input_tokens") or 0
+    # OpenAI's chat completions have names of their own.
+    input_tokens = usage.get("prompt_tokens") or (usage.get("input_tokens") or 0) + read + written
+    output_tokens = usage.get("output_tokens") or usage.get("completion_tokens") or 0
     return Tokens(
-        input_tokens=usage.get("prompt_tokens") or (usage.get("input_tokens") or 0) + read + written,
-        output_tokens=usage.get("output_tokens") or usage.get("completion_tokens") or 0,
+        input_tokens=input_tokens,
+        output_tokens=output_tokens,
         total_tokens=usage.get("total_tokens") or 0,
         cache_read_tokens=of_input.get("cached_tokens") or read,
         cache_write_tokens=of_input.get("cache_write_tokens") or written,

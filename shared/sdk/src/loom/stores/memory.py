@@ -219,11 +219,13 @@ class Rows(VersionRows, BudgetRows, RateRows, MessageRows, ScheduleRows, Erasure
         return found if whole else {head: replace(meta, meta=None) for head, meta in found.items()}
 
     def bytes_beside_logs(self, heads: tuple[int, ...], line_bytes: int) -> dict[int, int]:
-        return {
-            head: len((self.meta(head) or Meta()).meta or "") + sum(line_bytes + size_of_edge(edge) for edge in edges)
-            for head, edges in self.whole_edges(heads).items()
-            if not self.transcript_rows[head] and not self.waiting_messages(head)
-        }
+        sizes = {}
+        for head, edges in self.whole_edges(heads).items():
+            if self.transcript_rows[head] or self.waiting_messages(head):
+                continue
+            meta = self.meta(head) or Meta()
+            sizes[head] = len(meta.meta or "") + sum(line_bytes + size_of_edge(edge) for edge in edges)
+        return sizes
 
     def whole_logs(self, heads: tuple[int, ...]) -> dict[int, list[Event]]:
         return {head: self.log[head] for head in heads}
@@ -572,13 +574,15 @@ class Rows(VersionRows, BudgetRows, RateRows, MessageRows, ScheduleRows, Erasure
                     if head.status_at < before:
                         self._forget(head)
             case WriteFeatures(features, kept_off):
-                self.features_on, self.kept_off = features, kept_off
+                self.features_on = features
+                self.kept_off = kept_off
             case _:
                 assert_never(write)
 
     def _move_edge(self, edge: Edge, parent: ExecutionRef) -> None:
         """Replace the edge in place. Removing and adding it would change the order of the children."""
-        before, after = (edge.parent.incarnation, edge.child_key), (parent.incarnation, edge.child_key)
+        before = (edge.parent.incarnation, edge.child_key)
+        after = (parent.incarnation, edge.child_key)
         moved = replace(edge, parent=parent)
         self.edges = {
             after if key == before else key: moved if key == before else row for key, row in self.edges.items()

@@ -75,28 +75,33 @@ class AuditRows:
         return tuple(self._subject(number, children) for number in numbers)
 
     def _subject(self, number: int, children: dict[Incarnation, list[Edge]]) -> AuditedHead:
-        head, messages = self.heads.get(number), self.inboxes.get(number, {}).values()
+        head = self.heads.get(number)
+        messages = self.inboxes.get(number, {}).values()
         edges = children[head.incarnation] if head else []
         open_edges = [edge for edge in edges if not edge.ended]
+        events = self.log.get(number)
+        tokens = [grant.token for grant in self.granted.get(number, ())]
+        lost_children = [edge.child_key for edge in open_edges if not self._has_child(edge)]
+        has_awaited = any(edge.awaited and edge.consumed_at_seq is None for edge in edges)
+        approvals = sum(row.head == number and row.status in ("open", "ended") for row in self.approval_rows.values())
+        lost_values = sum(key not in self.large_values for key in self.value_uses.get(number, ()))
         return AuditedHead(
             number=number,
             head=head,
             execution=head.ref if head else None,
             stored=self.audit_rows.get(number) or AuditRow(head=number),
             is_pinned=AUDIT_OWNER in self.pin_rows.get(number, ()),
-            log_end=events[-1].seq if (events := self.log.get(number)) else Sequence(0),
-            greatest_grant=max((grant.token for grant in self.granted.get(number, ())), default=Token(0)),
+            log_end=events[-1].seq if events else Sequence(0),
+            greatest_grant=max(tokens, default=Token(0)),
             children=len(edges),
             outcomes=_sum_sequences(edges),
             messages=_sum_sequences(messages),
             has_unread=any(message.consumed_at_seq is None for message in messages),
-            lost_child=min((edge.child_key for edge in open_edges if not self._has_child(edge)), default=None),
+            lost_child=min(lost_children, default=None),
             is_attached=any(edge.input_digest is None for edge in open_edges),
-            has_awaited=any(edge.awaited and edge.consumed_at_seq is None for edge in edges),
-            approvals=sum(
-                row.head == number and row.status in ("open", "ended") for row in self.approval_rows.values()
-            ),
-            lost_values=sum(key not in self.large_values for key in self.value_uses.get(number, ())),
+            has_awaited=has_awaited,
+            approvals=approvals,
+            lost_values=lost_values,
         )
 
     def _has_child(self, edge: Edge) -> bool:
@@ -129,14 +134,17 @@ class AuditRows:
         """Store what an audit has read and found. Nothing can have changed since."""
         for row in noted.rows:
             self.write_audit(row)
-        self.lane_cursors.update([noted.cursor] if noted.cursor else [])
+        if noted.cursor:
+            lane, cursor = noted.cursor
+            self.lane_cursors[lane] = cursor
 
     def write_audit(self, row: AuditRow) -> None:
         """Store the row under the next version, and set or remove its pin."""
         stored = self.audit_rows.get(row.head)
         self.audit_rows[row.head] = replace(row, version=stored.version + 1 if stored else 1)
         self.pin_rows[row.head].pop(AUDIT_OWNER, None)
-        self.pin_rows[row.head].update({AUDIT_OWNER: row.pin} if row.pin else {})
+        if row.pin:
+            self.pin_rows[row.head][AUDIT_OWNER] = row.pin
 
 
 def _page(numbers: Iterable[int], after: int, limit: int) -> tuple[int, ...]:

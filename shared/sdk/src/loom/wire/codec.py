@@ -60,11 +60,15 @@ class _Layout:
 @cache
 def _layout_of(path: Path) -> _Layout:
     elsewhere = frozenset({*path.in_path, "batch_id"})
-    rest = {  # an older store rejects a newer field, even if it is empty or false
-        field.name: (None, field.default) if field.default == () or field.default is False else (None,)
-        for field in _fields(path.call)
-        if field.name not in elsewhere
-    }
+    rest: dict[str, tuple[Any, ...]] = {}  # the values that a request omits, by field
+    for field in _fields(path.call):
+        if field.name in elsewhere:
+            continue
+        if field.default == () or field.default is False:
+            # An older store rejects a newer field, even if it is empty or false.
+            rest[field.name] = (None, field.default)
+        else:
+            rest[field.name] = (None,)
     query = {name: omitted for name, omitted in rest.items() if is_in_query(path, name)}
     plain_path = _pattern(path.template, lambda name: _UNRESERVED)
     return _Layout(
@@ -190,7 +194,8 @@ def read_call(
     `key` and `credential` are the headers with these fields.
     """
     layout = _layout_of(path)
-    pairs, taken = _from_path(layout, raw_path.decode("latin-1")), layout.elsewhere
+    pairs = _from_path(layout, raw_path.decode("latin-1"))
+    taken = layout.elsewhere
     if query:
         given = _from_query(path, query)
         pairs += "".join([f'"{name}":{value},' for name, value in given.items()])
@@ -343,11 +348,11 @@ def _field_of(fault: dict[str, Any]) -> str:
     """Return the path of the field as the caller wrote it, without the type names that pydantic adds for unions."""
     loc: tuple[Any, ...] = fault["loc"]
     unknown = _RANK.get(fault["type"]) == 1
-    kept = [
-        str(part)
-        for depth, part in enumerate(loc)
-        if isinstance(part, int) or part in list_names() or (unknown and depth == len(loc) - 1)
-    ]
+    kept = []
+    for depth, part in enumerate(loc):
+        is_unknown_field = unknown and depth == len(loc) - 1  # no class has its name, but the caller must see it
+        if isinstance(part, int) or part in list_names() or is_unknown_field:
+            kept.append(str(part))
     if kept == ["batch_id"]:
         return f"the header {KEY_HEADER}"
     return ".".join(ascii(part[:60])[1:-1] for part in kept) or "the body"

@@ -67,24 +67,25 @@ def _operations(document: Schema) -> Iterator[tuple[str, str, Schema]]:
 
 def _operation(path: str, method: str, described: Schema) -> Element:
     body = described.get("requestBody", {}).get("content", {})
-    description, responses = described.get("description", ""), described.get("responses", {})
+    description = described.get("description", "")
+    responses = described.get("responses", {})
     answers = {status: answer for status, answer in sorted(responses.items()) if "$ref" not in answer}
+    parameters = {f"{each['name']} ({each['in']})": _schema_of(each) for each in described.get("parameters", ())}
+    terms = [(dt["body"], dd[_describe_body(content.get("schema", {}))]) for content in body.values()]
+    terms += [(dt[status], dd[_answer(answer)]) for status, answer in answers.items()]
+    if len(answers) < len(responses):  # the other responses are errors, which all have one form
+        terms.append((dt["errors"], dd[a(href="docs#Problem")["Problem"]]))
+    examples = [_example("Example of a body", content) for content in body.values()]
+    for status, answer in answers.items():
+        for content in answer.get("content", {}).values():
+            examples.append(_example(f"Example of a response with {status}", content))
     return article(".card.operation")[
         h3[span(".method")[method], " ", code[path]],
         p[strong[described.get("summary", "")]],
         description != described.get("summary") and p[_format_code(description)],
-        _members({f"{each['name']} ({each['in']})": _schema_of(each) for each in described.get("parameters", ())}),
-        dl[
-            [(dt["body"], dd[_describe_body(content.get("schema", {}))]) for content in body.values()],
-            [(dt[status], dd[_answer(answer)]) for status, answer in answers.items()],
-            len(answers) < len(responses) and (dt["errors"], dd[a(href="docs#Problem")["Problem"]]),
-        ],
-        [_example("Example of a body", content) for content in body.values()],
-        [
-            _example(f"Example of a response with {status}", content)
-            for status, answer in answers.items()
-            for content in answer.get("content", {}).values()
-        ],
+        _members(parameters),
+        dl[terms],
+        examples,
     ]
 
 

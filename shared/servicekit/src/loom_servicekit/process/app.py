@@ -53,6 +53,9 @@ def create_app(
     document_needs(routers)
     routes = [route for service in services for route in service.routes]
     routes.insert(0, batches.batch_route(Dispatcher(routes, gate)))
+    dependencies = [Depends(refuse_forgery)]
+    if gate is not None:
+        dependencies.append(Depends(gate.admit_page))
     app = FastAPI(
         title=title,
         version=version("loom-durable"),
@@ -60,7 +63,7 @@ def create_app(
         redoc_url=None,
         redirect_slashes=False,  # its addresses would leave a proxy's path prefix
         lifespan=_lifespan(life),
-        dependencies=[Depends(refuse_forgery), *([] if gate is None else [Depends(gate.admit_page)])],
+        dependencies=dependencies,
         telemetry=_SPANS_ARE_OURS,
     )
     app.state.life = life
@@ -73,12 +76,13 @@ def create_app(
     _describe_api(app, routes, services)
     app.add_middleware(PlainCookies)  # a request passes these from the last to the first
     app.add_middleware(ApiRequests, dispatcher=Dispatcher(routes, gate), gate=gate, shard=shard)
+    signed_prefixes = tuple(prefix for service in services for prefix in service.signed_prefixes)
     app.add_middleware(
         BodyLimit,
         body_bytes=max((service.body_bytes for service in services), default=1 << 20),
         bodies_bytes=max((service.bodies_bytes for service in services), default=BODIES_BYTES),
         knows=None if gate is None else gate.identify,
-        signed_prefixes=tuple(prefix for service in services for prefix in service.signed_prefixes),
+        signed_prefixes=signed_prefixes,
     )
     app.add_middleware(RequestTelemetry)
     return app
@@ -138,7 +142,8 @@ def _describe_api(app: FastAPI, routes: Sequence[Route], services: Sequence[Serv
 
     Its first reader waits for seconds while a thread makes it. Other requests go on.
     """
-    generate, making = app.openapi, asyncio.Lock()
+    generate = app.openapi
+    making = asyncio.Lock()
     (route,) = (each for each in app.routes if isinstance(each, StarletteRoute) and each.path == app.openapi_url)
     respond = route.app
 
@@ -156,4 +161,5 @@ def _describe_api(app: FastAPI, routes: Sequence[Route], services: Sequence[Serv
         await respond(scope, receive, send)
 
     app.openapi = openapi  # type: ignore[method-assign]
-    app.state.read_document, route.app = read_document, respond_when_made
+    app.state.read_document = read_document
+    route.app = respond_when_made

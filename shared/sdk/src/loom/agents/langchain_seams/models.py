@@ -32,7 +32,9 @@ _SETTINGS = ("cached_content", "n", "service_tier")  # of a model that can't sho
 
 @around(BaseChatModel, "ainvoke", when=is_in_run)
 async def _ask(original: Any, model: Any, input: Any, config: Any = None, **options: Any) -> Any:
-    run, config, names = RUN.get(), ensure_config(config), model._get_ls_params(**options)
+    run = RUN.get()
+    config = ensure_config(config)
+    names = model._get_ls_params(**options)
     name = names.get("ls_model_name") or type(model).__name__
     url = read_url(getattr(model, "root_async_client", None)) or getattr(model, "anthropic_api_url", None)
     provider = Provider(names.get("ls_provider"), url)
@@ -182,19 +184,22 @@ def _read_schema(value: Any) -> Any:
 
 
 def _read(message: Any) -> Reply:
-    facts, calls = message.response_metadata, (*message.tool_calls, *message.invalid_tool_calls)
+    facts = message.response_metadata
+    calls = (*message.tool_calls, *message.invalid_tool_calls)
+    thoughts = [block["reasoning"] for block in message.content_blocks if block.get("reasoning")]
+    usage = facts.get("usage") or facts.get("token_usage")  # the name depends on the provider
     return Reply(
         message=Message(
             role="assistant",
             content=str(message.text),
             calls=tuple(ToolCall(id=call["id"], name=call["name"], arguments=call["args"]) for call in calls),
-            reasoning="\n".join(block["reasoning"] for block in message.content_blocks if block.get("reasoning")),
+            reasoning="\n".join(thoughts),
         ),
         tokens=_read_tokens(message.usage_metadata or {}),
         model=facts.get("model_name"),
         id=facts.get("id"),
         finish_reason=facts.get("finish_reason") or facts.get("stop_reason"),
-        body={"usage": usage} if isinstance(usage := facts.get("usage") or facts.get("token_usage"), dict) else {},
+        body={"usage": usage} if isinstance(usage, dict) else {},
         variant=read_variant({**facts, "usage": None}),
     )
 

@@ -28,9 +28,12 @@ class Block:
         """Return whether this task belongs to the block. A `shielded` task must be awaited directly by the block."""
         if branch == self.branch:
             return True
-        while branch and (branch in self.awaited or branch not in shielded):
+        while branch:  # callers test every task, and `iterate_branches` would slow that down
             if branch in self.awaited:
                 return True
+            if branch in shielded:
+                # The shield also protects the tasks that this one has created.
+                return False
             branch, _, number = branch.rpartition(".")
             if branch == self.branch:
                 return self.first <= int(number) < self.end

@@ -116,7 +116,8 @@ class _Generator(WithHiddenChoices):
         return {}
 
     def default_schema(self, schema: Any) -> JsonSchemaValue:
-        generated, factory = self.generate_inner(schema["schema"]), schema.get("default_factory")
+        generated = self.generate_inner(schema["schema"])
+        factory = schema.get("default_factory")
         if self.mode != "validation":
             return generated
         is_unknown = factory is not None and not isinstance(factory, type) and _may_have_members(generated)
@@ -139,7 +140,8 @@ class _Generator(WithHiddenChoices):
     def model_schema(self, schema: Any) -> JsonSchemaValue:
         outer = self.by_alias
         self.by_alias = self.mode == "validation" or bool(schema["cls"].model_config.get("serialize_by_alias"))
-        generated, self.by_alias = super().model_schema(schema), outer
+        generated = super().model_schema(schema)
+        self.by_alias = outer
         return self._mark(generated) if schema.get("custom_init") else generated
 
     def model_fields_schema(self, schema: Any) -> JsonSchemaValue:
