@@ -32,7 +32,7 @@ from loom.kernel.model.parks import Edge, Wait
 from loom.kernel.model.raw_json import RawJson
 from loom.kernel.model.records import Meta, StepReport, Transcript
 from loom.kernel.model.store_limits import Limits
-from loom.stores.event_store import EventStore, TestHook
+from loom.stores.event_store import EventStore, TestHook, iterate_pages
 from loom.stores.timer_store import ReadTimers, TimerStore
 from loom_conformance.checks import Broken, attempt, check_equal
 from loom_conformance.subject import NotReachable, Subject
@@ -318,14 +318,11 @@ class Execution:
 
     async def due(self, kind: str, grace_ms: int = 0) -> list[c.Due]:
         """Return the entries of this execution in the store's list of due work, read page by page."""
-        found, cursor = [], None
-        while True:
-            call = c.ListDue(kind=kind, grace_ms=grace_ms, cursor=cursor)  # type: ignore[arg-type]
-            page = await self.store.ask(call)
+        found = []
+        call = c.ListDue(kind=kind, grace_ms=grace_ms)  # type: ignore[arg-type]
+        async for page in iterate_pages(self.store.ask, call):
             found += [due for due in page.items if due.execution == self.ref]
-            cursor = page.cursor
-            if cursor is None:
-                return found
+        return found
 
     async def _read_pins(self) -> object:
         """The answer's `pinned` also depends on other executions."""

@@ -7,6 +7,7 @@ from typing import Any
 
 from loom.kernel import calls as c
 from loom.kernel.model.heads import Status
+from loom.stores.event_store import iterate_pages
 from loom_conformance.case import Suite
 from loom_conformance.checks import check_equal
 from loom_conformance.harness import Execution, Harness, mint
@@ -20,9 +21,7 @@ SUITE = Suite("lists")
 async def _check_list(harness: Harness, newest_first: list[Execution], **filters: Any) -> None:
     """Follow the cursors through pages of one, and compare."""
     call = c.ListExecutions(namespace=harness.namespace, limit=1, **filters)
-    pages = [await harness.store.ask(call)]
-    while pages[-1].cursor is not None:
-        pages.append(await harness.store.ask(replace(call, cursor=pages[-1].cursor)))
+    pages = [page async for page in iterate_pages(harness.store.ask, call)]
     found = [head.incarnation for page in pages for head in page.items]
     check_equal(found, [execution.ref.incarnation for execution in newest_first], f"the list for {filters}")
 

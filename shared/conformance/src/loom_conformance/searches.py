@@ -9,6 +9,7 @@ from typing import Any
 from loom.kernel import calls as c
 from loom.kernel.model.heads import Status
 from loom.kernel.model.raw_json import RawJson
+from loom.stores.event_store import iterate_pages
 from loom_conformance.case import Suite
 from loom_conformance.checks import check, check_equal
 from loom_conformance.harness import Execution, Harness, mint
@@ -34,10 +35,7 @@ def _search_call(harness: Harness, text: str | None, **members: Any) -> c.Search
 
 
 async def _read_pages(harness: Harness, call: c.SearchInputs) -> list[c.InputSearch]:
-    pages = [await harness.store.ask(call)]
-    while pages[-1].cursor is not None:
-        pages.append(await harness.store.ask(replace(call, cursor=pages[-1].cursor)))
-    return pages
+    return [page async for page in iterate_pages(harness.store.ask, call)]
 
 
 async def _check_search(harness: Harness, text: str, newest_first: list[Execution], **filters: Any) -> None:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterable, Iterator
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, field
 from itertools import pairwise, zip_longest
 
 from loom.errors import Refused
@@ -13,6 +13,7 @@ from loom.kernel import calls as c
 from loom.kernel.model.events import Event
 from loom.kernel.model.raw_json import RawJson
 from loom.kernel.store.digests import child_id, ended_link_id
+from loom.stores.event_store import iterate_pages
 from loom_conformance.harness import Execution, Harness
 from loom_conformance.soak.observations import CLAIM, RECREATE, Observation, Standing
 from loom_conformance.soak.writer import Ground
@@ -124,12 +125,9 @@ async def list_ids(harness: Harness, ground: Ground) -> list[ExecutionId]:
     """Return the ids of all executions of this soak, page by page."""
     found: list[ExecutionId] = []
     call = c.ListExecutions(namespace=harness.namespace, id_prefix=ground.arena)
-    while True:
-        page = await harness.store.ask(call)
+    async for page in iterate_pages(harness.store.ask, call):
         found += [head.execution_id for head in page.items]
-        if page.cursor is None:
-            return found
-        call = replace(call, cursor=page.cursor)
+    return found
 
 
 def _address(harness: Harness, id: ExecutionId) -> Execution:
