@@ -4,13 +4,12 @@ from __future__ import annotations
 
 from argparse import SUPPRESS, ArgumentParser, Namespace
 from collections.abc import Sequence
-from dataclasses import replace
 
 from loom.errors import Invalid
 from loom.kernel import calls as c
 from loom.kernel.store.flow_control import NUMBERS, list_numbers
 from loom.kernel.text.flow_control import format_setter
-from loom.stores.event_store import EventStore
+from loom.stores.event_store import EventStore, iterate_pages
 from loom_cli.commands.queues import warn_if_unknown
 from loom_cli.frame.arguments import declare_server, filled_text
 from loom_cli.frame.command import Act, Command, with_store
@@ -46,9 +45,7 @@ def _check_one_group(args: Namespace) -> None:
 
 async def _list(store: EventStore, args: Namespace, output: Output) -> None:
     call = c.ListLimits(namespace=args.namespace, queue=args.queue, limit=1000)
-    pages = [await store.ask(call)]
-    while pages[-1].cursor is not None:
-        pages.append(await store.ask(replace(call, cursor=pages[-1].cursor)))
+    pages = [page async for page in iterate_pages(store.ask, call)]
     found = c.GroupLimits(items=tuple(limit for page in pages for limit in page.items))
     output.result(found, _tabulate(found.items))
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from argparse import ArgumentParser, Namespace
 from collections.abc import AsyncIterator, Collection, Iterable
-from dataclasses import replace
+from functools import partial
 from itertools import zip_longest
 from typing import Any
 
@@ -17,7 +17,7 @@ from loom.kernel.model.records import Meta
 from loom.kernel.model.times import read_moment
 from loom.kernel.text.tallies import format_failed
 from loom.kernel.text.times import show_duration, show_second
-from loom.stores.event_store import EventStore
+from loom.stores.event_store import EventStore, iterate_pages
 from loom_cli.exits import Exit
 from loom_cli.frame.arguments import declare_server
 from loom_cli.frame.command import Command, Session
@@ -65,7 +65,8 @@ async def _list(args: Namespace, session: Session) -> Exit:
             session.output.result(counts, counts_table(counts))
             return Exit.COMPLETED
         found, more = await _read_heads(server.store, args)
-    heads, metas = tuple(head for head, _ in found), tuple(meta for _, meta in found)
+    heads = tuple(head for head, _ in found)
+    metas = tuple(meta for _, meta in found)
     session.output.result({"items": heads, "metas": metas, "more": more}, heads_table(heads, metas))
     if not heads:
         start = session.output.commands.format("start", args.workflow or "WORKFLOW")
@@ -153,15 +154,11 @@ async def iterate_heads(
     wanted = set(statuses or ())
     stored = _list_stored(wanted)
     call = c.ListExecutions(namespace=ids.Namespace(namespace), statuses=stored, limit=min(PAGE_MAX, page), **filters)
-    while True:
-        found = await read_page(store, call, cause)
+    async for found in iterate_pages(partial(read_page, store, cause=cause), call):
         metas = found.metas or (None,) * len(found.items)  # older stores have none
         for head, meta in zip(found.items, metas, strict=True):
             if _has_status(head, wanted):
                 yield head, meta
-        if found.cursor is None:
-            return
-        call = replace(call, cursor=found.cursor)
 
 
 def _list_stored(wanted: set[str]) -> tuple[Status, ...] | None:

@@ -97,7 +97,8 @@ async def _resume_one(args: Namespace, session: Session) -> Exit:
         seen = c.ReadPark(namespace=args.namespace, execution_id=args.execution, incarnation=args.incarnation)
         park = await server.store.ask(seen)
         await _warn_of_descendants(server.store, park.execution, session.output)
-        is_plain = not (args.park or args.wait or args.keep or args.repeat or args.result or args.fail)
+        has_answer = args.keep or args.repeat or args.result or args.fail
+        is_plain = not (args.park or args.wait or has_answer)
         if is_plain and (lifted := await lift_quarantine(server.store, park)):
             session.output.value(lifted, f"event {lifted.resumed_seq}")
             session.output.note("the quarantine is lifted; the next free worker continues the execution")

@@ -95,7 +95,8 @@ async def _set(store: EventStore, args: Namespace, output: Output) -> None:
         raise Invalid("write `loom schedule set NAME WORKFLOW`, with either --cron 'EXPR' or --every DURATION")
     policies = {name: value for name in ("overlap", "catch_up") if (value := getattr(args, name))}
     timing = c.Timing(cron=args.cron, zone=args.zone, every_ms=args.every, spread_ms=args.spread or 0, **policies)
-    workflow, given = workflow_ref(args.workflow), choose_input(args, output)
+    workflow = workflow_ref(args.workflow)
+    given = choose_input(args, output)
     start = c.StartIfAbsent(
         workflow=workflow.name,
         code_version=workflow.version,
@@ -159,7 +160,8 @@ def _format_distance(ms: int) -> str:
 
 
 def _list_fields(shown: c.ShownSchedule) -> FieldsBlock:
-    schedule, start = shown.schedule, shown.schedule.start
+    schedule = shown.schedule
+    start = schedule.start
     fields = {
         "schedule": f"{schedule.name}, {prose.format_origin(schedule)}",
         "status": f"{shown.status}: {schedule.note}" if schedule.note else shown.status,

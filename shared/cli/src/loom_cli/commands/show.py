@@ -139,7 +139,8 @@ async def _read_conversation(store: EventStore, tree: Tree, *, is_whole: bool) -
     """Return the conversation with those of the descendants that are still in the store."""
 
     async def read_child(row: Row) -> Tree:
-        id, conversation = ExecutionId(row.child or ""), Conversation(is_whole=is_whole)
+        id = ExecutionId(row.child or "")
+        conversation = Conversation(is_whole=is_whole)
         head = await store.ask(c.ReadHead(namespace=tree.head.namespace, execution_id=id))
         rows, now = await read_rows(store, head, await read_edges(store, head), conversation.add)
         return Tree(head=head, now=now, conversation=conversation, rows=index_rows(rows))
@@ -156,6 +157,15 @@ def format_head(
     labels: Mapping[str, str] | None = None,
 ) -> FieldsBlock:
     """Return the main fields of an execution. Fields that don't apply are left out."""
+    unknown_tail = None
+    if head.unknown_tail:
+        unknown_tail = "a newer server answered the park with an event that this one doesn't know"
+    claims = None
+    if head.claims_without_progress and not head.ended:
+        claims = str(head.claims_without_progress)
+    final_status = None
+    if head.status is Status.DELETED:
+        final_status = f"{head.final_status}, result digest {head.result_digest or '-'}"
     fields = (
         ("execution", f"{head.namespace}/{head.execution_id}"),
         ("incarnation", str(int(head.incarnation))),
@@ -181,18 +191,9 @@ def format_head(
         ("deadline", head.deadline_at and show_instant(head.deadline_at)),
         ("cancel requested", head.cancel_requested_at and _format_cancel(head)),
         ("waits for", add_labels("; ".join(map(format_wait, head.waits)), labels or {})),
-        (
-            "unknown tail",
-            "a newer server answered the park with an event that this one doesn't know" if head.unknown_tail else None,
-        ),
-        (
-            "claims without progress",
-            None if head.ended or not head.claims_without_progress else str(head.claims_without_progress),
-        ),
-        (
-            "final status",
-            head.status is Status.DELETED and f"{head.final_status}, result digest {head.result_digest or '-'}",
-        ),
+        ("unknown tail", unknown_tail),
+        ("claims without progress", claims),
+        ("final status", final_status),
         ("ended", head.ended_at and f"{show_instant(head.ended_at)} after {format_lifetime(head)}"),
         ("archived up to", head.archived_seq and str(head.archived_seq)),
         ("log", f"{head.last_seq} events, {head.log_bytes} bytes"),

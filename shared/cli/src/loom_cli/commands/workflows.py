@@ -10,7 +10,7 @@ from loom.kernel import calls as c
 from loom.kernel.store.argument_check import format_parameters
 from loom.kernel.text.events import shorten
 from loom.kernel.text.times import show_duration
-from loom.stores.event_store import EventStore
+from loom.stores.event_store import EventStore, iterate_pages
 from loom_cli.exits import Exit
 from loom_cli.frame.arguments import declare_server, filled_text
 from loom_cli.frame.command import Command, Session
@@ -38,11 +38,8 @@ async def _list(args: Namespace, session: Session) -> Exit:
 
 
 async def _read_all(store: EventStore, call: c.ListWorkflows) -> c.Workflows:
-    found = await store.ask(call)
-    while found.cursor is not None:
-        page = await store.ask(replace(call, cursor=found.cursor))
-        found = replace(page, items=found.items + page.items)
-    return found
+    pages = [page async for page in iterate_pages(store.ask, call)]
+    return replace(pages[-1], items=tuple(item for page in pages for item in page.items))
 
 
 def _make_row(item: c.KnownWorkflow, now: Instant) -> tuple[str, ...]:

@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 from collections.abc import AsyncIterator, Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
+from functools import partial
 from itertools import groupby
 from typing import get_args
 
@@ -24,7 +25,7 @@ from loom.ids import Chain, ExecutionId, Instant, Namespace, lenient_dataclass
 from loom.kernel import calls as c
 from loom.kernel.calls.end import OpenStatus
 from loom.kernel.model.heads import Head
-from loom.stores.event_store import EventStore
+from loom.stores.event_store import EventStore, iterate_pages
 
 PAGE = 500
 AT_ONCE = 16  # cancels; more would crowd out the calls of workers
@@ -127,14 +128,16 @@ def _check_filters(filters: dict[str, object]) -> None:
 async def _search(store: EventStore, call: c.ListExecutions, cause: str | None) -> AsyncIterator[Head]:
     """Yield the matches, some twice. A chain that continues as new between two pages moves to the top of the list."""
     for search in range(SEARCHES_MAX):
-        began_at, pages, cursor = (await store.ask(c.ReadStore())).now or 0, 0, None
-        while cursor is not None or not pages:
-            page = await read_page(store, replace(call, cursor=cursor), cause)
+        began_at = (await store.ask(c.ReadStore())).now or 0
+        pages = 0
+        async for page in iterate_pages(partial(read_page, store, cause=cause), call):
+            pages += 1
             for head in page.items:
-                if not search or head.link > 1:
+                # A later search only looks for chains that have moved. It must not cancel new executions.
+                if search == 0 or head.link > 1:
                     yield head
-            pages, cursor = pages + 1, page.cursor
         if pages == 1 or cause is not None:
+            # One page is one snapshot, and a failed execution doesn't continue as new.
             return
         call = replace(call, started_since=Instant(max(began_at, call.started_since or 0)))
 

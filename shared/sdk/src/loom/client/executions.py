@@ -268,7 +268,8 @@ class Client(ScheduleMethods, QueueMethods, BudgetMethods, DebtMethods, ErasureM
         received by the timeout or the end of the run is withdrawn. With an `id` the request stays, so that you can ask
         again.
         """
-        message_id, timeout_ms = id or secrets.token_hex(16), ms_left(timeout)
+        message_id = id or secrets.token_hex(16)
+        timeout_ms = ms_left(timeout)
         await self.send(execution_id, name, payload, key=key, id=message_id, chain=chain, start=start, args=args)
         call = c.ReadReply(
             namespace=self.namespace, execution_id=ExecutionId(execution_id), message_id=message_id, chain=chain
@@ -391,9 +392,11 @@ class Client(ScheduleMethods, QueueMethods, BudgetMethods, DebtMethods, ErasureM
         A resume doesn't shorten a `ctx.sleep`. For a quarantined execution, a resume lifts the quarantine. Raises
         NotParked if the execution is neither parked, blocked nor quarantined.
         """
-        namespace, name = self.namespace, ExecutionId(execution_id)
+        namespace = self.namespace
+        name = ExecutionId(execution_id)
         park = await self.store.ask(c.ReadPark(namespace=namespace, execution_id=name))
-        if not (keep or repeat or results or fail) and (lifted := await lift_quarantine(self.store, park)):
+        has_answer = keep or repeat or results or fail
+        if not has_answer and (lifted := await lift_quarantine(self.store, park)):
             return lifted
         call = c.Resume(
             namespace=namespace,

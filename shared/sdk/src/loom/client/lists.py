@@ -57,7 +57,9 @@ async def list_heads(
             yield head
         if page.cursor is None:
             return
-        left, call = None if left is None else left - len(page.items), replace(call, cursor=page.cursor)
+        if left is not None:
+            left -= len(page.items)
+        call = replace(call, cursor=page.cursor)
 
 
 async def locate_moment(store: EventStore, moment: datetime | timedelta | None) -> Instant | None:

@@ -13,6 +13,7 @@ from loom.kernel import calls as c
 from loom.kernel.explain.queries import POLL_SEEN_MS
 from loom.kernel.store.argument_check import check_arguments, format_parameters, split_input
 from loom.kernel.store.digests import is_in_share
+from loom.stores.event_store import iterate_pages
 
 PAGES_MAX = 10  # of workflows, among which the nearest name is looked for
 _ANY_ID = ExecutionId("*")
@@ -62,7 +63,8 @@ def _doubt_arguments(known: c.KnownWorkflow, start: c.Start, *, is_typed: bool) 
     """Return the doubt if the input doesn't fit the workflow's schema."""
     if known.input_schema is None:
         return None
-    schema, form = known.input_schema.parse(), start.input.parse()
+    schema = known.input_schema.parse()
+    form = start.input.parse()
     faults, warnings = check_arguments(schema, *split_input(form), is_typed=is_typed)
     if not faults:
         return Doubt(f"the worker drops members that it doesn't know: {'; '.join(warnings)}") if warnings else None
@@ -75,14 +77,10 @@ def _doubt_arguments(known: c.KnownWorkflow, start: c.Start, *, is_typed: bool) 
 
 async def _list_polled(ask: Asker, call: c.ListWorkflows) -> AsyncIterator[c.KnownWorkflow]:
     """Yield the listed workflows that have a live worker."""
-    for _ in range(PAGES_MAX):
-        page = await ask(call)
+    async for page in iterate_pages(ask, call, PAGES_MAX):
         for item in page.items:
             if item.polled_at is not None and item.polled_at > page.now - POLL_SEEN_MS:
                 yield item
-        if page.cursor is None:
-            return
-        call = replace(call, cursor=page.cursor)
 
 
 def _explain_unknown(

@@ -79,6 +79,9 @@ def make_record(head: Head, row: Row, last: Event) -> StepRecord:
     if state == "completed" and last.kind != K.STEP_COMPLETED:
         # The child of a step with a queue has ended, but the log lacks the result. None would look like that result.
         state = "unfinished" if head.ended else "waiting"
+    retry_at = None
+    if row.due_at and state in ("retrying", "waiting"):
+        retry_at = Instant(row.due_at)
     return StepRecord(
         id=row.command,
         name=row.name,
@@ -87,7 +90,7 @@ def make_record(head: Head, row: Row, last: Event) -> StepRecord:
         attempts=_count_attempts(row, last, has_run="ran_ms" in form),
         began_at=Instant(row.began_at),
         ended_at=None if row.ended_at is None else Instant(row.ended_at),
-        retry_at=Instant(row.due_at) if row.due_at and state in ("retrying", "waiting") else None,
+        retry_at=retry_at,
         result=form.get("result") if state == "completed" else None,
         error=_read_error(row, last),
         child=row.child,

@@ -5,6 +5,7 @@ from __future__ import annotations
 from abc import ABC, abstractmethod
 from collections.abc import AsyncIterator, Awaitable, Callable, Mapping
 from dataclasses import replace
+from itertools import count
 from typing import Any, Protocol, TypeVar, cast, runtime_checkable
 
 from loom.ids import ExecutionRef, Sequence
@@ -90,11 +91,13 @@ class _Page(Protocol):
 P = TypeVar("P", bound=_Page)
 
 
-async def iterate_pages(ask: Callable[[Call[P]], Awaitable[P]], call: Call[P]) -> AsyncIterator[P]:
-    """Yield the response to a call that has a `cursor`, and then each later page."""
-    while True:
+async def iterate_pages(
+    ask: Callable[[Any], Awaitable[P]], call: Call[P], pages_max: int | None = None
+) -> AsyncIterator[P]:
+    """Yield the response to a call that has a `cursor`, and then the later pages, up to `pages_max` in all."""
+    for number in count(1):
         page = await ask(call)
         yield page
-        if page.cursor is None:
+        if page.cursor is None or number == pages_max:
             return
         call = replace(cast(Any, call), cursor=page.cursor)

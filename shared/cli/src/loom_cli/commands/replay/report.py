@@ -67,10 +67,8 @@ class Report:
         self._patches = [self._trace_patch(name, is_sure=is_whole and not self.stops_deploy) for name in names]
 
     def _trace_patch(self, name: str, *, is_sure: bool) -> PatchUse:
-        old, ended = (
-            tuple(each.head.execution_id for each in findings if each.verdict.patches.get(name) is False)
-            for findings in (self.findings, self._batches)
-        )
+        old = _list_unpatched(self.findings, name)
+        ended = _list_unpatched(self._batches, name)
         return PatchUse(name=name, old_branch=old, can_go=is_sure and not old and not ended, failed_items=ended)
 
     def as_document(self) -> dict[str, Any]:
@@ -115,6 +113,11 @@ class Report:
             )
         for text, ids in moves.items():
             yield f"{len(ids):,} {text}: {_name_some(ids)}"
+
+
+def _list_unpatched(findings: Iterable[Finding], patch: str) -> tuple[str, ...]:
+    """Return the ids of the executions that have taken the old branch of this patch."""
+    return tuple(each.head.execution_id for each in findings if each.verdict.patches.get(patch) is False)
 
 
 def _group(findings: Iterable[Finding]) -> list[SimilarFindings]:

@@ -75,23 +75,28 @@ def list_fields(cls: type[Any]) -> Mapping[str, Field]:
             for field in dataclasses.fields(cls)
         }
     cls.model_rebuild(raise_errors=False)  # resolves annotations that name later classes
-    return {
-        name: Field(
-            key=(cls.model_config.get("serialize_by_alias") and info.serialization_alias) or name,
+    fields = {}
+    for name, info in cls.model_fields.items():
+        key = name
+        if cls.model_config.get("serialize_by_alias") and info.serialization_alias:
+            key = info.serialization_alias
+        has_default = not info.is_required() and not info.default_factory
+        fields[name] = Field(
+            key=key,
             annotation=info.annotation,
-            default=dataclasses.MISSING if info.is_required() or info.default_factory else info.default,
+            default=info.default if has_default else dataclasses.MISSING,
             has_factory=info.default_factory is not None,
             alias=info.validation_alias if isinstance(info.validation_alias, str) else info.alias,
             is_excluded=bool(info.exclude),
         )
-        for name, info in cls.model_fields.items()
-    }
+    return fields
 
 
 @cache_by_class
 def is_inert(cls: type[Any]) -> bool:
     """Return whether validation leaves the fields of this class as they are, because none of the user's code runs."""
-    adapter, fields = locate_adapter(cls), list_fields(cls)
+    adapter = locate_adapter(cls)
+    fields = list_fields(cls)
     has_clash = any(field.alias != name and field.alias in fields for name, field in fields.items())
     has_unread_key = any(field.key not in (name, field.alias) for name, field in fields.items())
     return adapter is not None and not has_clash and not has_unread_key and _is_inert_schema(adapter.core_schema)

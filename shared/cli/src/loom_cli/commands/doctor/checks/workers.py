@@ -9,7 +9,7 @@ from loom.ids import Namespace
 from loom.kernel import calls as c
 from loom.kernel.model.heads import Head, Status
 from loom.kernel.text.commands import Commands
-from loom.stores.event_store import EventStore
+from loom.stores.event_store import EventStore, iterate_pages
 from loom_cli.commands.doctor.checks.findings import Finding, ok, wrong
 
 PAGE = 500
@@ -33,17 +33,10 @@ async def check_workers(store: EventStore, commands: Commands) -> list[Finding]:
 
 
 async def _list_begun(store: EventStore, namespace: Namespace) -> AsyncIterator[Head]:
-    cursor = None
-    for _ in range(PAGES_MAX):
-        call = c.ListExecutions(
-            namespace=namespace, statuses=(Status.PENDING, Status.RUNNING), cursor=cursor, limit=PAGE
-        )
-        page = await store.ask(call)
+    call = c.ListExecutions(namespace=namespace, statuses=(Status.PENDING, Status.RUNNING), limit=PAGE)
+    async for page in iterate_pages(store.ask, call, PAGES_MAX):
         for head in page.items:
             yield head
-        cursor = page.cursor
-        if cursor is None:
-            return
 
 
 async def _why_without_worker(store: EventStore, head: Head) -> c.Reason | None:
