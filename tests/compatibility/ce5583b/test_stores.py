@@ -30,6 +30,7 @@ from tests.fixtures.cli.processes import LOOM, environ, loom_dev
 from tests.fixtures.cli.processes import loom as run_loom
 from tests.fixtures.erasures import find, read_folder
 from tests.fixtures.postgres import locate
+from tests.fixtures.waiting import await_new_round
 
 HERE = Path(__file__).parent
 STORES = HERE / "stores"
@@ -351,11 +352,11 @@ async def test_service_is_unready_until_the_upgrade(postgres, name, schema):
     async with migrated_database(url, [schema]) as (database, _):
         check = SchemaCheck(database, [schema], every_ms=10)
         await check.start()
-        await check.wait_for_new_check()
+        await await_new_round(check)
         before, findings = check.why_unready(), await check_database(DoctorSettings(db_url=url))
 
         await migrate(postgres.database_url(name), SCHEMAS)
-        await check.wait_for_new_check()
+        await await_new_round(check)
         await check.stop()
 
     assert (before, check.why_unready()) == (advice, None)

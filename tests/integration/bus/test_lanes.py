@@ -28,6 +28,7 @@ from tests.fixtures.bus.ground import (
     read_group,
     running_bus,
 )
+from tests.fixtures.bus.live_members import watch_members
 from tests.fixtures.kafka import Kafka
 from tests.fixtures.waiting import until
 
@@ -112,15 +113,16 @@ async def test_a_slow_handler_blocks_only_its_own_lane(kafka: Kafka) -> None:
 
 
 @pytest.mark.exhaustive
-async def test_a_consumer_stops_fetching_above_its_high_water_mark(kafka: Kafka) -> None:
+async def test_a_consumer_stops_fetching_above_its_high_water_mark(kafka, monkeypatch):
     """It can then drain in time, and continues when there is room."""
+    members = watch_members(monkeypatch)
     work = CountingHandler()
     names = [f"e-{number}" for number in range(200)]
     work.held = set(names)
     async with open_topics(kafka, in_flight_max=20) as settings, run_consumer(settings, work) as (bus, subscription):
         await bus.publish(envelopes(names), within_s=30)
         await until(lambda: asyncio.sleep(0, subscription._queues.waiting >= 20))
-        member = subscription._member
+        member = members[subscription]
         await until(lambda: asyncio.sleep(0, member._consumer.paused() == member._consumer.assignment()))
 
         assert subscription._queues.waiting <= 20
@@ -148,14 +150,15 @@ async def test_a_contended_hint_is_retried_without_blocking_other_lanes(kafka: K
         assert await read_all(settings, DEAD_LETTERS.name) == []
 
 
-async def test_during_an_outage_of_the_store_the_consumer_pauses_and_is_unready(kafka: Kafka) -> None:
+async def test_during_an_outage_of_the_store_the_consumer_pauses_and_is_unready(kafka, monkeypatch):
     """I44: nothing is acknowledged and there are no dead letters. It is ready again after the outage."""
+    members = watch_members(monkeypatch)
     work = CountingHandler()
     work.failing = {"away": StoreUnavailable("the store is away")}
     async with open_topics(kafka, partitions=1) as settings, run_consumer(settings, work) as (bus, subscription):
         await bus.publish(envelopes(["away"]), within_s=30)
         await until(lambda: asyncio.sleep(0, "the store is away" in (subscription.why_unready() or "")))
-        await until(lambda: asyncio.sleep(0, subscription._member._consumer.paused()))
+        await until(lambda: asyncio.sleep(0, members[subscription]._consumer.paused()))
         await bus.publish(envelopes(["later"]), within_s=30)
 
         assert await read_committed(settings, GROUP, PARKED) == 0

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import asyncio
 from functools import partial
-from typing import Any
 
 import pytest
 from aiokafka.admin import NewTopic
@@ -19,6 +18,7 @@ from loom_servicekit.bus.opening import open_bus
 from loom_servicekit.bus.port import PublishResult
 from loom_servicekit.bus.topics import TOPICS
 from tests.fixtures.bus.ground import PARKED, envelopes, open_topics, read_all, running_bus, settings_of
+from tests.fixtures.bus.live_members import watch_members
 from tests.fixtures.kafka import Kafka, fresh_prefix
 from tests.fixtures.ports import keepable_ports
 from tests.fixtures.waiting import until
@@ -131,17 +131,18 @@ async def test_topic_prefixes_separate_installations(kafka: Kafka) -> None:
 async def test_a_recreated_topic_is_consumed_again(kafka: Kafka, monkeypatch: pytest.MonkeyPatch) -> None:
     """Also beside a topic that always existed. Otherwise the member would look ready but get no hints."""
     monkeypatch.setattr(member, "METADATA_MS", 1_000)
+    members = watch_members(monkeypatch)
     received: list[Hint] = []
 
     async def handle(hint: Hint) -> None:
         received.append(hint)
 
     async with open_topics(kafka, partitions=1) as settings, running_bus(settings) as bus:
-        subscription: Any = bus.subscribe((ExecutionParked, ChildDone), handle, group="back")
+        subscription = bus.subscribe((ExecutionParked, ChildDone), handle, group="back")
         topic = NewTopic(settings.topic_prefix + PARKED, 1, 1)
 
         async def is_assigned() -> bool:
-            found = subscription._member
+            found = members.get(subscription)
             return found is not None and any(one.topic == topic.name for one in found._assigned)
 
         async def is_not_assigned() -> bool:

@@ -14,7 +14,7 @@ from loom.kernel.model.records import NewTranscript
 from loom.kernel.model.store_limits import Limits
 from loom_event_store.postgres import coverage
 from loom_event_store.postgres.appends import prepare_append
-from loom_event_store.postgres.calls import CALLS_WITH_FUNCTION, prepare, renew_batch
+from loom_event_store.postgres.calls import _BUILDERS, prepare, renew_batch
 from loom_event_store.postgres.store import PostgresEventStore
 from loom_event_store.postgres.tx_context import Incarnations
 from tests.fixtures.event_stores import migrated_database
@@ -114,7 +114,7 @@ def test_every_function_and_listed_class_gets_a_new_member():
     """Add a call to CALLS for a new function."""
     listed = {cls for each in COVERAGES.values() for cls in each.members}
 
-    assert listed | CALLS_WITH_FUNCTION == list_classes((*CALLS, POLL, BACKLOG)) | {c.RenewBatch}
+    assert listed | {*_BUILDERS, c.Append, c.RenewBatch} == list_classes((*CALLS, POLL, BACKLOG)) | {c.RenewBatch}
 
 
 async def test_member_of_an_append_is_only_dropped_if_it_is_wrongly_listed(store, monkeypatch):

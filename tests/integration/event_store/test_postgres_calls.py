@@ -25,7 +25,7 @@ from loom.kernel.model.hints import ChildDone
 from loom.kernel.model.parks import Group, GroupWait, Message, MessageWait, Timer, TimerWait
 from loom_event_store.postgres import frequent
 from loom_event_store.postgres import store as module
-from loom_event_store.postgres.calls import CALLS_WITH_FUNCTION
+from loom_event_store.postgres.calls import _BUILDERS
 from loom_event_store.postgres.claims import read_logs
 from loom_event_store.postgres.statements import STATEMENTS, Statements
 from loom_event_store.postgres.store import PostgresEventStore
@@ -309,7 +309,7 @@ async def test_frequent_calls_are_decided_by_their_sql_function(
     answered = await ask(c.Park(**NAME, credential=third, batch_id="p3", waits=letter))
     await ask(c.Release(**NAME, credential=await claim(int(answered.token), "d")))
 
-    assert done == CALLS_WITH_FUNCTION
+    assert done == {*_BUILDERS, c.Append, c.RenewBatch}
     assert again.park_seq < head.last_seq
 
 

@@ -29,7 +29,7 @@ async def test_connections_are_prepared_when_the_service_is_ready(database, capl
     async with open_store(EventStoreSettings(dev=True, db_url=database.application)) as (store, (service,)):
         (check,) = service.background
         await check.start()
-        await check.wait_for_rounds(1)
+        await check._loop.wait_for_rounds(1)
         await check.stop()
 
         reads = (store._database.run(lambda connection: connection.fetchrow(PREPARED)) for _ in range(CONNECTIONS))

@@ -17,7 +17,7 @@ from loom_servicekit.database.postgres import open_pool
 from loom_servicekit.database.schema_check import SchemaCheck
 from tests.fixtures.pgbouncer import running_pgbouncer
 from tests.fixtures.postgres_secured import write_certificate
-from tests.fixtures.waiting import PATIENCE_S
+from tests.fixtures.waiting import PATIENCE_S, await_new_round
 
 PASSWORD = "hush#/?@%[ é+"
 IS_ENCRYPTED = "SELECT ssl FROM pg_stat_ssl WHERE pid = pg_backend_pid()"
@@ -98,7 +98,7 @@ async def assert_refused(url, words):
         await database.run(lambda connection: connection.fetchval("SELECT 1"))
     check = SchemaCheck(database, SCHEMAS)
     await check.start()
-    await check.wait_for_rounds(1)
+    await check._loop.wait_for_rounds(1)
     await check.stop()
     await database.close()
     with pytest.raises(DatabaseUnreachable) as of_migrate:
@@ -182,10 +182,10 @@ async def test_readiness_and_log_follow_a_changing_refusal(secured, url, caplog)
     database = await open_pool(secured.url("hush", PASSWORD, "hush_later"), wait=True)
     check = SchemaCheck(database, SCHEMAS, every_ms=10)
     await check.start()
-    await check.wait_for_rounds(1)
+    await check._loop.wait_for_rounds(1)
 
     await secured.server.execute("CREATE DATABASE hush_later")
-    await check.wait_for_new_check()
+    await await_new_round(check)
     await check.stop()
     await database.close()
 

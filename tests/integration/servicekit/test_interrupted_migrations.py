@@ -37,7 +37,7 @@ async def why_unready(url, schema):
     database = await open_pool(url, wait=True)
     check = SchemaCheck(database, [schema])
     await check.start()
-    await check.wait_for_rounds(1)
+    await check._loop.wait_for_rounds(1)
     await check.stop()
     await database.close()
     return check.why_unready()

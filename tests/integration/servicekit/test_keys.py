@@ -29,6 +29,7 @@ from loom_servicekit.database.storage import tables_in
 from loom_servicekit.database.table_keys import Key, list_keys
 from loom_servicekit.database.tables import Statement
 from tests.fixtures.event_stores import migrated_database
+from tests.fixtures.waiting import await_new_round
 
 WITHOUT_IDENTITY = """
 SELECT oid::regclass::text FROM pg_class AS own
@@ -146,12 +147,12 @@ async def test_services_doctor_and_migrate_name_a_lost_key(database, owner):
     check = SchemaCheck(pool, SCHEMAS, every_ms=10)
     await check.start()
     try:
-        await check.wait_for_new_check()
+        await await_new_round(check)
         assert check.why_unready() is None
 
         await owner.execute("ALTER TABLE event_store.heads DROP CONSTRAINT heads_namespace_execution_id_key")
 
-        await check.wait_for_new_check()
+        await await_new_round(check)
         lost = "event_store lacks the unique key of heads (namespace, execution_id), so rows may exist twice"
         assert str(check.why_unready()).startswith(
             f"{lost}: stop the services, and restore a backup into an empty database"
@@ -162,7 +163,7 @@ async def test_services_doctor_and_migrate_name_a_lost_key(database, owner):
             await migrate(database.owner, SCHEMAS)
 
         await owner.execute("INSERT INTO loom.migrations VALUES ('event_store', 999, 'later', 'c')")
-        await check.wait_for_new_check()
+        await await_new_round(check)
         assert check.why_unready() is None
     finally:
         await check.stop()

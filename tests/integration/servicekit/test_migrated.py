@@ -12,6 +12,7 @@ from loom_servicekit.database.migrations import APPLICATION, migrate, migrations
 from loom_servicekit.database.postgres import DatabaseHeld, hold_database, open_pool
 from loom_servicekit.database.schema_check import SchemaCheck, migrated_database
 from tests.fixtures.postgres import Postgres
+from tests.fixtures.waiting import await_new_round
 
 
 @pytest.fixture
@@ -29,22 +30,22 @@ async def test_a_service_is_unready_until_the_database_is_migrated(postgres: Pos
         assert given.why_unready()
         check = SchemaCheck(database, SCHEMAS, every_ms=10)
         await check.start()
-        await check.wait_for_rounds(2)
+        await check._loop.wait_for_rounds(2)
         assert "loom migrate" in str(check.why_unready())
 
         await migrate(postgres.database_url(name), SCHEMAS)
         await postgres.execute("INSERT INTO loom.migrations VALUES ('timers', 99, 'later', 'c')", name)
         last = migrations_of(SCHEMAS[-1])[-1]
         await postgres.execute(f"DELETE FROM loom.migrations WHERE checksum = '{last.checksum}'", name)
-        await check.wait_for_new_check()
+        await await_new_round(check)
         assert check.why_unready() == f"run `loom migrate`: retention is at {last.number - 1} of {last.number}"
 
         await postgres.execute(f"INSERT INTO loom.migrations VALUES ('retention', {last.number}, 'x', 'c')", name)
-        await check.wait_for_new_check()
+        await await_new_round(check)
         assert "was applied with a different text" in str(check.why_unready())
 
         await postgres.execute(f"UPDATE loom.migrations SET checksum = '{last.checksum}' WHERE name = 'x'", name)
-        await check.wait_for_new_check()
+        await await_new_round(check)
         assert check.why_unready() is None
         await check.stop()
 
@@ -81,7 +82,7 @@ async def test_connections_from_before_the_migration_are_replaced(postgres: Post
         check = SchemaCheck(database, SCHEMAS, every_ms=10)
         await check.start()
         await migrate(postgres.database_url(name), SCHEMAS)
-        await check.wait_for_new_check()
+        await await_new_round(check)
         after = await database.run(lambda connection: connection.fetchval(shown))
         await check.stop()
 

@@ -21,6 +21,7 @@ from loom_servicekit.bus.port import PublishResult
 from loom_servicekit.bus.settings import KafkaSettings
 from loom_servicekit.settings import read_settings
 from tests.fixtures.bus.ground import envelopes, make_hint, running_bus, settings_of
+from tests.fixtures.bus.live_members import watch_members
 from tests.fixtures.doubles.kafka_front import front_without_configs
 from tests.fixtures.kafka import fresh_prefix, lay_out
 from tests.fixtures.kafka_secured import DESCRIBE, GUEST, PASSWORD, USERNAME, issue_token, secured_kafka
@@ -176,18 +177,20 @@ async def test_a_user_that_may_not_create_topics_learns_which_right_is_missing(s
 async def test_a_consumer_that_may_not_read_stays_ready_and_is_not_replaced(secured, monkeypatch, caplog):
     """After the fourth replacement the process would exit, which doesn't give it the right."""
     monkeypatch.setattr(watchdog, "POLL_STALE_S", 3.0)
+    members = watch_members(monkeypatch)
     settings = settings_for(secured, **SCRAM)
     await create_topics(settings, replication=1)
     await secured.let_guest(DESCRIBE, settings.topic_prefix)
 
     async with running_bus(replace(settings, username=GUEST), "timers") as bus:
         subscription = bus.subscribe((ExecutionParked,), asyncio.Queue().put, group="loom-timers")
-        await until(lambda: asyncio.sleep(0, "docs/kafka.md" in caplog.text and subscription._member))
-        member = subscription._member
+        await until(lambda: asyncio.sleep(0, "docs/kafka.md" in caplog.text and subscription in members))
+        member = members[subscription]
         began_at = member.health().now
         await until(lambda: asyncio.sleep(0, member.health().polled_at > began_at + 4))
 
-        assert (subscription._member, subscription.why_unready()) == (member, None)
+        assert members[subscription] is member
+        assert subscription.why_unready() is None
         await subscription.stop()
 
 

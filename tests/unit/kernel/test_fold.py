@@ -12,11 +12,12 @@ from hypothesis import strategies as st
 
 from loom.ids import Sequence, Token
 from loom.kernel.model.events import Event, is_answering
-from loom.kernel.model.fold import Execution, fold, why_drifted
+from loom.kernel.model.fold import Execution, fold
 from loom.kernel.model.heads import Status
 from loom.kernel.model.raw_json import RawJson, encode
 from loom.kernel.rules.change_builder import ChangeBuilder
 from loom.wire.codec import decode_answer
+from tests.fixtures.kernel.drift import why_drifted
 from tests.fixtures.kernel.drivers import StoreHarness, operator, timer
 from tests.fixtures.kernel.scripts import MOVES, Script, make_moves
 

@@ -62,6 +62,7 @@ class Group(GroupSubscription):
     def __init__(self, *fakes: FakeMember, check: FakeTopicCheck | None = None) -> None:
         self.fakes = list(fakes)
         self.at = 0
+        self.has_joined = False
         self.ended: list[str] = []
         super().__init__(
             KafkaSettings(),
@@ -80,6 +81,13 @@ class Group(GroupSubscription):
         member = self.fakes[min(self.at, len(self.fakes) - 1)]
         self.at += 1
         return member
+
+    async def _watch(self, member):
+        self.has_joined = True
+        try:
+            return await super()._watch(member)
+        finally:
+            self.has_joined = False
 
 
 @pytest.fixture
@@ -103,7 +111,7 @@ async def until_made(group: Group, made: int) -> None:
 
 async def until_joined(group: Group) -> None:
     """Wait until a member has joined."""
-    await until(lambda: group._member is not None, within_s=10, every_s=0)
+    await until(lambda: group.has_joined, within_s=10, every_s=0)
 
 
 @pytest.mark.parametrize(

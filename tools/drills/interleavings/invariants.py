@@ -6,8 +6,9 @@ from collections.abc import Iterator
 
 from loom.ids import Token
 from loom.kernel.model.events import Event
-from loom.kernel.model.fold import fold, why_drifted
+from loom.kernel.model.fold import fold
 from loom.kernel.model.heads import ENDED, Head, Status
+from tests.fixtures.kernel.drift import why_drifted
 from tests.fixtures.kernel.scripts import check_log
 from tools.drills.interleavings.tables import Tables
 

@@ -9,8 +9,9 @@ from itertools import pairwise
 from typing import Any
 
 from loom.kernel.model.events import Event
-from loom.kernel.model.fold import fold, why_drifted
+from loom.kernel.model.fold import fold
 from loom.kernel.model.heads import Head, InboxMessage
+from tests.fixtures.kernel.drift import why_drifted
 from tools.drills.interleavings.invariants import why_broken
 from tools.drills.interleavings.tables import Tables
 from tools.drills.storm.book import RecordedCall, RunRecord, why_different

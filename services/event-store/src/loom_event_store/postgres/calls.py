@@ -512,5 +512,3 @@ _BUILDERS: dict[type, Callable[[Any, Limits, Incarnations], FunctionCall[Any] | 
     c.RequestPermit: _permit,
     c.AcquireIfParked: _acquire,
 }
-CALLS_WITH_FUNCTION = frozenset({*_BUILDERS, c.Append, c.RenewBatch})
-"""The calls that have an SQL function."""

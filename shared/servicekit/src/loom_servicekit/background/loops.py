@@ -81,7 +81,7 @@ class Loop:
         return f"{self._name}: {self._failures} rounds in a row failed: {self._failure}"
 
     async def wait_for_rounds(self, rounds: int) -> None:
-        """Wait until this many rounds have ended, counted from the start. Tests use it instead of sleeping."""
+        """Wait until this many rounds have ended, counted from the start."""
         async with self._ended:
             await self._ended.wait_for(lambda: self.rounds >= rounds)
 

@@ -70,14 +70,6 @@ class SchemaCheck:
     def why_unready(self) -> str | None:
         return self._problem
 
-    async def wait_for_rounds(self, rounds: int) -> None:
-        """Wait until this many checks have ended, counted from the start."""
-        await self._loop.wait_for_rounds(rounds)
-
-    async def wait_for_new_check(self) -> None:
-        """Wait until a check has ended that began after this call."""
-        await self._loop.wait_for_rounds(self._loop.rounds + 2)
-
     async def _check(self) -> int | None:
         try:
             record, lost = await self._database.run(self._read)

@@ -86,13 +86,3 @@ def derive_fields(head: Head, execution: Execution) -> dict[str, Any]:
         "cancel_seq": execution.cancel_seq,
         "debts": execution.debts if head.keeps_debts else None,
     }
-
-
-def why_drifted(head: Head, execution: Execution) -> str | None:
-    """Return the first difference between the head and the fold of its log, or None."""
-    if head.status is Status.PENDING:
-        head = replace(head, status=Status.RUNNING)
-    for name, folded in derive_fields(head, execution).items():
-        if getattr(head, name) != folded:
-            return f"{name} is {getattr(head, name)}, but {folded} by the log"
-    return None if head.token >= execution.greatest_fence else "the token is less than a fence in the log"

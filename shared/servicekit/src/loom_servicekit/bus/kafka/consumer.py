@@ -75,7 +75,6 @@ class GroupSubscription:
         self._exhausted = exhausted
         self._queues = KeyQueues(handler, name=group, coalesce=coalesce, rng=self._rng)
         self._stopping = asyncio.Event()
-        self._member: Member | None = None
         self._rebuilds = Rebuilds()
         self._joining_until = time.monotonic() + FIRST_JOIN_S
         self._trouble: str | None = None
@@ -138,11 +137,9 @@ class GroupSubscription:
         await member.start()
 
     async def _live(self, member: Member) -> None:
-        self._member, self._trouble, self._joining_until = member, None, -math.inf
-        try:
-            reason = await self._watch(member)
-        finally:
-            self._member = None
+        self._trouble = None
+        self._joining_until = -math.inf
+        reason = await self._watch(member)
         await member.close(drain=reason is None)
         if reason is not None:
             log.error("%s: replacing the consumer: %s", self._group, reason)
