@@ -5,6 +5,7 @@ import asyncio
 import json
 import traceback
 from types import SimpleNamespace
+from unittest.mock import patch
 
 import pytest
 
@@ -127,6 +128,19 @@ async def test_causes_are_in_pythons_order_through_all_generations(env):
 
 
 @on_loom
+async def test_search_for_causes_ends_with_the_callers_timeout(env):
+    await start(env, pay)
+    await env.client.outcome("w")
+    clock = asyncio.get_running_loop().time  # virtual
+    began_at = clock()
+
+    with patch.object(tracebacks, "read_traceback", lambda *_: asyncio.sleep(60)), pytest.raises(loom.ExecutionFailed):
+        await env.client.result("w", timeout=0.5)
+
+    assert clock() - began_at < 1
+
+
+@on_loom
 async def test_failure_that_the_workflow_has_handled_is_no_cause(env):
     await start(env, pay, "caught")
 
@@ -246,6 +260,10 @@ MUTANTS = {
     "a repeated traceback stays short": (
         (tracebacks.read_step_traceback, "await Tracebacks(store, culprit.head.ref).restore(event)", "event"),
         test_why_restores_a_childs_traceback_that_is_stored_once,
+    ),
+    "causes are read beyond the timeout": (
+        (loom.Client._explain_failure, "timeout_at(ends_at)", "timeout_at(None)"),
+        test_search_for_causes_ends_with_the_callers_timeout,
     ),
     "the first attempt counts": (
         (step_search.search_log, "found.failures.setdefault(id, event)", "found.failures[id] = event"),

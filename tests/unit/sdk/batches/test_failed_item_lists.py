@@ -4,11 +4,12 @@
 import json
 from contextlib import suppress
 from types import SimpleNamespace
+from unittest.mock import patch
 
 import pytest
 
 import loom
-from loom.client import descendants
+from loom.client import descendants, failed_items
 from loom.errors import Deleted, NotFound
 from loom.kernel import calls as c
 from loom.kernel.explain import text
@@ -180,6 +181,32 @@ async def test_resume_finds_a_blocked_part_behind_many_busy_ones():
 
 
 @virtual
+async def test_resume_reports_that_it_hasnt_searched_a_large_tree():
+    reset(item=lambda ctx, n: ctx.receive("go"))
+    async with running(batch, 3, 1, "gather") as env:
+        with patch.object(descendants, "PARENTS_MAX", 3):
+            assert "too many descendants to check" in await env.loom("resume day1", wait=1)
+        with patch.object(descendants, "PARENTS_MAX", 4):
+            assert "too many descendants to check" not in await env.loom("resume day1")
+
+
+@virtual
+async def test_only_a_short_list_leaves_out_open_parts_and_reports_that():
+    reset(down=range(9), item=labelled, max_failures=1, limit=1)
+    async with running(batch, 3, 3, "gather") as env:
+        with patch.object(failed_items, "OPEN_PARTS_MAX", 2):
+            short = await env.loom("show day1")
+            whole = await env.loom("show day1 --all")
+            items = await read_items(env.client)
+
+        assert short.count("<doc ") == 4
+        assert "only 2 open parts were searched" in short
+        assert whole.count("<doc ") == 6
+        assert "open parts were searched" not in whole
+        assert len(items) == 6
+
+
+@virtual
 async def test_headline_of_a_busy_batch_counts_the_items_of_its_parts():
     reset(down=[1], limit=2)
     WORLD.pause = 10
@@ -224,6 +251,14 @@ MUTANTS = {
     "only the first children are looked at": (
         (descendants.list_blocked_descendants, "child.incarnation not in found", "False"),
         test_resume_finds_a_blocked_part_behind_many_busy_ones,
+    ),
+    "a cut search of descendants is silent": (
+        (descendants.list_blocked_descendants, "blocked, not parents", "blocked, True"),
+        test_resume_reports_that_it_hasnt_searched_a_large_tree,
+    ),
+    "a cut search of parts is silent": (
+        (failed_items.list_first_items, "walk.has_skipped_parts", "False"),
+        test_only_a_short_list_leaves_out_open_parts_and_reports_that,
     ),
     "parts count as items": (
         (text._count_parts, "tally is None", "True"),

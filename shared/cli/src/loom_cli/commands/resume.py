@@ -120,10 +120,13 @@ async def _warn_of_descendants(store: EventStore, parent: ExecutionRef, output: 
     """Name the blocked descendants. The parent would only wait for them again, after a resume that looks successful."""
     try:
         why = await store.ask(c.ReadWhy(namespace=parent.namespace, execution_id=parent.execution_id))
-        blocked = await list_blocked_descendants(store, why)
+        blocked, is_whole = await list_blocked_descendants(store, why)
     except LoomError as error:  # the resume itself may still succeed
         output.warn(f"can't look for blocked descendants: {error.detail}")
         return
+    if not is_whole:
+        output.note(f"{parent.execution_id} has too many descendants to check, so others may be blocked")
+        output.hint(output.commands.format("list", status="blocked"), "lists all blocked executions")
     if not blocked:
         return
     count = "1 descendant stays" if len(blocked) == 1 else f"{len(blocked):,} descendants stay"

@@ -13,8 +13,8 @@ PARENTS_MAX = 200  # executions whose children are listed
 CHILDREN_MAX = 1_000  # open children that are listed of each
 
 
-async def list_blocked_descendants(store: EventStore, why: c.Why) -> list[Head]:
-    """Return the blocked executions below the one that `why` explains. Of a very large tree, only some."""
+async def list_blocked_descendants(store: EventStore, why: c.Why) -> tuple[list[Head], bool]:
+    """Return the blocked executions below the one that `why` explains, and whether the whole tree was searched."""
     # The explanation only has the first children, but also those that were attached, or begun by an earlier run.
     found = {cause.head.incarnation: cause.head for cause in why.explained}
     parents = deque(found.values())
@@ -29,4 +29,5 @@ async def list_blocked_descendants(store: EventStore, why: c.Why) -> list[Head]:
             if child.incarnation not in found:
                 found[child.incarnation] = child
                 parents.append(child)
-    return [head for head in found.values() if head.display_status == "blocked" and head.ref != why.head.ref]
+    blocked = [head for head in found.values() if head.display_status == "blocked" and head.ref != why.head.ref]
+    return blocked, not parents

@@ -496,11 +496,12 @@ class Client(ScheduleMethods, QueueMethods, BudgetMethods, DebtMethods, ErasureM
         or belongs to another execution now. During an outage, a call with a `timeout` keeps waiting, and a call without
         a `timeout` raises StoreUnavailable.
         """
-        run, outcome = await self._await_outcome(execution_id, timeout, chain)
+        ends_at = _plan_end(timeout)
+        run, outcome = await self._await_outcome(execution_id, ends_at, chain)
         if outcome.status is Status.COMPLETED:
             return self._converter.unpack(outcome.payload, outcome.types, type, f"the result of {execution_id}")
         if outcome.status is Status.FAILED:
-            raise await self._explain_failure(run, outcome.payload)
+            raise await self._explain_failure(run, outcome.payload, ends_at)
         if outcome.status is Status.CONTINUED:
             raise ExecutionFailed(
                 execution_id, "continued", "this run continued as new and has no result", outcome.payload
@@ -515,27 +516,26 @@ class Client(ScheduleMethods, QueueMethods, BudgetMethods, DebtMethods, ErasureM
 
         A failed or cancelled execution doesn't raise ExecutionFailed here. The other errors are as for `result`.
         """
-        _, outcome = await self._await_outcome(execution_id, timeout, chain)
+        _, outcome = await self._await_outcome(execution_id, _plan_end(timeout), chain)
         return outcome
 
     async def _await_outcome(
-        self, execution_id: str, timeout: Duration | None, chain: SeenChain
+        self, execution_id: str, ends_at: float | None, chain: SeenChain
     ) -> tuple[ExecutionRef, Outcome]:
-        seconds = None if timeout is None else ms_left(timeout) / 1000
-        async with asyncio.timeout(seconds):
-            patient = None if timeout is None else PatientStore(self.store)
+        async with asyncio.timeout_at(ends_at):
+            patient = None if ends_at is None else PatientStore(self.store)
             run, end = await await_end(patient or self.store, self.namespace, ExecutionId(execution_id), chain)
             read = partial(self._values.read_event, end)
             end = await (patient.repeat(read) if patient else read())
             status = Status(end.kind.removeprefix("EXECUTION_").lower())
             return run, Outcome(status=status, payload=end.payload.parse(), seq=end.seq, types=end.types)
 
-    async def _explain_failure(self, run: ExecutionRef, failure: Any) -> ExecutionFailed:
+    async def _explain_failure(self, run: ExecutionRef, failure: Any, ends_at: float | None) -> ExecutionFailed:
         from loom.client.tracebacks import read_traceback
 
         error = ExecutionFailed(run.execution_id, *read_failure(failure))
         with suppress(TimeoutError):  # the caller must hear of the failure, even if the store has just gone away
-            async with asyncio.timeout(CAUSES_WAIT_S):
+            async with asyncio.timeout(CAUSES_WAIT_S), asyncio.timeout_at(ends_at):
                 error.traceback = await read_traceback(self.store, run, failure)
         return error
 
@@ -867,3 +867,10 @@ def open_store(store: str | Client | EventStore) -> tuple[EventStore, bool]:
     if isinstance(store, str):
         return HttpEventStore(store), True
     return (store.store, False) if isinstance(store, Client) else (store, False)
+
+
+def _plan_end(timeout: Duration | None) -> float | None:
+    """Return the time of the running loop at which `timeout` is over."""
+    if timeout is None:
+        return None
+    return asyncio.get_running_loop().time() + ms_left(timeout) / 1000

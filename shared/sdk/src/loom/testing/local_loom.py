@@ -54,8 +54,8 @@ class StoredTraceback(Exception):
 class _ExplainingClient(Client):
     """A client whose failures show their cause in a test's report. An application would write the cause to its logs."""
 
-    async def _explain_failure(self, run: ExecutionRef, failure: Any) -> ExecutionFailed:
-        error = await super()._explain_failure(run, failure)
+    async def _explain_failure(self, run: ExecutionRef, failure: Any, ends_at: float | None) -> ExecutionFailed:
+        error = await super()._explain_failure(run, failure, ends_at)
         if error.traceback:
             error.__cause__ = StoredTraceback("\n" + error.traceback.rstrip())
         return error
