@@ -102,12 +102,10 @@ async def read_listing(store: EventStore, namespace: Namespace, asked: Filter) -
             search=search,
         )
     children: list[Head] = []
-    reads = 0
-    async for page in iterate_pages(partial(read_page, store, cause=asked.cause or None), call):
+    async for page in iterate_pages(partial(read_page, store, cause=asked.cause or None), call, READS_MAX):
         found += (item for item in zip(page.items, page.metas, strict=True) if _has_status(item[0], asked.status))
         children += page.children
-        reads += 1
-        if len(found) >= PAGE or reads == READS_MAX:
+        if len(found) >= PAGE:
             break
     return Listing(
         namespace=namespace, asked=asked, now=now, found=tuple(found), children=tuple(children), cursor=page.cursor

@@ -119,12 +119,8 @@ class Gauges:
     async def _read_satisfied(self) -> None:
         """Measure the age from when this process first saw the park, because no row says when the last child ended."""
         found = []
-        pages_read = 0
-        async for page in iterate_pages(self._store.ask, ListDue(kind="satisfied")):
+        async for page in iterate_pages(self._store.ask, ListDue(kind="satisfied"), PAGES_MAX):
             found += [(due.execution.incarnation, due.park_seq) for due in page.items]
-            pages_read += 1
-            if pages_read == PAGES_MAX:
-                break
         now = self._monotonic()
         self._satisfied = {park: self._satisfied.get(park, now) for park in found}
         metrics.PARKED_SATISFIED_OLDEST.set(now - min(self._satisfied.values(), default=now))

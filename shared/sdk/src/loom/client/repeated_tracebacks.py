@@ -10,11 +10,9 @@ from loom.errors import Refused
 from loom.ids import ExecutionRef
 from loom.kernel.model.events import Event, EventKind
 from loom.kernel.model.payloads import StepRetried, TracebackRepeat
-from loom.kernel.model.raw_json import encode, split_members
+from loom.kernel.model.raw_json import UNREADABLE, encode, split_members
 from loom.kernel.text.tracebacks import rebuild_traceback
 from loom.stores.event_store import EventStore
-
-_UNREADABLE = (AttributeError, LookupError, TypeError, ValueError, RecursionError)  # engines may write any payload
 
 
 class Tracebacks:
@@ -30,7 +28,7 @@ class Tracebacks:
         if event.kind != EventKind.STEP_RETRIED:
             return event
         self._note(event)
-        with suppress(Refused, *_UNREADABLE):
+        with suppress(Refused, *UNREADABLE):
             form: StepRetried = event.payload.parse()
             if repeat := form.get("repeats"):
                 original = await self._read_original(form["command"], repeat, event.seq)
@@ -38,7 +36,7 @@ class Tracebacks:
         return event
 
     def _note(self, event: Event) -> None:
-        with suppress(*_UNREADABLE):
+        with suppress(*UNREADABLE):
             if event.kind == EventKind.STEP_RETRIED and "repeats" not in (form := event.payload.parse()):
                 self._originals[form["command"], form["attempt"]] = form["failure"]["traceback"]
 

@@ -13,9 +13,9 @@ from loom.kernel.explain.labels import label_why, list_named_steps
 from loom.kernel.model.events import Event
 from loom.kernel.model.events import EventKind as K
 from loom.kernel.model.heads import Head
+from loom.kernel.model.raw_json import UNREADABLE
 from loom.stores.event_store import EventStore
 
-_UNREADABLE = (AttributeError, LookupError, TypeError, ValueError, RecursionError)  # engines may write any payload
 _STARTS = (K.STEP_STARTED, K.CHILD_STARTED)
 _FAILURES = (K.STEP_RETRIED, K.STEP_FAILED, K.CHILD_OUTCOME)
 
@@ -38,7 +38,7 @@ async def search_log(store: EventStore, head: Head, wanted: Collection[str], eve
         async for event in read_backwards(store, head, events_max or head.last_seq):
             if event.kind not in _STARTS and event.kind not in _FAILURES:
                 continue
-            with suppress(*_UNREADABLE):
+            with suppress(*UNREADABLE):
                 form = event.payload.parse()
                 id = form["command"] if "command" in form else form["key"]
                 if id in missing and event.kind in _STARTS:

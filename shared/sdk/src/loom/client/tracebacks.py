@@ -19,6 +19,7 @@ from loom.kernel import calls as c
 from loom.kernel.explain.why import locate_culprit
 from loom.kernel.model.events import Event
 from loom.kernel.model.events import EventKind as K
+from loom.kernel.model.raw_json import UNREADABLE
 from loom.kernel.text.events import format_step
 from loom.kernel.text.tracebacks import drop_loom_frames
 from loom.stores.event_store import EventStore
@@ -27,7 +28,6 @@ EVENTS_SEARCHED = 5_000  # of each failed run's log, from its end
 CAUSES_SHOWN = 3  # of the execution's own exception group; each child only adds its first cause
 DEPTH_MAX = 5  # of children whose logs are read
 
-_UNREADABLE = (AttributeError, LookupError, TypeError, ValueError, RecursionError)  # engines may write any payload
 _OF_FAILING_STEPS = ("blocked-step", "retrying", "retry")  # codes of reasons, the most urgent first
 
 
@@ -48,7 +48,7 @@ async def read_step_traceback(store: EventStore, why: c.Why) -> str:
     found = await search_log(store, culprit.head, [steps[0]])
     if (event := found.failures.get(steps[0])) is None:
         return ""
-    with suppress(LoomError, *_UNREADABLE):
+    with suppress(LoomError, *UNREADABLE):
         form = (await Tracebacks(store, culprit.head.ref).restore(event)).payload.parse()
         step = format_step(steps[0], found.labels.get(steps[0]))
         heading = f"Attempt {form['attempt']} at the step {step} of {culprit.head.execution_id} has failed:"
@@ -63,7 +63,7 @@ async def _join_causes(store: EventStore, run: ExecutionRef, failure: Any, depth
         return own
     shown = causes[:1] if depth else causes[:CAUSES_SHOWN]
     parts = []
-    with suppress(LoomError, *_UNREADABLE):
+    with suppress(LoomError, *UNREADABLE):
         head = await locate_run(store, run)
         found = await search_log(store, head, shown, EVENTS_SEARCHED)
         for cause in shown:

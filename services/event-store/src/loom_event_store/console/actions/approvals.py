@@ -169,16 +169,15 @@ async def _decide(form: Form, seen: SeenApproval, decision: RawJson) -> None:
 
 
 async def _locate_open(form: Form, execution_id: ExecutionId, key: str) -> Approval | None:
-    pages_read = 0
-    async for page in iterate_pages(form.ask, c.ListApprovals(namespace=form.namespace, execution_id=execution_id)):
+    call = c.ListApprovals(namespace=form.namespace, execution_id=execution_id)
+    async for page in iterate_pages(form.ask, call, PAGES_MAX):
         for approval in page.items:
             if approval.key == key:
                 return approval
-        pages_read += 1
-        if pages_read == PAGES_MAX and page.cursor is not None:
-            # None would show the approval as closed, although a later page may have it.
-            raise Invalid(f"{execution_id} has too many approvals to find {key}: use loom decide")
-    return None
+        if page.cursor is None:
+            return None
+    # None would show the approval as closed, although a later page may have it.
+    raise Invalid(f"{execution_id} has too many approvals to find {key}: use loom decide")
 
 
 async def _list_alike(form: Form, first: Approval) -> list[Approval]:

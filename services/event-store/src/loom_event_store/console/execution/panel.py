@@ -19,7 +19,7 @@ from loom.kernel.model.conversations import ANSWER
 from loom.kernel.model.events import Event, split_payload
 from loom.kernel.model.events import EventKind as K
 from loom.kernel.model.heads import Head
-from loom.kernel.model.raw_json import RawJson, split_members
+from loom.kernel.model.raw_json import UNREADABLE, RawJson, split_members
 from loom.kernel.text.times import show_duration, show_instant
 from loom_event_store.console.execution.bars import address_of_row, choose_tone
 from loom_event_store.console.execution.choices import Choices, format_path
@@ -143,7 +143,7 @@ def _show_values(event: Event, head: Head) -> Iterator[Node]:
 
 def _show_messages(recorded: RawJson, head: Head) -> Node:
     """Return one message or several, whole. Any other form, such as a coded one, is shown as a value."""
-    with suppress(AttributeError, LookupError, TypeError, ValueError, RecursionError):
+    with suppress(*UNREADABLE):
         form = recorded.parse()
         parts = [part for message in (form if isinstance(form, list) else [form]) for part in _list_parts(message)]
         return [[p(".role")[name], show_text(text, head)] for name, each in parts if (text := read_content(each, None))]

@@ -15,6 +15,7 @@ from loom.kernel.model.events import TERMINAL_KINDS, Event
 from loom.kernel.model.events import EventKind as K
 from loom.kernel.model.heads import Head, Status
 from loom.kernel.model.parks import is_for_cancelled
+from loom.kernel.model.raw_json import UNREADABLE
 from loom.kernel.model.replay_rules import rules_of
 from loom.kernel.reruns.undo_runs import SUCCEEDED, why_not_undoable
 from loom.kernel.store.unawaited_steps import REF, read_held_undos
@@ -100,7 +101,7 @@ def _list_interrupted(events: Sequence[Event], book: Book) -> list[str]:
     """Return the names of the steps without a debt that have neither a result nor a sure failure."""
     names: dict[str, str] = {}
     for event in (each for each in events if each.kind in (K.STEP_STARTED, K.STEP_COMPLETED, K.STEP_FAILED)):
-        with suppress(AttributeError, LookupError, TypeError, ValueError, RecursionError):  # an owner's payload
+        with suppress(*UNREADABLE):  # an owner's payload
             form = event.payload.parse()
             if event.kind == K.STEP_STARTED and form["type"] == "step" and "undoes" not in form:
                 names[form["command"]] = name_in(form["command"])

@@ -14,11 +14,10 @@ from loom.kernel.model.events import Event
 from loom.kernel.model.events import EventKind as K
 from loom.kernel.model.heads import Head, Status
 from loom.kernel.model.payloads import ChildOutcome, ChildStarted, StepStarted
+from loom.kernel.model.raw_json import UNREADABLE
 from loom.kernel.model.routed_steps import read_route
 from loom.kernel.model.tallies import Tally, count_failed, read_tally
 from loom.kernel.text.events import format_failure, shorten
-
-_UNREADABLE = (AttributeError, LookupError, TypeError, ValueError, RecursionError)  # engines may write any payload
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -66,7 +65,7 @@ class ItemLog:
 
     def add(self, event: Event) -> None:
         """Apply the next event of the log. Never raises."""
-        with suppress(*_UNREADABLE):
+        with suppress(*UNREADABLE):
             match event.kind:
                 case K.STEP_STARTED:
                     self._begin_step(event.payload.parse())

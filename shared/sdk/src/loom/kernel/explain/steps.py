@@ -11,6 +11,7 @@ from loom.kernel.model import payloads
 from loom.kernel.model.events import Event
 from loom.kernel.model.events import EventKind as K
 from loom.kernel.model.heads import Head
+from loom.kernel.model.raw_json import UNREADABLE
 from loom.kernel.store.rates import PLACE, rate_of
 from loom.kernel.store.view import View
 from loom.kernel.text.events import format_failure, format_value, shorten
@@ -19,14 +20,13 @@ REPORTS_SHOWN = 5
 REPORT_CHARS = 100
 ERROR_CHARS = 300
 
-_UNREADABLE = (AttributeError, LookupError, TypeError, ValueError, RecursionError)  # engines may write any payload
 _AFTER_A_START = (K.STEP_RETRIED, K.STEP_COMPLETED, K.STEP_FAILED, K.EXECUTION_STEP_DELAYED)
 
 
 def list_last_reports(view: View, head: Head) -> Iterator[Reason]:
     """Yield the last value that each running step has reported, beginning with the step that is silent longest."""
     for report in view.last_reports(head.row_id, head.token, REPORTS_SHOWN):
-        with suppress(*_UNREADABLE):
+        with suppress(*UNREADABLE):
             value = shorten(" ".join(format_value(report.values.parse()[-1]).split()), REPORT_CHARS)
             yield Reason(code="report", key=report.step, detail=value, since=report.reported_at)
 
@@ -37,7 +37,7 @@ def locate_retry(events: Sequence[Event], head: Head, now: Instant) -> Reason | 
     if all(event.kind != K.STEP_RETRIED for event in events):
         return None
     for event in (each for each in reversed(events) if each.kind in _AFTER_A_START):
-        with suppress(*_UNREADABLE):
+        with suppress(*UNREADABLE):
             form: payloads.StepRetried = event.payload.parse()
             is_paused = event.kind == K.STEP_RETRIED and not form.get("blocks")
             if is_paused and form["command"] not in later and _is_waiting(form["command"], form["retry_at"], head, now):

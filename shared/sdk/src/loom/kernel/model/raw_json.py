@@ -12,6 +12,9 @@ from typing import Any
 
 from loom.ids import DecimalString
 
+UNREADABLE = (AttributeError, LookupError, TypeError, ValueError, RecursionError)
+"""The errors of code that expects a payload's usual form. Other engines may write any payload."""
+
 
 class RawJson(str):
     """The source text of a JSON value. Stores keep it byte for byte and never parse it (I4)."""

@@ -15,6 +15,7 @@ from loom.kernel.model.command_ids import branch_in
 from loom.kernel.model.conversations import ANSWER, INPUT, PART, UNDER, USAGE
 from loom.kernel.model.events import Event
 from loom.kernel.model.events import EventKind as K
+from loom.kernel.model.raw_json import UNREADABLE
 from loom.kernel.text.events import format_failure, make_line, shorten
 
 CHARS_KEPT = 8_000  # of each text or value
@@ -49,7 +50,7 @@ class Conversation:
     def add(self, event: Event) -> None:
         """Apply the next event of the log. Never raises: owners may write any payload."""
         if apply := _APPLY.get(event.kind):
-            with suppress(AttributeError, LookupError, TypeError, ValueError, RecursionError):
+            with suppress(*UNREADABLE):
                 apply(self, event, event.payload.parse())
 
     # Beginnings.

@@ -16,6 +16,7 @@ from loom.kernel.model.budget_waits import demand_of
 from loom.kernel.model.command_ids import FIRST_BRANCH, branch_in, command_of, is_command_id, name_in
 from loom.kernel.model.events import TERMINAL_KINDS, Event, kind_of
 from loom.kernel.model.events import EventKind as K
+from loom.kernel.model.raw_json import UNREADABLE
 from loom.kernel.model.routed_steps import read_route
 from loom.kernel.store.rates import rate_of
 from loom.kernel.text.events import describe_repeat, format_block, format_event, format_failure, format_value, shorten
@@ -75,7 +76,7 @@ class Timeline:
         """Apply the next event of the log. Never raises: owners may write any payload."""
         try:
             _APPLY[event.kind](self, event, event.payload.parse())
-        except (AttributeError, LookupError, TypeError, ValueError, RecursionError):  # also for all other kinds
+        except UNREADABLE:  # also for all other kinds
             self._add_event(event)
 
     # Steps.
