@@ -35,6 +35,7 @@ SEEDS = sorted(
     {
         *range(40),
         *UPGRADES,
+        205,
         421,
         482,
         577,

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from functools import partial
 
 from tools.drills.simulation.last_writes import Killed
-from tools.drills.simulation.ledger import Applied, Attempt, Ledger, Reran, Run, is_within
+from tools.drills.simulation.ledger import Applied, Attempt, Ledger, Recorded, Reran, Run, is_within
 from tools.drills.simulation.trials import Trial
 
 FORK_WARNING = "its undos may reverse steps that the fork keeps"
@@ -37,6 +37,7 @@ def cleanups_come_last(trial: Trial) -> Iterator[str]:
                         is_late
                         and not _was_in_doubt(trial, work, cleanup)
                         and not _was_cut_off(trial.ledger, work, cleanup)
+                        and not _was_rerun_alone(trial.ledger, work, cleanup)
                     ):
                         yield f"{work.name} {work.what} had its effect after {cleanup.name} {cleanup.what}"
 
@@ -113,6 +114,21 @@ def _was_cut_off(ledger: Ledger, work: Attempt, cleanup: Attempt) -> bool:
     """Return whether the operator has terminated the child in which the attempt was already under way."""
     runs = (run for run in ledger.runs.values() if run.is_child and run.end.get("by") == "terminate")
     return work.at <= cleanup.at and any(run.id != cleanup.execution_id and run.has_step(work.key) for run in runs)
+
+
+def _was_rerun_alone(ledger: Ledger, work: Attempt, cleanup: Attempt) -> bool:
+    """Return whether the operator has rerun the work's child against a warning, after the call of the cleanup.
+
+    The cleanup may still have waited for a rate or a place, so that its first attempt came after the rerun.
+    """
+    calls = (each for each in ledger.select(Recorded) if each.effect == cleanup.effect and not each.is_result)
+    called_at = max((each.at for each in calls if each.at <= cleanup.at), default=cleanup.at)
+    for rerun in ledger.select(Reran):
+        was_warned = rerun.preview is not None and bool(rerun.preview.handled)
+        has_work = work.execution_id.startswith(rerun.new.id) and not cleanup.execution_id.startswith(rerun.new.id)
+        if was_warned and has_work and called_at <= rerun.at <= work.at:
+            return True
+    return False
 
 
 def _may_be_deleted(trial: Trial, work: Attempt) -> bool:
