@@ -14,6 +14,7 @@ from loom.worker.leases import renewals
 from tools.drills.simulation.ledger import Applied, Ledger
 from tools.drills.simulation.objects import steady_buckets
 from tools.drills.simulation.trials import Trial, play
+from tools.drills.simulation.world import LossyBus
 
 FOR_EVER_S = 10**6  # the twin has a retention service too, or its other loops would draw other random pauses
 
@@ -22,7 +23,9 @@ def warm_is_as_cold(trial: Trial) -> Iterator[str]:
     """Workers that keep executions warm have the same effects and ends as those that replay them each time."""
     if trial.story.warm and not trial.story.embedded:
         # Cold workers read more. So other requests would fail, and other leases would share a renewal and its news.
-        with steady_buckets(), patch.object(renewals, "EARLY_SHARE", 0):
+        # A bus would lose other hints, and the sweep that replaces a hint comes after the operator's next action.
+        steady_bus = patch.object(LossyBus, "_count_copies", return_value=1)
+        with steady_buckets(), steady_bus, patch.object(renewals, "EARLY_SHARE", 0):
             warm, cold = play(trial.story), play(replace(trial.story, warm=False))
         yield from _compare(warm.ledger, cold.ledger, "cold")
 
