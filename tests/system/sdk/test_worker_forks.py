@@ -42,6 +42,8 @@ def interrupt():
             os.write(write, b"!")
             while True:
                 time.sleep(0.01)
+                # In the fork of a thread, Python 3.14 overlooks a signal between two sleeps. This call looks for one.
+                signal.pthread_sigmask(signal.SIG_BLOCK, ())
         except KeyboardInterrupt:
             os._exit(7)
     os.close(write)
