@@ -70,6 +70,7 @@ async def test_an_execution_is_named_from_its_fourth_claim_and_goes_on(env):
     listed = await run(env, "needs")
     assert "no-progress 1 execution of lengthy keeps losing workers without progress (4 claims in a row)" in listed
     assert "give it `process=True`" in listed
+    assert "raise its memory limit" in listed
     assert "why x keeps losing its workers: it was claimed 4 times" in await run(env, "why x")
     await started.result(timeout=1_000)
     assert await read_needs(env) == {}

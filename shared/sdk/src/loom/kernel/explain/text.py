@@ -46,8 +46,10 @@ AFTER_NEW_PARAMETER = (
 )
 WITHOUT_PROGRESS = (
     "A step may kill or block its worker, for example with a leak or a blocking call. Read the workers' logs, and "
-    "mend the step or give it `process=True`. Loom keeps trying until you terminate the execution."
+    "mend the step or give it `process=True`. If the container is OOMKilled even then, raise its memory limit. "
+    "Loom keeps trying until you terminate the execution."
 )
+_WITH_PROCESS = "With `process=True`, a step's crash only fails its attempt."
 BEFORE_FULL_LOG = (
     "An execution fails when its event log is full. Deploy code that calls ctx.continue_as_new, under ctx.patched."
 )
@@ -72,7 +74,7 @@ _NEXT = {
     "pause": HELD_ADVICE,
     "no-queue": "Claim the execution by its ID, or start the workflow again on a queue.",
     "runnable": "The next free worker takes the execution.",
-    "quarantined": "The next free worker tries the execution alone. A step with `process=True` can't kill its worker.",
+    "quarantined": f"The next free worker tries the execution alone. {_WITH_PROCESS}",
     "not-before": "The next free worker takes the execution.",
     "debounced": "A further start may delay the run. The run gets the arguments of the last start.",
 }
@@ -369,8 +371,7 @@ def format_next(head: Head, reason: Reason, now: Instant, parents: Sequence[Head
         case "quarantined" if not reason.pollers:
             return (
                 f"Start a worker that takes quarantined executions of {head.workflow_key}, or terminate the execution. "
-                "If the execution didn't cause the crashes, resume it to lift the quarantine. "
-                "A step with `process=True` can't kill its worker."
+                f"If the execution didn't cause the crashes, resume it to lift the quarantine. {_WITH_PROCESS}"
             )
         case "quarantined" if lacks_progress(head):
             return WITHOUT_PROGRESS
