@@ -8,6 +8,7 @@ import signal
 import traceback
 from contextlib import asynccontextmanager
 from functools import partial
+from pathlib import Path
 
 import pytest
 
@@ -404,6 +405,19 @@ async def test_a_worker_does_not_wait_for_ever_for_another_to_free_memory(client
 
 
 @slow
+async def test_a_worker_does_not_wait_for_one_in_another_container(client, story, monkeypatch):
+    """The containers of a pod may see each other's processes, but each has its own memory limit."""
+    read = Path.read_bytes
+    monkeypatch.setattr(Path, "read_bytes", lambda path: bytes(path) if path.name == "cgroup" else read(path))
+    monkeypatch.setattr(watch, "NEIGHBOUR_S", 600)
+    async with share_container(client, story, monkeypatch) as (_, looks):
+        looks += [50, 50, 500]
+        await until(lambda: not looks)
+
+        assert not list_living(story.read("small"))
+
+
+@slow
 async def test_a_kill_for_memory_counts_as_a_crash(client, story, monkeypatch):
     container = Container(monkeypatch)
     async with work(client):
@@ -622,7 +636,10 @@ SPARES = partial(
 CLAIMS = test_a_worker_claims_no_more_jobs_than_it_can_run_and_light_jobs_go_on
 LIVING = partial(test_no_job_is_killed_for_a_larger_one_of_another_worker, patience_s=600, left=[50] * 4)
 DYING = partial(test_no_job_is_killed_for_a_larger_one_of_another_worker, patience_s=0, left=[50])
+APART = test_a_worker_does_not_wait_for_one_in_another_container
+PATCHING = (SPARES, LIVING, DYING, APART, test_a_debugger_gets_threads)
 MUTANTS = (
+    (watch._is_keeper, '"/proc/self/cgroup"', 'f"/proc/{pid}/cgroup"', APART),
     (watch.ProcessWatch._free_memory, "if has_larger", "if False", LIVING),
     (watch.ProcessWatch._free_memory, "self._read_memory() or ", "", DYING),
     (process.StepProcess._request, "await self._outwait(call)", "pass", KILLS),
@@ -642,6 +659,6 @@ MUTANTS = (
 @slow
 @pytest.mark.parametrize(("function", "old", "new", "test"), MUTANTS, ids=[m[1] for m in MUTANTS])
 async def test_each_rule_is_needed(client, story, monkeypatch, function, old, new, test):
-    fixtures = {"monkeypatch": monkeypatch} if test in (SPARES, LIVING, DYING, test_a_debugger_gets_threads) else {}
+    fixtures = {"monkeypatch": monkeypatch} if test in PATCHING else {}
     with rewrite_in_place(function, old, new), pytest.raises(AssertionError):
         await test(client, story, **fixtures)

@@ -21,7 +21,7 @@ from loom.worker.event_log import early_inputs
 from loom.worker.event_log.owned_log import OwnedLog
 from loom.worker.replay.instance import WorkflowInstance
 from loom.worker.run.exits import Exits
-from loom.worker.run.local_children import ChildHost, LocalChildren
+from loom.worker.run.local_children import OF_PARENT_MAX, ChildHost, LocalChildren
 from loom.worker.run.other_executions import OtherExecutions
 from loom.worker.run.steps import Steps
 from loom.worker.run.waits import Waits
@@ -258,6 +258,23 @@ async def test_some_results_are_never_early(env, how):
 
 
 @virtually
+async def test_a_run_keeps_few_results_that_nothing_awaits_yet(env):
+    @loom.workflow
+    async def hoard(ctx):
+        children = []
+        for number in range(OF_PARENT_MAX + 4):
+            children.append(await ctx.start_child(child, ""))
+            await pay(number)
+        return [await each for each in children]
+
+    desk = Desk(env)
+
+    assert await desk.run(hoard) == [Decimal("1.50")] * (OF_PARENT_MAX + 4)
+
+    assert desk.count_early() == OF_PARENT_MAX
+
+
+@virtually
 async def test_a_message_still_frees_the_loser_of_a_race(env):
     @loom.workflow
     async def race(ctx):
@@ -443,6 +460,7 @@ MUTANTS = [
     (Waits, "_take_message", " and is_plain", "", NEVER("request")),
     (Waits, "_take_batch", "forget_ahead()", "forget_ahead", test_a_message_that_a_batch_has_taken_costs_no_replay),
     (LocalChildren, "keep_result", "is_small(result.value.json, result.value.types)", "True", NEVER_OF_CHILD("large")),
+    (LocalChildren, "keep_result", "OF_PARENT_MAX", "1e9", test_a_run_keeps_few_results_that_nothing_awaits_yet),
     (Exits, "_write_end", "self._instance.state.maps.has_items", "False", NEVER_OF_CHILD("items")),
     (OtherExecutions, "begin_with_events", "await self._log.flush_early_inputs()", "", STILL_LOCAL),
     (WorkflowInstance, "_deliver_message", '"at"', '""', test_a_waiting_message_is_written_between_two_steps),
