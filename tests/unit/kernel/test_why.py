@@ -49,6 +49,18 @@ def test_why_gives_no_reason_for_every_execution(code: str) -> None:
     assert without
 
 
+def test_why_does_not_call_a_delayed_execution_ready() -> None:
+    """A worker polls all the time, but can only take the execution after the delay."""
+    harness = StoreHarness()
+    driver = harness.start(code_version="7", delay_ms=1_000)
+    EXAMPLES["runnable"](harness)  # brings the worker
+    assert "can run after its delay, and 1 worker" in why(driver)["runnable"]
+
+    harness.clock.advance(1_000)
+
+    assert "can run, and 1 worker" in why(driver)["runnable"]
+
+
 def test_why_ignores_workers_that_have_left() -> None:
     """A worker that polled lately and is still there would have taken the execution."""
     harness = StoreHarness()

@@ -75,7 +75,7 @@ _NEXT = {
     "no-queue": "Claim the execution by its ID, or start the workflow again on a queue.",
     "runnable": "The next free worker takes the execution.",
     "quarantined": f"The next free worker tries the execution alone. {_WITH_PROCESS}",
-    "not-before": "The next free worker takes the execution.",
+    "not-before": "The execution is delayed. After the delay, the next free worker takes the execution.",
     "debounced": "A further start may delay the run. The run gets the arguments of the last start.",
 }
 """The advice that only depends on the code."""
@@ -162,7 +162,8 @@ def format_reason(head: Head, reason: Reason, now: Instant) -> str:
         case "quarantined" | "no-progress":
             return _format_lost_claims(head, reason, now)
         case "runnable":
-            return f"can run, and {_format_pollers(reason.count or 0)} the queue {head.queue} for {head.workflow_key}"
+            state = "can run after its delay" if (head.not_before or 0) > now else "can run"
+            return f"{state}, and {_format_pollers(reason.count or 0)} the queue {head.queue} for {head.workflow_key}"
         case "debounced":
             return f"is debounced, and begins in {left}"
         case "not-before" if reason.until == LAST:
