@@ -341,11 +341,12 @@ async def test_a_cancel_reaches_a_job_that_was_handed_back_and_undoes_only_what_
     await asyncio.sleep(25)
     id = site.list_handed_back()[-1]
 
+    assert len(site.begun[id]) == 2  # one step before the hand-back, and one after the next claim
     await site.client.cancel(id)
     await asyncio.sleep(1.1 * STEP_S)
 
     assert (await site.client.get(id)).status == "cancelled"
-    assert len(site.begun[id]) == 2  # one step before the hand-back, and one after the next claim
+    assert len(site.begun[id]) == 2
     assert len(site.begun[f"refund of {id}"]) == 2
 
 
