@@ -162,8 +162,7 @@ def format_reason(head: Head, reason: Reason, now: Instant) -> str:
         case "quarantined" | "no-progress":
             return _format_lost_claims(head, reason, now)
         case "runnable":
-            state = "can run after its delay" if (head.not_before or 0) > now else "can run"
-            return f"{state}, and {_format_pollers(reason.count or 0)} the queue {head.queue} for {head.workflow_key}"
+            return _format_runnable(head, reason, now)
         case "debounced":
             return f"is debounced, and begins in {left}"
         case "not-before" if reason.until == LAST:
@@ -256,6 +255,11 @@ def _format_step(reason: Reason, now: Instant) -> str:
 def _format_failed_children(reason: Reason) -> str:
     children = "1 failed child" if reason.count == 1 else f"{reason.count} failed children"
     return f"has {'' if reason.total else 'over '}{children}: {reason.detail}"
+
+
+def _format_runnable(head: Head, reason: Reason, now: Instant) -> str:
+    state = "can run after its delay" if (head.not_before or 0) > now else "can run"
+    return f"{state}, and {_format_pollers(reason.count or 0)} the queue {head.queue} for {head.workflow_key}"
 
 
 def _format_pollers(workers: int) -> str:
