@@ -146,12 +146,18 @@ def observe(value, annotation):
     return seen
 
 
-def compare(value, annotation=Any):
+def compare(value, annotation=Any, rng=None):
     """The caches have what earlier values have left, and then also what this value has."""
-    cold = observe(value, annotation)
-    assert observe(value, annotation) == cold
+
+    def observe_anew():
+        if rng:
+            rng.seed(0)  # generated default factories draw from it, and must draw the same each time
+        return observe(value, annotation)
+
+    cold = observe_anew()
+    assert observe_anew() == cold
     with only_walks():
-        assert observe(value, annotation) == cold
+        assert observe_anew() == cold
 
 
 def spoil(value):
@@ -180,11 +186,12 @@ def check_copies(value):
 @pytest.mark.parametrize("batch", range(BATCHES))
 def test_columns_and_walks_agree_on_generated_values(batch):
     for seed in range(batch, EXAMPLES, BATCHES):
-        kind = (UsualKinds if seed % 5 else Kinds)(seed).any(depth=2)
+        generator = (UsualKinds if seed % 5 else Kinds)(seed)
+        kind = generator.any(depth=2)
         value = [kind.make() for _ in range(MANY)]
         try:
-            compare(value, list[kind.annotation])
-            compare(value[0], kind.annotation)
+            compare(value, list[kind.annotation], generator.rng)
+            compare(value[0], kind.annotation, generator.rng)
             check_copies(value)
         except AssertionError as error:
             error.add_note(f"seed {seed}")
