@@ -25,10 +25,15 @@ channels:
         bindingVersion: 0.5.0
   execution-parked.v1:
     address: loom.execution-parked.v1
-    description: "An execution has parked. Keyed by the execution. `wait_kinds`: timer, child, group, message, operator.\n\
-      \n    If `wait_kinds` is empty, the park was answered, and its remaining timers can be removed.\n\n    The single kind\
-      \ `schedule` announces a change of the schedule whose name, with `~schedule`, is in `execution`.\n    The single kind\
-      \ `budget` announces that the park's wait for a budget is over.\n    "
+    description: 'An execution has parked. Keyed by the execution. `wait_kinds`: timer, child, group, message, operator.
+
+
+      If `wait_kinds` is empty, the park was answered, and its remaining timers can be removed.
+
+
+      The single kind `schedule` announces a change of the schedule whose name, with `~schedule`, is in `execution`.
+
+      The single kind `budget` announces that the park''s wait for a budget is over.'
     messages:
       ExecutionParked:
         $ref: '#/components/messages/ExecutionParked'
@@ -45,9 +50,12 @@ channels:
         bindingVersion: 0.5.0
   notify-resume.v1:
     address: loom.notify-resume.v1
-    description: "An execution is runnable, or its owner has new pending work (then `queue` is null). Keyed by the execution.\n\
-      \n    It wakes the long polls of the event store. If the execution has ended, which its client waits for, `workflow`\
-      \ is\n    empty.\n    "
+    description: 'An execution is runnable, or its owner has new pending work (then `queue` is null). Keyed by the execution.
+
+
+      It wakes the long polls of the event store. If the execution has ended, which its client waits for, `workflow` is
+
+      empty.'
     messages:
       NotifyResume:
         $ref: '#/components/messages/NotifyResume'
@@ -190,10 +198,15 @@ components:
         $ref: '#/components/schemas/ChildDone'
     ExecutionParked:
       name: dev.loom.execution-parked.v1
-      summary: "An execution has parked. Keyed by the execution. `wait_kinds`: timer, child, group, message, operator.\n\n\
-        \    If `wait_kinds` is empty, the park was answered, and its remaining timers can be removed.\n\n    The single kind\
-        \ `schedule` announces a change of the schedule whose name, with `~schedule`, is in `execution`.\n    The single kind\
-        \ `budget` announces that the park's wait for a budget is over.\n    "
+      summary: 'An execution has parked. Keyed by the execution. `wait_kinds`: timer, child, group, message, operator.
+
+
+        If `wait_kinds` is empty, the park was answered, and its remaining timers can be removed.
+
+
+        The single kind `schedule` announces a change of the schedule whose name, with `~schedule`, is in `execution`.
+
+        The single kind `budget` announces that the park''s wait for a budget is over.'
       bindings:
         kafka:
           key:
@@ -241,9 +254,12 @@ components:
         $ref: '#/components/schemas/ExecutionParked'
     NotifyResume:
       name: dev.loom.notify-resume.v1
-      summary: "An execution is runnable, or its owner has new pending work (then `queue` is null). Keyed by the execution.\n\
-        \n    It wakes the long polls of the event store. If the execution has ended, which its client waits for, `workflow`\
-        \ is\n    empty.\n    "
+      summary: 'An execution is runnable, or its owner has new pending work (then `queue` is null). Keyed by the execution.
+
+
+        It wakes the long polls of the event store. If the execution has ended, which its client waits for, `workflow` is
+
+        empty.'
       bindings:
         kafka:
           key:

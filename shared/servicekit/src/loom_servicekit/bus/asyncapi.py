@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import sys
 from collections.abc import Iterator
+from inspect import getdoc
 from typing import Any
 
 from pydantic import TypeAdapter
@@ -45,7 +46,7 @@ def document() -> dict[str, Any]:
 def _channel(topic: Topic) -> dict[str, Any]:
     return {
         "address": topic.name,
-        "description": topic.message.__doc__,
+        "description": getdoc(topic.message),
         "messages": {_message_name(topic): {"$ref": f"#/components/messages/{_message_name(topic)}"}},
         "bindings": {
             "kafka": {
@@ -88,7 +89,7 @@ def _tail(service: ServiceName, topic: Topic) -> str:
 def _message(topic: Topic) -> dict[str, Any]:
     described = {
         "name": f"dev.{topic.name}",
-        "summary": topic.message.__doc__,
+        "summary": getdoc(topic.message),
         "bindings": {
             "kafka": {"key": {**_TEXT, "description": f"namespace/id: {topic.keyed_by}"}, "bindingVersion": KAFKA}
         },
