@@ -27,8 +27,6 @@ from tools.drills.interleavings.sets import SETS, Sets
 
 MOST = 30
 """Interleavings of a meeting here, those with the fewest switches first."""
-MEETINGS = {("rerun", "request_permit"): 2}
-"""The pairs whose first meeting shows only one outcome within MOST interleavings."""
 HERE = (
     "append",
     "append_batch",
@@ -65,9 +63,18 @@ async def test_racing_calls_have_the_outcome_of_a_serial_order(
     interleaving_server: Server, pair: tuple[str, str]
 ) -> None:
     """I9, I10, I16, I19, I41: in every interleaving the invariants hold, and there is no deadlock."""
-    report = await report_pair(interleaving_server, pair, most=MOST, meetings=MEETINGS.get(pair, 1))
+    report = await report_pair(interleaving_server, pair, most=MOST, meetings=1)
 
     assert report.violations == []
+
+
+@pytest.mark.asyncio(loop_scope="module")
+async def test_both_serial_orders_run_before_a_long_call_uses_up_the_bound(interleaving_server: Server) -> None:
+    meeting = meetings_of("read_story", "set_pause", 1)[0]
+
+    found = await explore(interleaving_server, meeting, most=2)
+
+    assert found.outcomes == {"AB": 1, "BA": 1}
 
 
 @pytest.mark.asyncio(loop_scope="module")

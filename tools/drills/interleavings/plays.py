@@ -277,7 +277,8 @@ async def explore(server: Server, meeting: Meeting, *, most: int = MERGES, switc
                 found.bounded = True
             elif branch not in queued:
                 queued.add(branch)
-                heapq.heappush(waiting, (switched, branch))
+                # First let each session begin once. Otherwise the steps of a long call could use up `most`.
+                heapq.heappush(waiting, (switched if len(branch) > 1 else 0, branch))
         if len(batch) == JUDGED:
             await _judge(server, judged, batch, found)
             batch.clear()
