@@ -70,6 +70,7 @@ async def test_racing_calls_have_the_outcome_of_a_serial_order(
 
 @pytest.mark.asyncio(loop_scope="module")
 async def test_both_serial_orders_run_before_a_long_call_uses_up_the_bound(interleaving_server: Server) -> None:
+    """A story takes more than MOST steps, and only a pause that comes before all of them changes the story."""
     meeting = meetings_of("read_story", "set_pause", 1)[0]
 
     found = await explore(interleaving_server, meeting, most=2)
