@@ -343,6 +343,22 @@ async def a_cause_names_the_worker_of_its_latest_failures(harness: Harness) -> N
 
 
 @SUITE.case
+async def an_untouched_start_without_a_queue_is_a_need(harness: Harness) -> None:
+    """Only if a worker has its workflow. A program that appends events runs the execution itself."""
+    _isolate(harness)
+    forgotten, driven = [await harness.start_unfenced() for _ in range(2)]
+    await driven.append("STEP_STARTED")
+    await harness.start_unfenced(workflow="of-no-worker")
+    check_equal((await _needs(harness)).items, ())
+
+    at: dict[str, Any] = {"namespace": harness.namespace, "queue": harness.queue, "owner": "w1"}
+    workflows = ((await forgotten.head()).workflow_key,)
+    await harness.store.ask(c.ClaimRunnable(**at, workflows=workflows, max=1, grant_secret=mint_grant_secret()))
+
+    check_equal([(need.code, need.oldest) for need in (await _needs(harness)).items], [("unfenced", (forgotten.ref,))])
+
+
+@SUITE.case
 async def an_old_note_about_a_filling_log_is_a_need(harness: Harness) -> None:
     """A young or unreadable note is none, and an operator's end removes the note."""
     now = await harness.now()

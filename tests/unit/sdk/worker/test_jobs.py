@@ -529,6 +529,46 @@ async def test_a_cancel_interrupts_any_other_job(env):
     assert ledger == ["begun"]
 
 
+@on_loom
+async def test_a_job_with_no_queue_goes_to_the_default_queue(env):
+    unset = add.options(queue="other").options(queue=None)
+    env.work(add)
+
+    started = await env.client.start(unset, 1)
+    await env.client.send("sent", "hello", start=unset, args=(2,))
+    await env.client.schedule("nightly", loom.Every(3600), unset, 3)
+    scheduled = await env.client.run_schedule("nightly")
+    of_outbox = await env.client._outgoing.build_start(unset, (4,), {}, is_for_outbox=True)
+
+    assert [(await env.client.get(id)).queue for id in (started.id, "sent", scheduled.id)] == ["default"] * 3
+    assert of_outbox.queue == "default"
+    assert await started.result() == 2
+
+
+@on_loom
+async def test_a_child_job_with_no_queue_keeps_the_queue_of_its_parent(env):
+    @loom.workflow
+    async def parent(ctx: loom.Context) -> int:
+        return await ctx.run_child(add.options(queue=None), 1)
+
+    env.work(parent, add, queue="reports")
+
+    assert await (await env.client.start(parent.options(queue="reports"))).result() == 2
+
+
+@on_loom
+async def test_a_start_by_name_with_no_queue_is_a_need(env):
+    """A name doesn't show whether it is that of a job."""
+    env.work(add)
+    await asyncio.sleep(1)
+
+    await env.client.start(loom.workflow_ref("add").options(queue=None), 1)
+
+    assert await read_needs(env) == {
+        "unfenced": "1 execution of add was started without a queue, so no worker can take it"
+    }
+
+
 FINISHES = partial(test_a_job_with_once_that_finishes_during_a_cancel_has_completed, queue=None)
 FAILS = partial(test_a_job_fails_with_its_own_error, options={})
 DEPLOYS = partial(test_an_open_job_completes_after_a_deploy, make_new=make_new_types, queue=None)

@@ -59,12 +59,16 @@ class Job(Workflow[P, R], Generic[P, R, T]):
         """Return the same job with start options: `await client.start(send_mail.options(delay=60), to)`.
 
         The options are those of `WorkflowRef.options`. This `timeout` covers the whole job: the wait in the queue and
-        all attempts. Raises TypeError for a `queue` if @loom.job has one.
+        all attempts. `queue=None` means the usual queue. Raises TypeError for another `queue` if @loom.job has one.
         """
         if self.step.queue is not None and options.get("queue") is not None:
             # Only the bookkeeping would move, and the function would still run on the job's own queue.
             raise TypeError(f"the job {self.name} always runs on the queue {self.step.queue}: remove one `queue`")
-        return super().options(**options)
+        changed = super().options(**options)
+        if "queue" in options and options["queue"] is None:
+            # Only its own program can run an execution without a queue, so no worker would ever take the job.
+            del changed.chosen["queue"]
+        return changed
 
     def __call__(self, /, *args: P.args, **kwargs: P.kwargs) -> T:  # type: ignore[override]
         name = self.step.__name__

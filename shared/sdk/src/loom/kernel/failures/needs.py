@@ -55,9 +55,11 @@ FILLING_MS = 600_000  # a run that ends or continues as new within this time nee
 FAILURE_NEEDS_MS = 3 * 24 * 3600 * 1000
 """A group of failures is a need for this long after its latest one, which covers a weekend. Blocks don't expire."""
 
+_UNPARKED = (Status.PENDING, Status.RUNNING)
 _BY_WORKFLOW = (
     "approval",
     "no-worker",
+    "unfenced",
     "quarantined",
     "retrying",
     "returned",
@@ -147,6 +149,7 @@ def _group_all(
         "retrying": _find_failing,
         "hung": _find_hung,
         "no-worker": _find_without_worker,
+        "unfenced": _find_without_queue,
         "no-progress": _find_without_progress,
         "timer-overdue": _find_overdue,
         "budget": _find_without_budget,
@@ -220,15 +223,21 @@ def _count_others(
     view: AttentionView, namespace: Namespace | None, now: Instant, seen: set[int], needs: Iterable[c.Need]
 ) -> dict[str, tuple[int, bool]]:
     """Count by kind the executions that are in no need, and return with each number whether there may be more."""
-    namespaces = view.namespaces() if namespace is None else (namespace,)
     stuck = {(need.namespace, need.queue, need.workflow) for need in needs if need.more or need.code == "paused"}
     counts: dict[str, tuple[int, bool]] = {}
-    for statuses in ((Status.PENDING, Status.RUNNING), (Status.PARKED,)):
-        found = view.in_progress(namespaces, statuses, now, Instant(now - GRACE_MS), LOOKED_MAX)
+    for statuses in (_UNPARKED, (Status.PARKED,)):
+        found = _list_in_progress(view, namespace, statuses, now)
         free = (each for each in found if not _is_stuck(each, stuck))
         kinds = Counter(each.kind for each in free if each.kind and each.head not in seen)
         counts |= {kind: (count, len(found) == LOOKED_MAX) for kind, count in kinds.items()}
     return counts
+
+
+def _list_in_progress(
+    view: AttentionView, namespace: Namespace | None, statuses: tuple[Status, ...], now: Instant
+) -> tuple[InProgress, ...]:
+    namespaces = view.namespaces() if namespace is None else (namespace,)
+    return view.in_progress(namespaces, statuses, now, Instant(now - GRACE_MS), LOOKED_MAX)
 
 
 def _is_stuck(execution: InProgress, stuck: set[tuple[Namespace, str | None, str | None]]) -> bool:
@@ -266,7 +275,7 @@ def _need_of(head: Head, reason: c.Reason) -> tuple[str, ...]:
             return head.namespace, head.workflow, name_in(reason.key or ""), (reason.detail or "").partition(": ")[0]
         case "returned":
             return head.namespace, head.workflow, name_in(reason.key or "")
-        case "messages-waiting" | "undo-held" | "no-progress" | "log-filling":
+        case "messages-waiting" | "undo-held" | "no-progress" | "log-filling" | "unfenced":
             return head.namespace, head.workflow
         case "hung":
             return head.namespace, reason.owner or ""
@@ -408,6 +417,29 @@ def _find_without_worker(
         yield from (*unpolled, *_mark_if_full(unpolled))
     if len(queues) > QUEUES_MAX:
         yield None
+
+
+def _find_without_queue(
+    view: AttentionView, namespace: Namespace | None, now: Instant
+) -> Iterator[NeedyExecution | None]:
+    """Yield executions that were meant for a worker, but started without a queue.
+
+    A program may run such an execution itself. It then appends events, and usually no worker has its workflow.
+    """
+    numbers = tuple(each.head for each in _list_in_progress(view, namespace, _UNPARKED, now) if each.queue is None)
+    heads = [each.head for each in view.subjects(numbers) if each.head is not None]
+    untouched = [head for head in heads if head.unfenced and head.last_seq == 1 and head.owner is None]
+    workflows = list(dict.fromkeys((head.namespace, head.workflow) for head in untouched))
+    known = {each for each in workflows[:GROUPS_MAX] if _has_had_worker(view, *each, now)}
+    for head in untouched:
+        if (head.namespace, head.workflow) in known:
+            yield NeedyExecution.of(head, c.Reason(code="unfenced"))
+    if len(workflows) > GROUPS_MAX:  # each workflow takes a read of its own
+        yield None
+
+
+def _has_had_worker(view: AttentionView, namespace: Namespace, workflow: str, now: Instant) -> bool:
+    return bool(view.workflows(c.ListWorkflows(namespace=namespace, workflow=workflow), now, 0, 1))
 
 
 def _list_unpolled(view: AttentionView, namespace: Namespace, queue: str, now: Instant) -> list[NeedyExecution]:

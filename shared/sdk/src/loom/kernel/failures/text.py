@@ -49,6 +49,7 @@ _ADVICE = {
     "failed-items": RERUN_ADVICE,
     "no-progress": WITHOUT_PROGRESS,
     "log-filling": BEFORE_FULL_LOG,
+    "unfenced": "Terminate each execution, and start its workflow again with a queue.",
     "messages-waiting": "A start, a further message or a rerun passes the messages on. Deleting the run drops them.",
 }
 _LISTED_BY = {
@@ -58,6 +59,7 @@ _LISTED_BY = {
     "retrying": ("failing steps", "ask `loom why` about the executions in `loom list --workflow NAME`"),
     "hung": ("hung steps", "ask `loom why` about the executions in `loom list --status running`"),
     "no-worker": ("executions without a worker", "`loom queues list` and `loom list --status runnable` list them"),
+    "unfenced": ("executions without a queue", "ask `loom why` about the executions in `loom list --status pending`"),
     "timer-overdue": ("overdue timers", "ask `loom why` about the executions in `loom list --status parked`"),
     "no-progress": (
         "executions without progress",
@@ -185,6 +187,9 @@ def format_need(head: Head, reason: Reason, *, count: int, more: bool) -> str:
         case "no-worker":
             text = f"{number} of {head.workflow_key} {'has' if one else 'have'} no worker on the queue {head.queue}"
             return f"{text}, and the rollout gives starts to {reason.chosen}" if reason.chosen else text
+        case "unfenced":
+            started = f"{number} of {head.workflow} {'was' if one else 'were'} started without a queue"
+            return f"{started}, so no worker can take {'it' if one else 'them'}"
         case "quarantined":
             quarantined = f"{number} of {head.workflow_key} {'is' if one else 'are'} quarantined"
             return f"{quarantined}, and no worker on the queue {head.queue} takes quarantined executions"
