@@ -88,6 +88,13 @@ async def test_hints_leave_out_a_url_with_a_password_that_the_environment_has(sh
     assert "hidden" not in (await shell("start", "order")).err
 
 
+async def test_hints_have_a_placeholder_for_a_given_url_with_a_password(shell):
+    """The reader has the URL."""
+    result = await shell("start", "order", "--id", "o-1", "--url", "http://ada:hidden@127.0.0.1:7400")
+
+    assert paste(list_hints(result)[0]) == ["result", "o-1", "--url", "URL"]
+
+
 async def test_an_id_that_begins_with_a_dash_needs_two_dashes_before_it(shell, capsys):
     """The error says so."""
     await shell("start", "order", "--id=-x7")

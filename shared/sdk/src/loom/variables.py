@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import logging
+import re
 from collections.abc import Callable, Mapping
 from pathlib import Path
 from typing import Annotated
@@ -129,6 +130,29 @@ def check_url(text: str) -> str:
             "not a service URL: use the form http://HOST:PORT"
         )  # without the value: it may contain a password
     return text
+
+
+def drop_login(url: str) -> str:
+    """Return a URL for messages, without its user and password. The text may be malformed, or of any scheme."""
+    scheme = found[0] if (found := re.match(r"\s*[\w+.-]+://", url)) else ""
+    rest = url.removeprefix(scheme)
+    if secret := re.search(r"[?&; ]?[\w-]*(password|pwd)\s*=", rest, re.IGNORECASE):
+        if "@" in rest[secret.start() :]:
+            # Nothing shows whether this is a parameter or a part of the login.
+            return scheme
+        rest = rest[: secret.start()]
+    return scheme + rest.rpartition("@")[2]  # the last one, because a password may contain `@`, `/` and `#`
+
+
+def name_server(url: str) -> str:
+    """Return the host and port of a URL, for messages."""
+    return re.split(r"[/?#]", drop_login(url).split("://", 1)[-1])[0]
+
+
+def explain_invalid_url(url: str) -> str:
+    """Return the message for a text that isn't the URL of a server."""
+    encode = ", and percent-encode special characters in a password" if "@" in url else ""
+    return f"{drop_login(url)!r} is not a valid server URL; use the form http://127.0.0.1:7300{encode}"
 
 
 ServiceUrl = Annotated[str, AfterValidator(check_url)]

@@ -5,13 +5,13 @@ from __future__ import annotations
 from collections.abc import Iterable
 from functools import partial
 from typing import Any
-from urllib.parse import urlsplit
 
 from starlette.responses import Response
 
 from loom import tracing
 from loom.client.http import pool, transport
 from loom.errors import Invalid, StoreUnavailable
+from loom.variables import name_server
 from loom.wire.codec import SHARD_HEADER
 from loom.wire.paths import Path
 from loom_servicekit.api.routes import Request, Route, route_of
@@ -57,7 +57,7 @@ class Proxy:
                 headers = {**context, SHARD_HEADER: self._shard}
                 return await self._send(_copy_request(request, self._url, headers, self._timeout_s))
         except transport.NoResponse as error:
-            server = urlsplit(self._url).netloc.rpartition("@")[2]
+            server = name_server(self._url)
             raise StoreUnavailable(
                 f"the event store got no response from {self._service} at {server} ({error}): "
                 f"check that {self._service} runs, and the event store's {self._setting}"

@@ -6,6 +6,7 @@ import asyncio
 from functools import partial
 
 from loom.errors import Busy, Invalid
+from loom.variables import drop_login
 from loom_event_store.placements import FRESH_S
 from loom_event_store.postgres.placements import install_fence
 from loom_event_store.postgres.shard_databases import ShardDatabase, Shards, list_owners
@@ -52,7 +53,7 @@ async def set_url(shards: Shards, name: str, url: str) -> None:
     """Change the URL at which the other shards reach this one's event store."""
     urls = {**_merge_urls(shards), _require(shards, name).name: url}
     if len(set(urls.values())) < len(urls):
-        raise Invalid(f"another shard has the URL {url}: pass that of the event store of {name}")
+        raise Invalid(f"another shard has the URL {drop_login(url)}: pass that of the event store of {name}")
     for shard in shards.values():
         await shard.change_map(urls, {})
 

@@ -18,6 +18,7 @@ from functools import partial
 
 from loom.errors import Busy, FleetBehind, Invalid
 from loom.kernel.model.gates import SHARDS
+from loom.variables import drop_login
 from loom_event_store.placements import FRESH_S
 from loom_event_store.postgres.placements import install_fence, write_placements
 from loom_event_store.postgres.shard_databases import ShardDatabase, Shards, Split, list_owners
@@ -66,7 +67,8 @@ class Splitter:
         if not self.urls[MAIN]:
             raise Invalid("the new shard must be able to reach the first one: pass its event store as --main-url")
         if len(set(self.urls.values())) < len(self.urls):
-            raise Invalid(f"another shard has the URL {plan.url}: pass the new shard's own event store as --url")
+            url = drop_login(plan.url)
+            raise Invalid(f"another shard has the URL {url}: pass the new shard's own event store as --url")
 
     @property
     def has_given(self) -> bool:

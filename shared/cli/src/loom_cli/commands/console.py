@@ -11,6 +11,7 @@ from urllib.parse import quote
 
 from loom.embedding import is_database
 from loom.errors import Invalid
+from loom.variables import drop_login
 from loom_cli.exits import Exit
 from loom_cli.frame.advice import DEFAULT_PORT
 from loom_cli.frame.arguments import declare_server
@@ -58,7 +59,7 @@ def _check_port(port: int) -> int:
 
 
 def _announce(output: Output, url: str, namespace: str) -> None:
-    link = f"{url}/console/home/{quote(namespace, safe='')}"
+    link = f"{drop_login(url)}/console/home/{quote(namespace, safe='')}"
     output.value({"console": link}, link)
 
 

@@ -8,6 +8,7 @@ from loom import errors as e
 from loom.client.http.transport import HandshakeFailed, Unreachable
 from loom.kernel.model.heads import Status
 from loom.kernel.text.commands import Commands
+from loom.variables import drop_login
 from loom_cli.exits import Exit
 
 DEFAULT_PORT = 7300
@@ -93,7 +94,7 @@ def _advise_present_server(error: e.StoreUnavailable) -> str | None:
 
 def _advise_server(url: str, commands: Commands) -> str:
     """Suggest `loom dev` only if it can serve at this URL."""
-    parts, other = urlsplit(url), f"if yours is not at {url}, pass --url or set LOOM_URL"
+    parts, other = urlsplit(url), f"if yours is not at {drop_login(url)}, pass --url or set LOOM_URL"
     if parts.scheme != "http" or parts.hostname not in ("127.0.0.1", "localhost") or parts.path or not parts.port:
         return f"check that the server runs; {other}"
     dev = commands.format_local("dev", port=parts.port != DEFAULT_PORT and str(parts.port))

@@ -11,6 +11,7 @@ from urllib.parse import urlsplit
 from loom.embedding import is_database
 from loom.ids import ANY, Chain, DecimalString, Incarnation
 from loom.kernel.model.times import FORMS, parse_duration
+from loom.variables import explain_invalid_url
 from loom_cli.frame.command import DEFAULT_URL
 
 
@@ -54,7 +55,7 @@ def server_url(text: str) -> str:
     except ValueError:
         named = False
     if not named:
-        raise ArgumentTypeError(f"{text!r} is not a valid server URL; use the form {DEFAULT_URL}")
+        raise ArgumentTypeError(explain_invalid_url(text))
     return text.rstrip("/")
 
 

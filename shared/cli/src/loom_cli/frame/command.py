@@ -14,6 +14,7 @@ from loom.errors import Invalid
 from loom.kernel.text.commands import Commands
 from loom.stores.event_store import EventStore
 from loom.stores.timer_store import TimerRows
+from loom.variables import drop_login
 from loom_cli.exits import Exit
 from loom_cli.frame.advice import DEFAULT_PORT
 from loom_cli.frame.output import Output
@@ -128,7 +129,7 @@ def embed(url: str, *, leads: bool, address: tuple[str, int] | None = None) -> E
 
 def describe_url(url: str) -> str:
     """Return the URL for a message. That of a database may have a password anywhere."""
-    return "its Postgres database" if is_database(url) else url
+    return "its Postgres database" if is_database(url) else drop_login(url)
 
 
 def timers_url(url: str, environ: Mapping[str, str]) -> str:
@@ -140,17 +141,21 @@ def point_at(commands: Commands, url: str | None, namespace: str | None = None) 
     """Return the commands for this server and namespace. None means that of the environment.
 
     They name both, unless all shells have the same default: a variable may be set for one command, or in one terminal.
-    A placeholder stands for the URL of a database.
+    A placeholder stands for the URL of a database, and for one with a login.
     """
     usual_url, usual_namespace = os.environ.get("LOOM_URL", DEFAULT_URL), os.environ.get("LOOM_NAMESPACE", "default")
     url, namespace = url or usual_url, namespace or usual_namespace
-    may_be_secret = "@" in url or is_database(url)  # a password stays out of logs
+    may_be_secret = url != drop_login(url) or is_database(url)  # a password stays out of logs
     is_implied = url == usual_url.rstrip("/") and (url == DEFAULT_URL or may_be_secret)
-    return replace(
-        commands,
-        url=None if is_implied else "DATABASE_URL" if is_database(url) else url,
-        namespace=None if namespace == usual_namespace == "default" else namespace,
-    )
+    if is_implied:
+        shown = None
+    elif is_database(url):
+        shown = "DATABASE_URL"
+    elif may_be_secret:
+        shown = "URL"
+    else:
+        shown = url
+    return replace(commands, url=shown, namespace=None if namespace == usual_namespace == "default" else namespace)
 
 
 def with_store(work: Callable[[EventStore, Namespace, Output], Awaitable[int | None]]) -> Run:

@@ -13,6 +13,7 @@ from loom.clock import SystemClock
 from loom.errors import LoomError, StoreUnavailable
 from loom.kernel.text.commands import Commands
 from loom.stores.event_store import EventStore
+from loom.variables import drop_login
 from loom_cli.exits import Exit
 from loom_cli.frame.advice import CHECK_URL, is_server_absent
 from loom_cli.frame.arguments import declare_server
@@ -52,7 +53,7 @@ async def _doctor(args: Namespace, session: Session) -> Exit:
                 findings = await _check_server(store, store, settings, commands)
     except StoreUnavailable as error:
         is_reached = False
-        start = f"start it, or pass --url if it is not at {args.url}"
+        start = f"start it, or pass --url if it is not at {drop_login(args.url)}"
         fix = start if is_server_absent(error) else f"correct the cause that was found, or {CHECK_URL}"
         findings = [wrong("event store", error.detail, fix)]
     findings += await _check_dependencies(settings)

@@ -8,7 +8,7 @@ from argparse import ArgumentParser, ArgumentTypeError, Namespace
 
 from loom.errors import Invalid
 from loom.kernel.store.validation import NAMESPACE
-from loom.variables import Variables, check_url
+from loom.variables import Variables, check_url, drop_login
 from loom_cli.commands.migrate import declare_database
 from loom_cli.exits import Exit
 from loom_cli.frame.arguments import declare_nothing, duration
@@ -93,7 +93,9 @@ async def _list(args: Namespace, session: Session) -> Exit:
         (name, each.urls.get(name), [namespace for namespace, shard in each.shards.items() if shard == name])
         for name, each in sorted(authorities.items())
     ]
-    rows = tuple((name, url or "-", "all others" if name == MAIN else " ".join(own)) for name, url, own in shards)
+    rows = tuple(
+        (name, drop_login(url or "-"), "all others" if name == MAIN else " ".join(own)) for name, url, own in shards
+    )
     items = [{"name": name, "url": url, "namespaces": own} for name, url, own in shards]
     session.output.result({"items": items, "splits": splits}, TableBlock(("shard", "url", "namespaces"), rows))
     for shard in splits:
@@ -153,7 +155,8 @@ async def _set_url(args: Namespace, session: Session) -> Exit:
 
     async with open_shards(_read_databases(args)) as shards:
         await set_url(shards, args.shard, args.shard_url)
-    session.output.value({"name": args.shard, "url": args.shard_url}, f"the shard {args.shard} is at {args.shard_url}")
+    text = f"the shard {args.shard} is at {drop_login(args.shard_url)}"
+    session.output.value({"name": args.shard, "url": args.shard_url}, text)
     return Exit.COMPLETED
 
 

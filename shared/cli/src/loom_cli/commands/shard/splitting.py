@@ -8,6 +8,7 @@ from argparse import Namespace
 from collections.abc import Sequence
 
 from loom.errors import Invalid, StoreUnavailable
+from loom.variables import drop_login
 from loom_cli.commands.shard.readiness import check_event_stores, list_retention_warnings
 from loom_cli.frame.output import Output, TableBlock, TextBlock
 from loom_event_store.postgres.shard_databases import ShardDatabase, open_database, open_shards
@@ -86,7 +87,7 @@ class SplitCommand:
         plan, source = self._plan, splitter.source
         counts = {name: await source.count_executions(name) for name in sorted(plan.namespaces)}
         promoter = "This command promotes it." if copy.server.may_promote else "Promote it when this command asks you."
-        facts = {"source": source.name, "shard": plan.shard, "url": plan.url}
+        facts = {"source": source.name, "shard": plan.shard, "url": drop_login(plan.url)}
         rows = tuple((name, f"{each['executions']:,}", f"{each['open']:,}") for name, each in counts.items())
         tables = await source.list_application_tables()
         self._output.result(

@@ -7,7 +7,6 @@ import json
 import random
 from collections.abc import Callable, Mapping
 from typing import Any, Self, TypeVar
-from urllib.parse import urlsplit
 
 from loom import tracing
 from loom.client.http.keys import ApiKey
@@ -28,6 +27,7 @@ from loom.kernel.calls import (
 from loom.kernel.calls.reruns import RERUN_MS, may_rerun
 from loom.retention.erasures import Erase
 from loom.retention.sweeps import SweepNow
+from loom.variables import name_server
 from loom.wire.batches import BatchedResponse
 from loom.wire.codec import KEY_HEADER, NOWHERE, SHARD_HEADER, VIA_HEADER, body_of, decode_answer, headers_of, url_of
 from loom.wire.paths import Path
@@ -69,7 +69,7 @@ class HttpClient:
         from loom.client.http.pool import Connections
 
         self._url = url.rstrip("/")
-        self._server = urlsplit(url).netloc.rpartition("@")[2]  # without credentials, for messages
+        self._server = name_server(url)
         self._connections = Connections()
         self._transport = transport or BatchingTransport(self._url, self._connections)
         self._key = ApiKey.from_environ() if key is None else ApiKey(key)

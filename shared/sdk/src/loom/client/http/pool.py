@@ -5,7 +5,7 @@ from __future__ import annotations
 import asyncio
 import os
 from collections.abc import AsyncIterator
-from contextlib import asynccontextmanager
+from contextlib import asynccontextmanager, suppress
 from io import BytesIO
 from typing import Any, Self
 
@@ -13,6 +13,7 @@ import aiohttp
 from yarl import URL
 
 from loom.client.http.transport import HandshakeFailed, HungUp, NoResponse, Request, Response, Unreachable
+from loom.variables import explain_invalid_url
 
 CONNECT_S = 2.0
 IDLE_S = 5.0  # less than any service keeps an idle connection, so that requests rarely meet a closing one
@@ -38,7 +39,7 @@ class Connections:
     async def open(self, request: Request) -> AsyncIterator[aiohttp.ClientResponse]:
         """Send the request once, and yield the response to read. Raises the errors of `send`."""
         timeout = aiohttp.ClientTimeout(total=request.timeout_s, sock_connect=CONNECT_S)
-        url = URL(request.url, encoded=True)
+        url = _parse_url(request.url)
         body = BytesIO(request.body) if request.body and len(request.body) > WHOLE_BYTES else request.body
         sessions = self._sessions.get(asyncio.get_running_loop()) or await self._open_sessions()
         try:
@@ -46,8 +47,8 @@ class Connections:
                 request.method, url, data=body, headers=request.headers, timeout=timeout, allow_redirects=False
             ) as response:
                 yield response
-        except (aiohttp.InvalidURL, aiohttp.NonHttpUrlClientError) as error:
-            raise ValueError(f"{request.url} is not a valid server URL") from error
+        except (aiohttp.InvalidURL, aiohttp.NonHttpUrlClientError):
+            raise ValueError(explain_invalid_url(request.url)) from None  # aiohttp's error quotes the password
         except aiohttp.ClientSSLError as error:
             raise HandshakeFailed(_why_no_tls(error)) from error
         except (aiohttp.ClientConnectorError, aiohttp.ConnectionTimeoutError) as error:
@@ -79,6 +80,15 @@ class Connections:
 
     async def __aexit__(self, *exc: object) -> None:
         await self.close()
+
+
+def _parse_url(text: str) -> URL:
+    """Raises ValueError. yarl's own errors quote the part that they can't parse, which may be the password."""
+    with suppress(ValueError):
+        url = URL(text, encoded=True)
+        if url.host and url.port:  # yarl only parses them now
+            return url
+    raise ValueError(explain_invalid_url(text))
 
 
 async def read_response(response: aiohttp.ClientResponse) -> Response:

@@ -16,9 +16,9 @@ class Request:
     """
 
     method: str
-    url: str
+    url: str = field(repr=False)  # it may have a password
     timeout_s: float
-    headers: Mapping[str, str] = field(default_factory=dict)
+    headers: Mapping[str, str] = field(default_factory=dict, repr=False)  # they may have an API key
     body: bytes | None = None
     may_share: bool = False
     is_held: bool = False

@@ -8,6 +8,7 @@ from loom.client.event_store import HttpEventStore
 from loom.errors import LoomError, StoreUnavailable
 from loom.ids import Namespace
 from loom.kernel import calls as c
+from loom.variables import drop_login
 from loom_cli.commands.doctor.checks.findings import Finding, ok, warn, wrong
 from loom_event_store.placements import Placements
 from loom_event_store.postgres.shard_databases import open_database
@@ -62,8 +63,10 @@ async def _compare(placements: Placements, url: str, shard: str) -> Finding:
             twice = [name for name in sorted(known) if placements.is_here(name) and await _is_served(other, name)]
     except LoomError as error:
         fix = "check that it runs, and that LOOM_API_KEY has `read` in all namespaces; or compare with loom shard list"
-        return wrong("shards", f"can't ask the shard at {url} which namespaces it claims: {error.detail}", fix)
-    return _judge(placements, f"the shard at {url}", twice)
+        return wrong(
+            "shards", f"can't ask the shard at {drop_login(url)} which namespaces it claims: {error.detail}", fix
+        )
+    return _judge(placements, f"the shard at {drop_login(url)}", twice)
 
 
 def _judge(placements: Placements, other: str, twice: Sequence[str]) -> Finding:
