@@ -10,13 +10,24 @@ from tests.compatibility.scene.effects.ledger import read_effects, running_worke
 from tests.compatibility.scene.incidents import workflows as w
 from tests.compatibility.scene.place import Place
 
-ENDS = {"held": "shipped after", "order:17": "packed after", "waits": "converted after", "backlog": "third after"}
+ENDS = {
+    "held": "shipped after",
+    "order:17": "packed after",
+    "waits": "converted after",
+    "backlog": "third after",
+    "routed": "recognised after",
+    "unclaimed": "mailed after",
+    "unclaimed-process": "converted after",
+}
 EFFECTS = {
     "held": ["packed before", "shipped after"],
     "order:17": ["packed after"],
     "waits": ["converted after"],
     "repeated": ["converted after"],
     "answered": [],
+    "routed": ["recognised after"],
+    "unclaimed": ["mailed after"],
+    "unclaimed-process": ["converted after"],
     "backlog": ["first before", "second before", "third after"],
     "late": ["packed after", "shipped after"],
 }
@@ -36,7 +47,10 @@ async def finish(place: Place) -> list[str]:
                 [2096, 2097],
             ),
         }
-        with running_worker(place, "after", "--processes", "1", program=w):
+        with (
+            running_worker(place, "after", "--processes", "1", program=w),
+            running_worker(place, "after", "--processes", "1", "--queue", w.OCR, program=w),
+        ):
             found["repeated"] = await read_end(client, "repeated"), "converted after"
             found["answered"] = await read_end(client, "answered"), "by hand"
             await client.start(w.parcel.options(id="late"), "late")

@@ -31,11 +31,14 @@ async def stage(place: Place, soon_s: float) -> None:
             await client.start(w.parcel.options(id="held", timeout=TIMEOUT_S), "held")
             for id in JOBS:
                 await client.start(w.converts.options(id=id), id)
-            for id in ("held", "order:17", "backlog", *JOBS):
+            await client.start(w.recognises.options(id="routed"), "routed")
+            for id in ("held", "order:17", "backlog", "routed", *JOBS):
                 place.see(id, "parked")
             (edge,) = place.ask("GET", place.path_of("order:17", "children"))["items"]
             place.see(edge["child"]["execution_id"], "parked")
             wait_for("the log line", lambda: place.ask("GET", place.path_of("held", "transcripts"))["items"])
+        await client.start(w.mails.options(id="unclaimed"), "unclaimed")
+        await client.start(w.converts.options(id="unclaimed-process"), "unclaimed-process")
         await client.resume("repeated", repeat=["converts"])
         await client.resume("answered", results={"0/converts/0": "by hand"})
         for name, year in (("ended", 2020), ("future", 2096)):

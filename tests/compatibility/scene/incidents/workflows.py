@@ -3,11 +3,14 @@
 Its steps write to the ledger of the scene of effects.
 """
 
+import asyncio
 import logging
 
 import loom
 from loom.errors import RetryAfter
 from tests.compatibility.scene.effects.workflows import FAR_S, SIDE, note
+
+OCR = "ocr"
 
 log = logging.getLogger("scene")
 
@@ -59,8 +62,23 @@ async def backlog(ctx, story):
 
 
 @loom.job(process=True, retry=loom.Retry(3))
-async def converts(story):
-    """Wait for decades for a retry, but only before the upgrade."""
+def converts(story):
+    """Wait for decades for a retry, but only before the upgrade.
+
+    The recorded traceback of an async function in a process would name the folder of this machine's Python.
+    """
     if SIDE == "before":
         raise RetryAfter(FAR_S)
-    return await note(story, "converted")
+    return asyncio.run(note(story, "converted"))
+
+
+@loom.job(process=True, queue=OCR)
+async def recognises(story):
+    """Wait for a worker of its queue, which only runs after the upgrade."""
+    return await note(story, "recognised")
+
+
+@loom.job
+async def mails(story):
+    """Wait for any worker."""
+    return await note(story, "mailed")
