@@ -41,6 +41,7 @@ from loom.worker.event_log import owned_log
 from loom.worker.event_log.key_samples import KeySamples
 from loom.worker.replay.old_undos import OldUndos
 from loom.worker.run import steps
+from loom.worker.run.pause_list import PauseList
 from loom.worker.run.receipts import Receipts
 from loom.worker.step_calls.places import Places
 from loom_timers.sweep import OverdueParks
@@ -221,6 +222,11 @@ MUTANTS = {
     ),
     "workers that ignore pauses": Mutant(
         "no_attempt_begins_under_a_pause", 8, _change_result(Rows, "pauses_in_force", lambda _: ())
+    ),
+    "one list of pauses for all namespaces": Mutant(
+        "a_pause_spares_other_namespaces",
+        8,
+        lambda: rewrite(PauseList, "_ask", "namespace=self._namespace", "namespace='default'"),
     ),
     "timeouts that run on in a pause": Mutant(
         "a_pause_alone_fails_nothing", 8, patch_function("may_be_put_off", always_false, pauses)

@@ -14,7 +14,7 @@ from loom.kernel import calls as c
 from loom.kernel.model.gates import REPLAY_11
 from loom.kernel.model.replay_rules import REPLAY
 from loom.worker.event_log.gates import REFRESH_S
-from tools.drills.simulation.ledger import HURRIED, Entry, Ledger, read_time
+from tools.drills.simulation.ledger import HURRIED, NEIGHBOUR, Entry, Ledger, read_time
 from tools.drills.simulation.stories import Pause, Story
 
 SHARE = 0.1  # of the stories
@@ -22,6 +22,7 @@ TARGETS = (("step", "ship"), ("step", "charge"), ("step", "undo"), ("workflow", 
 LIMIT_S = 120  # of each timeout of the hurried workflow, which needs half of that
 LONG_S = 150
 HURRIED_ID = "hurried"
+NEIGHBOUR_STEPS = 60  # half a second apart, so that the neighbour is busy when the hurried workflow's retry is due
 
 
 @dataclass(frozen=True, kw_only=True, eq=False)
@@ -37,6 +38,11 @@ class Hurried(Entry):
     """An attempt at this step of the hurried workflow has begun."""
 
     name: str
+
+
+@dataclass(frozen=True, kw_only=True, eq=False)
+class Delivered(Entry):
+    """The neighbour has made an attempt at its step, which has the name of the paused one."""
 
 
 def draw_pauses(seed: int) -> tuple[Pause, ...]:
@@ -108,8 +114,26 @@ def build_hurried(ledger: Ledger) -> loom.Workflow[[bool], None]:
     return hurried
 
 
-async def run_long_pause(client: loom.Client, ledger: Ledger, deploy: Callable[[], None]) -> None:
-    """Hold the hurried workflow's retry for longer than its timeouts, through a deploy."""
+def build_neighbour(ledger: Ledger) -> loom.Workflow[[], None]:
+    """Return a workflow that keeps its worker reading the pauses of the second namespace."""
+
+    @loom.step
+    async def deliver() -> None:
+        ledger.add(Delivered())
+        await asyncio.sleep(0.5)
+
+    @loom.workflow(name=NEIGHBOUR)
+    async def neighbour(ctx: loom.Context) -> None:
+        for _ in range(NEIGHBOUR_STEPS):
+            await deliver()
+
+    return neighbour
+
+
+async def run_long_pause(
+    client: loom.Client, neighbour: loom.Client, ledger: Ledger, deploy: Callable[[], None]
+) -> None:
+    """Hold the hurried workflow's retry for longer than its timeouts, through a deploy and beside the neighbour."""
     deploy()  # so that no worker is about to be killed, and each knows the gate
     await asyncio.sleep(REFRESH_S + 1)
     await client.start(loom.workflow_ref(f"{HURRIED}@0").options(id=HURRIED_ID, timeout=LIMIT_S), False)
@@ -122,6 +146,7 @@ async def run_long_pause(client: loom.Client, ledger: Ledger, deploy: Callable[[
     await client.pause(step="deliver")
     since = read_time()
     deploy()
+    await neighbour.start(loom.workflow_ref(f"{NEIGHBOUR}@0").options(id=NEIGHBOUR))
     await asyncio.sleep(LONG_S)
     ledger.add(Paused(pause=Pause(name="deliver"), since=since))
     await client.unpause(step="deliver")

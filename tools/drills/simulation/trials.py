@@ -14,7 +14,7 @@ from tools.drills.simulation.budgets import raise_budgets
 from tools.drills.simulation.embedded import EmbeddedWorld, isolate_processes
 from tools.drills.simulation.errands import run_errands, wait_for_errands
 from tools.drills.simulation.floods import run_floods
-from tools.drills.simulation.ledger import Ledger
+from tools.drills.simulation.ledger import NEIGHBOUR, Ledger
 from tools.drills.simulation.objects import store_all_apart
 from tools.drills.simulation.operator import Operator
 from tools.drills.simulation.pauses import run_long_pause, run_pauses
@@ -57,7 +57,8 @@ def play(story: Story) -> Trial:
             await rolls
             await wait_for_errands(ledger)
             if story.pauses:
-                await run_long_pause(world.client, ledger, world.deploy)
+                neighbour = world.make_client(world.client.store, NEIGHBOUR)
+                await run_long_pause(world.client, neighbour, ledger, world.deploy)
             if story.mishaps:
                 await world.clerk.run(world.client, world.deploy)
             return await read_reports(world, ledger)

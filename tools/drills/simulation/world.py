@@ -44,9 +44,9 @@ from tools.drills.simulation.early_inputs import Clerk
 from tools.drills.simulation.errands import errand
 from tools.drills.simulation.floods import PLACES, build_flood
 from tools.drills.simulation.last_writes import Killed, WorkerLink
-from tools.drills.simulation.ledger import Crashed, Ledger, read_time
+from tools.drills.simulation.ledger import NEIGHBOUR, Crashed, Ledger, read_time
 from tools.drills.simulation.objects import PADDING, FlakyBucket
-from tools.drills.simulation.pauses import build_hurried
+from tools.drills.simulation.pauses import build_hurried, build_neighbour
 from tools.drills.simulation.rollouts import build_rolled
 from tools.drills.simulation.store import Link, WatchedStore, draw
 from tools.drills.simulation.stories import Erase, KillWorker, Story
@@ -81,7 +81,7 @@ class World:
         self._retentions: list[Service] = []
         self._floods = [build_flood(ledger)] if story.floods else []
         self._rolled = [build_rolled(ledger, version) for version in "12" if story.rolls]
-        self._hurried = [build_hurried(ledger)] if story.pauses else []
+        self._hurried = [build_hurried(ledger), build_neighbour(ledger)] if story.pauses else []
         self.clerk = Clerk(story.mishaps, self.store, ledger, self.kill_worker)
         self._clerks = [self.clerk.build_workflow()] if story.mishaps else []
         self._deploys = 0
@@ -90,8 +90,8 @@ class World:
         self._services: tuple[Lifecycle, Link] | None = None
         self._tasks: list[asyncio.Task[None]] = []
 
-    def make_client(self, store: EventStore) -> loom.Client:
-        return loom.Client(store, codec=self.codec, large_values=self.bucket or "")
+    def make_client(self, store: EventStore, namespace: str = "default") -> loom.Client:
+        return loom.Client(store, namespace=namespace, codec=self.codec, large_values=self.bucket or "")
 
     async def start(self) -> None:
         await self._start_services()
@@ -167,6 +167,7 @@ class World:
         return loom.Worker(
             store,
             [self.shop.build_workflow(self._deploys), *self.shop.list_routed(), *others],
+            namespace=["default", NEIGHBOUR] if self.story.pauses else "default",
             ttl_ms=LEASE_MS,
             concurrency=PLACES if self._floods else 100,
             poll_wait_ms=SWEEP_MS,

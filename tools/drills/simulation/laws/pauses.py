@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from tools.drills.simulation.ledger import Attempt, family_of
-from tools.drills.simulation.pauses import HURRIED_ID, Hurried, Paused
+from tools.drills.simulation.pauses import HURRIED_ID, LONG_S, NEIGHBOUR_STEPS, Delivered, Hurried, Paused
 from tools.drills.simulation.stories import Pause
 from tools.drills.simulation.trials import Trial
 
@@ -35,4 +35,13 @@ def a_pause_alone_fails_nothing(trial: Trial) -> Iterator[str]:
         yield "the pause has led to a refund"
 
 
-LAWS = (no_attempt_begins_under_a_pause, a_pause_alone_fails_nothing)
+def a_pause_spares_other_namespaces(trial: Trial) -> Iterator[str]:
+    """A workflow of the workers' second namespace runs all its steps while a step of the same name is paused."""
+    for paused in trial.ledger.select(Paused):
+        if paused.at - paused.since >= LONG_S:
+            steps = sum(each.at <= paused.at for each in trial.ledger.select(Delivered))
+            if steps < NEIGHBOUR_STEPS:
+                yield f"the neighbour has only run {steps} of {NEIGHBOUR_STEPS} steps during {paused.pause}"
+
+
+LAWS = (no_attempt_begins_under_a_pause, a_pause_alone_fails_nothing, a_pause_spares_other_namespaces)

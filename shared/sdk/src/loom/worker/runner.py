@@ -314,7 +314,7 @@ class Worker:
             renewals=renewals,
             limits=limits,
             gates=self._gates,
-            pauses=PauseList(self._store, self._gates, self._ttl_ms),
+            pauses={each: PauseList(self._store, each, self._gates, self._ttl_ms) for each in self._namespaces},
             rescued=RescuedResults(),
             cache=self.cache,
             host=ChildHost(self.owner, self._concurrency, self._gates, line_up),
@@ -557,7 +557,8 @@ class Worker:
         """Poll once, without waiting, for an execution that can have the place that has just become free."""
         loop, places = asyncio.get_running_loop(), RunPlaces(self._places)
         requested_at, places.is_invited = loop.time(), True
-        self._places.queued_until = requested_at + QUEUED_S  # work may have gathered while the worker was full
+        # Work may have gathered while the worker was full.
+        self._places.queued_until[namespace] = requested_at + QUEUED_S
         backlog = self._backlogs.describe(namespace) if self._gates.has_replay_9 else None
         with ExitStack() as stack:
             if len(self._namespaces) > 1:
@@ -624,7 +625,8 @@ class Worker:
                 elif not cancelled:
                     # After a full response more work probably waits, so slow retries must not take the free places.
                     has_more = len(claims.items) == most
-                    self._places.queued_until = asyncio.get_running_loop().time() + QUEUED_S if has_more else 0.0
+                    queued_s = QUEUED_S if has_more else 0.0
+                    self._places.queued_until[namespace] = asyncio.get_running_loop().time() + queued_s
                 self._mark_ready(namespace)
                 return claims
 

@@ -3,6 +3,7 @@
 
 import asyncio
 from collections import Counter
+from dataclasses import replace
 
 import pytest
 
@@ -14,6 +15,7 @@ from loom.kernel.model.gates import REPLAY_11
 from loom.kernel.model.replay_rules import ReplayFor
 from loom.kernel.store.pauses import WAKE_MS, put_off
 from loom.worker.commands.commands import Command
+from loom.worker.event_log.gates import Gates
 from loom.worker.run import pause_list
 from loom.worker.run.held_steps import HeldSteps, check_attempt, locate_pause
 from loom.worker.run.starter import Starter
@@ -169,6 +171,40 @@ async def test_a_pause_of_an_id_spares_the_same_workflow_outside_its_tree(env):
     await (await env.client.start(part, 99)).result()
 
     assert await read_status(env, "m") == "parked"
+
+
+@pytest.mark.parametrize("first", ["a", "b"])
+@on_loom
+async def test_a_pause_holds_its_own_namespace_and_no_other_of_the_worker(env, first):
+    """I77: the result doesn't depend on which namespace has read its pauses last."""
+    clients = {name: loom.Client(env.memory, namespace=name) for name in sorted("ab", key=first.__ne__)}
+    env.work(send_job, namespace=["a", "b"], idle_ms=10)
+    await clients["a"].pause(step="send")
+
+    for number in range(5):
+        for name, client in clients.items():
+            await client.start(send_job, number + (100 if name == "a" else 0))
+            await asyncio.sleep(0.3)
+    await asyncio.sleep(60)
+    assert sorted(name for name in list_names() if name != "send") == list(range(5))
+
+    await clients["a"].unpause(step="send")
+    await asyncio.sleep(60)
+    assert sorted(name for name in list_names() if name != "send") == [*range(5), *range(100, 105)]
+
+
+@on_loom
+async def test_a_gate_that_one_namespace_has_found_on_counts_for_the_list_of_another(env):
+    head = await env.client.get((await env.client.start(part, 1)).id)
+    await env.client.pause(step="send")
+    gates = Gates(env.memory)
+    gates.forget()
+    ours, theirs = (pause_list.PauseList(env.memory, name, gates, 60_000) for name in ("default", "other"))
+    assert not (await ours.read(replace(head, replay=ReplayFor.PAUSES - 1))).items
+
+    await theirs.read(head)
+
+    assert (await ours.read(head)).items
 
 
 @on_loom
@@ -674,6 +710,20 @@ MUTANTS = {
     "no last check": (check_attempt, "pause is not None", "False", REACH, {"how": "places", "target": "step"}),
     "no ancestors": (locate_pause, "if needs_lineage", "if False", REACH, {"how": "jobs", "target": "id"}),
     "old lists": (pause_list.PauseList._keep, "FRESH_S", "5", REACH, {"how": "map", "target": "step"}),
+    "one list for all namespaces": (
+        loom.Worker._make_runtime,
+        "PauseList(self._store, each,",
+        "PauseList(self._store, 'b',",
+        test_a_pause_holds_its_own_namespace_and_no_other_of_the_worker,
+        {"first": "a"},
+    ),
+    "list from before the gate": (
+        pause_list.PauseList.read,
+        "if self._was_gate_off",
+        "if False",
+        test_a_gate_that_one_namespace_has_found_on_counts_for_the_list_of_another,
+        {},
+    ),
     "timeouts fire": (
         StoppedTimeouts.locate_look,
         "not is_timeout(sleep.id)",

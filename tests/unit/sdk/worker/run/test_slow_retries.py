@@ -168,6 +168,21 @@ async def test_places_that_wait_for_a_slow_poll_are_not_idle(env):
 
 
 @on_loom
+async def test_an_empty_namespace_makes_no_place_idle(env):
+    async def ask(call):
+        if isinstance(call, c.ClaimRunnable) and call.namespace == "default" and len(api.calls) >= 10:
+            await asyncio.sleep(3)
+        return await env.memory.ask(call)
+
+    await start_many(env, 10, order)
+    await start_many(env, 30, job, 100)
+    start_worker(env, store=SimpleNamespace(ask=ask), namespace=["default", "empty"])
+    await asyncio.sleep(2 * ATTEMPT_S)
+
+    assert len(api.calls) == 10 + 3
+
+
+@on_loom
 async def test_quick_retries_do_not_wait(env):
     jobs = await start_many(env, 10, job, 0.9, 1)
     start_worker(env)
@@ -183,6 +198,18 @@ async def test_a_retry_of_another_step_gets_its_turn(env):
     await asyncio.sleep(16 * ATTEMPT_S)
 
     assert await measure(env, job, 2, 1) <= 2 * ATTEMPT_S + 5
+
+
+@on_loom
+async def test_a_retry_of_another_namespace_does_not_wait_behind_an_outage(env):
+    await start_many(env, 1, fan_out, 100)
+    start_worker(env, namespace=["default", "other"])
+    await asyncio.sleep(16 * ATTEMPT_S)
+
+    other = await loom.Client(env.memory, namespace="other").start(order)
+    await asyncio.sleep(4 * ATTEMPT_S + 5)
+
+    assert api.calls.count(other.id) >= 2
 
 
 @on_loom
@@ -296,8 +323,12 @@ QUARTER = partial(test_slow_retries_get_a_quarter_of_a_busy_worker, places=1)
 CANCEL = test_a_cancel_ends_the_wait_of_a_step_that_must_finish
 REFUNDS = test_hanging_refunds_let_other_work_go_first_and_none_is_dropped
 TURN = test_a_retry_of_another_step_gets_its_turn
+EMPTY = test_an_empty_namespace_makes_no_place_idle
+OTHER = test_a_retry_of_another_namespace_does_not_wait_behind_an_outage
 MUTANTS = (
     (loom.Worker._poll, "QUEUED_S", "0", test_places_that_wait_for_a_slow_poll_are_not_idle),
+    (loom.Worker._poll, "queued_until[namespace]", "queued_until = {}; self._places.queued_until[0]", EMPTY),
+    (YieldingSteps.add, "self._owned.head.namespace", "''", OTHER),
     (slow_retries.must_yield, "SLOW_MS", "1e9", HEALTHY),
     (slow_retries.must_yield, "SLOW_MS", "0", test_quick_retries_do_not_wait),
     (slow_retries.must_yield, "step.is_undo", "False", REFUNDS),

@@ -28,14 +28,14 @@ async def locate_pause(owned: OwnedExecution, step: Command) -> c.Pause | None:
     """Return a pause that forbids an attempt at this step now, or None. Raises PausesUnknown."""
     assert isinstance(step.request, RunStep)
     head = owned.head
-    pauses = (await owned.runtime.pauses.read(head)).items
+    pauses = (await owned.pauses.read(head)).items
     if not pauses:
         return None
     needs_lineage = head.parent_incarnation is not None and any(each.scope != "step" for each in pauses)
     if needs_lineage and owned.lineage is None:
         call = c.ReadHolds(namespace=head.namespace, execution_id=head.execution_id)
         owned.lineage = await owned.log.ask_aside(call)
-        pauses = (await owned.runtime.pauses.read(head)).items  # the list may have become too old meanwhile
+        pauses = (await owned.pauses.read(head)).items  # the list may have become too old meanwhile
     names = {
         "step": (step.request.step.name,),
         "execution": owned.lineage.ids if owned.lineage else (chain_id(head.ref),),
@@ -74,7 +74,7 @@ class HeldSteps:
         self.look_at: Instant | None = None
         self._owned = owned
         self._by_pause = by_pause
-        self._list = owned.runtime.pauses
+        self._list = owned.pauses
 
     def __contains__(self, step: Command) -> bool:
         return any(step in steps for steps in self._by_pause.values())

@@ -36,6 +36,7 @@ class OwnedExecution:
         self.workflow = workflow
         self.head = claimed.head
         self.runtime = runtime
+        self.pauses = runtime.pauses[self.head.namespace]
         self.now = StoreClock(claimed).now
         self.warm_since = warm.park_seq if warm else None
         self.failure_hooks = None

@@ -1,4 +1,4 @@
-"""The pauses that a worker knows. All its runs share one read a second, and an idle worker reads nothing."""
+"""The pauses that a worker knows. The runs of a namespace share one read a second, and an idle worker reads nothing."""
 
 from __future__ import annotations
 
@@ -29,17 +29,19 @@ class PausesUnknown(Exception):
 
 
 class PauseList:
-    """The last list that a worker has read."""
+    """The last list that a worker has read in one namespace."""
 
-    def __init__(self, store: EventStore, gates: Gates, ttl_ms: int) -> None:
+    def __init__(self, store: EventStore, namespace: Namespace, gates: Gates, ttl_ms: int) -> None:
         self.may_hold = False
         """False if the last list was empty. A step then only needs the check right before its attempt."""
         self.clear_until = -math.inf
         """The loop's time until which a fresh list shows that nothing is paused. It saves each step some calls."""
         self._store = store
+        self._namespace = namespace
         self._gates = gates
         self._ttl_ms = ttl_ms
         self._pauses: c.Pauses | None = None
+        self._was_gate_off = False  # at the last read, which therefore hasn't asked the store
         self._fresh_until = -math.inf
         self._failing_since: float | None = None
         self._reading = asyncio.Lock()
@@ -50,30 +52,33 @@ class PauseList:
         After a failed read, return the last list, but only for the length of a lease. Then raise PausesUnknown
         until a read succeeds.
         """
-        if head.replay >= ReplayFor.PAUSES and not self._gates.has_replay_11:
+        if head.replay >= ReplayFor.PAUSES:
             # The log shows that the gate is on, before the worker has read the gates again.
             self._gates.has_replay_11 = True
+        if self._was_gate_off and self._gates.has_replay_11:
+            # The empty list is only a guess, also if a run of another namespace has found the gate on.
+            self._was_gate_off = False
             self._fresh_until = -math.inf
         if _time() >= self._fresh_until:
             async with self._reading:
-                await self._refresh(head.namespace)
+                await self._refresh()
         if self._failing_since is None or not self._gates.has_replay_11:
             return self._pauses or NONE
         if self._pauses is not None and _time() < self._failing_since + self._ttl_ms / 1000:
             return self._pauses
         if not self.may_hold:
-            logger.warning("the worker begins no step until it can read the pauses again")
+            logger.warning("the worker begins no step of %s until it can read the pauses again", self._namespace)
         self.may_hold = True
         raise PausesUnknown
 
-    async def _refresh(self, namespace: Namespace) -> None:
+    async def _refresh(self) -> None:
         for _ in range(READS_MAX):
             asked_at = _time()
             if asked_at < self._fresh_until:
                 return
             try:
                 async with asyncio.timeout(READ_MAX_S):
-                    self._keep(await self._ask(namespace), asked_at)
+                    self._keep(await self._ask(), asked_at)
             except (LoomError, TimeoutError) as error:
                 logger.debug("the worker can't read the pauses, and keeps the last list: %r", error)
                 self._fresh_until = _time() + FRESH_S
@@ -88,13 +93,14 @@ class PauseList:
         is_clear = pauses is not NONE and not pauses.items  # while the gate is off, a log may still show that it is on
         self.clear_until = self._fresh_until if is_clear else -math.inf
 
-    async def _ask(self, namespace: Namespace) -> c.Pauses:
+    async def _ask(self) -> c.Pauses:
         if not self._gates.has_replay_11:
             await self._gates.refresh()  # a full worker doesn't poll, so it would never see the gate go on
-        if not self._gates.has_replay_11:
+        self._was_gate_off = not self._gates.has_replay_11
+        if self._was_gate_off:
             return NONE
         try:
-            return await self._store.ask(c.ListPauses(namespace=namespace))
+            return await self._store.ask(c.ListPauses(namespace=self._namespace))
         except NotFound:  # an older store has come back
             return NONE
 

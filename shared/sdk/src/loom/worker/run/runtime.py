@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from concurrent.futures import Executor
 from dataclasses import dataclass, field
 from random import Random
@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING
 
 from loom.buckets.port import Bucket
 from loom.client.values import Codec
+from loom.ids import Namespace
 from loom.kernel.model.store_limits import Limits
 from loom.stores.event_store import EventStore
 from loom.worker.event_log.gates import Gates
@@ -35,7 +36,7 @@ class WorkerRuntime:
     renewals: LeaseRenewer
     limits: Limits
     gates: Gates
-    pauses: PauseList
+    pauses: Mapping[Namespace, PauseList]
     rescued: RescuedResults
     cache: WarmCache
     host: ChildHost

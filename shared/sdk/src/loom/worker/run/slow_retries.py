@@ -54,7 +54,8 @@ class YieldingSteps:
         assert isinstance(step.request, RunStep)
         priority = self._owned.head.priority or 0
         on_admit = partial(self._note_admitted, step)
-        self._tickets[step] = self._retries.add(step.request.step.name, priority, step.retry_at or 0, on_admit)
+        name = self._owned.head.namespace, step.request.step.name
+        self._tickets[step] = self._retries.add(name, priority, step.retry_at or 0, on_admit)
 
     def _note_admitted(self, step: Command) -> None:
         self._admitted.append(step)

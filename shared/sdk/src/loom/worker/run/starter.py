@@ -113,7 +113,7 @@ class Starter:
         # Write the events before any effect. After a crash, only they show the next owner what may have begun.
         has_waits = bool(self._waits.undated or self._waits.ignored_children)
         held: set[Command] = set()
-        if asyncio.get_running_loop().time() >= self._runtime.pauses.clear_until:
+        if asyncio.get_running_loop().time() >= self._owned.pauses.clear_until:
             held = await self._find_held_payments(commands)
         groups = list(self._make_start_events(commands, held))
         is_idle = self._instance.result_cache.seqs and all(map(_only_takes_result, commands))

@@ -242,7 +242,7 @@ class Steps:
             # Its only attempt has begun, and no result came. An operator must say whether the effect has happened.
             lost = once.OutcomeUnknown(once.LOST)
             return await self._log.record(event_factory.step_blocked(step, step.attempts + 1, lost, self._now()))
-        if self._owned.runtime.pauses.may_hold or options.queue is not None:  # a routed step has no attempt here
+        if self._owned.pauses.may_hold or options.queue is not None:  # a routed step has no attempt here
             if await self._held.take(step, self._pauses):
                 self.note_wait(step)
                 return self._waits.note.mark_changed()
@@ -782,7 +782,7 @@ class Steps:
 
 
 async def _check_pauses(owned: OwnedExecution, step: Command) -> None:
-    if asyncio.get_running_loop().time() >= owned.runtime.pauses.clear_until:
+    if asyncio.get_running_loop().time() >= owned.pauses.clear_until:
         from loom.worker.run.held_steps import check_attempt
 
         await check_attempt(owned, step)

@@ -32,7 +32,7 @@ class StoppedTimeouts:
             return None
         owned = self._owned
         try:
-            pauses = await owned.runtime.pauses.read(owned.head)
+            pauses = await owned.pauses.read(owned.head)
         except PausesUnknown:
             return Instant(owned.now() + LOOK_MS)
         if any(each.number == self._stopped.get(sleep.id) for each in pauses.items):

@@ -8,6 +8,7 @@ from collections.abc import Callable
 from dataclasses import dataclass, field
 
 from loom import metrics
+from loom.ids import Namespace
 
 WIDE_S = 1.0  # a map has gaps between its items, in which it still counts as wanting all places
 
@@ -46,7 +47,7 @@ class Places:
         self.most = most
         self.free = most  # 0 while anything waits that may get a place
         self.fewest_free = most  # since `SlowRetries` has last set this
-        self.queued_until = 0.0  # until then, a free place only waits for the next poll
+        self.queued_until: dict[Namespace, float] = {}  # until then, a free place only waits for the next poll
         self.has_spare = asyncio.Event()  # set when nothing has wanted a place that was put back
         self._urgent: OrderedDict[asyncio.Future[None], Line] = OrderedDict()
         self._first: dict[Line, None] = {}  # in the order of their turns

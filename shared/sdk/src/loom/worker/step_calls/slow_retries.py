@@ -11,12 +11,16 @@ from dataclasses import dataclass
 from itertools import count
 from operator import attrgetter
 
+from loom.ids import Namespace
 from loom.worker.step_calls.places import Places
 
 SLOW_MS = 1_000  # a retry is slow if the last attempt has taken this long
 SHARE = 0.25  # of the places, which slow retries get even if other work never ends
 IDLE_S = 1.0  # beyond that share, they get the places that nothing has used for this long
 WAKE_EVERY_S = 0.2  # parked retries are the oldest in their queue, so more frequent wakes could crowd out new work
+
+StepName = tuple[Namespace, str]
+"""A step's name with its namespace. The same step may call a hung API in only one namespace."""
 
 _rank = attrgetter("rank")
 
@@ -26,7 +30,7 @@ class Ticket:
     """The request of one slow retry. From its admission until `close`, the retry counts towards the share."""
 
     retries: SlowRetries
-    step: str  # the name
+    step: StepName
     rank: tuple[int, int, int]
     on_admit: Callable[[], None]
     admitted_at: float | None = None
@@ -57,12 +61,12 @@ class SlowRetries:
         self._rests_until: list[float] = []
         self._waited_s = 0.0  # for places, with a seat; this counts as rest
         self._admitted = 0  # also to idle places
-        self._waiting: dict[str, list[Ticket]] = {}  # by name, in the order of their turns
+        self._waiting: dict[StepName, list[Ticket]] = {}  # by name, in the order of their turns
         self._numbers = count()
         self._is_watching = False
         self._last_wake_at = 0.0
 
-    def add(self, step: str, priority: int, due_at: int, on_admit: Callable[[], None]) -> Ticket:
+    def add(self, step: StepName, priority: int, due_at: int, on_admit: Callable[[], None]) -> Ticket:
         """Line a retry up. If a seat is free, `on_admit` is called at once."""
         ticket = Ticket(self, step, (-priority, due_at, next(self._numbers)), on_admit)
         insort(self._waiting.setdefault(step, []), ticket, key=_rank)
@@ -129,7 +133,8 @@ class SlowRetries:
     def _fill_idle_places(self) -> None:
         self._is_watching = False
         # With a slow store, places stay free for seconds although the queue is full.
-        idle = self._places.fewest_free if _now() >= self._places.queued_until else 0
+        is_work_queued = any(_now() < until for until in self._places.queued_until.values())
+        idle = 0 if is_work_queued else self._places.fewest_free
         for _ in range(idle):
             if self._waiting:
                 self._admit_next()
