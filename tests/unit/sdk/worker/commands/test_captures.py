@@ -5,6 +5,7 @@ import asyncio
 from dataclasses import dataclass
 from functools import partial
 from types import SimpleNamespace
+from unittest.mock import patch
 
 import pytest
 
@@ -149,11 +150,99 @@ async def moves_on_during_an_attempt(ctx):
     await asyncio.gather(*calls)
 
 
+async def skips_columns(ctx):
+    calls = []
+    for _, _, shop in [(0, 1, shop) for shop in SHOPS]:
+        calls.append(ctx.step("pay", lambda: after(1, lambda: pay(shop))))
+        await ctx.sleep(0.01)
+    await asyncio.gather(*calls)
+
+
+async def after(seconds, act):
+    await asyncio.sleep(seconds)
+    await act()
+
+
 @pytest.mark.parametrize(
-    "function", [gathers, pops, looks_up_between, moves_on_during_a_retry, moves_on_during_an_attempt]
+    "function", [gathers, pops, looks_up_between, moves_on_during_a_retry, moves_on_during_an_attempt, skips_columns]
 )
 def test_a_step_keeps_the_value_that_a_variable_had_at_the_call(function):
     assert play(function, flaky=["berlin"]) == ("completed", SHOPS)
+
+
+async def assigns_in_the_body(ctx):
+    calls = []
+    for name in SHOPS:
+        shop = name.lower()
+        calls.append(ctx.step("pay", lambda: after(1, lambda: pay(shop))))
+        await ctx.sleep(0.01)
+    await asyncio.gather(*calls)
+
+
+async def assigns_in_the_condition(ctx):
+    left, calls = iter(SHOPS[:1]), []
+    while shop := next(left, ""):
+        calls.append(ctx.step("pay", lambda: after(1, lambda: pay(shop))))
+        await ctx.sleep(0.01)
+    await asyncio.gather(*calls)
+
+
+async def iterates_with_waits(ctx):
+    async def list_shops():
+        for each in SHOPS:
+            await ctx.sleep(0.01)
+            yield each
+
+    calls = []
+    async for shop in list_shops():
+        calls.append(ctx.step("pay", lambda: after(1, lambda: pay(shop))))
+    await asyncio.gather(*calls)
+
+
+async def assigns_during_endless_retries(ctx):
+    async def refuse():
+        raise loom.errors.RetryAfter(2000 if shop else 0)
+
+    shop = "berlin"
+    call = ctx.step("pay", refuse)
+    await ctx.sleep(1)
+    shop = "oslo"
+    await call
+
+
+def list_warnings(function):
+    with patch.object(findings, "_warned", {}):
+        play(function)
+        return [text for text in findings._warned if "has assigned" in str(text)]
+
+
+@pytest.mark.parametrize(
+    "function",
+    [
+        assigns_in_the_body,
+        assigns_in_the_condition,
+        iterates_with_waits,
+        moves_on_during_a_retry,
+        assigns_during_endless_retries,
+    ],
+)
+def test_a_variable_that_changes_under_an_open_step_is_named(function):
+    warnings = list_warnings(function)
+
+    assert warnings
+    assert all("`shop`" in text and "pass it as an argument" in text for text in warnings)
+
+
+async def uses_the_latest_key(ctx):
+    key = "old"
+    call = ctx.step("pay", lambda: after(1, lambda: pay(key)))
+    await ctx.sleep(0.01)
+    key = "new"
+    await call
+
+
+def test_a_step_that_wants_the_latest_value_gets_it_under_strict():
+    assert play(uses_the_latest_key) == ("completed", ["new"])
 
 
 async def rotates_a_key(ctx):
@@ -224,6 +313,11 @@ def test_a_right_program_with_shared_or_changed_values_completes(function):
     assert play(function, key="k2") == ("completed", SHOPS)
 
 
+@pytest.mark.parametrize("function", [pops, skips_columns, rotates_a_key, stops_by_a_flag])
+def test_copied_variables_flags_and_ended_steps_cause_no_warning(function):
+    assert list_warnings(function) == []
+
+
 def test_loom_replay_finds_a_value_that_has_moved(tmp_path):
     program = tmp_path / "payouts.py"
     program.write_text(
@@ -258,6 +352,8 @@ def test_loom_replay_finds_a_value_that_has_moved(tmp_path):
 MOVED = partial(test_a_value_that_has_moved_to_another_call_blocks_before_a_second_payment, "closure")
 KEEPS = test_a_step_keeps_the_value_that_a_variable_had_at_the_call
 RIGHT = test_a_right_program_with_shared_or_changed_values_completes
+NAMED = test_a_variable_that_changes_under_an_open_step_is_named
+SILENT = test_copied_variables_flags_and_ended_steps_cause_no_warning
 MUTANTS = (
     (
         WorkflowInstance,
@@ -270,6 +366,15 @@ MUTANTS = (
     (Captures, "take", "if last is not None:", "if False:", partial(KEEPS, moves_on_during_a_retry)),
     (Captures, "take", "if call.cells:", "if False:", partial(KEEPS, moves_on_during_an_attempt)),
     (Captures, "take", "last.digests.get(name)", "_digest(value)", partial(RIGHT, counts_in_a_dict)),
+    (WorkflowInstance, "_end_command", "if self.state.captures:", "if False:", partial(NAMED, assigns_in_the_body)),
+    (
+        WorkflowInstance,
+        "_mark_retried",
+        "is_last=False",
+        "is_last=True",
+        partial(NAMED, assigns_during_endless_retries),
+    ),
+    (captures._Call, "list_shared", "isinstance(each.value, bool)", "False", partial(SILENT, stops_by_a_flag)),
     (captures, "_locate_cells", "name not in assigned", "True", partial(RIGHT, counts_in_a_variable)),
 )
 

@@ -8,7 +8,6 @@ from __future__ import annotations
 
 import dis
 import hashlib
-import inspect
 from collections.abc import Collection, Iterable, Mapping
 from dataclasses import fields, is_dataclass
 from datetime import date
@@ -18,13 +17,14 @@ from functools import lru_cache, partial, update_wrapper
 from itertools import islice
 from pathlib import PurePath
 from types import CellType, CodeType, FunctionType
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, NamedTuple
 from uuid import UUID
 
 from pydantic import BaseModel
 
 from loom.errors import NonDeterminism
 from loom.worker.commands.commands import Command, RunStep
+from loom.worker.commands.loop_variables import find_loop_variables
 from loom.worker.mistakes.findings import warn
 
 if TYPE_CHECKING:
@@ -34,8 +34,6 @@ MEMBERS_MAX = 20  # of a dict, tuple or model that count for its digest
 
 _SCALARS = (str, int, Decimal, UUID, date, Enum, PurePath)
 _DELETED = object()
-_OF_TARGETS = ("UNPACK_SEQUENCE", "UNPACK_EX", "STORE_DEREF", "STORE_FAST", "STORE_FAST_STORE_FAST", "EXTENDED_ARG")
-"""The instructions that assign the next item of a `for` loop to its variables."""
 
 _Value = tuple[str, str, str]
 """The name of a step, the name of a variable, and the digest of a value."""
@@ -47,6 +45,7 @@ class Captures:
     def __init__(self) -> None:
         self._new: list[_Call] = []  # since the function has last waited
         self._last: dict[object, _Call] = {}  # by the code of the function
+        self._shared: dict[Step[..., Any, Any], list[_Shared]] = {}  # of the steps that may have begun, until their end
         self._lost: set[_Value] = set()  # the log has these for a call that now has another value
         self._found: set[_Value] = set()  # and those calls now have these
 
@@ -55,7 +54,7 @@ class Captures:
         call = _Call(step)
         if call.cells:
             # The step may still run or be retried when the loop moves on, and would then pay the next turn's item.
-            call.detach(call.cells.keys() & _find_loop_variables(step.plain.__code__))
+            call.detach(call.cells.keys() & find_loop_variables(step.plain.__code__))
         origin = getattr(step.plain, "__code__", step.name)
         last = self._last.get(origin)
         for name, value in call.values.items():
@@ -78,6 +77,25 @@ class Captures:
         while self._new:
             call = self._new.pop()
             call.freeze(call.cells)
+            if shared := call.list_shared():
+                self._shared[call.step] = shared
+
+    def check_attempt(self, command: Command, *, is_last: bool) -> None:
+        """Warn of variables that were assigned since the call, because the ended attempt may have read the new value.
+
+        The step gets no copy of such a variable. The program may want the latest value, such as a fresh token.
+        """
+        if not isinstance(command.request, RunStep):
+            return
+        step = command.request.step
+        for each in self._shared.get(step, ()):
+            if _read(each.cell) is not each.value:
+                warn(
+                    f"the workflow has assigned `{each.name}` while step {step.name} was running or waiting for a "
+                    f"retry, so the step may use the wrong `{each.name}`: if that is an item, pass it as an argument"
+                )
+        if is_last:
+            self._shared.pop(step, None)
 
     def check_new(self, commands: Iterable[Command]) -> None:
         """Raise as `compare` does before a new call pays for an item that an earlier call has paid."""
@@ -108,14 +126,28 @@ class Captures:
                 raise NonDeterminism(f"the calls of step {step} in another order", actual, f"step {id}")
 
 
+class _Shared(NamedTuple):
+    """A variable that a step shares with the workflow function, and its value at the step's call."""
+
+    name: str
+    cell: CellType
+    value: object
+
+
 class _Call:
     """The values of one call, as they were at the call."""
 
     def __init__(self, step: Step[..., Any, Any]) -> None:
-        self._step = step
+        self.step = step
         self.cells = _locate_cells(step.plain)
         self.values = {name: _read(cell) for name, cell in self.cells.items()} | _read_bound(step.plain)
         self.digests: dict[str, str] = {}
+        self._copied: set[str] = set()
+
+    def list_shared(self) -> list[_Shared]:
+        """Return the variables of which the function has no copy, except flags, which are meant to change."""
+        shared = (_Shared(name, cell, self.values[name]) for name, cell in self.cells.items())
+        return [each for each in shared if each.name not in self._copied and not isinstance(each.value, bool)]
 
     def freeze(self, names: Iterable[str]) -> None:
         """Give the function back those of these variables that were assigned since the call. The others stay shared."""
@@ -125,7 +157,8 @@ class _Call:
         """Give the function its own copies of these variables, with the values that they had at the call."""
         if not names:
             return
-        old = self._step.plain
+        self._copied.update(names)
+        old = self.step.plain
         assert isinstance(old, FunctionType)
         cells = dict(zip(old.__code__.co_freevars, old.__closure__ or (), strict=True))
         for name in names:
@@ -133,7 +166,7 @@ class _Call:
             cells[name] = self.cells[name]
         new = FunctionType(old.__code__, old.__globals__, None, old.__defaults__, tuple(cells.values()))
         new.__kwdefaults__ = old.__kwdefaults__
-        self._step.__wrapped__ = update_wrapper(new, old)
+        self.step.__wrapped__ = update_wrapper(new, old)
 
 
 def _read(cell: CellType) -> object:
@@ -156,31 +189,6 @@ def _locate_cells(function: object) -> dict[str, CellType]:
 def _list_assigned(code: CodeType) -> frozenset[str]:
     own = frozenset(each.argval for each in dis.get_instructions(code) if each.opname == "STORE_DEREF")
     return own.union(*(_list_assigned(each) for each in code.co_consts if isinstance(each, CodeType)))
-
-
-def _find_loop_variables(code: CodeType) -> frozenset[str]:
-    """Return the variables of the `for` loops in the caller that has defined this code. Empty without such a caller."""
-    frame = inspect.currentframe()
-    while frame is not None:
-        if any(each is code for each in frame.f_code.co_consts):
-            return _list_loop_variables(frame.f_code)
-        frame = frame.f_back
-    return frozenset()
-
-
-@lru_cache(maxsize=1024)
-def _list_loop_variables(code: CodeType) -> frozenset[str]:
-    """Return the targets of the code's `for` loops that its inner functions use."""
-    names = set()
-    is_target = False
-    for each in dis.get_instructions(code):
-        if each.opname == "FOR_ITER":
-            is_target = True
-        elif each.opname not in _OF_TARGETS:
-            is_target = False
-        elif is_target and each.opname == "STORE_DEREF":
-            names.add(each.argval)
-    return frozenset(names)
 
 
 def _read_bound(function: object) -> dict[str, Any]:
