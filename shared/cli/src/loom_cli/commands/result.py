@@ -10,6 +10,7 @@ from dataclasses import dataclass, replace
 from time import monotonic
 
 from loom.client.event_logs import read_other_run
+from loom.client.http.transport import Unreachable
 from loom.client.step_search import search_log
 from loom.client.values import Codec
 from loom.client.values.storage import Values
@@ -57,9 +58,25 @@ def _declare(parser: ArgumentParser) -> None:
 
 async def _result(args: Namespace, session: Session) -> Exit:
     codec = load_codec(args.codec, session.output.warn)
+    output, left_ms = session.output, args.timeout
+    began_at = monotonic()
+    has_warned = False
     async with session.connect(args.url) as server:
-        store = await choose_source(server.store, args.namespace, args.execution, session.output)
-        return await report_end(store, session.output, args.namespace, args.execution, args.timeout, codec)
+        while True:
+            try:
+                store = await choose_source(server.store, args.namespace, args.execution, output)
+                return await report_end(store, output, args.namespace, args.execution, left_ms, codec)
+            except Contended as error:  # an outage may also hit the reads before and after the wait
+                if args.timeout is None or isinstance(error.__cause__, Unreachable):
+                    # Without a limit the wait could be endless, and a refused connection is usually a wrong URL.
+                    raise
+                left_ms = args.timeout - round((monotonic() - began_at) * 1_000)
+                if left_ms <= 0:
+                    raise
+                if not has_warned:
+                    output.warn(f"{error.detail}; trying again until --timeout")
+                    has_warned = True
+            await asyncio.sleep(_PAUSE_S)
 
 
 async def report_end(
@@ -268,6 +285,6 @@ DETAILS = """
 In a terminal, the command shows meanwhile what the execution is waiting for, or the progress of its items. If the
 execution failed, was cancelled or is blocked, the reason and its traceback are on stderr. --timeout ends only the
 command, not the execution. The result of a deleted execution is read from the archive. With --timeout, the wait goes on
-through an outage.
+through an outage, unless the server refuses the first connection.
 """
 COMMAND = Command("result", _declare, _result, details=DETAILS)
