@@ -12,6 +12,7 @@ from loom.kernel import calls as c
 from loom.kernel.text.events import format_block
 from loom.testing import Loom, run_virtually
 from tests.fixtures.doubles.store_stub import StoreStub
+from tests.fixtures.sdk.bad_days import on_loom, read_why, start_many
 
 
 async def nap(seconds: float) -> float:
@@ -535,6 +536,25 @@ def test_a_deadlocked_workflow_is_blocked_with_a_reason():
         await lock.acquire()
 
     assert "deadlock" in _read_operator_wait(take_lock_twice).reason
+
+
+@on_loom
+async def test_executions_that_share_a_semaphore_get_the_cause_and_the_remedy(env):
+    """The first execution's release can't wake the function of the second."""
+    shared = asyncio.Semaphore(1)
+
+    @loom.workflow
+    async def ask_model(ctx: loom.Context) -> None:
+        async with shared:
+            await ctx.sleep(5)
+
+    env.work(ask_model)
+    _, second = await start_many(env, 2, ask_model)
+    await env.until(second.id, "blocked")
+
+    why = await read_why(env, second)
+    assert "share a lock, a semaphore or an agent's `max_concurrency`" in why
+    assert "give the workflow `limits`" in why
 
 
 def test_a_fixed_workflow_continues_after_an_operators_resume():

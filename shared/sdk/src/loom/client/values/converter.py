@@ -18,7 +18,14 @@ from loom.client.values.expected import Expected
 from loom.client.values.members import StoredNames
 from loom.client.values.notes import NO_NOTE, Names, Note, make_table, read_item_note, read_table
 from loom.client.values.packing import Packer
-from loom.client.values.parameters import Arguments, Binding, Key, MeaningChanged, read_input_parameters
+from loom.client.values.parameters import (
+    Arguments,
+    Binding,
+    Key,
+    MeaningChanged,
+    defaults_to_none,
+    read_input_parameters,
+)
 from loom.client.values.plain import TOO_DEEP, encode_form, encode_plain
 from loom.client.values.unpacking import unpack, warn_once
 from loom.errors import UnsupportedValue
@@ -185,8 +192,11 @@ class Converter:
             annotation = read_annotation(function, name, with_extras=constraints)
             try:
                 return self._unpack(item, item_note, names, annotation, subject)
-            except ValidationError as error:
-                error.add_note(f"{subject} doesn't fit its annotation:")
+            except Exception as error:  # a validator may raise anything
+                if item is None and defaults_to_none(function, name):
+                    return None  # as for `name: str = None`
+                if isinstance(error, ValidationError):
+                    error.add_note(f"{subject} doesn't fit its annotation:")
                 raise
 
         try:

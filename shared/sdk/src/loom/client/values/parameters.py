@@ -78,6 +78,11 @@ def read_input_parameters(workflow: Callable[..., Any]) -> Parameters:
     return Parameters.of(_drop_context(read_signature(workflow)))
 
 
+def defaults_to_none(function: Callable[..., Any], name: str) -> bool:
+    """Return whether the parameter's default is None. It then takes None whatever its annotation is."""
+    return read_signature(function).parameters[name].default is None
+
+
 def _drop_context(signature: Signature) -> Signature:
     parameters = list(signature.parameters.values())
     is_shared = not parameters or parameters[0].kind is Parameter.VAR_POSITIONAL

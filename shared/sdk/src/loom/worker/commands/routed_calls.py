@@ -11,7 +11,7 @@ from typing import Any
 
 from loom.client.values.annotations import read_annotation, read_signature
 from loom.client.values.converter import Converter, Packed
-from loom.client.values.parameters import Binding, MeaningChanged, Parameters
+from loom.client.values.parameters import Binding, MeaningChanged, Parameters, defaults_to_none
 from loom.errors import Invalid
 from loom.kernel.model.raw_json import RawJson, encode
 from loom.kernel.schedules.zones import read_zone
@@ -101,8 +101,11 @@ def unpack_arguments(call: Form, step: Step[..., Any, Any], converter: Converter
         note = None if types is None else RawJson.of(types)
         try:
             return converter.unpack(form, note, read_annotation(step.plain, names[place]), subject)
-        except ValueError as error:
-            error.add_note(f"{subject} doesn't fit its annotation:")
+        except Exception as error:  # a validator may raise anything
+            if form is None and defaults_to_none(step.plain, names[place]):
+                return None  # as for `name: str = None`
+            if isinstance(error, ValueError):
+                error.add_note(f"{subject} doesn't fit its annotation:")
             raise
 
     args, kwargs = binding.arrange({place: unpack(place, *packed) for place, packed in stored.items()})

@@ -28,6 +28,8 @@ from loom.worker.registry import Workflow
 from loom.worker.schemas.gaps import WithHiddenChoices, may_accept_more
 from loom.worker.schemas.presets import is_record, outline_default
 
+_NULL = {"type": "null"}
+
 
 def describe_workflow(workflow: Workflow[..., Any]) -> c.WorkflowDescription:
     """Return the description. A type that has no schema, or too large a one, is described as any value."""
@@ -58,7 +60,7 @@ def _arrange(parameters: list[Parameter], schemas: Mapping[str, Any]) -> dict[st
     named = [each for each in parameters if each.kind not in (each.VAR_POSITIONAL, each.VAR_KEYWORD)]
     arranged = {
         "type": "object",
-        "properties": {each.name: _add_preset(schemas.get(each.name, {}), each.default) for each in named},
+        "properties": {each.name: _describe_parameter(schemas.get(each.name, {}), each.default) for each in named},
         "required": [each.name for each in named if each.default is each.empty],
         "additionalProperties": packed.get(Parameter.VAR_KEYWORD, False),
         POSITIONAL: [each.name for each in named if each.kind is not each.KEYWORD_ONLY],
@@ -68,6 +70,16 @@ def _arrange(parameters: list[Parameter], schemas: Mapping[str, Any]) -> dict[st
     if Parameter.VAR_POSITIONAL in packed:
         arranged[REST] = packed[Parameter.VAR_POSITIONAL]
     return arranged
+
+
+def _describe_parameter(schema: dict[str, Any], default: object) -> dict[str, Any]:
+    """Return the schema of an annotation, with what follows from the parameter's default."""
+    if default is not None:
+        return _add_preset(schema, default)
+    if not schema or _NULL in (schema, *schema.get("anyOf", ())):
+        return schema
+    # A worker passes None to `tags: list[str] = None`, so a start over REST must not refuse it.
+    return {"anyOf": [schema, _NULL]}
 
 
 def _add_preset(schema: dict[str, Any], default: object) -> dict[str, Any]:
