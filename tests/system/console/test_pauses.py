@@ -76,6 +76,22 @@ async def test_a_pause_needs_a_whole_number_of_minutes(harness, app):
     assert pause.until == pause.since + 30 * 60_000
 
 
+async def test_the_form_proposes_the_rate_at_which_the_held_executions_came(harness, app):
+    """The command on the first page has it, too."""
+    harness.do(c.SetPause(namespace="shop", scope="step", name="ship"))
+    for number in range(6):
+        harness.do(c.AddHold(**harness.start_owned(id=f"order-{number}").writer, pause=1))
+    harness.clock.advance(2_000)
+
+    async with browse(app) as http:
+        assert "--rate 3" in (await http.get("/console")).text
+        sheet = await open_sheet(http, "/console/actions/shop/unpause", scope="step", name="ship")
+        assert "--rate 3" in sheet.commands[0]
+        await sheet.press()
+
+    assert harness.store.rows.last_pause("shop", "step", "ship").rate == 3
+
+
 async def test_a_retry_runs_now(harness, app):
     """A second press has no second effect."""
     order = start_retrying(harness)

@@ -6,8 +6,11 @@ import pytest
 
 import loom
 from loom.client import flow_control
+from loom.clock import ManualClock
 from loom.kernel import calls as c
 from loom.kernel.model.parks import PAUSE, make_pause_wait
+from loom.kernel.text.times import show_second
+from loom.stores.memory import MemoryEventStore
 from loom_conformance import Subject
 from loom_conformance.flow import poll
 from loom_conformance.harness import WORKFLOW, Harness, event
@@ -69,6 +72,27 @@ async def test_a_pause_is_shown_everywhere_until_the_suggested_command_lifts_it(
     (lift,) = list_commands(answers[1], "unpause")
     assert "wake 1 execution, at most 50 a second" in (await shell(*lift, "--rate", "50")).out
     assert "no execution, workflow or step is paused" in (await shell("pause")).err
+
+
+@pytest.mark.parametrize(("seconds", "flags"), [(3600, ["--rate", "1"]), (1, ["--rate", "4"]), (0.4, [])])
+async def test_each_suggested_lift_has_the_rate_at_which_the_executions_came(shell, store_harness, seconds, flags):
+    """Ten a second is the default. The lift prints the time of the last turn."""
+    clock = ManualClock()
+    shell.store = store_harness.store = MemoryEventStore(clock)
+    await shell("pause", "--step", "ship")
+    for _ in range(4):
+        execution = await store_harness.start_owned()
+        delay = {"command": STEP, "type": "step", "rate": PAUSE, "at": 1, "until": 1}
+        await execution.append(event("EXECUTION_STEP_DELAYED", delay))
+        await shell.store.ask(c.AddHold(**execution.as_owner, pause=1))
+        await execution.park(make_pause_wait(1))
+    clock.advance(round(seconds * 1000))
+    id = execution.ref.execution_id
+
+    for words in (("needs",), ("why", id), ("pause", "--step", "ship"), ("resume", id)):
+        assert list_commands(await shell(*words), "unpause") == [["unpause", "--step", "ship", *flags]]
+    lifted = await shell("unpause", "--step", "ship", "--rate", "1")
+    assert f"the last one wakes at {show_second(clock.now() + 4_000)}" in " ".join(lifted.out.split())
 
 
 @pytest.mark.parametrize(("flag", "name"), [("--step", "ship"), ("--workflow", WORKFLOW)])

@@ -174,6 +174,23 @@ async def a_hold_stops_the_deadlines_of_an_execution_and_its_ancestors(harness: 
 
 
 @SUITE.case
+async def a_late_hold_gives_back_the_whole_pause(harness: Harness) -> None:
+    """I78: an execution that comes at the pause's end waits behind all that the pause has held."""
+    _use_own_namespace(harness)
+    pause = await _pause(harness)
+    await harness.pass_days(1)
+    execution = await harness.start_owned(timeout_ms=HOUR_MS)
+    await _hold(execution, pause)
+    await _lift(harness)
+
+    check_equal((await _read_holds(execution)).items[0].paused_at, pause.since, "the beginning of the pause")
+    await harness.pass_days(1)
+    check_equal(await execution.due("deadlines"), [], "the deadline after the pause's length")
+    await harness.turn_clock(HOUR_MS + 120_000 + WAKE_MS)
+    check_equal(len(await execution.due("deadlines")), 1, "the deadline after its own time, too")
+
+
+@SUITE.case
 async def the_timeout_of_a_held_execution_is_left_to_its_worker(harness: Harness) -> None:
     """I78: its timer wakes the execution without an answer. A sleep, and another execution's timeout, fire."""
     _use_own_namespace(harness)

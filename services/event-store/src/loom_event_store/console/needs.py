@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
+from dataclasses import replace
 from urllib.parse import quote, urlencode
 
 from htpy import Element, Node, a, code, div, li, p, span, strong, ul
@@ -87,7 +88,7 @@ def _show_need(visit: Visit, need: c.Need, now: Instant) -> Element:
         span["first label ", strong[need.debt.label]] if need.debt and need.debt.label else None,
         span["first key ", code[need.debt.key]] if need.debt and need.debt.key else None,
     )
-    lines = visit.commands.list_for_need(need)
+    lines = replace(visit.commands, now=now).list_for_need(need)
     advice = advise(need)
     return li(id=f"need-{name}", class_=f"tone-{tone}")[
         show_icon(tone),

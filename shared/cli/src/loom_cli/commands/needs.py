@@ -28,7 +28,8 @@ async def _list(args: Namespace, session: Session) -> Exit:
     call = c.ListNeeds(partial=args.partial) if args.all_namespaces else c.ListNamespaceNeeds(namespace=args.namespace)
     async with session.connect(args.url) as server:
         found = await server.store.ask(call)
-        commands = replace(session.output.commands, gates=(await server.store.ask(c.ReadStore())).features)
+        gates = (await server.store.ask(c.ReadStore())).features
+    commands = replace(session.output.commands, gates=gates, now=found.now)
     blocks = [block for need in found.items for block in _show(need, found.now, commands)]
     blocks += (block for gate in found.gates for block in _show_gate(gate, commands))
     session.output.result(found, TextBlock(f"{format_headline([*found.items, *found.gates])}. {found.others}"), *blocks)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from argparse import ArgumentParser, Namespace
 from collections.abc import Iterable
+from dataclasses import replace
 
 from loom.client.flow_control import ask_about_pauses, list_targets, set_pause
 from loom.errors import Invalid, LoomError
@@ -67,11 +68,13 @@ async def _pause(args: Namespace, session: Session) -> Exit:
         fields = ("paused", format_paused(pause)), ("holds", format_reach(pause.scope, pause.name))
         output.result(pause, FieldsBlock(fields))
         output.note(BOUND)
+        commands = output.commands
         try:
+            commands = replace(commands, now=(await server.store.ask(c.ReadStore())).now)
             await _warn(server.store, pause, output)
         except LoomError as error:  # the pause is in force all the same
             output.warn(f"can't check the name and the schedules: {error.detail}")
-    output.hint(output.commands.format_lift(pause), "ends the pause")
+    output.hint(commands.format_lift(pause), "ends the pause")
     return Exit.COMPLETED
 
 

@@ -133,7 +133,7 @@ def _note_waiting_step(why: c.Why, output: Output) -> None:
         return
     if reason.pause is not None:
         output.note(f"the step {reason.key} stays paused")
-        output.hint(output.commands.format_lift(reason.pause), "ends the pause")
+        output.hint(replace(output.commands, now=why.now).format_lift(reason.pause), "ends the pause")
     else:
         output.note(f"the step {reason.key} still waits for its retry")
         output.hint(output.commands.format("resume", why.head.execution_id, repeat=reason.key), "runs the retry now")

@@ -6,6 +6,8 @@ from argparse import ArgumentParser, Namespace
 
 from loom.client.flow_control import ask_about_pauses
 from loom.kernel import calls as c
+from loom.kernel.calls.pauses import WAKE_RATE
+from loom.kernel.store.pauses import locate_turn
 from loom.kernel.text.pauses import format_held, name_target
 from loom.kernel.text.times import show_second
 from loom_cli.commands.list import note_pauses
@@ -19,7 +21,11 @@ from loom_cli.frame.output import FieldsBlock
 def _declare(parser: ArgumentParser) -> None:
     declare_target(parser)
     parser.add_argument(
-        "--rate", type=int, default=10, metavar="N", help="executions that wake per second (default: 10)"
+        "--rate",
+        type=int,
+        default=WAKE_RATE,
+        metavar="N",
+        help=f"executions that wake per second (default: {WAKE_RATE})",
     )
     declare_server(parser)
 
@@ -32,14 +38,17 @@ async def _unpause(args: Namespace, session: Session) -> Exit:
         assert pause.until is not None
         ended = f"the pause of {name_target(pause)}, at {show_second(pause.until)}"
         wakes = f"wake {format_held(pause)}, at most {pause.rate:,} a second"
+        if pause.held:
+            wakes += f"; the last one wakes at {show_second(locate_turn(pause, pause.held - 1))}"
         session.output.result(pause, FieldsBlock((("ended", ended), ("next", wakes))))
         await note_pauses(server.store, args.namespace, session.output)
     return Exit.COMPLETED
 
 
 DETAILS = """
-The held executions wake in the order in which the pause has held them, and their timeouts get the remaining time.
-To change the rate while executions still wait, repeat the command with another --rate.
+The held executions wake in the order in which the pause has held them, and their timeouts get back the pause's whole
+length. New executions wait behind the woken ones, so `loom needs` suggests a lower --rate if the held executions have
+come more slowly. To change the rate while executions still wait, repeat the command with another --rate.
 
 An execution stays held while another pause covers it. The command names the pauses that remain.
 """

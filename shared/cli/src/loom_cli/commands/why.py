@@ -41,7 +41,8 @@ async def _why(args: Namespace, session: Session) -> Exit:
                     await warn_of_reuse(server.store, purged.archive, session.output)
                 return _print_purged(args.execution, purged, session)
             raise
-        commands = replace(session.output.commands, gates=(await server.store.ask(c.ReadStore())).features)
+        gates = (await server.store.ask(c.ReadStore())).features
+        commands = replace(session.output.commands, gates=gates, now=why.now)
         kept = await _read_retention(server.store, why.head)
         if not session.output.json:  # programs get the texts of the REST API
             why = await read_labelled(server.store, why)

@@ -21,7 +21,7 @@ from loom.worker.run.held_steps import HeldSteps, check_attempt, locate_pause
 from loom.worker.run.starter import Starter
 from loom.worker.run.stopped_timeouts import StoppedTimeouts
 from tests.fixtures.mutants.rewriting import rewrite_in_place
-from tests.fixtures.sdk.bad_days import now, on_loom, read_needs
+from tests.fixtures.sdk.bad_days import list_statuses, now, on_loom, read_needs
 
 HOUR = 3600
 ITEMS = 16
@@ -404,6 +404,56 @@ def test_a_timeout_is_put_off_by_the_holds_within_its_time(spans, expected):
     assert put_off(holds, 100, 200) == expected
 
 
+@pytest.mark.parametrize(
+    ("began_s", "spans_s", "extra_s"),
+    [
+        (100, [(0, 110, 500)], 500),
+        (100, [(0, 110, 500), (300, 505, 700)], 700),
+        (100, [(0, 110, 200), (600, 250, 700)], 300),
+        (100, [(0, 101 + 100, 500)], 0),
+        (489, [(0, 110, 500)], 500),
+        (495, [(0, 110, 500)], 5),
+        (600, [(0, 110, 500)], 0),
+    ],
+)
+def test_a_stopped_timeout_gets_back_the_whole_pause(began_s, spans_s, extra_s):
+    """Each span has the beginnings of a pause and of its hold, and the hold's end, ten seconds after the turn."""
+    holds = [c.Hold(pause=1, paused_at=at * 1000, since=since * 1000, until=end * 1000) for at, since, end in spans_s]
+    due_at = (began_s + 100) * 1000
+
+    assert put_off(holds, began_s * 1000, due_at) == due_at + extra_s * 1000
+
+
+@loom.workflow
+async def sale(ctx: loom.Context, how: str) -> None:
+    async with ctx.timeout(120 if how == "ctx.timeout" else None):
+        if how == "parent":
+            return await ctx.run_child(sale, "child")
+        if how == "rate":
+            return await ship.options(rate=loom.Rate("carrier", 1, per=8))()
+        await ship()
+        return await slow(8)
+
+
+@pytest.mark.exhaustive(every=4)
+@pytest.mark.parametrize("how", ["timeout", "ctx.timeout", "parent", "rate"])
+@on_loom
+async def test_woken_executions_outlast_the_backlog_of_their_pause(env, how):
+    """I78: the last order is held for ten seconds, and then waits behind five minutes of work."""
+    env.work(sale, concurrency=1)
+    await env.client.pause(step="ship")
+    sales = []
+    for _ in range(40):
+        sales.append(await env.client.start(sale.options(timeout=None if how == "ctx.timeout" else 120), how))
+        await asyncio.sleep(10)
+
+    await env.client.unpause(step="ship")
+    await asyncio.sleep(600)
+
+    assert list_names() == ["ship"] * 40
+    assert await list_statuses(env, sales) == {"completed"}
+
+
 @on_loom
 async def test_sleeps_and_waits_for_messages_and_approvals_run_on(env):
     @loom.workflow
@@ -737,6 +787,20 @@ MUTANTS = {
         "True",
         STAND_STILL,
         {"how": "ctx.timeout", "seconds": 1790},
+    ),
+    "only the hold counts": (
+        put_off,
+        "hold.paused_at is not None",
+        "False",
+        test_woken_executions_outlast_the_backlog_of_their_pause,
+        {"how": "ctx.timeout"},
+    ),
+    "later timeouts get the pause": (
+        put_off,
+        " - WAKE_MS",
+        "",
+        test_a_stopped_timeout_gets_back_the_whole_pause,
+        {"began_s": 495, "spans_s": [(0, 110, 500)], "extra_s": 5},
     ),
     "policies run on": (
         Command.count_paused_ms,

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+from dataclasses import replace
 from typing import cast, get_args
 from urllib.parse import quote
 
@@ -10,7 +11,8 @@ from starlette.responses import Response
 
 from loom.errors import Invalid
 from loom.kernel import calls as c
-from loom.kernel.calls.pauses import FRESH_MS, PauseScope
+from loom.kernel.calls.pauses import FRESH_MS, WAKE_RATE, PauseScope
+from loom.kernel.store.pauses import suggest_rate
 from loom.kernel.text.pauses import format_reach
 from loom_event_store.console.actions.form import Form
 from loom_event_store.console.actions.questions import Choice, Dialog, Question
@@ -20,7 +22,8 @@ from loom_event_store.console.links import listing_of
 
 _REASON = Field(name="reason", label="Reason", kind="line", hint="Everybody who meets the pause sees it.")
 _MINUTES = Field(name="minutes", label="Minutes", kind="line", hint="Leave it empty to pause until you lift the pause.")
-_RATE = Field(name="rate", label="Executions that wake each second", kind="line", hint="The default is 10.")
+_RATE = Field(name="rate", label="Executions that wake each second", kind="line", hint=f"The default is {WAKE_RATE}.")
+_SUGGESTED = f"The held executions have come at the proposed rate. An empty field means {WAKE_RATE}."
 
 
 async def _ask_to_pause(form: Form) -> Question:
@@ -49,19 +52,31 @@ async def _pause(form: Form) -> Response:
 
 async def _ask_to_lift(form: Form) -> Question:
     scope, name = _read_target(form)
+    suggested = await _suggest_rate(form, scope, name)
+    rate = form.data.get(_RATE.name, suggested)
     return Question(
         title=f"Lift the pause of the {scope} {name}",
-        text="The held executions wake one after another, and their timeouts get the remaining time.",
+        text="The held executions wake one after another, and their timeouts get back the pause's whole length.",
         back=_locate_back(form),
-        fields=(_RATE,),
+        fields=(replace(_RATE, hint=_SUGGESTED) if suggested else _RATE,),
+        proposed={_RATE.name: suggested},
         choices=(Choice("Lift it"),),
-        commands=(form.commands.format_for_pause("unpause", scope, name, rate=form.data.get(_RATE.name) or None),),
+        commands=(form.commands.format_for_pause("unpause", scope, name, rate=rate or None),),
     )
+
+
+async def _suggest_rate(form: Form, scope: PauseScope, name: str) -> str:
+    """Return the rate to propose, or an empty text for the default."""
+    pauses = await form.ask(c.ListPauses(namespace=form.namespace))
+    for pause in pauses.items:
+        if (pause.scope, pause.name) == (scope, name):
+            return str(suggest_rate(pause, pauses.now) or "")
+    return ""
 
 
 async def _lift(form: Form) -> Response:
     scope, name = _read_target(form)
-    rate = _read_number(form, _RATE) or 10
+    rate = _read_number(form, _RATE) or WAKE_RATE
     await form.ask(c.LiftPause(namespace=form.namespace, scope=scope, name=name, rate=rate))
     return form.go_to(_locate_back(form))
 

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Awaitable, Callable, Iterable, Sequence
-from dataclasses import dataclass
+from collections.abc import Awaitable, Callable, Iterable, Mapping, Sequence
+from dataclasses import dataclass, field
 
 from htpy import Element, Node, a, button, div, input, p, td, tr
 from htpy import form as form_element
@@ -44,6 +44,7 @@ class Question:
     back: str
     shown: Node = None
     fields: Sequence[Field] = ()
+    proposed: Mapping[str, str] = field(default_factory=dict)  # the texts with which fields begin, by their names
     note: Node = None
     choices: Sequence[Choice] = ()
     commands: Sequence[str] = ()
@@ -60,13 +61,14 @@ class Dialog:
 
 async def show_question(form: Form, verb: Verb, question: Question, error: LoomError | None = None) -> Response:
     """Return the page, with the error of the last try and everything that was typed."""
-    controls = Controls({**form.query, **form.data}, error.faults if isinstance(error, Mistyped) else {})
+    typed = {**question.proposed, **form.query, **form.data}
+    controls = Controls(typed, error.faults if isinstance(error, Mistyped) else {})
     commands_at = f"{ACTIONS}/{form.namespace}/{verb.name}/commands?{form.visit.request.url.query}"
     asking = form_element(method="post", autocomplete="off", data_commands=commands_at if question.fields else None)[
         input(type="hidden", name=NONCE, value=form.nonce),
         None if error is None else _show_problem(error),
         question.shown,
-        [controls.show(field) for field in question.fields],
+        [controls.show(each) for each in question.fields],
         question.note and p(".hint")[question.note],
         _show_choices(question.choices, question.back),
     ]

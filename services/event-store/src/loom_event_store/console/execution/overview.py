@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from contextlib import suppress
+from dataclasses import replace
 
 from htpy import Element, Node, a, code, details, div, h2, header, li, ol, p, section, span, strong, summary, td, tr
 
@@ -130,9 +131,10 @@ def _headline(reading: Reading, why: c.Why, facts: dict[str, Node], buttons: But
         parts.append(p("#own-status")[strong["Own status: "], code[shorten(encode(status), STATUS_MAX)]])
     if head.note:
         parts.append(p(".note")[strong["Note: "], head.note])
+    commands = _list_commands(culprit, replace(visit.commands, now=why.now))
     return section(class_=f"card headline tone-{tone_of(head.display_status)}", id="headline")[
         parts,
-        div(".about")[show_facts(facts), show_lines("why", *lines, *_list_commands(culprit, visit.commands))],
+        div(".about")[show_facts(facts), show_lines("why", *lines, *commands)],
     ]
 
 

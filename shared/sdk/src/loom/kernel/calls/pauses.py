@@ -9,6 +9,9 @@ from loom.kernel.calls.call import Call, Query
 
 PauseScope = Literal["execution", "workflow", "step"]
 
+WAKE_RATE = 10
+"""The executions that wake each second after a pause, unless the operator chooses a rate."""
+
 FRESH_MS = 1_000
 """No attempt begins on an older list of pauses. So all workers know of a pause, or of its end, after this time."""
 
@@ -32,7 +35,7 @@ class Pause:
     """When the pause began, in milliseconds since 1970."""
     until: Instant | None = None
     """When the pause ends or has ended. Null if it lasts until an operator lifts it."""
-    rate: int = 10
+    rate: int = WAKE_RATE
     """How many executions wake each second after the end."""
     held: int = 0
     """How many executions the pause has held so far."""
@@ -75,7 +78,7 @@ class LiftPause(Call[Pause]):
     """The kind of thing that is paused."""
     name: str
     """The id of the execution, or the name of the workflow or step."""
-    rate: int = 10
+    rate: int = WAKE_RATE
     """How many executions wake each second."""
 
 
@@ -108,6 +111,8 @@ class Hold:
     """When the pause first held a step of the execution or of a descendant."""
     until: Instant | None = None
     """When the timeouts go on. Null while the pause is in force."""
+    paused_at: Instant | None = None
+    """When the pause began. A stopped timeout gets back the time from then on. Null from a store of 0.7.0."""
 
 
 @lenient_dataclass

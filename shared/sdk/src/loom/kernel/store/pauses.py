@@ -5,12 +5,13 @@ A pause lines up the executions that it holds. After its end, each has a *turn* 
 
 from __future__ import annotations
 
+import math
 from collections.abc import Iterable
 from dataclasses import dataclass
 
 from loom.ids import Chain, Instant, Namespace, Sequence
 from loom.kernel import calls as c
-from loom.kernel.calls.pauses import FRESH_MS
+from loom.kernel.calls.pauses import FRESH_MS, WAKE_RATE
 from loom.kernel.store.change import Write
 
 AHEAD_MS = 5_000
@@ -104,7 +105,7 @@ def count_turns(pause: c.Pause, at: int) -> int:
 def describe_hold(row: HoldRow, pause: c.Pause, now: Instant) -> c.Hold:
     """Return the time for which the hold stops timeouts. An operator may still move the end of a pause in force."""
     until = None if is_in_force(pause, now) else Instant(locate_turn(pause, row.place) + WAKE_MS)
-    return c.Hold(pause=row.pause, since=row.since, until=until)
+    return c.Hold(pause=row.pause, since=row.since, until=until, paused_at=pause.since)
 
 
 def put_off(holds: Iterable[c.Hold], began_at: int, due_at: int) -> Instant | None:
@@ -112,14 +113,41 @@ def put_off(holds: Iterable[c.Hold], began_at: int, due_at: int) -> Instant | No
 
     Holds that overlap count once.
     """
-    counted_until = began_at
+    spans: list[tuple[int, int]] = []
+    ends_at = due_at
     for hold in sorted(holds, key=lambda hold: hold.since):
-        if hold.since > due_at:
+        if hold.since > ends_at:
             # The time was used up before this hold, so the pause isn't to blame.
             break
         if hold.until is None:
             return None
-        if hold.until > counted_until:
-            due_at += hold.until - max(hold.since, counted_until)
-            counted_until = hold.until
-    return Instant(due_at)
+        if hold.until <= began_at:
+            continue
+        if hold.paused_at is not None and began_at < hold.until - WAKE_MS:
+            # The last execution of a pause is held briefly, but then waits behind all the work of the whole pause.
+            spans.append((hold.paused_at, hold.until))
+        else:
+            # A timeout that begins after the execution's turn has lost nothing before its beginning.
+            spans.append((max(hold.since, began_at), hold.until))
+        ends_at = due_at + _measure_union(spans)
+    return Instant(ends_at)
+
+
+def _measure_union(spans: Iterable[tuple[int, int]]) -> int:
+    total_ms = 0
+    counted_until = 0
+    for since, until in sorted(spans):
+        total_ms += max(0, until - max(since, counted_until))
+        counted_until = max(counted_until, until)
+    return total_ms
+
+
+def suggest_rate(pause: c.Pause, now: Instant) -> int | None:
+    """Return the rate at which the held executions have come, if that is below the default rate. Otherwise None.
+
+    Workers and vendors have coped with that rate, while a higher one makes new executions wait behind the woken ones.
+    """
+    if pause.held < 2 or not is_in_force(pause, now):
+        return None
+    arrivals = math.ceil(pause.held * 1000 / max(1, now - pause.since))
+    return arrivals if arrivals < WAKE_RATE else None

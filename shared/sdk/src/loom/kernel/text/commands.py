@@ -8,13 +8,14 @@ from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, replace
 
 from loom.errors import NonDeterminism
-from loom.ids import ExecutionRef
+from loom.ids import ExecutionRef, Instant
 from loom.kernel.calls import SUSPECT, Need, Pause, Reason
 from loom.kernel.model.blocks import UNKNOWN_PARAMETER, BlockCode
 from loom.kernel.model.gates import REPLAY_10, REPLAY_11
 from loom.kernel.model.heads import Head
 from loom.kernel.model.questions import read_block_code
 from loom.kernel.model.tallies import FAILED_ITEMS, count_unsettled
+from loom.kernel.store.pauses import suggest_rate
 
 UNSETTLED = "the outcome is unknown: "
 """Begins the message of a cause whose executions wait for a verdict. Version 0.5.0 has no other sign of that."""
@@ -35,6 +36,7 @@ class Commands:
     url: str | None = None
     namespace: str | None = None
     gates: tuple[str, ...] = ()  # those that are on; the server would refuse an option of any other
+    now: Instant | None = None  # the store's time, without which `unpause` gets no `--rate`
 
     @property
     def is_cautious(self) -> bool:
@@ -86,7 +88,9 @@ class Commands:
 
     def format_lift(self, pause: Pause) -> str:
         """Return the command that ends a pause."""
-        return self.within(pause.namespace).format_for_pause("unpause", pause.scope, pause.name)
+        rate = None if self.now is None else suggest_rate(pause, self.now)
+        option = None if rate is None else str(rate)
+        return self.within(pause.namespace).format_for_pause("unpause", pause.scope, pause.name, rate=option)
 
     def list_shortcuts(self, head: Head, reasons: Iterable[Reason]) -> list[str]:
         """Return the commands that end the wait of a step for its retry, or for a pause."""
