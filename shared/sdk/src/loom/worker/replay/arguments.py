@@ -1,12 +1,11 @@
-"""The comparison of a command's arguments with those in the event log, and the receivers of its values."""
+"""The comparison of a command's arguments with those in the event log."""
 
 from __future__ import annotations
 
 from dataclasses import replace
-from typing import Any, NamedTuple
 
 from loom.client.values.former import digest_value
-from loom.errors import ChildFailed, NonDeterminism, StepFailed
+from loom.errors import NonDeterminism
 from loom.kernel.model import payloads as p
 from loom.worker.commands.commands import BeginChild, Command
 
@@ -51,13 +50,3 @@ def _compare_former(command: Command, digest: str) -> list[str]:
             if digest == digest_value(replace(command.request, version=str(number)).digested):
                 return ["version"]
     return []
-
-
-class Receiver(NamedTuple):
-    """The place in the workflow function where a value arrives, and the error for a value that doesn't fit."""
-
-    id: str
-    subject: str
-    annotation: Any
-    error: type[StepFailed] | type[ChildFailed]
-    name: str
