@@ -58,18 +58,24 @@ class WorkerCommand(BaseCommand):  # type: ignore[misc]
 
     def add_arguments(self, parser: ArgumentParser) -> None:
         parser.add_argument("--queue", default="default", help="queue to take executions from (default: default)")
+        parser.add_argument(
+            "--all-queues", action="store_true", help="also serve the queues of all jobs, steps and tasks"
+        )
         for name, help in _PASSED_ON.items():
             parser.add_argument(f"--{name}", dest=name, help=help)
 
     def handle(self, **options: Any) -> None:
         url = _require_loom()
-        modules = _require_modules(lambda queue: queue == options["queue"])
+        modules = _require_modules(lambda queue: options["all_queues"] or queue == options["queue"])
         flags = {name: options[name] for name in ("queue", *_PASSED_ON)}
         # The words stay in this process, so neither a list of processes nor a step's subprocess gets the password.
         flags |= {"url": url, "namespace": project.read_namespace(), "codec": project.read_setting("LOOM_CODEC")}
+        words = [f"--{name}={value}" for name, value in flags.items() if value]
+        if options["all_queues"]:
+            words.append("--all-queues")
         try:
             with _open_relay(url):
-                _run(["run", *modules, *(f"--{name}={value}" for name, value in flags.items() if value)])
+                _run(["run", *modules, *words])
         except (ImportError, StoreUnavailable) as error:
             raise CommandError(str(error)) from None
 

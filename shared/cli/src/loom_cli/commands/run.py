@@ -22,6 +22,7 @@ from loom.kernel.schedules.text import format_timing
 from loom.kernel.text.commands import quote
 from loom.stores.event_store import EventStore
 from loom.worker.isolation.trial import is_trial
+from loom.worker.jobs import Job
 from loom.worker.leases.names import NameTaken
 from loom.worker.process.step_workflows import Work, list_workflows, split_by_queue
 from loom.worker.registry import register
@@ -67,6 +68,7 @@ def _declare(parser: ArgumentParser) -> None:
     )
     parser.add_argument("--start", action="store_true", help="start the workflow, print its result and exit")
     parser.add_argument("--queue", default="default", help="queue to take executions from (default: default)")
+    parser.add_argument("--all-queues", action="store_true", help="also serve the queues of all jobs and steps")
     parser.add_argument(
         "--concurrency", type=int, default=CONCURRENCY, metavar="N", help="steps to run at the same time (default: 10)"
     )
@@ -170,7 +172,7 @@ def _load(args: Namespace, targets: Targets) -> _Code | BaseException:
 
 def _serves_all_queues(args: Namespace) -> bool:
     """Return whether the process also has a worker for each queue of its steps."""
-    return bool(args.dev or args.start)
+    return bool(args.dev or args.start or args.all_queues)
 
 
 def _list_bound(workflows: Sequence[AnyWorkflow], targets: Sequence[str]) -> tuple[AnyWorkflow, ...]:
@@ -302,6 +304,11 @@ def _make_workers(args: Namespace, store: EventStore, code: _Code) -> list[Worke
     workers = [Worker(store, work, **own) for work, own in _split(args, code, options)]
     for worker in workers:
         worker._watches_all = bool(args.dev)
+    if args.all_queues:
+        # Only the first worker starts processes for a quarantine. Nothing else would claim those of the other queues.
+        last_try = asyncio.Lock()
+        for worker in workers[1:]:
+            worker._last_try = last_try
     return workers
 
 
@@ -309,14 +316,18 @@ async def _run_worker(args: Namespace, output: Output, store: EventStore, code: 
     """The first worker gets the signals, and the others stop with it."""
     working = asyncio.create_task(workers[0].run(owns_process=True))
     beside = [asyncio.create_task(worker.run()) for worker in workers[1:]]
+    stopping = asyncio.create_task(workers[0]._stopping.wait())
     try:
         if args.start:
             return await _start(args, output, store, code, working)
-        await working
+        # All drain at the same time. If one fails, the process ends, or its queue would silently lack a worker.
+        await asyncio.wait({working, stopping, *beside}, return_when=asyncio.FIRST_COMPLETED)
     finally:
         for worker in workers:
             worker.stop()
-        await asyncio.wait({working, *beside})
+        await asyncio.wait({working, stopping, *beside})
+    for each in (working, *beside):
+        each.result()
     return Exit.COMPLETED
 
 
@@ -366,6 +377,10 @@ def _announce(args: Namespace, output: Output, code: _Code, owner: str) -> None:
     for step in code.steps:
         queue = step.queue if _serves_all_queues(args) else args.queue
         output.note(f"{f'{args.target}: a worker' if args.dev else owner} runs the step {step.name} from queue {queue}")
+    jobs = () if _serves_all_queues(args) else _list_routed_jobs(code, args.queue)
+    if jobs:
+        names = ", ".join(each.name for each in jobs)
+        output.note(f"these jobs also need a worker of the queue default, or one with --all-queues: {names}")
     for workflow in code.left_out:
         output.note(f"{workflow.name} doesn't run here, or its schedule or limits would apply to queue {args.queue}")
     for workflow in workflows:
@@ -378,10 +393,19 @@ def _announce(args: Namespace, output: Output, code: _Code, owner: str) -> None:
             when = format_timing(workflow.timing, workflow.start_at, workflow.end_at)
             output.note(f"{workflow.name} has the schedule {when}")
         is_of_loom = workflow.function.__module__.startswith("loom.django.")  # only `enqueue` makes its input
-        if not args.start and not is_of_loom:
+        if not args.start and not is_of_loom and workflow not in jobs:
             output.hint(_suggest_start(args, output, workflow, _name_among(workflow, workflows)))
     if not args.dev:
         output.note("Ctrl-C stops the worker within some seconds, after its running steps")
+
+
+def _list_routed_jobs(code: _Code, queue: str) -> tuple[AnyWorkflow, ...]:
+    """Return the jobs whose function runs on this queue, while their executions begin on the default queue."""
+    if queue == "default":
+        return ()
+    return tuple(
+        each for each in (*code.workflows, *code.left_out) if isinstance(each, Job) and each.step.queue == queue
+    )
 
 
 def _name_among(workflow: AnyWorkflow, workflows: Sequence[AnyWorkflow]) -> str:
@@ -420,7 +444,8 @@ If a worker crashes, others take over when its leases expire. A worker with a --
 continues its executions immediately. Two running workers can't have the same name. A named worker keeps its state in
 `~/.local/state/loom` (or in `XDG_STATE_HOME`), readable only by you.
 
-The worker also runs the steps whose `queue` is its --queue. With --start, the worker runs the steps of all queues.
+The worker also runs the steps whose `queue` is its --queue. With --all-queues or --start, the process has a further
+worker for each other queue of its jobs and steps, as in `loom dev`. Each has its own --concurrency and --processes.
 
 To serve several namespaces, put commas between them: `--namespace orders-0,orders-1`. The namespaces share the
 --concurrency.
