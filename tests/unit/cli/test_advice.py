@@ -180,6 +180,21 @@ def test_a_cancel_is_only_advised_while_it_helps(source):
     assert play(order, script=script, down={"ship": DAY, "refund a": DAY}) == End("cancelled", ["charge a"])
 
 
+@pytest.mark.parametrize(("overlap", "is_held"), [("skip", True), ("wait", True), ("allow", False)])
+@virtually
+async def test_the_need_of_a_blocked_run_names_the_schedule_that_waits_for_it(env, overlap, is_held):
+    @loom.job(schedule=loom.Every(DAY, overlap=overlap))
+    def report():
+        raise KeyError("total")
+
+    env.work(report)
+    await asyncio.sleep(DAY + HOUR)
+
+    (need,) = (await env.memory.ask(c.ListNeeds())).items
+    assert need.code == "blocked"
+    assert need.text.endswith("(the schedule report starts no run meanwhile)") == is_held
+
+
 @virtually
 async def test_the_advice_frees_a_held_schedule(env):
     @loom.workflow(schedule=loom.Every(HOUR))

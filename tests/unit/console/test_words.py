@@ -17,6 +17,7 @@ from loom_event_store.console import names
 from tests.fixtures.cli.shell import Shell
 from tests.fixtures.console_server import create_console
 from tests.fixtures.mutants.rewriting import rewrite_in_place
+from tests.fixtures.sdk.bad_days import on_loom
 
 
 def stage(workflows, starts, seconds=30, **options):
@@ -190,3 +191,39 @@ def test_a_queue_whose_total_is_used_up_blames_no_group():
 
     assert "3 of 3 slots are taken" in text
     assert "Held back by a limit" not in text
+
+
+@loom.job(queue="ocr")
+async def recognise(seconds: int) -> None:
+    await asyncio.sleep(seconds)
+
+
+def test_a_job_with_a_queue_is_one_execution_in_lists_and_counts():
+    """Its step only appears while the job itself is parked, and where the reader asks for every execution."""
+
+    async def start(client):
+        await client.start(recognise.options(id="short"), 1)
+        await client.start(recognise.options(id="long"), 1000)
+
+    store = stage([recognise], start)
+
+    def count_rows(query):
+        return read_html(store, f"/executions/default?{query}").count('id="row-')
+
+    assert count_rows("") == 2
+    assert count_rows("status=completed") == 1
+    assert count_rows("scope=all") == 4
+    assert count_rows("workflow=step:recognise") == 2
+    assert "step:recognise" not in read_text(store, "/workflows/default")
+
+
+@on_loom
+async def test_the_first_page_counts_a_job_with_a_queue_once(env):
+    env.work(recognise)
+    await env.client.start(recognise, 1000)
+    await asyncio.sleep(5)
+
+    others = (await env.memory.ask(c.ListNeeds())).others
+
+    assert "1 running or next in a queue" in others
+    assert "waiting for children" not in others

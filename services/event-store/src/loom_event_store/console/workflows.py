@@ -13,6 +13,7 @@ from loom.errors import Invalid
 from loom.ids import Instant, WorkflowKey
 from loom.kernel import calls as c
 from loom.kernel.failures.text import PARTIAL, format_count
+from loom.kernel.model.routed_steps import name_job
 from loom.kernel.store.argument_check import format_parameters
 from loom.kernel.text.events import shorten
 from loom.stores.event_store import iterate_pages
@@ -58,7 +59,8 @@ async def make_workflows(visit: Visit) -> Page:
     for tally in await stats.read_totals(DAY, known.now, visit.namespace) if stats else ():
         totals[tally.workflow].append(tally)
     failures = await visit.store.ask(c.ListFailures(namespace=visit.namespace, limit=CAUSES_MAX))
-    names = sorted({*versions, *totals, *(group.workflow for group in failures.items)})
+    found = {*versions, *totals, *(group.workflow for group in failures.items)}
+    names = sorted(name for name in found if name_job(name) not in found)
     workers = await read_workers(visit)
     rows = [await _show_row(visit, name, versions[name], totals[name], failures, workers) for name in names]
     columns = ("Workflow", "Workers", "Queue", "Unresolved", ">Started", ">Completed", ">Failed", ">Median duration")

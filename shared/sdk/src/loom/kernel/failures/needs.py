@@ -36,8 +36,9 @@ from loom.kernel.model.command_ids import name_in
 from loom.kernel.model.gates import describe_risk, list_pending
 from loom.kernel.model.heads import Head, Status
 from loom.kernel.model.parks import TimerWait
+from loom.kernel.model.routed_steps import name_job
 from loom.kernel.model.store_limits import Limits
-from loom.kernel.schedules.queries import list_schedule_needs
+from loom.kernel.schedules.queries import add_held_schedule, list_schedule_needs
 from loom.kernel.schedules.rows import ScheduleView
 from loom.kernel.store import failing_steps, filling_logs, hung_steps, unawaited_steps
 from loom.kernel.store.flow_control import QueueRef, Waiter
@@ -106,7 +107,7 @@ def list_needs(
     (findings, *waits), seen, hidden = view.once(_group_all, namespace, now)
     debts = view.once(list_debt_needs, namespace, Instant(now - limits.cancel_deadline_ms))
     seen = seen | debts.row_ids
-    troubles = [make_need(group) for group in failures.items if _is_need(group, now)]
+    troubles = [add_held_schedule(view, make_need(group)) for group in failures.items if _is_need(group, now)]
     of_items = view.once(_list_failed_items, namespace, now)
     troubles += of_items[:GROUPS_MAX]
     troubles += list_schedule_needs(view, namespace, now)
@@ -225,9 +226,12 @@ def _count_others(
     """Count by kind the executions that are in no need, and return with each number whether there may be more."""
     stuck = {(need.namespace, need.queue, need.workflow) for need in needs if need.more or need.code == "paused"}
     counts: dict[str, tuple[int, bool]] = {}
-    for statuses in (_UNPARKED, (Status.PARKED,)):
-        found = _list_in_progress(view, namespace, statuses, now)
-        free = (each for each in found if not _is_stuck(each, stuck))
+    pages = [_list_in_progress(view, namespace, statuses, now) for statuses in (_UNPARKED, (Status.PARKED,))]
+    jobs = {(each.namespace, name_job(each.workflow)) for found in pages for each in found}
+    for found in pages:
+        # A job with a queue only waits for its own step, which is counted in its stead.
+        once = (each for each in found if each.kind != "parent" or (each.namespace, each.workflow) not in jobs)
+        free = (each for each in once if not _is_stuck(each, stuck))
         kinds = Counter(each.kind for each in free if each.kind and each.head not in seen)
         counts |= {kind: (count, len(found) == LOOKED_MAX) for kind, count in kinds.items()}
     return counts

@@ -40,3 +40,11 @@ def read_route(key: str | None) -> Route | None:
 def is_withdrawn(outcome: object) -> bool:
     """Return whether the outcome of a cancelled child proves that the child has begun no attempt at its step."""
     return isinstance(outcome, dict) and outcome.get("by") in ("parent", "request") and not outcome.get("detail")
+
+
+def name_job(workflow: str) -> str | None:
+    """Return the job whose function a workflow runs, if a job of that name exists. None for other workflows.
+
+    A job's step has the job's name. People count the two executions as one.
+    """
+    return workflow.removeprefix(WORKFLOW_PREFIX) if workflow.startswith(WORKFLOW_PREFIX) else None

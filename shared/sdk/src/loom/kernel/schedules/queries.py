@@ -13,7 +13,16 @@ from loom.ids import Instant, Namespace
 from loom.kernel import calls as c
 from loom.kernel.model.heads import Head
 from loom.kernel.model.store_limits import Limits
-from loom.kernel.schedules.rows import LATE_MS, ScheduleView, calendar_of, has_ended, offset_of, settle_next
+from loom.kernel.schedules.rows import (
+    LATE_MS,
+    ScheduleView,
+    calendar_of,
+    has_ended,
+    is_active,
+    offset_of,
+    read_schedule_name,
+    settle_next,
+)
 from loom.kernel.schedules.text import explain_trouble, format_fate, format_timing
 
 UPCOMING = 5
@@ -132,6 +141,20 @@ def list_schedule_needs(view: ScheduleView, namespace: Namespace | None, now: In
         namespaces[schedule.namespace][schedule.name] = schedule
     for _, schedules in sorted(namespaces.items()):
         yield from _group_troubles(view, list(schedules.values()), now, more=len(found) >= TROUBLED_MAX)
+
+
+def add_held_schedule(view: ScheduleView, need: c.Need) -> c.Need:
+    """Add to a need that a schedule waits for one of its blocked executions, long before the schedule's own need."""
+    if need.code != "blocked":
+        return need
+    for blocked in need.oldest:
+        name = read_schedule_name(blocked.execution_id)
+        schedule = None if name is None else view.schedule(need.namespace, name)
+        if schedule is None or schedule.last_id is None or not is_active(schedule):
+            continue
+        if schedule.timing.overlap in ("skip", "wait") and blocked.execution_id.startswith(schedule.last_id):
+            return replace(need, text=f"{need.text} (the schedule {name} starts no run meanwhile)")
+    return need
 
 
 def _group_troubles(

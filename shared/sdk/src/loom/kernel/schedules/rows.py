@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable
 from dataclasses import dataclass, replace
 from datetime import UTC, datetime
@@ -21,6 +22,8 @@ LATE_MS = 60_000  # a time that has waited longer for the timers service counts 
 SKIPS_MAX = 3  # in a row, then a schedule needs action
 HELD_MAX_MS = 3_600_000  # a schedule that has waited longer for one execution needs action
 HINT_KIND = "schedule"  # the only wait kind of the ExecutionParked that announces a change of a schedule
+
+_OF_SCHEDULE = re.compile(r"([^~]+)~([0-9]{8}T|run-)")
 
 
 @dataclass(frozen=True, slots=True)
@@ -69,6 +72,12 @@ def firing_id(name: str, time: Instant) -> ExecutionId:
 def manual_id(name: str, key: str) -> ExecutionId:
     """Return the id of an execution that was started by hand with this Idempotency-Key."""
     return ExecutionId(f"{name}~run-{digest_of_text(key)[:12]}")
+
+
+def read_schedule_name(execution_id: str) -> str | None:
+    """Return the schedule in the id of one of its executions, or of a descendant. None for other ids."""
+    found = _OF_SCHEDULE.match(execution_id)
+    return found[1] if found else None
 
 
 def without_input(schedule: c.ScheduleState) -> c.ScheduleState:
