@@ -31,9 +31,9 @@ def make_head(key="job", rules=9):
 async def run_jobs(pool, seconds=0.001, *, rounds=20, together=2, **head):
     async def run_job():
         borrower = pool.add_borrower(make_head(**head), asyncio.Event())
-        await pool.take_turn(borrower, lambda: None)
+        await pool.begin_loan(borrower, lambda: None)
         await asyncio.sleep(seconds)
-        pool.end_turn(borrower)
+        pool.end_loan(borrower)
 
     for _ in range(rounds):
         await asyncio.gather(*(run_job() for _ in range(together)))

@@ -31,11 +31,11 @@ async def test_worker_claims_no_more_executions_than_it_can_try(monkeypatch):
         claims.append(call)
         return SimpleNamespace(items=[call])
 
-    async def stop_at_first_pause(self):
+    async def stop_at_first_wait(self):
         self.stop()
 
     monkeypatch.setattr(quarantine, "TrialMonitor", LongTrial)
-    monkeypatch.setattr(Quarantine, "_pause", stop_at_first_pause)
+    monkeypatch.setattr(Quarantine, "_wait_for_next_poll", stop_at_first_wait)
     runtime = SimpleNamespace(store=SimpleNamespace(ask=claim), rng=Random(1), ttl_ms=30_000, drain_ms=0)
     runtime.hung_threads = SimpleNamespace(have_all_places=False)
     monkeypatch.setattr(quarantine, "read_memory", lambda: Memory(limit=0, left=0))

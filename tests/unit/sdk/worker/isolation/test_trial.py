@@ -10,14 +10,14 @@ from loom.worker.isolation.trial import BYTES_MAX, END, Trial, TrialStatus
 
 def test_status_reports_stay_whole_if_the_socket_is_full() -> None:
     """A monitor that reads rarely may miss reports, but never reads half of one."""
-    line, monitor = socket.socketpair()
-    line.setsockopt(socket.SOL_SOCKET, socket.SO_SNDBUF, 1)  # the smallest that the system allows
-    line.setblocking(False)
-    trial = Trial(line, cast(Any, None))
+    own, monitor = socket.socketpair()
+    own.setsockopt(socket.SOL_SOCKET, socket.SO_SNDBUF, 1)  # the smallest that the system allows
+    own.setblocking(False)
+    trial = Trial(own, cast(Any, None))
     steps = tuple(f"step {number}" for number in range(1_000))
     received = b""
 
-    with line, monitor:
+    with own, monitor:
         for _ in range(50):
             for _ in range(20):
                 trial.report_steps(steps)

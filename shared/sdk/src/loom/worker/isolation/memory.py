@@ -66,8 +66,8 @@ def _read_machine(root: Path) -> Memory:
 
 def _read_cgroups(root: Path) -> Iterator[Memory]:
     """Yield the cgroups of this process that have a memory limit. A container sees only its own, at the top."""
-    for line in (root / "proc/self/cgroup").read_text().splitlines():
-        _, controllers, path = line.split(":", 2)
+    for entry in (root / "proc/self/cgroup").read_text().splitlines():
+        _, controllers, path = entry.split(":", 2)
         is_old = "memory" in controllers.split(",")
         if controllers and not is_old:
             continue

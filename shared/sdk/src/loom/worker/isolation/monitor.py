@@ -46,12 +46,12 @@ class TrialMonitor:
     """Watches the process of one trial, from its start to its end."""
 
     def __init__(self, claimed: c.Claimed, *, ttl_ms: int, drain_ms: int) -> None:
-        self._claimed = replace(claimed, log=None)  # which could be more than the socket's buffer holds
+        self._claimed = replace(claimed, log=None)  # which could be more than fits into the socket's buffer
         self._silence_max_s = ttl_ms / 2000  # half a lease: a process whose loop is blocked for longer stops renewing
         self._drain_s = drain_ms / 1000
         self._memory = Memory(limit=0, left=0)  # set when the process starts
-        self._line, self._theirs = socket.socketpair()
-        self._line.setsockopt(socket.SOL_SOCKET, socket.SO_SNDBUF, BYTES_MAX)  # macOS begins with 8 KiB
+        self._socket, self._theirs = socket.socketpair()
+        self._socket.setsockopt(socket.SOL_SOCKET, socket.SO_SNDBUF, BYTES_MAX)  # macOS begins with 8 KiB
         self._status: TrialStatus | None = None
         self._unread = b""  # the beginning of a status report whose end has not arrived
         self._last_status_at = 0.0
@@ -62,7 +62,7 @@ class TrialMonitor:
         """Ask the process to release the execution after the running steps. Kill the process if that takes too long."""
         self._leave_by = self._leave_by or _now() + self._drain_s + LEAVE_S
         with suppress(OSError):  # it has ended
-            self._line.shutdown(socket.SHUT_WR)
+            self._socket.shutdown(socket.SHUT_WR)
 
     async def run(self, renewals: LeaseRenewer) -> c.Release | None:
         """Run the execution in a new process.
@@ -72,7 +72,7 @@ class TrialMonitor:
         """
         renewals.start_renewing(self._lease)
         try:
-            with self._line, self._start() as process:
+            with self._socket, self._start() as process:
                 how = await self._watch(process, renewals)
         except OSError as error:
             how = f"can't be started again: {error}"
@@ -99,8 +99,8 @@ class TrialMonitor:
                 raise ChildProcessError(f"only {self._memory.left >> 20} MiB of memory are left")
             if self._leave_by is not None:
                 raise ChildProcessError("its worker is stopping")
-            self._line.setblocking(False)
-            self._line.sendall(encode(self._claimed).encode() + END)
+            self._socket.setblocking(False)
+            self._socket.sendall(encode(self._claimed).encode() + END)
             self._last_status_at = _now()
             return subprocess.Popen(
                 [sys.executable, *sys.orig_argv[1:]],
@@ -136,7 +136,7 @@ class TrialMonitor:
 
     def _read_status(self) -> None:
         with suppress(BlockingIOError, ConnectionError):
-            while received := self._line.recv(BYTES_MAX):
+            while received := self._socket.recv(BYTES_MAX):
                 *reports, self._unread = (self._unread + received).split(END)
                 if reports:
                     self._status = _STATUS.validate_json(reports[-1])

@@ -46,7 +46,7 @@ class Quarantine:
             while not self._stopping.is_set():
                 claimed = await self._claim(poll())
                 if claimed is None:
-                    await self._pause()
+                    await self._wait_for_next_poll()
                 else:
                     trials.create_task(self.try_alone(claimed))
 
@@ -92,7 +92,7 @@ class Quarantine:
         finally:
             self._monitors.remove(monitor)
 
-    async def _pause(self) -> None:
+    async def _wait_for_next_poll(self) -> None:
         look_ms = min(LOOK_MS, self._runtime.ttl_ms / 4) * self._runtime.rng.uniform(0.5, 1.5)
         try:
             async with asyncio.timeout(look_ms / 1000):

@@ -49,15 +49,15 @@ def open_trial() -> Trial | None:
     number = os.environ.pop(VARIABLE, None)
     if number is None:
         return None
-    line = socket.socket(fileno=int(number))
-    line.set_inheritable(False)
-    return Trial(line, decode_answer(c.Claimed, _receive(line)))
+    monitor = socket.socket(fileno=int(number))
+    monitor.set_inheritable(False)
+    return Trial(monitor, decode_answer(c.Claimed, _receive(monitor)))
 
 
-def _receive(line: socket.socket) -> bytes:
+def _receive(monitor: socket.socket) -> bytes:
     received = b""
     while not received.endswith(END):
-        part = line.recv(BYTES_MAX)
+        part = monitor.recv(BYTES_MAX)
         if not part:
             raise ConnectionError("the worker that started this process has died")
         received += part
@@ -67,8 +67,8 @@ def _receive(line: socket.socket) -> bytes:
 class Trial:
     """One claimed execution and the socket to its monitor."""
 
-    def __init__(self, line: socket.socket, claimed: c.Claimed) -> None:
-        self._line = line
+    def __init__(self, monitor: socket.socket, claimed: c.Claimed) -> None:
+        self._monitor = monitor
         self._claimed = claimed
         self._status = TrialStatus()
         self._unsent = b""  # the rest of a message that didn't fit into the socket's buffer
@@ -85,11 +85,11 @@ class Trial:
         loop = asyncio.get_running_loop()
 
         def on_message() -> None:
-            loop.remove_reader(self._line)
+            loop.remove_reader(self._monitor)
             stop()
 
-        self._line.setblocking(False)
-        loop.add_reader(self._line, on_message)
+        self._monitor.setblocking(False)
+        loop.add_reader(self._monitor, on_message)
 
     @contextmanager
     def report_status(self) -> Iterator[None]:
@@ -115,4 +115,4 @@ class Trial:
         self._status = status
         messages = self._unsent + encode(status).encode() + END
         with suppress(OSError):  # the monitor has died, or the socket's buffer is full
-            self._unsent = messages[self._line.send(messages) :]
+            self._unsent = messages[self._monitor.send(messages) :]

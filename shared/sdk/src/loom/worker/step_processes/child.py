@@ -41,17 +41,17 @@ def serve(calls: int) -> None:
     with suppress(OSError), open("/proc/self/oom_score_adj", "w") as file:
         file.write("1000")  # if memory runs out, Linux then prefers this process to the worker
     if isinstance(sys.stdout, io.TextIOWrapper):
-        # A kill would lose the lines that a step has printed before it hung.
+        # A kill would lose the text that a step has printed before it hung.
         sys.stdout.reconfigure(line_buffering=True)
     with ExitStack() as stack:
         stack.enter_context(default_signals_in_forks())
         stack.enter_context(suppress(EOFError, ConnectionError, asyncio.CancelledError))
-        child = _Child(_Line(calls), stack)
-        while not child.line.is_interrupted:
+        child = _Child(_WorkerSocket(calls), stack)
+        while not child.socket.is_interrupted:
             child.answer_next()
 
 
-class _Line:
+class _WorkerSocket:
     """The connection to the worker. Any thread may ask a question during the request that it belongs to."""
 
     def __init__(self, calls: int) -> None:
@@ -126,8 +126,8 @@ class _Line:
 class _Child:
     """The loaded steps of this process. `stack` is closed when the process ends."""
 
-    def __init__(self, line: _Line, stack: ExitStack) -> None:
-        self.line = line
+    def __init__(self, socket: _WorkerSocket, stack: ExitStack) -> None:
+        self.socket = socket
         self._stack = stack
         self._loader = Loader()
         # One loop for all attempts, because a module's pools and sessions belong to the loop of their first use.
@@ -135,7 +135,7 @@ class _Child:
 
     def answer_next(self) -> None:
         """Wait for a request, and carry it out."""
-        request = self.line.receive()
+        request = self.socket.receive()
         outcome: bytes | SentError
         try:
             if isinstance(request, Program):
@@ -147,12 +147,12 @@ class _Child:
         for stream in (sys.stdout, sys.stderr):
             with suppress(Exception):  # the step may have closed or replaced it
                 stream.flush()
-        self.line.answer(outcome)
+        self.socket.answer(outcome)
 
     def _load(self, program: Program) -> list[str]:
         """Load a step, and return the files that have changed under the worker."""
         self._loader.load(program)
-        forward_records(program.levels, lambda *record: self.line.ask(self.line.request, "log", *record))
+        forward_records(program.levels, lambda *record: self.socket.ask(self.socket.request, "log", *record))
         if program.has_tracer and not tracing.is_on():
             self._export_spans()
         return self._loader.list_changed(program.step.defined_at_ns)
@@ -168,7 +168,7 @@ class _Child:
         function = self._loader.functions[attempt.step]
         args, kwargs = self._loader.unpack_values(attempt.values)
         context.attach(propagate.extract(attempt.trace))
-        with as_this_step(make_view(attempt.view, partial(self.line.ask, self.line.request))):
+        with as_this_step(make_view(attempt.view, partial(self.socket.ask, self.socket.request))):
             if inspect.iscoroutinefunction(function):
                 result = self._await(function, args, kwargs)
             else:
@@ -185,11 +185,11 @@ class _Child:
             contain_exits()
             task = asyncio.current_task()
             assert task is not None
-            self.line.cancel = partial(task.get_loop().call_soon_threadsafe, task.cancel)
+            self.socket.cancel = partial(task.get_loop().call_soon_threadsafe, task.cancel)
             try:
                 return await call_function(function, args, kwargs, submit_alone, HOOKS, read_iterators)
             finally:
-                self.line.cancel = None
+                self.socket.cancel = None
 
         return self._runner.run(call(), context=contextvars.copy_context())
 

@@ -27,7 +27,7 @@ class _Frame(NamedTuple):
     module: str
     file: str
     function: str
-    line: int
+    lineno: int
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -65,8 +65,8 @@ def pack_error(error: BaseException, causes_max: int = CAUSES_MAX) -> SentError:
         message=error.message if isinstance(error, BaseExceptionGroup) else read_message(error),
         attributes={name: _dump(value) for name, value in (read_attributes(error) | vars(error)).items()},
         frames=[
-            _Frame(str(frame.f_globals.get("__name__")), frame.f_code.co_filename, frame.f_code.co_name, line or 0)
-            for frame, line in traceback.walk_tb(error.__traceback__)
+            _Frame(str(frame.f_globals.get("__name__")), frame.f_code.co_filename, frame.f_code.co_name, lineno or 0)
+            for frame, lineno in traceback.walk_tb(error.__traceback__)
         ],
         members=[pack_error(each, causes_max) for each in members],
         cause=cause,
@@ -151,7 +151,7 @@ def _set_attributes(error: BaseException, sent: SentError) -> None:
 
 
 def _make_traceback(frames: list[_Frame]) -> TracebackType | None:
-    """Return a traceback with these places. Each frame is that of a generator which never runs."""
+    """Return a traceback with these locations. Each frame is that of a generator which never runs."""
 
     def stand_in() -> Iterator[None]:
         yield
@@ -160,7 +160,7 @@ def _make_traceback(frames: list[_Frame]) -> TracebackType | None:
     for each in reversed(frames):
         code = stand_in.__code__.replace(co_filename=each.file, co_name=each.function, co_qualname=each.function)
         frame = FunctionType(code, {"__name__": each.module})().gi_frame
-        made = TracebackType(made, frame, -1, each.line)
+        made = TracebackType(made, frame, -1, each.lineno)
     return made
 
 

@@ -1,7 +1,7 @@
-"""The parent of a step's process. The keeper kills that process and all its descendants when the worker's line closes.
+"""The parent of a step's process. The keeper kills that process and its descendants when the worker's socket closes.
 
-The line also closes when the worker dies. A thread in the step's own process couldn't do this job, because a compiled
-library may hold the GIL. This file runs as a script, and imports nothing of Loom before it has forked.
+The socket also closes when the worker dies. A thread in the step's own process couldn't do this job, because a compiled
+library may keep the GIL. This file runs as a script, and imports nothing of Loom before it has forked.
 """
 
 import importlib
@@ -23,7 +23,7 @@ _PR_SET_PDEATHSIG = 1
 _PR_SET_CHILD_SUBREAPER = 36
 
 
-def main(line: int, calls: int, path: list[str]) -> None:
+def main(orders: int, calls: int, path: list[str]) -> None:
     """Fork the step's process, and keep it. Both numbers are sockets to the worker, and `path` is its `sys.path`."""
     for number in (signal.SIGTERM, signal.SIGINT):
         # systemd signals every process of a unit, but the worker decides on the drain. Programs would inherit SIG_IGN.
@@ -32,8 +32,8 @@ def main(line: int, calls: int, path: list[str]) -> None:
     pid = os.fork()
     if pid != 0:
         os.close(calls)
-        _keep(pid, line)
-    os.close(line)
+        _keep(pid, orders)
+    os.close(orders)
     os.setpgid(0, 0)
     _set_option(_PR_SET_PDEATHSIG, signal.SIGKILL)  # in case somebody kills the keeper
     sys.path[:] = path
@@ -47,26 +47,26 @@ def _set_option(option: int, value: int) -> None:
         ctypes.CDLL(None).prctl(option, int(value), 0, 0, 0)
 
 
-def _keep(pid: int, line: int) -> NoReturn:
+def _keep(pid: int, orders: int) -> NoReturn:
     """Wait for the end of the step's process, kill what is left, and send the exit code if there is one."""
     with suppress(OSError):  # the process has been faster
         os.setpgid(pid, pid)
-    code = _watch(pid, line)
+    code = _watch(pid, orders)
     _kill_all(pid)
     if code is not None:
         with suppress(OSError):  # the worker has died
-            os.write(line, str(code).encode())
+            os.write(orders, str(code).encode())
     os._exit(0)
 
 
-def _watch(pid: int, line: int) -> int | None:
+def _watch(pid: int, orders: int) -> int | None:
     """Return the exit code of the step's process, or None if the process must be killed."""
     woken, wake = os.pipe()
     os.set_blocking(wake, False)
     signal.set_wakeup_fd(wake)
     signal.signal(signal.SIGCHLD, lambda *_: None)
     poller = select.poll()
-    poller.register(line, select.POLLIN)
+    poller.register(orders, select.POLLIN)
     poller.register(woken, select.POLLIN)
     kill_at: float | None = None
     while True:
@@ -78,8 +78,8 @@ def _watch(pid: int, line: int) -> int | None:
         ready = dict(poller.poll(left_ms))
         if woken in ready:
             os.read(woken, 512)
-        if line in ready:
-            order = _read_order(line)
+        if orders in ready:
+            order = _read_order(orders)
             if not order:
                 return None
             if order == INTERRUPT:
@@ -98,9 +98,9 @@ def _reap(pid: int) -> int | None:
             return None
 
 
-def _read_order(line: int) -> bytes:
+def _read_order(orders: int) -> bytes:
     try:
-        return os.read(line, 1)
+        return os.read(orders, 1)
     except OSError:  # the worker has died
         return b""
 

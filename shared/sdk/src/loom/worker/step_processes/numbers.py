@@ -57,8 +57,8 @@ def count_cores(root: Path = Path("/")) -> int:
 def _list_quotas(root: Path) -> Iterator[float]:
     """Yield the CPU limits of this process's cgroups, in cores. A container sees only its own, at the top."""
     with suppress(OSError):  # there are no cgroups
-        for line in (root / "proc/self/cgroup").read_text().splitlines():
-            _, controllers, path = line.split(":", 2)
+        for entry in (root / "proc/self/cgroup").read_text().splitlines():
+            _, controllers, path = entry.split(":", 2)
             is_old = "cpu" in controllers.split(",")
             if controllers and not is_old:
                 continue

@@ -31,7 +31,7 @@ class Borrower:
     def __init__(self, pool: ProcessPool, head: Head, wake: asyncio.Event) -> None:
         self.head = head
         self.wake = wake
-        self.held = 0
+        self.in_use = 0
         self.waiters: deque[asyncio.Future[None]] = deque()
         self.waits_since = 0.0
         self.is_surplus = False
@@ -41,7 +41,7 @@ class Borrower:
     @asynccontextmanager
     async def borrow(self, step: Address, on_wait: Callable[[], None]) -> AsyncIterator[StepProcess]:
         """Wait for a process that has loaded the step. Raises the errors of the import, and OSError."""
-        await self._pool.take_turn(self, on_wait)
+        await self._pool.begin_loan(self, on_wait)
         try:
             process = self._pool.find_process()
             try:
@@ -50,11 +50,11 @@ class Borrower:
             finally:
                 self._pool.watch.put_back(process)
         finally:
-            self._pool.end_turn(self)
+            self._pool.end_loan(self)
 
     def count_grace_s(self) -> float:
         """Return how long the borrowed processes may live after an interruption."""
-        return END_S if self.held else 0
+        return END_S if self.in_use else 0
 
 
 class ProcessPool:
@@ -73,8 +73,8 @@ class ProcessPool:
         """Set when `crowded` or the room may have changed."""
         self.watch = ProcessWatch(read_memory)
         self._most = most
-        self._held = 0
-        self._borrowers: dict[Borrower, None] = {}  # those that hold or wait, in the order of their arrival
+        self._in_use = 0
+        self._borrowers: dict[Borrower, None] = {}  # those that have a process or wait, in the order of their arrival
         self._expected: dict[Incarnation, float] = {}  # claimed executions that are about to borrow, and until when
         self._job_ends: deque[float] = deque(maxlen=most + most * AHEAD_MAX)
         self._cautious_until = -math.inf
@@ -87,48 +87,48 @@ class ProcessPool:
         """Return the account of a run."""
         return Borrower(self, head, wake)
 
-    async def take_turn(self, borrower: Borrower, on_wait: Callable[[], None]) -> None:
+    async def begin_loan(self, borrower: Borrower, on_wait: Callable[[], None]) -> None:
         """Wait until the borrower may use a process. `on_wait` is called if that takes a while."""
         self._expected.pop(borrower.head.incarnation, None)
         self._borrowers.setdefault(borrower)
-        if self._held < self._most:
-            self._held += 1
-            borrower.held += 1
+        if self._in_use < self._most:
+            self._in_use += 1
+            borrower.in_use += 1
             return
         waiter: asyncio.Future[None] = asyncio.get_running_loop().create_future()
         if not borrower.waiters:
             borrower.waits_since = _read_time()
         borrower.waiters.append(waiter)
         on_wait()
-        self._note_crowd(borrower.head)
+        self._record_crowd(borrower.head)
         try:
             await waiter
         except asyncio.CancelledError:
-            if not waiter.cancelled():  # it got its turn at the same moment
-                self.end_turn(borrower)
+            if not waiter.cancelled():  # its loan began at the same moment
+                self.end_loan(borrower)
             elif waiter in borrower.waiters:
                 borrower.waiters.remove(waiter)
                 self._forget_if_done(borrower)
             raise
 
-    def end_turn(self, borrower: Borrower) -> None:
-        """Pass the borrower's turn on."""
-        self._held -= 1
-        borrower.held -= 1
+    def end_loan(self, borrower: Borrower) -> None:
+        """End one of the borrower's loans, and begin those that are now possible."""
+        self._in_use -= 1
+        borrower.in_use -= 1
         borrower.waits_since = _read_time()
         # Under older rules, the worker couldn't hand back the jobs that it has claimed ahead.
         if borrower.head.workflow_key in self.jobs and rules_of(borrower.head.replay_rules).records_waits:
             self._job_ends.append(_read_time())
         self._forget_if_done(borrower)
-        while self._held < self._most and (waiting := [each for each in self._borrowers if each.waiters]):
+        while self._in_use < self._most and (waiting := [each for each in self._borrowers if each.waiters]):
             # The longest wait decides among equals, or a map would pass its only process from item to item.
-            heir = min(waiting, key=lambda each: (each.held, each.waits_since))
+            heir = min(waiting, key=lambda each: (each.in_use, each.waits_since))
             waiter = heir.waiters.popleft()
             if waiter.cancelled():
                 self._forget_if_done(heir)
             else:
-                self._held += 1
-                heir.held += 1
+                self._in_use += 1
+                heir.in_use += 1
                 heir.is_surplus = False
                 waiter.set_result(None)
 
@@ -141,12 +141,12 @@ class ProcessPool:
         return process
 
     def _forget_if_done(self, borrower: Borrower) -> None:
-        if not borrower.held and not borrower.waiters:
+        if not borrower.in_use and not borrower.waiters:
             del self._borrowers[borrower]
             borrower.is_surplus = False
             self.changed.set()
 
-    def _note_crowd(self, head: Head) -> None:
+    def _record_crowd(self, head: Head) -> None:
         if len(self._borrowers) <= self._most:
             return
         if head.workflow_key not in self.jobs:
@@ -157,14 +157,14 @@ class ProcessPool:
 
     def _mark_surplus(self) -> None:
         self._review = None
-        ranked = sorted(self._borrowers, key=lambda each: not each.held)
+        ranked = sorted(self._borrowers, key=lambda each: not each.in_use)
         for rank, borrower in enumerate(ranked):
             borrower.is_surplus = rank >= self._most and _read_time() - borrower.waits_since >= SURPLUS_S
             if borrower.is_surplus:
                 self._cautious_until = _read_time() + CAUTION_S
                 borrower.wake.set()
             if rank >= self._most:
-                self._note_crowd(borrower.head)
+                self._record_crowd(borrower.head)
 
     # For the worker.
 

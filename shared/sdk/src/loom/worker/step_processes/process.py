@@ -55,14 +55,14 @@ class StepProcess:
         self._usual_bytes = 0
         self._why_killed: str | None = None
         self._talking = threading.Lock()  # a socket that is closed under a thread may be reused for something else
-        self._line, their_line = socket.socketpair()
+        self._orders, their_orders = socket.socketpair()
         self._socket, their_calls = socket.socketpair()
         self._socket.setblocking(True)  # whatever default timeout the program has set
         their_calls.setblocking(True)
         self._calls = Connection(os.dup(self._socket.fileno()))
         _open.add(self)
-        with their_line, their_calls:
-            self._keeper = _start_keeper(their_line.fileno(), their_calls.fileno())
+        with their_orders, their_calls:
+            self._keeper = _start_keeper(their_orders.fileno(), their_calls.fileno())
         self.keeper_pid = self._keeper.pid
         self.end: Future[str] = submit_alone(self._wait_for_end)
         """Done when the process and its descendants are dead. The result says how the process has ended."""
@@ -179,19 +179,19 @@ class StepProcess:
         self.is_usable = False
         self._why_killed = why
         with suppress(OSError):  # the process has ended
-            self._line.shutdown(socket.SHUT_WR)
+            self._orders.shutdown(socket.SHUT_WR)
 
     def _order(self, order: bytes) -> None:
         self.is_usable = False
         with suppress(OSError):  # the process has ended
-            self._line.send(order)
+            self._orders.send(order)
 
     def _wait_for_end(self) -> str:
         self._keeper.wait()
         self.is_usable = False
         code = b""
         with suppress(OSError):
-            code = self._line.recv(32)
+            code = self._orders.recv(32)
         submit_alone(self._close_when_unused)
         return self._why_killed or _describe_exit(code)
 
@@ -201,7 +201,7 @@ class StepProcess:
 
     def close(self) -> None:
         """Close this process's copies of the sockets."""
-        self._line.close()
+        self._orders.close()
         self._socket.close()
         self._calls.close()
 
@@ -214,12 +214,12 @@ def _copy_frames(call: Future[Any], cancel: asyncio.CancelledError) -> None:
             cancel.__traceback__ = error.__traceback__
 
 
-def _start_keeper(line: int, calls: int) -> subprocess.Popen[bytes]:
+def _start_keeper(orders: int, calls: int) -> subprocess.Popen[bytes]:
     """In a session of its own, the keeper gets neither Ctrl-C nor the SIGTERM for the worker's process group."""
     flags: list[str] = subprocess._args_from_interpreter_flags()  # type: ignore[attr-defined]  # as multiprocessing does
     path = [os.path.abspath(folder) for folder in sys.path]
-    command = [sys.executable, *flags, "-P", keeper.__file__, str(line), str(calls), *path]
-    return subprocess.Popen(command, pass_fds=(line, calls), stdin=subprocess.DEVNULL, start_new_session=True)
+    command = [sys.executable, *flags, "-P", keeper.__file__, str(orders), str(calls), *path]
+    return subprocess.Popen(command, pass_fds=(orders, calls), stdin=subprocess.DEVNULL, start_new_session=True)
 
 
 def _reply(question: Question, view: ThisStep | None) -> object:

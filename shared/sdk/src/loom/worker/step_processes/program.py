@@ -27,7 +27,7 @@ from loom.worker.step_options.processes import Address, find_function
 from loom.worker.step_processes.logs import read_levels
 
 MAIN = "__mp_main__"
-"""The name of the worker's script in a step's process, so that `if __name__ == "__main__":` doesn't hold there.
+"""The name of the worker's script in a step's process, so that `if __name__ == "__main__":` is false there.
 
 Wherever multiprocessing is imported, this name also stands for the script itself. So the worker can load the pickles.
 """
@@ -36,7 +36,7 @@ _loading: list[Program] = []  # has an entry while this is a step's process that
 
 
 class Source(NamedTuple):
-    """The place from which the worker has imported a module."""
+    """The location from which the worker has imported a module."""
 
     file: str | None
     folders: list[str] | None
@@ -103,14 +103,14 @@ def _list_own_modules(step: Address) -> dict[str, ModuleType]:
     for name, module in sys.modules.copy().items():
         # `isinstance` and `getattr` would wake lazy modules.
         variables = vars(module) if type(module) is ModuleType else {}
-        place = variables.get("__file__") or next(iter(variables.get("__path__") or ()), None)
+        location = variables.get("__file__") or next(iter(variables.get("__path__") or ()), None)
         package = name.partition(".")[0]
-        if not isinstance(place, str) or package == "loom":
+        if not isinstance(location, str) or package == "loom":
             continue
         if name == "__main__":
             own[name] = module
         elif name == variables.get("__name__") and (
-            package == step.module.partition(".")[0] or not is_of_library(place)
+            package == step.module.partition(".")[0] or not is_of_library(location)
         ):
             own[name] = module
     return own
@@ -145,7 +145,7 @@ def _locate(name: Name) -> object:
 
 @cache
 def _name_variable(variable: object, step: Address) -> Name | None:
-    """Return None for a variable of a library, which may hold a connection or a lock."""
+    """Return None for a variable of a library, which may contain a connection or a lock."""
     for module_name, module in _list_own_modules(step).items():
         for name, value in vars(module).copy().items():
             if value is variable:
