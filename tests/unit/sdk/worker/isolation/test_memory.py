@@ -58,8 +58,27 @@ def write_system_files(root: Path, files: dict[str, object]) -> None:
             },
             Memory(limit=6 * MIB, left=2 * MIB),
         ),
+        (
+            {
+                "proc/self/cgroup": "4:memory:/pod",
+                "sys/fs/cgroup/memory/memory.limit_in_bytes": 6 * MIB,
+                "sys/fs/cgroup/memory/memory.usage_in_bytes": 6 * MIB,
+                "sys/fs/cgroup/memory/memory.kmem.usage_in_bytes": 3 * MIB,
+                "sys/fs/cgroup/memory/memory.stat": f"hierarchical_memory_limit {6 * MIB}",
+            },
+            Memory(limit=6 * MIB, left=3 * MIB),
+        ),
+        (
+            {
+                "proc/self/cgroup": "4:memory:/pod/worker",
+                "sys/fs/cgroup/memory/memory.limit_in_bytes": 1 << 62,
+                "sys/fs/cgroup/memory/memory.usage_in_bytes": 2 * MIB,
+                "sys/fs/cgroup/memory/memory.stat": f"hierarchical_memory_limit {3 * MIB}",
+            },
+            Memory(limit=3 * MIB, left=MIB),
+        ),
     ],
-    ids=["machine", "container", "files in use", "limit above", "first version"],
+    ids=["machine", "container", "files in use", "limit above", "first version", "dentries", "hidden parent"],
 )
 def test_free_memory_follows_the_tightest_limit(tmp_path: Path, files: dict[str, object], memory: Memory):
     """Cached files don't count as used, because the system drops them first."""

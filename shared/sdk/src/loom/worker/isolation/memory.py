@@ -72,22 +72,35 @@ def _read_cgroups(root: Path) -> Iterator[Memory]:
         if controllers and not is_old:
             continue
         top = root / "sys/fs/cgroup" / ("memory" if is_old else "")
-        names = ("limit_in_bytes", "usage_in_bytes", "total_") if is_old else ("max", "current", "")
+        read = _read_old_cgroup if is_old else _read_cgroup
         own = top / path.lstrip("/")
         for group in (own, *own.parents):
-            if group.is_relative_to(top) and (memory := _read_cgroup(group, *names)):
-                yield memory
+            if group.is_relative_to(top):
+                with suppress(OSError, ValueError):  # there is no such file, or the limit is "max"
+                    yield read(group)
 
 
-def _read_cgroup(group: Path, limit: str, used: str, prefix: str) -> Memory | None:
-    try:
-        most = int((group / f"memory.{limit}").read_text())
-        taken = int((group / f"memory.{used}").read_text())
-        counts = _read_table(group / "memory.stat")
-    except (OSError, ValueError):  # there is no such file, or the limit is "max"
-        return None
-    reclaimable = sum(counts.get(prefix + name, 0) for name in _RECLAIMABLE)
-    return Memory(limit=most, left=most - taken + reclaimable)
+def _read_cgroup(group: Path) -> Memory:
+    limit = int((group / "memory.max").read_text())
+    used = int((group / "memory.current").read_text())
+    counts = _read_table(group / "memory.stat")
+    reclaimable = sum(counts.get(name, 0) for name in _RECLAIMABLE)
+    return Memory(limit=limit, left=limit - used + reclaimable)
+
+
+def _read_old_cgroup(group: Path) -> Memory:
+    """Return the memory of a cgroup of version 1."""
+    own_limit = int((group / "memory.limit_in_bytes").read_text())
+    used = int((group / "memory.usage_in_bytes").read_text())
+    counts = _read_table(group / "memory.stat")
+    # A container can't see its parents, whose limit may be the only one.
+    limit = min(own_limit, counts.get("hierarchical_memory_limit", own_limit))
+    reclaimable = counts.get("total_inactive_file", 0) + counts.get("total_active_file", 0)
+    with suppress(OSError):  # this kernel doesn't charge its own memory
+        # Cached dentries only show here, and a job that looks at many files fills the limit with them. The rest of
+        # the kernel's memory is small.
+        reclaimable += int((group / "memory.kmem.usage_in_bytes").read_text())
+    return Memory(limit=limit, left=limit - used + reclaimable)
 
 
 def _read_table(path: Path) -> dict[str, int]:
