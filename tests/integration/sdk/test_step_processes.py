@@ -528,8 +528,16 @@ async def test_a_single_place_is_enough_for_several_waiting_steps(client, story)
 # The surroundings of a step.
 
 
-async def test_a_step_has_its_surroundings(client, story, caplog):
+def mask_and_add_tenant(record):
+    if record.name == "login":
+        record.args["password"] = "***"
+        record.tenant = jobs.TENANT.get()
+    return True
+
+
+async def test_a_step_has_its_surroundings(client, story, caplog, monkeypatch):
     """These share a process, because each start of one takes a second."""
+    monkeypatch.setattr(caplog.handler, "filters", [mask_and_add_tenant])
     caplog.set_level(logging.INFO, "shop")
     failures = []
     hooks.around_steps(jobs.hook)
@@ -542,6 +550,7 @@ async def test_a_step_has_its_surroundings(client, story, caplog):
             buggy = await client.start(jobs.buggy)
             await await_status(client, buggy, "blocked")
 
+            await run(client, jobs.log_in)
             assert await run(client, jobs.ask_for_pause) == 2
             assert await run(client, jobs.count_up) == [1, 2]
             assert await run(client, jobs.where) == pid
@@ -555,6 +564,9 @@ async def test_a_step_has_its_surroundings(client, story, caplog):
     (record,) = [each for each in caplog.records if each.name == "shop"]
     assert record.getMessage() == "looking at ada"
     assert record.order == 17
+    (login,) = [each for each in caplog.records if each.name == "login"]
+    assert login.getMessage() == "ada with ***"
+    assert login.tenant == "initech"
     assert record.loom_execution_id == shop.id
     assert [line.text async for log in client.step_logs(shop.id) for line in log.lines] == ["looking at ada"]
     assert 'in buggy `{}["price"]`' in (await client.why(buggy.id)).sentence

@@ -10,6 +10,6 @@ too much memory, `claims.py` keeps the worker from claiming more than it can run
 
 `keeper.py` kills the step's process and its descendants when the socket for `orders` closes. `child.py` is the
 main function of the step's process, and `program.py` imports the user's code there. `views.py`, `logs.py` and
-`errors.py` have both ends of what crosses the `calls`: `this_step()`, log records and exceptions. `messages.py` has
-their format. ADR 31 says why the pool is our own.
+`errors.py` have both ends of what crosses the `calls`: `this_step()`, log records and exceptions. `values.py` packs
+the values of a record, and `messages.py` has the format of the calls. ADR 31 says why the pool is our own.
 """

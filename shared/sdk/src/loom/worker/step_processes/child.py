@@ -27,9 +27,10 @@ from loom.hooks import HOOKS, call_within
 from loom.worker.step_calls.exits import contain_exits
 from loom.worker.step_calls.forks import default_signals_in_forks
 from loom.worker.step_calls.functions import call_function, call_in_thread, submit_alone
+from loom.worker.step_options.processes import Address
 from loom.worker.step_processes.errors import SentError, pack_error, unpack_error
 from loom.worker.step_processes.keeper import INTERRUPTION
-from loom.worker.step_processes.logs import forward_records
+from loom.worker.step_processes.logs import SentRecord, forward_records
 from loom.worker.step_processes.messages import Answer, Attempt, Question
 from loom.worker.step_processes.program import Loader, Program
 from loom.worker.step_processes.views import make_view
@@ -130,12 +131,14 @@ class _Child:
         self.socket = socket
         self._stack = stack
         self._loader = Loader()
+        self._step: Address | None = None  # of the latest request
         # One loop for all attempts, because a module's pools and sessions belong to the loop of their first use.
         self._runner = stack.enter_context(asyncio.Runner())
 
     def answer_next(self) -> None:
         """Wait for a request, and carry it out."""
         request = self.socket.receive()
+        self._step = request.step
         outcome: bytes | SentError
         try:
             if isinstance(request, Program):
@@ -152,10 +155,14 @@ class _Child:
     def _load(self, program: Program) -> list[str]:
         """Load a step, and return the files that have changed under the worker."""
         self._loader.load(program)
-        forward_records(program.levels, lambda *record: self.socket.ask(self.socket.request, "log", *record))
+        forward_records(program.levels, self._send_record)
         if program.has_tracer and not tracing.is_on():
             self._export_spans()
         return self._loader.list_changed(program.step.defined_at_ns)
+
+    def _send_record(self, record: SentRecord) -> None:
+        assert self._step is not None
+        self.socket.ask(self.socket.request, "log", record, self._loader.pack_variables(self._step))
 
     def _export_spans(self) -> None:
         """Do what `loom run` has done for the worker. The SDK may be installed without the services' requirements."""

@@ -97,7 +97,7 @@ def _make_group(sent: SentError) -> BaseException:
 def _make_single(sent: SentError) -> BaseException:
     error: BaseException
     with suppress(Exception):  # the pickle is empty, or doesn't fit the constructor
-        error = _load(sent.whole)
+        error = load_without_imports(sent.whole)
         _set_attributes(error, sent)
         if type(error).__qualname__ == sent.name and read_message(error) == sent.message:
             return error
@@ -126,7 +126,11 @@ def _list_classes(sent: SentError) -> Iterator[Any]:
     """Yield the classes that could stand for the exception's own, the best first."""
     for index, data in enumerate(sent.classes):
         try:
-            cls = _load(data) if index == 0 else _make_namesake(_load(data), sent.module, sent.name)
+            cls = (
+                load_without_imports(data)
+                if index == 0
+                else _make_namesake(load_without_imports(data), sent.module, sent.name)
+            )
         except Exception:  # the class is local, or only the other process has imported it
             continue
         yield cls
@@ -144,7 +148,7 @@ def _make_namesake(base: type[BaseException], module: str, name: str) -> type[Ba
 def _set_attributes(error: BaseException, sent: SentError) -> None:
     for name, data in sent.attributes.items():
         with suppress(Exception):  # the pickle is empty, or the attribute is read-only
-            value = _load(data)
+            value = load_without_imports(data)
             # An OSError whose `filename` was set to None prints that word.
             if value is not None or getattr(error, name, True) is not None:
                 BaseException.__setattr__(error, name, value)
@@ -171,7 +175,8 @@ def _dump(value: object) -> bytes:
         return b""
 
 
-def _load(data: bytes) -> Any:
+def load_without_imports(data: bytes) -> Any:
+    """Return the value of a pickle. Raises ModuleNotFoundError if this process lacks one of its modules."""
     return _WithoutImports(io.BytesIO(data)).load()
 
 

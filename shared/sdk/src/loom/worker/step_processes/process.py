@@ -28,7 +28,7 @@ from loom.worker.step_processes import keeper, views
 from loom.worker.step_processes.errors import SentError, pack_error, unpack_error
 from loom.worker.step_processes.logs import handle_record
 from loom.worker.step_processes.messages import Answer, Attempt, Question
-from loom.worker.step_processes.program import Program, describe_program, pack_values
+from loom.worker.step_processes.program import Program, describe_program, pack_values, unpack_variables
 from loom.worker.this_step import ThisStep
 
 LOAD_S = 300.0  # for the imports of one step
@@ -225,7 +225,8 @@ def _start_keeper(orders: int, calls: int) -> subprocess.Popen[bytes]:
 def _reply(question: Question, view: ThisStep | None) -> object:
     try:
         if question.topic == "log":
-            handle_record(*question.values)
+            record, variables = question.values
+            handle_record(record, unpack_variables(variables))
             return None
         assert view is not None, "an import has no step"
         return views.answer(view, question.topic, *question.values)

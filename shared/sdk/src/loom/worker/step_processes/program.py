@@ -25,6 +25,7 @@ from loom.kernel.text.tracebacks import is_of_library
 from loom.misuse import misuse
 from loom.worker.step_options.processes import Address, find_function
 from loom.worker.step_processes.logs import read_levels
+from loom.worker.step_processes.values import Text, pack_value, unpack_value
 
 MAIN = "__mp_main__"
 """The name of the worker's script in a step's process, so that `if __name__ == "__main__":` is false there.
@@ -49,6 +50,16 @@ class Name(NamedTuple):
 
     module: str
     name: str
+
+
+class SentVariable(NamedTuple):
+    """One of the user's context variables, as it was when the step logged a record."""
+
+    name: Name
+    value: object
+    """The packed value."""
+    is_workers: bool
+    """True if the value is the object that came from the worker. The step may have changed its members."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -88,13 +99,34 @@ def describe_program(step: Address) -> Program:
 
 def pack_values(step: Address, args: Any, kwargs: Any) -> bytes:
     """Return the arguments and the user's context variables, such as a tenant. Raises TypeError."""
-    named = ((_name_variable(variable, step), value) for variable, value in contextvars.copy_context().items())
-    variables = {name: value for name, value in named if name is not None}
+    variables = _read_variables(step)
     try:
         return pickle.dumps((args, kwargs, variables))
     except Exception as error:
         names = "".join(f" or the context variable {each.name}" for each in variables)
         raise TypeError(f"an argument{names} can't enter the step's process ({error}): pass only data") from None
+
+
+def unpack_variables(sent: list[SentVariable]) -> dict[contextvars.ContextVar[Any], object]:
+    """Return the worker's context variables, with the values that they have in the step's process."""
+    variables = {}
+    for each in sent:
+        variable = _locate(each.name)
+        if not isinstance(variable, contextvars.ContextVar):
+            # Only the step has imported the module, so no filter here reads the variable.
+            continue
+        value = unpack_value(each.value)
+        if each.is_workers and isinstance(value, Text):
+            # The worker's original serves a filter better than its text.
+            continue
+        variables[variable] = value
+    return variables
+
+
+def _read_variables(step: Address) -> dict[Name, object]:
+    """Return the values of the user's context variables, in either process."""
+    named = ((_name_variable(variable, step), value) for variable, value in contextvars.copy_context().items())
+    return {name: value for name, value in named if name is not None}
 
 
 def _list_own_modules(step: Address) -> dict[str, ModuleType]:
@@ -172,6 +204,7 @@ class Loader(MetaPathFinder):
         self.functions: dict[Address, Callable[..., Any]] = {}
         self._sources: dict[str, Source] = {}
         self._main: ModuleType | None = None
+        self._workers_variables: dict[Name, object] = {}
         sys.meta_path.insert(0, self)
 
     def find_spec(self, name: str, path: Sequence[str] | None, target: ModuleType | None = None) -> ModuleSpec | None:
@@ -222,7 +255,15 @@ class Loader(MetaPathFinder):
         args, kwargs, variables = WithScript(io.BytesIO(data)).load()
         for name, value in variables.items():
             getattr(self._import(name.module), name.name).set(value)
+        self._workers_variables = variables
         return args, kwargs
+
+    def pack_variables(self, step: Address) -> list[SentVariable]:
+        """Return the user's context variables for a log record. A handler's filter may add a request's id from one."""
+        return [
+            SentVariable(name, pack_value(value), is_workers=value is self._workers_variables.get(name))
+            for name, value in _read_variables(step).items()
+        ]
 
     def _import(self, name: str) -> ModuleType:
         if name not in ("__main__", MAIN):
