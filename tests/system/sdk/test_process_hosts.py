@@ -307,6 +307,42 @@ def test_a_script_without_a_guard_gets_advice(tmp_path):
     assert 'put that under `if __name__ == "__main__":`' in run_script(tmp_path, "asyncio.run(main())")
 
 
+WITH_POOL = """
+import asyncio, concurrent.futures, multiprocessing, loom
+{imports}
+
+@loom.job(process=True, retry=None, on_bug="fail")
+def fan_out() -> int:
+    with concurrent.futures.ProcessPoolExecutor(1, multiprocessing.get_context("forkserver")) as pool:
+        return pool.submit(double, 21).result()
+
+async def main():
+    async with loom.embedded("data", [fan_out]) as client:
+        print(await (await client.start(fan_out)).result())
+
+if __name__ == "__main__":
+    asyncio.run(main())
+"""
+DOUBLE = "def double(number): return 2 * number"
+
+
+@pytest.mark.exhaustive(every=3)
+@pytest.mark.parametrize(
+    ("module", "imports"),
+    [("worker", "from .sums import double"), ("__main__", "from .sums import double"), ("__main__", DOUBLE)],
+    ids=["module", "package", "function of the package"],
+)
+def test_a_job_has_its_own_pool_under_python_m(tmp_path, module, imports):
+    (tmp_path / "shop").mkdir()
+    (tmp_path / "shop/sums.py").write_text(DOUBLE)
+    (tmp_path / f"shop/{module}.py").write_text(WITH_POOL.format(imports=imports))
+    command = [sys.executable, "-m", f"shop.{module}".removesuffix(".__main__")]
+
+    done = subprocess.run(command, cwd=tmp_path, env=environ(), stdout=subprocess.PIPE, text=True, timeout=120)
+
+    assert done.stdout == "42\n"
+
+
 def test_a_program_without_the_option_imports_nothing_for_it(tmp_path):
     program = SCRIPT.replace("process=True, ", "") + "asyncio.run(main())\nimport sys; print(list(sys.modules))"
 

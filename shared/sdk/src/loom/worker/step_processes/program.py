@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import ast
 import contextvars
 import importlib
 import io
@@ -43,6 +44,8 @@ class Source(NamedTuple):
     folders: list[str] | None
     """The `__path__` of a package."""
     package: str | None
+    name: str | None
+    """The name in its `__spec__`. The main module only has one under `python -m`."""
 
 
 class Name(NamedTuple):
@@ -151,7 +154,8 @@ def _list_own_modules(step: Address) -> dict[str, ModuleType]:
 def _describe_source(module: ModuleType) -> Source:
     file = vars(module).get("__file__")
     folders = vars(module).get("__path__")
-    return Source(file and os.path.abspath(file), folders and list(folders), module.__package__)
+    name = getattr(module.__spec__, "name", None)
+    return Source(file and os.path.abspath(file), folders and list(folders), module.__package__, name)
 
 
 def _describe_django() -> tuple[str, dict[str, Any]] | None:
@@ -279,10 +283,24 @@ class Loader(MetaPathFinder):
         module = ModuleType(MAIN)
         module.__file__ = source.file
         module.__package__ = source.package
+        script = ast.parse(Path(source.file).read_bytes(), source.file)
+        if source.name is not None and _needs_spec(source.name, script):
+            module.__spec__ = spec_from_file_location(source.name, source.file)
         sys.modules["__main__"] = module
         sys.modules[MAIN] = module
-        exec(compile(Path(source.file).read_bytes(), source.file, "exec", dont_inherit=True), vars(module))
+        exec(compile(script, source.file, "exec", dont_inherit=True), vars(module))
         return module
+
+
+def _needs_spec(name: str, script: ast.Module) -> bool:
+    """Return whether a step's own pool of processes must import the script by its name.
+
+    Without a spec, `spawn` and `forkserver` run the script by its path, where relative imports fail.
+    """
+    if name.rpartition(".")[2] == "__main__":
+        # With a spec, multiprocessing skips such a module, and the pool would lack the script's functions.
+        return any(isinstance(node, ast.ImportFrom) and node.level for node in ast.walk(script))
+    return True
 
 
 def _set_up_django(module: str, databases: dict[str, Any]) -> None:
