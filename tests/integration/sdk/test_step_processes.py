@@ -305,23 +305,27 @@ async def test_sys_exit_acts_as_in_a_thread(client, story, code):
 
 
 @slow
-async def test_a_leak_and_a_huge_input_renew_the_process_but_a_model_stays(client, story, monkeypatch):
+async def test_only_memory_that_stays_renews_the_process_and_a_model_stays(client, story, monkeypatch, caplog):
     monkeypatch.setattr(process, "GROWTH_BYTES", 25 << 20)
     async with work(client):
         huge = await run(client, jobs.allocate, 40, False)
-        assert await run(client, jobs.allocate, 0, False) != huge
+        assert await run(client, jobs.leave_garbage, 40) == huge
+        assert await run(client, jobs.allocate, 0, False) == huge
+        assert "renewing" not in caplog.text
 
         leaking = [await run(client, jobs.allocate, 10, True) for _ in range(4)]
         assert leaking[0] == leaking[1]
         assert leaking[0] != leaking[3]
+        assert caplog.text.count("renewing the process of step allocate, which has grown from") == 1
 
         _, *with_model = [await run(client, jobs.use_model) for _ in range(4)]
         assert len(set(with_model)) == 1
-        await until(lambda: not list_living([huge, leaking[0]]))
+        await until(lambda: not list_living([huge]))
 
 
 @slow
-async def test_a_process_ends_after_many_attempts_and_when_it_is_idle(client, story, monkeypatch):
+async def test_a_process_ends_after_many_attempts_and_when_it_is_idle(client, story, monkeypatch, caplog):
+    caplog.set_level(logging.INFO, "loom.worker.processes")
     monkeypatch.setattr(process, "ATTEMPTS_MAX", 2)
     monkeypatch.setattr(watch, "UNLIMITED_LOOK_S", 0.02)
     async with work(client):
@@ -331,6 +335,8 @@ async def test_a_process_ends_after_many_attempts_and_when_it_is_idle(client, st
         assert first == second
         assert second != third
         await until(lambda: not list_living([first, third]))
+        assert "renewing the process of step where, which has made 2 attempts" in caplog.text
+        assert "which has been idle" in caplog.text
 
 
 class Container:

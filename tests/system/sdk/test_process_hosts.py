@@ -166,7 +166,7 @@ async def test_a_host_kills_spares_and_drains(project, host):
         await await_status(client, order, "cancelled")
         assert project.read("cancel") == ["charged", "returned", "refunded-receipt"]
 
-        huge = await run(client, "allocate", 150, False)
+        huge = await run(client, "allocate", 150, True)
         drained = await client.start("gated", "drain")
         (pid,) = await project.await_words("drain")
         assert int(pid) not in (huge, worker)

@@ -9,7 +9,6 @@ import inspect
 import io
 import os
 import pickle
-import resource
 import signal
 import sys
 import threading
@@ -33,14 +32,16 @@ from loom.worker.step_processes.keeper import INTERRUPTION
 from loom.worker.step_processes.logs import SentRecord, forward_records
 from loom.worker.step_processes.messages import Answer, Attempt, Question
 from loom.worker.step_processes.program import Loader, Program
+from loom.worker.step_processes.sizes import Scale
 from loom.worker.step_processes.views import make_view
 from loom.worker.this_step import as_this_step
 
 
 def serve(calls: int) -> None:
     """Answer the worker over this socket, until the worker closes it or interrupts an attempt."""
-    with suppress(OSError), open("/proc/self/oom_score_adj", "w") as file:
-        file.write("1000")  # if memory runs out, Linux then prefers this process to the worker
+    if sys.platform == "linux":
+        with suppress(OSError), open("/proc/self/oom_score_adj", "w") as file:
+            file.write("1000")  # if memory runs out, Linux then prefers this process to the worker
     if isinstance(sys.stdout, io.TextIOWrapper):
         # A kill would lose the text that a step has printed before it hung.
         sys.stdout.reconfigure(line_buffering=True)
@@ -76,13 +77,12 @@ class _WorkerSocket:
         self._is_open = True
         return request
 
-    def answer(self, outcome: bytes | SentError) -> None:
+    def answer(self, answer: Answer) -> None:
         """End the request."""
-        unit = 1 if sys.platform == "darwin" else 1024
         with self._lock:
             self._is_open = False
             self.request += 1
-            self._connection.send(Answer(outcome, resource.getrusage(resource.RUSAGE_SELF).ru_maxrss * unit))
+            self._connection.send(answer)
 
     def ask(self, request: int, topic: str, *values: Any) -> Any:
         """Return the worker's reply, or raise its exception. Raises RuntimeError if the caller may not ask."""
@@ -131,6 +131,7 @@ class _Child:
         self.socket = socket
         self._stack = stack
         self._loader = Loader()
+        self._scale = Scale()
         self._step: Address | None = None  # of the latest request
         # One loop for all attempts, because a module's pools and sessions belong to the loop of their first use.
         self._runner = stack.enter_context(asyncio.Runner())
@@ -150,7 +151,7 @@ class _Child:
         for stream in (sys.stdout, sys.stderr):
             with suppress(Exception):  # the step may have closed or replaced it
                 stream.flush()
-        self.socket.answer(outcome)
+        self.socket.answer(Answer(outcome, self._scale.weigh()))
 
     def _load(self, program: Program) -> list[str]:
         """Load a step, and return the files that have changed under the worker."""

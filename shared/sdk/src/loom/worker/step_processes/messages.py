@@ -40,5 +40,5 @@ class Answer:
 
     outcome: bytes | SentError
     """The pickle of the result, or the exception."""
-    peak_bytes: int
-    """The most memory that the process has ever used."""
+    size_bytes: int
+    """The memory that the process still uses."""

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import contextvars
+import logging
 import os
 import pickle
 import signal
@@ -36,6 +37,8 @@ THREAD_S = 1.0  # for the attempt's thread to notice the end of its process; it 
 ATTEMPTS_MAX = 1_000  # of one process, which may also leak files and threads
 GROWTH_BYTES = 128 << 20  # beyond the usual size of its steps, after which a process is renewed
 
+logger = logging.getLogger("loom.worker.processes")
+
 _open: WeakSet[StepProcess] = WeakSet()
 
 
@@ -51,7 +54,7 @@ class StepProcess:
         self._loaded: set[Address] = set()
         self._attempted: set[Address] = set()
         self._attempts = 0
-        self._peak_bytes = 0
+        self._size_bytes = 0
         self._usual_bytes = 0
         self._why_killed: str | None = None
         self._talking = threading.Lock()  # a socket that is closed under a thread may be reused for something else
@@ -71,7 +74,7 @@ class StepProcess:
         """Let the process import the step, unless it has. Raises the import's exception, and TimeoutError."""
         if step in self._loaded:
             return
-        size_before = self._peak_bytes
+        size_before = self._size_bytes
         try:
             async with asyncio.timeout(LOAD_S):
                 changed = await self._request(partial(describe_program, step), None, submit_alone)
@@ -81,7 +84,7 @@ class StepProcess:
             error.add_note(f"the process of step {step.step} was importing {step.module}:")
             raise
         self._loaded.add(step)
-        self._usual_bytes += self._peak_bytes - size_before
+        self._usual_bytes += max(0, self._size_bytes - size_before)
         for file in changed:
             warn_once(
                 f"{file} has changed since this worker imported it, so steps with a process run other code than the "
@@ -101,11 +104,11 @@ class StepProcess:
                 step=step, values=pack_values(step, args, kwargs), view=views.describe_view(view), trace=trace
             )
 
-        size_before = self._peak_bytes
+        size_before = self._size_bytes
         try:
             return await self._request(describe, view, submit)
         finally:
-            self._count_attempt(step, self._peak_bytes - size_before)
+            self._count_attempt(step, max(0, self._size_bytes - size_before))
 
     def _count_attempt(self, step: Address, growth: int) -> None:
         if step not in self._attempted:
@@ -114,8 +117,19 @@ class StepProcess:
             self._usual_bytes += min(growth, self._first_growths.get(step, 0))
             self._first_growths[step] = growth
         self._attempts += 1
-        if self._attempts >= ATTEMPTS_MAX or self._peak_bytes > self._usual_bytes + GROWTH_BYTES:
+        if self.is_usable and (reason := self._why_renew()):
+            logger.warning("renewing the process of step %s, which %s", step.step, reason)
             self.is_usable = False
+
+    def _why_renew(self) -> str | None:
+        if self._size_bytes > self._usual_bytes + GROWTH_BYTES:
+            return (
+                f"has grown from {self._usual_bytes >> 20} to {self._size_bytes >> 20} MiB; "
+                "if this repeats, look for a leak or a growing cache"
+            )
+        if self._attempts >= ATTEMPTS_MAX:
+            return f"has made {self._attempts:,} attempts"
+        return None
 
     async def _request(self, describe: Callable[[], Program | Attempt], view: ThisStep | None, submit: Submit) -> Any:
         call = submit(partial(contextvars.copy_context().run, self._talk, describe, view))
@@ -148,7 +162,7 @@ class StepProcess:
         """Send a request, and return its result and its exception. This runs in a thread, which a cancel can't stop."""
         try:
             answer = self._await_answer(describe(), view)
-            self._peak_bytes = answer.peak_bytes
+            self._size_bytes = answer.size_bytes
             if isinstance(answer.outcome, SentError):
                 return None, unpack_error(answer.outcome)
             return pickle.loads(answer.outcome), None

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import logging
 import os
 import sys
 import threading
@@ -23,6 +24,8 @@ SPARED_BYTES_MAX = 1 << 30
 DEATH_S = 5.0  # for a killed process to free its memory
 
 NEIGHBOUR_S = 2.0  # for another copy of the program to kill a larger process; that copy may be frozen
+
+logger = logging.getLogger("loom.worker.processes")
 
 
 class Memory(Protocol):
@@ -88,6 +91,7 @@ class ProcessWatch:
             else:
                 self._room_at = time.monotonic()
             if process := self._take_oldest(idle_s=IDLE_S):
+                logger.info("ending a process for steps, which has been idle for %.0f s", IDLE_S)
                 process.retire()
             if self._closed.wait(UNLIMITED_LOOK_S if memory is None else LOOK_S):
                 return
@@ -96,6 +100,7 @@ class ProcessWatch:
         """Kill one process, and wait for its death. Without the wait, the next look would kill a healthy one."""
         process = self._take_oldest(idle_s=0)
         if process is not None:
+            logger.warning("killing an idle process for steps, because the container's memory is nearly full")
             process.kill()
         else:
             listed = keeper.list_processes()
