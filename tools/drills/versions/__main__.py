@@ -33,6 +33,8 @@ SDK_TESTS = (
         for name in ("agents", "process_hosts", "worker_forks", "worker_process", "worker_watchdog")
     ),
 )
+BYTECODE_TESTS = "tests/unit/sdk/worker/commands/test_loop_variables.py"
+"""The short form runs these tests, too, because each Python compiles other instructions."""
 
 
 def main() -> int:
@@ -77,6 +79,8 @@ def check(environment: Environment, *, with_tests: bool) -> None:
         if with_tests:
             add_test_libraries(python)
             _run_tests(python, *SDK_TESTS)
+        else:
+            _run_tests(python, "-n0", "--noconftest", BYTECODE_TESTS)
 
 
 def _run_tests(python: Path, *arguments: str) -> None:

@@ -8,6 +8,7 @@ from __future__ import annotations
 import asyncio
 import json
 import logging
+import pdb
 from functools import partial
 
 import loom
@@ -77,6 +78,8 @@ async def order(ctx: loom.Context, place: str) -> None:
 
 async def play(place: str) -> list[str]:
     """Return the status and the ledger after the stop, and the status after the fix."""
+    # On Python 3.15, a pdb that has quit ignores all later breakpoints. Each place stands for a new worker.
+    pdb.Pdb._last_pdb_instance = None  # type: ignore[attr-defined]
     ledger.clear()
     forgotten.add(place)
     async with Loom() as env:

@@ -22,7 +22,7 @@ from tools.drills.release.quick_start import Broken
 PYPROJECT = ROOT / "pyproject.toml"
 PROJECT = tomllib.loads(PYPROJECT.read_text("utf-8"))["project"]
 OLDEST = PROJECT["requires-python"].removeprefix(">=")
-NEWEST = "3.14"
+NEWEST = "3.15"
 UV = Path(sys.executable).with_name("uv")
 CHOSEN = "chosen.txt"  # the resolved versions as constraints, so that the tools of the tests upgrade nothing
 TEST_TOOLS = ("pytest", "pytest-asyncio", "pytest-timeout", "pytest-xdist", "hypothesis", "httpx", "sniffio")
