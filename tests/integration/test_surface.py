@@ -12,8 +12,8 @@ import pytest
 import loom
 from loom.kernel.model.replay_rules import REPLAY
 from loom.testing import Loom, run_virtually
-from tests.compatibility.records import RECORDS
-from tests.compatibility.surface.facts import collect, list_breaks, read_surface
+from tests.compatibility.records import RECORDS, read_released
+from tests.compatibility.surface.facts import collect, list_breaks
 from tests.compatibility.surface.parts import PARTS
 from tests.compatibility.surface.python import list_members
 from tests.fixtures import forking
@@ -56,7 +56,7 @@ def read_part(part: str) -> dict:
 @pytest.mark.parametrize("record", RECORDS, ids=lambda record: record.name)
 def test_surface_of_the_release_is_kept(record: Path, part: str) -> None:
     """If this fails, keep the old form beside the new one. Don't change the record."""
-    breaks = list_breaks(read_surface(record / f"{part}.yaml"), read_part(part))
+    breaks = list_breaks(read_released(record, part), read_part(part))
 
     if breaks:
         pytest.fail("\n".join([f"These changes break programs of the release {record.name}:", *breaks]), pytrace=False)

@@ -25,6 +25,8 @@ Traits = dict[str, Any]
 Facts = Iterator[tuple[str, Traits]]
 Surface = dict[str, Traits]
 
+GONE: Traits = {"gone": True}
+
 
 def list_breaks(released: Surface, today: Surface) -> list[str]:
     """Return a line for each removal and each narrowing. The parts of a removed fact aren't listed again."""
@@ -91,6 +93,17 @@ def _is_stated(trait: str, value: Any) -> bool:
     return trait in ("is", "default") or not (value is None or value is False or value == [])
 
 
+def list_changes(before: Surface, after: Surface) -> Surface:
+    """Return the facts that are new or different. A fact that is gone has the trait `gone`."""
+    gone = {name: GONE for name in before if name not in after}
+    return dict(sorted((gone | {name: traits for name, traits in after.items() if before.get(name) != traits}).items()))
+
+
+def apply_changes(before: Surface, changes: Surface) -> Surface:
+    """Return the surface whose `list_changes` these are."""
+    return {name: traits for name, traits in sorted((before | changes).items()) if traits != GONE}
+
+
 def write_surface(path: Path, surface: Surface) -> None:
     """Write YAML with one line for each fact."""
     lines = (
@@ -102,4 +115,4 @@ def write_surface(path: Path, surface: Surface) -> None:
 
 def read_surface(path: Path) -> Surface:
     """Read a file that `write_surface` wrote."""
-    return yaml.load(path.read_text("utf-8"), getattr(yaml, "CSafeLoader", yaml.SafeLoader))
+    return yaml.load(path.read_text("utf-8"), getattr(yaml, "CSafeLoader", yaml.SafeLoader)) or {}

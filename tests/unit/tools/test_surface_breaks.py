@@ -13,7 +13,14 @@ from types import ModuleType, SimpleNamespace
 import pytest
 import yaml
 
-from tests.compatibility.surface.facts import collect, list_breaks, read_surface, write_surface
+from tests.compatibility.surface.facts import (
+    apply_changes,
+    collect,
+    list_breaks,
+    list_changes,
+    read_surface,
+    write_surface,
+)
 from tests.compatibility.surface.parts import read_charts, read_metrics, read_parser, read_variables
 from tests.compatibility.surface.python import read_names
 from tests.compatibility.surface.schemas import read_openapi
@@ -247,3 +254,14 @@ def test_addition_passes(original: str, old: str, new: str, tmp_path: Path) -> N
 def test_removed_fact_is_listed_without_its_parts(tmp_path: Path) -> None:
     """One line for a class is easier to read than one for each parameter of its methods."""
     assert compare(PYTHON, "class Client", "class Caller", tmp_path) == ["loom.Client: removed"]
+
+
+def test_a_record_with_only_the_changes_gives_the_whole_surface():
+    """Otherwise a break of a fact that an earlier release has recorded would go unnoticed."""
+    before = {"kept": {"default": 1}, "widened": {"max": 1}, "dropped": {}}
+    after = {"kept": {"default": 1}, "widened": {"max": 2}, "new": {}}
+
+    changes = list_changes(before, after)
+
+    assert "kept" not in changes
+    assert apply_changes(before, changes) == after

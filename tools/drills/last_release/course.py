@@ -10,9 +10,7 @@ import tomllib
 from collections.abc import Sequence
 from pathlib import Path
 
-import yaml
-
-from tests.compatibility.records import RECORDS, commit_of
+from tests.compatibility.records import RECORDS, commit_of, read_released
 from tests.fixtures.cli.processes import environ
 from tests.fixtures.paths import ROOT
 from tools.drills.findings import Findings
@@ -34,7 +32,7 @@ def run_course(folder: Path, paths: Sequence[str], workers: int) -> Findings:
     differences = tomllib.loads((HERE / "differences.toml").read_text("utf-8")).get(commit_of(record), [])
     judge = Judge(
         expected={test: each["reason"] for each in differences for test in each["tests"]},
-        surface=yaml.load((record / "python.yaml").read_text("utf-8"), yaml.CSafeLoader),
+        surface=read_released(record, "python"),
     )
 
     print(f"running the tests of {record.name} on today's source", flush=True)

@@ -90,7 +90,9 @@ def extract_all(archive: tarfile.TarFile, folder: Path) -> None:
 
 def extract_release(revision: str, folder: Path) -> Release:
     """Write the tree of a commit or a tag to `folder`. Raises NoRelease."""
-    name = _git("log", "-1", "--format=%cs-%h", "--abbrev=7", revision, "--").decode().strip()
+    # With the time of day, the records of two releases of one day sort in their order.
+    form = "--format=%cd-%h", "--date=format:%Y-%m-%dT%H%M", "--abbrev=7"
+    name = _git("log", "-1", *form, revision, "--").decode().strip()
     with tarfile.open(fileobj=BytesIO(_git("archive", "--format=tar", revision))) as archive:
         extract_all(archive, folder)
     release = Release(folder, name)
