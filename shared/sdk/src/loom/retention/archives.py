@@ -13,11 +13,11 @@ class Frame:
     file: str
     """The path of the frame's object in the archive."""
     offset: int
-    """The position of the frame in that object."""
+    """The position of the frame in the object `file`."""
     bytes: int
-    """The frame's length in that object."""
+    """The frame's length in the object `file`."""
     sha256: str
-    """The digest of these bytes."""
+    """The digest of the frame's bytes."""
 
 
 @lenient_dataclass
@@ -34,25 +34,25 @@ class Manifest:
     last_seq: Sequence
     """The sequence of the newest event in the log."""
     events: int
-    """The number of its events."""
+    """The number of the execution's events."""
     edges: int
-    """The number of its children."""
+    """The number of the execution's children."""
     messages: int
-    """The number of its unread messages."""
+    """The number of the execution's unread messages."""
     bytes: int
     """The frame's length."""
     sha256: str
     """The frame's digest."""
     archived_at: Instant
-    """When the sweep began that archived it."""
+    """When the sweep began that archived the execution."""
     file: str
-    """The path of the object with its first frame."""
+    """The path of the object with the execution's first frame."""
     offset: int = 0
     """Where that frame begins."""
     more_frames: tuple[Frame, ...] = ()
     """The other frames of a large execution."""
     log_digest: str | None = None
-    """The hash chain over its events, from format 2 on."""
+    """The hash chain over the execution's events, from format 2 on."""
     location: str | None = None
     """The whole address that `file` had when it was written, from format 2 on."""
 
@@ -106,7 +106,7 @@ class ArchiveState:
     """The state of the archive."""
 
     location: str | None = None
-    """Its folder or bucket, or null if executions are deleted without a copy."""
+    """The archive's folder or bucket, or null if executions are deleted without a copy."""
     fault: str | None = None
     """Why retention can't write and read there, or null if it can."""
     warning: str | None = None

@@ -41,7 +41,7 @@ class Erasure:
     execution_id: ExecutionId | None = None
     """The erased execution, if the request named no subject."""
     root: Incarnation | None = None
-    """The `root` of that execution's head."""
+    """The `root` in the head of the erased execution."""
     reason: str | None = None
     """Why the erasure was requested."""
     force: bool = False
@@ -100,7 +100,7 @@ class ReadErasure(Query[Erasure]):
 
     namespace: Namespace
     erasure_id: str
-    """Its `id`."""
+    """The `id` of the erasure."""
 
 
 @lenient_dataclass
@@ -117,5 +117,5 @@ class ListErasures(Query[Erasures]):
 
     namespace: Namespace
     subject: str | None = None
-    """List only those of this subject."""
+    """List only the erasures of this subject."""
     limit: int = 100

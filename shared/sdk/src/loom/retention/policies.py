@@ -74,7 +74,7 @@ class PolicyEffect:
     pinned: int = 0
     """How many more have expired, but are pinned."""
     is_exact: bool = True
-    """False if there are too many to check them all.
+    """False if there are too many executions to check them all.
 
     Then `would_delete` includes pinned ones, and stops at a million for each workflow and status.
     """
@@ -87,7 +87,7 @@ class PolicyTable:
     default: RetentionPolicy
     """The times of namespaces without their own."""
     namespaces: dict[str, RetentionPolicy]
-    """The times of those with their own."""
+    """The times of the namespaces that have their own."""
     inherited: dict[str, tuple[str, ...]] = field(default_factory=dict)
     """The statuses for which each namespace follows the default."""
     own_default: dict[str, int | None] = field(default_factory=dict)
@@ -166,11 +166,11 @@ class Keeping:
     expires_at: Instant | None = None
     """The time when this rule lets the execution expire, or null for never."""
     pinned: str | None = None
-    """Why it can't be deleted now, or null."""
+    """Why the execution can't be deleted now, or null."""
     kept_until: Instant | None = None
     """The later of `expires_at` and the ends of its pins, or null if that is never or unknown."""
     text: str
-    """All this as a sentence."""
+    """The rule and its times as a sentence."""
 
 
 @strict_dataclass

@@ -47,7 +47,7 @@ class StepMessage:
     status: Literal["completed", "failed"]
     """How the step has ended."""
     result: RawJson | None = None
-    """Its result, if it has completed."""
+    """The step's result, if the step has completed."""
     failure: RawJson | None = None
     """The `type` and `message` of its exception, if it has failed."""
 
@@ -121,7 +121,7 @@ class ContinuedMessage:
     run: int
     """The number of the run, from 1. It grows with each `continue_as_new`."""
     rerun: bool = False
-    """A rerun has replaced it instead.
+    """True if a rerun has replaced the run instead.
 
     The results that it keeps aren't sent again, but the approvals that it opens again are.
     """

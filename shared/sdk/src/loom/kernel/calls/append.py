@@ -24,7 +24,7 @@ class PendingWork:
     """Work that waits for the owner of a running execution."""
 
     messages: bool = False
-    """There are unread messages."""
+    """True if the execution has unread messages."""
     outcomes: bool = False
     """Children have ended."""
     cancel_seq: Sequence | None = None
@@ -42,7 +42,7 @@ class Appended:
     pending: PendingWork
     """Work that waits for the owner: messages, ended children or a cancel request."""
     log: str | None = None
-    """Its events, as in a claim, if all are short messages or short outcomes.
+    """The events of the pending work, as in a claim, if all are short messages or short outcomes.
 
     If one short message follows ordinary events, the log only has that message. An append with `seen_at` has none.
     """

@@ -23,7 +23,7 @@ class ListApprovals(Query[Approvals]):
 
     namespace: Namespace
     execution_id: ExecutionId | None = None
-    """List only those of this execution."""
+    """List only the approvals of this execution."""
     cursor: str | None = None
     limit: int = 100
 

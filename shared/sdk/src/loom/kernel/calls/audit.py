@@ -60,7 +60,7 @@ class RepairRecord:
     at: Instant
     """The time of the repair or acceptance."""
     actor: str | None = None
-    """The operator who asked for it."""
+    """The operator who asked for the repair or the acceptance."""
     findings: tuple[str, ...]
     """The class and evidence of each finding that it closed."""
     old_values: RawJson | None = None
@@ -87,7 +87,7 @@ class AuditReport:
     findings: tuple[AuditFinding, ...] = ()
     """The findings that are open."""
     repairs: tuple[RepairRecord, ...] = ()
-    """Its last 100 repairs and acceptances, oldest first, if you asked for this execution alone."""
+    """The execution's last 100 repairs and acceptances, oldest first, if you asked for this execution alone."""
 
 
 @strict_dataclass
@@ -128,7 +128,7 @@ class AuditPage:
     events: int
     """How many events were read."""
     findings: tuple[AuditFinding, ...] = ()
-    """Their open findings."""
+    """The open findings of the audited executions."""
     unchecked: tuple[ExecutionRef, ...] = ()
     """The executions whose logs have an event of a newer server."""
     cursor: str | None = None
@@ -160,7 +160,7 @@ class AuditRound:
     """A step of the continuous audit."""
 
     spent: int
-    """The work that it did, in events."""
+    """The work that the round did, in events."""
     more: bool
     """The lane hasn't reached its end."""
     findings: tuple[AuditFinding, ...] = ()
@@ -198,7 +198,7 @@ class ListFindings(Query[AuditFindings]):
     namespace: Namespace
     cursor: str | None = None
     limit: int = 100
-    """For how many executions."""
+    """The number of executions whose findings a page has."""
 
 
 @strict_dataclass
@@ -207,7 +207,7 @@ class ListAllFindings(Query[AuditFindings]):
 
     cursor: str | None = None
     limit: int = 100
-    """For how many executions."""
+    """The number of executions whose findings a page has."""
     partial: bool = False
     """If a shard doesn't respond, return the list without its namespaces, instead of the status 503."""
 
@@ -246,7 +246,7 @@ class FindingsAccepted:
     """The result of an acceptance."""
 
     accepted: tuple[AuditFinding, ...]
-    """The findings that it closed."""
+    """The findings that the acceptance closed."""
     left: tuple[AuditFinding, ...]
     """The findings that are still open."""
 
@@ -267,6 +267,6 @@ class AcceptRow(Call[FindingsAccepted]):
     """Close the findings about rows whose head is missing or can't be read."""
 
     row: int
-    """That of the finding."""
+    """The `row` of the finding."""
     reason: str
     """Why this is safe, for the record."""

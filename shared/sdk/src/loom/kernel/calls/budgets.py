@@ -154,9 +154,9 @@ class ListBudgets(Query[BudgetList]):
     namespace: Namespace
     execution_id: ExecutionId | None = None
     name: str | None = None
-    """Only those with this name."""
+    """List only the budgets with this name."""
     budget_id: str | None = None
-    """Only this one, shared or not."""
+    """List only the budget with this id, shared or not."""
     after: str | None = None
     """The last id of the page before."""
     limit: int = 100

@@ -43,7 +43,7 @@ class OldChild:
     seq: Sequence
     """The EXECUTION_KEPT that has the child."""
     item: str
-    """Its id there."""
+    """The child's id in that event."""
     child_id: ExecutionId
     """The child's execution id."""
     new_keys: bool = False
@@ -110,7 +110,7 @@ class StartChild(Call[ChildStarted]):
     Inputs with the same one count as equal, also if they are encrypted or the child's log was deleted.
     """
     tags: tuple[str, ...] = ()
-    """Tags by which you can list the execution from its start. Next runs keep them, and children don't inherit them."""
+    """Tags by which you can list the child from its start, with any inherited ones. Next runs keep them."""
     inherits_tags: bool = False
     """True if `tags` has those of the parent's start. A cancel by tag then leaves the child to a matching ancestor."""
     is_cleanup: bool = False
@@ -162,7 +162,7 @@ class NewChild:
     input_digest: str | None = None
     """Your own digest of the input's value. Inputs with the same one count as equal."""
     tags: tuple[str, ...] = ()
-    """Tags by which you can list the execution from its start. Next runs keep them, and children don't inherit them."""
+    """Tags by which you can list the child from its start, with any inherited ones. Next runs keep them."""
     inherits_tags: bool = False
     """True if `tags` has those of the parent's start. A cancel by tag then leaves the child to a matching ancestor."""
     is_cleanup: bool = False
@@ -195,7 +195,7 @@ class ChildClaim:
     owner: str
     """The name of the worker that holds the lease."""
     replay: int
-    """The newest rules that it knows."""
+    """The newest replay rules that the worker knows."""
     ttl_ms: int = 10_000
     """How long the lease lasts from now, in milliseconds."""
 

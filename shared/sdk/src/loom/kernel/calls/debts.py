@@ -49,7 +49,7 @@ class Debts:
     """A page of debts, which may be empty although more follow."""
 
     items: tuple[Debt, ...]
-    """All that fit, of some executions."""
+    """The matching debts of some executions."""
     cursor: str | None = None
 
 
@@ -59,11 +59,11 @@ class ListDebts(Query[Debts]):
 
     namespace: Namespace
     execution_id: ExecutionId | None = None
-    """List only those of this run."""
+    """List only the debts of this run."""
     step: str | None = None
-    """Only those with this `name` or `step`."""
+    """List only the debts with this `name` or `step`."""
     error: str | None = None
-    """Only those with this `error`."""
+    """List only the debts with this `error`."""
     cursor: str | None = None
 
 
@@ -72,7 +72,7 @@ class DebtsDismissed:
     """The result of a dismissal."""
 
     seq: Sequence
-    """The first event that records it."""
+    """The first event that records the dismissal."""
 
 
 @strict_dataclass
@@ -88,9 +88,9 @@ class DismissDebts(Call[DebtsDismissed]):
     reason: str
     """The way in which you have settled the debts."""
     step: str | None = None
-    """Dismiss only those with this `name` or `step`."""
+    """Dismiss only the debts with this `name` or `step`."""
     error: str | None = None
-    """Only those with this `error`."""
+    """Dismiss only the debts with this `error`."""
     count: int | None = None
     """The number of debts that you saw. The call fails with `unchanged-mismatch` if their number is different now."""
     batch_id: str | None = None

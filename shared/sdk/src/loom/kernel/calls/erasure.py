@@ -25,7 +25,7 @@ class Erasable:
     """An execution that an erasure may concern."""
 
     head: Head
-    """Its head."""
+    """The execution's head."""
     began_at: Instant | None = None
     """When its root was started, or null if even the root's tombstone is gone."""
     pin: str | None = None
@@ -33,13 +33,13 @@ class Erasable:
     needed: str | None = None
     """Why else it can't be deleted, although it has ended."""
     is_spared: bool = False
-    """It must not be cancelled, because its parent decides about that, or a cleanup has started it."""
+    """True if only its parent may cancel the execution, or if a cleanup has started the execution."""
     digests: tuple[str, ...] = ()
     """The digests of the execution's large values."""
     holders: tuple[CopyHolder, ...] = ()
     """The executions outside the list that have some of its data."""
     debts: tuple[Debt, ...] = ()
-    """Its listed debts. Due undos keep it unless the erasure is forced."""
+    """The execution's listed debts. Due undos keep the execution unless the erasure is forced."""
 
 
 @lenient_dataclass
@@ -47,9 +47,9 @@ class ErasableSchedule:
     """A schedule of a subject."""
 
     name: str
-    """Its name."""
+    """The schedule's name."""
     is_declared: bool
-    """A worker's code declares it."""
+    """True if a worker's code declares the schedule."""
     digests: tuple[str, ...] = ()
     """The digests of the large values in the schedule's input."""
 
@@ -76,9 +76,9 @@ class ListErasable(Query[Erasables]):
     subject: str | None = None
     """Whose executions to list."""
     execution_id: ExecutionId | None = None
-    """Without a subject, the id."""
+    """The id whose runs and descendants to list, if there is no subject."""
     root: Incarnation | None = None
-    """The `root` of that id's head."""
+    """The `root` in the head of `execution_id`."""
     after: int = 0
     """The `after` of the previous page."""
     limit: int = 500
@@ -116,7 +116,7 @@ class KeptValue:
     """A large value that wasn't deleted."""
 
     digest: str
-    """Its digest."""
+    """The value's digest."""
     why: Literal["used", "stored-again", "object", "archived-object"]
     """`used` by an execution or a schedule, `stored-again` in the last day, the pointer to an `object`, or to an
     `archived-object`.

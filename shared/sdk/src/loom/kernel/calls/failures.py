@@ -22,9 +22,9 @@ class FailureGroup:
     error: str
     """The type of the exception, or empty."""
     place: str
-    """Its file, line and function, or empty."""
+    """The file, line and function of the error, or empty."""
     source: str
-    """The code on that line."""
+    """The code on the error's line."""
     message: str
     """The beginning of the latest exception's message."""
     through: tuple[str, ...]
@@ -37,7 +37,7 @@ class FailureGroup:
     count: int
     """The number of executions, up to 1,000."""
     more: bool
-    """There are more than that."""
+    """True if the group has more executions than `count`."""
     first_at: Instant
     """The time when the first execution failed or was blocked."""
     last_at: Instant

@@ -14,7 +14,7 @@ class GroupLimit:
     """
 
     queue: str
-    """The queue in which they apply."""
+    """The queue in which the limits apply."""
     group: str
     """The group, or `*` for each group of the queue."""
     running: int | None = None
@@ -54,7 +54,7 @@ class SetLimit(Call[GroupLimits]):
 
     namespace: Namespace
     queue: str
-    """The queue in which they apply."""
+    """The queue in which the limits apply."""
     group: str
     """The group, or `*` for each group of the queue."""
     running: int | None = None
@@ -76,7 +76,7 @@ class UnsetLimit(Call[GroupLimits]):
 
     namespace: Namespace
     queue: str
-    """The queue in which they apply."""
+    """The queue in which the limits apply."""
     group: str
     """The group, or `*` for each group of the queue."""
 
@@ -87,7 +87,7 @@ class ListLimits(Query[GroupLimits]):
 
     namespace: Namespace
     queue: str | None = None
-    """Only those of this queue."""
+    """List only the limits of this queue."""
     cursor: str | None = None
     limit: int = 100
 
@@ -97,7 +97,7 @@ class DeclaredLimit:
     """The limits of a group in the code of a workflow."""
 
     workflow: str
-    """Its name."""
+    """The workflow's name."""
     group: str
     """The group, or `*` for each group of the queue."""
     running: int | None = None
@@ -128,7 +128,7 @@ class DeclareLimits(Call[LimitsDeclared]):
     workflows: tuple[str, ...]
     """The names of all its workflows, also of those without limits."""
     limits: tuple[DeclaredLimit, ...] = ()
-    """Up to 1,000 limits of these."""
+    """Up to 1,000 limits of these workflows."""
     is_first: bool = False
     """The worker has just started, so its limits replace those that other workers have declared for these workflows.
 
@@ -142,11 +142,11 @@ class QueueState:
 
     namespace: Namespace
     queue: str
-    """Its name."""
+    """The queue's name."""
     paused_at: Instant | None = None
-    """Since when it is paused, or null."""
+    """Since when the queue is paused, or null."""
     paused_by: str | None = None
-    """By whom."""
+    """The operator who has paused the queue."""
     total: int | None = None
     """How many of its executions may have a worker at once, or null."""
 
@@ -157,7 +157,7 @@ class PauseQueue(Call[QueueState]):
 
     namespace: Namespace
     queue: str
-    """Its name. It needn't have executions yet."""
+    """The queue's name. The queue needn't have executions yet."""
 
 
 @strict_dataclass
@@ -166,7 +166,7 @@ class ResumeQueue(Call[QueueState]):
 
     namespace: Namespace
     queue: str
-    """Its name."""
+    """The queue's name."""
 
 
 @lenient_dataclass
@@ -181,9 +181,9 @@ class HeldGroup:
     count: int
     """The group's share of the queue's `limited` executions."""
     running: int | None = None
-    """Its limit of running executions, if it has one."""
+    """The group's limit of running executions, or null."""
     open: int | None = None
-    """Its limit of open ones."""
+    """The group's limit of open executions, or null."""
     is_held_by_total: bool = False
     """The group has a free slot, so only the total of the queue holds these executions."""
 
@@ -201,23 +201,23 @@ class Backlog:
     waiting: int
     """The number of executions that wait for a worker."""
     more: bool
-    """There may be more than `waiting`."""
+    """True if more executions may wait than `waiting` counts."""
     oldest: ExecutionRef | None = None
     """The execution that has waited longest."""
     since: Instant | None = None
     """Since when a worker could have claimed the oldest, in milliseconds since 1970."""
     text: str = ""
-    """Why no worker has claimed it, in words."""
+    """Why no worker has claimed the oldest execution, in words."""
     limited: int = 0
     """The number of further executions that wait for a limit, or for the end of a pause."""
     more_limited: bool = False
-    """There may be more of these."""
+    """True if more executions may be held back than `limited` counts."""
     held: tuple[HeldGroup, ...] = ()
     """The ten groups that have most of the `limited` ones, unless the queue is paused."""
     paused_at: Instant | None = None
     """Since when the queue is paused, or null."""
     paused_by: str | None = None
-    """By whom."""
+    """The operator who has paused the queue."""
     full_total: int | None = None
     """The total of the queue, if executions only wait because all its slots are taken."""
 
@@ -267,4 +267,4 @@ class ReadLoad(Query[Load]):
 
     namespace: Namespace
     queue: str
-    """Its name."""
+    """The queue's name."""

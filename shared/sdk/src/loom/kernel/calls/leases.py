@@ -144,7 +144,7 @@ class Watched:
     incarnation: Incarnation
     token: Token
     mark: str | None = None
-    """The one from the last response that listed it."""
+    """The mark from the last response that listed the execution."""
 
 
 @strict_dataclass

@@ -67,7 +67,7 @@ class ListExecutions(Query[Executions]):
     parent: Incarnation | None = None
     """List only those that the run with this incarnation has started, or has kept in a rerun."""
     blocked: bool = False
-    """List only those that wait for an operator."""
+    """List only executions that wait for an operator."""
     rerun_of: str | None = None
     """List only reruns and forks of the run with this id."""
     with_children: bool = False
@@ -100,7 +100,7 @@ class InputSearch:
     metas: tuple[Meta | None, ...] = ()
     """The meta of each item, or null if the item has none."""
     cursor: str | None = None
-    """Pass it to search older executions. It is null if there are none."""
+    """The cursor for a search of older executions, or null if there are none."""
     searched: int = 0
     """The number of executions that the search has looked at, with the skipped ones."""
     oldest_at: Instant | None = None
@@ -172,7 +172,7 @@ class Origin:
     place: str = ""
     """The line of code that has raised the error, such as `orders.py:42 in charge`."""
     source: str = ""
-    """The text of that line."""
+    """The text of the error's line."""
     through: tuple[str, ...] = ()
     """The names of the children and the step that passed the error on, the outermost first."""
 

@@ -38,13 +38,13 @@ class Need:
     count: int
     """The number of these executions."""
     more: bool
-    """There may be more than `count`."""
+    """True if there may be more executions than `count`."""
     since: Instant
     """The time when the first execution began to wait."""
     oldest: tuple[ExecutionRef, ...]
     """The few that have waited longest."""
     failure: FailureGroup | None = None
-    """Their error, if the code is `failed`, `timed-out` or `blocked`."""
+    """The error of these executions, if the code is `failed`, `timed-out` or `blocked`."""
     debt: Debt | None = None
     """The first of the doubts that have the same step and error."""
     pause: Pause | None = None

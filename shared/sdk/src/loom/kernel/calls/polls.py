@@ -23,7 +23,7 @@ class KindOfWork:
     """The executions of one workflow in one group, or without a group."""
 
     workflow_key: str
-    """Its `name@version`."""
+    """The workflow's `name@version`."""
     group: str | None = None
     """The group, such as a tenant.
 
@@ -36,7 +36,7 @@ class WorkerBacklog:
     """The steps that wait in a full worker."""
 
     priority: int = 0
-    """Their highest."""
+    """The highest priority among the waiting steps."""
     kinds: tuple[KindOfWork, ...] = ()
     """The kinds of work that have many waiting steps at this priority."""
 

@@ -11,11 +11,11 @@ class Permit:
     """A time for an attempt, or for the next request."""
 
     granted: bool
-    """The attempt may begin at that time. Otherwise ask again then, with `overdue_ms`."""
+    """True if the attempt may begin at the time `at`. Otherwise ask again then, with `overdue_ms`."""
     at: Instant
     """The time on the store's clock."""
     wait_ms: int
-    """The wait from now until that time."""
+    """The wait from now until `at`."""
 
 
 @strict_dataclass
@@ -35,7 +35,7 @@ class RequestPermit(Call[Permit]):
     execution_id: ExecutionId
     credential: Credential
     rate: str
-    """Its name, which all executions of the namespace share."""
+    """The rate's name, which all executions of the namespace share."""
     key: str | None = None
     """Each key has the whole rate for itself. Send a digest instead of personal data."""
     interval_us: int

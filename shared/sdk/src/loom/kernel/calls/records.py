@@ -191,7 +191,7 @@ class ListTranscripts(Query[Transcripts]):
     execution_id: ExecutionId
     incarnation: SeenIncarnation = "*"
     prefix: str | None = None
-    """List only names that begin with it."""
+    """List only names that begin with this text."""
     after: str | None = None
     """The name of the last transcript that you have."""
     limit: int = 1000

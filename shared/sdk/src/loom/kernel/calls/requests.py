@@ -22,7 +22,7 @@ class Reply:
     payload: RawJson | None = None
     """The reply, or the reason of a rejection."""
     types: RawJson | None = None
-    """Notes on the types of the values in it."""
+    """Notes on the types of the values in the payload."""
 
     @property
     def is_final(self) -> bool:

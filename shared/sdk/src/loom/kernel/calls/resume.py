@@ -64,9 +64,9 @@ class Resume(Call[Resumed]):
     The step has `completed`, has `failed` without any effect, or must `repeat`.
     """
     result: RawJson | None = None
-    """That of a step which has completed."""
+    """The step's result, if the verdict is `completed`."""
     credential: Credential | None = None
-    """The one from `acquire-if-parked`, if you have called it. The token then stays the same."""
+    """The credential from `acquire-if-parked`, if you have made that call. The token then stays the same."""
     batch_id: str | None = None
 
 

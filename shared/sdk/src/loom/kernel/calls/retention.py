@@ -42,9 +42,9 @@ class Candidate:
     """An ended execution."""
 
     head: Head
-    """Its head."""
+    """The execution's head."""
     pinned: str | None = None
-    """Why it can't be deleted, or null if it can."""
+    """Why the execution can't be deleted, or null."""
 
 
 @lenient_dataclass
@@ -66,13 +66,13 @@ class ListEnded(Query[Candidates]):
     status: Status
     """The final status."""
     ended_before: Instant
-    """The time before which they ended."""
+    """The time before which the executions have ended."""
     ended_since: Instant = _EVER
     """The `ended_at` of the previous page's last execution."""
     after: int = 0
-    """That page's `after`."""
+    """The `after` of the previous page."""
     postponed: bool = False
-    """Also list those that are postponed."""
+    """Also list the executions that are postponed."""
     limit: int = 500
 
 
@@ -95,7 +95,7 @@ class CountEnded(Query[EndedCount]):
     status: Status
     """The final status."""
     ended_before: Instant
-    """The time before which they ended."""
+    """The time before which the executions have ended."""
 
 
 @strict_dataclass
@@ -105,7 +105,7 @@ class SeenLog:
     execution_id: ExecutionId
     incarnation: Incarnation
     last_seq: Sequence
-    """The sequence of its last event."""
+    """The sequence of the execution's last event."""
 
 
 @lenient_dataclass
@@ -139,7 +139,7 @@ class DeleteEnded(Call[Deletions]):
     items: tuple[SeenLog, ...]
     """The executions."""
     reason: str
-    """Why they are deleted. Their tombstones keep this text."""
+    """Why the executions are deleted. Their tombstones keep this text."""
 
 
 @lenient_dataclass
@@ -187,13 +187,13 @@ class Export:
     last_seq: Sequence
     """The sequence of the newest event in the log."""
     events: int
-    """The number of its events."""
+    """The number of the execution's events."""
     edges: int
-    """The number of its children."""
+    """The number of the execution's children."""
     log_digest: str
-    """The hash chain of its log."""
+    """The hash chain of the execution's log."""
     lines: str
-    """Its rows as the JSON lines of the archive."""
+    """The execution's rows as the JSON lines of the archive."""
 
 
 @lenient_dataclass
@@ -213,4 +213,4 @@ class ExportExecutions(Query[Exports]):
 
     namespace: Namespace
     incarnations: tuple[Incarnation, ...]
-    """Up to 1,000 of them, of which 4 MiB are returned."""
+    """Up to 1,000 incarnations, of whose executions 4 MiB are returned."""

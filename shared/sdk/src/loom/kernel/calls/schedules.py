@@ -52,19 +52,19 @@ class ScheduleState(OfSchedules):
     revision: int = 0
     """Grows with each change and each firing."""
     timing: Timing
-    """Its times and policies."""
+    """The schedule's times and policies."""
     start: StartIfAbsent
     """The workflow and its options. Only `read_schedule` returns the input."""
     created_at: Instant
     """When the schedule was first set."""
     changed_by: str | None = None
-    """The operator who last set, paused or resumed it."""
+    """The operator who last set, paused or resumed the schedule."""
     paused: bool = False
-    """Its times pass without a start."""
+    """True if the schedule's times pass without a start."""
     note: str | None = None
-    """Why it was paused."""
+    """Why the schedule was paused."""
     fault: str | None = None
-    """The error that has paused it."""
+    """The error that has paused the schedule."""
     next_at: Instant | None = None
     """The first time that has no firing yet, without the spread."""
     look_at: Instant | None = None
@@ -76,9 +76,9 @@ class ScheduleState(OfSchedules):
     last_id: ExecutionId | None = None
     """The execution with which the next one must not overlap."""
     last_is_backfill: bool = False
-    """A backfill has started that one."""
+    """True if a backfill has started the execution `last_id`."""
     held_since: Instant | None = None
-    """Since when a time waits for it."""
+    """Since when a time waits for the end of the execution `last_id`."""
     skips: int = 0
     """How many times in a row were skipped."""
     catching_up_until: Instant | None = None
@@ -86,11 +86,11 @@ class ScheduleState(OfSchedules):
     backfill_at: Instant | None = None
     """The next time of the backfill, if one is under way."""
     backfill_since: Instant | None = None
-    """Its first time."""
+    """The first time of the backfill."""
     backfill_until: Instant | None = None
-    """Its last time."""
+    """The last time of the backfill."""
     backfill_at_once: bool = False
-    """It ignores `overlap`."""
+    """True if the backfill ignores `overlap`."""
     declared_since: Instant | None = None
     """The start of the newest worker that declares the schedule."""
     declared_until: Instant | None = None
@@ -104,9 +104,9 @@ class ScheduleState(OfSchedules):
     overlapped_ids: tuple[ExecutionId, ...] = ()
     """The executions beside which a run was forced. The next one must not overlap these either."""
     start_at: Instant | None = None
-    """It has no times before this one."""
+    """The schedule has no times before this one."""
     end_at: Instant | None = None
-    """It has no times after this one."""
+    """The schedule has no times after this one."""
 
 
 @lenient_dataclass
@@ -135,7 +135,7 @@ class Firing:
     status: str | None = None
     """The status now of this time's own execution."""
     text: str = ""
-    """All this in words."""
+    """The firing in words."""
 
 
 @lenient_dataclass
@@ -157,17 +157,17 @@ class ShownSchedule:
     now: Instant
     """The store's clock."""
     schedule: ScheduleState
-    """Its stored state."""
+    """The schedule's stored state."""
     when: str
-    """Its times in words."""
+    """The schedule's times in words."""
     status: str
     """`active`, `paused`, or `ended` if no time is left up to its `end_at`."""
     upcoming: tuple[Instant, ...]
-    """When its next five times start, with the spread. A list has only one."""
+    """When the schedule's next five times start, with the spread. A list has only one."""
     last_status: str | None = None
     """The status of the execution `last_id`."""
     trouble: ScheduleTrouble | None = None
-    """Why it needs action, if it does."""
+    """Why the schedule needs action, or null."""
 
 
 @strict_dataclass
@@ -181,7 +181,7 @@ class SetSchedule(OfSchedules, Call[ShownSchedule]):
     name: str
     """The schedule's name."""
     timing: Timing
-    """Its times and policies."""
+    """The schedule's times and policies."""
     start: StartIfAbsent
     """The workflow, its input and its options."""
     start_within_ms: int | None = None
@@ -199,7 +199,7 @@ class DeclaredSchedule(OfSchedules):
     name: str
     """The schedule's name."""
     timing: Timing
-    """Its times and policies."""
+    """The schedule's times and policies."""
     start: StartIfAbsent
     """The workflow and its options. Its `code_version` is the worker's. Executions get the current version."""
     start_within_ms: int | None = None
@@ -259,7 +259,7 @@ class ScheduleDeleted:
     """The response to the deletion of a schedule."""
 
     existed: bool
-    """There was a schedule with this name."""
+    """True if a schedule had this name."""
 
 
 @strict_dataclass
@@ -357,7 +357,7 @@ class ListSchedules(OfSchedules, Query[Schedules]):
 
     namespace: Namespace
     prefix: str | None = None
-    """List only those whose names begin with this."""
+    """List only the schedules whose names begin with this text."""
     after: str | None = None
     """Begin after this name."""
     limit: int = 100
@@ -372,7 +372,7 @@ class DueSchedules:
     items: tuple[ScheduleState, ...]
     """The schedules whose `look_at` has come, the earliest first."""
     look_at: Instant | None
-    """That of the first schedule that isn't listed, unless it is further ahead than `within_ms`."""
+    """The `look_at` of the first schedule that isn't listed, unless that is further ahead than `within_ms`."""
 
 
 @strict_dataclass
@@ -389,7 +389,7 @@ class ScheduleFired:
     """The result of a firing."""
 
     outcome: str
-    """That of the last firing that was recorded.
+    """The outcome of the last firing that was recorded.
 
     Otherwise `held` if the time waits, `faulty` if the schedule was paused, `early` if no time had come, or `outdated`
     if it had changed.
@@ -407,16 +407,16 @@ class FireSchedule(OfSchedules, Call[ScheduleFired]):
     name: str
     """The schedule's name."""
     incarnation: Incarnation
-    """As the caller saw them."""
+    """The schedule's incarnation, as the caller saw it."""
     revision: int
-    """As the caller saw them."""
+    """The schedule's revision, as the caller saw it."""
     time: Instant | None = None
     """The time to start, if there is one."""
     missed_until: Instant | None = None
     """The times from the schedule's `next_at` to this one don't start."""
     next_at: Instant | None = None
-    """The time that follows."""
+    """The schedule's next time after this firing."""
     backfill: bool = False
-    """These are times of the backfill."""
+    """True if the times of this call belong to the backfill."""
     fault: str | None = None
     """Pause the schedule, because of this error."""

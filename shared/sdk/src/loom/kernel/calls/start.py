@@ -82,7 +82,7 @@ class Start(Call[Started]):
     priority: int | None = None
     """From -100 to 100, by default 0. Workers get a higher priority first. Children and next runs inherit it."""
     tags: tuple[str, ...] = ()
-    """Tags by which you can list the execution from its start. Next runs keep them, and children don't inherit them."""
+    """Tags by which you can list the execution. Next runs keep them, and children with `inherit_tags` get them."""
     debounce_ms: int | None = None
     """With `again`, the run begins so long after the last of these starts.
 
@@ -136,4 +136,4 @@ class StartIfAbsent:
     priority: int | None = None
     """From -100 to 100, by default 0. Workers get a higher priority first. Children and next runs inherit it."""
     tags: tuple[str, ...] = ()
-    """Tags by which you can list the execution from its start. Next runs keep them, and children don't inherit them."""
+    """Tags by which you can list the execution. Next runs keep them, and children with `inherit_tags` get them."""

@@ -46,7 +46,7 @@ class Rollout:
     candidate: str | None = None
     """The version that gets a share, or null."""
     percent: int = 0
-    """That share."""
+    """The candidate's share of the starts."""
     previous: str | None = None
     """The version that a rollback returns to, or null."""
     chosen_at: Instant | None = None
@@ -55,7 +55,7 @@ class Rollout:
     Without a choice the time is null, and the newest version is current.
     """
     chosen_by: str | None = None
-    """That operator."""
+    """The operator who has made the choice."""
 
     @property
     def is_chosen(self) -> bool:
@@ -79,7 +79,7 @@ class SetRollout(Call[Rollout]):
     code_version: str
     """The version that gets the starts."""
     percent: int = 100
-    """Its share, which is drawn from the ids of executions. With 100 the version becomes current."""
+    """The version's share, which is drawn from the ids of executions. With 100 the version becomes current."""
     force: bool = False
     """Accept a version without workers, which otherwise fails with `unknown-workflow`."""
 
@@ -119,11 +119,11 @@ class VersionUse:
     code_version: str
     """The version."""
     percent: int
-    """Its share of the starts by name."""
+    """The version's share of the starts by name."""
     workers: int
-    """The number of its workers."""
+    """The number of the version's workers."""
     counts: dict[str, int]
-    """Its executions that are `open`, `pending`, `blocked`, `failed` and `completed`.
+    """The version's executions that are `open`, `pending`, `blocked`, `failed` and `completed`.
 
     The first number includes the next two.
     """
@@ -136,7 +136,7 @@ class PinnedStarts:
     """Starts of the last hour whose callers keep their own version under the present choice."""
 
     code_version: str
-    """That version."""
+    """The version that the callers have kept."""
     count: int
     """The number of starts, among a version's newest 1,000 of each status."""
     reason: str

@@ -18,11 +18,11 @@ class WorkflowDescription:
     code_version: str
     """The version of the workflow's code. A start without one gets the newest that its queue's workers have."""
     description: str | None = None
-    """Its docstring."""
+    """The workflow's docstring."""
     input_schema: RawJson | None = None
     """The JSON Schema of its arguments by name, of at most 64 KiB."""
     result_schema: RawJson | None = None
-    """The JSON Schema of its result, of at most 64 KiB."""
+    """The JSON Schema of the workflow's result, of at most 64 KiB."""
 
 
 @lenient_dataclass
@@ -54,13 +54,13 @@ class KnownWorkflow:
     polled_at: Instant | None = None
     """When a worker last polled for it, in milliseconds since 1970. It is null if that was long ago."""
     description: str | None = None
-    """Its docstring."""
+    """The workflow's docstring."""
     input_schema: RawJson | None = None
-    """The JSON Schema of its arguments by name. Its member `x-positional` has their order in a list."""
+    """The JSON Schema of the workflow's arguments by name. Its member `x-positional` has their order in a list."""
     result_schema: RawJson | None = None
-    """The JSON Schema of its result."""
+    """The JSON Schema of the workflow's result."""
     percent: int | None = None
-    """Its share of the starts by name, or null unless an operator has chosen."""
+    """The version's share of the starts by name, or null unless an operator has chosen."""
 
 
 @lenient_dataclass
@@ -99,11 +99,11 @@ class KnownWorker:
     """A worker that has polled a queue."""
 
     queue: str
-    """That queue."""
+    """The queue that the worker has polled."""
     owner: str
     """The worker's name."""
     workflows: int
-    """For how many versions of workflows it has polled."""
+    """For how many versions of workflows the worker has polled."""
     polled_at: Instant
     """The time when the worker last polled, in milliseconds since 1970."""
     running: int = 0
@@ -121,7 +121,7 @@ class Workers:
     items: tuple[KnownWorker, ...]
     """The workers, by queue and name."""
     more: bool
-    """There are further ones."""
+    """True if there are more workers than `items` has."""
 
 
 @strict_dataclass

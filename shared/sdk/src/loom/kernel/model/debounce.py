@@ -19,11 +19,11 @@ class Window:
     """The wait of a debounced run."""
 
     since: Instant
-    """Its first start."""
+    """The time of the run's first start."""
     at: Instant
-    """Its last start so far."""
+    """The time of the run's last start so far."""
     until: Instant
-    """Its beginning."""
+    """The time at which the run begins."""
 
 
 def read_window(start: Event) -> Window | None:

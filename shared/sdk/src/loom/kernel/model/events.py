@@ -48,7 +48,7 @@ class TraceLength:
     """The length of a trace, along the executions that started each other."""
 
     events: int
-    """How many events their logs have together."""
+    """How many events the logs of the trace's executions have together."""
     since: Instant
     """The time when the first event was recorded."""
 
@@ -66,7 +66,7 @@ class Event:
     types: RawJson | None = None
     """The notes that came with the payload, or with the input, message or outcome in it."""
     fence: Token
-    """The fence token under which it was written."""
+    """The fence token under which the event was written."""
     kernel: bool
     """The kind is one of Loom's own, not an application's."""
     recorded_at: Instant
@@ -74,9 +74,9 @@ class Event:
     position: int | None = None
     """The number that the writer's engine has given the event."""
     actor: str | None = None
-    """The operator who caused it."""
+    """The operator who caused the event."""
     answers_park: Sequence | None = None
-    """The sequence of the park that it answers."""
+    """The sequence of the park that the event answers."""
     traceparent: str | None = None
     """The W3C trace context in which this was written."""
     batch_id: str | None = field(default=None, metadata={"hidden": True})

@@ -332,7 +332,7 @@ class InboxMessage:
     caller: str | None = None
     """The name of the key or the `sub` of the token that sent it."""
     caller_name: str | None = None
-    """That token's readable name."""
+    """The readable name in the caller's token."""
     sent_at: Instant
     """When the message was stored, in milliseconds since 1970."""
     consumed_at_seq: Sequence | None = None
@@ -385,7 +385,7 @@ class RefusalRow:
     current_token: Token
     """The fence token that was valid instead."""
     count: int
-    """The number of these writes."""
+    """The number of the rejected writes."""
     first_at: Instant
     """The time when the first write was rejected, in milliseconds since 1970."""
     last_at: Instant
@@ -403,7 +403,7 @@ class Node:
     version: str
     """The version of Loom that the process runs."""
     features: tuple[str, ...]
-    """The feature gates that it knows."""
+    """The feature gates that the process knows."""
     seen_at: Instant
     """The time when the process last sent a heartbeat."""
 

@@ -37,7 +37,7 @@ class ObjectName:
 
     namespace: Namespace
     digest: str
-    """That of its pointer, from the reference to it."""
+    """The digest of the object's pointer, from the reference to the value."""
 
     @property
     def path(self) -> str:

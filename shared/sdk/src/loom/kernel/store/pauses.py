@@ -53,7 +53,7 @@ class WriteHolds(Write):
     namespace: Namespace
     pause: int
     chains: tuple[Chain, ...]
-    """That of the held execution, and then those of its ancestors."""
+    """The chain of the held execution, and then those of its ancestors."""
     since: Instant
 
 
