@@ -118,8 +118,10 @@ async def _acquire_and_answer(
             )
         )
     except Stale:
+        # Another owner has the execution by now, so there is nothing to release.
         raise
     except LoomError:
+        # Otherwise nobody could answer the park until this lease has expired.
         await _release(store, acquired)
         raise
 

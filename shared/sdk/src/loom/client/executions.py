@@ -275,6 +275,7 @@ class Client(ScheduleMethods, QueueMethods, PauseMethods, BudgetMethods, DebtMet
         call = c.ReadReply(
             namespace=self.namespace, execution_id=ExecutionId(execution_id), message_id=message_id, chain=chain
         )
+        # Without an id, the caller can't ask again, so nobody would learn that the workflow has acted on the request.
         reply = await await_reply(self.store, call, timeout_ms, withdraws=not id)
         form = (await self._values.read(reply.payload or NULL)).parse()
         types = None if reply.types is None else await self._values.read(reply.types)
@@ -401,6 +402,7 @@ class Client(ScheduleMethods, QueueMethods, PauseMethods, BudgetMethods, DebtMet
         park = await self.store.ask(c.ReadPark(namespace=namespace, execution_id=name))
         has_answer = keep or repeat or results or fail
         if not has_answer and (lifted := await lift_quarantine(self.store, park)):
+            # A quarantined execution has no park to answer, and operators know one verb for both.
             return lifted
         call = c.Resume(
             namespace=namespace,
@@ -413,6 +415,7 @@ class Client(ScheduleMethods, QueueMethods, PauseMethods, BudgetMethods, DebtMet
         )
         given = {}
         for step, result in (results or {}).items():
+            # With the subject's key, or an erasure of that subject would leave the result readable.
             values = self._values.for_subject((await self.get(execution_id)).subject)
             given[step] = await values.write(self._converter.pack(result, f"the result of step {step}").json)
         return await self.store.ask(add_verdict(call, park.waits, given, fail))
@@ -475,6 +478,7 @@ class Client(ScheduleMethods, QueueMethods, PauseMethods, BudgetMethods, DebtMet
         )
         wish = Wish(start_at=start_at, results=packed, new_id=new_id, undone=list_names(undone))
         plan = await planner.plan(execution_id, wish)
+        # Check before the first write. A misspelt name in `keep` or `repeat` would otherwise be ignored in silence.
         await planner.check_names(plan)
         return plan[-1].result if dry_run else await apply_plan(self.store, plan)
 

@@ -39,11 +39,13 @@ async def search_inputs(
     shared = c.SearchInputs.__dataclass_fields__.keys() & listing.__dataclass_fields__.keys()
     call = c.SearchInputs(**{name: getattr(listing, name) for name in shared}, cause=cause)
     found = c.InputSearch(cursor=listing.cursor)
+    # A rare text would otherwise read every execution. The cursor lets the caller go on.
     for _ in range(calls_max):
         wanted = listing.limit - len(found.items)
         if decoder is None:
             page = await _ask(store, replace(call, text=text, cursor=found.cursor, limit=min(wanted, PAGE_MAX)))
         else:
+            # The store can't read coded inputs, and must not learn the text. So the client compares each input.
             everything = await _ask(store, replace(call, cursor=found.cursor, limit=PAGE_MAX))
             page = await _search_page(everything, text, wanted, decoder)
         found = _add_page(found, page)

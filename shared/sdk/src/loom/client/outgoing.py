@@ -108,9 +108,11 @@ class Outgoing:
         """
         how = None if start is None else as_ref(start).describe_start(args, self._converter, DEFAULT_QUEUE)
         if subject is None:
+            # The message needs the receiver's key, or it would outlast an erasure of that subject.
             values = await self._values.for_receiver(execution_id, how.subject if how else None)
         else:
             values = self._values.for_subject(subject or None)
+        # The store compares a repeated message with the first one, whose coded bytes may differ.
         message = await values.write_packed(self._converter.pack(payload, f"the message {name}"), is_compared=True)
         return c.Send(
             namespace=self._namespace,

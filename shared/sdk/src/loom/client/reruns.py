@@ -218,6 +218,7 @@ async def preview_parts(store: EventStore, call: c.Rerun, preview: c.RerunPrevie
         try:
             theirs = (await _preview(store, c.Rerun(execution_id=part, incarnation=ids.ANY, **wishes))).preview
         except Refused as error:
+            # One child must not hide the questions of all others.
             notes.append(f"the child {part} has no preview: {error}")
             continue
         parts += theirs.parts
@@ -226,6 +227,7 @@ async def preview_parts(store: EventStore, call: c.Rerun, preview: c.RerunPrevie
         for name in effects:
             effects[name] += tuple(replace(each, child=each.child or part) for each in getattr(theirs, name))
     if parts:
+        # Otherwise the operator would take a partial preview for the whole.
         notes.append(f"the preview has read {PARTS_PREVIEWED} of the children, so the others may ask further questions")
     return add_summary(replace(preview, notes=tuple(notes), lost_items=lost_items, **effects))
 

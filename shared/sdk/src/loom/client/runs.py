@@ -148,6 +148,7 @@ class Runs:
                 return await self._make_page(self._id, cursor, limit, wait_ms, skipped)
             if not self._skips:
                 with suppress(ExecutionGone, NotFound):
+                    # The id names a later run by now. The reader must first get the rest of this one.
                     page = await self._make_page(ended_link_id(self._ref(cursor)), cursor, limit, 0, skipped)
                     if page.log.events:
                         return page
@@ -157,6 +158,7 @@ class Runs:
             try:
                 after = await self._locate_run_after(cursor)
             except Gone:
+                # Another chain has taken the id, and its events are not those that the reader follows.
                 last = await read_other_run(self._store, self._ref(cursor))
                 if last.incarnation == cursor.incarnation:
                     return replace(await self._make_page(last.execution_id, cursor, limit, 0, skipped), is_newest=True)

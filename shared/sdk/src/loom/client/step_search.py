@@ -34,6 +34,7 @@ async def search_log(store: EventStore, head: Head, wanted: Collection[str], eve
     missing = set(wanted)
     if not missing:
         return found
+    # Labels and failures only add to a message, so a failed read must not hide that message.
     with suppress(LoomError):
         async for event in read_backwards(store, head, events_max or head.last_seq):
             if event.kind not in _STARTS and event.kind not in _FAILURES:
@@ -45,6 +46,7 @@ async def search_log(store: EventStore, head: Head, wanted: Collection[str], eve
                     found.labels[id] = form.get("label", "")
                     missing.remove(id)
                 elif id in missing:
+                    # The log is read backwards, so the first failure is the latest.
                     found.failures.setdefault(id, event)
             if not missing:
                 break

@@ -35,6 +35,7 @@ class When:
             bounds = _write_bound("start_at", start_at), _write_bound("end_at", end_at)
             self.start_at, self.end_at = parse_bounds(self.timing, *bounds)
         except Invalid as error:
+            # The mistake is in the caller's code, and no store has seen it yet.
             raise ValueError(error.detail) from None
         self.start_within_ms = None if start_within is None else ms_of(start_within)
         if self.start_within_ms is not None and self.start_within_ms < START_WITHIN_MIN_MS:

@@ -179,12 +179,14 @@ class HttpClient:
                 f"no response from {self._server} ({error}); the request may or may not have taken effect"
             )
             if isinstance(error, HungUp) and KEY_HEADER in request.headers:
+                # The server recognises the repeat by its key. Any other request could take effect twice.
                 raise _Retryable(lost) from error
             raise lost from error
         if 200 <= response.status < 300:
             return response.body
         refusal = error_of(response.status, response.body, explain_status(self._server, request, response))
         if response.status in (429, 502, 503, 504) and isinstance(refusal, Busy | RateLimited | StoreUnavailable):
+            # These responses mean that the request has had no effect, so a repeat is safe without a key.
             raise _Retryable(refusal)
         raise refusal
 

@@ -152,6 +152,7 @@ def _list_members(annotation: Any) -> Iterable[Any]:
         return Expected.of(*(annotation.__constraints__ or (annotation.__bound__ or Any,))).members
     if type(alias := _class_of(annotation)).__name__ == "TypeAliasType":
         return _list_members(_fill_in(alias.__value__, annotation))
+    # These name no class to convert to, so a value must not be refused for them.
     is_vague = annotation is object or isinstance(annotation, str | ForwardRef)
     return (Any,) if is_vague or getattr(_class_of(annotation), "_is_protocol", False) else (annotation,)
 

@@ -104,6 +104,7 @@ class Packer:
         form, note = self.describe(value.value) if isinstance(value, Enum) else self._describe_standard(value, name)
         if cls is base or (base is None and isinstance(value, (Mapping, *LISTED))):
             return form, note
+        # Without the note, a subclass would silently come back as its base.
         return form, self._note_class(value, form, note)
 
     def _describe_by_columns(self, value: Any) -> Described:
@@ -136,6 +137,7 @@ class Packer:
         try:
             exact = CONTAINERS[name].write(value)
         except UnsupportedValue as error:
+            # Not an error yet, because the receiver's annotation may not need what is lost.
             return form, self._lose({"type": name, **note}, error.reason)
         return form, {"type": name, **note} if exact is None else {"type": name, "exact": exact, **note}
 
@@ -253,6 +255,7 @@ class Packer:
             try:
                 return form, self._complete_note(record, form, note, own, errors)
             except SecretRefused:
+                # The refusal must reach the user. A further form would only drop the secret in silence.
                 raise
             except UnsupportedValue as error:
                 tried.append((form, note, error))

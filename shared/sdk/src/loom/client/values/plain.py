@@ -121,6 +121,7 @@ def make_plain(value: Any, convert_record: Callable[[Any], Any] = dump_record) -
     if isinstance(value, LISTED):
         warn_of_file(value)
         items = [convert_at(index, make_plain, item, convert_record) for index, item in enumerate(value)]
+        # Each process has another order for a set, and a replay compares this JSON.
         return sorted(items, key=dump_sorted) if isinstance(value, set | frozenset) else items
     if (plain := unwrap(value)) is not value:
         return make_plain(plain, convert_record)

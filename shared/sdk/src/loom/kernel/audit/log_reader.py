@@ -56,6 +56,7 @@ def advance(before: AuditProgress, seal: Seal, events: list[Event]) -> AuditProg
     ended_at = before.ended_at
     for event in events:
         if event.kind in TERMINAL_KINDS:
+            # The head and the parents' edges repeat the end, and the audit compares them with these values.
             result_digest = digest_of_text(event.payload)
             ended_at = event.recorded_at
         elif event.kernel and event.kind == EventKind.CHILD_STARTED:
@@ -66,6 +67,7 @@ def advance(before: AuditProgress, seal: Seal, events: list[Event]) -> AuditProg
             messages = messages.add(event.seq)
     has_begun = before.has_begun or any(event.kind in _OF_WORK for event in events)
     approvals = before.approvals + sum(_APPROVALS.get(event.kind, 0) for event in events if event.kernel)
+    # A newer store may write kinds whose effect on the head this audit can't judge.
     unknown = (event.kind for event in events if event.kernel and kind_of(event.kind) is None)
     return AuditProgress(
         port_version=PORT_VERSION,

@@ -27,6 +27,7 @@ def list_erasable(view: ErasureView, call: c.ListErasable, limits: Limits) -> c.
     """Return a page of the selected executions. The first also has the subject's schedules."""
     found = view.erasable(call)
     now = view.now()
+    # The eraser reads each log of a page, so long logs make the page shorter.
     page = tuple(fit_logs(found))
     schedules = view.subject_schedules(call, TOGETHER_MAX) if call.subject is not None and not call.after else ()
     digests: dict[int, list[str]] = defaultdict(list)
@@ -34,6 +35,7 @@ def list_erasable(view: ErasureView, call: c.ListErasable, limits: Limits) -> c.
         digests[user].append(digest)
     ties = view.ties(page)
     relatives = _read_relatives(view, page, ties)
+    # Debts are reported apart, because a forced erasure overrides them, but not what else needs an execution.
     kept = find_kept(view, drop_debts(head for head in page if head.ended), ties, now, call.requested_at)
     holders = _find_holders(view, call, page, ties, relatives)
     debts = read_debts(view, page)

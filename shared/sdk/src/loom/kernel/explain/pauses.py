@@ -89,6 +89,7 @@ def list_pause_needs(view: View, namespace: Namespace | None, now: Instant) -> l
         )
         for pause in pauses
     ]
+    # One need for each namespace, because an old worker ignores all its pauses alike.
     for pause in {each.namespace: each for each in pauses}.values():
         if owners := list_old_workers(view, pause.namespace, now):
             text = format_old_workers(owners)

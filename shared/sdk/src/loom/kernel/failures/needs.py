@@ -106,6 +106,7 @@ def list_needs(
     failures = view.once(read_failures, namespace, None, GROUPS_MAX)
     (findings, *waits), seen, hidden = view.once(_group_all, namespace, now)
     debts = view.once(list_debt_needs, namespace, Instant(now - limits.cancel_deadline_ms))
+    # An execution with a need must not also count among those that go on by themselves.
     seen = seen | debts.row_ids
     troubles = [add_held_schedule(view, make_need(group)) for group in failures.items if _is_need(group, now)]
     of_items = view.once(_list_failed_items, namespace, now)
@@ -115,6 +116,7 @@ def list_needs(
     troubles += view.once(list_pause_needs, namespace, now)
     items = (*findings, *debts.items, *troubles, *(need for kind in waits for need in kind))
     notes = *_describe_holds(view, namespace, now, seen), *_describe_unlisted(view, namespace, failures)
+    # Each search is bounded. Without these sentences, a short list would look complete.
     notes += tuple(map(format_hidden, ["debts", *hidden] if debts.may_hide else hidden))
     if len(of_items) > GROUPS_MAX or any(need.more for need in of_items):
         notes += (format_hidden("failed-items"),)

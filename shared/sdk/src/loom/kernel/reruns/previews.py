@@ -249,6 +249,7 @@ def _list_effects(log: Sequence[Entry], children: Mapping[str, Any]) -> Iterator
             if entry.command not in undone:
                 yield entry, effect
             elif "undoes" not in start:
+                # One row for a payment and its refund. A row for the undo would look like a further effect.
                 yield entry, replace(effect, is_undone=True)
         elif entry.kind == K.CHILD_STARTED:
             child = entry.read(p.ChildStarted)
@@ -258,6 +259,7 @@ def _list_effects(log: Sequence[Entry], children: Mapping[str, Any]) -> Iterator
         elif entry.type == "emit":
             yield entry, PastEffect(id=entry.name.removeprefix("emit "), type="emit", status="completed")
         elif entry.kind == K.MESSAGE_CONSUMED and (name := entry.read(p.MessageConsumed)["name"]) != DECISION:
+            # A decision is a message, too, but shows as its approval.
             yield entry, PastEffect(id=name, type="message", status="completed")
         elif entry.kind in REPLY_KINDS:
             yield entry, PastEffect(id=entry.read(p.MessageReplied)["name"], type="reply", status="completed")

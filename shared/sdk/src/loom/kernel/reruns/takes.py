@@ -150,6 +150,7 @@ def _rerun_child(
 
     def adopt(head: Head) -> WriteHead:
         head = replace(head, parent_head=parent.row_id, parent_incarnation=parent.incarnation, root=parent.root)
+        # The child keeps the budgets that it has declared, and gets the others from its new parent.
         own = (each for each in child.budgets if each.chain in (None, child.chain))
         budgets = merge_budgets(parent.budgets, fork_budgets(own, head.root, child.chain, head.chain))
         head = replace(head, budgets=budgets)
@@ -158,6 +159,7 @@ def _rerun_child(
     writes: list[Write] = []
     for write in change.writes:
         if isinstance(write, WriteHead) and write.head.ref == new:
+            # The plain rerun names the old parent, which would get the new run's outcome.
             writes.append(adopt(write.head))
         else:
             writes.append(write)

@@ -40,6 +40,7 @@ def start(view: View, call: c.Start, tx: TxContext) -> Change:
         return first_runs.start(view, call, tx)
     check_payload_size(call.input, "an input", tx.limits, call.types)
     named = view.head_named(call.namespace, call.execution_id)
+    # A retry must not start a further run, even if the first run has ended meanwhile.
     if repeat := _find_repeat(view, named, call):
         return Change((), repeat)
     check_gate(call.if_exists, tx)
@@ -47,6 +48,7 @@ def start(view: View, call: c.Start, tx: TxContext) -> Change:
         ended = None if named is None else ChangeBuilder(view, tx, named)
         change = _start_now(view, call, tx, ended, plan_window(call, tx.now))
     elif named.workflow != call.workflow:
+        # Ids of two workflows have collided. This start must neither join nor cancel the other's run.
         raise refuse_taken(named, call.workflow)
     elif call.debounce_ms is not None:
         change = _debounce(ChangeBuilder(view, tx, named), call)

@@ -100,6 +100,7 @@ class ChangeBuilder:
                 **self._first,
             )
         )
+        # Only a call's first event has its idempotency key, by which the store recognises a retry.
         self._first = {}
         self.head = replace(
             self.head,
@@ -110,6 +111,7 @@ class ChangeBuilder:
             debts=count_after(self.head.debts, self.events[-1]) if self.head.keeps_debts else None,
         )
         if self.head.replay < ReplayFor.OBJECTS and REPLAY_7 in self.tx.features and self._has_object(payload, types):
+            # An older worker can't read a value in a bucket, so it must not get this execution.
             self.raise_replay(ReplayFor.OBJECTS)
         return seq
 

@@ -198,6 +198,7 @@ def attach(view: View, call: c.Attach, tx: TxContext) -> Change:
     parent = authorize_parent(view, call, tx)
     edge = view.edge(parent.ref, call.child_key)
     if edge is not None:
+        # A later owner replays the attach, and must get the same child.
         return Change((), _return_same_target(view, edge, call))
     child = of_chain(view.head_named(call.namespace, call.child_id), call.chain, of=call.child_id)
     if child.chain == parent.chain:
@@ -211,6 +212,7 @@ def attach(view: View, call: c.Attach, tx: TxContext) -> Change:
     _check_no_circle(view, parent, child)
     changes = ChangeBuilder(view, tx, parent)
     _check_room(changes)
+    # The edge names the workflow with which the chain began, as it does for a started child.
     first = view.head_of(Incarnation(child.chain)) or child
     edge = Edge(parent=parent.ref, child_key=call.child_key, child=child.ref, workflow=first.workflow_key)
     seq = _adopt(changes, call, _copy_outcome(view, edge, child), child.workflow)

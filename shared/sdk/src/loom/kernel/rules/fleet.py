@@ -85,6 +85,7 @@ def acquire_leadership(view: View, call: c.AcquireLeadership, tx: TxContext) -> 
     if lease.owner == call.owner and lease.term == call.term + 1 and is_live(lease, tx):
         return Change((), lease)
     if is_taken(lease, call.owner, tx):
+        # After the clock has gone back, the lease would otherwise keep all replicas from leading for that long.
         kept = replace(lease, until=lease.until and limit_to_length(lease.until, lease.ttl_ms, tx.now))
         held = LeaseHeld(f"{lease.owner} holds the leader lease {call.name}", owner=lease.owner, term=lease.term)
         return Change(() if kept == lease else (WriteLeaderLease(kept),), held)

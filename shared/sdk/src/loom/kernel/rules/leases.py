@@ -99,6 +99,7 @@ def check_claimable(head: Head, call: c.Claim, tx: TxContext) -> None:
     is live, Stale if the token is not the one that was seen, NotYet before the end of a delay.
     """
     if head.unknown_tail:
+        # This server can't tell the execution's state. The caller tries again, and may reach a newer one.
         raise ResumeContended(f"{head.execution_id} was answered by a newer server's event", attempts=1)
     if head.status not in (Status.PENDING, Status.RUNNING):
         raise NotClaimable(

@@ -52,12 +52,14 @@ def set_pause(view: View, call: c.SetPause, tx: TxContext) -> Change:
     name = call.name
     if call.scope == "execution":
         id = ExecutionId(name)
+        # The id of an ended link would cover no later run of its chain.
         name = chain_id(require_found(view.head_named(call.namespace, id), id).ref)
     if call.scope == "workflow" and "@" in name:
         raise Invalid(f"a pause covers all versions of a workflow: pass {name.partition('@')[0]}")
     if not call.force:
         _check_workers(view, call.namespace, tx.now)
 
+    # Two operators at once would otherwise get the same number, or two pauses of one name.
     view.lock_pauses(call.namespace)
     pause = view.last_pause(call.namespace, call.scope, name)
     if pause is None or not is_in_force(pause, tx.now):

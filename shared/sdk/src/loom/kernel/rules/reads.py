@@ -35,10 +35,12 @@ def read_events(view: View, call: c.ReadEvents, limits: Limits) -> c.Log:
     wants_end = call.from_seq == c.END
     head = view.head_named(call.namespace, call.execution_id)
     if wants_end:
+        # A caller with a mistyped id would otherwise wait for a result for ever.
         require_found(head, call.execution_id)
     if head is None:
         return c.Log(events=(), last_seq=Sequence(0))
     if wants_end and head.is_serial and (other := _locate_awaited(view, head, call.incarnation)):
+        # The id names another run than the one that the caller has started, and whose result it wants.
         head = require_not_deleted(other)
     elif call.incarnation != ANY:
         require_live(head, call.incarnation)

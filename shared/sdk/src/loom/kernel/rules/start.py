@@ -92,6 +92,7 @@ def _return_existing(view: View, existing: Head, call: c.Start) -> c.Started:
     first_link = view.head_of(Incarnation(existing.chain))
     first = first_event(view, first_link, call, respell=partial(respell, view, call))
     if first is not None:
+        # The call is a retry of the start that has made this execution, so the id isn't taken by another.
         return repeat_first_result(existing, first)
     is_refused = call.if_exists == "raise" or existing.workflow != call.workflow
     if is_refused and not has_start_key(view, existing, call.batch_id):

@@ -83,6 +83,7 @@ def _split(values: list[Any], locate: Locate, seen: set[int], depth: int) -> Col
         return _split_moments(values, locate)
     if _is_plain_enum(cls):
         return Members(values, locate)
+    # Containers beyond the depth are left to the walk, or a value that contains itself would never end.
     if depth and cls is tuple:
         return _split_lists(values, locate, seen, depth - 1)
     if depth and (cls in (list, dict) or is_ordinary_record(cls)):

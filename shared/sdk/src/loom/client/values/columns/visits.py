@@ -37,6 +37,7 @@ def visit(
             stops.append((column.locate(0), column, on_members))
         elif type(column) is Records and on_records:
             stops.append(((*column.locate(0), _AFTER_PARTS), column, on_records))
+    # In the order of the whole value, so that errors and notes are the same as without columns.
     stops.sort(key=itemgetter(0))
     for path, column, subject in stops:
         if type(column) is not Others:
