@@ -6,4 +6,6 @@ leaves the leader leases to standalone services.
 
 `store.py` is all that the SDK sees. It runs the services on a thread of their own, and takes calls from any event loop.
 `calls.py` carries them out without HTTP, and `web.py` offers the console and REST.
+
+`light.py` is the store of a `loom.Client` with a Postgres URL: one connection, and no services.
 """

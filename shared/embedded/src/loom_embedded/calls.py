@@ -3,21 +3,17 @@
 from __future__ import annotations
 
 import asyncio
-import logging
 from collections.abc import Sequence
 from typing import Any
 
 from starlette.types import Message
 
-from loom.client.http.connection import ATTEMPTS, pause_after
-from loom.errors import Busy, LoomError, StoreUnavailable
 from loom.retention.paths import PATHS as OF_RETENTION
 from loom.wire.paths import PATHS
+from loom_embedded.retries import repeat_call
 from loom_servicekit.api.routes import Request
 from loom_servicekit.service import Service
 from loom_timers.routes import PATHS as OF_TIMERS
-
-log = logging.getLogger(__name__)
 
 
 class Calls:
@@ -29,25 +25,9 @@ class Calls:
         self._acts = {path.call: acts[key] for path in paths if (key := (path.method, path.template)) in acts}
 
     async def carry_out(self, call: Any, hung_up: asyncio.Event) -> Any:
-        """Return the response. A long poll ends early when `hung_up` is set.
-
-        Retries and errors are those of a client over HTTP, so that programs behave the same with a server's URL.
-        """
+        """Return the response. A long poll ends early when `hung_up` is set."""
         act, request = self._acts[type(call)], _make_request(hung_up)
-        attempts = 0
-        while True:
-            try:
-                return await act(call, request)
-            except (Busy, StoreUnavailable):
-                attempts += 1
-                if attempts == ATTEMPTS or hung_up.is_set():
-                    raise
-            except LoomError:
-                raise
-            except Exception as error:
-                log.exception("the call %s failed", type(call).__name__)
-                raise StoreUnavailable(f"the call failed with {type(error).__name__}: read the log") from None
-            await pause_after(attempts)
+        return await repeat_call(call, lambda: act(call, request), hung_up)
 
 
 def _make_request(hung_up: asyncio.Event) -> Request:

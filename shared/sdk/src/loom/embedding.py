@@ -16,6 +16,8 @@ from pathlib import Path
 from typing import Any, Protocol
 
 from loom.buckets.opening import open_large_values
+from loom.client.database_store import SCHEME
+from loom.client.database_store import is_database as is_database
 from loom.client.event_store import HttpEventStore
 from loom.client.executions import UNCHOSEN, Client
 from loom.client.reloaders import call_before_reloader
@@ -34,7 +36,6 @@ FRESH_MS = 60_000  # an earlier poll is that of a previous process, and its vers
 
 logger = logging.getLogger("loom.embedded")
 
-_SCHEME = re.compile(r"postgres(ql)?(\+\w+)?://")
 _Send = Callable[[MutableMapping[str, Any]], Awaitable[None]]
 
 
@@ -285,17 +286,12 @@ def _report_end(working: asyncio.Task[None]) -> None:
         logger.error("the worker has ended, so this process runs no more workflows", exc_info=error)
 
 
-def is_database(url: str) -> bool:
-    """Return whether this is meant as the URL of a Postgres database."""
-    return _SCHEME.match(url.strip()) is not None
-
-
 def read_data(data: object) -> str | Path:
     """Return a Postgres URL without the name of SQLAlchemy's driver, or a folder. No error quotes a password."""
     if isinstance(data, os.PathLike):
         return Path(data).expanduser().absolute()
     if isinstance(data, str) and is_database(data):
-        return _SCHEME.sub("postgresql://", data.strip(), count=1)
+        return SCHEME.sub("postgresql://", data.strip(), count=1)
     if not isinstance(data, str) or not data.strip() or re.search(r"[:=]", data):
         raise ValueError(
             "the first argument is neither a Postgres URL nor a folder: use the form "

@@ -6,14 +6,16 @@ import asyncio
 import math
 from collections.abc import Callable
 from time import monotonic
-from typing import Protocol, runtime_checkable
+from typing import TYPE_CHECKING, Protocol, runtime_checkable
 
 from loom.errors import StoreUnavailable
 from loom_event_store.placements import FRESH_S, Placements
 from loom_servicekit.background.loops import Loop
 from loom_servicekit.database.tables import Elsewhere
-from loom_servicekit.service import Background
 from loom_servicekit.settings import MAIN
+
+if TYPE_CHECKING:  # it imports the web framework, which a client on the database doesn't need
+    from loom_servicekit.service import Background
 
 EVERY_MS = 400  # less than half of FRESH_S, so that no call has to wait for the map
 SHARED_S = 0.05  # callers who doubt the map share the reads of this time

@@ -14,9 +14,9 @@ from typing import TYPE_CHECKING, Any, Generic, ParamSpec, Self, TypeVar, cast, 
 
 from loom.buckets.opening import Place, open_large_values
 from loom.client.approvals import DecidedApproval, OpenApproval, build_decision, list_approvals
-from loom.client.audit import audit_one, audit_pages, repair_one
 from loom.client.budgets import BudgetMethods
 from loom.client.cancels import CancelPreview, plan_cancels
+from loom.client.database_store import DatabaseStore, is_database
 from loom.client.debts import DebtMethods
 from loom.client.erasure import ErasureMethods
 from loom.client.event_logs import await_end, read_between
@@ -24,13 +24,9 @@ from loom.client.event_store import HttpEventStore
 from loom.client.flow_control import PauseMethods, QueueMethods
 from loom.client.following import Follower, StepUpdate
 from loom.client.lists import list_heads, locate_moment, read_statuses, split_workflow
-from loom.client.once import add_verdict
-from loom.client.outages import PatientStore
 from loom.client.outgoing import Outgoing
-from loom.client.quarantine import lift_quarantine
 from loom.client.requests import await_reply
 from loom.client.reruns import Code, Planner, Wish, apply_plan, list_names
-from loom.client.runs import Cursor, Runs
 from loom.client.schedules import ScheduleMethods, ask_about_schedules
 from loom.client.status import read_status
 from loom.client.values import Codec
@@ -118,8 +114,8 @@ class Client(ScheduleMethods, QueueMethods, PauseMethods, BudgetMethods, DebtMet
         print(await execution.result())
     ```
 
-    - `store`: the URL of an event store, or a store object. Without `store`, the client reads `LOOM_URL` and
-      `LOOM_NAMESPACE`, as the commands do
+    - `store`: the URL of an event store or of its Postgres database, or a store object. Without `store`, the client
+      reads `LOOM_URL` and `LOOM_NAMESPACE`, as the commands do
     - `namespace`: the namespace of all calls. If you pass `store`, the client ignores `LOOM_NAMESPACE`
     - `codec`: the same codec that your workers use
     - `large_values`: the workers' folder or `s3://BUCKET/PREFIX` for values over 16 MiB, by default `LOOM_LARGE_VALUES`
@@ -148,9 +144,9 @@ class Client(ScheduleMethods, QueueMethods, PauseMethods, BudgetMethods, DebtMet
         self._outgoing = Outgoing(self.namespace, self._converter, self._values)
 
     async def close(self) -> None:
-        """Close the connections to the server. A store that was passed to the client stays open."""
+        """Close the connections to the server or the database. A store that was passed to the client stays open."""
         if self._owns_store:
-            await cast(HttpEventStore, self.store).close()
+            await cast(HttpEventStore | DatabaseStore, self.store).close()
 
     async def __aenter__(self) -> Self:
         return self
@@ -397,6 +393,9 @@ class Client(ScheduleMethods, QueueMethods, PauseMethods, BudgetMethods, DebtMet
         A plain resume shortens no `ctx.sleep` and no retry. For a quarantined execution, it lifts the quarantine.
         Raises NotParked if the execution is neither parked, blocked nor quarantined.
         """
+        from loom.client.once import add_verdict
+        from loom.client.quarantine import lift_quarantine
+
         namespace = self.namespace
         name = ExecutionId(execution_id)
         park = await self.store.ask(c.ReadPark(namespace=namespace, execution_id=name))
@@ -530,6 +529,8 @@ class Client(ScheduleMethods, QueueMethods, PauseMethods, BudgetMethods, DebtMet
     async def _await_outcome(
         self, execution_id: str, ends_at: float | None, chain: SeenChain
     ) -> tuple[ExecutionRef, Outcome]:
+        from loom.client.outages import PatientStore
+
         async with asyncio.timeout_at(ends_at):
             patient = None if ends_at is None else PatientStore(self.store)
             run, end = await await_end(patient or self.store, self.namespace, ExecutionId(execution_id), chain)
@@ -574,6 +575,8 @@ class Client(ScheduleMethods, QueueMethods, PauseMethods, BudgetMethods, DebtMet
         The result lists the differences that haven't been repaired. Without an id, the call audits the whole namespace.
         `full` also reads the events that an earlier audit has checked, and so finds events that were changed since.
         """
+        from loom.client.audit import audit_one, audit_pages
+
         if execution_id is not None:
             return (await audit_one(self.store, self.namespace, ExecutionId(execution_id), full=full)).findings
         pages = audit_pages(self.store, self.namespace, full=full)
@@ -584,6 +587,8 @@ class Client(ScheduleMethods, QueueMethods, PauseMethods, BudgetMethods, DebtMet
 
         The result's `outcome` is `repaired`, or says why nothing was changed, such as `leased` or `suspect`.
         """
+        from loom.client.audit import repair_one
+
         return await repair_one(self.store, self.namespace, ExecutionId(execution_id), incarnation)
 
     async def follow(
@@ -603,6 +608,8 @@ class Client(ScheduleMethods, QueueMethods, PauseMethods, BudgetMethods, DebtMet
           Otherwise you begin with the newest run, and switch as soon as there is a newer run
         - `wait_for_start`: wait if no execution has this id yet, instead of raising NotFound
         """
+        from loom.client.runs import Cursor, Runs
+
         _check_beginning(from_seq, all_runs)
         runs = Runs(self.store, self.namespace, ExecutionId(execution_id), skips=not all_runs)
         if wait_for_start:
@@ -627,6 +634,7 @@ class Client(ScheduleMethods, QueueMethods, PauseMethods, BudgetMethods, DebtMet
         are kept, oldest first, without the events that a rerun has copied from an earlier run.
         """
         from loom.client.repeated_tracebacks import Tracebacks
+        from loom.client.runs import Runs
 
         _check_beginning(from_seq, all_runs)
         head = await self.get(execution_id)
@@ -887,7 +895,7 @@ def _check_beginning(from_seq: int, all_runs: bool) -> None:
 def open_store(store: str | Client | EventStore) -> tuple[EventStore, bool]:
     """Return the store, and whether it was opened here. If so, the caller must close it."""
     if isinstance(store, str):
-        return HttpEventStore(store), True
+        return DatabaseStore(store) if is_database(store) else HttpEventStore(store), True
     return (store.store, False) if isinstance(store, Client) else (store, False)
 
 

@@ -10,10 +10,11 @@ from typing import TypeVar
 
 from django.core.exceptions import ImproperlyConfigured
 
+from loom.client.database_store import DatabaseStore, is_database
 from loom.client.event_store import HttpEventStore
 from loom.django import project
-from loom.embedding import embedded, is_database
-from loom.kernel.calls import Call
+from loom.embedding import embedded
+from loom.kernel import calls as c
 from loom.stores.event_store import EventStore
 
 A = TypeVar("A")
@@ -30,7 +31,7 @@ class ProjectStore:
         self._lock = threading.Lock()
         self._opened: EventStore | None = None
 
-    async def ask(self, call: Call[A]) -> A:
+    async def ask(self, call: c.Call[A]) -> A:
         """Raises StoreUnavailable if Loom can't be opened. The next call tries again."""
         if _is_testing():
             from loom.django.local_looms import find_test_loom
@@ -39,26 +40,35 @@ class ProjectStore:
         store = self._opened
         if store is None:
             store = await asyncio.to_thread(self._open_once)
+        if isinstance(call, c.ClaimRunnable) and isinstance(store, DatabaseStore):
+            # A worker has got this client. It needs long polls, and more than one connection.
+            store = await asyncio.to_thread(self._embed_once)
         return await store.ask(call)
 
     def _open_once(self) -> EventStore:
         with self._lock:
-            self._opened = self._opened or _open()
+            if self._opened is None:
+                url = _require_url()
+                self._opened = DatabaseStore(url, creates=True) if is_database(url) else HttpEventStore(url)
+            return self._opened
+
+    def _embed_once(self) -> EventStore:
+        with self._lock:
+            if self._opened is None or isinstance(self._opened, DatabaseStore):
+                engine = embedded(_require_url())
+                engine.start()
+                self._opened = engine.client.store
             return self._opened
 
 
-def _open() -> EventStore:
+def _require_url() -> str:
     if (url := project.locate_loom()) is None:
         raise ImproperlyConfigured(f"{project.NO_PLACE}: {project.USE_DEV}")
-    if not is_database(url):
-        return HttpEventStore(url)
-    engine = embedded(url)
-    engine.start()
-    return engine.client.store
+    return url
 
 
 def _is_testing() -> bool:
-    """Both Django's runner and pytest-django call `setup_test_environment`, which leaves this mark."""
+    """Return whether Django's runner or pytest-django has called `setup_test_environment`, which leaves this mark."""
     return hasattr(getattr(sys.modules.get("django.test.utils"), "_TestState", None), "saved_data")
 
 

@@ -1,0 +1,143 @@
+"""The store of a client with the URL of a Postgres database. `loom_embedded.light` has the part that needs a driver."""
+
+from __future__ import annotations
+
+import asyncio
+import importlib
+import os
+import re
+import threading
+from contextlib import AbstractAsyncContextManager
+from functools import partial
+from typing import TYPE_CHECKING, Any, Self, TypeVar, cast
+from weakref import WeakSet
+
+from loom.client.background import has_greenlets
+from loom.extras import explain_missing
+from loom.kernel import calls as c
+from loom.stores.event_store import EventStore, SharedStore, is_enough
+
+if TYPE_CHECKING:
+    from concurrent.futures import Future
+
+A = TypeVar("A")
+
+SCHEME = re.compile(r"postgres(ql)?(\+\w+)?://")
+LOOK_MIN_S = 0.01
+LOOK_MAX_S = 0.5  # the longest delay of a result; less costs each waiting caller more reads
+
+GREENLETS = (
+    "a client on a Postgres URL needs real threads, which gevent has replaced: "
+    "run Loom's server, and give the client the server's URL, such as http://127.0.0.1:7300"
+)
+
+
+def is_database(url: str) -> bool:
+    """Return whether this is meant as the URL of a Postgres database."""
+    return SCHEME.match(url.strip()) is not None
+
+
+class DatabaseStore(SharedStore):
+    """An `EventStore` for any thread and loop, which connects at its first call, and again after a fork.
+
+    All stores of a process with the same URL share one connection. `creates`: create Loom's tables if there are none.
+
+    Calls raise StoreUnavailable if the database can't be used, ValueError for an invalid URL or setting, ImportError
+    without the extra `embedded`, and RuntimeError under gevent. The next call tries again.
+    """
+
+    def __init__(self, url: str, *, creates: bool = False) -> None:
+        self._url = SCHEME.sub("postgresql://", url.strip(), count=1)  # without the name of SQLAlchemy's driver
+        self._creates = creates
+
+    def clone(self) -> Self:
+        """Return the same store, because it belongs to no event loop."""
+        return self
+
+    async def ask(self, call: c.Call[A]) -> A:
+        if isinstance(call, c.ReadEvents | c.ReadReply) and call.wait_ms:
+            return cast(A, await self._poll(call))
+        return await self._join().ask(call)
+
+    async def close(self) -> None:
+        """Close the connection, unless other stores still use it. A further call opens it again."""
+        with _Process.lock:
+            shared = _Process.connections.get(self._url)
+            if shared is None or self not in shared.users:
+                return
+            shared.users.remove(self)
+            if shared.users:
+                return
+            del _Process.connections[self._url]
+        await asyncio.wrap_future(shared.thread.stop())
+
+    async def _poll(self, call: c.ReadEvents | c.ReadReply) -> c.Log | c.Reply:
+        """Read until there is something to return. Listening for hints would take a second connection."""
+        clock = asyncio.get_running_loop().time
+        began_at = clock()
+        while True:
+            found: c.Log | c.Reply = await self._join().ask(cast(Any, call))
+            waited_s = clock() - began_at
+            left_s = call.wait_ms / 1000 - waited_s
+            if is_enough(found) or left_s <= 0:
+                return found
+            await asyncio.sleep(min(max(waited_s / 4, LOOK_MIN_S), LOOK_MAX_S, left_s))
+
+    def _join(self) -> _Connection:
+        """Return the connection of this process, which may still be opening."""
+        if has_greenlets():
+            raise RuntimeError(GREENLETS)
+        with _Process.lock:
+            shared = _Process.connections.get(self._url)
+            if shared is None or shared.has_failed:
+                shared = _Process.connections[self._url] = _Connection(self._url, creates=self._creates)
+            shared.users.add(self)
+            return shared
+
+
+class _Connection:
+    """The thread on which a process talks to one database."""
+
+    def __init__(self, url: str, *, creates: bool) -> None:
+        from loom.client.loop_thread import LoopThread
+
+        self.users: WeakSet[DatabaseStore] = WeakSet()
+        self.thread = LoopThread("loom-client", partial(_open, url, creates=creates))
+        self._opened: Future[EventStore] = self.thread.start()
+
+    @property
+    def has_failed(self) -> bool:
+        return self._opened.done() and self._opened.exception() is not None
+
+    async def ask(self, call: c.Call[A]) -> A:
+        if not self._opened.done():
+            await asyncio.wrap_future(self._opened)
+        self._opened.result()
+        return await self.thread.run(lambda store: store.ask(call))
+
+
+def _open(url: str, *, creates: bool) -> AbstractAsyncContextManager[EventStore]:
+    """Import the store by name, because a client of a server may lack its requirements."""
+    try:
+        light = importlib.import_module("loom_embedded.light")
+    except ModuleNotFoundError as error:
+        raise ImportError(explain_missing(error, "a client on a Postgres URL")) from None
+    opening: AbstractAsyncContextManager[EventStore] = light.open_light_store(url, os.environ, creates=creates)
+    return opening
+
+
+class _Process:
+    lock = threading.Lock()
+    connections: dict[str, _Connection] = {}  # noqa: RUF012 - there are no instances
+    inherited: list[_Connection] = []  # noqa: RUF012
+
+
+def _forget_connections() -> None:
+    """Let a forked process connect anew. It keeps the parent's objects, whose finalizers would end their sessions."""
+    _Process.lock = threading.Lock()
+    _Process.inherited.extend(_Process.connections.values())
+    _Process.connections.clear()
+
+
+if hasattr(os, "register_at_fork"):  # Windows has no fork
+    os.register_at_fork(after_in_child=_forget_connections)
