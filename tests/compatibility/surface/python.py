@@ -41,7 +41,7 @@ NAMED = {
     "loom.reruns": ("DryReplay",),
     "loom.flow": ("Limit",),
     "loom.subjects": ("KeyedCodec", "Shredded"),
-    "loom.testing.fixtures": ("local_loom",),
+    "loom.testing.fixtures": ("local_loom", "loom_worker"),
     "loom_conformance.pytest_plugin": ("assert_passes", "each_case"),
 }
 """Other names that the manual uses."""

@@ -39,5 +39,8 @@ async def make_mistakes(ctx: loom.Context, client: loom.Client, cart: Order) -> 
     (await (await client.start(credit, 5)).result()).upper()  # type: ignore[attr-defined]  # pyright: ignore
     (await resize.step("a")).upper()  # type: ignore[attr-defined]  # pyright: ignore
     resize("a").upper()  # type: ignore[attr-defined]  # pyright: ignore
+    resize.enqueue(17)  # type: ignore[arg-type]  # pyright: ignore[reportArgumentType]
+    await order.options(delay=5).aenqueue(17)  # type: ignore[arg-type]  # pyright: ignore[reportArgumentType]
+    (await credit.aenqueue(5)).result()  # type: ignore[attr-defined]  # pyright: ignore
     loom.job(retries=3)  # type: ignore[call-overload]  # pyright: ignore
     ctx.idempotency_key  # type: ignore[attr-defined]  # pyright: ignore

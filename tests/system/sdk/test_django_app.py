@@ -21,8 +21,10 @@ from tools.drills.versions import django_tasks
 EXAMPLE, FURTHER = ROOT / "examples" / "django_shop", ROOT / "tests" / "fixtures" / "sdk" / "django_shop"
 
 SHOPPING = """
-import os, time, loom
+import os, sys, time, loom
+from django.db import transaction
 from django.test import Client
+from mail.workflows import notify
 from extra.workflows import chain
 from loom.django import client
 
@@ -41,6 +43,11 @@ for each in ("sync", "async", "outbox"):
 if not (child := os.fork()):
     wait_for("sync")  # the client works after a fork
     os._exit(web.post(f"/orders/{id}/pay").status_code - 200)
+with transaction.atomic():
+    mail = notify.enqueue("ada@example.com", "enqueued")
+wait_for(mail)
+wait_for(notify.enqueue("ada@example.com", "enqueued"))
+assert "fastapi" not in sys.modules  # the client has opened no services
 print("exit", os.waitpid(child, 0)[1], wait_for(f"order-{id}"))
 """
 
@@ -109,6 +116,21 @@ def test_the_tests_of_the_project_pass_and_their_database_is_dropped(project):
     assert "13 passed" in output
     name = f"test_{project.environ['PGDATABASE']}"
     assert asyncio.run(fetch(project.url, f"SELECT FROM pg_database WHERE datname = '{name}'")) == []
+
+
+def test_enqueue_waits_for_the_commit_of_each_database(project):
+    """The mutant ignores transactions."""
+    project.configure('DATABASES["files"] = {"ENGINE": "django.db.backends.sqlite3", "NAME": "files.db"}')
+    project.configure('DATABASES["files"]["TEST"] = {"NAME": "test_files.db"}')
+    shutil.copy(FURTHER / "enqueuing.py", project.folder / "test_enqueuing.py")
+    words = ("-m", "pytest", "-q", "-Werror", "-pno:asyncio", "-pno:schemathesis", "test_enqueuing.py")
+
+    assert "11 passed" in project.run(*words, LOOM_URL="nowhere")
+
+    with (project.folder / "test_enqueuing.py").open("a") as file:
+        file.write("import loom.django.enqueuing\nloom.django.enqueuing._locate_transaction = lambda: None\n")
+    with pytest.raises(AssertionError, match="8 failed, 3 passed"):
+        project.run(*words, LOOM_URL="nowhere")
 
 
 def test_one_client_works_in_views_commands_steps_and_forks_on_the_projects_database(project, postgres):

@@ -365,7 +365,7 @@ def test_the_guide_to_jobs_works(tmp_path, server):
         options = {"cwd": tmp_path, "env": environ(**variables), "stdout": subprocess.PIPE, "text": True}
         return forking.run([sys.executable, *words], timeout=120, **options).stdout
 
-    assert "3 passed" in run_python("-m", "pytest", "-p", "no:django")
+    assert "2 passed" in run_python("-m", "pytest", "-p", "no:django")
     with run_worker(tmp_path, "jobs.py", **variables):
         assert run_python("app.py") == "sent to ada@example.com\n"
         checksum = run_python("-m", "loom_cli", "start", "checksum", "app.py", "--wait")

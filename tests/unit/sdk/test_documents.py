@@ -219,7 +219,9 @@ def test_the_job_that_opens_the_readme_runs(tmp_path, monkeypatch) -> None:
     async def scenario() -> int:
         async with Loom() as env:
             env.work(count_lines)
-            return await (await env.client.start(count_lines, str(tmp_path / "lines.py"))).result()
+            names = {"count_lines": count_lines}
+            exec(list_blocks("README.md")[2].replace("README.md", str(tmp_path / "lines.py")), names)
+            return await env.client.result(names["id"])
 
     with patch.dict(sys.modules):
         from lines import count_lines

@@ -34,7 +34,7 @@ SECTIONS = {
     " Workflow loom.workflow_ref WorkflowRef StartOptions",
     "steps": "loom.job Job loom.step Step loom.Retry loom.Rate loom.this_step ThisStep Checkpoint"
     " loom.hooks.* loom.receipts.*",
-    "clients": "loom.Client Execution loom.wait loom.Outbox loom.reruns.*",
+    "clients": "loom.Client Execution loom.wait loom.use_client loom.Outbox loom.reruns.*",
     "schedules": "loom.Cron loom.Every Schedule Firing loom.flow.*",
     "workers": "loom.run_worker loom.Worker *.Warm loom.embedded Embedded",
     "codecs": "loom.Codec *.KeyedCodec",

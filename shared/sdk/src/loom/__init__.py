@@ -2,6 +2,7 @@
 
 from loom import extras, old_spellings
 from loom.client.background import wait
+from loom.client.destinations import use_client
 from loom.client.executions import Client
 from loom.client.timings import Cron, Every
 from loom.client.values import Codec
@@ -51,6 +52,7 @@ __all__ = [
     "run_worker",
     "step",
     "this_step",
+    "use_client",
     "wait",
     "workflow",
     "workflow_ref",

@@ -185,7 +185,7 @@ def test_loom_package_exports_only_its_public_names():
     public = {name for name, value in vars(loom).items() if not name.startswith("_") and not inspect.ismodule(value)}
 
     assert public == set(loom.__all__)
-    assert len(loom.__all__) <= 26
+    assert len(loom.__all__) <= 27
 
 
 @loom.workflow

@@ -15,7 +15,7 @@ from loom.errors import LoopRunning
 T = TypeVar("T")
 
 _lock = threading.Lock()
-_loop: asyncio.AbstractEventLoop | None = None
+_loops: dict[bool, asyncio.AbstractEventLoop] = {}  # by whether the loop is the spare one
 
 
 def wait(awaitable: Awaitable[T]) -> T:
@@ -38,11 +38,20 @@ def wait(awaitable: Awaitable[T]) -> T:
         if inspect.iscoroutine(awaitable):
             awaitable.close()  # otherwise Python warns that nobody awaited it
         raise LoopRunning("loom.wait would block the event loop that runs here: use `await` in async code")
+    return block_on(awaitable)
+
+
+def block_on(awaitable: Awaitable[T]) -> T:
+    """Wait as `wait` does, even if that blocks the caller's event loop."""
+    loop = open_loop()
+    if loop is asyncio._get_running_loop():
+        # `loom.wait` runs the caller, so this loop would wait for itself.
+        loop = open_loop(is_spare=True)
     if has_greenlets():
         from loom.client.greenlets import wait_on
 
-        return wait_on(_open_loop(), _await(awaitable))
-    future = asyncio.run_coroutine_threadsafe(_await(awaitable), _open_loop())
+        return wait_on(loop, _await(awaitable))
+    future = asyncio.run_coroutine_threadsafe(_await(awaitable), loop)
     try:
         return future.result()
     finally:
@@ -61,14 +70,13 @@ def _is_loop_running() -> bool:
     return True
 
 
-def _open_loop() -> asyncio.AbstractEventLoop:
+def open_loop(*, is_spare: bool = False) -> asyncio.AbstractEventLoop:
     """Return the loop of this process. The first call starts it."""
-    global _loop
     with _lock:
-        if _loop is None:
-            _loop = _start_loop()
-            _loop.set_exception_handler(_report)
-        return _loop
+        if is_spare not in _loops:
+            _loops[is_spare] = _start_loop()
+            _loops[is_spare].set_exception_handler(_report)
+        return _loops[is_spare]
 
 
 def _start_loop() -> asyncio.AbstractEventLoop:
@@ -95,8 +103,9 @@ def _report(loop: asyncio.AbstractEventLoop, context: Mapping[str, Any]) -> None
 
 def _forget_loop() -> None:
     """Let a forked process start a loop of its own: it has no thread for the parent's, whose lock may be held."""
-    global _lock, _loop
-    _lock, _loop = threading.Lock(), None
+    global _lock
+    _lock = threading.Lock()
+    _loops.clear()
 
 
 if hasattr(os, "register_at_fork"):  # Windows has no fork

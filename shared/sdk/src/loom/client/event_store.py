@@ -44,6 +44,7 @@ class HttpEventStore(SharedStore):
         attempts: int = ATTEMPTS,
         own_shard: bool | str = False,
     ) -> None:
+        self.url = url.rstrip("/")
         self._http = HttpClient(url, key=key, transport=transport, attempts=attempts, own_shard=own_shard)
         self._open_clone = (
             None if transport else lambda: HttpEventStore(url, key=key, attempts=attempts, own_shard=own_shard)

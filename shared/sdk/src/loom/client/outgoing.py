@@ -18,6 +18,10 @@ from loom.kernel import calls as c
 from loom.kernel.store.validation import NEW_ID
 
 DEFAULT_QUEUE = "default"
+START_OPTIONS = (
+    *("id", "key", "queue", "delay", "timeout", "if_exists", "recreate", "subject", "group", "priority"),
+    *("tags", "debounce", "debounce_max"),
+)
 
 _NOT_IN_IDS = re.compile(r"[^A-Za-z0-9._-]+")
 """Derived ids have no colon. With another spelling, a start that is repeated after an upgrade would run twice."""
@@ -41,10 +45,7 @@ class Outgoing:
         self, workflow: WorkflowRef[..., Any], args: tuple[Any, ...], kwargs: Any, *, is_for_outbox: bool = False
     ) -> c.Start:
         """Return the call for `Client.start`. Large arguments are stored first."""
-        options = workflow.read_options(
-            *("id", "key", "queue", "delay", "timeout", "if_exists", "recreate", "subject", "group", "priority"),
-            *("tags", "debounce", "debounce_max"),
-        )
+        options = workflow.read_options(*START_OPTIONS)
         key = options.get("key") or secrets.token_hex(16)
         packed = workflow.pack_input(workflow.arrange_input(args, kwargs), self._converter, kwargs)
         input = await self._values.for_subject(options.get("subject")).write_packed(packed, is_compared=True)

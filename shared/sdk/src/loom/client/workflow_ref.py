@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 import copy
+import importlib
 import inspect
 from collections.abc import Callable, Collection, Iterable, Sequence
+from types import ModuleType
 from typing import Any, Generic, Literal, ParamSpec, Self, TypedDict, TypeVar, Unpack, overload
 
 from loom.client.tags import read_tags
@@ -80,7 +82,7 @@ class WorkflowRef(Generic[P, R]):
         - `priority`: from -100 to 100, by default 0. Higher priorities go first. Children inherit group and priority
         - `tags`: texts by which you can list and cancel the execution, such as `["customer:7"]`
 
-        Only for `client.start`:
+        Only for `client.start` and `enqueue`:
 
         - `id`: the execution's id, such as `order-17` or `order:17`, by default random
         - `if_exists`: what to do if an execution of this workflow has the id. `raise`, the default, raises
@@ -115,6 +117,26 @@ class WorkflowRef(Generic[P, R]):
         changed = copy.copy(self)
         changed.chosen = {**self.chosen, **options}
         return changed
+
+    def enqueue(self, /, *args: P.args, **kwargs: P.kwargs) -> str:
+        """Start an execution without a client, and return its id: `id = send_mail.enqueue("ada@example.com")`.
+
+        In a step, the start goes to the worker's Loom, with the worker's namespace and codec. Elsewhere it goes to the
+        first of: the test kit, Django's client, the client of `loom.use_client`, a worker of this process, and
+        `loom.Client()`. The options are those of `client.start`, but `queue=None` means the queue `default`.
+
+        Inside Django's `atomic`, the execution only starts if the transaction commits. No other transaction counts.
+
+        Raises the errors of `client.start`, TypeError in a workflow function, and RuntimeError in a test without a Loom
+        or if this process has workers on different Looms or namespaces.
+        """
+        id: str = _load_enqueuing().enqueue(self, args, kwargs)
+        return id
+
+    async def aenqueue(self, /, *args: P.args, **kwargs: P.kwargs) -> str:
+        """Do as `enqueue` does, in async code: `id = await send_mail.options(delay=60).aenqueue("ada@example.com")`."""
+        id: str = await _load_enqueuing().aenqueue(self, args, kwargs)
+        return id
 
     def read_options(self, *allowed: str) -> StartOptions:
         """Return the chosen options. Raises TypeError for one that isn't allowed here."""
@@ -185,6 +207,11 @@ class WorkflowRef(Generic[P, R]):
     def read_result_type(self, converter: Converter) -> Any:
         """Return the type of the result, as the replay rules of this converter read it."""
         return self.result_type if self._definition is None else converter.read_result_type(self._definition)
+
+
+def _load_enqueuing() -> ModuleType:
+    """Import by name, because that module needs the client, which needs this one."""
+    return importlib.import_module("loom.client.enqueuing")
 
 
 def _check_flow(group: object, priority: object) -> None:

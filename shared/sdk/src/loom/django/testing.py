@@ -14,13 +14,12 @@ from typing import Any
 import pytest
 from django.db.backends.signals import connection_created
 
-from loom.clock import Duration, ms_of
 from loom.django import project
 from loom.django.local_database import LocalDatabase, refuse_blocked_queries
-from loom.django.local_looms import ThreadedLoom, begin_test, borrow, find_test_loom
+from loom.django.local_looms import begin_test, borrow, find_test_loom
 from loom.hooks import around_steps
-from loom.kernel.model.heads import Head
 from loom.testing.local_loom import Loom
+from loom.testing.threaded_loom import ONLY_SYNC, LocalWorker, ThreadedLoom
 from loom.worker.process.step_workflows import Work
 from loom_cli.loading.django_apps import NO_WORKFLOWS, find_work
 
@@ -30,39 +29,22 @@ _DATABASE = pytest.StashKey[LocalDatabase]()
 _HAS_TEST_DATABASE = pytest.StashKey[bool]()
 
 
-class LocalWorker:
-    """The worker of a sync test. It only works while the test waits: `loom_worker.until("order-17", "parked")`."""
-
-    def __init__(self, loom: ThreadedLoom) -> None:
-        self._loom = loom
-
-    def sleep(self, duration: Duration) -> None:
-        """Let so much virtual time pass: `loom_worker.sleep(timedelta(days=3))`."""
-        self._loom.submit(partial(asyncio.sleep, ms_of(duration) / 1000)).result()
-
-    def until(self, execution_id: str, *statuses: str) -> Head:
-        """Wait until the execution has any of the `statuses`: `loom_worker.until("order-17", "parked")`.
-
-        Raises Deadlock if the execution can never continue.
-        """
-        return self._loom.submit(partial(self._loom.env.until, execution_id, *statuses)).result()
-
-
 @pytest.fixture
 def loom_worker(request: pytest.FixtureRequest) -> LocalWorker:
     """A worker with the workflows of all apps, on virtual time. Write the test as a sync function."""
+    return _start_worker(request)
+
+
+def _start_worker(request: pytest.FixtureRequest) -> LocalWorker:
     if "local_loom" in request.fixturenames:
-        pytest.fail("loom_worker is for sync tests: in an async test, call local_loom.work instead", pytrace=False)
+        pytest.fail(ONLY_SYNC, pytrace=False)
     loom, work = find_test_loom(), _find_all_work()
     assert isinstance(loom, ThreadedLoom)
-
-    async def start() -> None:
-        loom.env.work(*work)
-        for queue in sorted(project.list_task_queues() - {"default"}):
-            loom.env.work(*work, queue=queue)
-
-    loom.thread.submit(start()).result()
-    return LocalWorker(loom)
+    worker = LocalWorker(loom)
+    worker.work(*work)
+    for queue in sorted(project.list_task_queues() - {"default"}):
+        worker.work(*work, queue=queue)
+    return worker
 
 
 @cache

@@ -1,6 +1,7 @@
 """Tests of workflows: a complete Loom in the test's process, on virtual time.
 
 `virtual_time.py` is the event loop, `local_store.py` detects deadlocks, and `sweeps.py` replaces the services.
+`threaded_loom.py` serves sync tests.
 """
 
 from loom.testing.backtests import backtest

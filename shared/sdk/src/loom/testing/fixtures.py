@@ -1,4 +1,4 @@
-"""A pytest plugin with the fixture `local_loom`. Load it in your `conftest.py`.
+"""A pytest plugin with the fixtures `local_loom` and `loom_worker`. Load it in your `conftest.py`.
 
 pytest_plugins = ["loom.testing.fixtures"]
 """
@@ -7,14 +7,17 @@ from __future__ import annotations
 
 import inspect
 from collections.abc import Generator, Iterator
+from contextlib import closing
 from functools import partial
 from types import MethodType
 from typing import Any
 
 import pytest
 
+from loom.client.destinations import ClientDestination, Offers, offer
 from loom.testing.async_fixtures import SharedLoop
 from loom.testing.local_loom import Loom, take_blocks
+from loom.testing.threaded_loom import ONLY_SYNC, LocalWorker, ThreadedLoom
 from loom.worker.mistakes.findings import take_warnings
 
 _LOOP = pytest.StashKey[SharedLoop]()
@@ -27,6 +30,24 @@ def local_loom(request: pytest.FixtureRequest) -> Loom:
     A mark passes options to `Loom`: `@pytest.mark.loom(start=datetime(2030, 1, 31, tzinfo=UTC))`.
     """
     return Loom(**read_options(request.node))
+
+
+@pytest.fixture
+def loom_worker(request: pytest.FixtureRequest) -> Iterator[LocalWorker]:
+    """A complete Loom for one sync test, on virtual time, to which `enqueue` sends its starts.
+
+    Name the jobs with `loom_worker.work(send_mail)`. The mark `loom` passes options, as for `local_loom`.
+    """
+    if of_django := request.config.pluginmanager.get_plugin("loom.django.testing"):
+        # pytest prefers this fixture, because Django's plugin loads this one. Only the other has the project's Loom.
+        yield of_django._start_worker(request)
+        return
+    if "local_loom" in request.fixturenames:
+        pytest.fail(ONLY_SYNC, pytrace=False)
+    with closing(ThreadedLoom(**read_options(request.node))) as loom:
+        worker = LocalWorker(loom)
+        with offer(Offers.of_tests, [ClientDestination(worker.client)]):
+            yield worker
 
 
 def read_options(item: pytest.Item) -> dict[str, Any]:

@@ -6,13 +6,14 @@ import asyncio
 import secrets
 from collections import deque
 from collections.abc import Generator, Iterable, Iterator
-from contextlib import contextmanager, suppress
+from contextlib import ExitStack, contextmanager, suppress
 from datetime import datetime
 from random import Random
 from typing import Any, Self
 
 from loom import acting
 from loom.buckets.opening import Place
+from loom.client.destinations import LoopDestination, Offers, offer
 from loom.client.executions import Client
 from loom.client.values import Codec
 from loom.clock import Duration, ms_of
@@ -51,7 +52,7 @@ class StoredTraceback(Exception):
     """The cause of an ExecutionFailed in a test. Its message is the traceback from the event logs."""
 
 
-class _ExplainingClient(Client):
+class ExplainingClient(Client):
     """A client whose failures show their cause in a test's report. An application would write the cause to its logs."""
 
     async def _explain_failure(self, run: ExecutionRef, failure: Any, ends_at: float | None) -> ExecutionFailed:
@@ -70,8 +71,8 @@ class Loom:
             assert await execution.result() == "paid"
 
     `client` is an ordinary `loom.Client`, with this `namespace`, `codec` and `large_values`, but never with
-    `LOOM_LARGE_VALUES`. Workers use the same settings. `limits` replaces the store's limits. Only `run_virtually` and
-    the fixture `local_loom` provide virtual time.
+    `LOOM_LARGE_VALUES`. Workers and `enqueue` use the same settings. `limits` replaces the store's limits. Only
+    `run_virtually` and the fixture `local_loom` provide virtual time.
 
     `start`: the time at which the test begins, with a zone. `patience`: the real time after which a wait fails if only
     schedules keep time going.
@@ -91,12 +92,14 @@ class Loom:
             raise TypeError(f"start needs a datetime with a time zone, not {start!r}: add one, such as datetime.UTC")
         self._start_at = None if start is None else Instant(round(start.timestamp() * 1000))
         self.memory = LocalStore(limits, ms_of(patience) / 1000)
-        self.client: Client = _ExplainingClient(
+        self.client: Client = ExplainingClient(
             self.memory, namespace=namespace, codec=codec, large_values=large_values or ""
         )
         self._workers: dict[Worker, asyncio.Task[None]] = {}
         self._beside: dict[Worker, list[Worker]] = {}  # those for the queues of its steps
         self._crashes: list[CrashingStore] = []
+        self._is_offered = True  # to `enqueue`, while this Loom is open
+        self._offer = ExitStack()
         self._receipt_salt = f" {secrets.token_hex(8)}"  # the database may have the receipts of earlier tests
 
     async def __aenter__(self) -> Self:
@@ -109,9 +112,14 @@ class Loom:
             self.memory.loop_clock.set(self._start_at)
         loop.on_idle = self.memory.report_deadlock
         self._sweeping = asyncio.create_task(self._sweep_forever())
+        if self._is_offered:
+            self._offer.enter_context(offer(Offers.of_tests, [LoopDestination(self.client)]))
+            # If a fixture fails, nobody leaves this Loom, and the next test's jobs would come here.
+            self._sweeping.add_done_callback(lambda _: self._offer.close())
         return self
 
     async def __aexit__(self, *exc: object) -> None:
+        self._offer.close()
         self._sweeping.cancel()
         for worker in list(self._beside):
             with suppress(*([Exception] if exc[0] else [])):  # the test's own error is more useful

@@ -42,7 +42,7 @@ class TransactionJobOptions(AttemptOptions, ExecutionOptions):
 
 
 class Job(Workflow[P, R], Generic[P, R, T]):
-    """A function that runs in the background, made by @loom.job: `await client.start(send_mail, "ada@example.com")`.
+    """A function that runs in the background, made by @loom.job: `send_mail.enqueue("ada@example.com")`.
 
     Start a job like any workflow. In a workflow, `await ctx.run_child(send_mail, to)` runs the job as a child, and
     `await send_mail.step(to)` as a step. Anywhere else, `send_mail(to)` calls the function once, without its options.
@@ -56,7 +56,7 @@ class Job(Workflow[P, R], Generic[P, R, T]):
         self.__signature__ = read_signature(step.plain)  # callers pass no context
 
     def options(self, **options: Unpack[StartOptions]) -> Self:
-        """Return the same job with start options: `await client.start(send_mail.options(delay=60), to)`.
+        """Return the same job with start options: `send_mail.options(delay=60).enqueue(to)`.
 
         The options are those of `WorkflowRef.options`. This `timeout` covers the whole job: the wait in the queue and
         all attempts. `queue=None` means the usual queue. Raises TypeError for another `queue` if @loom.job has one.
@@ -119,7 +119,7 @@ def job(**options: Unpack[JobOptions]) -> JobDecorator: ...
 @overload
 def job(*, transaction: object, **options: Unpack[TransactionJobOptions]) -> TransactionJobDecorator: ...
 def job(function: Any = None, /, **options: Any) -> Any:
-    """Make a function a background job, which a worker runs: `await client.start(send_mail, "ada@example.com")`.
+    """Make a function a background job, which a worker runs: `send_mail.enqueue("ada@example.com")`.
 
         @loom.job(timeout=30, retry=loom.Retry(duration=3600))
         def send_mail(to: str) -> None: ...

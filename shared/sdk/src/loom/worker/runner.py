@@ -16,6 +16,8 @@ from random import Random, SystemRandom
 from typing import TYPE_CHECKING, Any
 
 from loom.buckets.opening import Place
+from loom.client.database_store import DatabaseStore
+from loom.client.destinations import LoopDestination, Offers, offer
 from loom.client.event_store import HttpEventStore
 from loom.client.executions import UNCHOSEN, Client, open_store
 from loom.client.reloaders import is_under_reloader
@@ -40,7 +42,7 @@ from loom.worker.leases.outages import Outage, take_back
 from loom.worker.leases.process import OwnProcess
 from loom.worker.leases.renewals import LeaseRenewer, ThreadedLeaseRenewer, open_renewals
 from loom.worker.leases.watchdog import Watchdog
-from loom.worker.process.client_options import choose_bucket, choose_codec, choose_namespaces
+from loom.worker.process.client_options import choose_bucket, choose_codec, choose_namespaces, make_destinations
 from loom.worker.process.descriptions import publish_workflows
 from loom.worker.process.flow_control import Declaration
 from loom.worker.process.schedules import declare_schedules, list_declared, warn_of_left_schedules
@@ -122,8 +124,8 @@ class Worker:
     - `warm`: the limits for parked workflows that stay in memory, see `loom.worker.warm.Warm`. None turns this cache
       off, so the worker replays the event log each time an execution wakes
 
-    Raises ValueError for invalid options, a duplicate workflow or none at all, and for a `namespace` or `codec` that
-    contradicts the client's.
+    Raises ValueError for invalid options, a duplicate workflow or none at all, a Postgres URL, and for a `namespace`
+    or `codec` that contradicts the client's.
     """
 
     def __init__(
@@ -156,6 +158,11 @@ class Worker:
                 "step takes a place: lower `processes`, or raise `concurrency`"
             )
         self._store, self._owns_store = open_store(store)
+        if isinstance(self._store, DatabaseStore):
+            raise ValueError(
+                "a worker can't run on a Postgres URL alone, because nothing would fire its timers and schedules: "
+                "use `loom.embedded(url, workflows)` or `loom run`, which also run Loom's services"
+            )
         self._workflows = register(list_workflows(workflows, queue))
         self._schedules = list_declared(self._workflows.values(), queue)
         self._queue = queue
@@ -178,6 +185,7 @@ class Worker:
         self._name = WorkerName(name) if name else None
         self.owner = f"{name or 'worker'}-{secrets.token_hex(8)}"  # differs for each start of the process
         self.cache = WarmCache(warm)
+        self._destinations: dict[Namespace, LoopDestination] = {}  # of `enqueue`, once the worker runs
         self._receipt_salt = ""
         self._watches_all = False
         self._last_try: asyncio.Lock | None = None  # the workers of an embedded Loom share one
@@ -259,6 +267,8 @@ class Worker:
         with default_signals_in_forks(), ExitStack() as stack:
             if self._name and not trial:
                 stack.enter_context(self._name)
+            self._destinations = make_destinations(self._store, self._namespaces, self._codec, self.large_values)
+            stack.enter_context(offer(Offers.of_workers, self._destinations.values()))
             process = None
             if owns_process:
                 leave_ms = self._poll_wait_ms + LEAVE_MS
@@ -288,6 +298,8 @@ class Worker:
             await self.cache.close()
             await renewals.stop()
             threads.shutdown()
+            for destination in self._destinations.values():
+                await destination.close()
             if self._owns_store:
                 await self._store.close()  # type: ignore[attr-defined]
 
@@ -318,6 +330,7 @@ class Worker:
             rescued=RescuedResults(),
             cache=self.cache,
             host=ChildHost(self.owner, self._concurrency, self._gates, line_up),
+            destinations=self._destinations,
             threads=threads,
             hung_threads=self._hung_threads,
             open_processes=self._open_processes,

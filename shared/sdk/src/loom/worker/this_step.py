@@ -26,6 +26,7 @@ from loom.worker.step_calls.reporter import Reporter
 from loom.worker.step_calls.spending import Amount, Spending, read_amounts
 
 if TYPE_CHECKING:
+    from loom.client.destinations import Destination
     from loom.worker.step_calls.step_logs import AttemptLines
 
 Ending = Literal["cancel", "detached", "timeout"]
@@ -60,6 +61,7 @@ class ThisStep:
     _heartbeat: HeartbeatTimer | None = field(default=None, repr=False)  # shared with the steps that this one calls
     _spending: Spending | None = field(default=None, repr=False)  # shared with the steps that this one calls
     _lines: AttemptLines | None = field(default=None, repr=False)  # shared with the steps that this one calls
+    _destination: Destination | None = field(default=None, repr=False)  # of `enqueue`; None outside a worker
     _may_repeat: bool = field(default=False, repr=False)  # a worker runs it, and it lacks `once`
     _endings: list[Ending] = field(default_factory=list, repr=False)  # shared with the steps that this one calls
     _seen_endings: set[Ending] = field(default_factory=set, repr=False)  # shared like the endings

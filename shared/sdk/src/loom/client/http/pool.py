@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import os
-from collections.abc import AsyncIterator
+from collections.abc import AsyncIterator, Callable
 from contextlib import asynccontextmanager, suppress
 from io import BytesIO
 from typing import Any, Self
@@ -108,8 +108,9 @@ class _Connector(aiohttp.TCPConnector):
         self._process = os.getpid()
         super().__init__(limit=limit, keepalive_timeout=keepalive_timeout)
 
-    def __del__(self, *args: Any) -> None:
-        if self._process == os.getpid():
+    def __del__(self, *args: Any, getpid: Callable[[], int] = os.getpid) -> None:
+        """At the program's end, Python may already have cleared this module's names."""
+        if self._process == getpid():
             super().__del__(*args)
 
 

@@ -16,6 +16,7 @@ from random import Random
 from typing import TYPE_CHECKING, Any, Protocol, cast
 
 from loom import debuggers, metrics, tracing
+from loom.client.destinations import Destination
 from loom.client.values.converter import Packed
 from loom.client.values.iterators import copy_item, read_iterators
 from loom.hooks import HOOKS
@@ -242,6 +243,7 @@ class Attempts:
         reservations: Reservations,
         needs_result: Callable[[RunningAttempt], bool],
         check_pauses: Callable[[Command], Awaitable[None]],
+        destination: Destination,
         lines: LineStore | None = None,
     ) -> None:
         self.beginning: deque[RunningAttempt] = deque()  # those that wait until the log has their beginning
@@ -261,6 +263,7 @@ class Attempts:
         self._reservations = reservations
         self._needs_result = needs_result
         self._check_pauses = check_pauses
+        self._destination = destination
         self._lines = lines
 
     @property
@@ -312,6 +315,7 @@ class Attempts:
             _reporter=Reporter(command.id, self._side.report),
             _heartbeat=heartbeat,
             _lines=lines,
+            _destination=self._destination,
             _may_repeat=not request.step.once,
             _spending=None if reservation is None else reservation.spending,
         )

@@ -6,9 +6,11 @@ from collections.abc import Iterable
 
 from loom.buckets.opening import Place, open_large_values
 from loom.buckets.port import Bucket
+from loom.client.destinations import LoopDestination
 from loom.client.executions import UNCHOSEN, Client
 from loom.client.values import Codec
 from loom.ids import Namespace
+from loom.stores.event_store import EventStore
 
 
 def choose_namespaces(store: object, option: str | Iterable[str]) -> tuple[Namespace, ...]:
@@ -44,3 +46,11 @@ def choose_codec(store: object, option: Codec | None) -> Codec | None:
 def choose_bucket(store: object, option: Place | None) -> Bucket | None:
     """Return the worker's bucket for large values: that of the option, of its client, or of LOOM_LARGE_VALUES."""
     return store.large_values if option is None and isinstance(store, Client) else open_large_values(option)
+
+
+def make_destinations(
+    store: EventStore, namespaces: Iterable[Namespace], codec: Codec | None, bucket: Bucket | None
+) -> dict[Namespace, LoopDestination]:
+    """Return where the steps of each namespace send their `enqueue`. Call this on the worker's loop."""
+    clients = (Client(store, namespace=each, codec=codec, large_values=bucket or "") for each in namespaces)
+    return {client.namespace: LoopDestination(client) for client in clients}

@@ -10,6 +10,7 @@ from random import Random
 from typing import TYPE_CHECKING
 
 from loom.buckets.port import Bucket
+from loom.client.destinations import Destination
 from loom.client.values import Codec
 from loom.ids import Namespace
 from loom.kernel.model.store_limits import Limits
@@ -40,6 +41,7 @@ class WorkerRuntime:
     rescued: RescuedResults
     cache: WarmCache
     host: ChildHost
+    destinations: Mapping[Namespace, Destination]  # of `enqueue` in a step
     threads: Executor
     hung_threads: HungThreads
     open_processes: Callable[[], ProcessPool | None]

@@ -6,11 +6,13 @@ import asyncio
 from decimal import Decimal
 from typing import Any, cast
 
+from loom.client.destinations import Destination
 from loom.client.values.plain import encode_plain
 from loom.worker.checkpoint import Checkpoint
 from loom.worker.step_calls.heartbeats import HeartbeatTimer
 from loom.worker.step_calls.reporter import Reporter
 from loom.worker.step_calls.spending import Spending
+from loom.worker.step_processes.enqueuing import open_destination
 from loom.worker.step_processes.messages import Ask
 from loom.worker.this_step import Ending, ThisStep
 
@@ -28,6 +30,7 @@ def describe_view(view: ThisStep) -> dict[str, Any]:
         "has_heartbeat": view._heartbeat is not None,
         "keeps_nested_calls": view.checkpoint._store.keeps_nested_calls,
         "spending": view._spending,
+        "destination": view._destination and (view._destination.namespace, view._destination.codec_name),
     }
 
 
@@ -36,6 +39,8 @@ def answer(view: ThisStep, topic: str, *values: Any) -> object:
     match topic:
         case "ending":
             return view.ending
+        case "enqueue":
+            return cast(Destination, view._destination).start(*values)
         case "beat":
             cast(HeartbeatTimer, view._heartbeat).beat()
         case "report":
@@ -66,6 +71,7 @@ def make_view(described: dict[str, Any], ask: Ask) -> ThisStep:
         _reporter=_Reporter(ask),
         _heartbeat=heartbeat,
         _spending=spending,
+        _destination=described["destination"] and open_destination(ask, *described["destination"]),
         _endings=_Endings(ask),
     )
 

@@ -1,0 +1,161 @@
+"""The Looms to which `enqueue` can send a start, and those that this process has on offer."""
+
+from __future__ import annotations
+
+import asyncio
+import os
+import threading
+from collections.abc import Coroutine, Iterable, Iterator
+from contextlib import contextmanager
+from typing import TYPE_CHECKING, Any, Protocol
+
+from loom.client.background import block_on, open_loop
+from loom.client.event_store import HttpEventStore
+from loom.client.executions import Client
+from loom.stores.event_store import EventStore, SharedStore
+
+if TYPE_CHECKING:
+    from loom.client.packed_start import PackedStart
+
+FORKED = (
+    "enqueue can't use the worker's Loom in a process that was forked from the worker: "
+    "return the arguments to the step, and call enqueue there"
+)
+
+
+class Destination(Protocol):
+    """A Loom with a namespace and a codec. Any thread may call it."""
+
+    @property
+    def namespace(self) -> str: ...
+
+    @property
+    def codec_name(self) -> str | None:
+        """The class of the codec, or None without a codec."""
+
+    def start(self, start: PackedStart) -> str:
+        """Make the start, and return the execution's id."""
+
+    async def astart(self, start: PackedStart) -> str: ...
+
+
+class ClientDestination:
+    """The Loom of a client that works on any event loop.
+
+    The calls run on the loop of `loom.wait`. If the caller's loop ended with open connections, asyncio would warn.
+    """
+
+    def __init__(self, client: Client) -> None:
+        self._client = client
+        self.namespace: str = client.namespace
+        self.codec_name = None if client.codec is None else type(client.codec).__qualname__
+
+    def start(self, start: PackedStart) -> str:
+        return block_on(self._start(start))
+
+    async def astart(self, start: PackedStart) -> str:
+        return await asyncio.wrap_future(asyncio.run_coroutine_threadsafe(self._start(start), open_loop()))
+
+    async def _start(self, start: PackedStart) -> str:
+        return (await self._client.start(start)).id
+
+
+class LoopDestination(ClientDestination):
+    """The Loom of a worker or of the test kit. Make it on their event loop, to which a store in memory belongs."""
+
+    def __init__(self, client: Client) -> None:
+        super().__init__(client)
+        self._loop = asyncio.get_running_loop()
+        self._pid = os.getpid()
+        self._lock = threading.Lock()
+        self._clone: EventStore | None = None  # for the loop of `loom.wait`, from the first call that needs it
+        store = client.store
+        self.identity = (store.url if isinstance(store, HttpEventStore) else id(store), self.namespace, self.codec_name)
+        """Equal for destinations among which `enqueue` needn't choose."""
+
+    def start(self, start: PackedStart) -> str:
+        self._refuse_fork()
+        if aside := self._open_aside():
+            # The worker's own loop may be waiting for the caller.
+            return aside.start(start)
+        if asyncio._get_running_loop() is self._loop:
+            return _finish_at_once(self._start(start), start.name)
+        return asyncio.run_coroutine_threadsafe(self._start(start), self._loop).result()
+
+    async def astart(self, start: PackedStart) -> str:
+        self._refuse_fork()
+        if asyncio.get_running_loop() is self._loop:
+            return await self._start(start)
+        if aside := self._open_aside():
+            return await aside.astart(start)
+        return await asyncio.wrap_future(asyncio.run_coroutine_threadsafe(self._start(start), self._loop))
+
+    async def close(self) -> None:
+        """Close the connections that sync calls have opened."""
+        if isinstance(self._clone, HttpEventStore):
+            await asyncio.wrap_future(asyncio.run_coroutine_threadsafe(self._clone.close(), open_loop()))
+
+    def _open_aside(self) -> ClientDestination | None:
+        """Return the same Loom for calls off the worker's loop. None if the store only works on that loop."""
+        own = self._client
+        with self._lock:
+            if self._clone is None and isinstance(own.store, SharedStore):
+                self._clone = own.store.clone()
+        if self._clone is None:
+            return None
+        client = Client(self._clone, namespace=own.namespace, codec=own.codec, large_values=own.large_values or "")
+        return ClientDestination(client)
+
+    def _refuse_fork(self) -> None:
+        """A fork has no thread for the loop, so the call would wait for ever, or change only a copy of the store."""
+        if self._pid != os.getpid():
+            raise RuntimeError(FORKED)
+
+
+def _finish_at_once(work: Coroutine[Any, Any, str], name: str) -> str:
+    """Run a call on a store in memory, which waits for nothing. Raises RuntimeError if the call does wait."""
+    try:
+        work.send(None)
+    except StopIteration as done:
+        return str(done.value)
+    work.close()
+    raise RuntimeError(
+        f"enqueue can't wait on the event loop that its store needs, so {name} may not have started: "
+        f"write `await {name}.aenqueue(...)`"
+    )
+
+
+class Offers:
+    """The destinations of this process, for calls outside steps."""
+
+    of_tests: list[Destination] = []  # noqa: RUF012 - there are no instances
+    """The open Looms of the test kit, the newest last."""
+    chosen: Destination | None = None
+    """That of `use_client`."""
+    of_workers: list[LoopDestination] = []  # noqa: RUF012
+    """One for each namespace of each running worker."""
+    of_attempt: Destination | None = None
+    """In a step's process, that of the step. The threads that the step starts lack its context."""
+
+
+@contextmanager
+def offer(offers: list[Any], destinations: Iterable[Destination]) -> Iterator[None]:
+    """Add destinations to a list of `Offers` during the block."""
+    added = list(destinations)
+    offers.extend(added)
+    try:
+        yield
+    finally:
+        for each in added:
+            offers.remove(each)
+
+
+def use_client(client: Client) -> None:
+    """Choose the client of `enqueue`, once at your program's start: `loom.use_client(loom.Client(codec=codec))`.
+
+    Without this call, `enqueue` uses `LOOM_URL` and no codec, so Loom stores the arguments in plain text. Steps use
+    their worker's Loom instead, tests their own, and a project with the app `loom.django` uses Django's client.
+    """
+    if not isinstance(client, Client):
+        raise TypeError(f"use_client needs a loom.Client, not a {type(client).__name__}: pass loom.Client(url)")
+    Offers.chosen = ClientDestination(client)

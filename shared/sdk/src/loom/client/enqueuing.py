@@ -1,0 +1,117 @@
+"""`enqueue` and `aenqueue`: a start without a client object. They choose a destination by where they are called."""
+
+from __future__ import annotations
+
+import asyncio
+import importlib
+import logging
+import os
+import sys
+from functools import cache
+from typing import Any, Protocol, cast
+
+from loom.client.destinations import ClientDestination, Destination, Offers
+from loom.client.executions import Client
+from loom.client.packed_start import PackedStart
+from loom.client.running_step import RUNNING_STEP
+from loom.client.running_test import is_in_test
+from loom.client.workflow_ref import WorkflowRef
+
+logger = logging.getLogger("loom.client")
+
+IN_TEST = (
+    "enqueue reaches no real Loom during a test: give a sync test the fixture loom_worker, and an async test the "
+    'fixture local_loom. Both need pytest_plugins = ["loom.testing.fixtures"] in conftest.py'
+)
+AMBIGUOUS = (
+    "enqueue can't choose a Loom, because the workers of this process differ in their Loom, namespace or codec: call "
+    "loom.use_client(client) first. In a step, start threads with contextvars.copy_context().run or asyncio.to_thread"
+)
+
+
+class _Django(Protocol):
+    """The module `loom.django.enqueuing`."""
+
+    def locate_destination(self) -> Destination | None: ...
+
+    def defer(self, destination: Destination, start: PackedStart) -> str | None: ...
+
+    async def adefer(self, destination: Destination, start: PackedStart) -> str | None: ...
+
+
+def enqueue(workflow: WorkflowRef[..., Any], args: tuple[Any, ...], kwargs: dict[str, Any]) -> str:
+    """Carry out `WorkflowRef.enqueue`."""
+    _refuse_in_workflow(workflow.name)
+    django = _load_django()
+    destination = _choose_destination(django)
+    start = PackedStart(workflow, args, kwargs, has_codec=destination.codec_name is not None)
+    if asyncio._get_running_loop() is not None:
+        _warn_of_loop()
+    if django is not None and (id := django.defer(destination, start)):
+        return id
+    return destination.start(start)
+
+
+async def aenqueue(workflow: WorkflowRef[..., Any], args: tuple[Any, ...], kwargs: dict[str, Any]) -> str:
+    """Carry out `WorkflowRef.aenqueue`."""
+    _refuse_in_workflow(workflow.name)
+    django = _load_django()
+    destination = _choose_destination(django)
+    start = PackedStart(workflow, args, kwargs, has_codec=destination.codec_name is not None)
+    if django is not None and (id := await django.adefer(destination, start)):
+        return id
+    return await destination.astart(start)
+
+
+def _refuse_in_workflow(name: str) -> None:
+    if hasattr(asyncio._get_running_loop(), "findings"):  # only a workflow's loop, whose class a client can't import
+        raise TypeError(
+            f"{name} was enqueued in a workflow function, where each replay would start it again: write "
+            f"`await ctx.run_child({name}, ...)`, or to go on without its result, "
+            f'`await ctx.start_child({name}.options(on_parent_close="abandon"), ...)`'
+        )
+
+
+def _choose_destination(django: _Django | None) -> Destination:
+    """Raises RuntimeError in a test without a Loom, and among different workers."""
+    step = RUNNING_STEP.get()
+    if step is not None and step._destination is not None:  # a step that plain code calls has no worker
+        return cast(Destination, step._destination)
+    if Offers.of_attempt is not None:
+        return Offers.of_attempt
+    if Offers.of_tests:
+        return Offers.of_tests[-1]
+    if django is not None and (of_project := django.locate_destination()):
+        return of_project
+
+    # The application's own settings may name production, where a test's job would send real mail.
+    is_test = is_in_test()
+    if Offers.chosen is not None and not is_test:
+        return Offers.chosen
+    of_workers = {each.identity: each for each in tuple(Offers.of_workers)}
+    if len(of_workers) > 1:
+        raise RuntimeError(AMBIGUOUS)
+    if of_workers:
+        return of_workers.popitem()[1]
+    if is_test:
+        raise RuntimeError(IN_TEST)
+    return _open_default(os.environ.get("LOOM_URL"), os.environ.get("LOOM_NAMESPACE"))
+
+
+@cache
+def _open_default(url: str | None, namespace: str | None) -> Destination:
+    """Return that of `loom.Client()`, which reads these two variables. All calls share its connections."""
+    return ClientDestination(Client())
+
+
+def _load_django() -> _Django | None:
+    """Return the module if this process has set Django up. A transaction also counts without the app `loom.django`."""
+    apps = getattr(sys.modules.get("django.apps"), "apps", None)
+    if apps is None or not apps.apps_ready:
+        return None
+    return cast(_Django, importlib.import_module("loom.django.enqueuing"))
+
+
+@cache  # once in each process
+def _warn_of_loop() -> None:
+    logger.warning("enqueue blocks the event loop until Loom responds: in async code, write `await job.aenqueue(...)`")

@@ -1,0 +1,35 @@
+"""A start whose arguments are packed, so that another thread or process can make it, also later."""
+
+from __future__ import annotations
+
+from collections.abc import Collection
+from typing import Any
+
+from loom.client.outgoing import DEFAULT_QUEUE, START_OPTIONS
+from loom.client.values.converter import Converter, Packed
+from loom.client.workflow_ref import WorkflowRef
+
+
+class PackedStart(WorkflowRef[..., Any]):
+    """A reference that has its arguments, and lacks the function. Start it without further arguments.
+
+    Make it on the caller's thread, to which a lazy value such as a translation belongs. Raises TypeError for wrong
+    options, and UnsupportedValue for an argument that wouldn't arrive whole.
+    """
+
+    def __init__(
+        self, workflow: WorkflowRef[..., Any], args: tuple[Any, ...], kwargs: dict[str, Any], *, has_codec: bool
+    ) -> None:
+        super().__init__(workflow.name, workflow.version)
+        self.follows_rollout = workflow.follows_rollout
+        self.chosen = workflow.read_options(*START_OPTIONS).copy()
+        if self.chosen.get("queue") is None:
+            # The caller only gets an id, so it won't run an execution without a queue itself.
+            self.chosen["queue"] = DEFAULT_QUEUE
+        converter = Converter(has_codec=has_codec, warns=False)
+        self._input = workflow.pack_input(workflow.arrange_input(args, kwargs), converter, kwargs)
+
+    def pack_input(
+        self, arguments: list[Any] | dict[str, Any], converter: Converter, keywords: Collection[str] = ()
+    ) -> Packed:
+        return self._input
