@@ -22,7 +22,7 @@ from loom.worker import runner
 from loom.worker.attempts.attempts import Attempts
 from loom.worker.isolation.memory import Memory
 from loom.worker.run.run import Run
-from loom.worker.step_processes import claims, numbers, pool, process, watch
+from loom.worker.step_processes import claims, numbers, pool, process, room, watch
 from tests.fixtures.mutants.rewriting import rewrite_in_place
 from tests.fixtures.sdk import process_jobs as jobs
 from tests.fixtures.sdk.process_stories import await_status, list_living, read_failure, read_parent
@@ -475,7 +475,7 @@ async def claim_long_jobs_ahead(client, story):
 
 
 async def test_jobs_that_were_claimed_ahead_do_not_stay_behind_a_long_one(client, story, monkeypatch):
-    monkeypatch.setattr(pool, "AHEAD_S", 600)  # even a slow machine's jobs are short
+    monkeypatch.setattr(room, "AHEAD_S", 600)  # even a slow machine's jobs are short
     async with work(client):
         executions = await claim_long_jobs_ahead(client, story)
         assert await run(client, jobs.light) == os.getpid()
@@ -490,8 +490,8 @@ async def test_jobs_that_were_claimed_ahead_do_not_stay_behind_a_long_one(client
 
 @slow
 async def test_a_worker_that_stops_releases_the_jobs_that_it_has_claimed_ahead(client, story, monkeypatch):
-    monkeypatch.setattr(pool, "AHEAD_S", 600)
-    monkeypatch.setattr(pool, "SURPLUS_S", 600)
+    monkeypatch.setattr(room, "AHEAD_S", 600)
+    monkeypatch.setattr(room, "SURPLUS_S", 600)
     async with work(client, drain_ms=120_000) as worker:
         executions = await claim_long_jobs_ahead(client, story)
 
@@ -669,7 +669,7 @@ MUTANTS = (
         "0",
         test_the_end_of_a_drain_kills_before_the_execution_is_released,
     ),
-    (claims.HeavyPolls.narrow, "min(call.max, room)", "call.max", CLAIMS),
+    (claims.HeavyPolls.narrow, "min(call.max, count)", "call.max", CLAIMS),
     (numbers.choose_processes, "debuggers.is_asked()", "False", test_a_debugger_gets_threads),
 )
 

@@ -9,7 +9,8 @@ from types import SimpleNamespace
 import pytest
 
 from loom.testing import run_virtually
-from loom.worker.step_processes.pool import AHEAD_MAX, CAUTION_S, ProcessPool
+from loom.worker.step_processes.pool import ProcessPool
+from loom.worker.step_processes.room import AHEAD_MAX, CAUTION_S
 
 ROOM_MAX = 2 + 2 * AHEAD_MAX
 incarnations = count()
@@ -53,10 +54,10 @@ def test_only_short_jobs_that_could_be_handed_back_are_claimed_ahead(jobs, room)
     async def scenario():
         async with open_pool() as pool:
             await run_jobs(pool, **jobs)
-            assert pool.count_room() == room
+            assert pool.room.count() == room
 
             await asyncio.sleep(1)
-            assert pool.count_room() == 2
+            assert pool.room.count() == 2
 
     run_virtually(scenario)
 
@@ -68,9 +69,9 @@ def test_the_next_poll_waits_for_room_for_a_batch(waiting, room):
             await run_jobs(pool)
 
             for _ in range(2 + waiting):
-                pool.note_claim(make_head())
+                pool.room.record_claim(make_head())
 
-            assert pool.count_room() == room
+            assert pool.room.count() == room
 
     run_virtually(scenario)
 
@@ -81,11 +82,11 @@ def test_nothing_is_claimed_ahead_for_a_while_after_a_hand_back():
             await run_jobs(pool, 3, rounds=1, together=3)
 
             await run_jobs(pool)
-            assert pool.count_room() == 2
+            assert pool.room.count() == 2
 
             await asyncio.sleep(CAUTION_S)
             await run_jobs(pool)
-            assert pool.count_room() == ROOM_MAX
+            assert pool.room.count() == ROOM_MAX
 
     run_virtually(scenario)
 
@@ -97,6 +98,6 @@ def test_nothing_is_claimed_ahead_while_workflows_lack_processes():
 
             await run_jobs(pool)
 
-            assert pool.count_room() == 2
+            assert pool.room.count() == 2
 
     run_virtually(scenario)

@@ -407,7 +407,7 @@ class Worker:
         if self._pool is not None:
             from loom.worker.step_processes.claims import divide_polls
 
-            for polls in divide_polls(self._pool, namespace, self._workflows):
+            for polls in divide_polls(self._pool.room, namespace, self._workflows):
                 tasks.create_task(self._claim_share(namespace, runtime, polls))
 
     async def _claim_share(self, namespace: Namespace, runtime: WorkerRuntime, polls: Polls) -> None:
@@ -634,7 +634,7 @@ class Worker:
                 if outage.began_at is not None:
                     outage.note_end()
                 if polls is not None and polls.is_heavy:
-                    polls.note(call, claims)
+                    polls.record_claims(call, claims)
                 elif not cancelled:
                     # After a full response more work probably waits, so slow retries must not take the free places.
                     has_more = len(claims.items) == most
@@ -692,7 +692,7 @@ class Worker:
             self._name.keep(claimed.credential)
         self._declarations[claimed.head.namespace].warn_if_ungrouped(claimed.head)
         if self._pool is not None:
-            self._pool.note_claim(claimed.head)
+            self._pool.room.record_claim(claimed.head)
         run = Run(workflow, claimed, requested_at, runtime, places)
         bare = replace(claimed, log=None)  # the run keeps it while the execution waits
         task = asyncio.create_task(self._run_claimed(run, bare, runtime, places), name=f"run {run.head.execution_id}")
@@ -784,7 +784,7 @@ class Worker:
     def _forget(self, task: asyncio.Task[None]) -> None:
         run = self._runs.pop(task)
         if self._pool is not None:
-            self._pool.note_end(run.head)
+            self._pool.room.record_end(run.head)
         self._has_ended_run.set()
 
     async def _release(self, claimed: c.Claimed, delay_ms: int | None) -> None:

@@ -6,7 +6,8 @@ worker ─orders─▶ keeper ──fork──▶ step's process ──▶ its s
 ```
 
 In the worker, `pool.py` lends the processes, and `process.py` talks to one. `watch.py` ends those that are idle or use
-too much memory, `claims.py` keeps the worker from claiming more than it can run, and `numbers.py` counts the cores.
+too much memory, and `numbers.py` chooses their number. `room.py` decides how much work the worker claims for them, and
+`claims.py` polls for that work.
 
 `keeper.py` kills the step's process and its descendants when the socket for `orders` closes. `child.py` is the
 main function of the step's process, and `program.py` imports the user's code there. `views.py`, `logs.py` and

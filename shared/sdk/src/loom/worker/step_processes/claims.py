@@ -14,7 +14,7 @@ from typing import Literal
 
 from loom.ids import Namespace, WorkflowKey
 from loom.kernel import calls as c
-from loom.worker.step_processes.pool import EXPECTED_S, ProcessPool
+from loom.worker.step_processes.room import EXPECTED_S, ClaimRoom
 
 CANCELS_S = 1.0  # between the polls for cancelled executions, while no process is free
 PRIORITY_MAX = 100
@@ -24,18 +24,18 @@ KINDS_MAX = 100
 class _Shares:
     """The division of a namespace's workflows between the two loops."""
 
-    def __init__(self, pool: ProcessPool, namespace: Namespace, workflows: Collection[str]) -> None:
-        self.pool = pool
+    def __init__(self, room: ClaimRoom, namespace: Namespace, workflows: Collection[str]) -> None:
+        self.room = room
         self.namespace = namespace
         self.workflows = workflows
         self.drained: set[str] = set()
         """Crowded workflows whose queue has run empty. They stay with the heavy loop until the light one takes them."""
         # The store's choice of the newest version assumes that one poll names all versions.
-        names = {WorkflowKey.parse(key).name for key in pool.jobs}
+        names = {WorkflowKey.parse(key).name for key in room.jobs}
         self._jobs = {key for key in workflows if WorkflowKey.parse(key).name in names}
 
     def is_heavy(self, key: str) -> bool:
-        return key in self._jobs or (self.namespace, key) in self.pool.crowded
+        return key in self._jobs or (self.namespace, key) in self.room.crowded
 
 
 class LightPolls:
@@ -50,8 +50,8 @@ class LightPolls:
     async def wait(self) -> None:
         """Wait until there is something to poll for."""
         while not self._list_workflows():
-            self._shares.pool.changed.clear()
-            await self._shares.pool.changed.wait()
+            self._shares.room.changed.clear()
+            await self._shares.room.changed.wait()
 
     def narrow(self, call: c.ClaimRunnable, *, has_backlogs: bool) -> c.ClaimRunnable | None:
         """Return the call for this loop's share, or None if that is empty."""
@@ -61,7 +61,7 @@ class LightPolls:
     def _list_workflows(self) -> tuple[str, ...]:
         shares = self._shares
         while shares.drained:
-            shares.pool.crowded.discard((shares.namespace, shares.drained.pop()))
+            shares.room.crowded.discard((shares.namespace, shares.drained.pop()))
         return tuple(key for key in shares.workflows if not shares.is_heavy(key))
 
 
@@ -77,17 +77,17 @@ class HeavyPolls:
 
     async def wait(self) -> None:
         """Wait until there is room for an execution, or it is time to look for cancelled ones."""
-        pool = self._shares.pool
+        room = self._shares.room
         while not self._list_workflows():
-            pool.changed.clear()
-            await pool.changed.wait()
+            room.changed.clear()
+            await room.changed.wait()
         with suppress(TimeoutError):
             async with asyncio.timeout(CANCELS_S):
-                while pool.count_room() < 1:
-                    pool.changed.clear()
+                while room.count() < 1:
+                    room.changed.clear()
                     with suppress(TimeoutError):
                         async with asyncio.timeout(EXPECTED_S):  # nothing announces the end of that time
-                            await pool.changed.wait()
+                            await room.changed.wait()
 
     def narrow(self, call: c.ClaimRunnable, *, has_backlogs: bool) -> c.ClaimRunnable | None:
         """Return the call for this loop's share, or None if the worker can take nothing.
@@ -95,12 +95,12 @@ class HeavyPolls:
         `has_backlogs`: the store knows the member `backlog`.
         """
         workflows = self._list_workflows()
-        room = self._shares.pool.count_room()
-        self.is_full = room < 1
+        count = self._shares.room.count()
+        self.is_full = count < 1
         if not workflows:
             return None
         if not self.is_full:
-            return replace(call, workflows=workflows, max=min(call.max, room))
+            return replace(call, workflows=workflows, max=min(call.max, count))
         if not has_backlogs:
             return None
         # A cancelled execution must clean up before its deadline, and may need no process for that.
@@ -108,12 +108,12 @@ class HeavyPolls:
         backlog = c.WorkerBacklog(priority=PRIORITY_MAX, kinds=kinds)
         return replace(call, workflows=workflows, max=1, wait_ms=0, backlog=backlog)
 
-    def note(self, call: c.ClaimRunnable, claims: c.Claims) -> None:
+    def record_claims(self, call: c.ClaimRunnable, claims: c.Claims) -> None:
         """Give the crowded workflows back to the other loop if none of their executions waits."""
         shares = self._shares
-        if not claims.items and not self.is_full and shares.pool.count_room() > 0:
-            shares.drained.update(key for key in call.workflows if (shares.namespace, key) in shares.pool.crowded)
-            shares.pool.changed.set()
+        if not claims.items and not self.is_full and shares.room.count() > 0:
+            shares.drained.update(key for key in call.workflows if (shares.namespace, key) in shares.room.crowded)
+            shares.room.changed.set()
 
     def _list_workflows(self) -> tuple[str, ...]:
         return tuple(key for key in self._shares.workflows if self._shares.is_heavy(key))
@@ -122,7 +122,7 @@ class HeavyPolls:
 Polls = LightPolls | HeavyPolls
 
 
-def divide_polls(pool: ProcessPool, namespace: Namespace, workflows: Collection[str]) -> tuple[LightPolls, HeavyPolls]:
+def divide_polls(room: ClaimRoom, namespace: Namespace, workflows: Collection[str]) -> tuple[LightPolls, HeavyPolls]:
     """Return the two loops' shares of a namespace."""
-    shares = _Shares(pool, namespace, workflows)
+    shares = _Shares(room, namespace, workflows)
     return LightPolls(shares), HeavyPolls(shares)
