@@ -442,6 +442,28 @@ async def test_a_kill_for_memory_counts_as_a_crash(client, story, monkeypatch):
     assert story.read("undo") == ["charged", "charged", "returned", "refunded-receipt"]
 
 
+@slow
+@pytest.mark.parametrize("killer", ["worker", "Linux"])
+async def test_after_a_kill_for_memory_a_default_has_one_process_fewer(client, story, monkeypatch, caplog, killer):
+    container = Container(monkeypatch)
+    monkeypatch.setattr(numbers, "count_cores", lambda: 3)
+    monkeypatch.setattr(numbers, "read_size", lambda: 150 << 20)
+    async with work(client, processes=None):
+        hog = await client.start(jobs.allocate, 1, False, "hog")
+        pids = await story.await_words("hog")
+        if killer == "worker":
+            container.hogs = pids
+        else:
+            os.kill(int(pids[0]), signal.SIGKILL)
+        await read_failure(hog)
+
+        executions = [await client.start(jobs.where) for _ in range(3)]
+
+        assert len({await each.result(timeout=60) for each in executions}) == 1
+    assert "is 2 instead of 3" in caplog.text
+    assert "is 1 for 10 minutes" in caplog.text
+
+
 # More work than processes.
 
 

@@ -110,7 +110,8 @@ class Worker:
     - `hung_threads`: how many threads of sync steps may run on without a place, from a minute after their timeout or
       cancel. The default is 100, but 0 if you pass `concurrency`, which then stays exact
     - `processes`: how many steps with `process=True` run at a time, at most `concurrency`. The default is the number of
-      cores that the worker may use. With 0, in a test and with `LOOM_DEBUG`, these steps run like all others
+      cores that the worker may use, or fewer if its container lacks the memory. With 0, in a test and with
+      `LOOM_DEBUG`, these steps run like all others
     - `step_logs`: keep the last lines that each step logs, for the console, `loom show` and `Client.step_logs`. Without
       this option, the worker keeps the lines if `LOOM_STEP_LOGS` is 1
     - `drain_ms`: how long `stop` waits for running steps
@@ -356,10 +357,12 @@ class Worker:
             from loom.worker.step_processes.pool import ProcessPool
 
             is_asked = self._has_processes_in_tests
-            self._processes = choose_processes(self._processes, self._concurrency, is_asked_by_test=is_asked)
-            if self._processes:
+            most = choose_processes(self._processes, self._concurrency, is_asked_by_test=is_asked)
+            if most:
                 jobs = list_process_jobs(self._workflows.values())
-                self._pool = ProcessPool(self._processes, jobs, read_container_memory)
+                self._pool = ProcessPool(most, jobs, read_container_memory, is_default=self._processes is None)
+            else:
+                self._processes = 0  # or each attempt would ask again
         return self._pool
 
     async def _work(self, runtime: WorkerRuntime) -> None:

@@ -1,22 +1,77 @@
-"""The number of a worker's processes: the cores that it may use, or none in a test and under a debugger."""
+"""The number of a worker's processes: as many as its cores and memory allow, or none in a test and under a debugger."""
 
 from __future__ import annotations
 
+import asyncio
+import logging
 import math
 import os
 import sys
 import traceback
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import suppress
+from contextvars import Context
 from pathlib import Path
 
 from loom import debuggers
 from loom.worker.step_calls.threads import CONCURRENCY
 from loom.worker.step_options.ignored import warn_once
+from loom.worker.step_processes.sizes import Memory, count_spare, read_size
 
 SETTING = "LOOM_TEST_PROCESSES"
+FEWER_S = 600.0  # with one process fewer after a kill for memory; each return to the old number may cost an attempt
 
 _TEST_RUNNERS = ("_pytest.main", "unittest.suite")
+
+logger = logging.getLogger("loom.worker.processes")
+
+
+class ProcessNumber:
+    """The number of processes that may be in use now. Only a default follows the memory, and never goes below one.
+
+    `on_rise` is called on the worker's loop when the number has grown again.
+    """
+
+    def __init__(self, chosen: int, memory: Memory | None, on_rise: Callable[[], None], *, is_default: bool) -> None:
+        self.most = chosen
+        self._on_rise = on_rise
+        self._is_default = is_default
+        if is_default and memory is not None:
+            self._fit(memory)
+
+    def _fit(self, memory: Memory) -> None:
+        """Count each process as a copy of the worker, because it has the same imports."""
+        size = read_size()
+        fitting = max(1, count_spare(memory) // size)
+        if fitting < self.most:
+            # Further processes would get healthy steps killed.
+            logger.warning(
+                "the number of processes for steps is %d instead of %d, because each needs about %d MiB, and %d of the "
+                "container's %d MiB of memory are left: raise the limit, or set `processes`",
+                fitting,
+                self.most,
+                size >> 20,
+                max(0, memory.left) >> 20,
+                memory.limit >> 20,
+            )
+            self.most = fitting
+
+    def record_kill(self) -> None:
+        """Keep one process fewer for a while. Otherwise the next process would take the memory that the kill freed."""
+        if not self._is_default or self.most == 1:
+            return
+        self.most -= 1
+        logger.warning(
+            "the number of processes for steps is %d for %.0f minutes, because one was killed for memory: "
+            "raise the limit, or set `processes`",
+            self.most,
+            FEWER_S / 60,
+        )
+        asyncio.get_running_loop().call_later(FEWER_S, self._rise, context=Context())
+
+    def _rise(self) -> None:
+        self.most += 1
+        self._on_rise()
 
 
 def choose_processes(processes: int | None, concurrency: int, *, is_asked_by_test: bool) -> int:

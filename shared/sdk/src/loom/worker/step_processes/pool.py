@@ -10,9 +10,11 @@ from contextlib import asynccontextmanager
 from loom.kernel.model.heads import Head
 from loom.worker.step_options.processes import Address
 from loom.worker.step_processes import keeper
+from loom.worker.step_processes.numbers import ProcessNumber
 from loom.worker.step_processes.process import StepProcess
 from loom.worker.step_processes.room import ClaimRoom, Demand, read_time
-from loom.worker.step_processes.watch import Memory, ProcessWatch
+from loom.worker.step_processes.sizes import Memory
+from loom.worker.step_processes.watch import ProcessWatch
 
 END_S = keeper.GRACE_S + 2.0  # for an interrupted process to die
 
@@ -35,7 +37,7 @@ class Borrower(Demand):
                 await process.load(step)
                 yield process
             finally:
-                self._pool.watch.put_back(process)
+                self._pool.put_back(process)
         finally:
             self._pool.end_loan(self)
 
@@ -48,14 +50,17 @@ class ProcessPool:
     """At most `most` processes, each started when an attempt needs it.
 
     A process that becomes free goes to the execution with the fewest processes. `jobs` is for the `ClaimRoom`.
+    `is_default`: the user hasn't chosen `most`, so a lack of memory may lower the number.
     """
 
-    def __init__(self, most: int, jobs: Collection[str], read_memory: Callable[[], Memory | None]) -> None:
-        self._most = most
+    def __init__(
+        self, most: int, jobs: Collection[str], read_memory: Callable[[], Memory | None], *, is_default: bool = False
+    ) -> None:
+        self._number = ProcessNumber(most, read_memory(), self._use_new_room, is_default=is_default)
         self._in_use = 0
         self._borrowers: dict[Borrower, None] = {}  # those that have a process or wait, in the order of their arrival
         self._first_growths: dict[Address, int] = {}
-        self.room = ClaimRoom(most, jobs, self._borrowers.keys())
+        self.room = ClaimRoom(self._number, jobs, self._borrowers.keys())
         self.watch = ProcessWatch(read_memory)
 
     def add_borrower(self, head: Head, wake: asyncio.Event) -> Borrower:
@@ -66,7 +71,7 @@ class ProcessPool:
         """Wait until the borrower may use a process. `on_wait` is called if that takes a while."""
         self.room.record_request(borrower.head)
         self._borrowers.setdefault(borrower)
-        if self._in_use < self._most:
+        if self._in_use < self._number.most:
             self._in_use += 1
             borrower.in_use += 1
             return
@@ -93,7 +98,14 @@ class ProcessPool:
         borrower.waits_since = read_time()
         self.room.record_return(borrower.head)
         self._forget_if_done(borrower)
-        while self._in_use < self._most and (waiting := [each for each in self._borrowers if each.waiters]):
+        self._serve_waiters()
+
+    def _use_new_room(self) -> None:
+        self._serve_waiters()
+        self.room.changed.set()
+
+    def _serve_waiters(self) -> None:
+        while self._in_use < self._number.most and (waiting := [each for each in self._borrowers if each.waiters]):
             # The longest wait decides among equals, or a map would pass its only process from item to item.
             heir = min(waiting, key=lambda each: (each.in_use, each.waits_since))
             waiter = heir.waiters.popleft()
@@ -112,6 +124,12 @@ class ProcessPool:
             process = StepProcess(self._first_growths)
             self.watch.add(process)
         return process
+
+    def put_back(self, process: StepProcess) -> None:
+        """Take a process back after its attempt. Call this before `end_loan`, which may start the next process."""
+        if process.has_lacked_memory:
+            self._number.record_kill()
+        self.watch.put_back(process)
 
     def _forget_if_done(self, borrower: Borrower) -> None:
         if not borrower.in_use and not borrower.waiters:

@@ -50,6 +50,8 @@ class StepProcess:
 
     def __init__(self, first_growths: dict[Address, int]) -> None:
         self.is_usable = True
+        self.has_lacked_memory = False
+        """True once the process has died of a kill for memory, by the worker or by Linux."""
         self._first_growths = first_growths
         self._loaded: set[Address] = set()
         self._attempted: set[Address] = set()
@@ -189,7 +191,10 @@ class StepProcess:
             self._socket.shutdown(socket.SHUT_WR)
 
     def kill(self, why: str | None = None) -> None:
-        """Let the keeper kill the process and its descendants without any grace. Returns at once."""
+        """Let the keeper kill the process and its descendants without any grace. Returns at once.
+
+        `why`: the end of a sentence about the process, if the kill is for memory.
+        """
         self.is_usable = False
         self._why_killed = why
         with suppress(OSError):  # the process has ended
@@ -207,6 +212,7 @@ class StepProcess:
         with suppress(OSError):
             code = self._orders.recv(32)
         submit_alone(self._close_when_unused)
+        self.has_lacked_memory = self._why_killed is not None or code == b"%d" % -signal.SIGKILL
         return self._why_killed or _describe_exit(code)
 
     def _close_when_unused(self) -> None:

@@ -11,6 +11,7 @@ from contextvars import Context
 from loom.ids import Incarnation, Namespace
 from loom.kernel.model.heads import Head
 from loom.kernel.model.replay_rules import rules_of
+from loom.worker.step_processes.numbers import ProcessNumber
 
 SURPLUS_S = 1.0  # until a waiting execution is handed back; a shorter wait isn't worth a replay
 EXPECTED_S = 0.5  # after its claim, for which a crowded workflow counts as needing a process
@@ -34,21 +35,20 @@ class Demand:
 class ClaimRoom:
     """A worker keeps as many executions as it has processes, and more while its jobs are short.
 
-    - `most`: the number of processes
     - `jobs`: the workflows, with their versions, that always need a process
     - `demands`: a view of the runs that have a process or wait for one, in the order of their arrival
     """
 
-    def __init__(self, most: int, jobs: Collection[str], demands: Collection[Demand]) -> None:
+    def __init__(self, number: ProcessNumber, jobs: Collection[str], demands: Collection[Demand]) -> None:
         self.jobs = jobs
         self.crowded: set[tuple[Namespace, str]] = set()
         """The other workflows of which the worker has claimed more than it can run."""
         self.changed = asyncio.Event()
         """Set when `crowded` or the room may have changed."""
-        self._most = most
+        self._number = number
         self._demands = demands
         self._expected: dict[Incarnation, float] = {}  # claimed executions that are about to borrow, and until when
-        self._job_ends: deque[float] = deque(maxlen=most + most * AHEAD_MAX)
+        self._job_ends: deque[float] = deque(maxlen=number.most * (1 + AHEAD_MAX))
         self._cautious_until = -math.inf
         self._review: asyncio.TimerHandle | None = None
 
@@ -57,7 +57,7 @@ class ClaimRoom:
     def count(self) -> int:
         """Return how many further executions could get a process, at once or after a few short jobs."""
         now = read_time()
-        free = self._most - len(self._demands) - sum(until > now for until in self._expected.values())
+        free = self._number.most - len(self._demands) - sum(until > now for until in self._expected.values())
         ahead = self._count_ahead(now)
         if free + ahead // 2 < 1:
             # Let half of the waiting jobs begin first. Otherwise each job would again have a poll of its own.
@@ -73,7 +73,7 @@ class ClaimRoom:
             return 0
         ended = sum(at > now - AHEAD_S for at in self._job_ends)
         # Each process may just have ended a long job, so only the further ends show that jobs are short.
-        return max(0, ended - self._most)
+        return max(0, min(ended - self._number.most, self._number.most * AHEAD_MAX))
 
     def record_claim(self, head: Head) -> None:
         """Count an execution that will probably need a process, or the next poll would claim more for the same one."""
@@ -95,7 +95,7 @@ class ClaimRoom:
 
     def record_wait(self, head: Head) -> None:
         """Record that an execution waits for a process. If too many do so for long, some become surplus."""
-        if len(self._demands) <= self._most:
+        if len(self._demands) <= self._number.most:
             return
         if head.workflow_key not in self.jobs:
             self.crowded.add((head.namespace, head.workflow_key))
@@ -118,11 +118,11 @@ class ClaimRoom:
         self._review = None
         ranked = sorted(self._demands, key=lambda each: not each.in_use)
         for rank, demand in enumerate(ranked):
-            demand.is_surplus = rank >= self._most and read_time() - demand.waits_since >= SURPLUS_S
+            demand.is_surplus = rank >= self._number.most and read_time() - demand.waits_since >= SURPLUS_S
             if demand.is_surplus:
                 self._cautious_until = read_time() + CAUTION_S
                 demand.wake.set()
-            if rank >= self._most:
+            if rank >= self._number.most:
                 self.record_wait(demand.head)
 
 

@@ -1,4 +1,4 @@
-"""The memory of this process. Only Linux shows the present size, and elsewhere the peak stands for that."""
+"""The memory of this process and its container. Only Linux shows a present size, so elsewhere the peak counts."""
 
 from __future__ import annotations
 
@@ -7,10 +7,28 @@ import gc
 import resource
 import sys
 from contextlib import suppress
+from typing import Protocol
 
+SPARED = 0.1  # share of the limit that must stay free
+SPARED_BYTES_MAX = 1 << 30
 TIDY_BYTES = 16 << 20  # of growth, after which garbage is collected; after each attempt, that would slow short jobs
 
 _RESIDENT = 1  # the column in `statm`
+
+
+class Memory(Protocol):
+    """A memory limit and the memory that is left, in bytes."""
+
+    @property
+    def limit(self) -> int: ...
+
+    @property
+    def left(self) -> int: ...
+
+
+def count_spare(memory: Memory) -> int:
+    """Return the bytes that processes may still take. Below 0, the worker kills one."""
+    return int(memory.left - min(memory.limit * SPARED, SPARED_BYTES_MAX))
 
 
 class Scale:

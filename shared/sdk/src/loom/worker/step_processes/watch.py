@@ -11,31 +11,19 @@ from collections.abc import Callable
 from concurrent import futures
 from contextlib import suppress
 from pathlib import Path
-from typing import Protocol
 
 from loom.worker.step_processes import keeper
 from loom.worker.step_processes.process import StepProcess
+from loom.worker.step_processes.sizes import Memory, count_spare
 
 IDLE_S = 300.0  # until an unused process gives its memory back
 LOOK_S = 0.05  # between two looks at the memory, during which a step may allocate some hundred MiB
 UNLIMITED_LOOK_S = 5.0  # without a limit
-SPARED = 0.1  # share of the limit that must stay free
-SPARED_BYTES_MAX = 1 << 30
 DEATH_S = 5.0  # for a killed process to free its memory
 
 NEIGHBOUR_S = 2.0  # for another copy of the program to kill a larger process; that copy may be frozen
 
 logger = logging.getLogger("loom.worker.processes")
-
-
-class Memory(Protocol):
-    """A memory limit and the memory that is left, in bytes."""
-
-    @property
-    def limit(self) -> int: ...
-
-    @property
-    def left(self) -> int: ...
 
 
 class ProcessWatch:
@@ -130,7 +118,7 @@ class ProcessWatch:
 
 
 def _is_short(memory: Memory) -> bool:
-    return memory.left < min(memory.limit * SPARED, SPARED_BYTES_MAX)
+    return count_spare(memory) < 0
 
 
 def _measure(keeper_pid: int, listed: list[tuple[int, int, int]]) -> int:
