@@ -19,7 +19,7 @@ from loom.kernel import calls as c
 from loom.stores.memory import MemoryEventStore
 from loom.testing import Loom, run_virtually
 from loom.worker import runner
-from loom.worker.attempts.attempts import Attempts
+from loom.worker.attempts.attempts import Attempts, RunningAttempt
 from loom.worker.isolation.memory import Memory
 from loom.worker.run.run import Run
 from loom.worker.step_processes import claims, numbers, pool, process, room, watch
@@ -464,6 +464,19 @@ async def test_after_a_kill_for_memory_a_default_has_one_process_fewer(client, s
     assert "is 1 for 10 minutes" in caplog.text
 
 
+@slow
+async def test_only_a_suspect_gets_a_limit_of_memory_and_blocks_there(client, story, monkeypatch):
+    """The job has no retries, so any other error would fail it."""
+    monkeypatch.setattr(runner, "read_container_memory", lambda: Memory(limit=100 << 20, left=30 << 20))
+    for has_suspect, status in ((True, "blocked"), (False, "completed")):
+        async with work(client) as worker:
+            worker._has_suspect = has_suspect
+            execution = await client.start(jobs.allocate, 40, False)
+            await await_status(client, execution, "blocked", "completed", "failed")
+
+        assert (await client.get(execution.id)).display_status == status
+
+
 # More work than processes.
 
 
@@ -677,11 +690,14 @@ CLAIMS = test_a_worker_claims_no_more_jobs_than_it_can_run_and_light_jobs_go_on
 LIVING = partial(test_no_job_is_killed_for_a_larger_one_of_another_worker, patience_s=600, left=[50] * 4)
 DYING = partial(test_no_job_is_killed_for_a_larger_one_of_another_worker, patience_s=0, left=[50])
 APART = test_a_worker_does_not_wait_for_one_in_another_container
-PATCHING = (SPARES, LIVING, DYING, APART, test_a_debugger_gets_threads)
+LIMITS = test_only_a_suspect_gets_a_limit_of_memory_and_blocks_there
+PATCHING = (SPARES, LIVING, DYING, APART, LIMITS, test_a_debugger_gets_threads)
 MUTANTS = (
     (watch._is_keeper, '"/proc/self/cgroup"', 'f"/proc/{pid}/cgroup"', APART),
     (watch.ProcessWatch._free_memory, "if has_larger", "if False", LIVING),
     (watch.ProcessWatch._free_memory, "self._read_memory() or ", "", DYING),
+    (pool.ProcessPool._read_growth_max, "not self._has_suspect", "False", LIMITS),
+    (RunningAttempt.blocks, "error is self.process.limit_error", "False", LIMITS),
     (process.StepProcess._request, "await self._outwait(call)", "pass", KILLS),
     (Attempts._spares, "step.once or ", "", SPARES),
     (Attempts.must_finish_process, "each.process and", "False and", SPARES),

@@ -21,6 +21,7 @@ from tests.fixtures.doubles.collector import running_collector
 from tests.fixtures.ports import keepable_ports
 from tests.fixtures.sdk import process_jobs
 from tests.fixtures.sdk.process_stories import Story, await_status, kill_living, list_living, read_failure, read_parent
+from tests.fixtures.sdk.quarantine import lose_owners
 from tests.fixtures.waiting import until
 
 WEB = """
@@ -224,6 +225,61 @@ async def test_a_process_sets_django_up(project):
     project.start_host("loomworker")
     async with await project.connect() as client:
         assert await run(client, "count_models") > 0
+
+
+GREEDY = """
+import asyncio, loom
+from loom.worker import runner
+from loom.worker.isolation.memory import Memory
+
+runner.read_container_memory = lambda: Memory(limit=500 << 20, left=100 << 20)
+
+def load() -> int:
+    rows = [(number,) for number in range(1_500_000)]
+    return len(rows)
+
+@loom.job(process=True)
+def convert() -> int:
+    return load()
+
+@loom.step(process=True, retry=None)
+async def parse() -> int:
+    async def load_in_task():
+        return load()
+    async with asyncio.TaskGroup() as group:
+        task = group.create_task(load_in_task())
+    return task.result()
+
+@loom.workflow
+async def lenient(ctx: loom.Context) -> int:
+    return await parse()
+"""
+
+
+@pytest.mark.exhaustive(every=3)
+@pytest.mark.parametrize(
+    ("workflow", "claim", "status"), [("convert", 4, "blocked"), ("lenient", 4, "blocked"), ("convert", 3, "completed")]
+)
+async def test_from_its_fourth_claim_a_job_blocks_at_the_memory_limit(project, workflow, claim, status):
+    """The watch sees no growth here, as if the job were faster. The job's small objects leave no byte for the error."""
+    (project.folder / "greedy.py").write_text(GREEDY)
+    project.namespace = "default"
+    queue = f"{workflow}-{claim}"
+    async with loom.Client(project.url) as client:
+        execution = await client.start(loom.workflow_ref(workflow).options(queue=queue))
+        await lose_owners(client.store, execution.id, claim - 1)
+        project.start(*LOOM, "run", "greedy.py", "--queue", queue, "--lease", "8s")
+
+        await await_status(client, execution, "blocked", "completed", "failed")
+
+        why = await client.why(execution.id)
+        assert why.head.display_status == status
+        if status == "blocked":
+            assert "MemoryError" in why.sentence
+            assert "greedy.py:9" in why.sentence
+            assert "needs more than the 45 MiB" in why.sentence
+            await client.resume(execution.id)
+        assert await execution.result(timeout=120) == 1_500_000
 
 
 TRACED = """

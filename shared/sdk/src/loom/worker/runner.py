@@ -28,6 +28,7 @@ from loom.kernel import calls as c
 from loom.kernel.model.backoff import full_jitter_ms
 from loom.kernel.model.gates import why_outdated
 from loom.kernel.model.objects import OBJECT_BYTES
+from loom.kernel.model.progress import lacks_progress
 from loom.kernel.model.replay_rules import REPLAY
 from loom.kernel.model.store_limits import Limits
 from loom.kernel.store.flow_control import may_be_limited
@@ -174,6 +175,7 @@ class Worker:
         self._hung_threads: HungThreads | None = None  # once the worker runs
         self._processes = processes
         self._has_processes_in_tests = False
+        self._has_suspect = False  # this is a trial of an execution that has also killed earlier trials
         self._pool: ProcessPool | None = None  # once a step needs a process
         self._keeps_step_logs = choose_step_logs(step_logs)
         self._drain_ms = drain_ms
@@ -360,7 +362,9 @@ class Worker:
             most = choose_processes(self._processes, self._concurrency, is_asked_by_test=is_asked)
             if most:
                 jobs = list_process_jobs(self._workflows.values())
-                self._pool = ProcessPool(most, jobs, read_container_memory, is_default=self._processes is None)
+                self._pool = ProcessPool(
+                    most, jobs, read_container_memory, is_default=self._processes is None, has_suspect=self._has_suspect
+                )
             else:
                 self._processes = 0  # or each attempt would ask again
         return self._pool
@@ -423,6 +427,7 @@ class Worker:
         """Run the one execution for which this process was started."""
         requested_at = asyncio.get_running_loop().time()
         claimed = await trial.take_over(self._store, self._ttl_ms)
+        self._has_suspect = lacks_progress(claimed.head)
         await self._places.take()
         with trial.report_status():
             await self._dispatch(claimed, requested_at, runtime, RunPlaces(self._places, trial.report_steps))

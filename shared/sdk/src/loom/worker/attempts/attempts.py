@@ -151,6 +151,10 @@ class RunningAttempt:
             return self.leaves_doubt
         if self._has_quit(error):
             return not self.command.is_repeat
+        if self.process is not None and error is self.process.limit_error:
+            # A retry would run outside the quarantine, and kill further containers. A failure would refund an order
+            # that only lacks memory.
+            return not self.command.is_repeat
         if self._has_exited(error):
             return not self.command.is_repeat and self.request.context._state.blocks_on_bug
         if self._ends_at(error):

@@ -32,7 +32,7 @@ from loom.worker.step_processes.keeper import INTERRUPTION
 from loom.worker.step_processes.logs import SentRecord, forward_records
 from loom.worker.step_processes.messages import Answer, Attempt, Question
 from loom.worker.step_processes.program import Loader, Program
-from loom.worker.step_processes.sizes import Scale
+from loom.worker.step_processes.sizes import Scale, call_limited
 from loom.worker.step_processes.views import make_view
 from loom.worker.this_step import as_this_step
 
@@ -144,8 +144,11 @@ class _Child:
         try:
             if isinstance(request, Program):
                 outcome = _dump(self._load(request))
-            else:
+            elif request.growth_bytes_max is None:
                 outcome = _dump(contextvars.Context().run(self._attempt, request))
+            else:
+                attempt = partial(contextvars.Context().run, self._attempt, request)
+                outcome = _dump(call_limited(attempt, request.growth_bytes_max))
         except BaseException as error:  # also SystemExit, which the worker treats as it does in a thread
             outcome = pack_error(error)
         for stream in (sys.stdout, sys.stderr):

@@ -24,6 +24,8 @@ class Attempt:
     """The parts of `this_step()` that don't change."""
     trace: dict[str, str]
     """The headers with the attempt's span and its baggage."""
+    growth_bytes_max: int | None
+    """The further memory that Linux may give to the process, or None for any amount."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -13,10 +13,13 @@ from loom.worker.step_processes import keeper
 from loom.worker.step_processes.numbers import ProcessNumber
 from loom.worker.step_processes.process import StepProcess
 from loom.worker.step_processes.room import ClaimRoom, Demand, read_time
-from loom.worker.step_processes.sizes import Memory
+from loom.worker.step_processes.sizes import Memory, count_spare
 from loom.worker.step_processes.watch import ProcessWatch
 
 END_S = keeper.GRACE_S + 2.0  # for an interrupted process to die
+GROWTH_SHARE = (
+    0.9  # of the spare memory for a suspect's attempt; with all of it, the watch could kill the process first
+)
 
 
 class Borrower(Demand):
@@ -51,12 +54,21 @@ class ProcessPool:
 
     A process that becomes free goes to the execution with the fewest processes. `jobs` is for the `ClaimRoom`.
     `is_default`: the user hasn't chosen `most`, so a lack of memory may lower the number.
+    `has_suspect`: the worker runs one execution that keeps killing containers, so its attempts get a limit of memory.
     """
 
     def __init__(
-        self, most: int, jobs: Collection[str], read_memory: Callable[[], Memory | None], *, is_default: bool = False
+        self,
+        most: int,
+        jobs: Collection[str],
+        read_memory: Callable[[], Memory | None],
+        *,
+        is_default: bool = False,
+        has_suspect: bool = False,
     ) -> None:
         self._number = ProcessNumber(most, read_memory(), self._use_new_room, is_default=is_default)
+        self._read_memory = read_memory
+        self._has_suspect = has_suspect
         self._in_use = 0
         self._borrowers: dict[Borrower, None] = {}  # those that have a process or wait, in the order of their arrival
         self._first_growths: dict[Address, int] = {}
@@ -121,9 +133,16 @@ class ProcessPool:
         """Return an idle process, or start one."""
         process = self.watch.take_idle()
         if process is None:
-            process = StepProcess(self._first_growths)
+            process = StepProcess(self._first_growths, self._read_growth_max)
             self.watch.add(process)
         return process
+
+    def _read_growth_max(self) -> int | None:
+        if not self._has_suspect:
+            # The limit also counts reserved memory, so it would fail healthy steps with many threads.
+            return None
+        memory = self._read_memory()
+        return None if memory is None else max(0, int(count_spare(memory) * GROWTH_SHARE))
 
     def put_back(self, process: StepProcess) -> None:
         """Take a process back after its attempt. Call this before `end_loan`, which may start the next process."""

@@ -46,13 +46,18 @@ class StepProcess:
     """A process that makes one attempt at a time. Any thread may call `kill` and `retire`.
 
     `first_growths`: by how many bytes each step's first attempt has grown the last process. All processes share it.
+    `read_growth_max` returns the bytes that the next attempt may take, or None. It is called in the attempt's thread.
     """
 
-    def __init__(self, first_growths: dict[Address, int]) -> None:
+    def __init__(self, first_growths: dict[Address, int], read_growth_max: Callable[[], int | None]) -> None:
         self.is_usable = True
         self.has_lacked_memory = False
         """True once the process has died of a kill for memory, by the worker or by Linux."""
+        self.limit_error: MemoryError | None = None
+        """The error of the attempt that has reached its limit of memory."""
         self._first_growths = first_growths
+        self._read_growth_max = read_growth_max
+        self._growth_bytes_max: int | None = None
         self._loaded: set[Address] = set()
         self._attempted: set[Address] = set()
         self._attempts = 0
@@ -102,13 +107,29 @@ class StepProcess:
         def describe() -> Attempt:
             trace: dict[str, str] = {}
             propagate.inject(trace)
+            self._growth_bytes_max = self._read_growth_max()
             return Attempt(
-                step=step, values=pack_values(step, args, kwargs), view=views.describe_view(view), trace=trace
+                step=step,
+                values=pack_values(step, args, kwargs),
+                view=views.describe_view(view),
+                trace=trace,
+                growth_bytes_max=self._growth_bytes_max,
             )
 
         size_before = self._size_bytes
         try:
             return await self._request(describe, view, submit)
+        except Exception as error:
+            refusal = _locate_memory_error(error)
+            if refusal is None or self._growth_bytes_max is None:
+                raise
+            # A library may be broken after a failed allocation.
+            self.is_usable = False
+            self.limit_error = MemoryError(
+                f"the step needs more than the {self._growth_bytes_max >> 20} MiB of memory that its container has "
+                "left, and has probably killed earlier workers: raise the container's limit, or let the step use less"
+            ).with_traceback(refusal.__traceback__)
+            raise self.limit_error from None
         finally:
             self._count_attempt(step, max(0, self._size_bytes - size_before))
 
@@ -224,6 +245,13 @@ class StepProcess:
         self._orders.close()
         self._socket.close()
         self._calls.close()
+
+
+def _locate_memory_error(error: BaseException) -> MemoryError | None:
+    """Return the error if it is a MemoryError, or the first one in its group, or None."""
+    if isinstance(error, BaseExceptionGroup):
+        return next(filter(None, map(_locate_memory_error, error.exceptions)), None)
+    return error if isinstance(error, MemoryError) else None
 
 
 def _copy_frames(call: Future[Any], cancel: asyncio.CancelledError) -> None:

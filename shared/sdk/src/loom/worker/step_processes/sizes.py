@@ -6,14 +6,18 @@ import ctypes
 import gc
 import resource
 import sys
+from collections.abc import Callable
 from contextlib import suppress
-from typing import Protocol
+from typing import Protocol, TypeVar
+
+T = TypeVar("T")
 
 SPARED = 0.1  # share of the limit that must stay free
 SPARED_BYTES_MAX = 1 << 30
 TIDY_BYTES = 16 << 20  # of growth, after which garbage is collected; after each attempt, that would slow short jobs
 
-_RESIDENT = 1  # the column in `statm`
+_RESIDENT = 1  # a column of `statm`
+_DATA = 5  # the column with the writable memory, even if that is only reserved
 
 
 class Memory(Protocol):
@@ -54,6 +58,18 @@ def read_size() -> int:
     except OSError:  # this isn't Linux, or the step has used up its open files
         unit = 1 if sys.platform == "darwin" else 1024
         return resource.getrusage(resource.RUSAGE_SELF).ru_maxrss * unit
+
+
+def call_limited(function: Callable[[], T], growth_bytes_max: int) -> T:
+    """Call the function, while Linux refuses allocations beyond this growth. Python then raises a MemoryError."""
+    before = resource.getrlimit(resource.RLIMIT_DATA)
+    limits = [_read_statm(_DATA) + growth_bytes_max, *(each for each in before if each != resource.RLIM_INFINITY)]
+    resource.setrlimit(resource.RLIMIT_DATA, (min(limits), before[1]))
+    try:
+        return function()
+    finally:
+        # The error's frames still have their memory, and the report of the error needs some more.
+        resource.setrlimit(resource.RLIMIT_DATA, before)
 
 
 def _read_statm(column: int) -> int:
