@@ -9,7 +9,7 @@ import os
 import secrets
 import threading
 from collections.abc import Iterator, Mapping
-from contextlib import contextmanager
+from contextlib import AbstractContextManager, contextmanager
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
@@ -78,6 +78,11 @@ def export_spans(service: str, settings: TracingSettings, environ: Mapping[str, 
         yield
     finally:
         shut_down(provider)
+
+
+def export_step_spans() -> AbstractContextManager[None]:
+    """Export the spans of a step's process, as `loom run` does for the worker. Raises SettingsError."""
+    return export_spans("worker", tracing_settings(os.environ))
 
 
 def open_provider(service: str, settings: TracingSettings, environ: Mapping[str, str]) -> TracerProvider:

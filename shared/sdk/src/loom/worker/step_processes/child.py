@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import asyncio
 import contextvars
-import importlib
 import inspect
 import io
 import os
@@ -169,10 +168,12 @@ class _Child:
         self.socket.ask(self.socket.request, "log", record, self._loader.pack_variables(self._step))
 
     def _export_spans(self) -> None:
-        """Do what `loom run` has done for the worker. The SDK may be installed without the services' requirements."""
-        with suppress(ImportError):
-            spans = importlib.import_module("loom_servicekit.observing.span_export")
-            self._stack.enter_context(spans.export_spans("worker", spans.tracing_settings(os.environ)))
+        """Start the exporter that the package declares in `pyproject.toml`. The SDK has none of its own."""
+        from importlib.metadata import entry_points
+
+        for exporter in entry_points(group="loom.step_processes", name="spans"):
+            with suppress(ImportError):  # the SDK is installed without the services' requirements
+                self._stack.enter_context(exporter.load()())
 
     def _attempt(self, attempt: Attempt) -> Any:
         """Call the step's function inside the hooks, as `call_function` does in a worker."""
