@@ -2,15 +2,15 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import Any, NamedTuple, Protocol
 
+from loom.client.values.converter import Converter
 from loom.client.values.failures import RAISED_BY_USERS
 from loom.client.values.iterators import has_iterable, read_iterators
 from loom.errors import ChildFailed, StepFailed, UnsupportedValue
 from loom.kernel.model.events import Event
-
-if TYPE_CHECKING:
-    from loom.worker.replay.instance import WorkflowInstance
+from loom.kernel.model.replay_rules import ReplayRules
+from loom.worker.replay.defaults import Defaults
 
 RESULT_ADVICE = "the result doesn't fit the return annotation (correct that and resume; the step doesn't run again):"
 
@@ -26,7 +26,13 @@ class Receiver(NamedTuple):
     advice: str | None = None
 
 
-def decode(instance: WorkflowInstance, form: Any, event: Event, receiver: Receiver) -> Any:
+class _Instance(Protocol):
+    converter: Converter
+    rules: ReplayRules
+    defaults: Defaults
+
+
+def decode(instance: _Instance, form: Any, event: Event, receiver: Receiver) -> Any:
     """Return the value in an event, or the error for the workflow function if the value doesn't fit."""
     try:
         value = instance.converter.unpack(form, event.types, receiver.annotation, receiver.subject)
