@@ -22,6 +22,7 @@ from loom.worker import runner
 from loom.worker.attempts.attempts import Attempts, RunningAttempt
 from loom.worker.isolation.memory import Memory
 from loom.worker.run.run import Run
+from loom.worker.step_calls import result_waits
 from loom.worker.step_processes import claims, numbers, pool, process, room, watch
 from tests.fixtures.mutants.rewriting import rewrite_in_place
 from tests.fixtures.sdk import process_jobs as jobs
@@ -58,6 +59,23 @@ async def run(client, workflow, *args):
 
 async def list_events(client, execution, kind):
     return [event.payload async for event in client.events(execution.id) if event.kind == kind]
+
+
+@slow
+async def test_a_worker_whose_processes_all_wait_for_results_says_so(client, story, monkeypatch, caplog):
+    """Its places are free. A killed process reports no end of its wait, which must not count any longer."""
+    monkeypatch.setattr(result_waits, "STALL_S", 0.05)
+    async with work(client) as worker:
+        execution = await client.start(jobs.awaits_another)
+        await until(lambda: "all processes of this worker have waited" in caplog.text)
+        assert f"of {execution.id} does for resize-7" in caplog.text
+
+        (run,) = worker._runs.values()
+        (process,) = worker._pool.watch._living
+        process.kill()
+        await await_status(client, execution, "failed")
+
+        assert not run._owned.runtime.result_waits._waiters
 
 
 @slow

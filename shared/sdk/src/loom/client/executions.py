@@ -27,6 +27,7 @@ from loom.client.lists import list_heads, locate_moment, read_statuses, split_wo
 from loom.client.outgoing import Outgoing
 from loom.client.requests import await_reply
 from loom.client.reruns import Code, Planner, Wish, apply_plan, list_names
+from loom.client.running_step import report_wait
 from loom.client.schedules import ScheduleMethods, ask_about_schedules
 from loom.client.status import read_status
 from loom.client.values import Codec
@@ -271,8 +272,9 @@ class Client(ScheduleMethods, QueueMethods, PauseMethods, BudgetMethods, DebtMet
         call = c.ReadReply(
             namespace=self.namespace, execution_id=ExecutionId(execution_id), message_id=message_id, chain=chain
         )
-        # Without an id, the caller can't ask again, so nobody would learn that the workflow has acted on the request.
-        reply = await await_reply(self.store, call, timeout_ms, withdraws=not id)
+        with report_wait(execution_id):
+            # Without an id, the caller can't ask again, so nobody would learn that the workflow has acted on it.
+            reply = await await_reply(self.store, call, timeout_ms, withdraws=not id)
         form = (await self._values.read(reply.payload or NULL)).parse()
         types = None if reply.types is None else await self._values.read(reply.types)
         return self._converter.unpack(form, types, type, f"the reply to {name}")
@@ -533,7 +535,8 @@ class Client(ScheduleMethods, QueueMethods, PauseMethods, BudgetMethods, DebtMet
 
         async with asyncio.timeout_at(ends_at):
             patient = None if ends_at is None else PatientStore(self.store)
-            run, end = await await_end(patient or self.store, self.namespace, ExecutionId(execution_id), chain)
+            with report_wait(execution_id):
+                run, end = await await_end(patient or self.store, self.namespace, ExecutionId(execution_id), chain)
             read = partial(self._values.read_event, end)
             end = await (patient.repeat(read) if patient else read())
             status = Status(end.kind.removeprefix("EXECUTION_").lower())

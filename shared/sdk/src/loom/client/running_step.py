@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
+from contextlib import contextmanager
 from contextvars import ContextVar
 from typing import Any
 
@@ -13,3 +15,17 @@ def note_start_without_key(workflow: str) -> None:
     """Let the running step warn of a start that its next attempt would repeat."""
     if (step := RUNNING_STEP.get()) is not None:
         step._warn_of_start(workflow)
+
+
+@contextmanager
+def report_wait(execution_id: str) -> Iterator[None]:
+    """Let the running step's worker know that this block waits for an execution."""
+    step = RUNNING_STEP.get()
+    if step is None or step._result_waits is None:
+        yield
+        return
+    step._result_waits.begin(step, execution_id)
+    try:
+        yield
+    finally:
+        step._result_waits.end(step, execution_id)

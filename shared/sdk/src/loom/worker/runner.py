@@ -60,6 +60,7 @@ from loom.worker.run.runtime import WorkerRuntime
 from loom.worker.run.warm_cache import WarmCache
 from loom.worker.step_calls.forks import default_signals_in_forks
 from loom.worker.step_calls.places import Places, RunPlaces
+from loom.worker.step_calls.result_waits import ResultWaits
 from loom.worker.step_calls.threads import CONCURRENCY, HungThreads, StepThreads, choose_hung_threads
 from loom.worker.warm import DEFAULT_WARM, Warm
 
@@ -334,6 +335,7 @@ class Worker:
             cache=self.cache,
             host=ChildHost(self.owner, self._concurrency, self._gates, line_up),
             destinations=self._destinations,
+            result_waits=ResultWaits(self._concurrency, lambda: self._pool.most if self._pool else 0),
             threads=threads,
             hung_threads=self._hung_threads,
             open_processes=self._open_processes,

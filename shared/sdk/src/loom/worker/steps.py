@@ -255,6 +255,7 @@ class Step(Generic[P, R, T]):
     def _enter_unrecorded(self, args: tuple[Any, ...], kwargs: dict[str, Any]) -> ThisStep:
         """Return the view for a call outside a workflow function. Raises if an option can't work in another step."""
         view = enter_call(self.name, self._key, args, kwargs)
+        view._given[:] = self.plain, args, kwargs
         if self.has_transaction and view.execution_id is not None:
             raise misuse(
                 f"step {self.name} has a transaction, but inside another step it would commit again with each attempt "

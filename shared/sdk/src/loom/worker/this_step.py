@@ -16,6 +16,7 @@ from typing import TYPE_CHECKING, Any, Literal
 from urllib.parse import quote
 
 from loom.client.running_step import RUNNING_STEP
+from loom.client.values.annotations import read_signature
 from loom.ids import Token
 from loom.kernel.model.conversations import Message, Usage
 from loom.misuse import misuse
@@ -27,6 +28,7 @@ from loom.worker.step_calls.spending import Amount, Spending, read_amounts
 
 if TYPE_CHECKING:
     from loom.client.destinations import Destination
+    from loom.worker.step_calls.result_waits import ResultWaits
     from loom.worker.step_calls.step_logs import AttemptLines
 
 Ending = Literal["cancel", "detached", "timeout"]
@@ -62,6 +64,9 @@ class ThisStep:
     _spending: Spending | None = field(default=None, repr=False)  # shared with the steps that this one calls
     _lines: AttemptLines | None = field(default=None, repr=False)  # shared with the steps that this one calls
     _destination: Destination | None = field(default=None, repr=False)  # of `enqueue`; None outside a worker
+    _result_waits: ResultWaits | None = field(default=None, repr=False)  # None outside a worker
+    _awaited: list[str] = field(default_factory=list, repr=False)  # ids; shared with the steps that this one calls
+    _given: list[Any] = field(default_factory=list, repr=False)  # the function and its arguments, once it is called
     _may_repeat: bool = field(default=False, repr=False)  # a worker runs it, and it lacks `once`
     _endings: list[Ending] = field(default_factory=list, repr=False)  # shared with the steps that this one calls
     _seen_endings: set[Ending] = field(default_factory=set, repr=False)  # shared like the endings
@@ -69,6 +74,20 @@ class ThisStep:
     _key_reads: set[str] = field(default_factory=set, repr=False)  # see `WithWatchedKey`; shared like the usages
     _answers: list[Message] = field(default_factory=list, repr=False)  # the last one is recorded
     _calls: Counter[str] = field(default_factory=Counter, repr=False)  # by name: the steps that this one has called
+
+    @property
+    def arguments(self) -> dict[str, Any]:
+        """The arguments of the call by name, with defaults: `loom.this_step().arguments.get("customer")`.
+
+        Use them in a hook of `around_steps`. The dict is empty if the function has no signature that fits the call.
+        """
+        try:
+            function, args, kwargs = self._given
+            bound = read_signature(function).bind(*args, **kwargs)
+        except (TypeError, ValueError):  # the call itself reports a misfit, and a hook must not hide that error
+            return {}
+        bound.apply_defaults()
+        return dict(bound.arguments)
 
     @property
     def ending(self) -> Ending | None:
@@ -217,6 +236,7 @@ def _make_nested(caller: ThisStep, name: str, ending: str) -> ThisStep:
         idempotency_key=key,
         checkpoint=checkpoint,
         _reporter=Reporter(),
+        _given=[],
         _answers=[],
         _calls=Counter(),
     )

@@ -38,6 +38,7 @@ from loom.worker.step_calls.functions import Submit, call_function, describe_exi
 from loom.worker.step_calls.heartbeats import HeartbeatTimer
 from loom.worker.step_calls.places import RunPlaces
 from loom.worker.step_calls.reporter import Reporter
+from loom.worker.step_calls.result_waits import ResultWaits
 from loom.worker.step_calls.stragglers import guard_shutdown
 from loom.worker.step_calls.threads import OVERDUE_S, HungThreads
 from loom.worker.step_calls.variables import make_step_variables
@@ -248,6 +249,7 @@ class Attempts:
         needs_result: Callable[[RunningAttempt], bool],
         check_pauses: Callable[[Command], Awaitable[None]],
         destination: Destination,
+        result_waits: ResultWaits,
         lines: LineStore | None = None,
     ) -> None:
         self.beginning: deque[RunningAttempt] = deque()  # those that wait until the log has their beginning
@@ -268,6 +270,7 @@ class Attempts:
         self._needs_result = needs_result
         self._check_pauses = check_pauses
         self._destination = destination
+        self._result_waits = result_waits
         self._lines = lines
 
     @property
@@ -320,6 +323,7 @@ class Attempts:
             _heartbeat=heartbeat,
             _lines=lines,
             _destination=self._destination,
+            _result_waits=self._result_waits,
             _may_repeat=not request.step.once,
             _spending=None if reservation is None else reservation.spending,
         )
@@ -688,6 +692,8 @@ class Attempts:
         running.ended_at = asyncio.get_running_loop().time()
         if running.view._lines is not None:
             running.view._lines.close()
+        if running.view._awaited:
+            self._result_waits.forget(running.view)
         if running.request.step._without_key == "stop" and not running.view._key_reads:
             # The step has never read its idempotency key, so a retry could repeat its effect.
             running.retry = drop_retries(running.retry)
@@ -780,6 +786,7 @@ def _describe_silence(running: RunningAttempt) -> TimeoutError:
 async def _call(
     step: Step[..., Any, Any], args: Any, kwargs: Any, view: ThisStep, submit: Submit, process: StepProcess | None
 ) -> Any:
+    view._given[:] = step.plain, args, kwargs
     with as_this_step(view):
         try:
             if process is not None:

@@ -21,6 +21,7 @@ from loom.worker.retry import Retry
 from loom.worker.run.local_children import ChildHost
 from loom.worker.run.rescued_results import RescuedResults
 from loom.worker.run.warm_cache import WarmCache
+from loom.worker.step_calls.result_waits import ResultWaits
 from loom.worker.step_calls.threads import HungThreads
 
 if TYPE_CHECKING:
@@ -42,6 +43,7 @@ class WorkerRuntime:
     cache: WarmCache
     host: ChildHost
     destinations: Mapping[Namespace, Destination]  # of `enqueue` in a step
+    result_waits: ResultWaits
     threads: Executor
     hung_threads: HungThreads
     open_processes: Callable[[], ProcessPool | None]

@@ -97,6 +97,7 @@ class Steps:
             lambda attempt: (instance.rules.keeps_debts and not attempt.has_timed_out) or instance.is_unwinding,
             partial(_check_pauses, owned),  # a method would form a cycle, which keeps the run's values in memory
             runtime.destinations[head.namespace],
+            runtime.result_waits,
             owned.lines,
         )
         self._routed_report: c.PendingWork | None = None  # the last one for which `_consume_routed` has looked

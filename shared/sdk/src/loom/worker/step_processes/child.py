@@ -180,7 +180,9 @@ class _Child:
         function = self._loader.functions[attempt.step]
         args, kwargs = self._loader.unpack_values(attempt.values)
         context.attach(propagate.extract(attempt.trace))
-        with as_this_step(make_view(attempt.view, partial(self.socket.ask, self.socket.request))):
+        view = make_view(attempt.view, partial(self.socket.ask, self.socket.request))
+        view._given[:] = function, args, kwargs
+        with as_this_step(view):
             if inspect.iscoroutinefunction(function):
                 result = self._await(function, args, kwargs)
             else:

@@ -75,6 +75,11 @@ class ProcessPool:
         self.room = ClaimRoom(self._number, jobs, self._borrowers.keys())
         self.watch = ProcessWatch(read_memory)
 
+    @property
+    def most(self) -> int:
+        """The number of processes that may be in use now."""
+        return self._number.most
+
     def add_borrower(self, head: Head, wake: asyncio.Event) -> Borrower:
         """Return the account of a run."""
         return Borrower(self, head, wake)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+from contextlib import suppress
 from decimal import Decimal
 from typing import Any, cast
 
@@ -11,6 +12,7 @@ from loom.client.values.plain import encode_plain
 from loom.worker.checkpoint import Checkpoint
 from loom.worker.step_calls.heartbeats import HeartbeatTimer
 from loom.worker.step_calls.reporter import Reporter
+from loom.worker.step_calls.result_waits import ResultWaits, StepView
 from loom.worker.step_calls.spending import Spending
 from loom.worker.step_processes.enqueuing import open_destination
 from loom.worker.step_processes.messages import Ask
@@ -41,6 +43,10 @@ def answer(view: ThisStep, topic: str, *values: Any) -> object:
             return view.ending
         case "enqueue":
             return cast(Destination, view._destination).start(*values)
+        case "begin_wait":
+            cast(ResultWaits, view._result_waits).begin(view, *values, has_process=True)
+        case "end_wait":
+            cast(ResultWaits, view._result_waits).end(view, *values)
         case "beat":
             cast(HeartbeatTimer, view._heartbeat).beat()
         case "report":
@@ -72,6 +78,7 @@ def make_view(described: dict[str, Any], ask: Ask) -> ThisStep:
         _heartbeat=heartbeat,
         _spending=spending,
         _destination=described["destination"] and open_destination(ask, *described["destination"]),
+        _result_waits=_ResultWaits(ask),
         _endings=_Endings(ask),
     )
 
@@ -93,6 +100,21 @@ class _Heartbeat(HeartbeatTimer):
 
     def beat(self) -> None:
         self._ask("beat")
+
+
+class _ResultWaits(ResultWaits):
+    """The waits of the attempt. A fork, or a thread of an earlier attempt, may wait, too, but may not ask."""
+
+    def __init__(self, ask: Ask) -> None:
+        self._ask = ask
+
+    def begin(self, view: StepView, target: str, *, has_process: bool = False) -> None:
+        with suppress(RuntimeError):
+            self._ask("begin_wait", target)
+
+    def end(self, view: StepView, target: str) -> None:
+        with suppress(RuntimeError):
+            self._ask("end_wait", target)
 
 
 class _Reporter(Reporter):
