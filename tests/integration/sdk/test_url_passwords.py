@@ -1,6 +1,7 @@
 """No error, log line, span or output has the password of a URL."""
 # ruff: noqa: D103 - the names of the tests say what they check
 
+import asyncio
 import logging
 import traceback
 from contextlib import suppress
@@ -59,6 +60,19 @@ async def test_the_error_of_a_client_has_no_password(url, caplog):
 
     assert SECRET not in await read_error(url)
     assert SECRET not in caplog.text
+
+
+async def test_the_error_for_a_server_of_another_protocol_has_no_password():
+    async def respond(reader, writer):
+        await reader.readuntil(b"\r\n\r\n")
+        writer.write(b"nonsense\r\n\r\n")
+        writer.close()
+
+    async with await asyncio.start_server(respond, "127.0.0.1", 0) as server:
+        error = await read_error(f"http://ada:hunter2@127.0.0.1:{server.sockets[0].getsockname()[1]}/?password=hunter2")
+
+    assert "the response isn't valid HTTP" in error
+    assert SECRET not in error
 
 
 async def test_the_error_needs_its_guard():

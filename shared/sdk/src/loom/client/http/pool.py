@@ -55,6 +55,8 @@ class Connections:
             raise Unreachable(_why_unreachable(error)) from error
         except (aiohttp.ServerDisconnectedError, aiohttp.ClientOSError) as error:
             raise HungUp(str(error)) from error
+        except aiohttp.ClientResponseError as error:
+            raise NoResponse(f"the response isn't valid HTTP: {error.message}") from None  # its text has the URL
         except (aiohttp.ClientError, TimeoutError) as error:
             raise NoResponse(str(error) or f"no response within {request.timeout_s:g} s") from error
 
