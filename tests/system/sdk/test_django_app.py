@@ -51,6 +51,24 @@ assert "fastapi" not in sys.modules  # the client has opened no services
 print("exit", os.waitpid(child, 0)[1], wait_for(f"order-{id}"))
 """
 
+OWN_WORKER = """
+import asyncio, sys, loom
+from loom.django import client
+from mail.workflows import notify
+
+async def main():
+    id = await notify.aenqueue("ada@example.com", "own")
+    print("light" if "fastapi" not in sys.modules else "whole")
+    worker = loom.Worker(client, [notify], poll_wait_ms=100)
+    running = asyncio.create_task(worker.run())
+    await client.result(id, timeout=60)
+    worker.stop()
+    await running
+    print("light" if "fastapi" not in sys.modules else "whole")
+
+asyncio.run(main())
+"""
+
 CASE = """
 import loom
 from django.test import SimpleTestCase
@@ -138,6 +156,13 @@ def test_one_client_works_in_views_commands_steps_and_forks_on_the_projects_data
     asyncio.run(postgres.execute(table.CREATE + receipts.CREATE, project.environ["PGDATABASE"]))
 
     project.shop()
+
+
+def test_the_client_creates_its_tables_and_only_opens_the_services_for_a_worker(project):
+    """No worker has used the database before."""
+    output = project.run("manage.py", "shell", "-c", f"exec({OWN_WORKER!r}, {{}})")
+
+    assert [line for line in output.splitlines() if line in ("light", "whole")] == ["light", "whole"]
 
 
 def test_manage_py_runs_commands_with_the_projects_workflows_database_namespace_and_codec(project):

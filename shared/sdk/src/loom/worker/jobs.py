@@ -80,7 +80,10 @@ class Job(Workflow[P, R], Generic[P, R, T]):
             )
         if self.chosen:
             # A call with `delay` would run at once.
-            raise TypeError(f"the options of {name} are for a start: write `client.start({name}.options(...), ...)`")
+            raise TypeError(
+                f"the options of {name} are for a start: write `client.start({name}.options(...), ...)`, "
+                f"or `{name}.options(...).enqueue(...)`"
+            )
         if inspect.iscoroutinefunction(self.step.plain):
             return self.step(*args, **kwargs)  # type: ignore[return-value]
         with as_this_step(self.step._enter_unrecorded(args, kwargs)):

@@ -7,21 +7,19 @@ import logging
 import math
 import os
 import sys
-import traceback
 from collections.abc import Callable, Iterator
 from contextlib import suppress
 from contextvars import Context
 from pathlib import Path
 
 from loom import debuggers
+from loom.client.running_test import is_in_test
 from loom.worker.step_calls.threads import CONCURRENCY
 from loom.worker.step_options.ignored import warn_once
 from loom.worker.step_processes.sizes import Memory, count_spare, read_size
 
 SETTING = "LOOM_TEST_PROCESSES"
 FEWER_S = 600.0  # with one process fewer after a kill for memory; each return to the old number may cost an attempt
-
-_TEST_RUNNERS = ("_pytest.main", "unittest.suite")
 
 logger = logging.getLogger("loom.worker.processes")
 
@@ -80,7 +78,7 @@ def choose_processes(processes: int | None, concurrency: int, *, is_asked_by_tes
         # A breakpoint in another process has no terminal.
         return 0
     is_asked = is_asked_by_test or os.environ.get(SETTING, "").lower() in ("1", "true")
-    if _is_in_test() and not is_asked:
+    if is_in_test() and not is_asked:
         # A process would lack the test's patches, and send real mail. The number may be the application's own.
         if processes:
             warn_once(f"steps with `process=True` run in threads during a test: for processes, set {SETTING}=1")
@@ -91,15 +89,6 @@ def choose_processes(processes: int | None, concurrency: int, *, is_asked_by_tes
         # On a large machine, long jobs would otherwise take all places from the light ones.
         return min(count_cores(), concurrency - 1)
     return min(count_cores(), concurrency)
-
-
-def _is_in_test() -> bool:
-    """Return whether a test runner runs in this very process. Subprocesses inherit pytest's variables."""
-    for innermost in sys._current_frames().values():
-        for frame, _ in traceback.walk_stack(innermost):
-            if frame.f_globals.get("__name__") in _TEST_RUNNERS:
-                return True
-    return False
 
 
 def count_cores(root: Path = Path("/")) -> int:
