@@ -610,7 +610,7 @@ async def test_a_step_has_its_surroundings(client, story, caplog, monkeypatch):
             await await_status(client, buggy, "blocked")
 
             await run(client, jobs.log_in)
-            assert await run(client, jobs.ask_for_pause) == 2
+            assert await run(client, jobs.ask_for_backoff) == 2
             assert await run(client, jobs.count_up) == [1, 2]
             assert await run(client, jobs.where) == pid
     finally:

@@ -176,7 +176,7 @@ def end_claim_loop_on_error(patch: pytest.MonkeyPatch) -> None:
     async def give_up(worker: Worker, error: Exception, attempt: int) -> None:
         raise error
 
-    patch.setattr(Worker, "_pause_after", give_up)
+    patch.setattr(Worker, "_back_off_after", give_up)
 
 
 def skip_surface_check(patch: pytest.MonkeyPatch) -> None:

@@ -59,7 +59,7 @@ class LanesHarness:
         self.ending = asyncio.Event()
         self._idle = asyncio.Condition()
         self.queues = KeyQueues(
-            handler.handle, name="g", coalesce=coalesce, rng=Random(1), pause=self._pause, changed=self._ignore_change
+            handler.handle, name="g", coalesce=coalesce, rng=Random(1), waiter=self._waiter, changed=self._ignore_change
         )
 
     def put(self, content: Hint | ContractViolation) -> FakeDelivery:
@@ -72,7 +72,7 @@ class LanesHarness:
         while self.queues.waiting:  # noqa: ASYNC110 - the lanes run in tasks of their own
             await asyncio.sleep(0)
 
-    async def _pause(self, event: asyncio.Event, ms: int) -> None:
+    async def _waiter(self, event: asyncio.Event, ms: int) -> None:
         self.pauses += 1
         self.at_pause()
         await asyncio.sleep(0)

@@ -8,7 +8,7 @@ import pytest
 from loom.errors import StoreUnavailable
 from loom.testing import run_virtually
 from loom_servicekit.background.loops import Loop
-from loom_servicekit.background.pauses import pause
+from loom_servicekit.background.waiting import wait_for_event
 
 
 class Steps:
@@ -38,7 +38,7 @@ class Steps:
             await event.wait()
 
     def loop(self, every_ms: int = 1_000) -> Loop:
-        loop = Loop("test", self.step, every_ms=every_ms, rng=Random(1), pause=self.pause)
+        loop = Loop("test", self.step, every_ms=every_ms, rng=Random(1), waiter=self.pause)
         self.why_unready = loop.why_unready
         return loop
 
@@ -146,7 +146,7 @@ async def test_waking_a_failing_loop_does_not_shorten_its_pause() -> None:
         waited.append("woken" if event.is_set() else "waits")
         await asyncio.sleep(0)
 
-    loop._pause = note
+    loop._waiter = note
     await loop.start()
     await loop.wait_for_rounds(2)
     await loop.stop()
@@ -163,7 +163,7 @@ def test_pause_returns_when_its_event_is_set_or_its_time_is_over(ring: Callable[
         began = loop.time()
         loop.call_later(2, ring, event)
 
-        await pause(event, 5_000)
+        await wait_for_event(event, 5_000)
 
         assert loop.time() - began == pytest.approx(2 if event.is_set() else 5)
 

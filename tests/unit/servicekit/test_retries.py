@@ -23,7 +23,7 @@ class Outage:
         self.attempts += 1
         raise OSError
 
-    async def pause(self, event: asyncio.Event, ms: int) -> None:
+    async def waiter(self, event: asyncio.Event, ms: int) -> None:
         self.delays_ms.append(ms)
         if len(self.delays_ms) == 3:
             event.set()
@@ -34,7 +34,7 @@ async def test_delays_grow_until_the_work_stops() -> None:
     outage, same = Outage(), Random(1)
 
     with pytest.raises(Stopped):
-        await retry(outage.fail, back_off(outage.stopping, Random(1), cap_ms=1_000, pause=outage.pause))
+        await retry(outage.fail, back_off(outage.stopping, Random(1), cap_ms=1_000, waiter=outage.waiter))
 
     assert outage.delays_ms == [full_jitter_ms(attempt, same, cap_ms=1_000) for attempt in (1, 2, 3)]
     assert outage.attempts == 3
@@ -45,7 +45,7 @@ async def test_work_that_is_not_over_gets_a_last_attempt_when_it_stops() -> None
     outage = Outage()
 
     with pytest.raises(Stopped):
-        await back_off(outage.stopping, Random(1), pause=outage.pause, is_over=lambda: False)(outage.fail)
+        await back_off(outage.stopping, Random(1), waiter=outage.waiter, is_over=lambda: False)(outage.fail)
 
     assert outage.attempts == 4
 

@@ -126,7 +126,7 @@ def isolate_processes() -> Iterator[None]:
     with (
         patch("loom_servicekit.bus.postgres.notify", Channel.notify),
         patch("loom_servicekit.bus.postgres.InProcessBus", lambda: InProcessBus(rng=Random(0), clock=LoopClock())),
-        patch("loom_embedded.retries.pause_after", asyncio.sleep),
+        patch("loom_embedded.retries.back_off_after", asyncio.sleep),
         patch("loom_event_store.polls.relay.EVERY_MS", RELAY_MS),
     ):
         yield

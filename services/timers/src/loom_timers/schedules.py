@@ -21,7 +21,7 @@ RETRY_MS = 1_000  # after a round in which all firings failed
 
 
 class ScheduleFirer:
-    """The step of the loop that fires schedules. `poll_ms`: the longest pause, in case a hint is lost."""
+    """The step of the loop that fires schedules. `poll_ms`: the longest interval, in case a hint is lost."""
 
     def __init__(self, store: EventStore, rng: Random, *, poll_ms: int) -> None:
         self._store = store

@@ -7,7 +7,7 @@ import logging
 from collections.abc import Awaitable, Callable
 from typing import TypeVar
 
-from loom.client.http.connection import ATTEMPTS, pause_after
+from loom.client.http.connection import ATTEMPTS, back_off_after
 from loom.errors import Busy, LoomError, StoreUnavailable
 
 log = logging.getLogger("loom_embedded.calls")
@@ -30,4 +30,4 @@ async def repeat_call(call: object, make: Callable[[], Awaitable[A]], hung_up: a
         except Exception as error:
             log.exception("the call %s failed", type(call).__name__)
             raise StoreUnavailable(f"the call failed with {type(error).__name__}: read the log") from None
-        await pause_after(attempts)
+        await back_off_after(attempts)

@@ -243,8 +243,8 @@ class RetryAfter(WorkflowError):
     """Raise this in a step to set the time of the next attempt: `raise RetryAfter(headers.get("Retry-After"))`.
 
     `when` is seconds, a timedelta, a datetime, or the text of the header. If `when` is missing, unreadable or past, the
-    retry policy chooses the pause. The attempt counts as failed. If the step has a rate, the other steps with the same
-    rate key wait, too.
+    retry policy chooses the backoff. The attempt counts as failed. If the step has a rate, the other steps with the
+    same rate key wait, too.
     """
 
     def __init__(self, when: float | timedelta | datetime | str | bytes | None, message: str = "") -> None:

@@ -1,7 +1,7 @@
 """Recent looks at the store that have found nothing, so that a new poll needn't begin with the same read.
 
 A look never gives a response. It only lets a poll wait first, as if that poll had made the look itself and had waited
-since. The poll still asks the store before it returns nothing, and when the look is as old as the pause between two
+since. The poll still asks the store before it returns nothing, and when the look is as old as the interval between two
 looks. So if a look is outdated unnoticed, as after a write elsewhere or a failover, that costs what a lost hint costs.
 """
 

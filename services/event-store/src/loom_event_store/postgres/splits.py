@@ -76,7 +76,7 @@ class Splitter:
         return self._plan.shard in self.source.splits and self._split.stage != "planned"
 
     @property
-    def is_pausing(self) -> bool:
+    def is_switching(self) -> bool:
         """Whether neither shard serves the namespaces."""
         return self.has_given and self._copy.name != self._plan.shard
 

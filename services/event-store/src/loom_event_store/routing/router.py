@@ -96,7 +96,7 @@ class Router:
                     raise
                 if deadline is None:
                     deadline = monotonic() + MOVE_S
-                elif monotonic() > deadline or await _pause(request):
+                elif monotonic() > deadline or await _back_off(request):
                     raise
             await self.shards.read()
 
@@ -218,7 +218,7 @@ class Router:
         return bodies
 
 
-async def _pause(request: Request) -> bool:
+async def _back_off(request: Request) -> bool:
     """Wait for the next attempt. Return True if the caller has hung up."""
     with suppress(TimeoutError):
         await asyncio.wait_for(wait_for_hang_up(request.receive), AGAIN_S)

@@ -21,7 +21,7 @@ parse_receipt = TypeAdapter(Erasure).validate_json
 
 
 class OpenErasure(NamedTuple):
-    """An erasure that isn't done. Its next round is due at `look_at`, after a pause of `pause_ms`."""
+    """An erasure that isn't done. Its next round is due at `look_at`, after a backoff of `pause_ms`."""
 
     receipt: Erasure
     is_journaled: bool

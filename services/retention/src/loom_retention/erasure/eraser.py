@@ -29,7 +29,7 @@ from loom_servicekit.database.tables import Elsewhere
 log = logging.getLogger(__name__)
 
 AT_ONCE = 20  # rounds, after which a sweep gets its turn
-PAUSE_MIN_MS, PAUSE_MAX_MS = 200, 600_000
+BACKOFF_MIN_MS, BACKOFF_MAX_MS = 200, 600_000
 
 
 class Eraser:
@@ -96,7 +96,7 @@ class Eraser:
         ended_at = await read_clock(self._store)
         receipt = _conclude(round, ended_at)
         await check()
-        await self._catalogue.write(receipt, ended_at, choose_pause_ms(erasure, receipt))
+        await self._catalogue.write(receipt, ended_at, choose_backoff_ms(erasure, receipt))
         if receipt.state == "done":
             log.info("the erasure %s in the namespace %s is done", receipt.id, receipt.namespace)
         elif failed := receipt.remaining.get("failed"):
@@ -133,7 +133,7 @@ def _conclude(round: Round, now: Instant) -> Erasure:
     return replace(receipt, state="waiting")
 
 
-def choose_pause_ms(before: OpenErasure, receipt: Erasure) -> int:
-    """Return the pause before the next round. It grows while nothing goes, so that a pin for years costs little."""
+def choose_backoff_ms(before: OpenErasure, receipt: Erasure) -> int:
+    """Return the backoff before the next round. It grows while nothing goes, so that a pin for years costs little."""
     grown_ms = before.pause_ms * 3 // 2 if receipt.executions == before.receipt.executions else 0
-    return min(PAUSE_MAX_MS, max(PAUSE_MIN_MS, grown_ms))
+    return min(BACKOFF_MAX_MS, max(BACKOFF_MIN_MS, grown_ms))

@@ -42,7 +42,7 @@ from loom_cli.loading.targets import declare_codec, load_codec
 
 _POLL_MS = 10_000
 _ITEMS_MS = 1_000  # the items of a child write no event to its parent
-_PAUSE_S = 0.1  # between two reads, if the store does not hold long polls open
+_INTERVAL_S = 0.1  # between two reads, if the store does not hold long polls open
 
 
 def _declare(parser: ArgumentParser) -> None:
@@ -76,7 +76,7 @@ async def _result(args: Namespace, session: Session) -> Exit:
                 if not has_warned:
                     output.warn(f"{error.detail}; trying again until --timeout")
                     has_warned = True
-            await asyncio.sleep(_PAUSE_S)
+            await asyncio.sleep(_INTERVAL_S)
 
 
 async def report_end(
@@ -221,7 +221,7 @@ async def await_end(
         except Contended:
             if ends_at is None:
                 raise
-            await asyncio.sleep(_PAUSE_S)
+            await asyncio.sleep(_INTERVAL_S)
     return WaitResult(head=head, last_event=await read_ending(store, head))
 
 
@@ -263,8 +263,8 @@ async def _await_event(store: EventStore, head: Head, wait_ms: int) -> None:
         log = await store.ask(call)
     except Gone:  # it may have continued as new: the caller reads the head again
         return
-    if not log.events and monotonic() - asked_at < _PAUSE_S:
-        await asyncio.sleep(_PAUSE_S)
+    if not log.events and monotonic() - asked_at < _INTERVAL_S:
+        await asyncio.sleep(_INTERVAL_S)
 
 
 def format_progress(head: Head) -> str:

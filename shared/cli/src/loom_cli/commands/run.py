@@ -52,7 +52,7 @@ from loom_cli.loading.targets import (
 )
 from loom_servicekit.observing.metric_export import export_metrics, metrics_settings
 
-_PAUSE_S = 1.0  # between two attempts to reach the server
+_INTERVAL_S = 1.0  # between two attempts to reach the server
 _POLL_MS = 5_000  # a worker that is stopped waits for the end of its poll
 _ONE_POLL_MS = 500  # of a worker that stops after one execution
 
@@ -343,7 +343,7 @@ async def _await_server(store: EventStore, output: Output, url: str) -> None:
                 output.problem(error, url)
                 output.note("loom: waiting for the server")
             is_reported = True
-            await asyncio.sleep(_PAUSE_S)
+            await asyncio.sleep(_INTERVAL_S)
 
 
 async def _start(args: Namespace, output: Output, store: EventStore, code: _Code, working: asyncio.Task[None]) -> Exit:

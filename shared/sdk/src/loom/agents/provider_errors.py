@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from loom.agents.seams import is_named
-from loom.worker.retry import ask_for_pause, give_up, keep_whole
+from loom.worker.retry import ask_for_backoff, give_up, keep_whole
 
 _PASSING = frozenset({408, 409, 425, 429, 499})  # the statuses below 500 that a later attempt may not get
 _CUT_OFF = frozenset({408, 499})  # the model may have begun
@@ -37,7 +37,7 @@ def advise_retry(error: BaseException) -> None:
     if not passing:
         give_up(error)
     elif all(failure.retry_after for failure in passing):
-        ask_for_pause(error, [failure.retry_after for failure in passing])
+        ask_for_backoff(error, [failure.retry_after for failure in passing])
 
 
 def is_free(error: BaseException) -> bool:
@@ -81,7 +81,7 @@ def _list_failures(error: BaseException, causes: int = _CAUSES_MAX) -> list[_Fai
     if status >= 400:
         status = _CODES[code] if code == "insufficient_quota" else status
         is_refusal = is_free_status(status) and not getattr(error, "in_stream", False)
-        return [_Failure(status, _read_pause(error, headers), is_refusal)]
+        return [_Failure(status, _read_backoff(error, headers), is_refusal)]
     if error.__cause__ is not None and causes:
         return _list_failures(error.__cause__, causes - 1)
     return [_Failure(_CODES.get(code, 0))]
@@ -106,8 +106,8 @@ def _read_code(error: BaseException) -> str:
     return found[1] if (found := re.search(r"\bcode='?(\w+)", str(error))) else ""
 
 
-def _read_pause(error: BaseException, headers: object) -> str:
-    """Gemini has the pause in the body."""
+def _read_backoff(error: BaseException, headers: object) -> str:
+    """Gemini has the backoff in the body."""
     match getattr(error, "details", None) or getattr(error, "body", None):
         case {"error": {"details": [*details]}} | [{"error": {"details": [*details]}}] | {"details": [*details]}:
             for detail in details:

@@ -17,7 +17,7 @@ from loom.kernel.store.digests import ended_link_id
 from loom.stores.event_store import EventStore
 
 POLL_WAIT_MS = 10_000  # how long a service holds a long poll open; proxies may give up after 15 s
-PAUSE_S, PAUSE_CAP_S = 0.02, 0.5  # first and longest pause between reads, for stores without long polls
+INTERVAL_S, INTERVAL_CAP_S = 0.02, 0.5  # first and longest interval between reads, for stores without long polls
 PAGE = 1_000
 LAST_PAGE = 50  # the first read from the end of a log, which usually finds its event
 
@@ -107,7 +107,7 @@ async def read_between(store: EventStore, run: ExecutionRef, first: int, last: i
 
 async def _await_end_of_run(store: EventStore, run: ExecutionRef) -> End:
     """Wait with a single request, as long as the store holds it, whatever the execution does meanwhile."""
-    seen, pause_s = Sequence(0), PAUSE_S
+    seen, interval_s = Sequence(0), INTERVAL_S
     while True:
         log = await _read(store, run, c.END, wait_ms=POLL_WAIT_MS)
         if log.end is not None:
@@ -116,9 +116,9 @@ async def _await_end_of_run(store: EventStore, run: ExecutionRef) -> End:
             return End(run, await _locate_end(store, run, log.last_seq))
         if log.status is None:
             await store.ask(c.ReadHead(namespace=run.namespace, execution_id=run.execution_id))  # raises NotFound
-        pause_s = PAUSE_S if log.last_seq > seen else min(PAUSE_CAP_S, pause_s * 2)
+        interval_s = INTERVAL_S if log.last_seq > seen else min(INTERVAL_CAP_S, interval_s * 2)
         seen = log.last_seq
-        await asyncio.sleep(pause_s)
+        await asyncio.sleep(interval_s)
 
 
 async def _locate_end(store: EventStore, run: ExecutionRef, last: Sequence) -> Event:

@@ -6,7 +6,7 @@ import asyncio
 from contextlib import suppress
 from dataclasses import replace
 
-from loom.client.event_logs import PAUSE_CAP_S, PAUSE_S, POLL_WAIT_MS
+from loom.client.event_logs import INTERVAL_CAP_S, INTERVAL_S, POLL_WAIT_MS
 from loom.errors import NO_ROUTE, Contended, Invalid, NotFound, Refused, ReplyTimeout, RequestRejected, Unanswered
 from loom.kernel import calls as c
 from loom.kernel.model.raw_json import NULL
@@ -44,14 +44,14 @@ async def await_reply(store: EventStore, call: c.ReadReply, timeout_ms: int | No
 
 
 async def _poll(store: EventStore, call: c.ReadReply) -> c.Reply:
-    pause_s = PAUSE_S
+    interval_s = INTERVAL_S
     while True:
         with suppress(Contended):
             reply = await store.ask(replace(call, wait_ms=POLL_WAIT_MS))
             if reply.is_final:
                 return reply
-        await asyncio.sleep(pause_s)
-        pause_s = min(PAUSE_CAP_S, pause_s * 2)
+        await asyncio.sleep(interval_s)
+        interval_s = min(INTERVAL_CAP_S, interval_s * 2)
 
 
 def check_replied(reply: c.Reply, call: c.ReadReply) -> c.Reply:

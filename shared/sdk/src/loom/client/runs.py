@@ -7,7 +7,7 @@ from collections.abc import AsyncIterator
 from contextlib import suppress
 from dataclasses import dataclass, replace
 
-from loom.client.event_logs import PAGE, PAUSE_CAP_S, PAUSE_S, POLL_WAIT_MS, read_next_run, read_other_run
+from loom.client.event_logs import INTERVAL_CAP_S, INTERVAL_S, PAGE, POLL_WAIT_MS, read_next_run, read_other_run
 from loom.errors import Contended, ExecutionGone, Gone, NotFound
 from loom.ids import Chain, ExecutionId, ExecutionRef, Incarnation, Namespace, Sequence
 from loom.kernel import calls as c
@@ -115,7 +115,7 @@ class Runs:
             with suppress(Contended):
                 if (await self._store.ask(call)).status is not None:
                     return
-            await asyncio.sleep(PAUSE_CAP_S)
+            await asyncio.sleep(INTERVAL_CAP_S)
 
     async def follow(self, cursor: Cursor) -> AsyncIterator[Page]:
         """Yield each page after `cursor` as soon as there is one, until the execution has ended."""
@@ -123,13 +123,13 @@ class Runs:
             try:
                 page = await self.read(cursor, wait_ms=POLL_WAIT_MS)
             except Contended:
-                await asyncio.sleep(PAUSE_CAP_S)
+                await asyncio.sleep(INTERVAL_CAP_S)
                 continue
             yield page
             if page.is_last:
                 return
             if page.end == cursor:
-                await asyncio.sleep(PAUSE_S)
+                await asyncio.sleep(INTERVAL_S)
             cursor = page.end
 
     async def read_up_to(self, head: Head) -> AsyncIterator[Page]:

@@ -57,7 +57,7 @@ class LocalWorker:
         return self._loom.submit(partial(self._loom.env.until, execution_id, *statuses)).result()
 
 
-class PausingLoop:
+class OnDemandLoop:
     """A loop on virtual time, in a thread. It only runs while somebody waits for it, or time would race ahead."""
 
     def __init__(self) -> None:
@@ -113,7 +113,7 @@ class ThreadedLoom:
     def __init__(self, **options: Any) -> None:
         self.env = Loom(**options)
         self.env._is_offered = False  # its loop only runs for calls that come through `submit`
-        self.thread = PausingLoop()
+        self.thread = OnDemandLoop()
         self.stack = AsyncExitStack()
         self.before_call: Callable[[], Coroutine[Any, Any, None]] | None = None
         self.thread.submit(self.stack.enter_async_context(self.env)).result()

@@ -20,7 +20,7 @@ _EXPECTED_MAX = 10_000  # attempts within a duration. With its park, each adds t
 
 # Marks on the exceptions of libraries, whose classes must stay, because workflows read them in `type_name`.
 _GIVEN_UP = "_loom_given_up"
-_PAUSES = "_loom_pauses"
+_BACKOFFS = "_loom_pauses"
 _WHOLE = "_loom_whole"
 
 
@@ -79,11 +79,11 @@ class Retry:
     def _check_duration(self, duration: Duration) -> None:
         if duration == math.inf:
             raise misuse("duration must be finite, because each attempt is recorded: use then='block' after it")
-        pause_min_s = ms_left(duration) / 1000 / _EXPECTED_MAX * (2 if self.jitter else 1)
-        if self._attempts_max > _EXPECTED_MAX and self._ceiling_s(_EXPECTED_MAX) < pause_min_s:
+        delay_min_s = ms_left(duration) / 1000 / _EXPECTED_MAX * (2 if self.jitter else 1)
+        if self._attempts_max > _EXPECTED_MAX and self._ceiling_s(_EXPECTED_MAX) < delay_min_s:
             raise misuse(
                 f"invalid retry policy: it would make more than {_EXPECTED_MAX:,} attempts, which fill the event log: "
-                f"let the delays grow to cap={math.ceil(pause_min_s)} or more, or set max_attempts: {self}"
+                f"let the delays grow to cap={math.ceil(delay_min_s)} or more, or set max_attempts: {self}"
             )
 
     def is_over(self, attempt: int, error: BaseException, failing_ms: int = 0) -> bool:
@@ -205,14 +205,14 @@ def give_up(error: E) -> E:
     return error
 
 
-def ask_for_pause(error: BaseException, headers: Iterable[str]) -> None:
+def ask_for_backoff(error: BaseException, headers: Iterable[str]) -> None:
     """Let this error act like RetryAfter with the earliest of these headers."""
-    vars(error)[_PAUSES] = [RetryAfter(header) for header in headers]
+    vars(error)[_BACKOFFS] = [RetryAfter(header) for header in headers]
 
 
-def list_pauses(error: BaseException) -> list[RetryAfter]:
-    """Return the pauses that `ask_for_pause` has given to the error."""
-    return list(vars(error).get(_PAUSES, ()))
+def list_backoffs(error: BaseException) -> list[RetryAfter]:
+    """Return the backoffs that `ask_for_backoff` has given to the error."""
+    return list(vars(error).get(_BACKOFFS, ()))
 
 
 def has_attempt_left(retry: Retry, attempts: int, failing_ms: int) -> bool:

@@ -118,7 +118,7 @@ class Worker:
       this option, the worker keeps the lines if `LOOM_STEP_LOGS` is 1
     - `drain_ms`: how long `stop` waits for running steps
     - `poll_wait_ms`: how long one poll waits for work
-    - `idle_ms`: the average pause between polls if the store responds at once without work
+    - `idle_ms`: the average interval between polls if the store responds at once without work
     - `codec`: encrypts or compresses all values, see `loom.Codec`
     - `large_values`: a folder or `s3://BUCKET/PREFIX` for values over 16 MiB. The default is that of the client, or
       `LOOM_LARGE_VALUES`
@@ -461,7 +461,7 @@ class Worker:
             except Contended as error:
                 for outage in self._outages.values():
                     outage.note_failure()
-                await self._pause_after(error, attempt)
+                await self._back_off_after(error, attempt)
                 attempt += 1
             else:
                 self._gates.note(info)
@@ -480,7 +480,7 @@ class Worker:
                 self._why_incompatible = reason
                 self.stop()
             except Contended as error:
-                await self._pause_after(error, attempt)
+                await self._back_off_after(error, attempt)
                 attempt += 1
         return False
 
@@ -501,7 +501,7 @@ class Worker:
         """Run quarantined executions like others. In a development server, each stop during a step is a lost owner."""
         while not self._stopping.is_set():
             if await self._claim_quarantined(namespace, runtime) is None:
-                await self._pause(self._poll_wait_ms + self._idle_ms)
+                await self._sleep(self._poll_wait_ms + self._idle_ms)
 
     async def _give_last_tries(self, namespace: Namespace, runtime: WorkerRuntime, alone: asyncio.Lock) -> None:
         """Run quarantined executions in this process, one at a time."""
@@ -510,7 +510,7 @@ class Worker:
                 if running := await self._claim_quarantined(namespace, runtime):
                     await asyncio.wait([running])
             if running is None:
-                await self._pause(LOOK_MS * self._rng.uniform(0.5, 1.5))
+                await self._sleep(LOOK_MS * self._rng.uniform(0.5, 1.5))
 
     async def _claim_quarantined(self, namespace: Namespace, runtime: WorkerRuntime) -> asyncio.Task[None] | None:
         """Poll once for a quarantined execution. Return the task of its run, or None."""
@@ -532,7 +532,7 @@ class Worker:
     async def _pass_cancels_on(self, namespace: Namespace, runtime: WorkerRuntime) -> None:
         """Claim cancelled parents while this worker is full or holds slots. Their own children may hold them up."""
         while await self._wait_unless_stopping(self._is_crowded.wait()):
-            await self._pause(CANCELS_MS)
+            await self._sleep(CANCELS_MS)
             if self._stopping.is_set():
                 return
             if self._places.free and not self._grouped:
@@ -550,7 +550,7 @@ class Worker:
                     return
                 for claimed in claims.items:
                     await self._dispatch(claimed, requested_at, runtime, RunPlaces(self._places, is_admitted=False))
-                await self._pause(CANCELS_MS / 10)
+                await self._sleep(CANCELS_MS / 10)
 
     async def _claim_for_free_places(self, namespace: Namespace, runtime: WorkerRuntime, polls: Polls | None) -> None:
         """Poll for the namespace's share of the free places, and wait for work.
@@ -574,7 +574,7 @@ class Worker:
         waits_for_process = polls is not None and polls.is_full  # that wait ends when a process is free
         if not claims.items and polled_ms < self._poll_wait_ms / 2 and not waits_for_process:
             # The store doesn't wait for work.
-            await self._pause(self._idle_ms * self._rng.uniform(0.5, 1.5))
+            await self._sleep(self._idle_ms * self._rng.uniform(0.5, 1.5))
 
     async def _claim_for_free_place(self, namespace: Namespace, runtime: WorkerRuntime, polls: Polls | None) -> None:
         """Poll once, without waiting, for an execution that can have the place that has just become free."""
@@ -592,7 +592,7 @@ class Worker:
         if not claims.items:
             places.keep(False)
             if not self._places.free and not runtime.host.is_busy:
-                await self._pause_while_full(self._idle_ms * self._rng.uniform(0.5, 1.5))
+                await self._sleep_while_full(self._idle_ms * self._rng.uniform(0.5, 1.5))
 
     async def _poll(
         self,
@@ -638,7 +638,7 @@ class Worker:
                 outage.note_failure()
                 call = replace(call, spares_expired=self._gates.has_replay_8, wait_ms=0)
                 self._ready.discard(namespace)
-                await self._pause_after(error, attempt)
+                await self._back_off_after(error, attempt)
                 attempt += 1
             else:
                 if outage.began_at is not None:
@@ -805,7 +805,7 @@ class Worker:
         except Exception as error:
             logger.warning("could not release %s; another worker can claim it when the lease expires: %s", own, error)
 
-    # Pauses.
+    # Waits.
 
     def _mark_ready(self, namespace: Namespace) -> None:
         if namespace not in self._ready:
@@ -813,21 +813,21 @@ class Worker:
             logger.info("worker %s is ready and claims work from %s/%s", self.owner, namespace, self._queue)
         self._why_unready = None
 
-    async def _pause_after(self, error: Exception, attempt: int) -> None:
+    async def _back_off_after(self, error: Exception, attempt: int) -> None:
         if attempt == 0:
             logger.warning("worker %s failed to claim work, retrying: %s", self.owner, error)
         if not self._ready:
             self._why_unready = f"{type(error).__name__}: {error}"
-        await self._pause(full_jitter_ms(attempt, self._rng))
+        await self._sleep(full_jitter_ms(attempt, self._rng))
 
-    async def _pause(self, ms: float) -> None:
+    async def _sleep(self, ms: float) -> None:
         try:
             async with asyncio.timeout(ms / 1000):
                 await self._stopping.wait()
         except TimeoutError:
             pass
 
-    async def _pause_while_full(self, ms: float) -> None:
+    async def _sleep_while_full(self, ms: float) -> None:
         """End early for a free place, because the queue may have work that the backlog has kept out."""
         self._places.has_spare.clear()
         with suppress(TimeoutError):

@@ -61,7 +61,7 @@ class Dispatcher:
     async def dispatch(self, request: Request, measurement: Measurement) -> Response:
         """Return the response to a request, which is a problem if the call was refused. Only a bug raises an error.
 
-        The two pauses let all calls that arrived together finish a stage before the next one begins. The code of a
+        The two yields let all calls that arrived together finish a stage before the next one begins. The code of a
         stage fits into the CPU's caches, and that of a whole call doesn't (ADR 13).
         """
         route, request.names = self._find_route(request.method, request.path)

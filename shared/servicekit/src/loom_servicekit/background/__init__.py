@@ -1,1 +1,1 @@
-"""The building blocks of work beside the routes: loops, pauses and retries."""
+"""The building blocks of work beside the routes: loops, waits and retries."""

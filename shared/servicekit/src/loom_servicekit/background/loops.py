@@ -9,7 +9,7 @@ from random import Random
 
 from loom.errors import LoomError
 from loom.kernel.model.backoff import CAP_MS, full_jitter_ms
-from loom_servicekit.background.pauses import Waiter, pause
+from loom_servicekit.background.waiting import Waiter, wait_for_event
 
 log = logging.getLogger(__name__)
 
@@ -39,7 +39,7 @@ class Loop:
         cap_ms: int = CAP_MS,
         stop_ms: int = STOP_MS,
         rng: Random | None = None,
-        pause: Waiter = pause,
+        waiter: Waiter = wait_for_event,
     ) -> None:
         self._name = name
         self.step = step
@@ -47,7 +47,7 @@ class Loop:
         self._cap_ms = cap_ms
         self._stop_ms = stop_ms
         self._rng = rng or Random()
-        self._pause = pause
+        self._waiter = waiter
         self._woken = asyncio.Event()
         self._stopping = asyncio.Event()
         self._ended = asyncio.Condition()
@@ -106,7 +106,7 @@ class Loop:
         if delay_ms == 0:
             await asyncio.sleep(0)
         else:
-            await self._pause(self._stopping if self._failures else self._woken, delay_ms)
+            await self._waiter(self._stopping if self._failures else self._woken, delay_ms)
 
     def _note_failure(self, error: Exception) -> int:
         self._failures += 1

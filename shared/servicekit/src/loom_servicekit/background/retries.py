@@ -10,7 +10,7 @@ from typing import Any
 from tenacity import AsyncRetrying, RetryCallState, retry_if_not_result, stop_after_delay, wait_fixed
 
 from loom.kernel.model.backoff import CAP_MS, full_jitter_ms
-from loom_servicekit.background.pauses import Waiter, pause
+from loom_servicekit.background.waiting import Waiter, wait_for_event
 
 
 class Stopped(Exception):
@@ -22,7 +22,7 @@ def back_off(
     rng: Random,
     *,
     cap_ms: int = CAP_MS,
-    pause: Waiter = pause,
+    waiter: Waiter = wait_for_event,
     is_over: Callable[[], bool] | None = None,
     **rules: Any,
 ) -> AsyncRetrying:
@@ -38,7 +38,7 @@ def back_off(
     async def sleep(seconds: float) -> None:
         if stopping.is_set():
             raise Stopped
-        await pause(stopping, round(seconds * 1000))
+        await waiter(stopping, round(seconds * 1000))
         if (is_over or stopping.is_set)():
             raise Stopped
 

@@ -12,7 +12,7 @@ from zlib import crc32
 
 from loom.clock import Clock, SystemClock
 from loom.kernel.model.hints import Envelope, Hint
-from loom_servicekit.background.pauses import Waiter, pause
+from loom_servicekit.background.waiting import Waiter, wait_for_event
 from loom_servicekit.bus.key_queues import KeyQueues
 from loom_servicekit.bus.port import Handler, OnGap, PublishResult, ignore_gap
 from loom_servicekit.bus.topics import DeadLetter, addressee
@@ -24,11 +24,11 @@ DRAIN_MS = 10_000
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class _Rules:
-    """The clock, the pauses and the dead letters that all subscriptions share."""
+    """The clock, the waiter and the dead letters that all subscriptions share."""
 
     waiting_max: int
     rng: Random
-    pause: Waiter
+    waiter: Waiter
     clock: Clock
     dead_letters: deque[DeadLetter] = field(default_factory=lambda: deque(maxlen=DEAD_LETTERS_MAX))
 
@@ -43,11 +43,11 @@ class InProcessBus:
         *,
         waiting_max: int = WAITING_MAX,
         rng: Random | None = None,
-        pause: Waiter = pause,
+        waiter: Waiter = wait_for_event,
         clock: Clock | None = None,
     ) -> None:
         clock = clock or SystemClock()
-        self._rules = _Rules(waiting_max=waiting_max, rng=rng or Random(), pause=pause, clock=clock)
+        self._rules = _Rules(waiting_max=waiting_max, rng=rng or Random(), waiter=waiter, clock=clock)
         self._subscriptions: list[InProcessSubscription] = []
 
     @property
@@ -120,7 +120,7 @@ class InProcessSubscription:
             name=name,
             coalesce=coalesce,
             rng=rules.rng,
-            pause=rules.pause,
+            waiter=rules.waiter,
             changed=lambda: self._count(),
             traced=group is not None,
             clock=rules.clock,

@@ -27,8 +27,8 @@ from loom.errors import (
     StoreUnavailable,
 )
 from loom.kernel.model.hints import Envelope, Hint
-from loom_servicekit.background.pauses import Waiter, pause
 from loom_servicekit.background.retries import Stopped, back_off, retry
+from loom_servicekit.background.waiting import Waiter, wait_for_event
 from loom_servicekit.bus.port import Handler
 
 log = logging.getLogger(__name__)
@@ -87,7 +87,7 @@ class KeyQueues:
         name: str,
         coalesce: bool,
         rng: Random,
-        pause: Waiter = pause,
+        waiter: Waiter = wait_for_event,
         changed: Callable[[], None] = lambda: None,
         traced: bool = True,
         clock: Clock | None = None,
@@ -96,7 +96,7 @@ class KeyQueues:
         self._name = name
         self._coalesce = coalesce
         self._rng = rng
-        self._pause = pause
+        self._waiter = waiter
         self._changed = changed
         self._traced = traced
         self._clock = clock or SystemClock()
@@ -182,7 +182,7 @@ class KeyQueues:
     async def _try(self, delivery: Delivery, envelope: Envelope) -> None:
         """Handle the envelope, with up to ATTEMPTS_MAX attempts if it fails with a bug. Raises other errors at once."""
         when, stop = retry_if_exception(_is_bug), stop_after_attempt(ATTEMPTS_MAX)
-        attempts = back_off(delivery.draining, self._rng, pause=self._pause, retry=when, stop=stop)
+        attempts = back_off(delivery.draining, self._rng, waiter=self._waiter, retry=when, stop=stop)
         await retry(partial(self._handle, delivery, envelope), attempts)
 
     async def _persist(self, delivery: Delivery, act: Callable[[], Awaitable[None]]) -> bool:
@@ -196,7 +196,9 @@ class KeyQueues:
                 raise
 
         when = retry_if_exception_type(Contended)
-        attempts = back_off(delivery.draining, self._rng, pause=self._pause, is_over=lambda: delivery.lost, retry=when)
+        attempts = back_off(
+            delivery.draining, self._rng, waiter=self._waiter, is_over=lambda: delivery.lost, retry=when
+        )
         try:
             await retry(act_or_note, attempts)
             return True

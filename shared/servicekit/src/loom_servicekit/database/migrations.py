@@ -367,7 +367,7 @@ async def _make_calls_repeat(connection: Connection, schema: Schema) -> None:
 
 
 async def _let_calls_repeat(connection: Connection) -> None:
-    """Pause if services are connected. They repeat a call only once, so the next new column must not meet it, too."""
+    """Wait if services are connected. They repeat a call only once, so the next new column must not meet it, too."""
     if not connection.is_in_transaction() and await connection.fetchval(SQL["has_other_sessions"].text):
         await asyncio.sleep(REPEAT_S)
 

@@ -19,7 +19,7 @@ TICK_S = 1.0
 HEARTBEAT_S = 10.0  # so that both ends and proxies can tell a quiet connection from a dead one
 STREAM_S = 300.0  # then the browser requests the page again, and its access is checked again
 SHARE = 20
-"""A slow page is made less often: the pause is at least this many times as long as making the page took."""
+"""A slow page is made less often: the interval is at least this many times as long as making the page took."""
 
 
 def is_stream(request: Request) -> bool:

@@ -13,7 +13,7 @@ import loom
 from loom.errors import RetryAfter
 from loom.kernel.model.gates import FEATURES, REPLAY_7
 from loom.testing import explore
-from loom.worker.attempts.retry_after import read_pause_ms
+from loom.worker.attempts.retry_after import read_backoff_ms
 from tests.fixtures.sdk.virtually import virtually
 
 NOW = datetime(2026, 3, 1, 8, tzinfo=UTC)
@@ -59,13 +59,13 @@ def gaps(times):
     ids=lambda value: str(value)[:30] if type(value) is not object else "object",
 )
 def test_any_value_gives_a_pause_or_leaves_it_to_the_policy(when, seconds):
-    assert read_pause_ms(RetryAfter(when), NOW, "step") == (seconds * 1000 or None)
+    assert read_backoff_ms(RetryAfter(when), NOW, "step") == (seconds * 1000 or None)
 
 
 def test_the_longest_pause_of_a_task_group_counts():
     group = ExceptionGroup("", [RetryAfter(5), OSError(), ExceptionGroup("", [RetryAfter(9)])])
 
-    assert read_pause_ms(group, NOW, "step") == 9_000
+    assert read_backoff_ms(group, NOW, "step") == 9_000
 
 
 def test_the_error_can_come_from_another_process():

@@ -22,7 +22,7 @@ from loom_event_store.clients.updates.reader import Reader, may_have_more
 from loom_event_store.polls.long_polls import LOOK_AGAIN_S
 from loom_servicekit.http.problems import problem_of
 
-GAP_S = 0.05  # between two reads, so that a step that reports without a pause costs each stream 20 reads a second
+GAP_S = 0.05  # between two reads, so that a step that reports all the time costs each stream 20 reads a second
 IDLE_S = 30.0  # between the reads of an execution that is parked or doesn't exist, because a hint announces its work
 
 
@@ -80,7 +80,7 @@ class Feed:
         """
         clock = asyncio.get_running_loop().time
         latest = clock() + STREAM_S * uniform(0.8, 1)  # so that streams which began together don't end together
-        deadline, pause_s = min(latest, clock() + self._options.wait_s), GAP_S
+        deadline, interval_s = min(latest, clock() + self._options.wait_s), GAP_S
         while not self._backend.polls.stopping and clock() < latest:
             self._changed.clear()
             before, page = self._cursor, await self._send_next_page(connection)
@@ -90,9 +90,9 @@ class Feed:
                 continue
             if clock() >= deadline:
                 return
-            pause_s = min(2 * (pause_s if self._cursor == before else GAP_S), LOOK_AGAIN_S)
+            interval_s = min(2 * (interval_s if self._cursor == before else GAP_S), LOOK_AGAIN_S)
             is_idle = page is None or (page.log.status is Status.PARKED and not self._reader.awaits_steps)
-            until, page = min(deadline, clock() + (IDLE_S if is_idle else pause_s)), None  # free it during the wait
+            until, page = min(deadline, clock() + (IDLE_S if is_idle else interval_s)), None  # free it during the wait
             await asyncio.sleep(GAP_S)
             await connection.wait_for(self._changed, until)
 

@@ -20,7 +20,7 @@ from loom_cli.exits import Exit
 from loom_cli.frame.output import Output
 from loom_cli.frame.terminals import is_in_foreground
 
-PAUSE_S = 1.0  # before a worker that crashed is started again
+BACKOFF_S = 1.0  # before a worker that crashed is started again
 
 
 DRAIN = "1s"  # steps that take longer start again in the next worker, so a change never waits for them
@@ -57,7 +57,7 @@ class DevWorkers:
             del self._processes[target]
             if code != Exit.COMPLETED and not self._is_stopping:
                 self._output.note(f"the worker for {target} exited with code {code}; restarting it")
-                await asyncio.sleep(PAUSE_S)
+                await asyncio.sleep(BACKOFF_S)
 
     async def _start(self, target: str) -> Process:
         """Start `loom run` in a session of its own: Ctrl-C must not end it before its executions are released.

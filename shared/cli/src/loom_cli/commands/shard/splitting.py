@@ -44,7 +44,7 @@ class SplitCommand:
         try:
             await self._attempt_patiently()
         finally:
-            if self._running and self._running.is_pausing:
+            if self._running and self._running.is_switching:
                 names = " ".join(self._args.namespaces)
                 self._output.warn(f"no shard serves {names} until you repeat this command, or abort the split")
 

@@ -156,7 +156,7 @@ class HttpClient:
                 attempts += 1
                 if attempts >= self._attempts:
                     raise failure.error from failure.__cause__
-            await pause_after(attempts)
+            await back_off_after(attempts)
 
     async def close(self) -> None:
         await self._transport.close()
@@ -191,7 +191,7 @@ class HttpClient:
         raise refusal
 
 
-async def pause_after(attempts: int) -> None:
+async def back_off_after(attempts: int) -> None:
     """Wait for a random time, which grows with the attempts that have failed."""
     await asyncio.sleep(random.uniform(0, min(BACKOFF_CAP_S, BACKOFF_S * 2**attempts)))
 

@@ -39,8 +39,12 @@ def locate_retry(events: Sequence[Event], head: Head, now: Instant) -> Reason | 
     for event in (each for each in reversed(events) if each.kind in _AFTER_A_START):
         with suppress(*UNREADABLE):
             form: payloads.StepRetried = event.payload.parse()
-            is_paused = event.kind == K.STEP_RETRIED and not form.get("blocks")
-            if is_paused and form["command"] not in later and _is_waiting(form["command"], form["retry_at"], head, now):
+            is_backing_off = event.kind == K.STEP_RETRIED and not form.get("blocks")
+            if (
+                is_backing_off
+                and form["command"] not in later
+                and _is_waiting(form["command"], form["retry_at"], head, now)
+            ):
                 error = shorten(" ".join(format_failure(form["failure"]).split()), ERROR_CHARS)
                 return Reason(code="retry", key=form["command"], count=int(form["attempt"]), detail=error)
             later.add(form["command"])

@@ -1,1 +1,1 @@
-"""The attempts at steps: their tasks, permits and reservations, and the pauses between them."""
+"""The attempts at steps: their tasks, permits and reservations, and the backoffs between them."""

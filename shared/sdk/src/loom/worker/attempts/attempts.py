@@ -26,7 +26,7 @@ from loom.kernel.model.raw_json import RawJson
 from loom.kernel.text.times import show_duration
 from loom.worker.attempts.budgets import NoRoom, Reservation, Reservations
 from loom.worker.attempts.rates import Delayed, Permits
-from loom.worker.attempts.retry_after import read_pause_ms
+from loom.worker.attempts.retry_after import read_backoff_ms
 from loom.worker.checkpoint import Checkpoint, CheckpointStore
 from loom.worker.commands.bugs import is_bug, locate_error, name_error, outline_error
 from loom.worker.commands.commands import Command, RunStep
@@ -102,7 +102,7 @@ class RunningAttempt:
     is_overdue: bool = False  # its thread has outlived it by OVERDUE_S
     overdue_timer: asyncio.TimerHandle | None = None
     ticket: Ticket | None = None  # if it is a slow retry
-    asked_pause_ms: int | None = None  # with RetryAfter
+    asked_backoff_ms: int | None = None  # with RetryAfter
     reservation: Reservation | None = None  # if the execution has budgets
     adopted_by: Attempts | None = None  # if its function has outlived the lease
     is_rescued: bool = False  # it goes on without a lease, until this worker's next claim takes it over
@@ -184,7 +184,7 @@ class RunningAttempt:
 
     def plan_next(self, error: BaseException, now: Instant, rng: Random) -> Instant:
         """Return the time of the next attempt. Log this failure, which a patient policy would hide for hours."""
-        pause_ms = self.choose_pause_ms(now, rng)
+        backoff_ms = self.choose_backoff_ms(now, rng)
         if self.request.step._without_key and not self.view._key_reads:
             _warn_of_repeat(self.request.step)
         with as_this_step(self.view):  # for the attributes of the record
@@ -194,7 +194,7 @@ class RunningAttempt:
                 self.view.attempt,
                 self.view.name,
                 outline_error(error),
-                pause_ms / 1000,
+                backoff_ms / 1000,
             )
         if is_bug(error):
             advice = "fix the bug, and write @loom.workflow(strict=True) to block after one attempt"
@@ -202,13 +202,13 @@ class RunningAttempt:
                 f"each retry after this {name_error(error)} repeats the effects of its step: {advice}",
                 locate_error(error),
             )
-        return Instant(now + pause_ms)
+        return Instant(now + backoff_ms)
 
-    def choose_pause_ms(self, now: Instant, rng: Random) -> int:
-        """Return the pause after this attempt."""
-        if self.asked_pause_ms is None:
+    def choose_backoff_ms(self, now: Instant, rng: Random) -> int:
+        """Return the backoff after this attempt."""
+        if self.asked_backoff_ms is None:
             return self.retry.pause_ms(self._counted, rng, self._failing_ms(now))
-        return self.retry.fit_pause_ms(self.asked_pause_ms, self._failing_ms(now))
+        return self.retry.fit_pause_ms(self.asked_backoff_ms, self._failing_ms(now))
 
     def _failing_ms(self, now: Instant) -> int:
         if self.command.first_failed_at is None:
@@ -469,9 +469,9 @@ class Attempts:
             cause = f"something inside the step has cancelled it, perhaps after a lost connection: {error}"
             raise CancelledError(cause.removesuffix(": ")).with_traceback(error.__traceback__) from error
         except Exception as error:
-            running.asked_pause_ms = read_pause_ms(error, datetime.now(UTC), f"{self.credential}: step {step.name}")
-            if permit and running.asked_pause_ms:  # before another step gets the place, and asks for a permit
-                await self._permits.hold(permit, running.asked_pause_ms)
+            running.asked_backoff_ms = read_backoff_ms(error, datetime.now(UTC), f"{self.credential}: step {step.name}")
+            if permit and running.asked_backoff_ms:  # before another step gets the place, and asks for a permit
+                await self._permits.hold(permit, running.asked_backoff_ms)
             raise
         finally:
             self._free_place(running)

@@ -79,10 +79,10 @@ class Permits:
             raise
         return call
 
-    async def hold(self, call: c.RequestPermit, pause_ms: int) -> None:
-        """Let no step get a permit of this request's rate and key during the pause. A refusal is only logged."""
+    async def hold(self, call: c.RequestPermit, backoff_ms: int) -> None:
+        """Let no step get a permit of this request's rate and key during the backoff. A refusal is only logged."""
         try:
-            await self._ask(replace(call, extra_us=None, hold_ms=min(pause_ms, HOLD_MAX_MS)))
+            await self._ask(replace(call, extra_us=None, hold_ms=min(backoff_ms, HOLD_MAX_MS)))
         except LoomError as error:
             remedy = f"it needs the gate {REPLAY_7}" if isinstance(error, FleetBehind | Invalid) else error
             logger.warning(

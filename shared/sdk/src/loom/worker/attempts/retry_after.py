@@ -1,4 +1,4 @@
-"""The pause that a step asks for with RetryAfter. Its value comes from outside, so it may be anything."""
+"""The backoff that a step asks for with RetryAfter. Its value comes from outside, so it may be anything."""
 
 from __future__ import annotations
 
@@ -10,20 +10,20 @@ from email.utils import parsedate_to_datetime
 from typing import Any
 
 from loom.errors import RetryAfter
-from loom.worker.retry import list_pauses
+from loom.worker.retry import list_backoffs
 
 PLAUSIBLE_S = 31 * 86_400  # a monthly quota; more is a mistake, such as a timestamp in place of seconds
-INSTEAD_S = 3_600  # of such a pause
+INSTEAD_S = 3_600  # of such a backoff
 
 logger = logging.getLogger("loom.worker.attempts")
 
 
-def read_pause_ms(error: BaseException, now: datetime, step: str) -> int | None:
-    """Return the pause that the error asks for, or the longest in its group. None if the policy has to choose."""
-    if pauses := list_pauses(error):
-        return min(read_pause_ms(each, now, step) or 0 for each in pauses) or None
+def read_backoff_ms(error: BaseException, now: datetime, step: str) -> int | None:
+    """Return the backoff that the error asks for, or the longest in its group. None if the policy has to choose."""
+    if backoffs := list_backoffs(error):
+        return min(read_backoff_ms(each, now, step) or 0 for each in backoffs) or None
     if isinstance(error, BaseExceptionGroup):
-        return max(filter(None, (read_pause_ms(each, now, step) for each in error.exceptions)), default=None)
+        return max(filter(None, (read_backoff_ms(each, now, step) for each in error.exceptions)), default=None)
     if not isinstance(error, RetryAfter) or (when := getattr(error, "when", None)) is None:
         return None
     seconds = _read_seconds(when, now)

@@ -42,7 +42,7 @@ from loom.worker.event_loop.blocks import Block, list_awaited
 from loom.worker.event_loop.tasks import WorkflowFuture, WorkflowTask
 from loom.worker.mistakes.findings import warn
 
-CHECK_FIRST_MS = 2_000  # after a timeout, until it checks whether its children can end; the pauses then double
+CHECK_FIRST_MS = 2_000  # after a timeout, until it checks whether its children can end; the intervals then double
 CHECK_MAX_MS = 3_600_000  # each check adds three events to the log
 PARENT_CANCELLED = "its parent was cancelled"
 PARENT_TIMED_OUT = "a timeout of its parent has passed"
@@ -233,15 +233,15 @@ class Cancels:
         return self._commands.ask(CANCELLED_CHILDREN, AwaitGroup(tuple(keys), "all", "collect"))
 
     async def _wait_unless_stuck(self, ids_by_key: dict[str, str]) -> None:
-        ended, pause_ms = self._wait_for(ids_by_key), CHECK_FIRST_MS
+        ended, interval_ms = self._wait_for(ids_by_key), CHECK_FIRST_MS
         while not ended.done():
-            await waiting.wait([ended], self._commands.ask("sleep", Sleep(pause_ms)), asyncio.ALL_COMPLETED)
+            await waiting.wait([ended], self._commands.ask("sleep", Sleep(interval_ms)), asyncio.ALL_COMPLETED)
             ids = tuple(id for key, id in ids_by_key.items() if key not in self._outcomes)
             if not ended.done():
                 are_stuck = await self._call(CheckChildren(ids))
                 if are_stuck:
                     ended.cancel()
-            pause_ms = min(2 * pause_ms, CHECK_MAX_MS)
+            interval_ms = min(2 * interval_ms, CHECK_MAX_MS)
 
     def _call(self, request: CancelChildren | CheckChildren) -> asyncio.Future[Any]:
         future = self._commands.ask(f"~{request.TYPE} children", request)

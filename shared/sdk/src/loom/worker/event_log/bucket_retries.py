@@ -14,7 +14,7 @@ from loom.errors import StoreUnavailable, UnsupportedValue
 from loom.ids import Credential
 from loom.kernel.model.backoff import full_jitter_ms
 
-PAUSE_CAP_MS = 6_000
+BACKOFF_CAP_MS = 6_000
 LAST_CHANCE_S = 1.0  # for a transfer that begins after the drain limit
 REPLAY_S = 300.0  # of an outage during a replay; then the execution blocks, and frees its place
 WARN_EVERY = 20  # attempts, which is about a minute
@@ -85,5 +85,5 @@ class BucketRetries:
                     raise UnsupportedValue(f"{error}: repair it, and resume the execution") from error
                 if attempt % WARN_EVERY == 0:
                     logger.warning("%s waits for a large value, and keeps trying: %s", self._own, error)
-            await asyncio.sleep(full_jitter_ms(attempt, self._rng, cap_ms=PAUSE_CAP_MS) / 1000)
+            await asyncio.sleep(full_jitter_ms(attempt, self._rng, cap_ms=BACKOFF_CAP_MS) / 1000)
             attempt += 1

@@ -117,10 +117,10 @@ class OldUndos:
         self.first = self._current = None
 
     def _give_up(self, step: Command) -> None:
-        """Note that the function no longer awaits a step. Unless the step is pausing, an attempt may have been lost.
+        """Note that the function no longer awaits a step. Unless the step backs off, an attempt may have been lost.
 
-        A pause that is over still counts if nobody has begun the next attempt, as during an outage.
+        A backoff that is over still counts if nobody has begun the next attempt, as during an outage.
         """
         if step in self._unended and not self._unended[step]:
-            is_pausing = step.retry_at is not None and (self.is_idle or step.retry_at > self._now().timestamp() * 1000)
-            self._unended[step] = not (is_pausing or step.demand) or step.lost_owners > 0
+            is_delayed = step.retry_at is not None and (self.is_idle or step.retry_at > self._now().timestamp() * 1000)
+            self._unended[step] = not (is_delayed or step.demand) or step.lost_owners > 0

@@ -14,7 +14,7 @@ from loom.worker.event_log.notes import ask_for_note
 from loom.worker.event_log.owned_log import OwnedLog
 from loom.worker.replay.blocked_steps import BlockedSteps
 
-PAUSE_S = 0.5  # between two notes, because in an outage thousands of steps fail one after another
+INTERVAL_S = 0.5  # between two notes, because in an outage thousands of steps fail one after another
 ERROR_CHARS_MAX = 200
 
 
@@ -48,7 +48,7 @@ class BlockedNote:
         )
         await ask_for_note(self._log, call)
         self._noted = steps
-        self._next_at = asyncio.get_running_loop().time() + PAUSE_S
+        self._next_at = asyncio.get_running_loop().time() + INTERVAL_S
 
 
 def _describe(command: Command, error: StepFailed) -> str:

@@ -24,7 +24,7 @@ from loom.worker.replay.questions import Question
 from loom.worker.replay.result_cache import ResultCache
 from loom.worker.run.other_executions import OtherExecutions
 
-PAUSE_MS = 3_000  # between two calls for a child that is still cleaning up
+INTERVAL_MS = 3_000  # between two calls for a child that is still cleaning up
 
 logger = logging.getLogger("loom.worker.run")
 
@@ -86,7 +86,7 @@ class CacheHits:
         except (Refused, Invalid) as error:
             return await self._do_without(item, command, error)
         if taken.seq is None:
-            return self.children.append((self._now() + PAUSE_MS, item, command))
+            return self.children.append((self._now() + INTERVAL_MS, item, command))
         payload = p.ChildStarted(key=call.child_key, child=taken.child, workflow=item.name, kept=item.id)
         await self._log.apply_recorded(item.child.event_kind, encode(payload), taken.seq)
         self._log.pending = None  # the child may have its outcome already

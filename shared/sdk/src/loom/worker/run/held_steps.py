@@ -10,7 +10,7 @@ from loom.ids import Instant
 from loom.kernel import calls as c
 from loom.kernel.model.parks import PAUSE, make_pause_wait
 from loom.kernel.store.digests import chain_id
-from loom.worker.attempts.pauses import Pauses
+from loom.worker.attempts.backoffs import Backoffs
 from loom.worker.attempts.rates import Delayed, Unanswered
 from loom.worker.commands.commands import Command, RunStep
 from loom.worker.event_log import event_factory
@@ -91,15 +91,15 @@ class HeldSteps:
                 stand_ins.append(replace(step, held_by=make_pause_wait(number).id))
         return stand_ins
 
-    async def take(self, step: Command, retries: Pauses) -> bool:
+    async def take(self, step: Command, backoffs: Backoffs) -> bool:
         """Hold the step if a pause forbids its attempt, and return whether it has to wait.
 
-        While the pauses are unknown, the step waits among the `retries`.
+        While the pauses are unknown, the step waits among the `backoffs`.
         """
         try:
             pause = await locate_pause(self._owned, step)
         except PausesUnknown:
-            retries.add(Instant(self._owned.now() + LOOK_MS), step)
+            backoffs.add(Instant(self._owned.now() + LOOK_MS), step)
             return True
         if pause is not None:
             await self._add(step, pause)

@@ -73,15 +73,15 @@ class Receipts:
             except Shredded:
                 raise
             except Exception as error:
-                pause_s = full_jitter_ms(failures, self._runtime.rng, cap_ms=BACKOFF_CAP_MS) / 1000
-                if isinstance(error, Fatal) or loop.time() + pause_s >= deadline:
+                backoff_s = full_jitter_ms(failures, self._runtime.rng, cap_ms=BACKOFF_CAP_MS) / 1000
+                if isinstance(error, Fatal) or loop.time() + backoff_s >= deadline:
                     raise InDoubt(
                         f"step {name} may have committed, but its receipt can't be read: resume the execution when "
                         f"the database is available. The cause is {type(error).__name__}: {error}"
                     ) from error
                 own, kind = self._log.credential, type(error).__name__
                 logger.warning("%s: could not read the receipt of step %s, retrying: %s", own, name, kind)
-                await asyncio.sleep(pause_s)
+                await asyncio.sleep(backoff_s)
         raise AssertionError
 
     async def _try_to_close(self, step: Command, request: RunStep, within_s: float) -> Committed | None:

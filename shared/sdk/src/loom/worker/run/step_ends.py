@@ -249,7 +249,7 @@ class StepEnds:
             if running.task.cancelled() and not running.is_last(error, now):
                 return event_factory.step_interrupted(step, now)
             if not running.is_last(error, now):
-                retry_at = Instant(now + running.choose_pause_ms(now, self._runtime.rng))
+                retry_at = Instant(now + running.choose_backoff_ms(now, self._runtime.rng))
                 return event_factory.step_retried(step, running.view.attempt, error, now, retry_at)
         return event_factory.add_to_end(event, {"in_doubt": is_in_doubt or self._keeps_doubt(running)})
 

@@ -25,7 +25,7 @@ class StepState(StrEnum):
 
     READY = "ready"  # the workflow has called it, or its wait is over
     PLACE = "place"  # its attempt waits for a place in this worker, a reservation or a permit
-    RETRY = "retry"  # it pauses after a failed attempt
+    RETRY = "retry"  # it backs off after a failed attempt
     RATE = "rate"  # it has a later turn at its rate
     BUDGET = "budget"  # a budget has no room for it
     PAUSE = "pause"  # an operator's pause forbids its attempts

@@ -13,7 +13,7 @@ from loom.errors import NonDeterminism, StepFailed
 from loom.ids import Instant
 from loom.kernel import calls as c
 from loom.worker.attempts.attempts import Attempts, RunningAttempt
-from loom.worker.attempts.pauses import Pauses
+from loom.worker.attempts.backoffs import Backoffs
 from loom.worker.attempts.rates import Permits
 from loom.worker.commands.commands import WAITS, Command, RunStep
 from loom.worker.event_log import event_factory
@@ -44,7 +44,7 @@ if TYPE_CHECKING:
     from loom.worker.step_calls.slow_retries import Ticket
     from loom.worker.step_processes.pool import Borrower
 
-PAUSE_MAX_MS = 5_000  # if the next attempt is further away and nothing else runs, the execution parks until then
+BACKOFF_MAX_MS = 5_000  # if the next attempt is further away and nothing else runs, the execution parks until then
 YIELD_LOOK_MS = 1_000  # between the checks whether a slow retry is still among the next
 _GIVEN_UP = (Fate.DROP, Fate.LEAVE)
 
@@ -75,8 +75,8 @@ class Steps:
         self._places = places
         self._ends = ends
         self._waits = waits
-        self._pauses = Pauses()  # RETRY and RATE
-        self._yielding: YieldingSteps | None = None  # RETRY, after the pause
+        self._backoffs = Backoffs()  # RETRY and RATE
+        self._yielding: YieldingSteps | None = None  # RETRY, after the backoff
         self._budgets = Budgets(log, head, now, has_codec=runtime.codec is not None)  # BUDGET
         self._held_by: dict[int, dict[Command, None]] = {}  # PAUSE
         self._router = Router(log, instance, ends, runtime, head, retry, now)  # QUEUE
@@ -121,7 +121,7 @@ class Steps:
         if step.demand is not None:
             return StepState.BUDGET
         if step.retry_at is not None and step.retry_at > self._now():
-            return _state_of_pause(step)
+            return _state_of_backoff(step)
         if self._yielding is not None and step in self._yielding:
             return StepState.RETRY
         return StepState.READY
@@ -185,11 +185,11 @@ class Steps:
         return not any(attempt.has_begun for attempt in self._attempted.values())
 
     @property
-    def are_pausing(self) -> bool:
+    def are_delayed(self) -> bool:
         """True while a step waits for its next attempt, for room in a budget, or for the end of a pause."""
         if self._held_by and self._held.list_stand_ins():
             return True
-        return bool(self._pauses or self._yielding or (self._budgets.lines and self._budgets.list_first()))
+        return bool(self._backoffs or self._yielding or (self._budgets.lines and self._budgets.list_first()))
 
     def are_busy(self) -> bool:
         """Return whether the execution must not park: a step runs, or a step's next attempt is due soon."""
@@ -197,8 +197,8 @@ class Steps:
             return True
         if self._yielding and (self._yielding.must_stay() or self.cancelled.have_threads):
             return True
-        retry_at = self._pauses.first
-        return retry_at is not None and retry_at <= self._now() + PAUSE_MAX_MS
+        retry_at = self._backoffs.first
+        return retry_at is not None and retry_at <= self._now() + BACKOFF_MAX_MS
 
     def allow_early_inputs(self) -> bool:
         """Return whether the steps can afford an early input, which may end the run at once or kill the worker."""
@@ -208,8 +208,8 @@ class Steps:
         return not any(attempt.command.is_once for attempt in self._unwritten)
 
     def list_due_times(self) -> list[Instant | None]:
-        """Return when the first pause ends, and when to look at the budgets and the slow retries again."""
-        times = [self._pauses.first, self._budgets.due_at if self._budgets.lines else None]
+        """Return when the first backoff ends, and when to look at the budgets and the slow retries again."""
+        times = [self._backoffs.first, self._budgets.due_at if self._budgets.lines else None]
         if self._held_by:
             times.append(self._held.look_at)
         if self._yielding and not self._attempted:  # older retries may come in between, and then this run parks
@@ -217,8 +217,8 @@ class Steps:
         return times
 
     def list_for_park(self) -> list[Command]:
-        """Return the pausing steps whose waits a park needs. One step may represent a whole rate or budget."""
-        steps = [*self._pauses.list_for_park(), *self._budgets.list_first()]
+        """Return the delayed steps whose waits a park needs. One step may represent a whole rate or budget."""
+        steps = [*self._backoffs.list_for_park(), *self._budgets.list_first()]
         if self._held_by:
             steps += self._held.list_stand_ins()
         if self._yielding:
@@ -245,7 +245,7 @@ class Steps:
             lost = once.OutcomeUnknown(once.LOST)
             return await self._log.record(event_factory.step_blocked(step, step.attempts + 1, lost, self._now()))
         if self._owned.pauses.may_hold or options.queue is not None:  # a routed step has no attempt here
-            if await self._held.take(step, self._pauses):
+            if await self._held.take(step, self._backoffs):
                 self.note_wait(step)
                 return self._waits.note.mark_changed()
         if self._instance.debts.is_used:
@@ -265,7 +265,7 @@ class Steps:
             await self._log.extend_lease()
         if self._instance.debts.is_used and self._must_hear_cancel(step):
             self.note_wait(step)
-            return self._pauses.add(self._now(), step)
+            return self._backoffs.add(self._now(), step)
         is_running = self._attempts.is_running(step)
         invariants.check_attempt(self._instance, step, has_unwritten=self._log.has_unwritten, is_running=is_running)
         turn = self._ends.receipts.begin_attempt(step) if options.has_transaction else None
@@ -312,10 +312,10 @@ class Steps:
                 ticket.close()
 
     def _stop_yielding(self) -> None:
-        """Turn the slow retries back into steps whose pause is over."""
+        """Turn the slow retries back into steps whose backoff is over."""
         if self._yielding is not None:
             for step in self._yielding.take_all():
-                self._pauses.add(self._now(), step)
+                self._backoffs.add(self._now(), step)
 
     def _must_hear_cancel(self, step: Command) -> bool:
         """Return whether the function must get a new cancel request before this step with an undo begins.
@@ -337,7 +337,7 @@ class Steps:
         if step.demand is not None:
             return self._budgets.add(step)
         assert step.retry_at is not None, "only a step with another attempt is still open"
-        self._pauses.add(step.retry_at, step)
+        self._backoffs.add(step.retry_at, step)
 
     def note_wait(self, step: Command) -> None:
         """Note that a step doesn't begin at once, so that a later owner doesn't assume that it has begun."""
@@ -376,9 +376,9 @@ class Steps:
         if self._held_by and self._held.look_at is not None and self._held.look_at <= now:
             for lifted in await self._held.take_lifted():
                 self._waits.note.mark_changed()
-                self._pauses.add(now, lifted)
+                self._backoffs.add(now, lifted)
             return True
-        if step := self._pauses.take(now):
+        if step := self._backoffs.take(now):
             await self.begin(step)
             return True
         return False
@@ -525,7 +525,7 @@ class Steps:
     def are_open(self) -> bool:
         """True if a step that this run has begun may still need the run."""
         instance = self._instance
-        return bool(self._attempted or instance.routed.open or self.are_pausing or instance.blocked_steps)
+        return bool(self._attempted or instance.routed.open or self.are_delayed or instance.blocked_steps)
 
     async def sort_out(self, cause: Cause) -> None:
         """Choose the steps that the ended function's run waits for. Give up its waits, and the steps to be dropped."""
@@ -554,18 +554,18 @@ class Steps:
     def apply_fates(self, cause: Cause) -> None:
         """Take the steps of this worker out of their queues, unless the table lets them go on.
 
-        A step whose pause ends in this very turn still counts as waiting.
+        A step whose backoff ends in this very turn still counts as waiting.
         """
         self._stop_yielding()
-        if self._pauses:
-            self._pauses.keep(lambda step: self._fates[_state_of_pause(step), cause] not in _GIVEN_UP)
+        if self._backoffs:
+            self._backoffs.keep(lambda step: self._fates[_state_of_backoff(step), cause] not in _GIVEN_UP)
         for step, attempt in self._attempted.items():
             if self.fate_of(step, cause) in _GIVEN_UP and not attempt.cancels:
                 self._attempts.withdraw(attempt)
 
     def plan_drain(self, after: End | Stop) -> Draining | None:
         """Return the phase in which the steps of this worker finish, or None if there are none."""
-        if not (self._attempted or self._pauses):
+        if not (self._attempted or self._backoffs):
             return None
         has_turns = self._fates[StepState.RATE, after.cause] not in _GIVEN_UP
         turns_until = Instant(self._now() + self._drain_ms) if has_turns else None
@@ -577,7 +577,7 @@ class Steps:
             await self._record(self._attempts.ended.popleft())
         elif self._attempts.beginning:
             await self._let_begin()
-        elif turns_until is not None and (step := self._pauses.take(min(self._now(), turns_until))):
+        elif turns_until is not None and (step := self._backoffs.take(min(self._now(), turns_until))):
             await self.begin(step)
         else:
             return False
@@ -585,7 +585,7 @@ class Steps:
 
     def count_turn_s(self, turns_until: Instant | None) -> float:
         """Return the time until the next turn at a rate, or infinity unless there is one by `turns_until`."""
-        return self._pauses.count_seconds(self._now(), turns_until)
+        return self._backoffs.count_seconds(self._now(), turns_until)
 
     async def end_drain(self, cause: Cause) -> None:
         """Cancel the attempts, because the drain limit has passed."""
@@ -608,8 +608,8 @@ class Steps:
     def list_awaited(self, cause: Cause) -> list[Command]:
         """Return the steps for whose budgets or pauses the ended execution parks. Warn of the dropped steps."""
         own = self._log.credential
-        if self._pauses:
-            ids = ", ".join(step.id for step in self._pauses)
+        if self._backoffs:
+            ids = ", ".join(step.id for step in self._backoffs)
             logger.warning("%s ends without the steps that a rate still holds: %s; await them", own, ids)
         held = self._held.list_open() if self._held_by else []
         waiting = self._budgets.list_waiting() if self._budgets.lines else []
@@ -649,8 +649,8 @@ class Steps:
                     step.command.future.cancel()
 
     def keep_only_routed(self) -> None:
-        """Drop the pauses and waits of the ended function, so that a park only names its steps on other queues."""
-        self._pauses.keep(lambda _: False)
+        """Drop the backoffs and waits of the ended function, so that a park only names its steps on other queues."""
+        self._backoffs.keep(lambda _: False)
         self._waits.keep_only_routed(with_undo=False)
 
     # Threads and results that outlive the lease.
@@ -724,7 +724,7 @@ class Steps:
         if self.borrower is not None and self.borrower.waiters:
             # The step that has the process may need this very place.
             is_waiting = True
-        places.keep(not (is_waiting or instance.routed.leaving or self.are_pausing))
+        places.keep(not (is_waiting or instance.routed.leaving or self.are_delayed))
 
     @cached_property
     def _hung_note(self) -> HungNote:
@@ -760,8 +760,8 @@ class Steps:
         if self._log.last_seq >= self._owned.filling_seq:
             await self.filling_note.write()
         waits = chain(self._budgets.list_first(), self._waits)
-        if self._pauses.last_held:
-            waits = chain(self._pauses.list_last_held(), waits)
+        if self._backoffs.last_held:
+            waits = chain(self._backoffs.list_last_held(), waits)
         if self._held_by:
             waits = chain(self._held.list_stand_ins(), waits)
         if self._yielding:
@@ -790,5 +790,5 @@ async def _check_pauses(owned: OwnedExecution, step: Command) -> None:
         await check_attempt(owned, step)
 
 
-def _state_of_pause(step: Command) -> StepState:
+def _state_of_backoff(step: Command) -> StepState:
     return StepState.RETRY if step.held_by is None else StepState.RATE

@@ -29,23 +29,25 @@ def is_contention(error: Exception, *, has_called: bool, is_metered: bool) -> bo
 
 
 class Patience:
-    """The pauses of one attempt. In a sync step, a pause blocks the thread."""
+    """The backoffs of one attempt. In a sync step, a backoff blocks the thread."""
 
     def __init__(self, *, is_async: bool) -> None:
         self._is_async = is_async
         self._time = asyncio.get_running_loop().time if is_async else time.monotonic
         self._deadline = self._time() + PATIENCE_S
-        self._pauses = 0
+        self._backoffs = 0
 
-    async def pause(self) -> bool:
+    async def back_off(self) -> bool:
         """Wait before another try. Return False if the time is up, or if the step should end."""
         if self._time() >= self._deadline:
             return False
-        pause_s = full_jitter_ms(self._pauses, SystemRandom(), base_ms=BACKOFF_BASE_MS, cap_ms=BACKOFF_CAP_MS) / 1000
-        self._pauses += 1
+        backoff_s = (
+            full_jitter_ms(self._backoffs, SystemRandom(), base_ms=BACKOFF_BASE_MS, cap_ms=BACKOFF_CAP_MS) / 1000
+        )
+        self._backoffs += 1
         begin_again(this_step())
         if self._is_async:
-            await asyncio.sleep(pause_s)
+            await asyncio.sleep(backoff_s)
         else:
-            time.sleep(pause_s)  # noqa: ASYNC251 - this thread has no event loop
+            time.sleep(backoff_s)  # noqa: ASYNC251 - this thread has no event loop
         return this_step().ending is None

@@ -225,7 +225,7 @@ class _Call:
 
 
 async def _attempt(turn: Turn, source: object, call: _Call, is_async: bool) -> Committed:
-    """Make one attempt, with as many transactions as contention needs. Hold no connection during a pause."""
+    """Make one attempt, with as many transactions as contention needs. Hold no connection during a backoff."""
     receipt, patience = turn.receipt, Patience(is_async=is_async)
     while True:
         try:
@@ -236,7 +236,7 @@ async def _attempt(turn: Turn, source: object, call: _Call, is_async: bool) -> C
             is_routine = is_contention(error, has_called=call.has_begun, is_metered=receipt.is_metered)
             if not is_routine:
                 raise
-            has_time_left = await patience.pause()
+            has_time_left = await patience.back_off()
             if not has_time_left:
                 raise
         call = _Call(call.function, *receipt.copy_arguments())

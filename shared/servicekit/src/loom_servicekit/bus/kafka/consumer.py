@@ -17,8 +17,8 @@ from tenacity import RetryCallState
 
 from loom import metrics
 from loom.errors import StoreUnavailable
-from loom_servicekit.background.pauses import pause
 from loom_servicekit.background.retries import Stopped, back_off
+from loom_servicekit.background.waiting import wait_for_event
 from loom_servicekit.bus.kafka.admin import admin_of
 from loom_servicekit.bus.kafka.dead_letters import DeadLetters
 from loom_servicekit.bus.kafka.faults import DENIED, GRANT
@@ -154,7 +154,7 @@ class GroupSubscription:
         session_s, rebalance_s = self._settings.session_ms / 1000, self._settings.rebalance_ms / 1000
         asked_at = float("-inf")
         while not self._stopping.is_set():
-            await pause(self._stopping, round(WATCH_EVERY_S * 1000))
+            await wait_for_event(self._stopping, round(WATCH_EVERY_S * 1000))
             health = member.health()
             for topic, records in member.lag().items():
                 metrics.CONSUMER_LAG.set(records, topic=topic.removeprefix(self._settings.topic_prefix))

@@ -202,7 +202,7 @@ class Member(ConsumerRebalanceListener):  # type: ignore[misc]
                 batches = await self._consumer.getmany(timeout_ms=POLL_MS, max_records=min(BATCH, room))
             except ConsumerStoppedError:
                 return
-            except Exception as error:  # also of the group's coordination, which pauses until a poll has raised it
+            except Exception as error:  # also of the group's coordination, which rests until a poll has raised it
                 self._note(error)
                 if isinstance(error, UNREADABLE + DENIED):  # the broker did answer, so a restart wouldn't help
                     self._polled_at = self._monotonic()

@@ -16,8 +16,8 @@ from tenacity import RetryCallState
 
 from loom.errors import StoreUnavailable
 from loom.kernel.model.hints import Hint
-from loom_servicekit.background.pauses import pause
 from loom_servicekit.background.retries import Stopped, back_off
+from loom_servicekit.background.waiting import wait_for_event
 from loom_servicekit.bus.kafka.member import POLL_MS, close_consumer, consumer_of
 from loom_servicekit.bus.kafka.records import envelope_of
 from loom_servicekit.bus.kafka.topics import TopicsCheck
@@ -31,8 +31,8 @@ START_S = 30.0
 RETRY_CAP_MS = 5_000
 ALONE_S = 60.0
 ECHOES_MS = 150
-"""The pause between polls if no other process has published for ALONE_S. Reading its own hints back one by one would
-cost a process more than publishing them. The first hint of another process may wait for two pauses."""
+"""The interval between polls if no other process has published for ALONE_S. Reading its own hints back one by one would
+cost a process more than publishing them. The first hint of another process may wait for two intervals."""
 HEARD_MAX = 10_000  # if more of this process's hints are on their way, some are handled twice
 
 
@@ -135,7 +135,7 @@ class Tail:
             for partition, records in batches.items():
                 await self._handle_all(partition, records)
             if batches and time.monotonic() - self._news_at > ALONE_S:
-                await pause(self._stopping, ECHOES_MS)
+                await wait_for_event(self._stopping, ECHOES_MS)
 
     async def _handle_all(self, partition: TopicPartition, records: Iterable[ConsumerRecord]) -> None:
         for record in records:

@@ -39,7 +39,7 @@ class Conversation:
         self._steps: dict[str, Entry] = {}  # the open ones, by command
         self._starts: dict[str, int] = {}  # the sequences of other open steps, which may still report a usage
         self._tokens: dict[str, int] = {}  # of the owners that make the next attempts at model calls
-        self._paused: set[str] = set()  # the model calls that may wait in a park
+        self._delayed: set[str] = set()  # the model calls that may wait in a park
         self._children: dict[str, Thread] = {}  # of those that are about to start, by key
 
     @property
@@ -141,16 +141,16 @@ class Conversation:
             entry.usage += self._count_lost(event, form["command"])
 
     def _resume(self, event: Event, form: payloads.ExecutionResumed) -> None:
-        self._tokens |= dict.fromkeys(self._paused, event.fence + 1)  # the claim increments it
+        self._tokens |= dict.fromkeys(self._delayed, event.fence + 1)  # the claim increments it
 
     def _count_lost(self, event: Event, command: str) -> Totals:
         """A worker that was lost during a model call has taken the usage of that attempt along."""
         if (token := self._tokens.pop(command, None)) is None:
             return NOTHING
-        self._paused.discard(command)
+        self._delayed.discard(command)
         if event.kind in (K.STEP_RETRIED, K.EXECUTION_STEP_DELAYED):
             self._tokens[command] = event.fence
-            self._paused.add(command)
+            self._delayed.add(command)
         return UNMEASURED if event.fence > token else NOTHING
 
     def _end_attempt(self, event: Event, form: Form) -> None:

@@ -154,7 +154,7 @@ class Timeline:
         if repeat := describe_repeat(event, self._tokens.pop(key, event.fence)):
             row = replace(row, note=repeat)
         if row.spans and row.attempt_began_at > at:
-            row = _end_pause(row, at)
+            row = _end_wait(row, at)
         if ran_ms is not None and at - ran_ms > row.attempt_began_at:
             turn = Span(kind="turn", began_at=row.attempt_began_at, ended_at=at - ran_ms)
             row = replace(row, spans=_add_spans(row, turn))
@@ -209,7 +209,7 @@ class Timeline:
     def _unblock_steps(self, at: int) -> None:
         for place in self._open.values():
             if (row := self._rows[place]).state == "blocked":
-                self._rows[place] = replace(_end_pause(row, at), state="retrying", due_at=at)
+                self._rows[place] = replace(_end_wait(row, at), state="retrying", due_at=at)
 
     def _fire(self, event: Event, command: str) -> None:
         """End a timer. If it is the timeout of a wait that has a row, that row shows it."""
@@ -415,7 +415,7 @@ def _make_row(event: Event, kind: Kind, name: str, command: str = "", state: Sta
 
 
 def _add_spans(row: Row, *more: Span) -> tuple[Span, ...]:
-    """Return the row's spans and these. Those of old attempts become one pause."""
+    """Return the row's spans and these. Those of old attempts become one backoff."""
     spans = (*row.spans, *more)
     if len(spans) <= 3 * ATTEMPTS_KEPT:
         return spans
@@ -423,7 +423,7 @@ def _add_spans(row: Row, *more: Span) -> tuple[Span, ...]:
     return Span(kind="pause", began_at=row.began_at, ended_at=kept[0].began_at), *kept
 
 
-def _end_pause(row: Row, at: int) -> Row:
+def _end_wait(row: Row, at: int) -> Row:
     last = row.spans[-1] if row.spans else None
     return (
         row if last is None else replace(row, spans=(*row.spans[:-1], replace(last, ended_at=max(at, last.began_at))))

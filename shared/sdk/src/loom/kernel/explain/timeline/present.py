@@ -97,9 +97,9 @@ def _end_given_up(rows: list[Row], head: Head) -> list[Row]:
     present = []
     for row in rows:
         if row.state == "retrying" and row.command not in needed:
-            *attempts, pause = row.spans
+            *attempts, backoff = row.spans
             present.append(
-                replace(row, state="unfinished", ended_at=pause.began_at, spans=tuple(attempts), due_at=None)
+                replace(row, state="unfinished", ended_at=backoff.began_at, spans=tuple(attempts), due_at=None)
             )
         else:
             present.append(row)

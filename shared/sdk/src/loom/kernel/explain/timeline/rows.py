@@ -23,7 +23,7 @@ TROUBLED: frozenset[State] = frozenset({"failed", "blocked"})
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Span:
-    """A part of a step's time: an attempt that has failed, a pause before the next one, or a wait for its turn."""
+    """A part of a step's time: an attempt that has failed, a backoff before the next one, or a wait for its turn."""
 
     kind: Literal["failed", "pause", "turn"]
     began_at: int
@@ -85,13 +85,13 @@ def format_lasted(row: Row, now: int) -> str:
 
 def format_remarks(row: Row, now: int) -> str:
     """Return what is special about the row, such as `attempt 3, next in 4s`. Empty for most rows."""
-    is_paused = row.state in ("retrying", "blocked")
+    is_between_attempts = row.state in ("retrying", "blocked")
     if row.state == "unfinished" and row.spans:
-        is_paused = row.spans[-1].kind == "failed"  # no further attempt has begun
-    attempts = row.failures + (not is_paused)
+        is_between_attempts = row.spans[-1].kind == "failed"  # no further attempt has begun
+    attempts = row.failures + (not is_between_attempts)
     waited = sum(min(now, span.ended_at) - span.began_at for span in row.spans if span.kind == "turn")
     remarks = (
-        row.failures and (f"attempt {attempts} failed" if is_paused else f"attempt {attempts}"),
+        row.failures and (f"attempt {attempts} failed" if is_between_attempts else f"attempt {attempts}"),
         _format_due(row, now),
         waited >= NOTICED_MS and row.state != "waiting" and f"waited {show_duration(waited)}",
         row.note,

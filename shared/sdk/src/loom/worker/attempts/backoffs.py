@@ -11,7 +11,7 @@ from loom.worker.attempts.deadlines import Deadlines
 from loom.worker.commands.commands import Command
 
 
-class Pauses(Deadlines):
+class Backoffs(Deadlines):
     """Steps in the order of their next attempts. In a park, one step represents all steps that wait at its rate."""
 
     def __init__(self) -> None:

@@ -9,7 +9,7 @@ Waiter = Callable[[asyncio.Event, int], Awaitable[None]]
 """Returns when the event is set, or after this many milliseconds."""
 
 
-async def pause(event: asyncio.Event, ms: int) -> None:
+async def wait_for_event(event: asyncio.Event, ms: int) -> None:
     """Wait until the event is set, but not longer than `ms` by the event loop's clock."""
     try:
         async with asyncio.timeout(ms / 1000):
