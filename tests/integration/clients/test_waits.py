@@ -76,7 +76,7 @@ async def test_a_waiting_start_holds_no_room_and_ends_when_its_client_hangs_up(r
     async with open_door(store=store) as http:
         waiting = asyncio.create_task(http.post("/workflows/echo?id=a&wait=5m", json=["x" * 100_000]))
         await store.is_awaited.wait()
-        held = [room.held_bytes for room in rooms]
+        held = [room.used_bytes for room in rooms]
         waiting.cancel()
         await asyncio.wait_for(store.is_explained.wait(), 60)
 
@@ -102,7 +102,7 @@ async def test_a_large_result_needs_room_and_frees_it(rooms):
         assert (await http.get("/executions/a/result?wait=1m")).status_code == 200
 
         async def is_free():
-            return all(room.held_bytes < 100_000 for room in rooms)
+            return all(room.used_bytes < 100_000 for room in rooms)
 
         await until(is_free)
         large = rooms[-1]

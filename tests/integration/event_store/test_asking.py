@@ -111,7 +111,7 @@ async def test_a_caller_at_another_event_store_is_woken_by_a_hint(monkeypatch):
         await stack.enter_async_context(run_worker(one, [doubler]))
         execution = await (await stack.enter_async_context(loom.Client(other))).start(doubler)
 
-        async with asyncio.timeout(long_polls.HELD_S - 1):
+        async with asyncio.timeout(long_polls.OPEN_S - 1):
             assert [await execution.ask("double", number) for number in (1, 2, 3)] == [2, 4, 6]
             with pytest.raises(Unanswered):
                 await execution.ask("double", 0)

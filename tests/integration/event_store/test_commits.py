@@ -153,7 +153,7 @@ class Quiet:
 async def quiet(request, postgres, monkeypatch):
     """Yield such an event store, which is embedded if the parameter says so."""
     monkeypatch.setattr(app, "LongPolls", partial(LongPolls, look_again_s=NEVER_S))
-    monkeypatch.setattr(long_polls, "HELD_S", NEVER_S)
+    monkeypatch.setattr(long_polls, "OPEN_S", NEVER_S)
     monkeypatch.setattr(shard_map, "FRESH_S", NEVER_S)  # in place of the loop that keeps the map fresh
     monkeypatch.setattr(news, "SETTLE_S", NEVER_S)
     monkeypatch.setattr(pause_list, "FRESH_S", NEVER_S)

@@ -55,7 +55,7 @@ ORDER: dict[str, Any] = {"namespace": Namespace("shop"), "execution_id": Executi
 @pytest.fixture
 async def replicas(monkeypatch: pytest.MonkeyPatch) -> AsyncIterator[Replicas]:
     """Run two event stores, whose polls look at the store again only when a hint wakes them."""
-    monkeypatch.setattr("loom_event_store.polls.long_polls.HELD_S", PATIENCE_S)
+    monkeypatch.setattr("loom_event_store.polls.long_polls.OPEN_S", PATIENCE_S)
     monkeypatch.setattr(LongPolls.__init__, "__kwdefaults__", {"look_again_s": 3600.0})
     store, bus = WatchedStore(), InProcessBus()
     async with AsyncExitStack() as opened:

@@ -29,7 +29,7 @@ from loom_event_store.monitoring.gauges import (
     Pace,
     measure,
 )
-from loom_event_store.postgres.canary import does_fence_hold
+from loom_event_store.postgres.canary import is_fence_intact
 from loom_event_store.postgres.statements import STATEMENTS
 from loom_event_store.postgres.store import PostgresEventStore
 from loom_event_store.settings import EventStoreSettings
@@ -211,7 +211,7 @@ async def test_satisfied_park_gauge_grows_while_nobody_resumes_it(store: Measure
 @pytest.mark.exhaustive(every=3)
 async def test_fence_gauge_reports_that_only_one_racing_writer_wins(store: MeasuredStore) -> None:
     """H24: on Postgres one of two rivals wins each time. SQLite has one writer, so there is nothing to report."""
-    held = [await store.does_fence_hold() for _ in range(3)]
+    held = [await store.is_fence_intact() for _ in range(3)]
 
     assert held == ([None] * 3 if isinstance(store, SqliteEventStore) else [True] * 3)
 
@@ -227,7 +227,7 @@ async def test_fence_gauge_reports_a_database_that_lets_both_writers_win(
 
     async with migrated_database(postgres) as database:
         pool = await open_pool(database.application, size=3)
-        held = await does_fence_hold(pool)
+        held = await is_fence_intact(pool)
         await pool.close()
 
     assert held is False

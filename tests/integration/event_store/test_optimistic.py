@@ -80,7 +80,7 @@ class Stage(Harness):
 
     async def line_up(self, budget, *calls):
         """Start calls that all wait for this budget before the first gets its turn."""
-        async with self.store._lock.hold([f"{self.namespace}/{budget.id}"]):
+        async with self.store._lock.take([f"{self.namespace}/{budget.id}"]):
             tasks = [asyncio.create_task(call) for call in calls]
             await asyncio.sleep(0)
         return tasks
@@ -364,7 +364,7 @@ async def a_member_whose_turn_never_comes_gets_its_response(stage):
     own = mint_budget()
     await second.declare(own)
 
-    async with stage.store._lock.hold([f"{stage.namespace}/{own.id}"]):
+    async with stage.store._lock.take([f"{stage.namespace}/{own.id}"]):
         with patch.object(stage.store._lock, "_wait_s", 0.2):
             assert await stage.group(first.budgets[0], first.reserve(), second.reserve()) == [True, True]
 

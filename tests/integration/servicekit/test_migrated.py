@@ -9,7 +9,7 @@ import pytest
 from loom.errors import StoreUnavailable
 from loom_embedded.schemas import SCHEMAS
 from loom_servicekit.database.migrations import APPLICATION, migrate, migrations_of
-from loom_servicekit.database.postgres import DatabaseHeld, hold_database, open_pool
+from loom_servicekit.database.postgres import DatabaseInUse, lock_database, open_pool
 from loom_servicekit.database.schema_check import SchemaCheck, migrated_database
 from tests.fixtures.postgres import Postgres
 from tests.fixtures.waiting import await_new_round
@@ -65,11 +65,11 @@ async def test_calls_are_unavailable_until_the_database_exists(postgres: Postgre
 async def test_only_one_process_can_lock_a_database(postgres: Postgres, name: str) -> None:
     """Like the lock of a data folder: others get an error, and the end of the holder frees it."""
     url = postgres.database_url(name)
-    async with hold_database(url):
-        with pytest.raises(DatabaseHeld):
-            async with hold_database(url, wait_s=0):
+    async with lock_database(url):
+        with pytest.raises(DatabaseInUse):
+            async with lock_database(url, wait_s=0):
                 pass
-    async with hold_database(url):
+    async with lock_database(url):
         pass
 
 

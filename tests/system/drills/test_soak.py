@@ -42,7 +42,7 @@ async def test_two_owners_at_once_are_detected() -> None:
     The soak ends at the first violation. On a busy machine few writes return within a lease, so a short soak can meet
     its quorum before that.
     """
-    with patch_function("is_held", always_false, leases)(), serve_memory() as url:
+    with patch_function("is_leased", always_false, leases)(), serve_memory() as url:
         findings = await run_soak(partial(open_store, url), writers=2, quorum=LONG)
 
     assert "stale instead of accepted, for the held credential" in findings.violations[0]

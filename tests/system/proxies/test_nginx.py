@@ -138,7 +138,7 @@ async def test_a_proxy_on_the_same_machine_may_pass_the_host_on_if_there_are_key
 )
 async def test_doctor_finds_the_limits_of_a_proxy(tmp_path, monkeypatch, settings, prefix, faults):
     """The settings in the manual pass. Without a proxy there is nothing to check."""
-    monkeypatch.setattr(proxy, "HELD_S", 1)
+    monkeypatch.setattr(proxy, "OPEN_S", 1)
     monkeypatch.setenv("LOOM_API_KEY", write_key(tmp_path / "keys", "read"))
     async with serve_store(keys=tmp_path / "keys") as server:
         with running_nginx(server.url, settings) as front:

@@ -127,7 +127,7 @@ MUTANTS = {
         r.test_a_changed_default_is_noticed,
     ),
     "defaults aren't recorded": (defaults.Defaults, "take_new", lambda self: None, partial(keep_first_default, False)),
-    "defaults aren't read first": (defaults, "may_hold", lambda event: False, partial(keep_first_default, True)),
+    "defaults aren't read first": (defaults, "may_contain", lambda event: False, partial(keep_first_default, True)),
     "old logs get new conversions": (
         replay,
         "choose_converter",

@@ -19,7 +19,7 @@ ADDED = {
     8: "keeps_debts renews_with_appends ends_in_order binds_arguments calls_approved_once",
     9: "narrows_repeats "
     "keeps_doubts lists_iterables follows_names converts_libraries records_waits lists_kept numbers_agents "
-    "holds_payments counts_items",
+    "defers_payments counts_items",
     10: "expires_after_moves tables_notes blocks_after_quit",
     11: "reads_late_time blocks_after_exit takes_early_inputs",
 }

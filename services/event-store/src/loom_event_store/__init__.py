@@ -7,7 +7,7 @@
 - `clients/` has the short routes for applications and browsers.
 - `api/` has the routes of the protocol, and `routing/` takes requests to the shard of their namespace.
 - `postgres/` and `sqlite/` are the two event stores.
-- `polls/` holds long polls and wakes them. `storage/` has what both stores share.
+- `polls/` keeps long polls open and wakes them. `storage/` has what both stores share.
 
 `sql/` has the statements of both databases, a file for each noun. `openapi.py` generates docs/openapi.json.
 """

@@ -35,7 +35,7 @@ FILLABLE = 5_000
 
 @SUITE.case
 async def start_writes_event_one(harness: Harness) -> None:
-    """I5: the first event is EXECUTION_STARTED with sequence 1. It holds the workflow, its version, queue and input."""
+    """I5: the first event is EXECUTION_STARTED with sequence 1. It has the workflow, its version, queue and input."""
     execution = await harness.start(input=RawJson('{"n": 1}'), code_version="7")
 
     (started,) = await execution.log()

@@ -130,29 +130,29 @@ async def _check_left(execution: Execution, minutes: int) -> None:
     await execution.terminate(cancel_seq=dues[0].cancel_seq)
 
 
-async def _hold_in_park(execution: Execution, wait: Wait) -> None:
+async def _delay_in_park(execution: Execution, wait: Wait) -> None:
     await _park(execution, wait)
     await execution.harness.pass_time(HOUR_MS)
     await _check_not_due(execution)
     await _go_on(execution)
 
 
-async def _hold_for_a_rate(execution: Execution) -> None:
-    await _hold_in_park(execution, rates.make_wait("bank", Instant(await execution.harness.now() + HOUR_MS)))
+async def _delay_for_a_rate(execution: Execution) -> None:
+    await _delay_in_park(execution, rates.make_wait("bank", Instant(await execution.harness.now() + HOUR_MS)))
 
 
-async def _hold_for_a_rate_with_its_worker(execution: Execution) -> None:
+async def _delay_for_a_rate_with_its_worker(execution: Execution) -> None:
     await execution.renew(HOUR_MS)
     until = await execution.harness.now() + HOUR_MS // 2
     await execution.append(event("EXECUTION_STEP_DELAYED", {"until": until}))
     await execution.harness.pass_time(HOUR_MS // 2)
 
 
-async def _hold_for_an_operator(execution: Execution) -> None:
-    await _hold_in_park(execution, operator())
+async def _delay_for_an_operator(execution: Execution) -> None:
+    await _delay_in_park(execution, operator())
 
 
-async def _hold_for_cancelled_children(execution: Execution) -> None:
+async def _delay_for_cancelled_children(execution: Execution) -> None:
     await (await execution.start_child("a")).claim(HOUR_MS)
     await _park(execution, group("a", id=f"1/{CANCELLED_CHILDREN}/0"))
     await execution.harness.pass_time(HOUR_MS // 2)
@@ -160,16 +160,16 @@ async def _hold_for_cancelled_children(execution: Execution) -> None:
     await _go_on(execution)
 
 
-async def _hold_for_a_child_without_a_worker(execution: Execution) -> None:
+async def _delay_for_a_child_without_a_worker(execution: Execution) -> None:
     await execution.start_child("a")
-    await _hold_in_park(execution, child("a"))
+    await _delay_in_park(execution, child("a"))
 
 
-async def _hold_for_a_late_timer(execution: Execution) -> None:
-    await _hold_in_park(execution, timer(1))
+async def _delay_for_a_late_timer(execution: Execution) -> None:
+    await _delay_in_park(execution, timer(1))
 
 
-async def _hold_for_a_worker(execution: Execution) -> None:
+async def _delay_for_a_worker(execution: Execution) -> None:
     await execution.release()
     await execution.harness.pass_time(HOUR_MS)
     await _check_not_due(execution)
@@ -177,33 +177,33 @@ async def _hold_for_a_worker(execution: Execution) -> None:
     await execution.claim(HOUR_MS)
 
 
-def _make_case(hold: Callable[[Execution], Awaitable[None]]) -> Callable[[Harness], Awaitable[None]]:
+def _make_case(delay: Callable[[Execution], Awaitable[None]]) -> Callable[[Harness], Awaitable[None]]:
     async def run(harness: Harness) -> None:
         execution = await _start_cancelled(harness)
         await harness.pass_time(4 * MINUTE_MS)
         await execution.append("STEP_COMPLETED")
 
-        await hold(execution)
+        await delay(execution)
 
         await _check_left(execution, 6)
 
     return run
 
 
-for _hold in (
-    _hold_for_a_rate,
-    _hold_for_a_rate_with_its_worker,
-    _hold_for_an_operator,
-    _hold_for_cancelled_children,
-    _hold_for_a_child_without_a_worker,
-    _hold_for_a_late_timer,
-    _hold_for_a_worker,
+for _delay in (
+    _delay_for_a_rate,
+    _delay_for_a_rate_with_its_worker,
+    _delay_for_an_operator,
+    _delay_for_cancelled_children,
+    _delay_for_a_child_without_a_worker,
+    _delay_for_a_late_timer,
+    _delay_for_a_worker,
 ):
-    _what = _hold.__name__.removeprefix("_hold_")
+    _what = _delay.__name__.removeprefix("_delay_")
     SUITE.add(
         f"the-deadline-stands-still-in-a-wait-{_what.replace('_', '-')}",
         f"I57: a wait {_what.replace('_', ' ')} doesn't count, but the time before and after it does.",
-        _make_case(_hold),
+        _make_case(_delay),
     )
 
 
@@ -222,7 +222,7 @@ async def the_waits_of_the_workflow_count_towards_the_deadline(harness: Harness)
 
 @SUITE.case
 async def the_time_of_an_awaited_child_counts_towards_the_deadline(harness: Harness) -> None:
-    """I57: but not the time for which Loom holds that child, which may be the cleanup."""
+    """I57: but not the time for which Loom delays that child, which may be the cleanup."""
     parent = await _start_cancelled(harness)
     refund = await parent.start_child("refund")
     await _park(parent, child("refund"))
@@ -239,7 +239,7 @@ async def the_time_of_an_awaited_child_counts_towards_the_deadline(harness: Harn
 async def a_second_request_shortens_the_time_that_is_left_after_a_hold(harness: Harness) -> None:
     """I57: the stored deadline has long passed then."""
     execution = await _start_cancelled(harness)
-    await _hold_for_a_rate(execution)
+    await _delay_for_a_rate(execution)
 
     await execution.cancel(deadline_ms=2 * MINUTE_MS)
 
@@ -251,7 +251,7 @@ async def the_next_run_gets_the_time_that_is_left_after_a_hold(harness: Harness)
     """I57, I58: neither more nor less."""
     execution = await _start_cancelled(harness)
     await harness.pass_time(4 * MINUTE_MS)
-    await _hold_for_a_rate(execution)
+    await _delay_for_a_rate(execution)
 
     following = await execution.continue_as_new()
     await following.claim(HOUR_MS)

@@ -17,7 +17,7 @@ Run = Callable[[Harness], Awaitable[None]]
 class Case:
     """One promise of the contract. `id` is stable, `<suite>/<case>`; `title` says what must stay true.
 
-    `run` returns if the promise holds. `run` raises `Broken` if not, and `NotReachable` if the store under test lacks
+    `run` returns if the promise is kept. `run` raises `Broken` if not, and `NotReachable` if the store under test lacks
     something that the case needs.
     """
 

@@ -13,7 +13,7 @@ Result = TypeVar("Result")
 
 
 class Broken(Exception):
-    """A promise of the contract does not hold."""
+    """A promise of the contract is broken."""
 
 
 def drop_caller(payload: dict[str, Any]) -> dict[str, Any]:
@@ -22,7 +22,7 @@ def drop_caller(payload: dict[str, Any]) -> dict[str, Any]:
 
 
 def check(condition: object, promise: str) -> None:
-    """Check that `condition` is true. `promise` says what must hold."""
+    """Check that `condition` is true. `promise` says what must be true."""
     if not condition:
         raise Broken(f"not true: {promise}")
 

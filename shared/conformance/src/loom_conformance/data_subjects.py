@@ -1,4 +1,4 @@
-"""The `subject` of an execution, which says whose data it holds."""
+"""The `subject` of an execution, which says whose data it contains."""
 
 from __future__ import annotations
 

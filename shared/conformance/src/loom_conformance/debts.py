@@ -294,7 +294,7 @@ async def undos_behind_a_blocked_child_are_a_need(harness: Harness) -> None:
 
 @SUITE.case
 async def undos_behind_a_slow_child_are_a_need(harness: Harness) -> None:
-    """I76: whatever holds the child up."""
+    """I76: whatever delays the child."""
     await _start_unwinding(harness)
 
     await harness.pass_days(1)

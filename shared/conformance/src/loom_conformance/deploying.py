@@ -81,7 +81,7 @@ async def an_execution_that_runs_or_has_ended_does_not_move(harness: Harness) ->
 
 @SUITE.case
 async def a_move_shuts_out_an_owner_whose_lease_has_expired(harness: Harness) -> None:
-    """I68: a dead worker doesn't hold up the move, and a frozen one can't go on with the old code."""
+    """I68: a dead worker doesn't delay the move, and a frozen one can't go on with the old code."""
     ttl_ms = (await harness.limits()).lease_min_ms
     execution = await harness.start_owned(ttl_ms)
     await harness.pass_time(ttl_ms + 1)

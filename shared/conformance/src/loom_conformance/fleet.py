@@ -34,7 +34,7 @@ SUITE = Suite("fleet")
 
 @asynccontextmanager
 async def _instance(harness: Harness) -> AsyncIterator[str]:
-    """Yield the name of a new instance. In the end it knows all features, so that it holds back no gate."""
+    """Yield the name of a new instance. In the end it knows all features, so that it keeps back no gate."""
     instance = mint("node")
     try:
         yield instance

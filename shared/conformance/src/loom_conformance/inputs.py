@@ -403,10 +403,10 @@ async def _future(build: RequestBuilder) -> BadRequest:
 @expect("a token that is a number", 400, "invalid")
 async def _numeric_token(build: RequestBuilder) -> BadRequest:
     execution = await build.harness.start_owned()
-    held = encode(execution.held_credential).replace(
+    credential = encode(execution.held_credential).replace(
         f'"{int(execution.held_credential.token)}"', str(int(execution.held_credential.token))
     )
-    return build.post(execution, "/events", f'{{"credential":{held},"events":[{{"kind":"A"}}]}}')
+    return build.post(execution, "/events", f'{{"credential":{credential},"events":[{{"kind":"A"}}]}}')
 
 
 @expect("a stale credential with a wrong sequence and position", 409, "stale")

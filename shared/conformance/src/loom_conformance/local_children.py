@@ -82,7 +82,7 @@ async def only_plain_children_are_claimed(harness: Harness) -> None:
     """If one child has to wait for its turn, or needs another worker, all start without an owner."""
     others: dict[str, Any] = {"queue": "elsewhere", "delay_ms": LEASE_MS, "replay": 1, "group": "g", "priority": -1}
     for name, value in others.items():
-        harness.queue += "x"  # a waiting group would hold the next children back, too
+        harness.queue += "x"  # a waiting group would keep the next children back, too
         parent = await harness.start_owned()
         await _check_unclaimed(parent, _claim_call(parent, **{name: value}))
 

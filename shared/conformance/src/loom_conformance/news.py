@@ -77,7 +77,7 @@ async def news_report_a_lost_execution_once(harness: Harness) -> None:
 
 @SUITE.case
 async def reading_news_does_not_renew_a_lease(harness: Harness) -> None:
-    """Reading news doesn't renew a lease. A renewal shows that the owner is alive; a long poll held for it doesn't."""
+    """Reading news doesn't renew a lease. A renewal shows that the owner is alive; its open long poll doesn't."""
     execution = await harness.start_owned()
 
     async with harness.check_unchanged(execution):

@@ -673,14 +673,14 @@ async def claims_without_progress_are_counted_and_delayed(harness: Harness) -> N
     check(0 < error.extensions["retry_in_ms"] <= FIRST_DELAY_MS, "the third claim is delayed")
 
 
-async def _claim_after_lease(execution: Execution, held: c.Claimed) -> c.Claimed:
+async def _claim_after_lease(execution: Execution, claimed: c.Claimed) -> c.Claimed:
     """Claim as soon as the lease has expired. Over a network, sleeping for its whole length would be too long."""
     step_ms = 10
-    for _ in range(held.ttl_ms // step_ms):
+    for _ in range(claimed.ttl_ms // step_ms):
         with suppress(LeaseHeld):
-            return await execution.claim(token=held.credential.token)
+            return await execution.claim(token=claimed.credential.token)
         await execution.harness.pass_time(step_ms)
-    return await execution.claim(token=held.credential.token)
+    return await execution.claim(token=claimed.credential.token)
 
 
 @SUITE.case
@@ -890,7 +890,7 @@ async def one_step_per_claim_causes_no_quarantine(harness: Harness) -> None:
 async def a_start_without_a_version_gets_the_newest(harness: Harness) -> None:
     """The newest version is that of the workers which appeared last. Without any worker it is version 0.
 
-    This holds for starts, children, and messages and claims that start an execution.
+    This applies to starts, children, and messages and claims that start an execution.
     """
     before = await harness.start(code_version=None)
     for version in ("9", "10", "9"):

@@ -1,4 +1,4 @@
-"""Rates of steps: permits, turns, and the event and wait of a step that a rate holds."""
+"""Rates of steps: permits, turns, and the event and wait of a step that a rate delays."""
 
 from __future__ import annotations
 

@@ -120,7 +120,7 @@ async def a_resume_overtaken_after_every_acquire_is_contended(harness: Harness) 
 
 @SUITE.case
 async def a_resume_overtaken_before_every_answer_is_contended(harness: Harness) -> None:
-    """I13: the same holds if a rival acquires between its acquire and its resume."""
+    """I13: the same applies if a rival acquires between its acquire and its resume."""
     execution = await harness.start_parked()
     log = await execution.log()
 

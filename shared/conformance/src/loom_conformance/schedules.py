@@ -781,7 +781,7 @@ async def the_store_keeps_the_end_against_an_older_timers_service(harness: Harne
 
 @SUITE.case
 async def bounds_need_their_order_and_their_gate(harness: Harness) -> None:
-    """An older store would erase them. Stored ones still hold if the gate is turned off, and can be removed."""
+    """An older store would erase them. Stored ones still apply if the gate is turned off, and can be removed."""
     async with open_minutely(harness) as it:
         first = (await it.show()).upcoming[0]
         await check_refused(Invalid, it.set_bounds(first, first - 1))

@@ -14,7 +14,7 @@ Program = Callable[[EventStore], Awaitable[Any]]
 
 
 class _GatedStore:
-    """A store that holds each call back until its program may take a step."""
+    """A store that keeps each call back until its program may take a step."""
 
     def __init__(self, store: EventStore, program: SteppedProgram) -> None:
         self._store = store

@@ -165,10 +165,10 @@ async def a_newer_park_with_the_same_time_keeps_its_row(harness: Harness) -> Non
     timers, now = harness.timers, await harness.now()
     execution = await harness.start()
     await timers.schedule(Schedule(key=_key(execution, park_seq=2), wake_at=now))
-    (held,) = await _claim_due(harness, execution)
+    (claimed,) = await _claim_due(harness, execution)
     await timers.schedule(Schedule(key=_key(execution, park_seq=4), wake_at=now))
 
-    await timers.retire(Retire(key=held.key, claim=held.claim))
+    await timers.retire(Retire(key=claimed.key, claim=claimed.claim))
 
     check_equal([row.key.park_seq for row in await _claim_due(harness, execution)], [4])
 
@@ -180,10 +180,10 @@ async def a_row_is_retired_only_with_its_current_claim(harness: Harness) -> None
     execution = await harness.start()
     key = _key(execution, kind=REDRIVE)
     await timers.schedule(Schedule(key=key, wake_at=now))
-    (held,) = await _claim_due(harness, execution)
+    (claimed,) = await _claim_due(harness, execution)
     await timers.schedule(Schedule(key=key, attempt=1, delay_ms=0))
 
-    check_equal((await timers.retire(Retire(key=key, claim=held.claim))).retired, False)
+    check_equal((await timers.retire(Retire(key=key, claim=claimed.claim))).retired, False)
 
     check_equal([row.attempt for row in await _read_rows(harness, execution)], [1])
 
@@ -194,9 +194,9 @@ async def a_deferred_row_is_due_after_its_delay(harness: Harness) -> None:
     timers, now = harness.timers, await harness.now()
     execution = await harness.start()
     await timers.schedule(Schedule(key=_key(execution), attempt=3, wake_at=now))
-    (held,) = await _claim_due(harness, execution)
-    await timers.defer(Defer(key=held.key, claim="somebody else's", delay_ms=FAR_MS))
-    await timers.defer(Defer(key=held.key, claim=held.claim or "", delay_ms=300))
+    (claimed,) = await _claim_due(harness, execution)
+    await timers.defer(Defer(key=claimed.key, claim="somebody else's", delay_ms=FAR_MS))
+    await timers.defer(Defer(key=claimed.key, claim=claimed.claim or "", delay_ms=300))
 
     check_equal(await _claim_due(harness, execution), [])
     await harness.pass_time(301)

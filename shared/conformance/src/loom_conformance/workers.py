@@ -55,13 +55,13 @@ async def a_full_worker_is_listed_while_it_holds_a_lease(harness: Harness) -> No
     await harness.pass_days(1)
     for owner in ("full", "stopped"):
         await _poll(harness, owner, "order@2", "refund@2")
-    held = [await harness.start() for _ in range(2)]
-    for execution in held:
+    owned = [await harness.start() for _ in range(2)]
+    for execution in owned:
         await execution.claim(HOUR_MS, owner="full")
 
     for _ in range(3):
         await harness.turn_clock(HOUR_MS - 1_000)
-        for execution in held:
+        for execution in owned:
             await execution.renew(HOUR_MS)
     await _poll(harness, "idle", "order@2")
 

@@ -69,8 +69,8 @@ async def open_cluster(
     """Open the data for this process alone, and build the services whose names are in `only`.
 
     The data is in files in `data`, or in Postgres if `postgres` is set: the URL of the database's owner. That database
-    is migrated first and locked against other processes. Raises MigrationFault if the migration fails, and DatabaseHeld
-    if another process serves the database. `own_workers`: see `FolderGates`.
+    is migrated first and locked against other processes. Raises MigrationFault if the migration fails, and
+    DatabaseInUse if another process serves the database. `own_workers`: see `FolderGates`.
     """
     settings = read_cluster_settings({**environ, "LOOM_DATA": str(data)}, postgres)
     async with (
@@ -143,8 +143,8 @@ def build_services(
 async def _migrate_and_lock(url: str) -> AsyncIterator[None]:
     """Migrate the database and lock it. Imports the driver here, because `loom dev` on files doesn't need it."""
     from loom_servicekit.database.migrations import migrate
-    from loom_servicekit.database.postgres import hold_database
+    from loom_servicekit.database.postgres import lock_database
 
     await migrate(url, SCHEMAS, application=None)
-    async with hold_database(url):
+    async with lock_database(url):
         yield

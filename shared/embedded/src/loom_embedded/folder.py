@@ -8,15 +8,15 @@ from contextlib import contextmanager
 from pathlib import Path
 
 
-class FolderHeld(Exception):
+class FolderInUse(Exception):
     """Another process uses the folder. The message is the `holder` that it wrote there."""
 
 
 @contextmanager
-def hold_folder(data: Path, holder: str) -> Iterator[None]:
+def lock_folder(data: Path, holder: str) -> Iterator[None]:
     """Create the folder if it is missing, and lock it against other processes.
 
-    `holder` describes this process to the next one that tries. Raises FolderHeld if another process has the lock, and
+    `holder` describes this process to the next one that tries. Raises FolderInUse if another process has the lock, and
     OSError if the folder can't be written to. The operating system frees the lock when this process dies, even by
     SIGKILL.
     """
@@ -26,7 +26,7 @@ def hold_folder(data: Path, holder: str) -> Iterator[None]:
             fcntl.flock(file, fcntl.LOCK_EX | fcntl.LOCK_NB)
         except BlockingIOError:
             file.seek(0)
-            raise FolderHeld(file.read().strip() or "a process that is just starting") from None
+            raise FolderInUse(file.read().strip() or "a process that is just starting") from None
         file.truncate(0)
         file.write(holder)
         file.flush()

@@ -63,7 +63,7 @@ async def open_light_store(url: str, environ: Mapping[str, str], *, creates: boo
 
 
 class LightStore:
-    """An `EventStore` that holds no poll. Use it on the loop that has opened it."""
+    """An `EventStore` that keeps no poll open. Use it on the loop that has opened it."""
 
     def __init__(self, store: EventStore, bus: PostgresBus, services: EventStore) -> None:
         self._store = store

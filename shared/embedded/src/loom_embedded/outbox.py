@@ -16,7 +16,7 @@ STOP_S = 1.0  # for a rollback; the next relay delivers the rows of an interrupt
 
 @asynccontextmanager
 async def run_relay(url: str, client: Client) -> AsyncIterator[None]:
-    """Relay during the block. The relay holds its connection while it calls the store, so they share no pool."""
+    """Relay during the block. The relay keeps its connection while it calls the store, so they share no pool."""
     pool = await make_pool(check_url(url), pooler="transaction", size=1)
     relaying = asyncio.create_task(Outbox(client).relay(pool), name="loom outbox")
     try:

@@ -14,7 +14,7 @@ from loom.buckets.opening import VARIABLE
 from loom.errors import StoreUnavailable
 from loom_embedded.calls import Calls
 from loom_embedded.cluster import open_cluster
-from loom_embedded.folder import FolderHeld, hold_folder
+from loom_embedded.folder import FolderInUse, lock_folder
 from loom_embedded.options import Options
 from loom_embedded.web import Web
 from loom_servicekit.bus.topics import ServiceName
@@ -63,12 +63,12 @@ async def _open_folder(
     folder: Path, environ: Mapping[str, str], own_workers: float
 ) -> AsyncIterator[Sequence[Service]]:
     try:
-        with hold_folder(folder, f"loom.embedded, process {os.getpid()}"):
+        with lock_folder(folder, f"loom.embedded, process {os.getpid()}"):
             async with open_cluster(folder, environ, get_args(ServiceName), own_workers=own_workers) as services:
                 yield services
-    except FolderHeld as held:
+    except FolderInUse as user:
         raise StoreUnavailable(
-            f"{folder} is in use by {held}, and SQLite allows only one process: use Postgres for several"
+            f"{folder} is in use by {user}, and SQLite allows only one process: use Postgres for several"
         ) from None
     except (UnknownFile, FileExistsError, NotADirectoryError) as error:
         raise StoreUnavailable(f"{folder} can't be used: {error}") from None

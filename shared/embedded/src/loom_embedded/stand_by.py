@@ -35,7 +35,7 @@ class StandByStore(PostgresEventStore):
         super().__init__(database, limits=limits)
         self._leads = leads
         self._standalone: frozenset[str] = frozenset()
-        self._held: set[str] = set()
+        self._acquired: set[str] = set()
         self._loop = Loop("fleet", self.look, every_ms=EVERY_MS)
 
     async def start(self) -> None:
@@ -69,11 +69,11 @@ class StandByStore(PostgresEventStore):
         """Raise LeaseHeld if the lease is for others, after resigning it."""
         role = "event-store" if call.name == "relay" else call.name.partition(".")[0]
         if role not in self._standalone and (self._leads or role != "event-store"):
-            return self._held.add(call.name)
-        if call.name in self._held:
+            return self._acquired.add(call.name)
+        if call.name in self._acquired:
             with suppress(Refused):  # another process has it
                 await self.ask(c.ResignLeadership(name=call.name, owner=call.owner, term=call.term))
-            self._held.discard(call.name)
+            self._acquired.discard(call.name)
         raise LeaseHeld(f"this process leaves the leader lease {call.name} to others")
 
 

@@ -1,7 +1,7 @@
 """Stops in a debugger, such as at `breakpoint()`.
 
-A stop can hold all executions of a worker. So the worker only waits for the debugger with LOOM_DEBUG=1, and a forgotten
-breakpoint in production counts as blocking code.
+A stop can block all executions of a worker. So the worker only waits for the debugger with LOOM_DEBUG=1, and a
+forgotten breakpoint in production counts as blocking code.
 """
 
 from __future__ import annotations
@@ -30,7 +30,7 @@ logger = logging.getLogger("loom.worker.debuggers")
 
 
 def is_at_prompt() -> bool:
-    """Return whether a debugger holds any thread of this process."""
+    """Return whether a debugger stops any thread of this process."""
     for innermost in sys._current_frames().values():
         for frame, _ in traceback.walk_stack(innermost):
             if _name_function(frame) in _PROMPTS:
@@ -39,7 +39,7 @@ def is_at_prompt() -> bool:
 
 
 def notice_stop() -> bool:
-    """Return whether a debugger holds a thread, and the worker must wait for it. Any thread may call this."""
+    """Return whether a debugger stops a thread, and the worker must wait for it. Any thread may call this."""
     if not is_allowed() or not is_at_prompt():
         return False
     if not _has_stopped.is_set():

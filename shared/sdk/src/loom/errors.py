@@ -414,7 +414,7 @@ class OwnershipLost(Exception):
 
 
 class Continuation(BaseException):
-    """Ends a workflow function that calls `ctx.continue_as_new`, and holds the input of the next run.
+    """Ends a workflow function that calls `ctx.continue_as_new`, and carries the input of the next run.
 
     Don't catch this exception. If you do, the current run goes on and no new run starts.
     """

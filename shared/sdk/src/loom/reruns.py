@@ -93,7 +93,7 @@ class _Search:
         before = copies.select(self._log, cut, (), {})
         self._index([*before.reopened, *self._log[cut - 1 :]], anew)
         self._instance.state.preview([entry.event for entry in self._log])
-        recorded = [entry for entry in self._log if defaults.may_hold(entry.event)]
+        recorded = [entry for entry in self._log if defaults.may_contain(entry.event)]
         for entry in recorded:
             self._instance.preview(await self._values.read_event(entry.event))
 

@@ -325,21 +325,21 @@ def _end_failed(span: Span, error: BaseException) -> None:
 # HTTP.
 
 
-def _is_silent(method: str, path: str, held: bool = False) -> bool:
+def _is_silent(method: str, path: str, stays_open: bool = False) -> bool:
     """Return whether a request has no span: long polls, renewals, leader leases, heartbeats, health and documentation.
 
     Nor has a batch, because each of its calls has one. `path`: the URL's path or its template.
     """
-    if held or path.startswith(("/healthz", "/v1/leader-leases/", "/v1/fleet/", "/docs", "/openapi")):
+    if stays_open or path.startswith(("/healthz", "/v1/leader-leases/", "/v1/fleet/", "/docs", "/openapi")):
         return True
     if method == "POST" and path.endswith(("/v1/audits:next", "/v1/purges", ":declare", "/descriptions")):
         return True  # idle services and workers repeat these calls, which would bury the traces of executions
     return method == "POST" and path.endswith(("/claims", "/renew", "/renewals", "/news", "/ends", "/calls:batch"))
 
 
-def client_request(method: str, template: str, *, held: bool = False) -> AbstractContextManager[dict[str, str]]:
+def client_request(method: str, template: str, *, stays_open: bool = False) -> AbstractContextManager[dict[str, str]]:
     """Open the span of a request to a server, and yield the headers with its context. A GET has none outside a span."""
-    if not is_on() or _is_silent(method, template, held) or (method == "GET" and current() is None):
+    if not is_on() or _is_silent(method, template, stays_open) or (method == "GET" and current() is None):
         return nullcontext({})
     return nullcontext(_headers(template)) if _is_dropped(trace.get_current_span()) else _request(method, template)
 

@@ -18,12 +18,12 @@ log = logging.getLogger(__name__)
 
 
 class Background(Protocol):
-    """A part of a service that runs beside its routes: a loop, a relay, a consumer, held polls."""
+    """A part of a service that runs beside its routes: a loop, a relay, a consumer, open polls."""
 
     async def start(self) -> None: ...
 
     async def stop(self) -> None:
-        """End held polls at once, finish accepted work, resign leadership."""
+        """End open polls at once, finish accepted work, resign leadership."""
 
     def why_unready(self) -> str | None:
         """Return why the service should get no traffic, or None if it should."""

@@ -21,7 +21,7 @@ MAIN = "main"
 """The name of the first shard, and of a database that was never split. It has all namespaces without a placement."""
 
 HEADER_BYTES_MAX = 1 << 20
-"""The limit on the headers of one request, with its first line. It holds on every port."""
+"""The limit on the headers of one request, with its first line. It applies on every port."""
 
 Pooler = Literal["session", "transaction"]
 """`transaction`: a pooler may use another server connection for each transaction, so no statement stays prepared."""

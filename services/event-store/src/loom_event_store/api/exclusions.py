@@ -31,7 +31,7 @@ def warn_of_addresses(store: EventStore, route: Route) -> Route:
 
 
 async def _locate_address(store: EventStore, why: c.Why) -> str | None:
-    """Return an address that an approval of the execution, or of the child that holds it up, excludes."""
+    """Return an address that an approval of the execution, or of the child that delays it, excludes."""
     for cause in why.explained:
         is_shown = cause.depth == 0 or cause.head.ref == why.culprit
         if is_shown and any(reason.code == "approval" for reason in cause.reasons):

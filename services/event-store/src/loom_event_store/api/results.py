@@ -19,7 +19,7 @@ from loom.kernel.store.validation import check_wellformed
 from loom.stores.event_store import EventStore, is_enough
 from loom.wire.batches import BatchedResponse
 from loom.wire.results import ENDS, ENDS_MAX, Awaited, ReadEnds
-from loom_event_store.polls.long_polls import HELD_S, LongPolls
+from loom_event_store.polls.long_polls import OPEN_S, LongPolls
 from loom_servicekit.api.batches import LINE_RESPONSES, LINES
 from loom_servicekit.api.routes import Request, Route, route_of
 from loom_servicekit.api.schemas import LIMITS, operation, schema_of, schemas_of
@@ -62,7 +62,7 @@ class _Watch:
         self._due = dict.fromkeys(self._open)  # to be read, from the last to the first
         self._changed = asyncio.Event()
         self._clock = asyncio.get_running_loop().time
-        self._deadline = self._clock() + min(call.wait_ms / 1000, HELD_S)
+        self._deadline = self._clock() + min(call.wait_ms / 1000, OPEN_S)
 
     async def send_lines(self, polls: LongPolls) -> AsyncGenerator[str]:
         """Yield the lines of those that end. After `wait_ms`, or when the service stops, yield all others."""

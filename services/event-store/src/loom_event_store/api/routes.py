@@ -39,7 +39,7 @@ def routes(store: EventStore, limits: Limits, polls: LongPolls, on_write: OnWrit
 def _choose_act(path: Path, store: EventStore, polls: LongPolls, on_write: OnWrite) -> Act:
     """Return the function that carries out the calls of a path. The store checks whether they are well-formed."""
 
-    async def hold(call: Any, request: Request) -> Any:
+    async def long_poll_route(call: Any, request: Request) -> Any:
         if wants_stream(call, request):
             return await open_stream(call, request, polls)
         if call.wait_ms and not request.may_wait():
@@ -68,7 +68,7 @@ def _choose_act(path: Path, store: EventStore, polls: LongPolls, on_write: OnWri
         on_write(call, answer)
         return withhold(call, answer, request.caller)
 
-    return hold if path.long_poll else read if issubclass(path.call, c.Query) else write
+    return long_poll_route if path.long_poll else read if issubclass(path.call, c.Query) else write
 
 
 async def _read_surfaces(call: None, request: Request) -> tuple[Surface, ...]:

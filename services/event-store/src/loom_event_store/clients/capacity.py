@@ -19,7 +19,7 @@ A = TypeVar("A")
 
 
 class Capacity:
-    """The streams that are open, the memory that they hold, and their reads of the store."""
+    """The streams that are open, the memory that they use, and their reads of the store."""
 
     def __init__(self) -> None:
         self.streams = MemoryBudget(STREAMS_MAX)
@@ -45,7 +45,7 @@ class Capacity:
 
 
 class Share:
-    """The part of a room that one stream holds, until the end of the `with` block."""
+    """The part of a room that one stream uses, until the end of the `with` block."""
 
     def __init__(self, room: MemoryBudget) -> None:
         self._room = room
@@ -58,7 +58,7 @@ class Share:
         self._room.free(self._size)
 
     def take(self, size: int) -> None:
-        """Hold this much more. Raises Busy at once, because a stream that waited would keep what it has read."""
+        """Take this much more. Raises Busy at once, because a stream that waited would keep what it has read."""
         if not self._room.take_if_free(size):
             raise Busy("this event store sends too many updates at a time: try again, or add a replica")
         self._size += size

@@ -53,7 +53,7 @@ async def poll_chain(
     run: Incarnation | None,
     at_most_ms: int = WAIT_MAX_MS,
 ) -> c.Log:
-    """Hold one poll for the end of a chain, from this `run` on. Raises Gone, rather than return another one's end."""
+    """Keep one poll open for the end of a chain, from this `run` on. Raises Gone, and never another one's end."""
     call = replace(call, incarnation=Incarnation(chain) if run is None else run)
     while True:
         with suppress(Gone):

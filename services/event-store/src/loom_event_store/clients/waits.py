@@ -42,7 +42,7 @@ class Wait:
         return 0 if self._polls.stopping else max(0, math.ceil((self._deadline - self._clock()) * 1000))
 
     async def poll(self, call: c.Query[A], at_most_ms: int = WAIT_MAX_MS) -> A:
-        """Hold one long poll. It may return without news while time is left, so call this in a loop."""
+        """Keep one long poll open. It may return without news while time is left, so call this in a loop."""
         found: A = await self._polls.ask(replace(cast(Any, call), wait_ms=min(self.left_ms, at_most_ms)), self.receive)
         return found
 

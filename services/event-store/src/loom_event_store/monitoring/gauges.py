@@ -1,4 +1,4 @@
-"""Gauges read from the event store's tables: the queues, their longest waits, and whether the fence holds."""
+"""Gauges read from the event store's tables: the queues, their longest waits, and whether the fence is intact."""
 
 from __future__ import annotations
 
@@ -62,7 +62,7 @@ class MeasuredStore(EventStore, Protocol):
     async def read_snapshot_age(self) -> int | None:
         """Return the transactions that have written since the oldest open snapshot. None if snapshots cost nothing."""
 
-    async def does_fence_hold(self) -> bool | None:
+    async def is_fence_intact(self) -> bool | None:
         """Race two writers for one row and return whether exactly one won. None if the database has only one writer."""
 
 
@@ -110,9 +110,9 @@ class Gauges:
             metrics.EXECUTIONS_IN_DEBT.set(count, kind=kind)
         schedules = await self._store.ask(ListDueSchedules(limit=1))
         metrics.SCHEDULE_OLDEST_DUE.set(_age_s(schedules.now, schedules.items[0].look_at if schedules.items else None))
-        holds = await self._store.does_fence_hold()
-        if holds is not None:
-            metrics.FENCE_CANARY_OK.set(int(holds))
+        is_intact = await self._store.is_fence_intact()
+        if is_intact is not None:
+            metrics.FENCE_CANARY_OK.set(int(is_intact))
         if (age := await self._store.read_snapshot_age()) is not None:
             metrics.DB_SNAPSHOT_AGE.set(age)
         for pace in self._slow:

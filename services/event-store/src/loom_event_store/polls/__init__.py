@@ -1,6 +1,6 @@
 """Long polls, and everything that wakes them after a write.
 
-- `long_polls.py` holds each poll until it has something to return.
+- `long_polls.py` keeps each poll open until it has something to return.
 - `waiting_claims.py` lends the polls that wait for work to the writes that make some.
 - `recent_looks.py` saves a poll its first read if this process has just seen that there is nothing.
 - `wakeups.py` decides whom a write wakes: a poll in this process, the relay, or both.

@@ -1,4 +1,4 @@
-"""Long polls, held until there is something to return: `claims` by queue, event logs and pending work by execution."""
+"""Long polls, open until there is something to return: `claims` by queue, event logs and pending work by execution."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ from loom_event_store.polls.waiting_claims import HandsOver, WaitingClaims
 from loom_servicekit.bus.port import MessageBus, Subscription
 from loom_servicekit.http.hang_ups import wait_for_hang_up
 
-HELD_S = 10.0  # at most, whatever the caller asks for: Envoy gives up on a response after 15 s
+OPEN_S = 10.0  # at most, whatever the caller asks for: Envoy gives up on a response after 15 s
 LOOK_AGAIN_S = 2.0  # the longest delay if a hint is lost
 GROUPED_MAX = 10_000  # if more executions with a group run at once, hints announce the slots of the oldest
 
@@ -64,7 +64,7 @@ class _PollQueue:
 
 
 class LongPolls:
-    """Holds each poll until there is a result, its `wait_ms` is over, its caller hangs up, or the service stops.
+    """Keeps each poll open until there is a result, its `wait_ms` is over, its caller hangs up, or the service stops.
 
     Hints wake the polls. In each queue of polls, the first one also asks the store every `look_again_s`, in case a hint
     was lost. Polls for pending work don't: the next renewal of the lease returns what they missed.
@@ -111,8 +111,8 @@ class LongPolls:
 
     async def ask(self, call: Any, receive: Receive) -> Any:
         """Return the response once it has content, or never will. Claims nothing for a caller that hung up."""
-        is_held = call.wait_ms and not (type(call) is c.ClaimRunnable and (call.cancelled or call.backlog))
-        found = await (self._hold(call, receive) if is_held else self._store.ask(call))
+        stays_open = call.wait_ms and not (type(call) is c.ClaimRunnable and (call.cancelled or call.backlog))
+        found = await (self._keep_open(call, receive) if stays_open else self._store.ask(call))
         if isinstance(found, c.Claims):
             self._note_grouped(call, found)
         return found
@@ -226,9 +226,9 @@ class LongPolls:
         for on_end in self._watchers.get(subject, ()):
             on_end(name)
 
-    async def _hold(self, call: _Poll, receive: Receive) -> _Found:
+    async def _keep_open(self, call: _Poll, receive: Receive) -> _Found:
         clock = asyncio.get_running_loop()
-        deadline = clock.time() + min(call.wait_ms / 1000, HELD_S)
+        deadline = clock.time() + min(call.wait_ms / 1000, OPEN_S)
         waiter = asyncio.Event()
         subjects, kind = _subjects_of(call), _kind_of(call, waiter)
         queues = [self._open_queue(subject, kind) for subject in subjects]
@@ -319,7 +319,7 @@ async def _wait_for_hang_up(receive: Receive, waiter: asyncio.Event) -> None:
 
 
 def _has_left_nothing(call: c.ClaimRunnable, found: _Found, handed: c.Claims | None) -> bool:
-    """Room in other responses proves nothing: they skip locked executions, and a retry only returns what it holds."""
+    """Room in other responses proves nothing: they skip locked executions, and a retry only returns what it owns."""
     return len(handed.items) < call.max if handed else not is_enough(found)
 
 

@@ -51,7 +51,7 @@ class RecentLooks:
         if look is None:
             return None
         last, look.grant_secret = look.grant_secret, ""
-        return None if last in ("", call.grant_secret) else look.at  # a retry must get what it holds
+        return None if last in ("", call.grant_secret) else look.at  # a retry must get what it owns
 
     def begin(self, call: c.ClaimRunnable) -> None:
         """Note that a poll is about to ask the store. Work that is announced from now on undoes this look."""

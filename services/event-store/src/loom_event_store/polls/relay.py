@@ -217,7 +217,7 @@ class Relay:
             await self._acquire_leadership(now)
 
     async def _acquire_leadership(self, now: float) -> bool:
-        held = await self._leadership.acquire_or_renew()
-        self._acquired_at = now if held else float("-inf")
-        self._try_at = now + (LEADER_TTL_MS + 2 * STAND_BY_MS if held else STAND_BY_MS) / 1000
-        return held
+        is_leader = await self._leadership.acquire_or_renew()
+        self._acquired_at = now if is_leader else float("-inf")
+        self._try_at = now + (LEADER_TTL_MS + 2 * STAND_BY_MS if is_leader else STAND_BY_MS) / 1000
+        return is_leader

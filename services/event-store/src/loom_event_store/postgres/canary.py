@@ -11,7 +11,7 @@ BLOCKED_S = 1.0  # less than the role's lock timeout, which would abort the riva
 POLL_S = 0.005
 
 
-async def does_fence_hold(database: Database) -> bool | None:
+async def is_fence_intact(database: Database) -> bool | None:
     """Let two connections change one row, each on condition that it hasn't changed. Return True if only one succeeds.
 
     The second must wait for the first, check the row again and change nothing. A database that checks the row as it was

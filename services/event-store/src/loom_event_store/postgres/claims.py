@@ -83,15 +83,15 @@ async def claim_cancelled(
     connection: Connection, call: c.ClaimRunnable, limits: Limits, incarnations: Incarnations
 ) -> Change | Refusal:
     """Claim parents whose cancel nobody has heard. If the same poll was sent before, return what it still owns."""
-    if (held := await claim_runnable(connection, replace(call, max=0))).items:
-        return Change((), held)
+    if (owned := await claim_runnable(connection, replace(call, max=0))).items:
+        return Change((), owned)
     at = Statements(connection)
     found = await at.all(
         "unheard_parents", rows.head_from, namespace=call.namespace, queue=call.queue, limit=SEARCHED_MAX
     )
     chosen = choose_unheard(call, found, Instant(await at.number("instant"))) if found else []
     if not chosen:
-        return Change((), held)
+        return Change((), owned)
     locks = Locks(frozenset((head.namespace, head.execution_id) for head in chosen))
     return await change_under(
         connection, locks, lambda view, tx: claim_unheard(view, call, chosen, tx), limits, incarnations

@@ -13,7 +13,7 @@ EVERY_S = 60.0
 EXPECTED = (
     "23505",  # a rival has taken the id or the key
     "40",  # a deadlock
-    "55P03",  # a lock is held
+    "55P03",  # a lock is taken
     "22P05",  # a user's JSON has a NUL, which only the kernel can store
     "LM",  # Loom's own refusals
 )

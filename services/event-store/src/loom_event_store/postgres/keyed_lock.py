@@ -1,4 +1,4 @@
-"""A lock for each execution, budget or rate. Its calls wait here, where they hold no connection that others need."""
+"""A lock for each execution, budget or rate. Its calls wait here, where they occupy no connection that others need."""
 
 from __future__ import annotations
 
@@ -18,12 +18,12 @@ class KeyedLock:
         self._queues: dict[Hashable, deque[asyncio.Future[None]] | None] = {}  # None: in use, and nobody waits
 
     @asynccontextmanager
-    async def hold(self, keys: Iterable[Hashable]) -> AsyncIterator[None]:
+    async def take(self, keys: Iterable[Hashable]) -> AsyncIterator[None]:
         """Acquire the keys in this order, and release them after the block."""
-        with ExitStack() as held:
+        with ExitStack() as taken:
             for key in keys:
                 await self.acquire(key)
-                held.callback(self.release, key)
+                taken.callback(self.release, key)
             yield
 
     async def acquire(self, key: Hashable) -> None:

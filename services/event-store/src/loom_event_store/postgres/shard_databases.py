@@ -59,7 +59,7 @@ def _fill(kind: type[T], row: Row) -> T:
 
 
 class ShardDatabase:
-    """A connection to a database, and what it held at the last `refresh`."""
+    """A connection to a database, and what it contained at the last `refresh`."""
 
     server: Server
     placements: Placements

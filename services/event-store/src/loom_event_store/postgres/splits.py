@@ -1,6 +1,7 @@
 """A split: a shard gives namespaces to its own standby, which becomes a new shard. Postgres does all the copying.
 
-Each step follows from what the two databases hold, so the command can be repeated after a crash. The source's stages:
+Each step follows from what the two databases contain, so the command can be repeated after a crash. The source's
+stages:
 
 - planned: nothing has changed. A standby that shows this row is a copy of this database, and has caught up.
 - given: the source refuses the namespaces. A standby that shows this has every acknowledged write, and is promoted.

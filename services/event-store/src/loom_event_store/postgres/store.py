@@ -31,7 +31,7 @@ from loom_event_store.polls.waiting_claims import WaitingClaims
 from loom_event_store.postgres import coverage
 from loom_event_store.postgres.batches import QUEUED_S
 from loom_event_store.postgres.calls import awaits_messages, is_recognised, renew_batch
-from loom_event_store.postgres.canary import does_fence_hold
+from loom_event_store.postgres.canary import is_fence_intact
 from loom_event_store.postgres.claims import claim_cancelled, claim_despite_backlog, claim_runnable, free_expired
 from loom_event_store.postgres.epochs import adopt_server
 from loom_event_store.postgres.frequent import FrequentCalls
@@ -57,7 +57,7 @@ from loom_servicekit.database.tables import CannotWrite
 from loom_servicekit.settings import Pooler
 
 POLL_BYTES = 2_600
-"""The most bytes that an entry in the index of `polls` can hold."""
+"""The most bytes that an entry in the index of `polls` can contain."""
 
 ONE_STATEMENT = frozenset({c.ReadHead, c.ListExecutions, c.CountExecutions, c.ListNamespaces, c.ReadLeaderLease})
 """Queries whose rows come from one statement. It sees one snapshot, so they save the round trips of a transaction."""
@@ -129,7 +129,7 @@ class PostgresEventStore(SqlEventStore):
             if (change := await self._optimistic.make(call)) is not None:
                 return change
             work, more_s = partial(self._decide_on, call=call), RERUN_MS / 1000 if may_rerun(call) else 0
-            async with self._lock.hold(name_budget_locks(call)):
+            async with self._lock.take(name_budget_locks(call)):
                 return await self._database.run(work, again=is_recognised(call), more_s=more_s)
         finally:
             if turn:
@@ -265,8 +265,8 @@ class PostgresEventStore(SqlEventStore):
         oldest = await self._database.run(read_oldest_snapshot)
         return 0 if oldest is None else oldest.age
 
-    async def does_fence_hold(self) -> bool | None:
-        return await does_fence_hold(self._database)
+    async def is_fence_intact(self) -> bool | None:
+        return await is_fence_intact(self._database)
 
     async def append_stamped(self, execution: ExecutionRef, kind: str) -> Sequence:
         change = await self._database.run(

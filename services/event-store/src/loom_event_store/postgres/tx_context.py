@@ -37,7 +37,7 @@ class Incarnations:
 
 
 class ContextSource:
-    """Creates the contexts of one transaction, all with the same values. Call `read` once the locks are held."""
+    """Creates the contexts of one transaction, all with the same values. Call `read` once the locks are taken."""
 
     def __init__(self, limits: Limits, incarnations: Incarnations) -> None:
         self.traceparent = current()

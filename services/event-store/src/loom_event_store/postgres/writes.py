@@ -27,7 +27,7 @@ _Form = dict[str, Any]
 def encode_writes(writes: Iterable[k.Write]) -> str:
     """Return the rows as JSON, in their order. Payloads are strings in it, so that Postgres doesn't parse them.
 
-    Transcripts and large values are left out: JSON can't hold their bytes.
+    Transcripts and large values are left out: JSON can't contain their bytes.
     """
     return json.dumps([_encode_write(cast(JsonWrite, write)) for write in writes if type(write) not in BYTES])
 

@@ -50,7 +50,7 @@ class Peer:
     async def stop(self) -> None:
         """Close the connections whenever no request is under way. A process that stops still gets a few."""
         self._is_stopping = True
-        if not any(room.held_bytes for room in self._rooms.values()):
+        if not any(room.used_bytes for room in self._rooms.values()):
             idle, self._connections = self._connections, pool.Connections()
             await idle.close()
 
@@ -70,8 +70,8 @@ class Peer:
         if not room.take_if_free(size):
             raise Busy(f"too many requests wait for the shard {self.name}: try again, or use its own URL")
         headers = {**headers, SHARD_HEADER.lower(): self.name}
-        request = transport.Request(  # held, because the room limits the connections
-            method=method, url=self.url + target, headers=headers, body=body, timeout_s=timeout_s, is_held=True
+        request = transport.Request(  # `stays_open`, because the room limits the connections
+            method=method, url=self.url + target, headers=headers, body=body, timeout_s=timeout_s, stays_open=True
         )
         try:
             async with self._connections.open(request) as response:

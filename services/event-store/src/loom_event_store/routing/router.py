@@ -153,7 +153,7 @@ class Router:
             raise StoreUnavailable("the event store is stopping: connect again")
         request.drop_body()  # a shard that is down must not use up the room of this one's requests
         request.may_wait()  # the same for a batch, whose body stays
-        with tracing.client_request(request.method, template, held=is_poll) as trace:
+        with tracing.client_request(request.method, template, stays_open=is_poll) as trace:
             tracing.annotate(shard=shard)
             headers = {**trace, **more, VIA.decode(): ",".join([*_read_via(request.headers), self.shards.name])}
             hop = Hop(self._open_peer(shard), request, headers, may_wait=is_poll or asks_to_wait(template, request))

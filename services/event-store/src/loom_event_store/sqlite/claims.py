@@ -11,7 +11,14 @@ from loom.kernel import calls as c
 from loom.kernel.model.heads import Head
 from loom.kernel.rules import backlogs
 from loom.kernel.rules.cancelled_parents import SEARCHED_MAX, choose_unheard, claim_unheard
-from loom.kernel.rules.polls import claim_runnable, free, is_still_held, list_still_held, list_unspared, place_in_queue
+from loom.kernel.rules.polls import (
+    claim_runnable,
+    free,
+    is_still_owned,
+    list_still_owned,
+    list_unspared,
+    place_in_queue,
+)
 from loom.kernel.store.change import Change
 from loom.kernel.store.digests import grant_hash
 from loom.kernel.store.flow_control import QueueRef
@@ -27,7 +34,7 @@ FREED_MAX = 500
 
 def has_work_for(at: Snapshot, call: c.ClaimRunnable) -> bool:
     """Return True if a poll would claim something or free an expired lease. Takes no lock."""
-    if any(is_still_held(call, head, at.tx) for head in _list_granted(at, call)) or _find_lost(at, call, 1):
+    if any(is_still_owned(call, head, at.tx) for head in _list_granted(at, call)) or _find_lost(at, call, 1):
         return True
     if call.cancelled:
         return bool(_find_unheard(at, call))
@@ -40,9 +47,9 @@ def has_work_for(at: Snapshot, call: c.ClaimRunnable) -> bool:
 
 def decide_claims(at: Snapshot, call: c.ClaimRunnable) -> Change:
     """Claim up to `max` executions. If the same poll was sent before, return what it still owns instead."""
-    held = list_still_held(at.view, call, _list_granted(at, call), at.tx)
-    if held.items:
-        return Change((), held)
+    owned = list_still_owned(at.view, call, _list_granted(at, call), at.tx)
+    if owned.items:
+        return Change((), owned)
     apply(at.statements, free(list_unspared(call, _find_lost(at, call, FREED_MAX)), at.tx).writes)
     if call.cancelled:
         return claim_unheard(at.view, call, _find_unheard(at, call), at.tx)

@@ -227,7 +227,7 @@ class SqliteEventStore(SqlEventStore):
     async def read_snapshot_age(self) -> int | None:
         return None  # a file keeps no dead rows
 
-    async def does_fence_hold(self) -> bool | None:
+    async def is_fence_intact(self) -> bool | None:
         return None  # a file has one writer at a time
 
     async def append_stamped(self, execution: ExecutionRef, kind: str) -> Sequence:

@@ -31,7 +31,7 @@ T = TypeVar("T")
 Parameters = dict[str, Any]
 
 GREATEST = 2**63 - 1
-"""The greatest number that a column holds."""
+"""The greatest number that a column can store."""
 
 
 class Row(Protocol):

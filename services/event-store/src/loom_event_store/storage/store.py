@@ -54,7 +54,7 @@ class SqlEventStore:
 
     @abstractmethod
     async def _decide(self, call: c.Call[Any]) -> Change | Refusal:
-        """Decide a call that writes, and commit its rows unless it is refused. Raises Contended if a lock is held."""
+        """Decide a call that writes, and commit its rows unless it is refused. Raises Contended if a lock is taken."""
 
     @abstractmethod
     async def _answer(self, call: c.Query[A]) -> A:
@@ -68,7 +68,7 @@ class SqlEventStore:
     async def judge(self, unmet: tuple[Unmet, ...]) -> None:
         """Mark ended children whose parent waits for more, so that later sweeps skip them.
 
-        Parents that have moved on since the sweep are left out. Raises Contended if a lock is held.
+        Parents that have moved on since the sweep are left out. Raises Contended if a lock is taken.
         """
 
     @abstractmethod

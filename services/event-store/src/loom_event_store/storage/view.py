@@ -70,7 +70,7 @@ class SqlView(SqlBudgetView, SqlFlowControlView, SqlFailureView, SqlErasureView,
         return {id: self.head_named(namespace, id) for id in ids}
 
     def head_of(self, incarnation: Incarnation) -> Head | None:
-        if incarnation > GREATEST:  # no column holds such a number, so no head has it
+        if incarnation > GREATEST:  # no column can store such a number, so no head has it
             return None
         return self._first("head_of", rows.head_from, incarnation=int(incarnation))
 
@@ -81,7 +81,7 @@ class SqlView(SqlBudgetView, SqlFlowControlView, SqlFailureView, SqlErasureView,
         index = choose_index(call)
         if index is None:
             return self._list_filtered(call, before, limit)
-        if (call.parent or 0) > GREATEST:  # no column holds such a number
+        if (call.parent or 0) > GREATEST:  # no column can store such a number
             return ()
         return self._list_indexed("parent" if index == "roots" else index, call, before, limit)
 

@@ -103,8 +103,8 @@ def _choose_form(schema: Schema) -> Schema | None:
 
 def _refuse_endless_models(models: dict[str, Schema]) -> None:
     """Raise ValueError if a model must contain itself. No value fits such a model, and Go doesn't compile it."""
-    held = {
+    contained = {
         name: [name_target(model["properties"][member]) for member in model.get("required", ())]
         for name, model in models.items()
     }
-    TopologicalSorter(held).prepare()
+    TopologicalSorter(contained).prepare()

@@ -1,4 +1,4 @@
-"""JSON of many megabytes, checked in small pieces. A parser would hold all its values, and stop all other threads."""
+"""JSON of many megabytes, checked in small pieces. A parser would keep all its values, and stop all other threads."""
 
 from __future__ import annotations
 

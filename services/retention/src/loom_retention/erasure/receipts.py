@@ -25,7 +25,7 @@ BEYOND_REACH = (
     "old rows on a shard that was restored to a time before a split, until `loom shard clean`",
 )
 
-_HOLDS = {
+_WHY_SHARED = {
     "message": "the execution has received a message from an erased execution",
     "result": "the event log may have the result of an erased execution, and the input of an erased child",
     "log": "the execution is a fork, with a copy of an erased log",
@@ -90,7 +90,7 @@ def describe_unfinished(other: Erasure, erasure: Erasure) -> Remnant | None:
 
 def describe_holder(holder: c.CopyHolder) -> Remnant:
     """Return the remnant for data in another execution."""
-    return Remnant(kind="shared", name=holder.execution_id, why=_HOLDS[holder.holds])
+    return Remnant(kind="shared", name=holder.execution_id, why=_WHY_SHARED[holder.holds])
 
 
 def describe_declared(schedule: c.ErasableSchedule) -> Remnant:

@@ -42,7 +42,7 @@ from loom_cli.loading.targets import declare_codec, load_codec
 
 _POLL_MS = 10_000
 _ITEMS_MS = 1_000  # the items of a child write no event to its parent
-_INTERVAL_S = 0.1  # between two reads, if the store does not hold long polls open
+_INTERVAL_S = 0.1  # between two reads, if the store does not keep long polls open
 
 
 def _declare(parser: ArgumentParser) -> None:

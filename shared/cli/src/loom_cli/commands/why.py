@@ -85,7 +85,7 @@ def _describe_items(why: c.Why) -> Iterator[Block]:
 
 
 def _format_why(why: c.Why, kept: RetentionState, commands: Commands) -> Iterator[Block]:
-    """Yield the sentences, and the command that ends the wait of the execution that holds up the others."""
+    """Yield the sentences, and the command that ends the wait of the execution that delays the others."""
     fields = ("why", why.sentence), *kept.fields, ("next", why.next)
     yield FieldsBlock(tuple((name, text) for name, text in fields if text))
     way, reason = locate_culprit(why.explained)

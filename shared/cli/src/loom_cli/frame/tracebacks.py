@@ -14,7 +14,7 @@ from loom_cli.frame.output import Block, TextBlock, visible
 
 
 async def locate_traceback(store: EventStore, head: Head, ending: Event | None, why: c.Why | None = None) -> str:
-    """Return the traceback of a failed execution, or of the step that holds up an open one. Otherwise return ""."""
+    """Return the traceback of a failed execution, or of the step that delays an open one. Otherwise return ""."""
     if ending is not None and ending.kind == EventKind.EXECUTION_FAILED:
         with suppress(ValueError, RecursionError):  # engines may write any payload
             return await read_traceback(store, head.ref, ending.payload.parse())

@@ -23,14 +23,14 @@ class Repairer:
         self._harness = harness
         self._hook = hook
 
-    async def damage_own(self, execution: ExecutionRef, is_held: Callable[[], bool]) -> None:
-        """Damage an execution that the caller has claimed. Raises Broken if it is repaired while the lease is held."""
+    async def damage_own(self, execution: ExecutionRef, is_leased: Callable[[], bool]) -> None:
+        """Damage an execution that the caller has claimed. Raises Broken if it is repaired while the lease is live."""
         if self._hook is None:
             return
         with suppress(ExecutionGone, Contended):
             await self._hook.overwrite(execution, {DAMAGED: 1}, {})
         result = await self.repair(execution.execution_id)
-        check(result is None or result.outcome != "repaired" or not is_held(), "a repair skips a live lease")
+        check(result is None or result.outcome != "repaired" or not is_leased(), "a repair skips a live lease")
 
     async def repair(self, execution_id: ExecutionId) -> c.Repaired | None:
         """Ask for a repair. Return None if there is no such execution. Raises Broken for a finding without a cause."""

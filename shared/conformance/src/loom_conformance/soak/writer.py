@@ -61,7 +61,7 @@ class Writer:
         self._rng = rng
         self._numbers = count()
         self._clock = subject.clock or SystemClock()
-        self._held_until = 0
+        self._owned_until = 0
 
     async def take_turn(self) -> None:
         """Try to claim the arena. Own it for some writes, answer its park, or wait a little for its owner."""
@@ -81,7 +81,7 @@ class Writer:
 
     async def _own(self, arena: Execution) -> None:
         if self._rng.random() < 0.2:
-            await self._repairer.damage_own(arena.ref, lambda: self._clock.now() < self._held_until)
+            await self._repairer.damage_own(arena.ref, lambda: self._clock.now() < self._owned_until)
         last = self._rng.choice(ENDS)
         chosen = self._rng.choices(WORK, k=self._rng.randint(1, 3))
         work = (each for surface in chosen for each in (*PRELUDES.get(surface, ()), surface))
@@ -101,7 +101,7 @@ class Writer:
             acquirer.credential = await acquirer.acquire(token=park.token, ttl_ms=SHORT_LEASE_MS)
         except (Stale, Gone):
             return
-        self._held_until = 0  # others may acquire the park at any time
+        self._owned_until = 0  # others may acquire the park at any time
         self._observe(acquirer, CLAIM, ACCEPTED)
         stall = self._rng.random() < 0.3
         await self._work(acquirer, [] if stall else ["answer"], stall=stall)
@@ -121,9 +121,9 @@ class Writer:
         call = unclaimed.claim_call(
             SHORT_LEASE_MS, token=None, incarnation=None, execution_id=execution_id, start=start
         )
-        held_until = self._clock.now() + SHORT_LEASE_MS
+        owned_until = self._clock.now() + SHORT_LEASE_MS
         claimed = await self._harness.store.ask(call)
-        self._held_until = held_until
+        self._owned_until = owned_until
         own = self._find(claimed.credential.execution, claimed.head.chain)
         own.credential = claimed.credential
         self._observe(own, CLAIM, ACCEPTED)
@@ -169,10 +169,10 @@ class Writer:
         mark, renewed_until = make_mark(self._rng), self._clock.now() + SHORT_LEASE_MS
         answer = await attempt(WRITES[surface](own, mark, self._bystander))
         outcome = answer.code if isinstance(answer, LoomError) else ACCEPTED
-        if standing is Standing.LIVE and self._clock.now() < self._held_until:
+        if standing is Standing.LIVE and self._clock.now() < self._owned_until:
             standing = Standing.HELD
         if surface == "renew" and outcome == ACCEPTED:
-            self._held_until = renewed_until
+            self._owned_until = renewed_until
         self._observe(own, surface, outcome, standing, mark)
         return outcome == ACCEPTED
 

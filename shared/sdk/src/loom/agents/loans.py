@@ -44,15 +44,15 @@ class Loan:
         """Return the path of some data that has changed, such as `deps.cart`, or None."""
         for path, value, attributes, items, is_data in self._watched:
             part = _locate_difference(value, attributes, items)
-            if part is not None and (is_data or _holds_only_data(value)):  # otherwise it connected at its first use
+            if part is not None and (is_data or _has_only_data(value)):  # otherwise it connected at its first use
                 return path + part
         return None
 
 
 class _Kind(Enum):
-    RECORD = auto()  # made to hold data: a container, a dataclass or a model
+    RECORD = auto()  # made to contain data: a container, a dataclass or a model
     CLIENT_RECORD = auto()  # the same with a method such as `close`; data only if it is the lent object itself
-    ORDINARY = auto()  # data if it holds only data, or is the lent object itself
+    ORDINARY = auto()  # data if it contains only data, or is the lent object itself
     OPAQUE = auto()  # a client, a constant, or an object whose state isn't in its attributes
 
 
@@ -88,7 +88,7 @@ def _is_constant(value: object) -> bool:
     return type(value).__hash__ not in (None, object.__hash__) and not _may_be_data(value)
 
 
-def _holds_only_data(root: object) -> bool:
+def _has_only_data(root: object) -> bool:
     return all(_may_be_data(value) or _is_constant(value) for value in _walk(root, _may_be_data))
 
 
@@ -101,7 +101,7 @@ def _copy_records(root: object) -> object:
 
 
 def _walk(root: object, opens: Callable[[object], bool]) -> Iterator[object]:
-    """Yield `root` and all but the scalars that it holds, once. Look only into the objects that `opens` accepts."""
+    """Yield `root` and all but the scalars that it contains, once. Look only into the objects that `opens` accepts."""
     seen: set[int] = set()
     pending = deque([root])
     while pending:
@@ -114,13 +114,13 @@ def _walk(root: object, opens: Callable[[object], bool]) -> Iterator[object]:
 
 
 def _list_watched(name: str, root: object) -> Iterator[tuple[str, object, dict[str, object], list[object], bool]]:
-    """Yield the path, attributes and items of each object that is data, and whether it is so whatever it holds."""
+    """Yield the path, attributes and items of each object that is data, and whether it is so whatever it contains."""
     seen: set[int] = set()
     pending = deque([(name, root, False)])
     while pending:
         path, value, is_in_data = pending.popleft()
         is_data = _is_record(value, root) or (value is root and _may_be_data(value))
-        if id(value) not in seen and (is_data or (_may_be_data(value) and (is_in_data or _holds_only_data(value)))):
+        if id(value) not in seen and (is_data or (_may_be_data(value) and (is_in_data or _has_only_data(value)))):
             attributes, items = _read_attributes(value), _list_items(value)
             yield path, value, attributes, items, is_data
             members = [(path + _name_part(key), each) for key, each in attributes.items() if not _is_cache(value, key)]

@@ -73,7 +73,7 @@ class LoomRunner:
                 result = Runner.run_streamed(
                     starting_agent, state or input, **(_for_resume(arguments) if state else arguments)
                 )
-            run.hold_until(result.run_loop_task)
+            run.keep_until(result.run_loop_task)
             return result
 
         return cast("RunResultStreaming", _ResumingResult(start, partial(self._decide, first), first.branch))

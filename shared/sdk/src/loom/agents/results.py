@@ -32,7 +32,7 @@ def pack_result(value: object) -> dict[str, Any]:
     except SecretRefused:
         raise UnsupportedValue("it has a secret, which Loom doesn't record for agents: return its name") from None
     for cls in packer.classes.values():
-        if not _holds_data(cls):
+        if not _has_data(cls):
             raise UnsupportedValue(f"Loom can't restore a {cls.__name__}: use a standard type or a model for it")
     if packer.has_losses:
         packer.restore_on_trial(form, note)
@@ -55,9 +55,9 @@ def unpack_result(record: Mapping[str, Any]) -> Any:
 def _find_class(full_name: str) -> type[Any]:
     """A class may be local to a function, or generic. And a script is `__main__` only for itself."""
     module, _, name = full_name.partition(":")
-    if isinstance(cls := getattr(sys.modules.get(module), name, None), type) and _holds_data(cls):
+    if isinstance(cls := getattr(sys.modules.get(module), name, None), type) and _has_data(cls):
         return cls
-    found = [cls for cls in _list_loaded(object) if cls.__qualname__ == name and _holds_data(cls)]
+    found = [cls for cls in _list_loaded(object) if cls.__qualname__ == name and _has_data(cls)]
     found = [cls for cls in found if cls.__module__ == module] or found
     if len({cls.__module__ for cls in found}) != 1:
         raise UnsupportedValue(f"a recorded result has a {module}.{name}: import that class before the agent runs")
@@ -71,5 +71,5 @@ def _list_loaded(base: type[Any]) -> Iterator[type[Any]]:
             yield from _list_loaded(cls)
 
 
-def _holds_data(cls: type[Any]) -> bool:
+def _has_data(cls: type[Any]) -> bool:
     return is_record_class(cls) or issubclass(cls, Enum | tuple)

@@ -102,7 +102,7 @@ def _report(loop: asyncio.AbstractEventLoop, context: Mapping[str, Any]) -> None
 
 
 def _forget_loop() -> None:
-    """Let a forked process start a loop of its own: it has no thread for the parent's, whose lock may be held."""
+    """Let a forked process start a loop of its own: it has no thread for the parent's, whose lock may be taken."""
     global _lock
     _lock = threading.Lock()
     _loops.clear()

@@ -16,7 +16,7 @@ from loom.kernel.rules.fence import require_not_deleted
 from loom.kernel.store.digests import ended_link_id
 from loom.stores.event_store import EventStore
 
-POLL_WAIT_MS = 10_000  # how long a service holds a long poll open; proxies may give up after 15 s
+POLL_WAIT_MS = 10_000  # how long a service keeps a long poll open; proxies may give up after 15 s
 INTERVAL_S, INTERVAL_CAP_S = 0.02, 0.5  # first and longest interval between reads, for stores without long polls
 PAGE = 1_000
 LAST_PAGE = 50  # the first read from the end of a log, which usually finds its event
@@ -106,7 +106,7 @@ async def read_between(store: EventStore, run: ExecutionRef, first: int, last: i
 
 
 async def _await_end_of_run(store: EventStore, run: ExecutionRef) -> End:
-    """Wait with a single request, as long as the store holds it, whatever the execution does meanwhile."""
+    """Wait with a single request, as long as the store keeps it open, whatever the execution does meanwhile."""
     seen, interval_s = Sequence(0), INTERVAL_S
     while True:
         log = await _read(store, run, c.END, wait_ms=POLL_WAIT_MS)

@@ -1,4 +1,4 @@
-"""The methods of `Client` that hold work back: limits, and pauses of queues, executions, workflows and steps."""
+"""The methods of `Client` that keep work back: limits, and pauses of queues, executions, workflows and steps."""
 
 from __future__ import annotations
 

@@ -168,7 +168,7 @@ class _Life(Generic[T]):
     def _run(self, open: Callable[[], AbstractAsyncContextManager[T]]) -> None:
         try:
             with asyncio.Runner(loop_factory=lambda: self._loop) as runner:
-                runner.run(self._hold(open))
+                runner.run(self._keep_open(open))
         except BaseException as error:
             if self.opened.done():
                 return self.ended.set_exception(error)
@@ -176,7 +176,7 @@ class _Life(Generic[T]):
             return self.opened.set_exception(error)
         return self.ended.set_result(None)
 
-    async def _hold(self, open: Callable[[], AbstractAsyncContextManager[T]]) -> None:
+    async def _keep_open(self, open: Callable[[], AbstractAsyncContextManager[T]]) -> None:
         try:
             async with open() as self._value:
                 self._is_open = True

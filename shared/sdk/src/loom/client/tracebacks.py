@@ -40,7 +40,7 @@ async def read_traceback(store: EventStore, run: ExecutionRef, failure: Any) -> 
 
 
 async def read_step_traceback(store: EventStore, why: c.Why) -> str:
-    """Return the last traceback of a blocked or failing step that holds up the execution, also in a child, or ""."""
+    """Return the last traceback of a blocked or failing step that delays the execution, also in a child, or ""."""
     culprit = locate_culprit(why.explained)[0][-1]
     steps = [reason.key for code in _OF_FAILING_STEPS for reason in culprit.reasons if reason.code == code]
     if not steps or steps[0] is None:

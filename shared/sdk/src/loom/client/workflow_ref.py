@@ -93,7 +93,7 @@ class WorkflowRef(Generic[P, R]):
           start, with the last arguments. Starts during that run are merged into the next run. `debounce_max`: the
           longest wait after the first start
         - `recreate`: reuse the id of a deleted execution. This option also works in `client.send(..., start=...)`
-        - `subject`: whose data the execution holds, for example a customer. Children inherit the subject. A
+        - `subject`: whose data the execution contains, for example a customer. Children inherit the subject. A
           `KeyedCodec` chooses the encryption key by the subject
 
         Only for children:

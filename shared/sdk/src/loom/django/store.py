@@ -27,7 +27,7 @@ class ProjectStore:
         self.forget()
 
     def forget(self) -> None:
-        """Open Loom again at the next call. A forked process lacks the parent's threads, and the lock may be held."""
+        """Open Loom again at the next call. A forked process lacks the parent's threads, and the lock may be taken."""
         self._lock = threading.Lock()
         self._opened: EventStore | None = None
 

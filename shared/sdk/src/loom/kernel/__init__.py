@@ -3,7 +3,7 @@
 The core has five folders, and each only imports those before it: `model`, `calls`, `store`, `text` and `rules`. The
 other folders are features, which build on the core. Only `decide.py` knows them all.
 
-One row per execution, its head, decides every write. Five laws keep that true, whatever store holds the row:
+One row per execution, its head, decides every write. Five laws keep that true, whatever store has the row:
 
 1. A guard names only columns of the row that it updates. After a lock wait Postgres looks at that row again, but not
    at other tables: a guard that reads those lets two rivals win (H24).

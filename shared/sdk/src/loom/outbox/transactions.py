@@ -63,7 +63,7 @@ class Driver:
         raise NotImplementedError
 
     async def flush(self) -> None:
-        """Send the writes that the driver has held back."""
+        """Send the writes that the driver has kept back."""
 
     async def order_commits(self) -> bool:
         """Make a session commit its other connections first, and return whether it has any."""

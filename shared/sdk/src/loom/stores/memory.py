@@ -35,7 +35,7 @@ from loom.kernel.rules import backlogs
 from loom.kernel.rules.cancelled_parents import choose_unheard, claim_unheard, is_unheard
 from loom.kernel.rules.lists import matches
 from loom.kernel.rules.park import append_stamped
-from loom.kernel.rules.polls import claim_runnable, free, list_still_held, list_unspared, place_in_queue
+from loom.kernel.rules.polls import claim_runnable, free, list_still_owned, list_unspared, place_in_queue
 from loom.kernel.rules.sweeps import Looked, Unmet
 from loom.kernel.schedules.rows import RemoveSchedule, WriteSchedule
 from loom.kernel.store import hung_steps
@@ -720,9 +720,9 @@ class MemoryEventStore:
             polled = (call.namespace, call.queue, workflow, call.quarantined, call.owner)
             self.rows.polls[polled] = (tx.now, call.replay)
             self.rows.versions.setdefault((call.namespace, call.queue, *WorkflowKey.parse(workflow)), tx.now)
-        held = list_still_held(self.rows, call, self.rows.list_for_polls(), tx)
-        if held.items:  # the response to an earlier try was lost, and these would be idle until their leases expire
-            return Change((), held)
+        owned = list_still_owned(self.rows, call, self.rows.list_for_polls(), tx)
+        if owned.items:  # the response to an earlier try was lost, and these would be idle until their leases expire
+            return Change((), owned)
 
         # Clear the owners whose leases have expired. This is how the executions of a dead worker continue.
         queue = QueueRef(call.namespace, call.queue)

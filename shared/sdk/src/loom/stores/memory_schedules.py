@@ -1,4 +1,4 @@
-"""The part of the store in memory that holds schedules."""
+"""The part of the store in memory that keeps schedules."""
 
 from __future__ import annotations
 

@@ -28,7 +28,7 @@ class SharedLoop:
         self._open(kwargs.get("local_loom"))
         value, release = self._loop.create_future(), asyncio.Event()
 
-        async def hold() -> None:
+        async def keep() -> None:
             if not inspect.isasyncgenfunction(function):
                 return value.set_result(await function(*args, **kwargs))
             async with asynccontextmanager(function)(*args, **kwargs) as made:
@@ -36,7 +36,7 @@ class SharedLoop:
                 await release.wait()
 
         variables = contextvars.copy_context()
-        task = self._loop.create_task(hold(), context=variables)
+        task = self._loop.create_task(keep(), context=variables)
         self._run(asyncio.wait([value, task], return_when=asyncio.FIRST_COMPLETED))
         made = value.result() if value.done() else task.result()
         tokens = [variable.set(each) for variable, each in variables.items()]

@@ -1,4 +1,4 @@
-"""The event store of a test. It holds polls until something changes, so that nothing polls while a year passes."""
+"""The event store of a test. It keeps polls open until something changes, so that nothing polls while a year passes."""
 
 from __future__ import annotations
 
@@ -32,8 +32,8 @@ HANGING_MS = 24 * 3600 * 1000  # a step that has run for so long without any eve
 class LocalStore(MemoryEventStore):
     """A store in memory on the time of the running loop.
 
-    It holds a poll for as long as it finds nothing, whatever its `wait_ms`. Otherwise a year would take millions of
-    polls, and there would always be a timer, so that no deadlock could be detected.
+    It keeps a poll open for as long as it finds nothing, whatever its `wait_ms`. Otherwise a year would take millions
+    of polls, and there would always be a timer, so that no deadlock could be detected.
     """
 
     def __init__(self, limits: Limits | None = None, patience_s: float = PATIENCE_S) -> None:

@@ -28,7 +28,7 @@ class Path:
 
     - `scope`: an API key needs one of these scopes, in the call's namespace, or in all if the call has none.
     - `anywhere`: the scope is enough in any namespace, because the response has nothing about executions.
-    - `long_poll`: the service may hold the request open until there is something new.
+    - `long_poll`: the service may keep the request open until there is something new.
     - `credential_header`: the `credential` is the header Loom-Credential.
     """
 

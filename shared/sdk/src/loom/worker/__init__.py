@@ -14,7 +14,7 @@ as the first run:
    at once would wake tasks in a different order than a replay does. When a step or sleep ends, the function gets the
    event first and the worker writes it later: together with the commands that follow from it, at the latest before an
    attempt starts, before any other call to the store, before a step is cancelled, and before the worker waits. If the
-   worker dies, the steps that ended since the last write run again. While no step is open, the same holds for a
+   worker dies, the steps that ended since the last write run again. While no step is open, the same applies to a
    waiting message and a local child's result. If the store refuses such an *early input*, the next owner replays.
 3. When all tasks wait, new commands start in the order in which they were made. The execution parks only if all open
    commands are waits, because the next owner would repeat a running step. If there are no open commands at all, the

@@ -16,7 +16,9 @@ from loom.misuse import misuse
 E = TypeVar("E", bound=BaseException)
 
 _DOUBLINGS_MAX = 64  # keeps `factor ** attempt` from overflowing
-_EXPECTED_MAX = 10_000  # attempts within a duration. With its park, each adds three events to a log that holds 50,000
+_EXPECTED_MAX = (
+    10_000  # attempts within a duration. With its park, each adds three events to a log that has room for 50,000
+)
 
 # Marks on the exceptions of libraries, whose classes must stay, because workflows read them in `type_name`.
 _GIVEN_UP = "_loom_given_up"

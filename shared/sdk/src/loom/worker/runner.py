@@ -69,11 +69,11 @@ if TYPE_CHECKING:
     from loom.worker.step_processes.pool import ProcessPool
 
 CLAIMS_MAX = 1_000  # the most that a store returns for one poll
-WAITING_MAX = 1_000  # executions held in memory beyond `concurrency`: they wait, but can't park yet
+WAITING_MAX = 1_000  # executions kept in memory beyond `concurrency`: they wait, but can't park yet
 LEAVE_MS = 3_000  # added to the drain limit and the current poll: time to cancel steps and release executions
 RESERVED_S = 0.5  # how long a poll keeps a place from other namespaces; its own may be on a shard that is down
 QUEUED_S = 10.0  # after a poll that got all it asked for, the queue counts as full until the next poll returns
-CANCELS_MS = 1_000  # between the polls for cancelled parents, while this worker's runs may hold them up
+CANCELS_MS = 1_000  # between the polls for cancelled parents, while this worker's runs may delay them
 CANCELS_MAX = 20  # parents that one such poll returns; the worker replays them at once, beyond its `concurrency`
 TAKE_BACKS_MAX = 5  # in a row without a new event; the execution itself may stall the worker each time
 UNKNOWN_DELAY_MS = 60_000  # before an execution can be claimed again whose workflow this worker doesn't have
@@ -208,7 +208,7 @@ class Worker:
         self._stopping = asyncio.Event()
         self._drained_at = 0.0  # the end of the drain limit, on the loop's clock
         self._has_ended_run = asyncio.Event()
-        self._grouped = 0  # runs that hold the slot of a group
+        self._grouped = 0  # runs that have the slot of a group
         self._is_crowded = asyncio.Event()  # set if a cancelled parent may lack a place or a slot
         self._why_unready: str | None = "not started"
         self._ready: set[Namespace] = set()  # those whose last call has succeeded
@@ -251,7 +251,7 @@ class Worker:
         Set `owns_process` in the main thread of a process that does nothing else. Then:
 
         - SIGINT and SIGTERM call `stop`. A second signal ends the process at once.
-        - The process ends if blocking code holds the event loop for a whole lease, or beyond the drain limit after a
+        - The process ends if blocking code blocks the event loop for a whole lease, or beyond the drain limit after a
           signal.
         - The worker runs executions that may have killed workers in separate processes. To do so, the worker starts
           your program again with the same arguments, so everything before this call runs once more.
@@ -530,7 +530,7 @@ class Worker:
         return None
 
     async def _pass_cancels_on(self, namespace: Namespace, runtime: WorkerRuntime) -> None:
-        """Claim cancelled parents while this worker is full or holds slots. Their own children may hold them up."""
+        """Claim cancelled parents while this worker is full or has slots. Their own children may delay them."""
         while await self._wait_unless_stopping(self._is_crowded.wait()):
             await self._sleep(CANCELS_MS)
             if self._stopping.is_set():

@@ -92,7 +92,7 @@ class Step(Generic[P, R, T]):
     Each attempt gets a copy of the arguments, which must be serializable to JSON, like the result.
 
     A method can be a step, too. Loom doesn't record or compare `self`. Like a global variable, `self` belongs to the
-    worker, and may hold a connection or a password.
+    worker, and may contain a connection or a password.
     """
 
     __name__: str

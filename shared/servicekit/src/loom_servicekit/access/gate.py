@@ -147,7 +147,7 @@ class Gate:
             self.admit(await self.identify(request.scope), need, request.method, request.url.path, request.path_params)
 
     def _count(self, caller: Caller) -> None:
-        """Take one request from the caller's bucket, which holds those of `_BURST_S` seconds."""
+        """Take one request from the caller's bucket, which has room for those of `_BURST_S` seconds."""
         rate, now = caller.rate or self._rate, self._clock()
         left, counted_at = self._left.get(caller.id) or (rate * _BURST_S, now)
         left = min(rate * _BURST_S, left + (now - counted_at) * rate)

@@ -77,10 +77,10 @@ def judge(caller: Caller, scope: Scope, namespace: str | None) -> Scope:
     Raises Forbidden if there are none. Raises NotFound if the caller has no scope at all there, so that callers can't
     find out what exists in other namespaces.
     """
-    held = caller.scope_in(namespace)
-    if granted := held & scope:
+    own_scope = caller.scope_in(namespace)
+    if granted := own_scope & scope:
         return granted
-    if not held and namespace not in (None, EVERYWHERE):
+    if not own_scope and namespace not in (None, EVERYWHERE):
         raise _nothing_in(caller, namespace)
     where = {None: "some namespace", EVERYWHERE: "all namespaces"}.get(namespace, namespace)
     raise Forbidden(f"{caller.name} needs the scope {str(scope).replace(',', ' or ')} in {where}{_advise(caller)}")

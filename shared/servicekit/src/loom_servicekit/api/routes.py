@@ -42,7 +42,7 @@ class Request:
     body: bytes
     caller: Caller | None  # None: unknown, or access control is off
     receive: Receive  # returns when the client has hung up
-    may_wait: Callable[[], bool]  # whether there is room to hold the request open
+    may_wait: Callable[[], bool]  # whether there is room to keep the request open
     drop_body: Callable[[], None] = lambda: None  # frees the room of the body, except in a batch
     take_room: Callable[[int], Awaitable[None]]  # counts the bytes of a large response; raises Busy
     names: Mapping[str, str] = field(default_factory=dict)  # the values in the path, once the route is found

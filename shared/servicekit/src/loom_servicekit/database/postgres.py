@@ -41,7 +41,7 @@ if TYPE_CHECKING:
 log = logging.getLogger(__name__)
 
 CALL_S = 10.0
-HOLD_S = 3.0
+LOCK_WAIT_S = 3.0
 CLOSE_S = 5.0
 POOL_SIZE = 10
 
@@ -219,22 +219,22 @@ async def open_session(url: str) -> AsyncIterator[asyncpg.Connection[asyncpg.Rec
         connection.terminate()
 
 
-class DatabaseHeld(Exception):
-    """Another process holds the database's exclusive lock."""
+class DatabaseInUse(Exception):
+    """Another process has the database's exclusive lock."""
 
 
 @asynccontextmanager
-async def hold_database(url: str, *, wait_s: float = HOLD_S) -> AsyncIterator[None]:
-    """Hold an exclusive lock on the database. It is released on exit, even if this process is killed.
+async def lock_database(url: str, *, wait_s: float = LOCK_WAIT_S) -> AsyncIterator[None]:
+    """Keep an exclusive lock on the database. It is released on exit, even if this process is killed.
 
-    The lock belongs to a connection, so `url` must bypass any pooler. Raises DatabaseHeld if another process has the
+    The lock belongs to a connection, so `url` must bypass any pooler. Raises DatabaseInUse if another process has the
     lock for more than `wait_s`, StoreUnavailable if the database can't be reached.
     """
     connection = await connect(url)
     try:
         await connection.execute(_SQL["lift_time_limits"].text)  # the lock would end with an idle session
         if not await poll(partial(connection.fetchval, _SQL["hold"].text), every_s=0.05, within_s=wait_s):
-            raise DatabaseHeld("another process serves this database")
+            raise DatabaseInUse("another process serves this database")
         yield
     finally:
         connection.terminate()

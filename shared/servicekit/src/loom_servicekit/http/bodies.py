@@ -18,7 +18,7 @@ BODIES_BYTES = 16 << 20
 SMALL_BYTES = 64 << 10
 STRANGER_BYTES = 8 << 10  # of a request without a key: enough for the login form
 SMALL_PART = 8  # an eighth of the room is for small bodies, so that they don't wait behind large ones
-WAITING_PART = 8  # another eighth is for the bodies of held polls
+WAITING_PART = 8  # another eighth is for the bodies of open polls
 PATIENCE_S = 1.0
 ARRIVAL_S = 10.0
 LINGER_BYTES = 64 << 20
@@ -61,13 +61,13 @@ class BodyLimit:
 
     A body of more than `body_bytes` is `too-large`. All requests under way, until their responses are sent, share
     `bodies_bytes`. One that gets no room within `patience_s` is `busy`. One whose body takes longer than `arrival_s` is
-    `request-timeout`, because it holds the room for its whole body from the start.
+    `request-timeout`, because it keeps the room for its whole body from the start.
 
     Requests without a valid key get no room, or they would take it from others. Their bodies may have STRANGER_BYTES,
     enough to log in. `knows` checks the key; without it, every request counts as valid.
 
     Below `signed_prefixes`, only the whole body shows who has sent it. These requests share another `bodies_bytes`, and
-    hold room for the bytes that have arrived, so that announcing a body costs others nothing.
+    keep room for the bytes that have arrived, so that announcing a body costs others nothing.
     """
 
     def __init__(
@@ -163,7 +163,7 @@ class BodyLimit:
 
 @dataclass(slots=True)
 class _Body:
-    """The body of a request. It holds `size` bytes of `room`. `more`: a part of it is still to come."""
+    """The body of a request. It occupies `size` bytes of `room`. `more`: a part of it is still to come."""
 
     receive: Receive
     waiting_room: MemoryBudget
@@ -175,7 +175,7 @@ class _Body:
 
     def grow(self, size: int) -> None:
         if self.room is not None and not self.room.take_if_free(size - self.size):
-            raise Busy(f"requests of {self.room.held_bytes} bytes are under way: try again")
+            raise Busy(f"requests of {self.room.used_bytes} bytes are under way: try again")
         self.size = size
 
     def set_aside(self) -> bool:

@@ -61,5 +61,5 @@ async def _changes(request: Request, page: Page, make: Callable[[], Awaitable[Pa
 
 
 def _message(text: str) -> str:
-    """Return the text as one event. In JSON it is one line, whatever it holds."""
+    """Return the text as one event. In JSON it is one line, whatever it contains."""
     return f"data: {json.dumps(text)}\n\n"

@@ -64,7 +64,7 @@ def _allow_files(count: int) -> None:
 class Server(uvicorn.Server):
     """A server that finishes accepted requests when it stops.
 
-    It stops listening and stops the backgrounds at the same time. Held polls end, and each connection closes with its
+    It stops listening and stops the backgrounds at the same time. Open polls end, and each connection closes with its
     next response. After SIGINT or SIGTERM `run()` returns, so that its caller can close what it opened. Set
     `should_exit` to stop it from a program, in any thread.
     """

@@ -1,4 +1,4 @@
-"""Leader election for periodic work: one replica at a time holds a leader lease, a row of the event store."""
+"""Leader election for periodic work: one replica at a time has a leader lease, a row of the event store."""
 
 from __future__ import annotations
 

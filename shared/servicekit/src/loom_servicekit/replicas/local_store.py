@@ -15,7 +15,7 @@ A = TypeVar("A")
 class LocalStore:
     """An `EventStore` in which the executions of other shards don't exist.
 
-    A split leaves hints and timers for them. Retries would hold up all others, and their own shard's sweeps find them.
+    A split leaves hints and timers for them. Retries would delay all others, and their own shard's sweeps find them.
     """
 
     def __init__(self, store: EventStore) -> None:

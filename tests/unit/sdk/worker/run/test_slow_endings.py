@@ -128,7 +128,7 @@ CANCELLED = [polls_after_cancel, polls_in_block]
 FAILED = [polls_after_failure, polls_in_handler, polls_in_finally, polls_in_failed_block]
 
 
-async def list_held(env):
+async def list_owned_children(env):
     return [need.text for need in (await env.memory.ask(c.ListNeeds())).items if need.code == "undo-held"]
 
 
@@ -143,12 +143,12 @@ def test_undos_that_a_cleanup_holds_up_are_listed_after_ten_minutes(function, op
         if function in CANCELLED:
             await env.client.cancel("w")
         await asyncio.sleep(9 * MINUTE)
-        assert await list_held(env) == []
+        assert await list_owned_children(env) == []
         await asyncio.sleep(2 * MINUTE)
-        assert await list_held(env) == ["1 execution of order has undos that a cleanup holds up"]
+        assert await list_owned_children(env) == ["1 execution of order has undos that a cleanup holds up"]
         assert "has 1 undo that a cleanup holds up" in (await env.client.why("w")).sentence
         await asyncio.sleep(2050 - Bank.current.seconds)
-        assert await list_held(env) == []
+        assert await list_owned_children(env) == []
         await env.until("w", "failed", "cancelled")
         notes = await env.memory.ask(c.ListTranscripts(namespace="default", execution_id="w"))
         assert REF not in [note.ref for note in notes.items]
@@ -184,7 +184,7 @@ def test_a_workflow_that_goes_on_after_a_failure_holds_up_no_undo(function, opti
     async def script(env):
         for _ in range(32):
             await asyncio.sleep(MINUTE)
-            assert await list_held(env) == []
+            assert await list_owned_children(env) == []
         await env.until("w", "completed")
 
     assert play(function, script=script, **options).ledger == ["charge a"]

@@ -293,7 +293,7 @@ MUTANTS = {
         test_a_wait_that_is_not_foreseen_is_recorded_too,
     ),
     "a wait for a budget isn't recorded": (
-        (Steps, "_hold", "self.note_wait(step)", "pass"),
+        (Steps, "_delay", "self.note_wait(step)", "pass"),
         test_a_payment_that_has_waited_for_its_budget_is_in_no_doubt,
     ),
     "no beginning is committed": (

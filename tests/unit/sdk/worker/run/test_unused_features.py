@@ -130,7 +130,12 @@ async def progress_in_the_log_ends_although_the_code_has_no_map_any_more():
 
 MUTANTS = {
     thread_of_a_cancelled_step_wakes_the_run_when_it_returns: (Attempts, "_leave", "self._wake.set()", "pass"),
-    held_cleanup_starts_without_a_new_command: (WorkflowInstance, "take_new_commands", "not self.cancels.held", "True"),
+    held_cleanup_starts_without_a_new_command: (
+        WorkflowInstance,
+        "take_new_commands",
+        "not self.cancels.deferred",
+        "True",
+    ),
     undos_keep_their_room_without_a_map: (Run, "_work", " or has_undos:", ":"),
     progress_in_the_log_ends_although_the_code_has_no_map_any_more: (Maps, "observe", "= True", "= self.is_used"),
 }

@@ -40,7 +40,7 @@ class Options:
 class Feed:
     """Sends the updates of one execution over one connection.
 
-    It holds one page at a time, and reads the next when that one is sent. So a slow reader needs no queue.
+    It keeps one page at a time, and reads the next when that one is sent. So a slow reader needs no queue.
     """
 
     def __init__(self, backend: Backend, request: ClientRequest, options: Options) -> None:

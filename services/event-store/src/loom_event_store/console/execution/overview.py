@@ -101,7 +101,7 @@ async def make_overview(visit: Visit) -> Page:
 
 
 async def _read_labelled(visit: Visit, reading: Reading) -> c.Why:
-    """Return the explanation with the labels of the execution's steps, and of the child that holds the execution up."""
+    """Return the explanation with the labels of the execution's steps, and of the child that delays the execution."""
     why = reading.story.why
     labels = {reading.head.incarnation: index_labels(reading.rows)}
     for cause in why.causes:

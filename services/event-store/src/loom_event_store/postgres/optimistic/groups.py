@@ -59,7 +59,7 @@ class OptimisticCalls:
     async def _make_in_turn(self, entry: _Entry, keys: Sequence[Hashable]) -> Changes:
         try:
             with self._list_as_waiting(entry, keys):
-                async with self._lock.hold(keys):
+                async with self._lock.take(keys):
                     await asyncio.wait([entry.group or self._start_group(entry, keys)])
         except Busy:
             if entry.group is None:  # otherwise the call may be written, although its own turn hasn't come

@@ -25,7 +25,7 @@ from loom_cli.frame.arguments import declare_log_level, start_logging
 from loom_cli.frame.command import DEFAULT_URL, Command, Session, point_at
 from loom_cli.frame.output import FieldsBlock, Output
 from loom_cli.menu import PORTS
-from loom_embedded.folder import FolderHeld, hold_folder
+from loom_embedded.folder import FolderInUse, lock_folder
 
 if TYPE_CHECKING:
     from loom_servicekit.access.gate import Gate
@@ -93,9 +93,9 @@ async def _dev(args: Namespace, session: Session) -> Exit:
             if args.postgres is not None:
                 return await _on_postgres(args, output, listening, gate)
             return await _serve(args, output, listening, gate)
-        except FolderHeld as held:
+        except FolderInUse as user:
             return _refuse(
-                output, Exit.FAILED, "data-held", f"{args.data} is in use by {held}: use that, or pass --data"
+                output, Exit.FAILED, "data-held", f"{args.data} is in use by {user}: use that, or pass --data"
             )
         except (OSError, UnknownFile, Contended) as error:
             return _refuse(output, Exit.FAILED, "data-unusable", f"{args.data}: {error}")
@@ -105,12 +105,12 @@ async def _dev(args: Namespace, session: Session) -> Exit:
 
 async def _on_postgres(args: Namespace, output: Output, listening: socket.socket, gate: Gate | None) -> Exit:
     from loom_servicekit.database.migrations import DatabaseUnreachable, MigrationFault
-    from loom_servicekit.database.postgres import DatabaseHeld
+    from loom_servicekit.database.postgres import DatabaseInUse
 
     try:
         return await _serve(args, output, listening, gate)
-    except DatabaseHeld as held:
-        return _refuse(output, Exit.FAILED, "data-held", f"{held}: use that, or pass another --postgres")
+    except DatabaseInUse as error:
+        return _refuse(output, Exit.FAILED, "data-held", f"{error}: use that, or pass another --postgres")
     except MigrationFault as fault:
         exit = Exit.UNREACHABLE if isinstance(fault, DatabaseUnreachable) else Exit.FAILED
         return _refuse(output, exit, "database-unusable", str(fault))
@@ -149,7 +149,7 @@ async def _serve(args: Namespace, output: Output, listening: socket.socket, gate
     host, port = listening.getsockname()[:2]
     url = f"http://[{host}]:{port}" if ":" in host else f"http://{host}:{port}"
     only = args.only or PORTS
-    with hold_folder(args.data, f"{url}, process {os.getpid()}"):
+    with lock_folder(args.data, f"{url}, process {os.getpid()}"):
         async with open_cluster(args.data, os.environ, only, args.postgres) as services:
             app = create_app(services, gate=gate, shard=os.environ.get("LOOM_SHARD") or MAIN)
             serving = server(app, host=host, port=port)

@@ -50,7 +50,7 @@ class BrokenCode:
 
 
 class Stopped:
-    """The message that a debugger holds the replay, so that its verdict may take any time."""
+    """The message that a debugger stops the replay, so that its verdict may take any time."""
 
 
 def pack(message: object) -> bytes:

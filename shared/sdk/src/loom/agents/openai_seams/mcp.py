@@ -1,7 +1,7 @@
 """MCP servers: their lists of tools as steps, and connections that outlast no worker.
 
-A workflow only *holds* a server, with `async with` or by running an agent. The first step that needs the server
-connects it on the worker's loop, so a replay doesn't, and the connection ends when nobody holds the server any more.
+A workflow only *uses* a server, with `async with` or by running an agent. The first step that needs the server
+connects it on the worker's loop, so a replay doesn't, and the connection ends when nobody uses the server any more.
 """
 
 from __future__ import annotations
@@ -117,7 +117,7 @@ async def _list_tools(original: Any, server: Any, run_context: Any = None, agent
     return [Tool.model_validate(tool) for tool in run.tool_lists[server]]
 
 
-async def _hold(original: Any, server: Any, **others: Any) -> None:
+async def _use(original: Any, server: Any, **others: Any) -> None:
     _connection_of(server).holders += 1
 
 
@@ -137,7 +137,7 @@ async def _request(original: Any, server: Any, *args: Any, **kwargs: Any) -> Any
 
 
 for _server in _SERVERS:
-    around(_server, "connect", when=current_context)(_hold)
+    around(_server, "connect", when=current_context)(_use)
     around(_server, "cleanup", when=current_context)(_release)
     for _name in (
         "list_tools",

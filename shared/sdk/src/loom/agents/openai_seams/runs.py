@@ -34,16 +34,16 @@ class Run:
         with setting(RUN, self), in_branch(self.branch):
             yield
 
-    def hold_until(self, task: Any) -> None:
+    def keep_until(self, task: Any) -> None:
         """Close the holdings after this task. A callback wouldn't run if the execution leaves the worker."""
 
-        async def hold() -> None:
+        async def keep() -> None:
             with self.holdings:
                 await asyncio.wait([task])
 
         if current_context():
             with in_branch(self.branch):
-                asyncio.create_task(hold())  # noqa: RUF006 - a workflow's loop keeps its tasks
+                asyncio.create_task(keep())  # noqa: RUF006 - a workflow's loop keeps its tasks
 
 
 RUN: ContextVar[Run] = ContextVar("loom_openai_run")

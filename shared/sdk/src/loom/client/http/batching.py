@@ -103,7 +103,7 @@ class _Batcher:
             raise
 
     def _hang_up(self) -> None:
-        """Close the connections on which nobody waits for a response any more. The service then ends held polls."""
+        """Close the connections on which nobody waits for a response any more. The service then ends open polls."""
         for task, batch in self._batches.items():
             if all(passenger.response.done() for passenger in batch):
                 task.cancel()
@@ -200,7 +200,7 @@ class _Batcher:
             headers={**headers, "Content-Type": "application/json"},
             body=encode(CallBatch(calls=calls)).encode(),
             timeout_s=first.timeout_s,
-            is_held=first.is_held,
+            stays_open=first.stays_open,
         )
 
 

@@ -125,10 +125,10 @@ class HttpClient:
     ) -> bytes:
         """Send a request and return the body of the response.
 
-        `wait_ms`: how long the service may hold the request open, in addition to the timeout. `template`: the template
+        `wait_ms`: how long the service may keep the request open, in addition to the timeout. `template`: the template
         of the path, for the span's name. `may_share`: the request may travel with others.
         """
-        with tracing.client_request(method, template or "", held=wait_ms > 0) as context:
+        with tracing.client_request(method, template or "", stays_open=wait_ms > 0) as context:
             request = self._make_request(method, url, body, {**(headers or {}), **context}, wait_ms)
             request.may_share = may_share
             return await self._repeat(request)
@@ -143,7 +143,7 @@ class HttpClient:
             headers={**kind, **headers, **self._via, **self._key.header()},
             body=body,
             timeout_s=RESPONSE_S + wait_ms / 1000,
-            is_held=wait_ms > 0,
+            stays_open=wait_ms > 0,
         )
 
     async def _repeat(self, request: Request) -> bytes:

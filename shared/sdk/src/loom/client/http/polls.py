@@ -25,7 +25,7 @@ ENDS_ALONE = 64
 POLLS_ALONE = 256
 """While this many are under way, all other polls take turns. Each may need a connection, and so a file descriptor."""
 GAP_S = 0.01
-"""A shared request collects polls for this long, and as long again for each one under way. If the service holds them
+"""A shared request collects polls for this long, and as long again for each one under way. If the service keeps them
 for 10 s, no more than about 45 are open that aren't full."""
 AGAIN_S = 1.0  # between attempts to share a request, after one has failed
 TURNS, TURN_S = 4, 0.02
@@ -44,7 +44,7 @@ class Polls:
     """The polls for event logs of one client on one event loop.
 
     The first ones are sent as they are, which is fastest. Further polls for an end share requests. Those that can't,
-    also because the service is older, take turns to ask without being held.
+    also because the service is older, take turns to ask without being kept open.
     """
 
     def __init__(self, http: HttpClient) -> None:

@@ -18,7 +18,7 @@ from loom.variables import explain_invalid_url
 CONNECT_S = 2.0
 IDLE_S = 5.0  # less than any service keeps an idle connection, so that requests rarely meet a closing one
 WHOLE_BYTES = 1 << 20  # longer bodies are sent in pieces, or aiohttp warns
-CONNECTIONS = 256  # for requests that the service doesn't hold; `Polls` limits the others
+CONNECTIONS = 256  # for requests that the service doesn't keep open; `Polls` limits the others
 
 
 class Connections:
@@ -28,7 +28,7 @@ class Connections:
     """
 
     def __init__(self) -> None:
-        self._sessions: dict[asyncio.AbstractEventLoop, dict[bool, aiohttp.ClientSession]] = {}  # then by `is_held`
+        self._sessions: dict[asyncio.AbstractEventLoop, dict[bool, aiohttp.ClientSession]] = {}  # then by `stays_open`
 
     async def send(self, request: Request) -> Response:
         """Send the request once. aiohttp repeats an idempotent method if a pooled connection turns out to be closed."""
@@ -43,7 +43,7 @@ class Connections:
         body = BytesIO(request.body) if request.body and len(request.body) > WHOLE_BYTES else request.body
         sessions = self._sessions.get(asyncio.get_running_loop()) or await self._open_sessions()
         try:
-            async with sessions[request.is_held].request(
+            async with sessions[request.stays_open].request(
                 request.method, url, data=body, headers=request.headers, timeout=timeout, allow_redirects=False
             ) as response:
                 yield response
@@ -62,10 +62,10 @@ class Connections:
 
     async def _open_sessions(self) -> dict[bool, aiohttp.ClientSession]:
         sessions = self._sessions[asyncio.get_running_loop()] = {
-            is_held: aiohttp.ClientSession(
+            stays_open: aiohttp.ClientSession(
                 connector=_Connector(limit=limit, keepalive_timeout=IDLE_S), cookie_jar=aiohttp.DummyCookieJar()
             )
-            for is_held, limit in ((False, CONNECTIONS), (True, 0))
+            for stays_open, limit in ((False, CONNECTIONS), (True, 0))
         }
         for loop in [loop for loop in list(self._sessions) if loop.is_closed()]:
             for old in self._sessions.pop(loop, {}).values():

@@ -11,7 +11,7 @@ from typing import Protocol
 class Request:
     """An HTTP request. `url` is percent-encoded. `timeout_s` includes connecting and reading the whole response.
 
-    `may_share`: it may travel with others, see `BatchingTransport`. `is_held`: the service may hold it open, so it
+    `may_share`: it may travel with others, see `BatchingTransport`. `stays_open`: the service may keep it open, so it
     doesn't count towards `pool.CONNECTIONS`.
     """
 
@@ -21,7 +21,7 @@ class Request:
     headers: Mapping[str, str] = field(default_factory=dict, repr=False)  # they may have an API key
     body: bytes | None = None
     may_share: bool = False
-    is_held: bool = False
+    stays_open: bool = False
 
 
 @dataclass(slots=True)

@@ -96,7 +96,7 @@ def is_query(value: Any) -> bool:
 
 
 def is_column_annotation(origin: Any) -> bool:
-    """Return whether this is SQLAlchemy's `Mapped`. A field with the annotation `Mapped[int]` holds an int."""
+    """Return whether this is SQLAlchemy's `Mapped`. A field with the annotation `Mapped[int]` contains an int."""
     return isinstance(origin, type) and _is_of_library(origin, "sqlalchemy", "Mapped")
 
 

@@ -64,7 +64,7 @@ def name_class(cls: type[Any]) -> str:
 
 
 def list_bare_members(value: Any, expected: Expected) -> Iterator[tuple[type[Enum], Any]]:
-    """Yield each enum with its value in the fields of a model with `use_enum_values`, which holds no members."""
+    """Yield each enum with its value in the fields of a model with `use_enum_values`, which contains no members."""
     if type(value) in (int, str):
         yield from ((cls, value) for cls in expected.classes if issubclass(cls, Enum))
     elif isinstance(value, Mapping):

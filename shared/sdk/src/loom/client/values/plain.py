@@ -134,7 +134,7 @@ def has_text_keys(value: Any) -> bool:
 
 
 def is_flat(value: Any) -> bool:
-    """Return whether this is a dict or list that is its own JSON, and holds no other. Large values have many such."""
+    """Return whether this is a dict or list that is its own JSON, and has no other. Large values have many such."""
     if has_text_keys(value):
         value = value.values()
     elif type(value) is not list:

@@ -143,7 +143,7 @@ def audit_next(view: AuditView, call: c.AuditNext, limits: Limits) -> Noted[c.Au
 
 
 def _is_young(subject: AuditedHead, now: Instant) -> bool:
-    """Return whether it was started within NEW_MS. One from the far future is old, or it would hold up the lane."""
+    """Return whether it was started within NEW_MS. One from the far future is old, or it would delay the lane."""
     return subject.head is not None and abs(now - subject.head.created_at) < NEW_MS
 
 

@@ -23,7 +23,7 @@ from loom.kernel.rules.change_builder import ChangeBuilder
 from loom.kernel.rules.end import read_cancel_request, tell_parent
 from loom.kernel.rules.fence import matches_seen, require_live
 from loom.kernel.rules.park import hint_parked
-from loom.kernel.rules.resume import is_held, reopen
+from loom.kernel.rules.resume import is_leased, reopen
 from loom.kernel.store.change import Change, TxContext, WriteEdge, WriteHead
 
 RULE = "repair"
@@ -70,7 +70,7 @@ def _why_skipped(examined: Examined, head: Head, result: c.Repaired, tx: TxConte
         return replace(result, outcome=examined.verdict)
     if has_suspect(examined.row):
         return replace(result, outcome="suspect")
-    if is_held(head, tx):
+    if is_leased(head, tx):
         return replace(result, outcome="leased", lease_ms=(head.lease_until or tx.now) - tx.now)
     return None
 

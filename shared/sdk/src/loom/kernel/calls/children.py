@@ -193,7 +193,7 @@ class ChildClaim:
     grant_secret: GrantSecret
     """A secret of at least 128 random bits, which the claimer chooses and its credential repeats."""
     owner: str
-    """The name of the worker that holds the lease."""
+    """The name of the worker that has the lease."""
     replay: int
     """The newest replay rules that the worker knows."""
     ttl_ms: int = 10_000

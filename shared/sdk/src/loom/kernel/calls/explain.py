@@ -20,7 +20,7 @@ class Ownership:
 
     token: Token
     owner: str | None
-    """The name of the worker that holds the lease."""
+    """The name of the worker that has the lease."""
     lease_until: Instant | None
     """When the lease expires, in milliseconds since 1970."""
     grants: tuple[GrantRow, ...]
@@ -48,7 +48,7 @@ class TokenRecord:
     rule: str
     """The call that has made this token, such as `claim`, `resume` or `evict`."""
     owner: str | None
-    """The worker that has held this token, if one has."""
+    """The worker that has had this token, if one has."""
     at: Instant | None
     """When the token was made, in milliseconds since 1970."""
     first_seq: Sequence | None
@@ -157,7 +157,7 @@ class Why:
     causes: tuple[Cause, ...]
     """The children and further descendants that the execution waits for, parents first."""
     culprit: ExecutionRef
-    """The execution that holds up the others."""
+    """The execution that delays the others."""
     sentence: str
     """The explanation in words."""
     next: str
@@ -173,7 +173,7 @@ class Why:
 
 @strict_dataclass
 class ReadWhy(Query[Why]):
-    """Explain why an execution does not progress, down to the child that holds it up."""
+    """Explain why an execution does not progress, down to the child that delays it."""
 
     namespace: Namespace
     execution_id: ExecutionId

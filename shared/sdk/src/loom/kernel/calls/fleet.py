@@ -31,7 +31,7 @@ class ResignLeadership(Call[LeaderLease]):
     owner: str
     """The unique name of your process."""
     term: int
-    """The term in which you hold the lease."""
+    """The term in which you have the lease."""
 
 
 @strict_dataclass

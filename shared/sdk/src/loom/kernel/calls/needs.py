@@ -15,7 +15,7 @@ class Need:
 
     `workflow` is set if all have the same, `queue` if it is paused or has no worker for them.
 
-    `oldest` then has at most the execution that holds it up.
+    `oldest` then has at most the execution that delays it.
 
     With the code `failed-items`, `key` is the cause, and `count` is the number of executions that have such items.
     """

@@ -47,7 +47,7 @@ class ClaimRunnable(Call[Claims]):
 
     A higher priority goes first, and groups take turns within their limits. A paused queue has none.
 
-    To retry the call, send the same grant secret. You get the executions that it still holds.
+    To retry the call, send the same grant secret. You get the executions that it still owns.
     """
 
     namespace: Namespace

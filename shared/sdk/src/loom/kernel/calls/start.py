@@ -73,7 +73,7 @@ class Start(Call[Started]):
     timeout_ms: int | None = None
     """How long the new execution may take before it is cancelled, in milliseconds."""
     subject: str | None = None
-    """Whose data the execution holds, such as a customer. Its children and its next links inherit it."""
+    """Whose data the execution contains, such as a customer. Its children and its next links inherit it."""
     group: str | None = None
     """The group, such as a tenant.
 
@@ -127,7 +127,7 @@ class StartIfAbsent:
     timeout_ms: int | None = None
     """How long the new execution may take before it is cancelled, in milliseconds."""
     subject: str | None = None
-    """Whose data the execution holds."""
+    """Whose data the execution contains."""
     group: str | None = None
     """The group, such as a tenant.
 

@@ -33,22 +33,22 @@ class DebtNeeds(NamedTuple):
     may_hide: bool
 
 
-def list_debt_needs(view: View, namespace: Namespace | None, held_before: Instant) -> DebtNeeds:
-    """Return up to `GROUPS_MAX` needs of each code. A parent parked since `held_before` has a stuck child."""
+def list_debt_needs(view: View, namespace: Namespace | None, stuck_before: Instant) -> DebtNeeds:
+    """Return up to `GROUPS_MAX` needs of each code. A parent parked since `stuck_before` has a stuck child."""
     debtors = sample_debtors(view, namespace)
     parents = sample_parents(view, namespace)
     owing = _group_by_workflow(head for head in debtors.heads if head.undos_left)
-    held = _group_by_workflow(_find_held(view, parents.heads, held_before))
+    stuck = _group_by_workflow(_find_stuck(view, parents.heads, stuck_before))
     late = _group_by_workflow(head for head in debtors.heads if head.is_cut and head.undos_ahead)
     doubts, has_more_doubts = _list_doubts(view, debtors)
     needs = [
         *(_need_undos(group, more=debtors.has_more(group)) for group in owing[:GROUPS_MAX]),
-        *(_need_child(view, group, more=parents.has_more(group)) for group in held[:GROUPS_MAX]),
+        *(_need_child(view, group, more=parents.has_more(group)) for group in stuck[:GROUPS_MAX]),
         *(_need_time(group, more=debtors.has_more(group)) for group in late[:GROUPS_MAX]),
         *doubts,
     ]
-    heads = (*debtors.heads, *(head for group in held for head in group))
-    is_cut = has_more_doubts or max(map(len, (owing, held, late))) > GROUPS_MAX
+    heads = (*debtors.heads, *(head for group in stuck for head in group))
+    is_cut = has_more_doubts or max(map(len, (owing, stuck, late))) > GROUPS_MAX
     row_ids = {head.row_id for head in heads if head.ended or not _has_only_given_up(head)}
     return DebtNeeds(needs, row_ids, is_cut or debtors.may_hide or parents.may_hide)
 
@@ -62,10 +62,10 @@ def _has_only_given_up(head: Head) -> bool:
     return head.debt_list == "doubts" and not head.doubts
 
 
-def _find_held(view: View, parents: Sequence[Head], held_before: Instant) -> Iterator[Head]:
+def _find_stuck(view: View, parents: Sequence[Head], stuck_before: Instant) -> Iterator[Head]:
     for place, head in enumerate(take_turns((head for head in parents if head.undos_ahead), name_workflow)):
         child = view.once(locate_oldest_child, head) if place < PARENTS_ASKED else None
-        if head.status_at <= held_before or (child and child.display_status == "blocked"):
+        if head.status_at <= stuck_before or (child and child.display_status == "blocked"):
             yield head
 
 

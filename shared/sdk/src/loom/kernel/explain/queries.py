@@ -120,7 +120,7 @@ def _cause(
     missed = tuple(list_missed(view, head, waits, events))
     failed_children: tuple[c.Reason, ...] = ()
     pauses = tuple(list_waited_for(view, head, waits, now))
-    if is_root:  # what an ended child has left behind holds up no parent
+    if is_root:  # what an ended child has left behind delays no parent
         missed += tuple(list_left(view, head))
         failed_children = tuple(list_failed_children(view, head))
         pauses += tuple(list_ahead(view, head, waits, steps, now))

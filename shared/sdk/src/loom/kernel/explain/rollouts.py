@@ -34,6 +34,6 @@ def add_choice(view: View, head: Head, reason: c.Reason, since: Instant) -> c.Re
 
 
 def advise_on_choice(served: str) -> str:
-    """Return the advice for a choice that holds back the version `served`."""
+    """Return the advice for a choice that keeps back the version `served`."""
     name = WorkflowKey.parse(served).name
     return f"If {served} should get the starts, run `loom rollout set {served}`, and then `loom rollout move {name}`."

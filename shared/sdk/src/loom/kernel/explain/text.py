@@ -102,7 +102,7 @@ def format_reason(head: Head, reason: Reason, now: Instant) -> str:
         case "timer":
             return f"sleeps for another {left}"
         case "rate" | "budget" | "budget-held":
-            return _format_held_step(reason, left)
+            return _format_delayed_step(reason, left)
         case "pause" | "pause-ahead" | "pause-over":
             return format_pause_reason(reason)
         case "timer-overdue":
@@ -195,7 +195,7 @@ def format_reason(head: Head, reason: Reason, now: Instant) -> str:
             return _format_ended(head, reason, past)
 
 
-def _format_held_step(reason: Reason, left: str) -> str:
+def _format_delayed_step(reason: Reason, left: str) -> str:
     if reason.code == "rate":
         return f'has a step that the rate "{reason.detail}" holds for another {left}'
     return f"has a step that {reason.detail}"
@@ -503,8 +503,8 @@ def _format_beside(way: Sequence[Cause], reason: Reason, tally: Tally | None) ->
         (cause, each) for cause in way for each in cause.reasons if each.code in ("will-block", "refused-decision")
     ]
     pauses = ("pause", "pause-ahead", "pause-over")
-    holds = ("budget", "budget-held", "rate", *pauses, "slow-retry", "debounced", "retrying", "returned")
-    beside += [(way[-1], each) for each in way[-1].reasons if each.code in holds and each is not reason]
+    delays = ("budget", "budget-held", "rate", *pauses, "slow-retry", "debounced", "retrying", "returned")
+    beside += [(way[-1], each) for each in way[-1].reasons if each.code in delays and each is not reason]
     said = {("retry", each.key) for each in way[-1].reasons if each.code == "retrying"}
     of_steps = (each for each in way[-1].reasons if each.code in ("worker-failed", "retry", "report"))
     beside += [(way[-1], each) for each in of_steps if (each.code, each.key) not in said and each is not reason]

@@ -30,7 +30,7 @@ from loom.kernel.model.progress import lacks_progress
 from loom.kernel.model.questions import describe_question, locate_question
 from loom.kernel.model.store_limits import Limits, filling_of
 from loom.kernel.store.flow_control import Waiter
-from loom.kernel.store.rates import PLACE, list_holds, rate_of
+from loom.kernel.store.rates import PLACE, list_rate_delays, rate_of
 from loom.kernel.text.events import format_block
 
 CHILDREN_SHOWN = 20
@@ -73,7 +73,7 @@ BY_URGENCY = (
     "timer",
     "children",
 )
-"""Codes of reasons that can hold up an execution. Those that need action come before those that pass by themselves."""
+"""Codes of reasons that can delay an execution. Those that need action come before those that pass by themselves."""
 
 _BESIDE_A_STEP = (
     "message",
@@ -87,7 +87,7 @@ _BESIDE_A_STEP = (
     "children",
     "child",
 )
-"""Codes of the waits that a running execution may have. They don't hold it up."""
+"""Codes of the waits that a running execution may have. They don't delay it."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -189,8 +189,8 @@ def _why_waiting(head: Head, wait: Wait, diagnostics: Diagnostics) -> Iterator[R
             is_waiting = head.status is Status.RUNNING or timer.wake_at > diagnostics.now
             if rate_of(wait) == PLACE and is_waiting:
                 yield Reason(code="slow-retry", until=timer.wake_at if head.status is Status.PARKED else None)
-            elif holds := list_holds([wait], head.status_at, diagnostics.now):
-                yield from holds
+            elif delays := list_rate_delays([wait], head.status_at, diagnostics.now):
+                yield from delays
             elif timer.wake_at > diagnostics.now:
                 yield Reason(code="timer", since=head.status_at, until=timer.wake_at)
             else:
@@ -318,7 +318,7 @@ def _why_beside(head: Head, diagnostics: Diagnostics) -> Iterator[Reason]:
 
 
 def locate_culprit(causes: Sequence[Cause]) -> tuple[tuple[Cause, ...], Reason]:
-    """Return the path from the first of `causes` to the one that holds it up, and the reason why that one waits."""
+    """Return the path from the first of `causes` to the one that delays it, and the reason why that one waits."""
     found = (
         (place, reason)
         for place, cause in enumerate(causes)

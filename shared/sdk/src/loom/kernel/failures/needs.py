@@ -24,10 +24,10 @@ from loom.kernel.failures.text import (
     format_children,
     format_cut,
     format_hidden,
-    format_holds,
     format_need,
     format_others,
     format_paused,
+    format_rate_delays,
 )
 from loom.kernel.failures.workers import CAUSES_MAX, describe_workers
 from loom.kernel.model.approvals import Approval
@@ -42,7 +42,7 @@ from loom.kernel.schedules.queries import add_held_schedule, list_schedule_needs
 from loom.kernel.schedules.rows import ScheduleView
 from loom.kernel.store import failing_steps, filling_logs, hung_steps, unawaited_steps
 from loom.kernel.store.flow_control import QueueRef, Waiter
-from loom.kernel.store.rates import list_holds
+from loom.kernel.store.rates import list_rate_delays
 
 LOOKED_MAX = 500
 """How many heads are read for each kind of need, and for each queue."""
@@ -115,7 +115,7 @@ def list_needs(
     troubles += _list_paused(view, namespace, now)
     troubles += view.once(list_pause_needs, namespace, now)
     items = (*findings, *debts.items, *troubles, *(need for kind in waits for need in kind))
-    notes = *_describe_holds(view, namespace, now, seen), *_describe_unlisted(view, namespace, failures)
+    notes = *_describe_rate_delays(view, namespace, now, seen), *_describe_unlisted(view, namespace, failures)
     # Each search is bounded. Without these sentences, a short list would look complete.
     notes += tuple(map(format_hidden, ["debts", *hidden] if debts.may_hide else hidden))
     if len(of_items) > GROUPS_MAX or any(need.more for need in of_items):
@@ -215,11 +215,11 @@ def _list_paused(view: AttentionView, namespace: Namespace | None, now: Instant)
         )
 
 
-def _describe_holds(view: AttentionView, namespace: Namespace | None, now: Instant, seen: set[int]) -> list[str]:
-    """Return a sentence for each rate that holds executions which are in no need. They continue by themselves."""
+def _describe_rate_delays(view: AttentionView, namespace: Namespace | None, now: Instant, seen: set[int]) -> list[str]:
+    """Return a sentence for each rate that delays executions which are in no need. They continue by themselves."""
     heads = view.held_heads(namespace, LOOKED_MAX)
-    holds = [hold for head in heads if head.row_id not in seen for hold in list_holds(head.waits, None, now)]
-    return format_holds(holds, more=len(heads) == LOOKED_MAX)
+    delays = [delay for head in heads if head.row_id not in seen for delay in list_rate_delays(head.waits, None, now)]
+    return format_rate_delays(delays, more=len(heads) == LOOKED_MAX)
 
 
 def _count_others(

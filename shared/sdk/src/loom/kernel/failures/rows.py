@@ -107,7 +107,7 @@ class FailureView(OriginView, Protocol):
         """Return up to `limit` live heads with their note of `failing_steps`, `unawaited_steps` or `filling_logs`."""
 
     def without_progress(self, namespace: Namespace | None, limit: int) -> tuple[Head, ...]:
-        """Return up to `limit` heads for which `lacks_progress` holds."""
+        """Return up to `limit` heads for which `lacks_progress` is true."""
 
     def ended_before_messages(self, namespace: Namespace | None, limit: int) -> tuple[Head, ...]:
         """Return up to `limit` ended heads with messages for a next run, which neither a rerun nor a successor has."""

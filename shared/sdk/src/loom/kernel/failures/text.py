@@ -136,18 +136,18 @@ def format_hidden(kind: str) -> str:
     return f"There may be further groups of {subject}: {advice}."
 
 
-def format_holds(holds: Iterable[Reason], *, more: bool) -> list[str]:
-    """Return a sentence for each of the rates that hold the most executions, with the last of their turns."""
+def format_rate_delays(delays: Iterable[Reason], *, more: bool) -> list[str]:
+    """Return a sentence for each of the rates that delay the most executions, with the last of their turns."""
     turns: defaultdict[str | None, list[Instant]] = defaultdict(list)
-    for hold in holds:
-        turns[hold.detail].append(hold.until or Instant(0))
+    for delay in delays:
+        turns[delay.detail].append(delay.until or Instant(0))
     return [
-        f"{_name_holder(rate)} holds {_format_executions(len(times), more)}, until {show_second(max(times))}."
+        f"{_name_rate(rate)} holds {_format_executions(len(times), more)}, until {show_second(max(times))}."
         for rate, times in sorted(turns.items(), key=lambda item: -len(item[1]))[:RATES_SHOWN]
     ]
 
 
-def _name_holder(rate: str | None) -> str:
+def _name_rate(rate: str | None) -> str:
     return "The share for slow retries" if rate == PLACE else f'The rate "{rate}"'
 
 

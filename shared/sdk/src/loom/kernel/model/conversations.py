@@ -1,4 +1,4 @@
-"""The messages and the usage of agents, in one form for all frameworks, and the members of events that hold them.
+"""The messages and the usage of agents, in one form for all frameworks, and the members of events that contain them.
 
 These members are only for people. A replay neither makes nor compares them.
 """

@@ -74,7 +74,7 @@ class Head:
     token: Token
     """The fence token. It grows whenever the execution's owner changes."""
     owner: str | None = None
-    """The name of the worker that holds the lease."""
+    """The name of the worker that has the lease."""
     lease_until: Instant | None = None
     """When the last lease expires, in milliseconds since 1970. It only counts while there is an `owner`."""
     status: Status
@@ -146,7 +146,7 @@ class Head:
     rules: int | None = None  # < replay; the rules that the log began with, if `replay` was raised since
     """The set of rules by which the log is replayed, if it isn't that of `replay`."""
     subject: str | None = None
-    """Whose data the execution holds."""
+    """Whose data the execution contains."""
     deletion: str | None = None
     """What deleted the execution, such as a rule of retention or a request."""
     rerun_of: str | None = None

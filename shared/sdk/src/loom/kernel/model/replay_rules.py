@@ -105,7 +105,7 @@ class ReplayRules:
     records_waits: bool = _since(9)
     """A step with an undo records that it waits, so that no later owner takes it for begun, and repeats it."""
 
-    holds_payments: bool = _since(9)
+    defers_payments: bool = _since(9)
     """A step with an undo waits for a reported cancel, and for its cleanup. Otherwise it would only be undone."""
 
     narrows_repeats: bool = _since(9)
@@ -155,7 +155,7 @@ class ReplayFor:
     UNNAMED_CHILDREN: Final = 5  # a park that marks the awaited children instead of naming each
     RERUNS: Final = 5
 
-    RATES: Final = 6  # the event and the wait of a step that a rate holds
+    RATES: Final = 6  # the event and the wait of a step that a rate delays
 
     RATE_COSTS: Final = 7  # a cost or a hold of a rate
     KEPT_OUTCOMES: Final = 7  # a rerun takes outcomes from its EXECUTION_KEPT events, and asks before it repeats one

@@ -87,9 +87,9 @@ def read_relatives(view: View, head: Head) -> Relatives:
     }
     waiting = tuple(edge for edge in above if _is_waiting(edge, heads[edge.parent.execution_id]))
     parents = filter(None, (heads[edge.parent.execution_id] for edge in above))
-    is_held = any(parent.root == head.root and parent.rerun_as is None for parent in parents)
+    has_parent = any(parent.root == head.root and parent.rerun_as is None for parent in parents)
     served = tuple(edge for edge in above if edge not in waiting)
-    return Relatives(children, waiting, served, head.parent_key is not None and not is_held, routed)
+    return Relatives(children, waiting, served, head.parent_key is not None and not has_parent, routed)
 
 
 def list_forks(view: View, head: Head) -> tuple[ExecutionId, ...]:

@@ -147,7 +147,7 @@ class CachePlanner:
                 items[effect.first] = item
         if guards(self.call) and not self.call.keep_children:  # otherwise the client has rerun the children
             items.update(self._list_started())
-        items.update(self._list_held())
+        items.update(self._list_kept())
         return items
 
     def _list_keys(self, left: Sequence[Effect], cached: Collection[Entry]) -> dict[str, Any]:
@@ -259,7 +259,7 @@ class CachePlanner:
                 item = Item(id="", type="child", name=name, branch="", digest="")
                 yield entry, self._add_child(item, child, is_started=True)
 
-    def _list_held(self) -> Iterator[tuple[Entry, Item]]:
+    def _list_kept(self) -> Iterator[tuple[Entry, Item]]:
         """Yield the children that were rerun first, and wait for an open slot. The new run may get the last one."""
         if self.call.new_id is not None:  # the children belong to the original
             return

@@ -219,7 +219,7 @@ def _check_rerunnable(old: Head, call: c.Rerun, tx: TxContext) -> None:
         undo_runs.check_forced(old, call, undo_runs.why_risky(old))
     elif call.force or call.steps:
         raise Invalid(f"`{'force' if call.force else 'steps'}` only has a meaning with `undo`: leave it out")
-    if call.last_seq not in (None, old.last_seq):  # the operator has agreed to a preview that no longer holds
+    if call.last_seq not in (None, old.last_seq):  # the operator has agreed to a preview that no longer applies
         raise UnchangedMismatch(
             f"{old.execution_id} has {old.last_seq} events now, not {call.last_seq}: preview the rerun again",
             execution_id=old.execution_id,

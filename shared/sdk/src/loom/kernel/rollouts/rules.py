@@ -24,7 +24,7 @@ def set_rollout(view: View, call: c.SetRollout, tx: TxContext) -> Change:
         return Change((), before)
     other = _locate_other(view, call, before, version, tx.now)
     if call.percent == 100:
-        if not before.is_chosen:  # a first choice may hold a newer version back, which no rollback must release
+        if not before.is_chosen:  # a first choice may keep a newer version back, which no rollback must release
             other = _locate_older(view, call, tx.now)
         return _write(view, call, before, c.Rollout(current=version, previous=other), tx)
     if other is None:

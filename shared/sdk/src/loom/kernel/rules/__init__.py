@@ -11,15 +11,15 @@ nobody can send. A timeout closes the same row with an event, so only one of the
 **A workflow replies** (`requests.py`). The reply is an event that the store also copies to its message in the inbox,
 where the caller's poll reads it.
 
-**A queue has groups or priorities** (`flow_control.py`). Its polls hold a lock, serve its lanes, and count a group's
+**A queue has groups or priorities** (`flow_control.py`). Its polls take a lock, serve its lanes, and count a group's
 heads before each claim. Other writes only leave a *change* for the group. The claim itself is in
 `loom/stores/flow_control.py` and `flow_control_v1.sql` (ADR 20).
 
-**A rate holds a step** (`rates.py`). Before each attempt, the worker asks for a permit. One row for each key has the
+**A rate delays a step** (`rates.py`). Before each attempt, the worker asks for a permit. One row for each key has the
 last permit and the end of the line. A step without a permit records its turn and waits as it does between attempts.
 Its execution parks on one timer for each rate, whose id names the rate for `loom why`.
 
-**A budget holds a step** (`budgets.py`). The head lists its budgets, and children inherit the list. Before each
+**A budget delays a step** (`budgets.py`). The head lists its budgets, and children inherit the list. Before each
 attempt, the worker reserves a share of each, and the append of the attempt's end settles them. A step that doesn't fit
 parks its execution without a time. The supervisor resumes it when a settlement or an operator has made room.
 

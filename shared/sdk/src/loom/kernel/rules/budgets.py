@@ -172,7 +172,7 @@ def enter_waits(changes: ChangeBuilder) -> Wait | None:
     demands = sorted(list_demands(head.waits), reverse=True)  # so the smallest of each kind is written last
     for demand in demands:
         row = read_row(view, head, demand.budget_id)
-        if Room(row.free, row.free + count_held(view, row, now)).admit(demand):
+        if Room(row.free, row.free + count_reserved(view, row, now)).admit(demand):
             return demand.wait
         wait = WaitRow(
             namespace=row.namespace,
@@ -194,7 +194,7 @@ def write_and_wake(view: View, tx: TxContext, write: WriteBudget, most: int = WO
     yield replace(write, row=replace(row, is_watched=bool(waiters)))
     if waiters:
         change = _sum(each.amount for each in write.reserved) - _sum(each.amount for each in write.settled)
-        for head, _ in _admit(row, count_held(view, row, tx.now) + change, waiters):
+        for head, _ in _admit(row, count_reserved(view, row, tx.now) + change, waiters):
             parked = ChangeBuilder(view, tx, head)
             parked.hint_park((HINT_KIND,))
             yield from (each for each in parked.writes if isinstance(each, WriteHint))  # its head isn't locked
@@ -207,7 +207,7 @@ def list_admitted(view: View, limit: int) -> tuple[c.Due, ...]:
 
 
 def _list_due(view: View, row: BudgetRow, limit: int) -> list[c.Due]:
-    admitted = _admit(row, count_held(view, row, view.now()), _list_waiters(view, row, limit))
+    admitted = _admit(row, count_reserved(view, row, view.now()), _list_waiters(view, row, limit))
     return [
         c.Due(execution=head.ref, chain=head.chain, park_seq=head.park_seq, wait=demand.wait.id)
         for head, demand in admitted
@@ -220,8 +220,8 @@ def _list_waiters(view: View, row: BudgetRow, limit: int) -> list[Head]:
     return list({head.incarnation: head for head in (*fitting, *raising)}.values())
 
 
-def _admit(row: BudgetRow, held: Fraction, waiters: Iterable[Head]) -> Iterator[tuple[Head, Demand]]:
-    room = Room(row.free, row.free + held)
+def _admit(row: BudgetRow, reserved: Fraction, waiters: Iterable[Head]) -> Iterator[tuple[Head, Demand]]:
+    room = Room(row.free, row.free + reserved)
     for head in waiters:
         own = (demand for demand in list_demands(head.waits) if demand.budget_id == row.id)
         if demand := next(filter(room.admit, own), None):
@@ -274,7 +274,7 @@ def _open_row(view: View, head: Head, budget: Budget) -> BudgetRow:
 
 def describe(view: View, row: BudgetRow, now: Instant) -> c.BudgetState:
     """Return the budget as callers see it."""
-    held = count_held(view, row, now)
+    reserved = count_reserved(view, row, now)
     return c.BudgetState(
         id=row.id,
         name=row.name,
@@ -284,13 +284,13 @@ def describe(view: View, row: BudgetRow, now: Instant) -> c.BudgetState:
         amount=row.amount,
         declared=row.declared,
         override=row.override,
-        spent=write_amount(Fraction(row.charged) - held),
-        reserved=write_amount(held),
+        spent=write_amount(Fraction(row.charged) - reserved),
+        reserved=write_amount(reserved),
         waiting=view.count_budget_waiters(row.namespace, row.id, COUNTED_MAX),
     )
 
 
-def count_held(view: View, row: BudgetRow, now: Instant) -> Fraction:
+def count_reserved(view: View, row: BudgetRow, now: Instant) -> Fraction:
     """Return the sum of the reservations that can still be settled."""
     return _sum(view.held_amounts(row.namespace, row.id, now))
 

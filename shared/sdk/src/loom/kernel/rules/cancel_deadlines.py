@@ -1,6 +1,6 @@
 """The deadline of a cancel request, after which the supervisor terminates the execution, or cuts one with undos.
 
-No time counts for which Loom itself holds the execution, or its workflow function couldn't undo what it did. Only a
+No time counts for which Loom itself delays the execution, or its workflow function couldn't undo what it did. Only a
 head whose stored deadline has passed has its log read for these times, so no frequent call keeps an account of them.
 """
 
@@ -31,7 +31,7 @@ from loom.kernel.store.rates import rate_of
 from loom.kernel.store.view import View
 
 CLAIMS_MAX = 10  # with more claims since the request, the time no longer begins again, so that it ends
-RUN_MS = 1_000  # this much of the time for which a run of a chain is held counts, or the chain might never end
+RUN_MS = 1_000  # this much of the time for which a run of a chain is delayed counts, or the chain might never end
 DEPTH_MAX = 8  # of children that wait for their children; a deeper wait counts, so that a circle ends
 PAGE = 1_000
 
@@ -56,7 +56,7 @@ def cancel_ends_at(view: View, head: Head, now: Instant) -> Instant | None:
     """
     if head.cancel_deadline is None or head.cancel_requested_at is None or head.unfenced:
         return head.cancel_deadline
-    if _is_held(head, now):
+    if _is_delayed(head, now):
         return None
     allowed_ms = head.cancel_deadline - head.cancel_requested_at
     if (earliest := _began_at(view, head, head.cancel_requested_at) + allowed_ms) > now:
@@ -69,31 +69,31 @@ def cancel_ends_at(view: View, head: Head, now: Instant) -> Instant | None:
 def shorten_deadline(view: View, head: Head, left_ms: int, now: Instant) -> Instant:
     """Return the deadline to store for an open request, so that at most `left_ms` more count."""
     assert head.cancel_deadline is not None
-    return min(head.cancel_deadline, Instant(now + left_ms - _count_held_ms(view, head, now)))
+    return min(head.cancel_deadline, Instant(now + left_ms - _count_delayed_ms(view, head, now)))
 
 
 def carry_deadline(view: View, head: Head, now: Instant) -> Instant | None:
-    """Return the deadline to store for the next run of the chain, which can't read for how long this one was held."""
+    """Return the deadline to store for the next run of the chain, which can't read how long this one was delayed."""
     if head.cancel_deadline is None:
         return now if head.is_cut else None
-    return Instant(head.cancel_deadline + max(0, _count_held_ms(view, head, now) - RUN_MS))
+    return Instant(head.cancel_deadline + max(0, _count_delayed_ms(view, head, now) - RUN_MS))
 
 
-def _count_held_ms(view: View, head: Head, now: Instant) -> int:
+def _count_delayed_ms(view: View, head: Head, now: Instant) -> int:
     if head.cancel_requested_at is None or head.unfenced:
         return 0
     since = max(head.cancel_requested_at, head.created_at)
     return max(0, now - since - view.once(_count_used, head, since, now, 0).ms)
 
 
-def _is_held(head: Head, now: Instant) -> bool:
+def _is_delayed(head: Head, now: Instant) -> bool:
     """Return whether it waits for a worker or a slot, or is parked for something that is up to Loom."""
     if head.status is Status.PARKED:
-        return any(map(_is_hold, head.waits))
+        return any(map(_is_delay, head.waits))
     return not head.holds_lease(now) and not head.unfenced
 
 
-def _is_hold(wait: Wait) -> bool:
+def _is_delay(wait: Wait) -> bool:
     is_for_operator = isinstance(wait, OperatorWait) or pause_of(wait) is not None
     return is_for_operator or bool(rate_of(wait) or demand_of(wait)) or is_for_cancelled(wait)
 
@@ -115,7 +115,7 @@ def _count_used(view: View, head: Head, since: Instant, now: Instant, depth: int
     account = _Account(since)
     for mark in _list_marks(view, head, since):
         account.add_event(mark) if isinstance(mark, Event) else account.add_claim(mark.at)
-    if _is_held(head, now):
+    if _is_delayed(head, now):
         return _Used(account.used_ms, False)
     if not any(map(is_for_children, head.waits)):
         account.count_until(now)
@@ -159,7 +159,7 @@ class _Account:
     def __init__(self, since: Instant) -> None:
         self.used_ms = 0
         self._at: int = since  # the time before this is accounted for
-        self._turn_at = 0  # a rate holds a step until then
+        self._turn_at = 0  # a rate delays a step until then
         self._stops_at = math.inf  # from then on it is up to Loom that the execution continues
 
     def add_claim(self, at: Instant) -> None:
@@ -168,14 +168,14 @@ class _Account:
         self._stops_at = math.inf
 
     def add_event(self, event: Event) -> None:
-        """Count the time up to the event, and note whether a hold begins with it."""
+        """Count the time up to the event, and note whether a delay begins with it."""
         self.count_until(event.recorded_at)
         if event.kind == EventKind.EXECUTION_SUSPENDED:
             park: payloads.ExecutionSuspended = event.payload.parse()
             waits = waits_from(park["waits"])
-            is_held = any(_is_hold(wait) or is_for_children(wait) for wait in waits)
+            is_delayed = any(_is_delay(wait) or is_for_children(wait) for wait in waits)
             self._turn_at = 0
-            if is_held:  # the workflow can't clean up meanwhile, so this time must not use up its deadline
+            if is_delayed:  # the workflow can't clean up meanwhile, so this time must not use up its deadline
                 self._stops_at = 0
             else:
                 self._stops_at = earliest_wake(waits) or math.inf

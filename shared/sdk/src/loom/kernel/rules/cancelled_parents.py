@@ -1,4 +1,4 @@
-"""Claims that only pass a cancel on. The children of a cancelled parent may hold the slots that it would wait for.
+"""Claims that only pass a cancel on. The children of a cancelled parent may occupy the slots that it would wait for.
 
 Only the parent's replay shows which children a cancel spares, so the store can't cancel them by itself.
 """

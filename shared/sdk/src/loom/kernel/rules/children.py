@@ -21,7 +21,7 @@ from loom.kernel.rules.deadlocks import locate_way
 from loom.kernel.rules.fence import authorize_writer, check_own, is_of_chain, of_chain
 from loom.kernel.rules.idempotency import first_event, named_head, read_input
 from loom.kernel.rules.leases import check_together, read_pending_work
-from loom.kernel.rules.local_children import claim_new, list_held
+from loom.kernel.rules.local_children import claim_new, list_owned_children
 from loom.kernel.rules.sizes import check_payload_size
 from loom.kernel.rules.start import open_head, record_start
 from loom.kernel.store.change import Change, TxContext
@@ -267,8 +267,8 @@ def start_children(view: View, call: c.StartChildren, tx: TxContext) -> Change:
     items = [find_repeated_child(view, single) for single in calls]
     if all(items):
         # The call is a retry. It returns the claims of its first try, or those children would wait out their leases.
-        held = list_held(view, filter(None, items), call.claim, tx) if call.claim else ()
-        return Change((), _build_started(view, call, items, held))
+        owned = list_owned_children(view, filter(None, items), call.claim, tx) if call.claim else ()
+        return Change((), _build_started(view, call, items, owned))
 
     changes = ChangeBuilder(view, tx, authorize_parent(view, calls[0], tx))
     add_carried(changes, call.events)

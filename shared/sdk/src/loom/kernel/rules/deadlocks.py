@@ -17,7 +17,7 @@ def locate_way(view: View, start: Head, goal: Chain) -> tuple[Head, ...] | None:
     ways: list[tuple[Head, ...]] = [(start,)]
     seen = {start.incarnation}
     for way in ways:
-        edges = _held_by(view, way[-1])
+        edges = _list_awaited(view, way[-1])
         children = view.heads_of(edge.child.incarnation for edge in edges[:LOOKED_MAX])
         for child in children.values():
             if child.chain == goal:
@@ -28,7 +28,7 @@ def locate_way(view: View, start: Head, goal: Chain) -> tuple[Head, ...] | None:
     return None
 
 
-def _held_by(view: View, head: Head) -> list[Edge]:
+def _list_awaited(view: View, head: Head) -> list[Edge]:
     """Return the open edges of a park that can only be answered when all of them have ended. Otherwise return none."""
     edges = view.awaited_edges([head])[head.incarnation]
     match head.waits:

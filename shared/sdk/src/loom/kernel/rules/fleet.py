@@ -79,7 +79,7 @@ def acquire_leadership(view: View, call: c.AcquireLeadership, tx: TxContext) -> 
 
     Raises LeaseHeld if another owner has it, UnchangedMismatch if `term` is not current.
 
-    Owner names are unique. So if the caller already holds the next term, this call is a retry.
+    Owner names are unique. So if the caller already has the next term, this call is a retry.
     """
     lease = view.leader_lease(call.name) or LeaderLease(name=call.name)
     if lease.owner == call.owner and lease.term == call.term + 1 and is_live(lease, tx):
@@ -87,8 +87,8 @@ def acquire_leadership(view: View, call: c.AcquireLeadership, tx: TxContext) -> 
     if is_taken(lease, call.owner, tx):
         # After the clock has gone back, the lease would otherwise keep all replicas from leading for that long.
         kept = replace(lease, until=lease.until and limit_to_length(lease.until, lease.ttl_ms, tx.now))
-        held = LeaseHeld(f"{lease.owner} holds the leader lease {call.name}", owner=lease.owner, term=lease.term)
-        return Change(() if kept == lease else (WriteLeaderLease(kept),), held)
+        refusal = LeaseHeld(f"{lease.owner} holds the leader lease {call.name}", owner=lease.owner, term=lease.term)
+        return Change(() if kept == lease else (WriteLeaderLease(kept),), refusal)
     if lease.term != call.term:
         raise UnchangedMismatch(f"term {call.term} seen, {lease.term} is current", term=lease.term)
     last_run = tx.now if call.ran else lease.last_run
@@ -104,7 +104,7 @@ def acquire_leadership(view: View, call: c.AcquireLeadership, tx: TxContext) -> 
 
 
 def is_taken(lease: LeaderLease, by_other_than: str, tx: TxContext) -> bool:
-    """Return whether another owner holds the lease and it has not expired."""
+    """Return whether another owner has the lease and it has not expired."""
     return is_live(lease, tx) and lease.owner is not None and lease.owner != by_other_than
 
 
@@ -116,7 +116,7 @@ def is_live(lease: LeaderLease, tx: TxContext) -> bool:
 def resign_leadership(view: View, call: c.ResignLeadership, tx: TxContext) -> Change:
     """Give up the caller's leader lease, so that another replica can acquire it at once.
 
-    Do nothing if this is a retry. Raises UnchangedMismatch if the caller does not hold the lease at this term.
+    Do nothing if this is a retry. Raises UnchangedMismatch if the caller does not have the lease at this term.
     """
     lease = view.leader_lease(call.name) or LeaderLease(name=call.name)
     if lease.owner is None and lease.term == call.term + 1:

@@ -28,7 +28,7 @@ from loom.kernel.rules.change_builder import ChangeBuilder, merge_changes
 from loom.kernel.rules.fence import authorize, check_own, incarnation_matches, is_old_epoch, require_live, token_matches
 from loom.kernel.rules.flow_control import check_admitted
 from loom.kernel.rules.quarantine import clear_lost_owner, forgive_claim, record_failure, shorten_terms
-from loom.kernel.rules.resume import build_claimed, grant, is_held, is_repeat
+from loom.kernel.rules.resume import build_claimed, grant, is_leased, is_repeat
 from loom.kernel.rules.start import start_if_absent
 from loom.kernel.store.change import Change, TxContext, WriteHead
 from loom.kernel.store.digests import digest_of_text
@@ -105,7 +105,7 @@ def check_claimable(head: Head, call: c.Claim, tx: TxContext) -> None:
         raise NotClaimable(
             f"{head.execution_id} is {head.display_status}", execution_id=head.execution_id, state=head.display_status
         )
-    if is_held(head, tx):
+    if is_leased(head, tx):
         raise LeaseHeld(
             f"{head.owner} holds {head.execution_id} for another {(head.lease_until or 0) - tx.now} ms",
             execution_id=head.execution_id,

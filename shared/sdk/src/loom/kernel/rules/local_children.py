@@ -29,11 +29,13 @@ def claim_new(parent: ChangeBuilder, children: list[ChangeBuilder], terms: c.Chi
     return tuple(describe_claim(child.head, child.events[0], terms) for child in children)
 
 
-def list_held(view: View, items: Iterable[c.ChildStarted], terms: c.ChildClaim, tx: TxContext) -> tuple[c.Claimed, ...]:
-    """Return the children that an earlier try of the same call has claimed and still holds."""
+def list_owned_children(
+    view: View, items: Iterable[c.ChildStarted], terms: c.ChildClaim, tx: TxContext
+) -> tuple[c.Claimed, ...]:
+    """Return the children that an earlier try of the same call has claimed and still owns."""
     heads = filter(None, [view.head_of(item.child.incarnation) for item in items])
-    held = (head for head in heads if head.status is Status.RUNNING and is_repeat(head, _claim_of(head, terms), tx))
-    return tuple(describe_claim(head, view.events(head.row_id, Sequence(1), 1)[0], terms) for head in held)
+    owned = (head for head in heads if head.status is Status.RUNNING and is_repeat(head, _claim_of(head, terms), tx))
+    return tuple(describe_claim(head, view.events(head.row_id, Sequence(1), 1)[0], terms) for head in owned)
 
 
 def describe_claim(child: Head, start: Event, terms: c.ChildClaim) -> c.Claimed:

@@ -1,4 +1,4 @@
-"""Polls for runnable executions. A retry gets the ones that it still holds, a new poll claims the oldest free ones."""
+"""Polls for runnable executions. A retry gets the ones that it still owns, a new poll claims the oldest free ones."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from loom.kernel.model.heads import Head, Status
 from loom.kernel.model.raw_json import encode
 from loom.kernel.rules.leases import claim, read_pending_work
 from loom.kernel.rules.quarantine import clear_lost_owner, shorten_terms
-from loom.kernel.rules.resume import build_claimed, is_held
+from loom.kernel.rules.resume import build_claimed, is_leased
 from loom.kernel.rules.tails import choose_tails, read_tail, wants_tail
 from loom.kernel.store.change import Change, TxContext, WriteHead
 from loom.kernel.store.digests import grant_hash
@@ -74,16 +74,16 @@ def claim_runnable(view: View, call: c.ClaimRunnable, candidates: Iterable[Head]
     return Change(tuple(write for change in changes for write in change.writes), build_claims(view, call, items))
 
 
-def list_still_held(view: View, call: c.ClaimRunnable, granted: Iterable[Head], tx: TxContext) -> c.Claims:
-    """Return those of the `granted` heads that an earlier try of the same poll has claimed and still holds."""
-    held = (head for head in granted if is_still_held(call, head, tx))
-    return build_claims(view, call, [build_claimed(head, claim_from(call, head)) for head in held])
+def list_still_owned(view: View, call: c.ClaimRunnable, granted: Iterable[Head], tx: TxContext) -> c.Claims:
+    """Return those of the `granted` heads that an earlier try of the same poll has claimed and still owns."""
+    owned = (head for head in granted if is_still_owned(call, head, tx))
+    return build_claims(view, call, [build_claimed(head, claim_from(call, head)) for head in owned])
 
 
-def is_still_held(call: c.ClaimRunnable, head: Head, tx: TxContext) -> bool:
-    """Return whether an earlier try of the same poll has claimed this head and still holds it."""
+def is_still_owned(call: c.ClaimRunnable, head: Head, tx: TxContext) -> bool:
+    """Return whether an earlier try of the same poll has claimed this head and still owns it."""
     asked = (head.namespace, head.queue) == (call.namespace, call.queue)
-    granted = head.grant_hash == grant_hash(call.grant_secret) and is_held(head, tx)
+    granted = head.grant_hash == grant_hash(call.grant_secret) and is_leased(head, tx)
     return asked and granted and head.status is Status.RUNNING
 
 

@@ -17,7 +17,7 @@ from loom.kernel.model.heads import Head, Status
 from loom.kernel.model.store_limits import Limits
 from loom.kernel.rules.change_builder import ChangeBuilder
 from loom.kernel.rules.park import block
-from loom.kernel.rules.resume import is_held
+from loom.kernel.rules.resume import is_leased
 from loom.kernel.store.change import TxContext
 
 DELAY_MAX_MS = 3_600_000
@@ -44,7 +44,7 @@ def clear_lost_owner(head: Head, tx: TxContext) -> Head:
     The next claim may have to wait, and the execution may be quarantined. If only a new epoch has shut out the owner,
     its claim does not count.
     """
-    if head.status is not Status.RUNNING or head.grant_hash is None or is_held(head, tx):
+    if head.status is not Status.RUNNING or head.grant_hash is None or is_leased(head, tx):
         return head
     free = replace(head, owner=None, grant_hash=None, lease_until=None)
     if head.token < tx.epoch << 32:

@@ -99,7 +99,7 @@ def locate_free(row: RateRow, call: c.RequestPermit) -> int:
 
 
 def locate_spent(row: RateRow) -> int:
-    """Return the time from which the last permit holds back no step, whatever its rate."""
+    """Return the time from which the last permit keeps back no step, whatever its rate."""
     return row.last_us + row.interval_us + row.extra_us
 
 

@@ -15,7 +15,7 @@ from loom.kernel.rules.change_builder import ChangeBuilder
 from loom.kernel.rules.fence import require_live
 from loom.kernel.rules.idempotency import first_event, named_head
 from loom.kernel.rules.quarantine import clear_lost_owner
-from loom.kernel.rules.resume import is_held
+from loom.kernel.rules.resume import is_leased
 from loom.kernel.store.change import Change, TxContext
 from loom.kernel.store.digests import digest_of
 from loom.kernel.store.view import View
@@ -50,7 +50,7 @@ def _check_movable(head: Head, call: c.Migrate, tx: TxContext) -> None:
     name = head.execution_id
     if head.ended:
         raise IllegalTransition(f"{name} is {head.display_status}: only open executions can move", execution_id=name)
-    if head.owner is not None and is_held(head, tx):
+    if head.owner is not None and is_leased(head, tx):
         raise LeaseHeld(f"{head.owner} runs {name}: move it when it has parked", execution_id=name, owner=head.owner)
     if head.last_seq != call.last_seq:
         raise UnchangedMismatch(

@@ -14,7 +14,7 @@ from loom.kernel.rules.start import VERSION_SEEN_MS
 from loom.kernel.store.change import Change, TxContext, WriteDescription
 from loom.kernel.store.view import View
 
-NAMES_BYTES = 2_600  # that an entry of an index in Postgres can hold; longer ones aren't listed there either
+NAMES_BYTES = 2_600  # that an entry of an index in Postgres can contain; longer ones aren't listed there either
 
 
 def describe_workflows(view: View, call: c.DescribeWorkflows, tx: TxContext) -> Change:

@@ -42,7 +42,7 @@ class BudgetRow:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ReservationRow:
-    """One share of a reservation that isn't settled. It is *held* while its token has a lease, and spent afterwards."""
+    """One share of a reservation that isn't settled. It is *in use* while its token has a lease, and then spent."""
 
     namespace: Namespace
     budget_id: str

@@ -142,9 +142,9 @@ def _find_broken_rules(schema: dict[str, Any], value: Any) -> Iterator[str]:
     choices = [schema["const"]] if "const" in schema else read(schema, "enum", list)
     if choices and not any(_is_same(choice, value) for choice in choices):
         yield "must be " + " or ".join(json.dumps(choice, ensure_ascii=False) for choice in choices)[:SHOWN_MAX]
-    for keyword, bounded, holds, rule in _BOUNDS:
+    for keyword, bounded, is_within, rule in _BOUNDS:
         bound: Any = schema.get(keyword)
-        if kind == bounded and type(bound) in (int, float) and not holds(_measure(value), bound):
+        if kind == bounded and type(bound) in (int, float) and not is_within(_measure(value), bound):
             yield rule.format(bound)
     required = read_names(schema, "required") if kind == "object" else ()
     if missing := [name for name in required if name not in value]:

@@ -12,7 +12,7 @@ from loom.kernel.model.parks import Timer, TimerWait, Wait
 INTERVAL_MAX_US = 10**15  # about 30 years; times that are further away could overflow their columns
 
 WAIT_PREFIX = "~rate "
-"""Begins the id of a timer that stands for the steps which a rate holds. The indexes `heads_held` contain it, too."""
+"""Begins the id of a timer that stands for the steps which a rate delays. The indexes `heads_held` contain it, too."""
 
 PLACE = "~place"
 """Stands for the name of a rate in the wait of slow retries, whose share of a worker's places works like a rate."""
@@ -44,7 +44,7 @@ def rate_of(wait: Wait) -> str | None:
     return wait.id.removeprefix(WAIT_PREFIX) if is_for_rate else None
 
 
-def list_holds(waits: Iterable[Wait], since: Instant | None, now: Instant) -> tuple[Reason, ...]:
+def list_rate_delays(waits: Iterable[Wait], since: Instant | None, now: Instant) -> tuple[Reason, ...]:
     """Return a reason for each of the waits that is for a turn which hasn't come yet."""
     timers = ((rate_of(wait), wait.timer.wake_at or now) for wait in waits if isinstance(wait, TimerWait))
     return tuple(Reason(code="rate", detail=rate, since=since, until=at) for rate, at in timers if rate and at > now)

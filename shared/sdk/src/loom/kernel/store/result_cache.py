@@ -85,7 +85,7 @@ _DEFAULTS = {field.name: field.default for field in fields(Item) if field.name !
 
 
 def write_items(items: Iterable[Item]) -> Iterator[RawJson]:
-    """Yield the payloads of the events that hold these items."""
+    """Yield the payloads of the events that contain these items."""
     page: dict[str, RawJson] = {}
     size = 0
     for item in items:

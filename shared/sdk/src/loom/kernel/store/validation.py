@@ -28,7 +28,7 @@ _LONE_SURROGATE = re.compile("[\ud800-\udfff]")
 
 _NAME_MAX = 255
 _PROSE_MAX = 4096
-_GRANT_SECRET_MIN = 22  # characters that hold 128 random bits in base64
+_GRANT_SECRET_MIN = 22  # characters that encode 128 random bits in base64
 
 _KINDS_WITH = {
     "message_id": (EventKind.MESSAGE_CONSUMED, *REPLY_KINDS),
@@ -41,7 +41,7 @@ _KINDS_WITH = {
 _Fault = tuple[str, str]
 """The path to a malformed value, such as `.events[0].kind`, and what the value must be."""
 _Check = Callable[[Any, Any, Limits], _Fault | None]
-"""Checks a value. It also gets the dataclass that holds the value."""
+"""Checks a value. It also gets the dataclass that has the value."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -208,10 +208,10 @@ def _number_form(cls: Any, member: str, limits: Limits) -> NumberForm:
 
 
 text_form: Callable[[Any, str], TextForm] = cache(_text_form)
-"""Return the form of a dataclass field that holds a text or a tuple of texts."""
+"""Return the form of a dataclass field that contains a text or a tuple of texts."""
 
 number_form: Callable[[Any, str, Limits], NumberForm] = cache(_number_form)
-"""Return the form of a dataclass field that holds a number, in a store with these limits."""
+"""Return the form of a dataclass field that contains a number, in a store with these limits."""
 
 
 def check_wellformed(call: Any, limits: Limits) -> None:

@@ -295,7 +295,7 @@ class View(BudgetView, FlowControlView, PauseView, Protocol):
     def workers(self, call: c.ListWorkers, now: Instant, span_ms: int, limit: int) -> tuple[c.KnownWorker, ...]:
         """Return the workers that have polled within the span, by queue and name. Quarantine polls don't count.
 
-        The span ends at `now`. If a worker holds a lease, its span ends at its last poll.
+        The span ends at `now`. If a worker has a lease, its span ends at its last poll.
         """
 
     def busy(self, head: Head, now: Instant) -> int:

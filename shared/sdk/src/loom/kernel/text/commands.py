@@ -142,7 +142,7 @@ class Commands:
         """Return the command that ends the execution's wait, or None if there is none."""
         commands = self.within(execution.namespace)
         match reason.code:
-            case "no-worker" if reason.key:  # an operator's choice holds this version back
+            case "no-worker" if reason.key:  # an operator's choice keeps this version back
                 return commands.format("rollout", "set", reason.key, queue=queue != "default" and queue)
             case "no-worker" if not (isinstance(reason, Reason) and reason.count):  # else the workers are too old
                 return commands._format_worker(queue != "default" and queue)

@@ -416,7 +416,7 @@ class Attempts:
     async def _run_in_process(
         self, running: RunningAttempt, must_announce: Announcing | None, borrower: Borrower
     ) -> object:
-        """Wait for a loaded process, and only then for a place. Otherwise waiting jobs would hold up the light ones."""
+        """Wait for a loaded process, and only then for a place. Otherwise waiting jobs would delay the light ones."""
         announces = must_announce is not None and must_announce(running.command)
         address = running.request.step._process
         assert address is not None

@@ -16,24 +16,24 @@ class Backoffs(Deadlines):
 
     def __init__(self) -> None:
         super().__init__()
-        self.last_held: dict[str, tuple[Instant, Command]] = {}  # by rate
+        self.last_at_rate: dict[str, tuple[Instant, Command]] = {}  # by rate
 
     def add(self, at: Instant, command: Command) -> None:
         super().add(at, command)
-        if command.held_by is not None and at >= self.last_held.get(command.held_by, (at,))[0]:
-            self.last_held[command.held_by] = at, command
+        if command.delayed_by is not None and at >= self.last_at_rate.get(command.delayed_by, (at,))[0]:
+            self.last_at_rate[command.delayed_by] = at, command
 
     def list_for_park(self) -> list[Command]:
         """Return the steps that wait after a failure, and the first waiting step of each rate.
 
         If parks listed every step, their total size in a fan-out would be quadratic.
         """
-        in_order = sorted((step for step in self if step.held_by), key=lambda step: step.retry_at or 0, reverse=True)
-        return [*(step for step in self if not step.held_by), *{step.held_by: step for step in in_order}.values()]
+        in_order = sorted((step for step in self if step.delayed_by), key=lambda step: step.retry_at or 0, reverse=True)
+        return [*(step for step in self if not step.delayed_by), *{step.delayed_by: step for step in in_order}.values()]
 
-    def list_last_held(self) -> Iterator[Command]:
+    def list_last_at_rate(self) -> Iterator[Command]:
         """Yield for each rate the step with the last turn, if it is still open."""
-        return (step for rate, (_, step) in self.last_held.items() if step.open and step.held_by == rate)
+        return (step for rate, (_, step) in self.last_at_rate.items() if step.open and step.delayed_by == rate)
 
     def keep(self, is_kept: Callable[[Command], bool]) -> None:
         """Remove the steps for which `is_kept` returns False."""

@@ -50,7 +50,7 @@ class Reservations:
 
     def __init__(self, own: Credential, budgets: tuple[Budget, ...], ask: Ask) -> None:
         self.budgets = budgets
-        self.asking = asyncio.Lock()  # hold it to change `budgets`
+        self.asking = asyncio.Lock()  # take it to change `budgets`
         self.admitted: dict[Command, Demand] = {}  # steps whose wait is over, and that haven't asked again yet
         self._own = own
         self._ask = ask

@@ -104,7 +104,7 @@ class Permits:
 
     def _count_overdue_ms(self, command: Command, rate: Rate) -> int | None:
         """Return how long ago the step's turn came, or None if it has booked none at this rate."""
-        if command.held_by != rate.name or command.retry_at is None:
+        if command.delayed_by != rate.name or command.retry_at is None:
             return None
         return max(0, self._now() - command.retry_at)
 

@@ -21,7 +21,7 @@ from loom.kernel.text.tracebacks import Frame, is_of_library, locate_frame
 from loom.misuse import as_misuse, is_misuse
 from loom.worker.commands.outcomes import ResultTooLarge
 
-MESSAGE_CHARS_MAX = 400  # of the reason for a block, which also has to hold the place and some advice
+MESSAGE_CHARS_MAX = 400  # of the reason for a block, which also has to contain the place and some advice
 
 _BUILT_IN = (TypeError, AttributeError, NameError, LookupError, ImportError, AssertionError, RecursionError)
 _OF_LOOM = (pydantic.ValidationError, ResultTooLarge, TooLarge, LoopRunning, NotReplaySafe, UnsupportedValue)

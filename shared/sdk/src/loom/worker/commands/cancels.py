@@ -1,13 +1,13 @@
 """The end of awaited children after a cancel request or a timeout. Otherwise a cleanup could overtake their work.
 
 A cancel request and a timeout both begin a *stop*: a task that cancels the children and waits for them. Meanwhile the
-new commands of the interrupted code are held back, and so is the end of the execution.
+new commands of the interrupted code are deferred, and so is the end of the execution.
 
 A cancel request is raised at once, so that steps are cancelled. A timeout is only raised after the stop, so that a
 child which completes anyway returns its result. Logs without the rule `stops_children` have no stops.
 
 A cancel only reaches the tasks that the main task awaits. The other tasks continue during the main task's cleanup, but
-their new payments are held back, too.
+their new payments are deferred, too.
 """
 
 from __future__ import annotations
@@ -60,14 +60,14 @@ Start = tuple[ChildRequest, asyncio.Future[Any]]
 
 @dataclass(slots=True, eq=False)
 class _Stop:
-    """A stop, which holds back the `unstarted` children and the commands of `block` that are newer than `ended`."""
+    """A stop, which defers the `unstarted` children and the commands of `block` that are newer than `ended`."""
 
     block: Block
     ended: WorkflowFuture
     unstarted: dict[asyncio.Future[Any], str] = field(default_factory=dict)  # their keys
     started: dict[str, str] = field(default_factory=dict)  # the ids of the other children, by key
 
-    def holds(self, command: Command) -> bool:
+    def defers(self, command: Command) -> bool:
         if command.future in self.unstarted:
             return True
         return command.future.number > self.ended.number and self.block.has(command.branch)
@@ -111,7 +111,7 @@ class Cancels:
         self._awaits: dict[Awaiting, None] = {}  # the open ones, oldest first
         self._stops: dict[_Stop, None] = {}
         self.is_requested = False
-        self.held: list[Command] = []  # `let_pass` returns each when its wait is over
+        self.deferred: list[Command] = []  # `let_pass` returns each when its wait is over
         self._has_checked_shields = False
         self._calls: deque[Command] = deque()
         self._last_wait: WorkflowTask | None = None
@@ -190,7 +190,7 @@ class Cancels:
     # Stops.
 
     def _plan(self, block: Block, awaits: list[Awaiting]) -> _Stop | None:
-        """Return a new stop that holds back the block's commands, or None if no awaited child must be stopped."""
+        """Return a new stop that defers the block's commands, or None if no awaited child must be stopped."""
         stop = _Stop(block, self._loop.create_future())
         for each in awaits:
             for key in each.keys if block.has(each.branch, self._loop.shielded) else ():
@@ -270,15 +270,15 @@ class Cancels:
         return self._calls.popleft() if self._calls else None
 
     def let_pass(self, commands: list[Command]) -> list[Command]:
-        """Hold back the new commands that must wait. Return all commands that may begin now, new or held before."""
-        if not (self._stops or self.held or self.is_requested):
+        """Defer the new commands that must wait. Return all commands that may begin now, new or deferred before."""
+        if not (self._stops or self.deferred or self.is_requested):
             return commands
-        waiting_ones = sorted((*self.held, *commands), key=lambda command: command.future.number)
+        waiting_ones = sorted((*self.deferred, *commands), key=lambda command: command.future.number)
         passed: list[Command] = []
-        self.held, late = [], self.find_late_payments(waiting_ones)
+        self.deferred, late = [], self.find_late_payments(waiting_ones)
         for command in waiting_ones:
             if command.open:
-                (self.held if command in late or self.is_held(command) else passed).append(command)
+                (self.deferred if command in late or self.is_deferred(command) else passed).append(command)
         if self.is_requested and not self._has_checked_shields:
             self._check_shields(passed)
         return passed
@@ -307,7 +307,7 @@ class Cancels:
 
         The end of the cleanup cancels the tasks of these calls.
         """
-        if not (self.is_requested and self._commands.rules.holds_payments):
+        if not (self.is_requested and self._commands.rules.defers_payments):
             return set()
         payments = (each for each in commands if each.has_undo or each.id in self._debts.of_children)
         unbegun = (each for each in payments if not each.is_logged or self._debts.is_waiting(each))
@@ -318,7 +318,7 @@ class Cancels:
     def _has_working_cleanup(self) -> bool:
         """Return whether a cleanup has work under way, or waits for a child of its own.
 
-        Other waits don't count, because the cleanup may be waiting for a payment that is held back.
+        Other waits don't count, because the cleanup may be waiting for a payment that is deferred.
         """
         requests = (each.request for each in reversed(self._commands.by_id.values()) if each.is_cleanup and each.open)
         return any(
@@ -327,18 +327,18 @@ class Cancels:
         )
 
     def list_released(self) -> list[Command]:
-        """Return the commands that `let_pass` has kept, and that no stop holds any longer."""
-        return [command for command in self.held if command.open and not self.is_held(command)]
+        """Return the commands that `let_pass` has kept, and that no stop defers any longer."""
+        return [command for command in self.deferred if command.open and not self.is_deferred(command)]
 
-    def is_held(self, command: Command) -> bool:
-        """Return whether a stop holds the command. A withdrawal passes, or people could decide an approval in vain."""
+    def is_deferred(self, command: Command) -> bool:
+        """Return whether a stop defers the command. A withdrawal passes, or people could decide an approval in vain."""
         request = command.request
         is_withdrawal = isinstance(request, Announce) and request.event.kind == EventKind.EXECUTION_APPROVAL_CLOSED
         is_free = is_withdrawal or isinstance(request, AwaitChild | AwaitGroup)
-        return not is_free and any(stop.holds(command) for stop in self._stops)
+        return not is_free and any(stop.defers(command) for stop in self._stops)
 
     def close(self) -> None:
         """Drop all references to commands, which refer to the context."""
         self._stops.clear()
-        self.held.clear()
+        self.deferred.clear()
         self._calls.clear()

@@ -454,7 +454,7 @@ class Command:
     failed_after_ms: int = 0  # how long the last of these ran
     tracebacks: tuple[Original, ...] = ()  # the newest that the log has in full, until the step ends
     retry_at: Instant | None = None  # when the next attempt may start
-    held_by: str | None = None  # the rate at which the step has a turn at `retry_at`
+    delayed_by: str | None = None  # the rate at which the step has a turn at `retry_at`
     demand: Demand | None = None  # with which the step waits for a budget
     site: CallSite | None = None  # from which it was made, if the execution has budgets
     lost_owners: int = 0  # how many were lost during this attempt, up to its last delay
@@ -528,10 +528,10 @@ class Command:
         return end.kind == EventKind.STEP_COMPLETED and self.future.cancelled()
 
     def give_up_turn(self) -> None:
-        """Let a step that a rate or budget holds ask again at once, because the line or the code may differ."""
+        """Let a step that a rate or budget delays ask again at once, because the line or the code may differ."""
         self.demand = None
-        if self.held_by is not None:
-            self.held_by = None
+        if self.delayed_by is not None:
+            self.delayed_by = None
             self.retry_at = None
             self.lost_owners = 0
 
@@ -544,7 +544,7 @@ class Command:
         self.paused_at = None
         self.first_failed_at = self.first_failed_at or payload["at"]
         self.retry_at = payload["retry_at"]
-        self.held_by = None
+        self.delayed_by = None
         self.lost_owners = 0
         if "repeats" not in payload:
             original = Original(event.seq, self.attempts, payload["failure"].get("traceback", ""))
@@ -562,7 +562,7 @@ class Command:
         self.extra_attempts = 0
         self.first_failed_at = None
         self.retry_at = None
-        self.held_by = None
+        self.delayed_by = None
         self.paused_at = None
         self.paused_ms = 0
 
@@ -611,10 +611,10 @@ class Command:
         match self.request:
             case RunStep() if self.demand is not None:  # nobody knows when the budget has room, so it has no time
                 return (self.demand.wait,)
-            case RunStep() if self.held_by is not None and self.held_by.startswith(PAUSE):
-                return (TimerWait(id=self.held_by, timer=Timer()),)
-            case RunStep() if self.retry_at is not None and self.held_by is not None:
-                return (rates.make_wait(self.held_by, self.retry_at),)
+            case RunStep() if self.delayed_by is not None and self.delayed_by.startswith(PAUSE):
+                return (TimerWait(id=self.delayed_by, timer=Timer()),)
+            case RunStep() if self.retry_at is not None and self.delayed_by is not None:
+                return (rates.make_wait(self.delayed_by, self.retry_at),)
             case RunStep() if self.retry_at is not None:
                 return (TimerWait(id=self.id, timer=Timer(wake_at=self.retry_at)),)
             case Sleep(delay_ms=delay_ms, ends_at=ends_at):

@@ -162,8 +162,8 @@ class Debts:
 
     def is_untried(self, debt: Debt, owner: Token | None, now: Instant) -> bool:
         """Return whether `owner` can be sure that no attempt has begun, apart from its own running attempt."""
-        is_held = debt.step.demand is not None or (debt.step.retry_at or 0) > now
-        is_known = debt in self._untried and (self._untried[debt] == owner or is_held)
+        is_delayed = debt.step.demand is not None or (debt.step.retry_at or 0) > now
+        is_known = debt in self._untried and (self._untried[debt] == owner or is_delayed)
         return (debt.waits or is_known) and not debt.step.is_spent
 
     def has_used_key(self, debt: Debt) -> bool:

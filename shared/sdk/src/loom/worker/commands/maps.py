@@ -39,7 +39,7 @@ class Maps:
     """Decides when an event must carry the progress. That only depends on the log, so a replay changes nothing.
 
     A limit decides when items begin, so a replay needs the limits of the first run. The log has each limit that has
-    held an item back, with the number of finished items from which it applies. The limit in the code applies once no
+    kept an item back, with the number of finished items from which it applies. The limit in the code applies once no
     event depends on the old limit. If the log has no limit for a map, `widen` finds it out.
     """
 

@@ -50,9 +50,9 @@ def thaw(value: Any) -> Any:
 class Snapshot:
     """The arguments as they were at a call. Iterators are read once, and `args` and `kwargs` have lists for them.
 
-    `shared` isn't copied. Neither are private attributes and excluded fields of models, which often hold connections.
-    Raises TypeError if an argument can't be copied. `is_needless` returns whether the arguments are only compared with
-    the log. Then they aren't copied, unless a copy might differ from its original.
+    `shared` isn't copied. Neither are private attributes and excluded fields of models, which often contain
+    connections. Raises TypeError if an argument can't be copied. `is_needless` returns whether the arguments are only
+    compared with the log. Then they aren't copied, unless a copy might differ from its original.
     """
 
     def __init__(

@@ -25,7 +25,7 @@ logger = logging.getLogger("loom.worker.run")
 
 
 class BucketRetries:
-    """Repeats transfers while the run owns its execution, because the run may hold the only copy of a step's result.
+    """Repeats transfers while the run owns its execution, because the run may have the only copy of a step's result.
 
     `errors`: further exceptions that mean an outage.
     """

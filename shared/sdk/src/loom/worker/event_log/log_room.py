@@ -1,4 +1,4 @@
-"""The room that is left in the event log. A run blocks before it begins work that the log couldn't hold."""
+"""The room that is left in the event log. A run blocks before it begins work that the log couldn't take."""
 
 from __future__ import annotations
 

@@ -69,13 +69,13 @@ class WorkflowTask(asyncio.Task[Any], Interest):
         self._ignored = 0  # the cancels after which it has gone on; -1 once it has begun a cleanup
         self._handled: BaseException | None = None  # at its last command
         self._variables = copy_context() if context is None else context
-        self._held = _Resumed(coroutine) if keeps_handled else _Held(coroutine)
+        self._wrapped = _Resumed(coroutine) if keeps_handled else _Wrapped(coroutine)
         # asyncio adds each new task to one weak set for the whole process. Tasks of many workflows with the same number
         # would collide there and make it slow, so until super().__init__ returns, the hash is the address.
         # An eager task runs before that, and its own code may put it into a set.
         self.number = number if is_eager else id(self)
         eager: dict[str, Any] = {"eager_start": True} if is_eager else {}  # Python 3.11 has no such argument
-        stepped = cast(Coroutine[Any, Any, Any], wrap(self._held) if wrap else self._held)
+        stepped = cast(Coroutine[Any, Any, Any], wrap(self._wrapped) if wrap else self._wrapped)
         super().__init__(stepped, loop=loop, name=name or f"branch {branch}", context=self._variables, **eager)
         self.number = number
 
@@ -107,18 +107,18 @@ class WorkflowTask(asyncio.Task[Any], Interest):
 
     def get_coro(self) -> Any:
         """Return the task's coroutine, or None after `close_coroutine`."""
-        return self._held.coroutine
+        return self._wrapped.coroutine
 
     def close_coroutine(self) -> None:
         """Close the coroutine and drop the reference to it. Ignore what it returns, raises or awaits.
 
         Its `finally` clauses run with the task's own context variables, which they may reset.
         """
-        self._variables.run(close_all, self._held.coroutine)
-        self._held.coroutine = None
+        self._variables.run(close_all, self._wrapped.coroutine)
+        self._wrapped.coroutine = None
 
 
-class _Held:
+class _Wrapped:
     """A proxy between a task and its coroutine, so that the coroutine can be closed before the task ends."""
 
     def __init__(self, coroutine: Coroutine[Any, Any, Any]) -> None:
@@ -136,7 +136,7 @@ class _Held:
         return getattr(self.coroutine, name)
 
 
-class _Resumed(_Held):
+class _Resumed(_Wrapped):
     """A proxy that lets a future raise its own exception.
 
     After a `throw`, Python hides the exceptions that outer coroutines handle. A helper of a cleanup that catches an
@@ -193,4 +193,4 @@ def _extend_traceback(error: BaseException, inner: TracebackType) -> None:
         entry = entry.tb_next
 
 
-Coroutine.register(_Held)  # asyncio.Task accepts only coroutines
+Coroutine.register(_Wrapped)  # asyncio.Task accepts only coroutines

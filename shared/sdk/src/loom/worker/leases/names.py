@@ -28,7 +28,7 @@ class NameTaken(Exception):
 
 
 class WorkerName:
-    """A context manager that holds a name, which only one live process at a time can have.
+    """A context manager that reserves a name, which only one live process at a time can have.
 
     The name's folder contains a lock, which the system releases when the process dies, and a file for each execution
     that the process owns. These files contain secrets, so only the user can read them.

@@ -16,7 +16,7 @@ from loom.worker.leases.lease import Lease, group_by_namespace
 
 SETTLE_S = 0.1  # before a new execution joins the poll; most have parked or ended by then
 IDLE_S = 1.0  # between two polls, if the store responds at once instead of waiting for news
-WAIT_MS = 30_000  # how long the store may hold a poll
+WAIT_MS = 30_000  # how long the store may keep a poll open
 
 logger = logging.getLogger("loom.worker.news")
 
@@ -55,11 +55,11 @@ class NewsPoll:
     async def _wait_for_unwatched(self, watched: frozenset[Lease]) -> None:
         """Return when the next poll could cover an execution that has been running for SETTLE_S."""
         found: set[Lease] = set()
-        while not (self._count_held(found) and self._count_held(watched) < TOGETHER_MAX):
+        while not (self._count_owned(found) and self._count_owned(watched) < TOGETHER_MAX):
             found = {lease for lease in self._leases if lease not in watched}
             await asyncio.sleep(SETTLE_S)
 
-    def _count_held(self, leases: Collection[Lease]) -> int:
+    def _count_owned(self, leases: Collection[Lease]) -> int:
         return sum(lease in self._leases for lease in leases)
 
     async def _poll(self, watched: Collection[Lease]) -> None:
@@ -77,8 +77,8 @@ class NewsPoll:
             for item in news.items:
                 leases[item.execution_id].mark = item.mark
             await asyncio.gather(*(self._report(leases[item.execution_id], item.pending) for item in news.items))
-            is_held = news.items or asyncio.get_running_loop().time() - requested_at > IDLE_S
-            await asyncio.sleep(SETTLE_S if is_held else IDLE_S)
+            stayed_open = news.items or asyncio.get_running_loop().time() - requested_at > IDLE_S
+            await asyncio.sleep(SETTLE_S if stayed_open else IDLE_S)
 
 
 def _make_call(leases: Collection[Lease]) -> c.ReadNews:
@@ -86,8 +86,8 @@ def _make_call(leases: Collection[Lease]) -> c.ReadNews:
     return c.ReadNews(
         namespace=own[0][0].namespace,
         items=tuple(
-            c.Watched(execution_id=held.execution_id, incarnation=held.incarnation, token=held.token, mark=mark)
-            for held, mark in own
+            c.Watched(execution_id=each.execution_id, incarnation=each.incarnation, token=each.token, mark=mark)
+            for each, mark in own
         ),
         wait_ms=WAIT_MS,
     )

@@ -78,7 +78,7 @@ async def take_back(store: EventStore, call: c.Claim, lost: Credential, rng: Ran
 async def _claim(store: EventStore, call: c.Claim, lost: Credential) -> c.Claimed:
     """Claim the execution.
 
-    If a lease is still held, release the old credential and claim again. A renewal whose response was lost may have
+    If a lease is still live, release the old credential and claim again. A renewal whose response was lost may have
     kept the old lease alive. The release fails if another worker has the lease.
     """
     with suppress(LeaseHeld):

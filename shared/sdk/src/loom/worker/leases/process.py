@@ -5,7 +5,7 @@ Three kinds of code can block the worker's event loop. A signal is handled diffe
 - Python code and system calls that signals interrupt: Python's signal handler runs in the main thread as usual.
 - C code that can't be interrupted, for example in a database driver: only other threads run. They read the signal from
   the file descriptor to which Python writes it.
-- C code that holds the GIL, for example in `re`: no other thread runs either. A system timer, which the other threads
+- C code that keeps the GIL, for example in `re`: no other thread runs either. A system timer, which the other threads
   keep resetting while they run, ends the process. It counts CPU time, so a suspended process survives.
 """
 

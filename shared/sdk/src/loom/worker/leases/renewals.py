@@ -82,7 +82,7 @@ class LeaseRenewer:
     def _call_on_loop(self, act: Callable[..., object], *arguments: Any) -> None:
         act(*arguments)
 
-    def _is_held(self, lease: Lease) -> bool:
+    def _is_owned(self, lease: Lease) -> bool:
         return lease in self._leases
 
     def _plan(self, lease: Lease, due: float) -> None:
@@ -111,7 +111,7 @@ class LeaseRenewer:
 
     async def _renew_together(self, leases: list[Lease]) -> None:
         await self._wait_for_listeners()
-        leases = [lease for lease in leases if self._is_held(lease)]
+        leases = [lease for lease in leases if self._is_owned(lease)]
         skipped = await self._renew_batch(leases) if len(leases) > 1 else leases
         await asyncio.gather(*map(self._renew, skipped))
 
@@ -136,7 +136,7 @@ class LeaseRenewer:
     async def _renew(self, lease: Lease) -> None:
         """Renew one lease, with retries until it expires."""
         attempt = 0
-        while self._is_held(lease):
+        while self._is_owned(lease):
             requested_at = asyncio.get_running_loop().time()
             try:
                 return self._prolong(lease, requested_at, await self._store.ask(self._renewal(lease.credential)))
@@ -153,7 +153,7 @@ class LeaseRenewer:
     def _prolong(self, lease: Lease, requested_at: float, renewed: c.Renewed) -> None:
         lease.valid_until = requested_at + self._ttl_s
         lease.renewals += 1
-        if self._is_held(lease):
+        if self._is_owned(lease):
             self._plan(lease, requested_at + self._ttl_s / 3)
             self._notify(lease.listener.on_pending_work, renewed.pending)
 
@@ -207,9 +207,9 @@ class ThreadedLeaseRenewer(LeaseRenewer):
         while self._changes:
             self._changes.popleft()()
 
-    def _is_held(self, lease: Lease) -> bool:
+    def _is_owned(self, lease: Lease) -> bool:
         self._apply_changes()
-        return super()._is_held(lease)
+        return super()._is_owned(lease)
 
     def _run(self) -> None:
         debuggers.exempt_thread()
@@ -243,8 +243,8 @@ class ThreadedLeaseRenewer(LeaseRenewer):
     async def _release_all(self, failures: Mapping[Incarnation, str]) -> None:
         """Release every execution, each with its entry in `failures`, if any. Give up after RELEASE_S."""
         self._apply_changes()
-        held = [lease.credential for lease in self._leases]
-        calls = [self._store.ask(_release(own, failures.get(own.incarnation))) for own in held]
+        credentials = [lease.credential for lease in self._leases]
+        calls = [self._store.ask(_release(own, failures.get(own.incarnation))) for own in credentials]
         with suppress(TimeoutError):
             async with asyncio.timeout(RELEASE_S):
                 await asyncio.gather(*calls, return_exceptions=True)

@@ -1,4 +1,4 @@
-"""Calls that lack their `await`. A future is judged when it is made, and a coroutine when it is dropped or held."""
+"""Calls that lack their `await`. A future is judged when it is made, and a coroutine when it is dropped or kept."""
 
 from __future__ import annotations
 

@@ -106,7 +106,7 @@ class Source:
     def _find_use_of_variable(self, name: str, assignment: ast.AST) -> Use:
         """Return the use of the result that is assigned to this variable.
 
-        Only a variable with one assignment is sure to hold the result: `if pending:` may be a test for None.
+        Only a variable with one assignment is sure to contain the result: `if pending:` may be a test for None.
         """
         function: ast.AST | None = assignment
         while function is not None and not isinstance(function, _Function):

@@ -20,7 +20,7 @@ from loom.worker.mistakes.unsafe_calls import NAMES, QUIET, WRAPPERS, Unsafe, cl
 
 T = TypeVar("T")
 
-STOPS_MAX = 100  # afterwards the code runs unwatched, or a loop that catches everything would hold its worker for ever
+STOPS_MAX = 100  # afterwards the code runs unwatched, or a loop that catches everything would block its worker for ever
 
 _FOR_WORKFLOWS = ("loom.worker.", "loom.agents.")
 _ON_DROP = "_warn_unawaited_coroutine"  # Python calls this function for a coroutine that never ran

@@ -77,7 +77,7 @@ def list_workflows(work: Iterable[Work], queue: str) -> Iterator[Workflow[..., A
             check_queue(queue, each.name, each.plain)
             if each.queue not in (None, queue):
                 logger.warning("new calls of step %s go to the queue %s, not to %s", each.name, each.queue, queue)
-            # A step's former queue may have other work, which the limits of its new queue must not hold up.
+            # A step's former queue may have other work, which the limits of its new queue must not delay.
             yield StepWorkflow(each, each.limits if each.defined.queue == queue else ())
 
 

@@ -35,7 +35,7 @@ def feed_events(
 ) -> None:
     """Replay a whole log with decoded values, up to the event `until`. `apply` passes one event to the instance."""
     instance.state.preview(events)
-    for event in filter(defaults.may_hold, events):
+    for event in filter(defaults.may_contain, events):
         instance.preview(event)
     for event in merge_starts(events)[:until]:
         apply(event)

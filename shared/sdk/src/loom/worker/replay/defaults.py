@@ -30,7 +30,7 @@ TYPE = "defaults"
 _OMITTED = object()
 
 
-def may_hold(event: Event) -> bool:
+def may_contain(event: Event) -> bool:
     """Return whether the event may record defaults, without parsing it."""
     return event.kind == EventKind.STEP_COMPLETED and f'"type":"{TYPE}"' in event.payload
 

@@ -152,7 +152,7 @@ class Comparison:
     def _mark_due(self) -> None:
         calls = self._calls.by_id
         fresh = [call.command for call in islice(reversed(calls.values()), len(calls) - self._marked)]
-        self._due += (each for each in reversed(fresh) if each.open and not self._instance.cancels.is_held(each))
+        self._due += (each for each in reversed(fresh) if each.open and not self._instance.cancels.is_deferred(each))
         self._marked = len(calls)
 
     def _explain(self, error: NonDeterminism) -> Difference:

@@ -44,7 +44,7 @@ def apply_verdict(
 def _repeat_now(commands: Iterable[Command], step: str, now: Instant) -> None:
     """End the waits for retries of the step with this id, or of all steps with this name."""
     for command in commands:
-        waits_for_retry = command.open and command.held_by is None and (command.retry_at or 0) > now
+        waits_for_retry = command.open and command.delayed_by is None and (command.retry_at or 0) > now
         if waits_for_retry and is_named(command.id, step):
             command.retry_at = now
             command.extra_attempts += 1

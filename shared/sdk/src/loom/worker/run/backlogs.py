@@ -48,7 +48,7 @@ class Backlogs:
         """
         for run in self._runs:
             line = run.places.line
-            has_line = line.waiters and line.held + len(line.waiters) > 1
+            has_line = line.waiters and line.in_use + len(line.waiters) > 1
             if (has_line or run.count_unbegun()) and not run.needs_others:
                 yield run
 

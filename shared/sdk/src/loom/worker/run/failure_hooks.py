@@ -18,7 +18,7 @@ from loom.worker.attempts.attempts import RunningAttempt
 from loom.worker.commands.bugs import outline_error
 
 HOOK_S = 5.0
-ATTEMPTS_KEPT = 20  # each exception holds the frames of its step
+ATTEMPTS_KEPT = 20  # each exception keeps the frames of its step
 
 logger = logging.getLogger("loom.worker.run")
 

@@ -88,7 +88,7 @@ class HeldSteps:
         stand_ins = []
         for number, steps in self._by_pause.items():
             if step := next((each for each in reversed(steps) if each.open), None):
-                stand_ins.append(replace(step, held_by=make_pause_wait(number).id))
+                stand_ins.append(replace(step, delayed_by=make_pause_wait(number).id))
         return stand_ins
 
     async def take(self, step: Command, backoffs: Backoffs) -> bool:
@@ -108,7 +108,7 @@ class HeldSteps:
     async def _add(self, step: Command, pause: c.Pause) -> None:
         """The delay in the log ends at once, so the next owner looks at the pauses anew."""
         log, now = self._owned.log, self._owned.now()
-        if step.held_by != PAUSE:
+        if step.delayed_by != PAUSE:
             await log.record(event_factory.step_delayed(step, PAUSE, now, now))
         if pause.number not in self._by_pause:
             own = log.credential

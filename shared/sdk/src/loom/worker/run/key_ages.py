@@ -38,7 +38,7 @@ def _locate_unanswered(debts: Debts, step: Command, owner: Token, now: Instant) 
         return None
     if undone := debts.by_step.get(step.request.undoes or ""):
         undone.undo_since = undone.undo_since or now
-        return undone.undo_since if step.attempts or (step.started_by != owner and not step.held_by) else None
+        return undone.undo_since if step.attempts or (step.started_by != owner and not step.delayed_by) else None
     if (debt := debts.by_step.get(step.id)) is None:
         return None
     if debts.is_untried(debt, owner, now):

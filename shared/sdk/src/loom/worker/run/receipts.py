@@ -22,7 +22,7 @@ from loom.worker.step_calls.variables import make_step_variables
 from loom.worker.step_options.transactions import TURN, Committed, Receipt, Turn
 from loom.worker.this_step import ThisStep, as_this_step
 
-PATIENCE_S = 30  # to close a receipt, beyond the length of a lease, for which a frozen worker may hold its lock
+PATIENCE_S = 30  # to close a receipt, beyond the length of a lease, for which a frozen worker may keep its lock
 BACKOFF_CAP_MS = 5_000
 
 logger = logging.getLogger("loom.worker.transactions")

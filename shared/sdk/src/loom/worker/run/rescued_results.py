@@ -69,11 +69,11 @@ class RescuedResults:
             self._bytes += rescued.size_bytes
 
     def keep_thread(self, own: Credential, attempt: RunningAttempt) -> None:
-        """Keep a rescued attempt. Each attempt holds a place in the worker, so their number is limited."""
+        """Keep a rescued attempt. Each attempt occupies a place in the worker, so their number is limited."""
         self.by_run.setdefault(own.incarnation, {})
         self.threads.setdefault(own.incarnation, {})[Start.of(attempt.command, own)] = attempt
 
-    def hold(self, run: Incarnation) -> list[Rescued]:
+    def list_for(self, run: Incarnation) -> list[Rescued]:
         """Return the results of a run that this worker owns again. They stay until `forget` or `forget_later`."""
         if expiry := self._expiries.pop(run, None):
             expiry.cancel()
@@ -81,7 +81,7 @@ class RescuedResults:
 
     def forget(self, run: Incarnation) -> None:
         """Drop the results of a run, and the attempts that no claim has taken over."""
-        self._bytes -= sum(each.size_bytes for each in self.hold(run))
+        self._bytes -= sum(each.size_bytes for each in self.list_for(run))
         self.by_run.pop(run, None)
         for attempt in self.threads.pop(run, {}).values():
             attempt.drop()
@@ -97,5 +97,5 @@ class RescuedResults:
             if attempt.process is not None:
                 # The execution may have another owner by now, whose attempt would run beside this one.
                 attempt.drop()
-        if self.hold(run) or run in self.threads:
+        if self.list_for(run) or run in self.threads:
             self._expiries[run] = asyncio.get_running_loop().call_later(KEPT_S, self.forget, run)

@@ -199,7 +199,7 @@ class Router:
         return (await self._log.ask(call)).owner is not None
 
     async def needs_slot(self) -> bool:
-        """Return whether a child that must end first waits for a `running` slot, of which its caller holds one."""
+        """Return whether a child that must end first waits for a `running` slot, of which its caller has one."""
         if self._now() < self._look_at:
             return False
         self._look_at = self._now() + LOOK_MS

@@ -88,7 +88,7 @@ class YieldingSteps:
     def make_stand_in(self) -> Command:
         """Return a step whose wait represents all these steps, as one step does for a rate."""
         first = next(step for step in self._tickets if step.open)
-        return replace(first, held_by=PLACE)
+        return replace(first, delayed_by=PLACE)
 
     def plan_park(self) -> Command:
         """Return the stand-in, with the time at which the execution asks for a place again."""

@@ -70,7 +70,7 @@ class Starter:
         If the child has had no worker for a long time, its cancelled parent may also be getting a worker only now.
         """
         is_late = self._now() - self._log.last_event_at > LATE_CLAIM_MS
-        self._may_miss_cancel = is_late and self._instance.rules.holds_payments and self._log.cancel_seq is None
+        self._may_miss_cancel = is_late and self._instance.rules.defers_payments and self._log.cancel_seq is None
 
     async def declare(self, now: Instant) -> None:
         """Record the defaults, patches and budgets that are new. They must precede the commands that follow them."""
@@ -114,7 +114,7 @@ class Starter:
         has_waits = bool(self._waits.undated or self._waits.ignored_children)
         held: set[Command] = set()
         if asyncio.get_running_loop().time() >= self._owned.pauses.clear_until:
-            held = await self._find_held_payments(commands)
+            held = await self._find_paused_payments(commands)
         groups = list(self._make_start_events(commands, held))
         is_idle = self._instance.result_cache.seqs and all(map(_only_takes_result, commands))
         if is_idle and self._instance.rules.counts_items and not has_waits:
@@ -151,7 +151,7 @@ class Starter:
             if isinstance(command.request, RunStep) and command.request.undoes is not None:
                 check_undo(self._instance.debts, command.request.undoes)
 
-    async def _find_held_payments(self, commands: list[Command]) -> set[Command]:
+    async def _find_paused_payments(self, commands: list[Command]) -> set[Command]:
         """Return the steps with an undo that a pause may keep from beginning at once. These must not count as begun."""
         held = set()
         for command in commands:

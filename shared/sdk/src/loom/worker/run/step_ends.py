@@ -151,7 +151,7 @@ class StepEnds:
         """Record the end of a command or attempt, and return True.
 
         Return False if the command failed with a bug that at once ended the workflow function. The log then doesn't get
-        the failure (loop rule 13). That also holds for a declared error whose handler has a bug, since the fix may be
+        the failure (loop rule 13). That also applies to a declared error whose handler has a bug, since the fix may be
         in the step, unless the error is of a group whose other tasks may have had their effects.
         """
         invariants.check_result(command)

@@ -78,7 +78,7 @@ class Steps:
         self._backoffs = Backoffs()  # RETRY and RATE
         self._yielding: YieldingSteps | None = None  # RETRY, after the backoff
         self._budgets = Budgets(log, head, now, has_codec=runtime.codec is not None)  # BUDGET
-        self._held_by: dict[int, dict[Command, None]] = {}  # PAUSE
+        self._by_pause: dict[int, dict[Command, None]] = {}  # PAUSE
         self._router = Router(log, instance, ends, runtime, head, retry, now)  # QUEUE
         self._attempted: dict[Command, RunningAttempt] = {}  # PLACE and RUNNING
         self._unwritten: list[RunningAttempt] = []  # ENDED, but perhaps only in this worker's memory
@@ -116,7 +116,7 @@ class Steps:
             return StepState.ENDED
         if step in self._instance.blocked_steps:
             return StepState.OPERATOR
-        if self._held_by and step in self._held:
+        if self._by_pause and step in self._held_steps:
             return StepState.PAUSE
         if step.demand is not None:
             return StepState.BUDGET
@@ -174,7 +174,7 @@ class Steps:
         A function that ignores its cancel may run without a place.
         """
         line = self._places.line
-        if line.held or not line.waiters or self._attempts.outlived:
+        if line.in_use or not line.waiters or self._attempts.outlived:
             return False
         return not any(attempt.has_begun for attempt in self._attempted.values())
 
@@ -187,7 +187,7 @@ class Steps:
     @property
     def are_delayed(self) -> bool:
         """True while a step waits for its next attempt, for room in a budget, or for the end of a pause."""
-        if self._held_by and self._held.list_stand_ins():
+        if self._by_pause and self._held_steps.list_stand_ins():
             return True
         return bool(self._backoffs or self._yielding or (self._budgets.lines and self._budgets.list_first()))
 
@@ -210,8 +210,8 @@ class Steps:
     def list_due_times(self) -> list[Instant | None]:
         """Return when the first backoff ends, and when to look at the budgets and the slow retries again."""
         times = [self._backoffs.first, self._budgets.due_at if self._budgets.lines else None]
-        if self._held_by:
-            times.append(self._held.look_at)
+        if self._by_pause:
+            times.append(self._held_steps.look_at)
         if self._yielding and not self._attempted:  # older retries may come in between, and then this run parks
             times.append(Instant(self._now() + YIELD_LOOK_MS))
         return times
@@ -219,8 +219,8 @@ class Steps:
     def list_for_park(self) -> list[Command]:
         """Return the delayed steps whose waits a park needs. One step may represent a whole rate or budget."""
         steps = [*self._backoffs.list_for_park(), *self._budgets.list_first()]
-        if self._held_by:
-            steps += self._held.list_stand_ins()
+        if self._by_pause:
+            steps += self._held_steps.list_stand_ins()
         if self._yielding:
             steps.append(self._yielding.plan_park())
         return steps
@@ -233,7 +233,7 @@ class Steps:
         options = step.request.step
         state = self.state_of(step)
         if state in (StepState.RETRY, StepState.RATE, StepState.BUDGET):
-            return self._hold(step)
+            return self._delay(step)
         if state is not StepState.READY:  # it is under way, has ended, or waits for an operator
             return
 
@@ -245,7 +245,7 @@ class Steps:
             lost = once.OutcomeUnknown(once.LOST)
             return await self._log.record(event_factory.step_blocked(step, step.attempts + 1, lost, self._now()))
         if self._owned.pauses.may_hold or options.queue is not None:  # a routed step has no attempt here
-            if await self._held.take(step, self._backoffs):
+            if await self._held_steps.take(step, self._backoffs):
                 self.note_wait(step)
                 return self._waits.note.mark_changed()
         if self._instance.debts.is_used:
@@ -280,10 +280,10 @@ class Steps:
         return self.borrower
 
     @cached_property
-    def _held(self) -> HeldSteps:
+    def _held_steps(self) -> HeldSteps:
         from loom.worker.run.held_steps import HeldSteps
 
-        return HeldSteps(self._owned, self._held_by)
+        return HeldSteps(self._owned, self._by_pause)
 
     def _must_yield(self, step: Command) -> bool:
         from loom.worker.run.slow_retries import must_yield
@@ -324,14 +324,14 @@ class Steps:
         pay.
         """
         instance = self._instance
-        return instance.rules.holds_payments and step.has_undo and self._log.has_unseen_cancel() and not instance.done
+        return instance.rules.defers_payments and step.has_undo and self._log.has_unseen_cancel() and not instance.done
 
     async def _admit(self, step: Command) -> bool:
         from loom.worker.run.key_ages import admit_attempt
 
         return await admit_attempt(self._owned, step)
 
-    def _hold(self, step: Command) -> None:
+    def _delay(self, step: Command) -> None:
         """Let a step wait for its budget, or for the time of its next attempt."""
         self.note_wait(step)
         if step.demand is not None:
@@ -373,8 +373,8 @@ class Steps:
         if self._yielding is not None and self._yielding.has_admitted:
             await self._begin_admitted(*self._yielding.take_admitted())
             return True
-        if self._held_by and self._held.look_at is not None and self._held.look_at <= now:
-            for lifted in await self._held.take_lifted():
+        if self._by_pause and self._held_steps.look_at is not None and self._held_steps.look_at <= now:
+            for lifted in await self._held_steps.take_lifted():
                 self._waits.note.mark_changed()
                 self._backoffs.add(now, lifted)
             return True
@@ -412,10 +412,10 @@ class Steps:
             # The function has ended, and its run doesn't wait for the next attempt at this step.
             await in_callback(partial(self._instance.unwindings.halt, [step]))
         if is_recorded and step.open and step not in self._instance.blocked_steps:
-            self._hold(step)
+            self._delay(step)
             self._waits.note.mark_changed()
         elif attempt.is_deferred:
-            self._instance.cancels.held.append(step)
+            self._instance.cancels.deferred.append(step)
 
     async def admit(self) -> bool:
         """Begin the steps whose wait for a budget is over. Return whether there were any."""
@@ -539,8 +539,8 @@ class Steps:
             step.is_awaited = self.fate_of(step, cause) is Fate.AWAIT
             if instance.was_cancelled and not (step.is_awaited or cause.is_failure or step.future.has_lost):
                 instance.unwindings.dropped.append(step)  # so that `loom debts` lists what the cancel has cut off
-        if self._held_by:
-            self._held.list_as_dropped([step for step in self._held.list_open() if not step.is_awaited])
+        if self._by_pause:
+            self._held_steps.list_as_dropped([step for step in self._held_steps.list_open() if not step.is_awaited])
         instance.unwindings.awaited = [step for step in steps if step.is_awaited]
         waits = [each for each in commands if isinstance(each.request, WAITS)]
         unwanted = [*instance.commands.new, *waits, *(step for step in steps if self._is_dropped(step, cause))]
@@ -611,13 +611,13 @@ class Steps:
         if self._backoffs:
             ids = ", ".join(step.id for step in self._backoffs)
             logger.warning("%s ends without the steps that a rate still holds: %s; await them", own, ids)
-        held = self._held.list_open() if self._held_by else []
+        held = self._held_steps.list_open() if self._by_pause else []
         waiting = self._budgets.list_waiting() if self._budgets.lines else []
         if (held or waiting) and self.are_awaited([*held, *waiting], cause):
-            return [*self._budgets.list_first(), *self._held.list_stand_ins()]
+            return [*self._budgets.list_first(), *self._held_steps.list_stand_ins()]
         if held:
             logger.warning("%s ends without the steps that a pause holds: %s", own, ", ".join(step.id for step in held))
-            self._held.list_as_dropped(held)
+            self._held_steps.list_as_dropped(held)
         if waiting:
             ids = ", ".join(step.id for step in waiting)
             logger.warning("%s ends without the steps that wait for a budget: %s", own, ids)
@@ -684,7 +684,7 @@ class Steps:
     # Undos.
 
     @property
-    def hold_end(self) -> bool:
+    def must_delay_end(self) -> bool:
         """True while the ended function's run waits for a step, or for its undos."""
         undos, unwindings = self._instance.old_undos, self._instance.unwindings
         while unwindings.awaited and not unwindings.awaited[-1].open:
@@ -760,10 +760,10 @@ class Steps:
         if self._log.last_seq >= self._owned.filling_seq:
             await self.filling_note.write()
         waits = chain(self._budgets.list_first(), self._waits)
-        if self._backoffs.last_held:
-            waits = chain(self._backoffs.list_last_held(), waits)
-        if self._held_by:
-            waits = chain(self._held.list_stand_ins(), waits)
+        if self._backoffs.last_at_rate:
+            waits = chain(self._backoffs.list_last_at_rate(), waits)
+        if self._by_pause:
+            waits = chain(self._held_steps.list_stand_ins(), waits)
         if self._yielding:
             waits = chain([self._yielding.make_stand_in()], waits)
         due_s = min(await self._waits.note.write_if_due(waits), await self._blocked_note.write_if_due())
@@ -791,4 +791,4 @@ async def _check_pauses(owned: OwnedExecution, step: Command) -> None:
 
 
 def _state_of_backoff(step: Command) -> StepState:
-    return StepState.RETRY if step.held_by is None else StepState.RATE
+    return StepState.RETRY if step.delayed_by is None else StepState.RATE

@@ -17,7 +17,7 @@ DELAY_MS = 1_000  # before each note, so that a short step costs no calls
 
 
 def has_had_cleanup(instance: WorkflowInstance) -> bool:
-    """Return whether a cleanup may have held up undos, even without a cancel or the function's end."""
+    """Return whether a cleanup may have delayed undos, even without a cancel or the function's end."""
     return instance.debts.is_used and (instance.commands.cleanups > 0 or instance.unwindings.has_cleaned)
 
 

@@ -133,13 +133,13 @@ class Unwinder:
         while work and not self._steps.is_under_way(work[-1]):
             work.pop()
         if timer is not None and (timer.ended or not work):
-            # The repeats are done or out of time. A service that never answers must not hold up the other undos.
+            # The repeats are done or out of time. A service that never answers must not delay the other undos.
             await in_callback(partial(self._unwindings.end_repeats, unwinding))
             await self._steps.interrupt(work)
         elif work:
             # An undo that began now could overtake the step that it undoes.
             return False
-        elif unwinding.end is not None and self._instance.cancels.is_held(unwinding.end):
+        elif unwinding.end is not None and self._instance.cancels.is_deferred(unwinding.end):
             # The block's undos wait like any cleanup, for the children of the interrupted code (loop rule 15).
             return False
         elif unwinding.due:
@@ -213,7 +213,7 @@ class Unwinder:
 
         As with that deadline, a period doesn't count in which a rate or a missing worker has allowed no attempt.
         """
-        since = max([self._owned.now(), *(debt.step.retry_at or 0 for debt in doubts if debt.step.held_by)])
+        since = max([self._owned.now(), *(debt.step.retry_at or 0 for debt in doubts if debt.step.delayed_by)])
         until = Instant(since + self._owned.runtime.limits.cancel_deadline_ms)
         repeats = []
         for debt in doubts:

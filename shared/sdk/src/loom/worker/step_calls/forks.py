@@ -61,7 +61,7 @@ def _exit(error: BaseException | None) -> NoReturn:
     os._exit(code or 0 if isinstance(code, int | None) else 1)
 
 
-def _hold_signals() -> None:
+def _block_signals() -> None:
     """Delay signals until the new process has its own handlers, because a pool may end it at once."""
     _forking.mask = signal.pthread_sigmask(signal.SIG_BLOCK, _DEFAULTS) if _workers else None
 
@@ -81,4 +81,4 @@ def _reset_signals() -> None:
 
 
 if hasattr(os, "register_at_fork"):  # Windows has no fork
-    os.register_at_fork(before=_hold_signals, after_in_parent=_release_signals, after_in_child=_reset_signals)
+    os.register_at_fork(before=_block_signals, after_in_parent=_release_signals, after_in_child=_reset_signals)

@@ -85,5 +85,5 @@ def call_in_thread(call: Callable[[], Any], finish: Finish) -> Any:
         with end_forks_here():
             result = call()
             return result if inspect.isawaitable(result) else finish(result)
-    except StopIteration as error:  # a future can't hold it
+    except StopIteration as error:  # a future can't carry it
         raise describe_exit(error) from error

@@ -19,7 +19,7 @@ class Line:
 
     waiters: OrderedDict[asyncio.Future[None], None] = field(default_factory=OrderedDict)
     since: float = 0.0  # when it was last empty, on the loop's clock
-    held: int = 0  # places that the execution's steps have got
+    in_use: int = 0  # places that the execution's steps have got
     priority: int = 0
     is_surplus: bool = False  # the execution is handed back when it has no place left
     is_closed: bool = False  # that has begun, so no step may get a place
@@ -27,7 +27,7 @@ class Line:
 
 
 def _rank(line: Line) -> tuple[bool, int, int]:
-    return line.is_surplus, -line.priority, line.held
+    return line.is_surplus, -line.priority, line.in_use
 
 
 class Places:
@@ -68,7 +68,7 @@ class Places:
         if self.free and not (line and (line.is_closed or line.is_resting)):
             self.free -= 1
             if line:
-                line.held += 1
+                line.in_use += 1
             return self._count()
         if line:
             self._on_line()
@@ -91,7 +91,7 @@ class Places:
             if waiter.cancelled():
                 self._remove(waiter, line)
             else:  # it got the place at the same moment
-                line.held -= 1
+                line.in_use -= 1
                 self.sort(line)
                 self.put_back()
             raise
@@ -103,7 +103,7 @@ class Places:
 
     def sort(self, line: Line) -> None:
         """Move a changed line to the right queue. A line that stays in its queue keeps its turn."""
-        own = self._further if line.held or line.is_surplus else self._first
+        own = self._further if line.in_use or line.is_surplus else self._first
         for lines in (self._first, self._further):
             if lines is own and line.waiters and not line.is_closed and not line.is_resting:
                 lines.setdefault(line)
@@ -115,7 +115,7 @@ class Places:
         while self._first or self._further:
             waiter, line = self._choose()
             if is_waiting := not waiter.done():
-                line.held += 1
+                line.in_use += 1
             self._remove(waiter, line)
             if is_waiting:
                 return waiter.set_result(None)
@@ -146,7 +146,7 @@ class Places:
 class RunPlaces:
     """The places of one run. The run gets its first place with its claim, and keeps that from one step to the next.
 
-    Otherwise a worker would claim another execution after each step, and hold many while other workers have none. An
+    Otherwise a worker would claim another execution after each step, and keep many while other workers have none. An
     execution that waits for a message, timer or child keeps no place, because the child may need it.
 
     `is_urgent`: a cancel deadline runs, so the execution's steps get the next free places. Without `is_admitted`, the
@@ -181,7 +181,7 @@ class RunPlaces:
         return self._wants_all() or asyncio.get_running_loop().time() < self._wide_until
 
     def _wants_all(self) -> bool:
-        return self.line.held + len(self.line.waiters) >= max(2, self.pool.most)
+        return self.line.in_use + len(self.line.waiters) >= max(2, self.pool.most)
 
     def count_free(self) -> int:
         """Return how many steps would get a place at once."""
@@ -198,7 +198,7 @@ class RunPlaces:
         """Take a place for a step: the one that the execution has kept, or else wait for one."""
         if self._is_free:
             self._is_free = False
-            self.line.held += 1
+            self.line.in_use += 1
         else:
             await self.pool.take(self.line, is_urgent=self.is_urgent, is_first=is_first)
         if not self._steps:
@@ -219,18 +219,18 @@ class RunPlaces:
         places might be kept like this. Only keep a second place if nothing waits, or a map would pass all its places
         from item to item.
         """
-        if (self.line.held > 1 or self.line.waiters) and self._wants_all():
+        if (self.line.in_use > 1 or self.line.waiters) and self._wants_all():
             self._wide_until = asyncio.get_running_loop().time() + WIDE_S
         self._steps.remove(step)
         if not self._steps:
             self.steps_s += asyncio.get_running_loop().time() - self._taken_at
         if self._on_steps:
             self._on_steps(tuple(self._steps))
-        self.line.held -= 1
+        self.line.in_use -= 1
         if self.line.waiters:
             self.pool.sort(self.line)
             self.pool.put_back()
-        elif self._is_kept and not self._is_free and not (self.line.held and self.pool.is_wanted):
+        elif self._is_kept and not self._is_free and not (self.line.in_use and self.pool.is_wanted):
             self._is_free = True
         else:
             self.pool.put_back()

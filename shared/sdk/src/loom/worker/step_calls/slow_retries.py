@@ -47,7 +47,7 @@ class Ticket:
 class SlowRetries:
     """Decides when a slow retry may ask for a place.
 
-    Steps of different names take turns, so that one outage doesn't hold up all retries. Within a name, the highest
+    Steps of different names take turns, so that one outage doesn't delay all retries. Within a name, the highest
     priority goes first, and then the retry that has been due longest.
 
     The share is a whole number of *seats*. Three seats are more than a quarter of ten places, so each seat rests for a

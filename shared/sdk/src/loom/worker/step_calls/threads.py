@@ -1,4 +1,4 @@
-"""Threads for sync steps. The process can exit while they run, so a blocked step doesn't hold up a deploy."""
+"""Threads for sync steps. The process can exit while they run, so a blocked step doesn't delay a deploy."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from typing import Any, ParamSpec, TypeVar
 
 OVERDUE_S = 60.0  # after the end of its attempt, a thread counts as hung, and may give up its place
 STUCK_S = 5.0  # for hung threads to notice that their attempt has ended, before a worker counts as stuck
-HUNG_THREADS = 100  # without a place, by default; each may hold a connection and memory
+HUNG_THREADS = 100  # without a place, by default; each may keep a connection and memory
 
 P = ParamSpec("P")
 R = TypeVar("R")

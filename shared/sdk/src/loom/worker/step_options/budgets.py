@@ -32,7 +32,7 @@ def count_reservation(
 
 
 def check_not_nested(reserve: Reserve, view: ThisStep, function: Callable[..., Any], args: Any, kwargs: Any) -> None:
-    """Refuse a reservation inside a step, which would hold its own place and reservation while it waits."""
+    """Refuse a reservation inside a step, which would keep its own place and reservation while it waits."""
     if view.budgets and any(count_reservation(reserve, view, function, args, kwargs).values()):
         raise refuse(
             f"step {view.name} can't reserve from a budget inside another step: call it from the workflow function, "

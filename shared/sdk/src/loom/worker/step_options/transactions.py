@@ -2,7 +2,7 @@
 
 An attempt inserts the receipt as its last statement, and commits only if that works. So one attempt at most commits.
 To *close* a receipt is to note in it that no attempt so far may commit, and to read the result if one has. The insert
-comes last, so that a function which hangs doesn't hold up the worker that closes.
+comes last, so that a function which hangs doesn't delay the worker that closes.
 
 A receipt is *in doubt* if an attempt may have committed, or still may. Then the next attempt closes it first, and so
 does the worker before it records that the step has failed or was cancelled (`run/receipts.py`).
@@ -31,7 +31,7 @@ from loom.outbox.transactions import Driver, connect, locate_sqlstate, refuse
 from loom.worker.step_options.contention import Patience, is_contention
 from loom.worker.this_step import locate_step
 
-# Postgres ends the session of a frozen worker, whose locks would hold up its successor. A stricter setting stays.
+# Postgres ends the session of a frozen worker, whose locks would delay its successor. A stricter setting stays.
 _LIMIT_IDLE = """
 set_config('idle_in_transaction_session_timeout', CAST(CAST(least(CAST(:idle_ms AS bigint), 1000 * extract(epoch FROM
     CAST(nullif(current_setting('idle_in_transaction_session_timeout'), '0') AS interval))) AS bigint) AS text), true)
@@ -225,7 +225,7 @@ class _Call:
 
 
 async def _attempt(turn: Turn, source: object, call: _Call, is_async: bool) -> Committed:
-    """Make one attempt, with as many transactions as contention needs. Hold no connection during a backoff."""
+    """Make one attempt, with as many transactions as contention needs. Keep no connection during a backoff."""
     receipt, patience = turn.receipt, Patience(is_async=is_async)
     while True:
         try:

@@ -15,7 +15,7 @@ Versions 0.14 and 0.15 of aiokafka have faults that this package works around. C
    Polls are never cancelled, they end by their own timeout.
 6. `commit()` without arguments commits everything that was fetched, even if its handlers are still running. So
    `member.py` names the offsets, and only those of partitions that are assigned to it now.
-7. A poll waits while the client calls the rebalance listener. If the listener needed a lock that is held around the
+7. A poll waits while the client calls the rebalance listener. If the listener needed a lock that is kept around the
    poll, both would wait for ever.
 8. If its topic is missing, a consumer's `start()` blocks for 40 s, and a send fails as if the broker were down. So
    `topics.py` looks for the topics first, and hints for a missing one are withheld.

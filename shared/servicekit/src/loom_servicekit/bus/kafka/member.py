@@ -117,7 +117,7 @@ class Member(ConsumerRebalanceListener):  # type: ignore[misc]
         self._monotonic = monotonic
         self._consumer = consumer_of(settings, service, group)
         self._assigned: dict[TopicPartition, Assignment] = {}
-        self._committing = asyncio.Lock()  # never held around a poll: the listener takes it too (kafka rule 7)
+        self._committing = asyncio.Lock()  # never kept around a poll: the listener takes it too (kafka rule 7)
         self._tasks: list[asyncio.Task[None]] = []
         self._full = False
         self._leaving = self._closing = False
@@ -232,16 +232,16 @@ class Member(ConsumerRebalanceListener):  # type: ignore[misc]
         """Pause all partitions if the key queues are full, otherwise those whose records wait for the store."""
         most = self._settings.in_flight_max
         self._full = self._has_backlog() or self._queues.waiting >= (most / 2 if self._full else most)
-        held = self._consumer.assignment() & self._assigned.keys()
+        assigned = self._consumer.assignment() & self._assigned.keys()
         blocked_on_store = {
             delivery.assignment.partition
             for delivery in self._queues.blocked_on_store()
             if isinstance(delivery, Received)
         }
-        wanted = held if self._full else held & blocked_on_store
+        wanted = assigned if self._full else assigned & blocked_on_store
         paused = self._consumer.paused()
         self._consumer.pause(*(wanted - paused))
-        self._consumer.resume(*((paused & held) - wanted))
+        self._consumer.resume(*((paused & assigned) - wanted))
 
     def _has_backlog(self) -> bool:
         return sum(assignment.in_flight for assignment in self._assigned.values()) >= PASSED_OVER_MAX
@@ -261,14 +261,14 @@ class Member(ConsumerRebalanceListener):  # type: ignore[misc]
         they have all of them.
         """
         async with self._committing:
-            held = list(self._assigned.values())
+            assigned = list(self._assigned.values())
             due = {assignment: offset for assignment in assignments if (offset := assignment.due) is not None}
             if not due:
                 return
             try:
                 await self._consumer.commit({assignment.partition: offset for assignment, offset in due.items()})
             except CommitFailedError:
-                self._revoke({*due, *held})
+                self._revoke({*due, *assigned})
             except IllegalStateError:
                 self._revoke(due)
             else:

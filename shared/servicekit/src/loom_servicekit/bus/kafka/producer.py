@@ -154,9 +154,9 @@ def _fail_all(accumulator: Any) -> None:
     """
     waiting = [batch for batches in accumulator._batches.values() for batch in batches]
     accumulator._pending_batches.update(waiting)
-    held = list(accumulator._pending_batches)
+    pending = list(accumulator._pending_batches)
     accumulator.fail_all(ProducerClosed())
-    for batch in held:
+    for batch in pending:
         _retrieve(batch._drain_waiter)
 
 

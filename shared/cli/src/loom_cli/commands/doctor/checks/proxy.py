@@ -11,11 +11,11 @@ from loom.client.http.proxies import BODY_ADVICE, TIMEOUT_ADVICE
 from loom.client.http.transport import NoResponse, Request, Response
 from loom.kernel.model.store_limits import Limits
 from loom_cli.commands.doctor.checks.findings import Finding, ok, wrong
-from loom_event_store.polls.long_polls import HELD_S
+from loom_event_store.polls.long_polls import OPEN_S
 from loom_servicekit.http.hosts import is_loopback
 
 _NOBODY = "/v1/namespaces/default/executions/loom-doctor-probe"
-_TIMEOUT_S = 3 * HELD_S
+_TIMEOUT_S = 3 * OPEN_S
 
 
 async def check_proxy(url: str) -> list[Finding]:
@@ -45,9 +45,9 @@ class _Probes:
         return wrong("proxy: bodies", f"a body of {size >> 20} MiB didn't reach the event store", BODY_ADVICE)
 
     async def check_timeout(self) -> Finding:
-        if _is_looms(await self.send("GET", f"{_NOBODY}/events?wait_ms={HELD_S * 1000:.0f}")):
-            return ok("proxy: timeout", f"a poll of {HELD_S:g} s got its response")
-        return wrong("proxy: timeout", f"a poll of {HELD_S:g} s was cut off", TIMEOUT_ADVICE)
+        if _is_looms(await self.send("GET", f"{_NOBODY}/events?wait_ms={OPEN_S * 1000:.0f}")):
+            return ok("proxy: timeout", f"a poll of {OPEN_S:g} s got its response")
+        return wrong("proxy: timeout", f"a poll of {OPEN_S:g} s was cut off", TIMEOUT_ADVICE)
 
     async def check_paths(self) -> Finding:
         response = await self.send("GET", "/v1/leader-leases/loom%2Fdoctor")

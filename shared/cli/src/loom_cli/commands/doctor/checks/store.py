@@ -122,16 +122,18 @@ def _check_service(role: str, live: Sequence[Node], silent: int) -> Finding:
 
 
 def _check_leader_lease(leader_lease: LeaderLease, every_ms: int, now: Instant) -> Finding:
-    """Check when the lease's job last ran. If the lease is held, "never" is fine: the installation is new."""
-    is_held = leader_lease.owner is not None and leader_lease.until is not None and leader_lease.until > now
-    holder = f"held by {leader_lease.owner}" if is_held else "held by nobody"
+    """Check when the lease's job last ran. If the lease is taken, "never" is fine: the installation is new."""
+    is_taken = leader_lease.owner is not None and leader_lease.until is not None and leader_lease.until > now
+    holder = f"held by {leader_lease.owner}" if is_taken else "held by nobody"
     last_run = "never" if leader_lease.last_run is None else show_instant(leader_lease.last_run)
     found = f"{holder}, last run {last_run}"
     is_late = (
-        not is_held if leader_lease.last_run is None else now - leader_lease.last_run > LATE_ROUNDS * every_ms + LATE_MS
+        not is_taken
+        if leader_lease.last_run is None
+        else now - leader_lease.last_run > LATE_ROUNDS * every_ms + LATE_MS
     )
     if not is_late:
         return ok(f"leader lease {leader_lease.name}", found)
     service = "event-store" if leader_lease.name == "relay" else leader_lease.name.partition(".")[0]
-    fix = f"read the log of {service}: the job fails" if is_held else f"start `loom {service}`, or read its log"
+    fix = f"read the log of {service}: the job fails" if is_taken else f"start `loom {service}`, or read its log"
     return wrong(f"leader lease {leader_lease.name}", f"overdue: {found}", fix)

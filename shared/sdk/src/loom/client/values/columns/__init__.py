@@ -5,7 +5,7 @@ A walk through a value decides anew for each item. Here Python decides once for 
 makes the notes.
 
 Columns only take ordinary parts. All others, such as a set or a model with a serializer, are left to the walks. Columns
-must give exactly what the walks give, because event logs hold that JSON and its digests.
+must give exactly what the walks give, because event logs contain that JSON and its digests.
 `test_columns.py` compares both.
 
 Other modules import these at their first use, because many processes never see a value that is worth splitting.

@@ -1,4 +1,4 @@
-"""Sums of tokens and costs. A sum also holds what is missing in it, so that it never looks complete by mistake."""
+"""Sums of tokens and costs. A sum also says what is missing in it, so that it never looks complete by mistake."""
 
 from __future__ import annotations
 

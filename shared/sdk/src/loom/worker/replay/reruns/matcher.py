@@ -88,7 +88,7 @@ class Matcher:
             return
         if name in self._outcomes.counts or command.id in self._retried or command.id in self._undone:
             return
-        if command.is_cleanup:  # a cancel keeps the task from its old steps, and a question would hold up the refund
+        if command.is_cleanup:  # a cancel keeps the task from its old steps, and a question would delay the refund
             return
         if self._answers.allows(name):  # "keep" is no answer, because this name has no outcome
             return
