@@ -22,7 +22,6 @@ from loom.client.erasure import ErasureMethods
 from loom.client.event_logs import await_end, read_between
 from loom.client.event_store import HttpEventStore
 from loom.client.flow_control import PauseMethods, QueueMethods
-from loom.client.following import Follower, StepUpdate
 from loom.client.lists import list_heads, locate_moment, read_statuses, split_workflow
 from loom.client.outgoing import Outgoing
 from loom.client.requests import await_reply
@@ -58,6 +57,7 @@ from loom.kernel.rules.fence import require_not_deleted
 from loom.stores.event_store import EventStore
 
 if TYPE_CHECKING:  # few programs need these modules, which import much of the kernel
+    from loom.client.following import StepUpdate
     from loom.client.step_logs import StepLog
     from loom.client.timelines import StepRecord
     from loom.kernel.explain.failed_items import FailedItem
@@ -611,6 +611,7 @@ class Client(ScheduleMethods, QueueMethods, PauseMethods, BudgetMethods, DebtMet
           Otherwise you begin with the newest run, and switch as soon as there is a newer run
         - `wait_for_start`: wait if no execution has this id yet, instead of raising NotFound
         """
+        from loom.client.following import Follower
         from loom.client.runs import Cursor, Runs
 
         _check_beginning(from_seq, all_runs)
