@@ -479,7 +479,8 @@ workerDefaults:
   # @schema {type: [integer, string], minimum: 0, maxLength: 0}
   hungThreads: ""
   # Number of processes for steps with `process=True`, at most `concurrency`. Empty means the cores of the CPU limit, or
-  # without a limit those of the node. Allow each process the memory of your program.
+  # without a limit those of the node, but only as many processes as fit into the memory limit. Allow each process the
+  # memory of your program.
   # @schema {type: [integer, string], minimum: 0, maxLength: 0}
   processes: ""
   keda:

@@ -26,7 +26,7 @@ from loom_cli.menu import SUMMARIES
 _PASSED_ON = {
     "concurrency": "steps to run at the same time (default: 10)",
     "hung-threads": "hung threads that may give up their places (default: 100, or 0 with --concurrency)",
-    "processes": "processes for steps with process=True; 0 uses threads (default: the usable cores)",
+    "processes": "processes for steps with process=True; 0 uses threads (default: as cores and memory allow)",
     "lease": "time until others take over after a crash (default: 60s)",
     "drain": "time for steps to finish after SIGTERM (default: 20s)",
     "name": "worker name; after a crash, a restart with the same name doesn't wait",
