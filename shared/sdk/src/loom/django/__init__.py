@@ -2,7 +2,8 @@
 
 `client` is the project's `loom.Client`. `project.py` reads the settings, `store.py` opens Loom at the first call, and
 `testing.py` is the plugin for pytest. `connections.py` makes each step treat database connections as a request does.
-`enqueuing.py` lets `enqueue` wait for a commit. `tasks/` is the backend for `django.tasks`.
+`enqueuing.py` lets `enqueue` wait for a commit. `ignored_jobs.py` finds jobs that no worker loads. `tasks/` is the
+backend for `django.tasks`.
 """
 
 from __future__ import annotations

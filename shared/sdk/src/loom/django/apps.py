@@ -1,12 +1,15 @@
-"""The app's configuration, and its system check."""
+"""The app's configuration, and its system checks."""
 
 from __future__ import annotations
 
-from django.apps import AppConfig
+from pathlib import Path
+
+from django.apps import AppConfig, apps
 from django.core import checks
 
 from loom.django import project
 from loom.django.connections import StepConnections
+from loom.django.ignored_jobs import list_ignored_jobs
 from loom.hooks import around_steps
 
 
@@ -20,8 +23,22 @@ class LoomConfig(AppConfig):  # type: ignore[misc]
     def ready(self) -> None:
         around_steps(StepConnections)
         checks.register(_check_place)
+        checks.register(_check_jobs)
 
 
 def _check_place(**_: object) -> list[checks.CheckMessage]:
     """Only warn, because tests and most commands need no Loom."""
     return [] if project.locate_loom() else [checks.Warning(project.NO_PLACE, hint=project.USE_DEV, id="loom.W001")]
+
+
+def _check_jobs(**_: object) -> list[checks.CheckMessage]:
+    """Only warn, because `loom run` may serve these jobs."""
+    folders = {app.name: Path(app.path) for app in apps.get_app_configs()}
+    return [
+        checks.Warning(
+            f"loomworker doesn't run {job.module}.{job.name}, because no app's workflows.py imports it",
+            hint=f"add `from {job.module} import {job.name}` to {folders[job.app] / 'workflows.py'}",
+            id="loom.W002",
+        )
+        for job in list_ignored_jobs(folders)
+    ]
