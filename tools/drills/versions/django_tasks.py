@@ -12,7 +12,7 @@ from tests.fixtures.postgres import Postgres
 from tools.drills.release.quick_start import run
 
 PROJECT = ROOT / "tests/fixtures/sdk/django_tasks"
-LIBRARIES = ("django>=6", "psycopg[binary]", "pytest-django")
+LIBRARIES = ("django>=6", "django-tasks", "psycopg[binary]", "pytest-django")
 PATIENCE_S = 300
 
 

@@ -82,7 +82,7 @@ def _declare(parser: ArgumentParser) -> None:
         "--processes",
         type=int,
         metavar="N",
-        help="processes for steps with process=True; 0 uses threads (default: the usable cores)",
+        help="processes for steps with process=True; 0 uses threads (default: as cores and memory allow)",
     )
     parser.add_argument(
         "--step-logs",
@@ -283,7 +283,10 @@ def _keeps_step_logs(args: Namespace) -> bool:
 
 def _split(args: Namespace, code: _Code, options: dict[str, Any]) -> list[tuple[list[Work], dict[str, Any]]]:
     work: list[Work] = [*code.workflows, *code.steps]
-    return split_by_queue(work, options) if _serves_all_queues(args) else [(work, options)]
+    if not _serves_all_queues(args):
+        return [(work, options)]
+    further = [(queue, each) for each in code.workflows for queue in sorted(each._list_queues())]
+    return split_by_queue(work, options, further)
 
 
 def _make_workers(args: Namespace, store: EventStore, code: _Code) -> list[Worker]:

@@ -90,6 +90,14 @@ class Workflow(WorkflowRef[P, R]):
         """The function's return annotation, or Any if the function has no annotation."""
         return read_result_type(self.function)
 
+    def _needs_process(self) -> bool:
+        """Return whether each execution runs a step in a process, although the workflow is no job."""
+        return False
+
+    def _list_queues(self) -> set[str]:
+        """Return the queues on which executions are known to start, for a process that serves all queues."""
+        return set()
+
     def _why_lacks_context(self, *, has_misfit: bool = False) -> str | None:
         """Return why the first parameter isn't meant for the context, with the fix. None if it may be.
 

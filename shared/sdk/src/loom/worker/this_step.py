@@ -6,7 +6,7 @@ import dataclasses
 import secrets
 import sys
 from collections import Counter
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from contextvars import ContextVar
 from dataclasses import dataclass, field
@@ -17,7 +17,7 @@ from urllib.parse import quote
 
 from loom.client.running_step import RUNNING_STEP
 from loom.client.values.annotations import read_signature
-from loom.ids import Token
+from loom.ids import Instant, Token
 from loom.kernel.model.conversations import Message, Usage
 from loom.misuse import misuse
 from loom.worker.checkpoint import Checkpoint
@@ -32,6 +32,9 @@ if TYPE_CHECKING:
     from loom.worker.step_calls.step_logs import AttemptLines
 
 Ending = Literal["cancel", "detached", "timeout"]
+
+ReadTimes = Callable[[], tuple[Instant, Instant] | None]
+"""Returns the execution's start and the present on the store's clock, or None if the log can't record a delay."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True, eq=False)
@@ -67,6 +70,7 @@ class ThisStep:
     _result_waits: ResultWaits | None = field(default=None, repr=False)  # None outside a worker
     _awaited: list[str] = field(default_factory=list, repr=False)  # ids; shared with the steps that this one calls
     _given: list[Any] = field(default_factory=list, repr=False)  # the function and its arguments, once it is called
+    _read_times: ReadTimes | None = field(default=None, repr=False)  # None outside a worker
     _may_repeat: bool = field(default=False, repr=False)  # a worker runs it, and it lacks `once`
     _endings: list[Ending] = field(default_factory=list, repr=False)  # shared with the steps that this one calls
     _seen_endings: set[Ending] = field(default_factory=set, repr=False)  # shared like the endings

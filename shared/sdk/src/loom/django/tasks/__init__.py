@@ -2,6 +2,7 @@
 
 One workflow runs all tasks, because a worker only claims the workflows that it lists. `calls.py` has the input of that
 workflow, `runs.py` the workflow and its step, and `results.py` turns an event log into Django's `TaskResult`.
+`misfits.py` leaves a task to a newer worker during a deploy.
 """
 
 from loom.django.tasks.backend import Backend

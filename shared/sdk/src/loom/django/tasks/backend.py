@@ -19,9 +19,9 @@ import loom
 import loom.django
 from loom.clock import ms_of
 from loom.django.tasks.attempts import describe_failure
-from loom.django.tasks.calls import describe_call, import_task, make_result, set_members
+from loom.django.tasks.calls import allow_if_of_setup, describe_call, import_task, make_result, set_members
 from loom.django.tasks.results import Story, read_waiting
-from loom.django.tasks.runs import WORKFLOW, run_task
+from loom.django.tasks.runs import WORKFLOW, run_task, run_task_in_process
 from loom.errors import ExecutionGone, NotFound
 from loom.kernel import calls as c
 from loom.kernel.model.heads import Status
@@ -53,6 +53,11 @@ class Backend(BaseTaskBackend):  # type: ignore[misc]
         if reason := _why_invalid(self.options):
             raise ImproperlyConfigured(f"TASKS[{alias!r}]['OPTIONS'] {reason}")
 
+    def validate_task(self, task: Any) -> None:
+        """Raise InvalidTask if the backend can't run the task. Django also calls this when a task is defined."""
+        super().validate_task(task)
+        allow_if_of_setup(task)
+
     def enqueue(self, task: Any, args: Any, kwargs: Any) -> Any:
         """Start the task. Raises InvalidTask if a worker wouldn't find the task by its path."""
         self.validate_task(task)
@@ -60,7 +65,8 @@ class Backend(BaseTaskBackend):  # type: ignore[misc]
             raise InvalidTask(f"{task.module_path} is another task: give each function with @task its own name")
         call = describe_call(task, args, kwargs, self.alias)
         id = f"task-{get_random_string(32)}"
-        start = run_task.options(id=id, queue=call["queue"], priority=call["priority"] or None)
+        workflow = run_task_in_process if self.options.get("process") else run_task
+        start = workflow.options(id=id, queue=call["queue"], priority=call["priority"] or None)
 
         if connection.vendor == "postgresql":
             _QuietOutbox(loom.django.client).start(connection, start, call)

@@ -13,6 +13,9 @@ from django.tasks.exceptions import InvalidTask
 from django.utils import timezone
 from django.utils.json import normalize_json
 
+_MODULES_OF_SETUP: set[str] = set()
+"""The modules that have defined tasks while Django loaded its apps. Each worker has imported them, too."""
+
 
 class Call(TypedDict):
     """The input of the workflow. Executions of every release must stay readable."""
@@ -93,10 +96,16 @@ def import_task(path: str, backend: str) -> Any:
     return task
 
 
+def allow_if_of_setup(task: Any) -> None:
+    """Allow the task's module if Django is loading its apps. Wagtail, for one, has such tasks in a library."""
+    if apps.loading and not apps.ready:
+        _MODULES_OF_SETUP.add(task.func.__module__)
+
+
 def _is_allowed(module: str, backend: str) -> bool:
     if "__main__" in module.split("."):  # the import would run a program
         return False
-    if apps.get_containing_app_config(module) is not None:
+    if module in _MODULES_OF_SETUP or apps.get_containing_app_config(module) is not None:
         return True
     return any(f"{module}.".startswith(f"{listed}.") for listed in read_options(backend).get("modules", ()))
 

@@ -9,18 +9,21 @@ from dataclasses import asdict
 from datetime import datetime
 from typing import Any, cast
 
+from django.conf import settings
 from django.tasks import TaskContext, TaskResultStatus, task_backends
 from django.tasks.base import TaskError
 from django.tasks.signals import task_finished, task_started
 from django.utils import timezone
 
 from loom.client.values.failures import OF_JOB
+from loom.django import project
 from loom.django.tasks.attempts import Attempts, name_class
 from loom.django.tasks.calls import Call, make_plain, make_result, read_options, set_members
+from loom.django.tasks.misfits import delay_misfit
 from loom.errors import StepFailed
 from loom.kernel.text.tracebacks import drop_loom_frames
 from loom.worker.context import Context
-from loom.worker.registry import workflow
+from loom.worker.registry import Workflow
 from loom.worker.step_calls.functions import describe_exit
 from loom.worker.steps import step
 from loom.worker.this_step import this_step
@@ -28,8 +31,18 @@ from loom.worker.this_step import this_step
 WORKFLOW = "django.task"
 
 
-@workflow(name=WORKFLOW, on_bug="fail")
-async def run_task(ctx: Context, call: Any) -> Any:
+class _TaskWorkflow(Workflow[[Any], Any]):
+    """A version of the workflow. Both have the same function, which reads the options of the task's backend."""
+
+    def _needs_process(self) -> bool:
+        # A project without processes still finishes the tasks of former settings, but needs no second poll for them.
+        return self is run_task_in_process and any(read_options(alias).get("process") for alias in settings.TASKS)
+
+    def _list_queues(self) -> set[str]:
+        return project.list_task_queues()
+
+
+async def _run_task(ctx: Context, call: Any) -> Any:
     """Run a task of Django, and return its result."""
     if not isinstance(call, dict):
         raise TypeError(f"{WORKFLOW} only takes the calls that Django's backend makes: use the task's `enqueue`")
@@ -53,12 +66,22 @@ async def run_task(ctx: Context, call: Any) -> Any:
         raise
 
 
+run_task = _TaskWorkflow(_run_task, WORKFLOW, "0", on_bug="fail")
+
+run_task_in_process = _TaskWorkflow(_run_task, WORKFLOW, "process", on_bug="fail")
+"""The version for backends with `process`. A worker claims it separately, so other tasks don't wait for a process.
+
+With another name instead of another version, programs of 0.7.0 couldn't read the results.
+"""
+
+
 def read_details(details: Any) -> dict[str, Any]:
     """Return what an attempt has added to its error. Empty if the worker has ended the attempt."""
     return details["task"] if isinstance(details, dict) and "task" in details else {}
 
 
 def _attempt(call: Call) -> dict[str, Any]:
+    delay_misfit(call)
     attempts = Attempts()
     result = None
     try:

@@ -19,6 +19,7 @@ from loom.kernel.model.routed_steps import WORKFLOW_PREFIX, read_route
 from loom.kernel.model.tallies import Tally, count_unsettled
 from loom.kernel.model.times import LAST
 from loom.kernel.store.digests import chain_id
+from loom.kernel.store.rates import misfit_of
 from loom.kernel.text.budgets import is_spent
 from loom.kernel.text.commands import has_full_log, needs_new_code, needs_newer_workers
 from loom.kernel.text.debts import format_number
@@ -196,6 +197,8 @@ def format_reason(head: Head, reason: Reason, now: Instant) -> str:
 
 
 def _format_delayed_step(reason: Reason, left: str) -> str:
+    if cause := misfit_of(reason.detail):
+        return f"waits for a worker with newer code, because {cause}"
     if reason.code == "rate":
         return f'has a step that the rate "{reason.detail}" holds for another {left}'
     return f"has a step that {reason.detail}"
@@ -306,6 +309,8 @@ def format_next(head: Head, reason: Reason, now: Instant, parents: Sequence[Head
             return "The execution waits until somebody decides."
         case "timer":
             return f"The timer fires at {show_second(reason.until or now)}."
+        case "rate" if misfit_of(reason.detail):
+            return f"Finish the deploy. The next worker tries at {show_second(reason.until or now)}."
         case "rate":
             return f"The step's turn comes at {show_second(reason.until or now)}."
         case "pause-over":

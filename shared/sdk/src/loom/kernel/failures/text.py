@@ -23,7 +23,7 @@ from loom.kernel.explain.text import (
 from loom.kernel.model.command_ids import name_in
 from loom.kernel.model.heads import Head
 from loom.kernel.store.digests import chain_id
-from loom.kernel.store.rates import PLACE
+from loom.kernel.store.rates import PLACE, misfit_of
 from loom.kernel.text.commands import has_full_log, needs_new_code, needs_newer_workers, needs_verdicts
 from loom.kernel.text.debts import advise_on
 from loom.kernel.text.pauses import OLD_WORKERS_ADVICE, format_held
@@ -148,6 +148,8 @@ def format_rate_delays(delays: Iterable[Reason], *, more: bool) -> list[str]:
 
 
 def _name_rate(rate: str | None) -> str:
+    if cause := misfit_of(rate):
+        return f"A worker's older code ({cause})"
     return "The share for slow retries" if rate == PLACE else f'The rate "{rate}"'
 
 

@@ -17,6 +17,9 @@ WAIT_PREFIX = "~rate "
 PLACE = "~place"
 """Stands for the name of a rate in the wait of slow retries, whose share of a worker's places works like a rate."""
 
+MISFIT = "~misfit: "
+"""Stands for the name of a rate, and is followed by a cause, if a step waits for a worker with newer code."""
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class RateRow:
@@ -42,6 +45,13 @@ def rate_of(wait: Wait) -> str | None:
     """Return the name of the rate if this is the wait for a turn, or None."""
     is_for_rate = isinstance(wait, TimerWait) and wait.id.startswith(WAIT_PREFIX)
     return wait.id.removeprefix(WAIT_PREFIX) if is_for_rate else None
+
+
+def misfit_of(rate: str | None) -> str | None:
+    """Return why a worker's code couldn't begin the step, or None if this is the name of a real rate."""
+    if rate is None or not rate.startswith(MISFIT):
+        return None
+    return rate.removeprefix(MISFIT)
 
 
 def list_rate_delays(waits: Iterable[Wait], since: Instant | None, now: Instant) -> tuple[Reason, ...]:

@@ -20,7 +20,7 @@ from loom.kernel.model.raw_json import RawJson
 from loom.kernel.model.routed_steps import Route, read_route
 from loom.kernel.model.tallies import Tally, read_tally
 from loom.kernel.store import map_progress
-from loom.kernel.store.rates import PLACE, WAIT_PREFIX, rate_of
+from loom.kernel.store.rates import MISFIT, PLACE, WAIT_PREFIX, misfit_of, rate_of
 from loom.kernel.text.tallies import format_tally
 from loom.kernel.text.times import show_duration, show_instant
 
@@ -142,6 +142,8 @@ def _format_resumed(form: payloads.ExecutionResumed) -> str:
         return "its wait for a budget was over"
     if by == "resume" and wait == WAIT_PREFIX + PLACE:
         return "its slow retry asks for a place again"
+    if by == "resume" and wait and wait.startswith(WAIT_PREFIX + MISFIT):
+        return "its step asks for a worker with newer code again"
     if by == "resume" and wait and wait.startswith(WAIT_PREFIX):
         return f"its turn of the rate {wait.removeprefix(WAIT_PREFIX)} came"
     if by == "resume" and wait:  # messages and operators answer with another `by`
@@ -262,6 +264,8 @@ def _format_step_delayed(form: payloads.StepDelayed) -> str:
         return f"{form['command']} {'waits for room in a budget' if form['budget'] else 'asks its budgets again'}"
     if form["rate"] == PAUSE:
         return f"{form['command']} is held by a pause"
+    if cause := misfit_of(form["rate"]):
+        return f"{form['command']} waits for a worker with newer code, until {show_instant(form['until'])}: {cause}"
     return f"{form['command']} waits for the rate {form['rate']}, until {show_instant(form['until'])}"
 
 
@@ -324,6 +328,8 @@ def format_wait(wait: p.Wait) -> str:
             what = f"a turn of the rate {rate}" if (rate := rate_of(wait)) else "timer"
             if rate == PLACE:
                 what = "a turn among the slow retries"
+            elif misfit_of(rate):
+                what = "a worker with newer code"
             return f"{what} at {show_instant(timer.wake_at)}"
         case p.TimerWait() if pause_of(wait) is not None:
             return "the end of a pause"

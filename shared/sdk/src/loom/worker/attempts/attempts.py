@@ -45,7 +45,7 @@ from loom.worker.step_calls.variables import make_step_variables
 from loom.worker.step_options.budgets import count_reservation
 from loom.worker.step_options.transactions import TURN, Turn
 from loom.worker.steps import Step, retry_of
-from loom.worker.this_step import Ending, ThisStep, WithWatchedKey, as_this_step
+from loom.worker.this_step import Ending, ReadTimes, ThisStep, WithWatchedKey, as_this_step
 
 if TYPE_CHECKING:
     from loom.worker.step_calls.slow_retries import Ticket
@@ -250,6 +250,7 @@ class Attempts:
         check_pauses: Callable[[Command], Awaitable[None]],
         destination: Destination,
         result_waits: ResultWaits,
+        read_times: ReadTimes,
         lines: LineStore | None = None,
     ) -> None:
         self.beginning: deque[RunningAttempt] = deque()  # those that wait until the log has their beginning
@@ -271,6 +272,7 @@ class Attempts:
         self._check_pauses = check_pauses
         self._destination = destination
         self._result_waits = result_waits
+        self._read_times = read_times
         self._lines = lines
 
     @property
@@ -324,6 +326,7 @@ class Attempts:
             _lines=lines,
             _destination=self._destination,
             _result_waits=self._result_waits,
+            _read_times=self._read_times,
             _may_repeat=not request.step.once,
             _spending=None if reservation is None else reservation.spending,
         )

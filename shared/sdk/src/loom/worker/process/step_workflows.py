@@ -88,6 +88,8 @@ def list_process_jobs(workflows: Iterable[Workflow[..., Any]]) -> set[str]:
         is_local_job = isinstance(each, Job) and each.step.queue is None
         if isinstance(each, Job | StepWorkflow) and each.step._process and (is_local_job or each.serves_step):
             keys.add(each.key)
+        elif each._needs_process():
+            keys.add(each.key)
     return keys
 
 
@@ -99,12 +101,20 @@ def _add_steps_of_jobs(work: Iterable[Work], serves: Callable[[str], bool]) -> I
             yield each.step
 
 
-def split_by_queue(work: Iterable[Work], options: dict[str, Any]) -> list[tuple[list[Work], dict[str, Any]]]:
-    """Return the work and options of each worker in a process that serves all queues. The workflows come first."""
+def split_by_queue(
+    work: Iterable[Work], options: dict[str, Any], further: Iterable[tuple[str, Work]] = ()
+) -> list[tuple[list[Work], dict[str, Any]]]:
+    """Return the work and options of each worker in a process that serves all queues. The workflows come first.
+
+    `further` has pairs of a queue and a workflow that also runs there.
+    """
     queue, name = options.get("queue", "default"), options.get("name")
     by_queue: dict[str, list[Work]] = {queue: []}
     for each in _add_steps_of_jobs(work, lambda of_job: of_job != queue):
         by_queue.setdefault((each.queue if isinstance(each, Step) else None) or queue, []).append(each)
+    for other, each in further:
+        if other != queue:
+            by_queue.setdefault(other, []).append(each)
     own = by_queue.pop(queue)
     names = {other: name and f"{name}-{digest_of_text(other)[:8]}" for other in by_queue}
     others = [(steps, {**options, "queue": other, "name": names[other]}) for other, steps in by_queue.items()]

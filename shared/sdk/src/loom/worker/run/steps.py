@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING
 from loom.errors import NonDeterminism, StepFailed
 from loom.ids import Instant
 from loom.kernel import calls as c
+from loom.kernel.model.replay_rules import ReplayFor
 from loom.worker.attempts.attempts import Attempts, RunningAttempt
 from loom.worker.attempts.backoffs import Backoffs
 from loom.worker.attempts.rates import Permits
@@ -98,6 +99,7 @@ class Steps:
             partial(_check_pauses, owned),  # a method would form a cycle, which keeps the run's values in memory
             runtime.destinations[head.namespace],
             runtime.result_waits,
+            partial(_read_times, owned),
             owned.lines,
         )
         self._routed_report: c.PendingWork | None = None  # the last one for which `_consume_routed` has looked
@@ -781,6 +783,13 @@ class Steps:
         if instance.ended_under or instance.seen_cancel_seq or has_had_cleanup(instance):
             await self.unawaited_note.write()
         await self._blocked_note.write()
+
+
+def _read_times(owned: OwnedExecution) -> tuple[Instant, Instant] | None:
+    if owned.instance.rules.number < ReplayFor.RATES:
+        # While that gate is off, the store refuses the event of a delay.
+        return None
+    return owned.instance.receipts.started_at, owned.now()
 
 
 async def _check_pauses(owned: OwnedExecution, step: Command) -> None:

@@ -20,6 +20,9 @@ CANCELS_S = 1.0  # between the polls for cancelled executions, while no process 
 PRIORITY_MAX = 100
 KINDS_MAX = 100
 
+_DIVIDED_BY_VERSION = {"django.task"}
+"""Workflows whose starts always name their version. Only one version needs a process, and must not delay the other."""
+
 
 class _Shares:
     """The division of a namespace's workflows between the two loops."""
@@ -31,8 +34,8 @@ class _Shares:
         self.drained: set[str] = set()
         """Crowded workflows whose queue has run empty. They stay with the heavy loop until the light one takes them."""
         # The store's choice of the newest version assumes that one poll names all versions.
-        names = {WorkflowKey.parse(key).name for key in room.jobs}
-        self._jobs = {key for key in workflows if WorkflowKey.parse(key).name in names}
+        names = {WorkflowKey.parse(key).name for key in room.jobs} - _DIVIDED_BY_VERSION
+        self._jobs = {key for key in workflows if key in room.jobs or WorkflowKey.parse(key).name in names}
 
     def is_heavy(self, key: str) -> bool:
         return key in self._jobs or (self.namespace, key) in self.room.crowded

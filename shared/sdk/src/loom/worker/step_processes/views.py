@@ -16,7 +16,7 @@ from loom.worker.step_calls.result_waits import ResultWaits, StepView
 from loom.worker.step_calls.spending import Spending
 from loom.worker.step_processes.enqueuing import open_destination
 from loom.worker.step_processes.messages import Ask
-from loom.worker.this_step import Ending, ThisStep
+from loom.worker.this_step import Ending, ReadTimes, ThisStep
 
 _FIXED = ("name", "execution_id", "attempt", "idempotency_key", "fence", "deadline", "scheduled_at", "_may_repeat")
 
@@ -47,6 +47,8 @@ def answer(view: ThisStep, topic: str, *values: Any) -> object:
             cast(ResultWaits, view._result_waits).begin(view, *values, has_process=True)
         case "end_wait":
             cast(ResultWaits, view._result_waits).end(view, *values)
+        case "times":
+            return cast(ReadTimes, view._read_times)()
         case "beat":
             cast(HeartbeatTimer, view._heartbeat).beat()
         case "report":
@@ -79,6 +81,7 @@ def make_view(described: dict[str, Any], ask: Ask) -> ThisStep:
         _spending=spending,
         _destination=described["destination"] and open_destination(ask, *described["destination"]),
         _result_waits=_ResultWaits(ask),
+        _read_times=lambda: ask("times"),
         _endings=_Endings(ask),
     )
 

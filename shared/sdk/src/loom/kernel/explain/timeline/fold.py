@@ -19,7 +19,7 @@ from loom.kernel.model.events import EventKind as K
 from loom.kernel.model.parks import PAUSE, PUT_OFF, pause_of
 from loom.kernel.model.raw_json import UNREADABLE
 from loom.kernel.model.routed_steps import read_route
-from loom.kernel.store.rates import rate_of
+from loom.kernel.store.rates import misfit_of, rate_of
 from loom.kernel.text.events import describe_repeat, format_block, format_event, format_failure, format_value, shorten
 
 TEXT_MAX = 200
@@ -118,6 +118,8 @@ class Timeline:
             # The log doesn't know the end of a pause.
             note = "paused"
             due_at = None
+        elif cause := misfit_of(form.get("rate")):
+            note = _cut(cause)
         self._update(key, event, replace(row, spans=spans, due_at=due_at, state="waiting", note=note))
 
     def _end_step(self, event: Event, form: Form) -> None:
