@@ -35,7 +35,7 @@ async def run(names: list[str], server: Server, folder: Path, output: Output) ->
     Return the records of parent and children, and the name of the worker that was suspended.
     """
     began = time.monotonic()
-    course = Course(server.url, folder, "audit", lambda text: output.note(f"{time.monotonic() - began:5.1f} s  {text}"))
+    course = Course(server.url, folder, "audit", lambda text: output.say(f"{time.monotonic() - began:5.1f} s  {text}"))
     for_kill, for_freeze, for_server = (course.hold(names[len(names) // part]) for part in (8, 4, 2))
     try:
         await course.start(names)
@@ -71,11 +71,11 @@ def collect(names: list[str], records: list[Record], frozen: str, folder: Path) 
 def show(evidence: Evidence, output: Output) -> bool:
     """Print the table, and the timeline of the child that was taken over. Return True if every claim holds."""
     claims = judge(evidence)
-    output.note("")
+    output.say("")
     rows = tuple(("holds" if claim.holds else "BROKEN", claim.text, claim.found) for claim in claims)
     output.result(None, TableBlock(("", "check", "result"), rows, "Checks of the records and the logs"))
     if traceparent := evidence.parent.events[0].traceparent:
-        output.note(f"trace {trace_of(traceparent)}")
+        output.say(f"trace {trace_of(traceparent)}")
     refused = {execution_id for execution_id, _ in late_writes(evidence)}
     for record in evidence.children:
         if record.head.execution_id in refused:
@@ -105,20 +105,20 @@ def main() -> int:
     stack = parser.parse_args().stack
     output, names = Output(), list_packages()
     folder = Path(tempfile.mkdtemp(prefix="loom-demo-"))
-    output.note(f"starting Loom, with its data and logs in {folder}")
+    output.say(f"starting Loom, with its data and logs in {folder}")
     try:
         with running_server(stack, folder) as server:
             records, frozen = asyncio.run(run(names, server, folder, output))
     except TooLate as late:
-        output.note(f"loom: {late}")
+        output.say(f"loom: {late}")
         return 1
     except (NoKafka, NoPostgres, NoReplica) as why:
-        output.note(str(why))
+        output.say(str(why))
         return 2
     if not show(collect(names, records, frozen, folder), output):
-        output.note(f"A check failed; the logs and databases are in {folder}")
+        output.say(f"A check failed; the logs and databases are in {folder}")
         return 1
-    output.note("All checks passed.")
+    output.say("All checks passed.")
     shutil.rmtree(folder)
     return 0
 

@@ -340,7 +340,7 @@ async def memory_is_bounded(scene):
     """Nobody waits for these executions, and these workers never poll again."""
     looks, call = scene.polls.looks, scene.make_poll()
     for number in range(recent_looks.LOOKS_MAX):
-        looks.note_running("shop", f"id-{number}")
+        looks.track_running("shop", f"id-{number}")
         looks.begin(replace(call, owner=f"worker-{number}"))
 
     assert len(looks._running) + len(looks._queues["shop"]) <= recent_looks.LOOKS_MAX
@@ -351,7 +351,7 @@ MUTANTS = {
     work_whose_hint_is_lost_waits_for_one_pause: (LongPolls, "_wait_first", "+ self._look_again_s", "+ 2.25"),
     worker_that_is_handed_all_its_work_goes_on_asking: (
         RecentLooks,
-        "note_empty",
+        "track_empty",
         "look.grant_secret =",
         "look.at, look.grant_secret = self._clock(),",
     ),
@@ -359,7 +359,7 @@ MUTANTS = {
     hint_between_two_polls_is_not_missed: (LongPolls, "_notify", 'what == "claims"', "False"),
     work_that_arrives_during_a_read_is_not_missed: (
         RecentLooks,
-        "note_empty",
+        "track_empty",
         "self._locate(call)",
         "self.begin(call) or self._locate(call)",
     ),

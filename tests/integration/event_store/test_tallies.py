@@ -176,7 +176,7 @@ async def test_many_failures_are_sorted_in_the_background(subject, monkeypatch):
     await harness.pass_time(SETTLE_MS + 1)
     await stats_loop.step()
     assert (await read(harness))["failed"] == 0
-    stats_loop.note_write()
+    stats_loop.track_write()
     await stats_loop.step()
     assert (await read(harness))["failed"] == 5
 

@@ -943,7 +943,7 @@ MUTANTS = {
         test_a_step_in_a_pause_is_closed_when_the_workflow_ends,
     ),
     "no closing before the workflow goes on": (
-        patch_function("_note_done", lambda *_: None, OpenReceipts),
+        patch_function("_track_done", lambda *_: None, OpenReceipts),
         partial(_AFTER_END, end="cleanup"),
     ),
 }

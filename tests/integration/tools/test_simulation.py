@@ -126,7 +126,7 @@ def test_an_undo_excuses_no_payment_that_begins_after_a_cleanup():
     story = Story((Start((Saga((payments,)),)), stories.KillWorker(after=1, down=100), Cancel()))
 
     assert judge(story) == {}
-    with patch_function("note_wait", no_op, Debts)(), patch_function("_has_rate", no_op, starter)():
+    with patch_function("track_wait", no_op, Debts)(), patch_function("_has_rate", no_op, starter)():
         assert "cleanups_come_last" in judge(story)
 
 

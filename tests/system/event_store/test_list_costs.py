@@ -138,7 +138,9 @@ async def test_failing_steps_and_waiting_messages_cost_the_same_among_100_000(co
         pages = [
             {"first": name, "last": name, "searched": 100, "limit": 10, "overdue_at": 0} for name in ("n", "other")
         ]
-        reads = product([STATEMENTS[name] for name in ("failing_notes", "ended_before_messages", "unsearched")], pages)
+        reads = product(
+            [STATEMENTS[name] for name in ("failing_notices", "ended_before_messages", "unsearched")], pages
+        )
         costs.append([await count_pages(connection, read.text, *read.bind(page)) for read, page in reads])
 
     assert all(many <= ROOM * few for few, many in zip(*costs, strict=True)), costs

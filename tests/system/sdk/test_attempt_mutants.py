@@ -8,7 +8,7 @@ from loom.worker.attempts import rates, retry_after
 from loom.worker.attempts.attempts import Attempts
 from loom.worker.attempts.rates import Permits
 from loom.worker.checkpoint import Checkpoint
-from loom.worker.run.hung_steps import HungNote
+from loom.worker.run.hung_steps import HungNotice
 from loom.worker.runner import Worker
 from loom.worker.step_calls.heartbeats import HeartbeatTimer
 from loom.worker.step_calls.reporter import Reporter
@@ -37,7 +37,7 @@ MUTANTS = {
     "late checkpoint": (Attempts, "_supersede", no_op, WAKES),
     "late report": (Reporter, "finish", do_nothing, WAKES),
     "no note": (
-        HungNote,
+        HungNotice,
         "write",
         do_nothing,
         beats.test_why_and_the_needs_name_a_hung_thread_until_its_step_has_ended,

@@ -15,7 +15,7 @@ from loom.kernel.text import commands
 from loom.testing import Loom, run_virtually
 from loom.worker.commands.maps import Maps
 from loom.worker.run.exits import Exits
-from loom.worker.run.filling_note import FillingNote
+from loom.worker.run.filling_notice import FillingNotice
 from loom.worker.run.steps import Steps
 from tests.fixtures.cli.shell import Shell
 from tests.fixtures.mutants.rewriting import rewrite_in_place
@@ -303,12 +303,12 @@ MUTANTS = [
     (test_steps_that_keep_failing_name_their_worker, needs._group, "place < CAUSES_MAX", "False"),
     (test_a_new_parameter_needs_a_resume_after_the_deploy, commands.needs_newer_workers, '== "Meaning', '!= "Meaning'),
     (LISTED, needs._find_filling, "FILLING_MS", "0"),
-    (LISTED, FillingNote.write, " and not listed.items", ""),
-    (LISTED, Steps.note_blocked, "self._owned.filling_seq", "1_000"),
+    (LISTED, FillingNotice.write, " and not listed.items", ""),
+    (LISTED, Steps.write_step_notices, "self._owned.filling_seq", "1_000"),
     (LISTED, Exits._continue, "self._owned.filling_seq", "1_000"),
     (test_the_advice_after_a_full_log_is_true, Exits._write_end, "self._owned.filling_seq", "1_000"),
     (test_the_advice_after_a_full_log_is_true, commands.has_full_log, '== "failed"', '== ""'),
-    (test_a_log_that_fills_without_a_park_is_listed, Steps.note_waits, "self._owned.filling_seq", "1_000"),
+    (test_a_log_that_fills_without_a_park_is_listed, Steps.write_notices, "self._owned.filling_seq", "1_000"),
     (test_an_ordinary_day_with_deploys_and_a_large_map_lists_nothing, Maps.count_longest, "[self._longest,", "[0,"),
 ]
 

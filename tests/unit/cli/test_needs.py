@@ -13,7 +13,7 @@ from loom.testing import Loom, run_virtually
 from loom.worker.replay.instance import WorkflowInstance
 from loom.worker.replay.unwindings import Unwindings
 from loom.worker.run.exits import Exits
-from loom.worker.run.failing_note import FailingNote
+from loom.worker.run.failing_notice import FailingNotice
 from loom.worker.run.failure_hooks import FailureHooks
 from loom.worker.run.steps import Steps
 from loom.worker.run.waits import Waits
@@ -336,12 +336,12 @@ MUTANTS = {
     test_a_timeout_in_a_thread_keeps_the_users_line: [(functions, "_await_thread", "(TimeoutError)", "()")],
     test_a_step_is_listed_from_its_third_failure_until_it_succeeds: [
         (WorkflowInstance, "_mark_retried", "FAILING_AFTER", "1"),
-        (Steps, "note_blocked", "instance.failing_steps", "False"),
+        (Steps, "write_step_notices", "instance.failing_steps", "False"),
         (Exits, "end", "self._instance.failing_steps", "False"),
     ],
     test_a_step_that_never_parks_is_listed_until_the_workflow_gives_it_up: [
-        (Steps, "note_waits", "instance.failing_steps", "False"),
-        (FailingNote, "write", "each.open and ", ""),
+        (Steps, "write_notices", "instance.failing_steps", "False"),
+        (FailingNotice, "write", "each.open and ", ""),
     ],
     test_a_cancel_is_no_failure: [(Exits, "_end_cancelled", "head.has_timed_out", "True")],
     test_a_cleanup_that_is_cut_off_before_its_step_is_listed_beside_undos: [

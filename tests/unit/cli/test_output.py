@@ -32,7 +32,7 @@ def test_only_results_go_to_stdout() -> None:
     output, stdout, stderr = an_output()
 
     output.result({"a": 1}, FieldsBlock((("a", "1"),)), TableBlock(("b",), (("2",),)))
-    output.note("noted")
+    output.say("noted")
     output.hint("loom list", "to see it")
     output.problem(NotFound("no execution x", execution_id="x"))
 

@@ -110,7 +110,7 @@ def test_waits_for_a_worker_and_takeovers_have_rows():
     driver.claim(owner="other").append(step("COMPLETED"))
 
     assert waiting == [("queued", "waiting", 0, None)]
-    assert [(row.name, row.note) for row in read_rows(driver)] == [
+    assert [(row.name, row.remark) for row in read_rows(driver)] == [
         ("queued", "until me claimed it"),
         ("pay", "run again: begun under token 1.1"),
         ("taken over", "by other"),
@@ -221,7 +221,7 @@ def test_an_event_names_the_operator_who_caused_it():
     timeline = Timeline()
     timeline.add(cancel)
 
-    assert [row.note for row in timeline.rows.values()] == ["by ada"]
+    assert [row.remark for row in timeline.rows.values()] == ["by ada"]
     assert list(format_events([cancel])) == ["by request (by ada)"]
 
 

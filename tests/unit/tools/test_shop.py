@@ -248,7 +248,7 @@ GUARDS = {
             workers=1,
             places=2,
         ),
-        (Unwinder._note_success, "await self._confirm_children(payments)", "pass"),
+        (Unwinder._track_success, "await self._confirm_children(payments)", "pass"),
     ),
     "`loom why` names a kept payment although a cancel has come since": (
         draw_story(1_100_489),
@@ -264,7 +264,7 @@ GUARDS = {
     ),
     "children that are claimed beside their cancelled parent ship nothing": (
         Story((Order(items=2), Crash(down=1200, when="ship", nth=1), Cancel(after=200)), ("ship child",)),
-        (Starter.note_claim_of_child, "= is_late and", "= False and"),
+        (Starter.track_claim_of_child, "= is_late and", "= False and"),
     ),
     "a preview promises no undo of a cancelled child": (
         Story((Order(), Lose("ship"), Terminate(when="ship")), ("ship child", "ship once"), settles="named"),

@@ -19,5 +19,5 @@ def _note_and_halt(output: Output, text: str) -> None:
 
 
 if __name__ == "__main__":
-    with patch.object(Output, "note", _note_and_halt):
+    with patch.object(Output, "say", _note_and_halt):
         sys.exit(main())

@@ -91,7 +91,7 @@ MUTANTS = {
             traits=("order split",),
             places=1,
         ),
-        combine(patch_function("note_wait", no_op, Debts), patch_function("count_places", lambda _: 100, Steps)),
+        combine(patch_function("track_wait", no_op, Debts), patch_function("count_places", lambda _: 100, Steps)),
     ),
     "step that is begun before it has its permit": Mutant(
         "customers_are_heard",

@@ -117,7 +117,7 @@ class Channel:
         await asyncio.sleep(seconds)
         self._interruptions -= 1
         for bus in self.listeners:
-            bus.note_gap()
+            bus.track_gap()
 
 
 @contextmanager

@@ -186,7 +186,7 @@ class _Interpreter:
     def _step(self, step: p.Step, place: str, what: str = "", cleans: str | None = None) -> Awaitable[str]:
         what = what or place
         future = asyncio.ensure_future(self._call(step, place, what, cleans))
-        future.add_done_callback(lambda _: self._note_result(future, what, step.name))
+        future.add_done_callback(lambda _: self._track_result(future, what, step.name))
         return future
 
     async def _leave(self, leave: p.Leave, place: str) -> None:
@@ -208,7 +208,7 @@ class _Interpreter:
         job = {name: getattr(step, name) for name in ("takes", "trouble", "rated", "undo")} | {"pace": pace}
         return function(job | {"what": what, "place": place, "cleans": cleans})
 
-    def _note_result(self, future: asyncio.Future[str], what: str, name: str) -> None:
+    def _track_result(self, future: asyncio.Future[str], what: str, name: str) -> None:
         if not future.cancelled() and future.exception() is None:
             self._diary.results[what] = future.result(), name
 

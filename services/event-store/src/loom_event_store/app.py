@@ -76,7 +76,7 @@ def build_service(
     of_timers = (READ,) if settings.timers_url and notifying is None else ()
     stats_loop = StatsLoop(store)
 
-    on_write = Wakeups(polls, ends, relay, stats_loop.note_write).on_write
+    on_write = Wakeups(polls, ends, relay, stats_loop.track_write).on_write
     if notifying is not None:
         notifying.on_write = on_write
     backend = Backend(own, settings.limits, polls, on_write, router)

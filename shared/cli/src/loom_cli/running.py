@@ -64,7 +64,7 @@ def _begin(words: Sequence[str], connect: Connect, output: Output) -> Coroutine[
         output.result(None, TextBlock(answer))
         return Exit.COMPLETED
     if words[0] not in SUMMARIES:
-        output.note(f"loom: unknown command {words[0]}: {_suggest(words[0])}")
+        output.say(f"loom: unknown command {words[0]}: {_suggest(words[0])}")
         return Exit.USAGE
     command = load_command(words[0])
     args = Namespace()
@@ -113,13 +113,13 @@ def _report(command: Command, args: Namespace, output: Output, error: Exception)
             output.problem(error, getattr(args, "url", None))
             return exit_of_error(error)
         case Shredded() | UnsupportedValue():
-            output.note(f"loom: {error}")
+            output.say(f"loom: {error}")
             return Exit.FAILED
         case ModuleNotFoundError():  # not from a user's file, because commands report those errors themselves
             extra = "server" if command.name in services.COMMANDS else "embedded"
-            output.note(explain_missing(error, f"loom {command.name}", extra=extra))
+            output.say(explain_missing(error, f"loom {command.name}", extra=extra))
         case _:
-            output.note(f"loom: settings: {error}")
+            output.say(f"loom: settings: {error}")
     return Exit.USAGE
 
 

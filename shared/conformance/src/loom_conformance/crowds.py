@@ -191,7 +191,7 @@ async def heads_without_a_digest_are_listed_and_hide_nothing_silently(harness: H
     await _check_listed_or_announced(harness, "ship")
 
 
-async def _put_note(execution: Execution, ref: str, data: bytes) -> None:
+async def _put_notice(execution: Execution, ref: str, data: bytes) -> None:
     own: dict[str, Any] = {"credential": execution.credential, "ref": ref, "data": data}
     await execution.store.ask(c.PutTranscript(**execution.at, **own))
 
@@ -201,9 +201,9 @@ async def many_notes_hide_no_other_workflow(harness: Harness) -> None:
     """I76: neither those of failing steps, nor those of runs that have returned."""
     for each in await _start_both_workflows(harness, begin()):
         since = Instant((await each.head()).status_at - needs.ENDING_MS)
-        await _put_note(each, failing_steps.REF, failing_steps.write_note("0/pay/0", 3, since, "OSError"))
-        await _put_note(
-            each, unawaited_steps.REF, unawaited_steps.write_note(unawaited_steps.EndNote(since, "0/pay/0"))
+        await _put_notice(each, failing_steps.REF, failing_steps.write_notice("0/pay/0", 3, since, "OSError"))
+        await _put_notice(
+            each, unawaited_steps.REF, unawaited_steps.write_notice(unawaited_steps.EndNotice(since, "0/pay/0"))
         )
 
     for code in ("retrying", "returned"):
@@ -252,8 +252,8 @@ async def many_hung_steps_hide_no_other_worker(harness: Harness) -> None:
     for owner in (*["crowded"] * CROWD, RARE):
         execution = await harness.start()
         await execution.claim(owner=owner)
-        note = hung_steps.write_note(execution.held_credential.token, owner, [("0/train/0", await harness.now())])
-        await _put_note(execution, hung_steps.REF, note)
+        notice = hung_steps.write_notice(execution.held_credential.token, owner, [("0/train/0", await harness.now())])
+        await _put_notice(execution, hung_steps.REF, notice)
 
     check_equal([need.code for need in (await _ask(harness)).items].count("hung"), 2, "the groups of hung steps")
 

@@ -360,12 +360,12 @@ async def an_untouched_start_without_a_queue_is_a_need(harness: Harness) -> None
 
 @SUITE.case
 async def an_old_note_about_a_filling_log_is_a_need(harness: Harness) -> None:
-    """A young or unreadable note is none, and an operator's end removes the note."""
+    """A young or unreadable notice is none, and an operator's end removes the notice."""
     now = await harness.now()
     _isolate(harness)
     old, young, unreadable = [await harness.start_owned() for _ in range(3)]
-    await old.put_transcript(filling_logs.REF, filling_logs.write_note(Instant(now - 600_000)))
-    await young.put_transcript(filling_logs.REF, filling_logs.write_note(now))
+    await old.put_transcript(filling_logs.REF, filling_logs.write_notice(Instant(now - 600_000)))
+    await young.put_transcript(filling_logs.REF, filling_logs.write_notice(now))
     await unreadable.put_transcript(filling_logs.REF, b"\xff")
 
     check_equal([(need.code, need.oldest) for need in (await _needs(harness)).items], [("log-filling", (old.ref,))])
@@ -375,13 +375,13 @@ async def an_old_note_about_a_filling_log_is_a_need(harness: Harness) -> None:
 
 @SUITE.case
 async def steps_that_keep_failing_are_needs_by_their_cause(harness: Harness) -> None:
-    """Parked or running, until a block or an end. An unreadable note hides no other."""
+    """Parked or running, until a block or an end. An unreadable notice hides no other."""
     _isolate(harness)
     errors = ("Down at a.py:1 in f: order 1", "Down at a.py:1 in f: order 2", "Down at a.py:2 in f: order 3")
     executions = parked, running, other = [await harness.start_owned() for _ in errors]
     for each, error in zip(executions, errors, strict=True):
         await each.put_transcript(
-            failing_steps.REF, failing_steps.write_note("0/charge/0", 17, (await each.head()).created_at, error)
+            failing_steps.REF, failing_steps.write_notice("0/charge/0", 17, (await each.head()).created_at, error)
         )
     await (await harness.start_owned()).put_transcript(failing_steps.REF, b"\xff")
     await parked.park(timer(delay_ms=600_000))

@@ -309,7 +309,7 @@ async def why_has_the_last_report_of_each_running_step(harness: Harness) -> None
 
 @SUITE.case
 async def a_hung_step_is_a_need_until_the_next_claim(harness: Harness) -> None:
-    """Its worker's note also counts after a park and a resume, because the thread stays."""
+    """Its worker's notice also counts after a park and a resume, because the thread stays."""
     execution = await harness.start_owned(namespace=mint("hung"))
     found = []
 
@@ -318,12 +318,12 @@ async def a_hung_step_is_a_need_until_the_next_claim(harness: Harness) -> None:
         hung = [need.oldest for need in needs.items if need.code == "hung"]
         found.append((hung, [(each.key, each.owner) for each in await _read_reasons(execution, "hung")]))
 
-    async def note() -> None:
-        data = hung_steps.write_note(execution.held_credential.token, "gpu-1", [("0/train/0", await harness.now())])
+    async def notice() -> None:
+        data = hung_steps.write_notice(execution.held_credential.token, "gpu-1", [("0/train/0", await harness.now())])
         await execution.put_transcript(hung_steps.REF, data)
 
     park, claim = partial(execution.park, timer()), execution.claim
-    for change in (note, park, execution.resume, claim, note, execution.release, claim, park, execution.terminate):
+    for change in (notice, park, execution.resume, claim, notice, execution.release, claim, park, execution.terminate):
         await change()
         await look()
 

@@ -1022,10 +1022,10 @@ async def an_audit_event_needs_no_credential(harness: Harness) -> None:
     ):
         before = await execution.head()
 
-        noted = await execution.note("EXECUTION_DENIED", {"who": "somebody"})
+        annotated = await execution.note("EXECUTION_DENIED", {"who": "somebody"})
 
         head = await execution.head()
-        check_equal((noted.seq, head.last_seq), (before.last_seq + 1, noted.seq))
+        check_equal((annotated.seq, head.last_seq), (before.last_seq + 1, annotated.seq))
         check_equal((head.token, head.owner, head.lease_until), (before.token, before.owner, before.lease_until))
         check_equal((head.status, head.park_seq), (before.status, before.park_seq))
 

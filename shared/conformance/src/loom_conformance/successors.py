@@ -25,7 +25,7 @@ from loom.kernel.model.gates import REPLAY_7
 from loom.kernel.model.heads import Status
 from loom.kernel.model.raw_json import RawJson
 from loom.kernel.model.replay_rules import REPLAY
-from loom.kernel.store.unawaited_steps import REF, EndNote, write_note
+from loom.kernel.store.unawaited_steps import REF, EndNotice, write_notice
 from loom_conformance.case import Suite
 from loom_conformance.checks import check, check_equal, check_refused, run_concurrently
 from loom_conformance.expiring import read_logs
@@ -145,9 +145,9 @@ async def again_follows_a_run_that_has_a_cancel_request(harness: Harness) -> Non
 async def again_follows_a_run_whose_function_has_ended(harness: Harness) -> None:
     """I71: only its owner knows that it is running its undos, or waits for a step after its return."""
     old = await harness.start_owned()
-    await old.put_transcript(REF, write_note(EndNote(await harness.now(), "0/mail/0")))
+    await old.put_transcript(REF, write_notice(EndNotice(await harness.now(), "0/mail/0")))
     joined = await harness.store.ask(_start_call(old))
-    await old.put_transcript(REF, write_note(EndNote(await harness.now(), has_ended=True)))
+    await old.put_transcript(REF, write_notice(EndNotice(await harness.now(), has_ended=True)))
 
     following = await harness.store.ask(_start_call(old))
     await old.append(event("EXECUTION_FAILED"))

@@ -50,7 +50,7 @@ async def every_start_can_be_listed_by_its_tags(harness: Harness) -> None:
 
 @SUITE.case
 async def a_child_notes_that_its_tags_are_inherited(harness: Harness) -> None:
-    """A client reads the note, so that a cancel by tag can leave the child to its parent."""
+    """A client reads the mark, so that a cancel by tag can leave the child to its parent."""
     parent = await harness.start_owned(tags=("a",))
     own = await parent.start_child("own", code_version="0", tags=("a",))
     inheriting = [
@@ -60,8 +60,8 @@ async def a_child_notes_that_its_tags_are_inherited(harness: Harness) -> None:
     together = await harness.store.ask(parent.children_call("c", code_version="0", tags=("a",), inherits_tags=True))
     inheriting += [await parent.read_execution(item.child) for item in together.items if item]
 
-    notes = [(await each.log())[0].payload.parse().get("inherits_tags") for each in (own, *inheriting)]
-    check_equal(notes, [None, True, True, True])
+    marks = [(await each.log())[0].payload.parse().get("inherits_tags") for each in (own, *inheriting)]
+    check_equal(marks, [None, True, True, True])
 
 
 @SUITE.case

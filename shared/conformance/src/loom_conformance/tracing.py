@@ -129,7 +129,7 @@ async def events_of_operators_and_batches_keep_their_trace(harness: Harness) -> 
     )
     with start_trace(harness) as batched:
         await harness.store.ask(c.AppendBatch(namespace=harness.namespace, batch_id=mint(), items=(item,)))
-    with start_trace(harness) as noted:
+    with start_trace(harness) as annotated:
         await execution.note()
     with start_trace(harness) as cancelled:
         await execution.cancel()
@@ -139,7 +139,7 @@ async def events_of_operators_and_batches_keep_their_trace(harness: Harness) -> 
         await execution.fail()
 
     traces = [kept for _, kept in await _read_traces(execution)]
-    check_equal(traces[1:], [batched, noted, cancelled, evicted, failed])
+    check_equal(traces[1:], [batched, annotated, cancelled, evicted, failed])
 
 
 @SUITE.case

@@ -206,7 +206,7 @@ async def test_why_the_timeline_and_the_console_show_the_wait_and_the_last_argum
     timeline = Timeline()
     for event in (await env.memory.ask(c.ReadEvents(namespace="default", execution_id="w"))).events:
         timeline.add(event)
-    assert [(row.name, row.text, row.note) for row in timeline.rows.values()] == [
+    assert [(row.name, row.text, row.remark) for row in timeline.rows.values()] == [
         ("debounced", 'input ["c"]', "the last of 3 starts")
     ]
     shown = (await FoldedLogs().read(env.memory, "default", "w")).log

@@ -11,7 +11,7 @@ from loom.client.repeated_tracebacks import Tracebacks
 from loom.kernel import calls as c
 from loom.kernel.model.gates import FEATURES, REPLAY_10
 from loom.kernel.text import tracebacks
-from loom.worker.run import failing_note
+from loom.worker.run import failing_notice
 from tests.fixtures.console_forms import browse, make_app
 from tests.fixtures.mutants.rewriting import rewrite_in_place
 from tests.fixtures.sdk.bad_days import on_loom, read_needs
@@ -147,7 +147,7 @@ MUTANTS = (
         test_a_client_with_a_codec_reads_the_exact_failures,
     ),
     (Tracebacks._read_original, "before - 1", "0", test_the_traceback_is_found_after_a_rerun_has_renumbered_the_events),
-    (failing_note._restore_failure, "step.tracebacks", "()", test_needs_names_the_error_in_a_group_and_its_line),
+    (failing_notice._restore_failure, "step.tracebacks", "()", test_needs_names_the_error_in_a_group_and_its_line),
 )
 
 

@@ -65,9 +65,9 @@ def _pair_attempts(ledger: Ledger) -> Iterator[tuple[Attempt, Attempt, bool]]:
                     yield book.last[entry.effect], entry, entry.effect in book.recorded
                 book.note_attempt(entry)
             case Recorded(is_result=True) if book.counts(entry.run.id):
-                book.note_result(entry.effect)
+                book.track_result(entry.effect)
             case Reran(is_fork=False):
-                book.note_rerun(entry)
+                book.track_rerun(entry)
             case Answered(repeat=True):
                 book.note_repeat(entry)
 
@@ -93,12 +93,12 @@ class _Book:
         if attempt.name == "send note":  # the store records a message at once
             self.recorded.add(attempt.effect)
 
-    def note_result(self, effect: tuple[str, str]) -> None:
+    def track_result(self, effect: tuple[str, str]) -> None:
         self.recorded.add(effect)
         if effect in self.last:
             self._forget(lambda each: each.receipt == self.last.get(effect, each).undoes)
 
-    def note_rerun(self, rerun: Reran) -> None:
+    def track_rerun(self, rerun: Reran) -> None:
         """The operator names all that the preview lists behind a cut of his own, or as undone."""
         if rerun.call and rerun.call.undone:
             undone = {effect.label for effect in rerun.preview.undone}

@@ -60,12 +60,12 @@ def show_chart(chart: Chart, tallies: Sequence[Tally], over: Span, now: Instant)
     bars = [(_format_interval(at, over), numbers[at]) for at in over.list_bars(now)]
     when, peak = max(bars, key=lambda bar: bar[1])
     each = "per minute" if over == HOUR else "per half hour"
-    total, note = f"{sum(number for _, number in bars):,}", f"peak {peak:,} {each}"
+    total, remark = f"{sum(number for _, number in bars):,}", f"peak {peak:,} {each}"
     if chart is BACKLOG:
         waiting = sum(tally.number for tally in tallies if tally.measure == WAITING_NOW)
-        total, note = _format_backlog(waiting), f"peak {_format_backlog(peak)}"
-    about = f"{chart.name}: {note}, {when}" if peak else f"{chart.name}: none"
-    return _show_card(chart, total, note if peak else "", _show_bars(bars, about), _AXES[over])
+        total, remark = _format_backlog(waiting), f"peak {_format_backlog(peak)}"
+    about = f"{chart.name}: {remark}, {when}" if peak else f"{chart.name}: none"
+    return _show_card(chart, total, remark if peak else "", _show_bars(bars, about), _AXES[over])
 
 
 def show_durations(tallies: Iterable[Tally]) -> Element:
@@ -76,10 +76,10 @@ def show_durations(tallies: Iterable[Tally]) -> Element:
     places = range(first, max(max(numbers, default=0) + 5, first + 18))
     bars = [(f"from {show_duration(_least_ms_of(place))}", numbers[place]) for place in places]
     median, slow = format_percentile(spread, 0.5), format_percentile(spread, 0.95)
-    note = f"95th percentile {slow}" if spread else ""
+    remark = f"95th percentile {slow}" if spread else ""
     axis = (show_duration(_least_ms_of(places[0])), show_duration(_least_ms_of(places.stop)))
-    drawing = _show_bars(bars, f"Durations: median {median}, {note}" if spread else "Durations: none")
-    return _show_card(Chart("Median duration", "waiting", ()), median, note, drawing, axis)
+    drawing = _show_bars(bars, f"Durations: median {median}, {remark}" if spread else "Durations: none")
+    return _show_card(Chart("Median duration", "waiting", ()), median, remark, drawing, axis)
 
 
 def read_durations(tallies: Iterable[Tally]) -> dict[int, tuple[int, int]]:
@@ -102,10 +102,10 @@ def format_percentile(spread: dict[int, tuple[int, int]], share: float) -> str:
 _AXES = {HOUR: ("1h ago", "now"), DAY: ("24h ago", "now")}
 
 
-def _show_card(chart: Chart, total: str, note: str, drawing: Element, axis: tuple[str, str]) -> Element:
+def _show_card(chart: Chart, total: str, remark: str, drawing: Element, axis: tuple[str, str]) -> Element:
     return div(class_=f"card chart is-{chart.tone}")[
         h3[chart.name],
-        p[strong[total], span(".quiet")[note]],
+        p[strong[total], span(".quiet")[remark]],
         drawing,
         div(".axis.quiet", aria_hidden="true")[span[axis[0]], span[axis[1]]],
     ]

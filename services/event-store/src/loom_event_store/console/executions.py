@@ -208,13 +208,13 @@ def _hide(fields: Mapping[str, str]) -> list[Node]:
 def _show_reach(visit: Visit, asked: Filter, search: c.InputSearch) -> Element:
     """Return how far the search has looked, and the button that goes on."""
     sentence = format_search(search)
-    note = f"{sentence[0].upper()}{sentence[1:]}."
+    remark = f"{sentence[0].upper()}{sentence[1:]}."
     if search.coded:
-        note += " To search coded inputs, use loom list with --search and --codec."
+        remark += " To search coded inputs, use loom list with --search and --codec."
     older: Node = None
     if search.cursor is not None:
         older = [_hide({**asked.query, "text": asked.text, "cursor": search.cursor}), button["Search older executions"]]
-    return form(".pager", action=listing_of(visit.namespace), method="post")[span(".quiet")[note], older]
+    return form(".pager", action=listing_of(visit.namespace), method="post")[span(".quiet")[remark], older]
 
 
 def _choice(text: str, name: str, words: dict[str, str], chosen: str) -> Element:

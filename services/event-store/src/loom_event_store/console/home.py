@@ -69,17 +69,17 @@ async def make_home(visit: Visit) -> Page:
     if namespaces and len(namespaces) > 1:
         others = [f"In {namespace}: {text} " for namespace, text in zip(namespaces, others, strict=False)]
     await learn_named(visit, [*items, *folded])
-    notes = []
+    remarks = []
     if missing:
-        notes.append(p(role="alert")[format_missing(missing)])
+        remarks.append(p(role="alert")[format_missing(missing)])
     if len(calls) > NEAR_MAX:
-        notes.append(p[f"This page covers your first {NEAR_MAX} namespaces. Choose one to see another."])
+        remarks.append(p[f"This page covers your first {NEAR_MAX} namespaces. Choose one to see another."])
     if any(each.is_partial for each in found):
-        notes.append(p(".quiet")[PARTIAL])
+        remarks.append(p(".quiet")[PARTIAL])
     is_well = not (items or gates or folded or missing)  # a shard that doesn't respond may hide failures
     main = (
         show_header(title, about=others),
-        notes,
+        remarks,
         _show_sections(visit, items, gates, now),
         is_well and show_card(None, show_empty("All is well", _ADVICE, icon="good")),
         _show_other_failures(visit, folded, now),

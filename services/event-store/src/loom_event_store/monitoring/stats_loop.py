@@ -28,8 +28,8 @@ class StatsLoop:
         """Return None: a service works without its charts."""
         return None
 
-    def note_write(self) -> None:
-        """Note that a call may have changed an execution."""
+    def track_write(self) -> None:
+        """Remember that a call may have changed an execution."""
         self._rounds_due = 2
 
     async def step(self) -> int | None:

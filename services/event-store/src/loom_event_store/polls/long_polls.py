@@ -114,10 +114,10 @@ class LongPolls:
         stays_open = call.wait_ms and not (type(call) is c.ClaimRunnable and (call.cancelled or call.backlog))
         found = await (self._keep_open(call, receive) if stays_open else self._store.ask(call))
         if isinstance(found, c.Claims):
-            self._note_grouped(call, found)
+            self._track_grouped(call, found)
         return found
 
-    def _note_grouped(self, call: c.ClaimRunnable, claims: c.Claims) -> None:
+    def _track_grouped(self, call: c.ClaimRunnable, claims: c.Claims) -> None:
         for item in claims.items:
             if may_be_limited(item.head):
                 self._grouped[call.namespace, item.head.execution_id] = call.queue
@@ -252,7 +252,7 @@ class LongPolls:
                 found = handed or await self._look(call)
             served = is_enough(found)
             if isinstance(call, c.ClaimRunnable) and _has_left_nothing(call, found, handed):
-                self.looks.note_empty(call)
+                self.looks.track_empty(call)
             return found
         finally:
             hung_up.cancel()

@@ -54,17 +54,17 @@ class RecentLooks:
         return None if last in ("", call.grant_secret) else look.at  # a retry must get what it owns
 
     def begin(self, call: c.ClaimRunnable) -> None:
-        """Note that a poll is about to ask the store. Work that is announced from now on undoes this look."""
+        """Remember that a poll is about to ask the store. Work that is announced from now on undoes this look."""
         self._make_room()
         self._queues.setdefault(call.namespace, {})[_hash_terms(call)] = _QueueLook(self._clock())
 
-    def note_empty(self, call: c.ClaimRunnable) -> None:
-        """Note that a poll has left nothing in its queue. The look keeps its time, so that workers go on asking."""
+    def track_empty(self, call: c.ClaimRunnable) -> None:
+        """Remember that a poll has left nothing in its queue. The look keeps its time, so that workers go on asking."""
         if look := self._locate(call):
             look.grant_secret = call.grant_secret
 
-    def note_running(self, namespace: str, execution_id: str) -> None:
-        """Note that an execution has just been claimed."""
+    def track_running(self, namespace: str, execution_id: str) -> None:
+        """Remember that an execution has just been claimed."""
         self._make_room()
         self._running[namespace, execution_id] = self._clock()
 

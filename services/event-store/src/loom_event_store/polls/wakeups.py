@@ -74,7 +74,7 @@ class Wakeups:
     def _update_looks(self, call: Any, answer: Any, *, is_handed_over: bool) -> None:
         """Only a hand-over shows that a start is new. Its retry has the same response, even after the end."""
         if is_handed_over and isinstance(call, c.Start):
-            self._polls.looks.note_running(call.namespace, call.execution_id)
+            self._polls.looks.track_running(call.namespace, call.execution_id)
         if not is_handed_over and not _makes_no_work(call, answer):
             self._polls.looks.forget_queues(getattr(call, "namespace", ""))
 

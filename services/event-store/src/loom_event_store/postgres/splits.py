@@ -121,8 +121,8 @@ class Splitter:
         await self._wait_until(lambda: self._copied or not self._copy.server.is_standby, "catch up with its primary")
         if not self._copy.server.is_standby:
             raise Invalid(f"the standby was promoted too early, so it lacks writes: {START_OVER}")
-        note = partial(self.source.at.run, "give_away", shard=self._plan.shard)
-        await self.source.change_map(self.urls, self._moved, note)
+        give = partial(self.source.at.run, "give_away", shard=self._plan.shard)
+        await self.source.change_map(self.urls, self._moved, give)
         self._report(f"2/7 {self.source.name} has given the namespaces away; their calls wait")
 
     async def _promote(self) -> None:

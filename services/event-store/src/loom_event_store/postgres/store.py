@@ -13,7 +13,7 @@ from typing import Any, TypeVar
 from loom.ids import ExecutionRef, Instant, Sequence, WorkflowKey
 from loom.kernel import calls as c
 from loom.kernel.audit.repair import overwrite
-from loom.kernel.audit.rows import Noted
+from loom.kernel.audit.rows import Remembered
 from loom.kernel.calls.reruns import RERUN_MS, may_rerun
 from loom.kernel.decide import StoreView, answer
 from loom.kernel.failures.rows import Trouble
@@ -184,9 +184,9 @@ class PostgresEventStore(SqlEventStore):
 
         await self._database.run(work)
 
-    async def _write_audits(self, noted: Noted[Any]) -> tuple[int, ...]:
-        lane, cursor = noted.cursor or (None, None)
-        given = {"rows": json.dumps(list(map(audit_row, noted.rows))), "lane": lane, "cursor": cursor}
+    async def _write_audits(self, remembered: Remembered[Any]) -> tuple[int, ...]:
+        lane, cursor = remembered.cursor or (None, None)
+        given = {"rows": json.dumps(list(map(audit_row, remembered.rows))), "lane": lane, "cursor": cursor}
         return await self._ask(lambda at: at.all("write_audits", rows.id_from, **given))
 
     async def _write_troubles(self, troubles: tuple[Trouble, ...]) -> None:

@@ -193,7 +193,7 @@ ON CONFLICT (namespace, name) DO UPDATE SET
     paused = excluded.paused, paused_at = excluded.paused_at, paused_by = excluded.paused_by,
     total = excluded.total, full_until = 0;
 
--- name: note_full (sqlite)
+-- name: mark_full (sqlite)
 UPDATE queues SET full_until = :until WHERE namespace = :namespace AND name = :queue;
 
 -- name: remove_own_limits (sqlite)

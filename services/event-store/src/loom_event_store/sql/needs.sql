@@ -1,6 +1,6 @@
 -- Executions that need attention, and those that are in progress and need none.
 
--- name: failing_notes (postgres)
+-- name: failing_notices (postgres)
 -- only the notes of the :searched oldest executions are read, in all namespaces. The workflows take turns.
 -- The second LIMIT keeps the database from looking up each `kind` twice
 SELECT heads.*, (SELECT bytes FROM own.blobs WHERE head = heads.head AND ref = 'loom/failing') AS step_note
@@ -15,7 +15,7 @@ SELECT heads.*, (SELECT bytes FROM own.blobs WHERE head = heads.head AND ref = '
      WHERE kind IS NOT NULL ORDER BY row_number() OVER (PARTITION BY kind ORDER BY head), head LIMIT :limit
 ) ORDER BY head;
 
--- name: failing_notes (sqlite)
+-- name: failing_notices (sqlite)
 -- without INDEXED BY, SQLite reads the keys of all blobs
 SELECT heads.*, (SELECT bytes FROM blobs WHERE head = heads.head AND ref = 'loom/failing') AS step_note
   FROM heads WHERE head IN (
@@ -30,8 +30,8 @@ SELECT heads.*, (SELECT bytes FROM blobs WHERE head = heads.head AND ref = 'loom
      WHERE kind IS NOT NULL ORDER BY row_number() OVER (PARTITION BY kind ORDER BY head), head LIMIT :limit
 ) ORDER BY head;
 
--- name: unawaited_notes (postgres)
--- as `failing_notes`; a partial index only serves a statement that spells out its name
+-- name: unawaited_notices (postgres)
+-- as `failing_notices`; a partial index only serves a statement that spells out its name
 SELECT heads.*, (SELECT bytes FROM own.blobs WHERE head = heads.head AND ref = 'loom/unawaited') AS step_note
   FROM own.heads WHERE head IN (
     SELECT head FROM (
@@ -44,7 +44,7 @@ SELECT heads.*, (SELECT bytes FROM own.blobs WHERE head = heads.head AND ref = '
      WHERE kind IS NOT NULL ORDER BY row_number() OVER (PARTITION BY kind ORDER BY head), head LIMIT :limit
 ) ORDER BY head;
 
--- name: unawaited_notes (sqlite)
+-- name: unawaited_notices (sqlite)
 SELECT heads.*, (SELECT bytes FROM blobs WHERE head = heads.head AND ref = 'loom/unawaited') AS step_note
   FROM heads WHERE head IN (
     SELECT head FROM (
@@ -58,8 +58,8 @@ SELECT heads.*, (SELECT bytes FROM blobs WHERE head = heads.head AND ref = 'loom
      WHERE kind IS NOT NULL ORDER BY row_number() OVER (PARTITION BY kind ORDER BY head), head LIMIT :limit
 ) ORDER BY head;
 
--- name: filling_notes (postgres)
--- as `failing_notes`
+-- name: filling_notices (postgres)
+-- as `failing_notices`
 SELECT heads.*, (SELECT bytes FROM own.blobs WHERE head = heads.head AND ref = 'loom/filling') AS step_note
   FROM own.heads WHERE head IN (
     SELECT head FROM (
@@ -72,7 +72,7 @@ SELECT heads.*, (SELECT bytes FROM own.blobs WHERE head = heads.head AND ref = '
      WHERE kind IS NOT NULL ORDER BY row_number() OVER (PARTITION BY kind ORDER BY head), head LIMIT :limit
 ) ORDER BY head;
 
--- name: filling_notes (sqlite)
+-- name: filling_notices (sqlite)
 SELECT heads.*, (SELECT bytes FROM blobs WHERE head = heads.head AND ref = 'loom/filling') AS step_note
   FROM heads WHERE head IN (
     SELECT head FROM (

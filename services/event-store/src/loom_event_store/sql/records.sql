@@ -14,7 +14,7 @@ SELECT * FROM own.reports WHERE head = :head AND number IN (
     SELECT max(number) FROM own.reports WHERE head = :head AND fence = :fence GROUP BY step
 ) ORDER BY number LIMIT :limit;
 
--- name: hung_notes (postgres)
+-- name: hung_notices (postgres)
 -- `is_current` in `kernel/store/hung_steps.py` has the same rule. Outdated notes stay until retention, so only the
 -- newest are read. The owners take turns
 SELECT heads.*, blobs.bytes AS hung_note FROM own.blobs CROSS JOIN own.heads
@@ -25,7 +25,7 @@ SELECT heads.*, blobs.bytes AS hung_note FROM own.blobs CROSS JOIN own.heads
    AND (heads.token = blobs.fence OR (heads.token = blobs.fence + 1 AND heads.status = 'running' AND heads.owner IS NULL))
  ORDER BY row_number() OVER (PARTITION BY heads.namespace, heads.owner ORDER BY blobs.head), blobs.head LIMIT :limit;
 
--- name: hung_notes (sqlite)
+-- name: hung_notices (sqlite)
 -- CROSS JOIN makes SQLite begin with the notes
 SELECT heads.*, blobs.bytes AS hung_note FROM blobs CROSS JOIN heads
  WHERE blobs.ref = 'loom/hung' AND blobs.head IN (

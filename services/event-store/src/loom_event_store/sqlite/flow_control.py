@@ -101,8 +101,8 @@ class SqliteLanes:
             0,
         )
 
-    def note_full(self, queue_ref: QueueRef, until: Instant) -> None:
-        self._at.run("note_full", **name_queue(queue_ref), until=until)
+    def mark_full(self, queue_ref: QueueRef, until: Instant) -> None:
+        self._at.run("mark_full", **name_queue(queue_ref), until=until)
 
     def write_turns(self, queue_ref: QueueRef, plain: int, last: int) -> None:
         self._at.run("write_turns", **name_queue(queue_ref), turn=plain, last_turn=last)

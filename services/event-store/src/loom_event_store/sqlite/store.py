@@ -17,7 +17,7 @@ from loom.errors import StoreUnavailable
 from loom.ids import ExecutionRef, Instant, Sequence, WorkflowKey
 from loom.kernel import calls as c
 from loom.kernel.audit.repair import overwrite
-from loom.kernel.audit.rows import Noted
+from loom.kernel.audit.rows import Remembered
 from loom.kernel.decide import StoreView, answer, decide
 from loom.kernel.explain.queries import POLL_SEEN_MS
 from loom.kernel.failures.failed_writes import correct_needs, correct_why
@@ -144,11 +144,11 @@ class SqliteEventStore(SqlEventStore):
 
         await self._write(work, flush=False)
 
-    async def _write_audits(self, noted: Noted[Any]) -> list[int]:
+    async def _write_audits(self, remembered: Remembered[Any]) -> list[int]:
         def work(at: Snapshot) -> list[int]:
-            if noted.cursor is not None:
-                at.statements.run("write_lane_cursor", lane=noted.cursor[0], head=noted.cursor[1])
-            return [row.head for row in noted.rows if write_audit(at.statements, row, is_forced=False)]
+            if remembered.cursor is not None:
+                at.statements.run("write_lane_cursor", lane=remembered.cursor[0], head=remembered.cursor[1])
+            return [row.head for row in remembered.rows if write_audit(at.statements, row, is_forced=False)]
 
         return await self._write(work, flush=False)
 

@@ -16,7 +16,7 @@ from loom.kernel.store import change as k
 from loom.kernel.store.budgets import ForgetBudgets, WriteBudget
 from loom.kernel.store.flow_control import RemoveLanes, WriteLimits, WriteQueue, is_laned
 from loom.kernel.store.pauses import ForgetPauses, WriteHeldPark, WriteHolds, WritePause
-from loom.stores.flow_control import note_head, remove_lanes
+from loom.stores.flow_control import remove_lanes, track_head
 from loom_event_store.sqlite.flow_control import SqliteLanes
 from loom_event_store.sqlite.statements import Statements
 from loom_event_store.storage import rows, schedules
@@ -192,7 +192,7 @@ def _write_head(statements: Statements, head: Head) -> None:
     row = rows.head_row(head)
     if is_laned(head) or head.has_total:
         before = statements.first("head_of", rows.head_from, incarnation=head.incarnation)
-        apply(statements, note_head(SqliteLanes(statements), before, head, statements.now))
+        apply(statements, track_head(SqliteLanes(statements), before, head, statements.now))
     if not statements.run("move_head", **row):
         statements.run("write_head", **row)
     if head.ended:

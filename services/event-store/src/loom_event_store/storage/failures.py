@@ -20,9 +20,13 @@ from loom_event_store.storage.audit import SqlAuditView
 from loom_event_store.storage.rows import Parameters, Row
 
 FIRST_NAME, LAST_NAME = "", "\x7f"  # all namespaces lie between them
-HEADS_SEARCHED = 10_000  # for one kind of need, such as a note or waiting messages
+HEADS_SEARCHED = 10_000  # for one kind of need, such as a notice or waiting messages
 
-_NOTES = {failing_steps.REF: "failing_notes", unawaited_steps.REF: "unawaited_notes", filling_logs.REF: "filling_notes"}
+_NOTICES = {
+    failing_steps.REF: "failing_notices",
+    unawaited_steps.REF: "unawaited_notices",
+    filling_logs.REF: "filling_notices",
+}
 _SEARCHED = ("retrying", "returned", "log-filling", "no-progress", "messages-waiting")
 
 
@@ -76,9 +80,9 @@ class SqlFailureView(SqlAuditView):
     def sorted_origins(self, heads: tuple[int, ...]) -> dict[int, Origin]:
         return dict(self._all("sorted_origins", lambda row: (row["head"], _origin_from(row)), heads=json.dumps(heads)))
 
-    def live_notes(self, ref: str, namespace: Namespace | None, limit: int) -> tuple[tuple[Head, bytes], ...]:
+    def live_notices(self, ref: str, namespace: Namespace | None, limit: int) -> tuple[tuple[Head, bytes], ...]:
         wanted = {**range_of(namespace), "searched": HEADS_SEARCHED, "limit": limit}
-        return self._all(_NOTES[ref], lambda row: (rows.head_from(row), bytes(row["step_note"])), **wanted)
+        return self._all(_NOTICES[ref], lambda row: (rows.head_from(row), bytes(row["step_note"])), **wanted)
 
     def without_progress(self, namespace: Namespace | None, limit: int) -> tuple[Head, ...]:
         wanted = {**range_of(namespace), "claims": NAMED_CLAIM, "searched": HEADS_SEARCHED, "limit": limit}

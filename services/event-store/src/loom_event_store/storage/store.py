@@ -12,7 +12,7 @@ from typing import Any, TypeVar, cast
 
 from loom.errors import Busy, Contended, LoomError, ResumeContended
 from loom.kernel import calls as c
-from loom.kernel.audit.rows import Noted
+from loom.kernel.audit.rows import Remembered
 from loom.kernel.decide import StoreView
 from loom.kernel.failures.rows import SORTED_AT_ONCE, Sorted, Trouble, sort_troubles
 from loom.kernel.model.gates import why_outdated
@@ -72,7 +72,7 @@ class SqlEventStore:
         """
 
     @abstractmethod
-    async def _write_audits(self, noted: Noted[Any]) -> Collection[int]:
+    async def _write_audits(self, remembered: Remembered[Any]) -> Collection[int]:
         """Store the cursor, and those rows that follow their stored version. Return the heads of these."""
 
     @abstractmethod
@@ -91,7 +91,7 @@ class SqlEventStore:
         check_wellformed(call, self._limits)
         if isinstance(call, c.Query):
             found: A = await self._answer(call)
-            if isinstance(found, Noted):
+            if isinstance(found, Remembered):
                 return await self._remember(call, found)
             if isinstance(found, Sorted):
                 return await self._sort(call, found)
@@ -124,12 +124,14 @@ class SqlEventStore:
             await self._write_troubles(found)
         return len(found) == SORTED_AT_ONCE
 
-    async def _remember(self, call: c.Query[A], noted: Noted[A]) -> A:
+    async def _remember(self, call: c.Query[A], remembered: Remembered[A]) -> A:
         """Store what an audit has found. Audit again if another call has changed the same rows since its snapshot."""
         for _ in range(AUDIT_ATTEMPTS):
-            if not (noted.rows or noted.cursor) or noted.needed.issubset(await self._write_audits(noted)):
-                return noted.answer
-            noted = cast(Noted[A], await self._answer(call))
+            if not (remembered.rows or remembered.cursor) or remembered.needed.issubset(
+                await self._write_audits(remembered)
+            ):
+                return remembered.answer
+            remembered = cast(Remembered[A], await self._answer(call))
         raise Busy(f"other audits changed the same rows {AUDIT_ATTEMPTS} times in a row")
 
     async def _sort(self, call: c.Query[A], found: A | Sorted[A]) -> A:

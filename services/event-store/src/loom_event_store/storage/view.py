@@ -34,7 +34,7 @@ from loom_event_store.storage.rows import GREATEST, Row
 
 EdgeKey = tuple[int, str]  # the parent's incarnation and the child's key
 
-HUNG_NOTES_SEARCHED = 10_000  # those of the newest executions
+HUNG_NOTICES_SEARCHED = 10_000  # those of the newest executions
 
 T = TypeVar("T")
 From = Callable[[Row], T]
@@ -312,9 +312,9 @@ class SqlView(SqlBudgetView, SqlFlowControlView, SqlFailureView, SqlErasureView,
     def last_reports(self, head: int, fence: Token, limit: int) -> tuple[StepReport, ...]:
         return self._all("last_reports", rows.report_from, head=head, fence=int(fence), limit=limit)
 
-    def hung_notes(self, namespace: Namespace | None, limit: int) -> tuple[tuple[Head, bytes], ...]:
-        wanted = {**range_of(namespace), "searched": HUNG_NOTES_SEARCHED, "limit": limit}
-        return self._all("hung_notes", lambda row: (rows.head_from(row), bytes(row["hung_note"])), **wanted)
+    def hung_notices(self, namespace: Namespace | None, limit: int) -> tuple[tuple[Head, bytes], ...]:
+        wanted = {**range_of(namespace), "searched": HUNG_NOTICES_SEARCHED, "limit": limit}
+        return self._all("hung_notices", lambda row: (rows.head_from(row), bytes(row["hung_note"])), **wanted)
 
     def count_reports(self, head: int) -> int:
         return self._number("count_reports", head=head)

@@ -105,12 +105,12 @@ class Eraser:
     async def _erase(self, round: Round, erasure: OpenErasure, now: Instant) -> None:
         """Erase in the store even while the archive is down."""
         if self._journal is not None and not erasure.is_journaled:
-            with _note_outage(round, "the journal"):
+            with _track_outage(round, "the journal"):
                 await self._journal.append(round.erasure)
         await erase_schedules(round)
         await erase_executions(round, lambda receipt: self._catalogue.write(receipt, now, 0))
         current_index = None
-        with _note_outage(round, "the archive"):
+        with _track_outage(round, "the archive"):
             await erase_copies(round, self._archive, self._index)
             current_index = None if self._archive is None else self._index
         round.erasure = replace(round.erasure, archived=await round.notes.count("copy"))
@@ -119,7 +119,7 @@ class Eraser:
 
 
 @contextmanager
-def _note_outage(round: Round, name: str) -> Iterator[None]:
+def _track_outage(round: Round, name: str) -> Iterator[None]:
     try:
         yield
     except BucketUnavailable as error:

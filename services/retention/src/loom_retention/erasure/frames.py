@@ -64,7 +64,7 @@ class Contents:
                 self._add_frame(place, lines)
 
     def interrupt(self) -> None:
-        """Note that the next frame doesn't continue the last one."""
+        """Remember that the next frame doesn't continue the last one."""
         self._current = None
 
     def _add_frame(self, place: Place, lines: bytes) -> None:

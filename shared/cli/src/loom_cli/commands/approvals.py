@@ -31,13 +31,13 @@ async def _approvals(args: Namespace, session: Session) -> Exit:
     async with session.connect(args.url) as server:
         async for approval in list_approvals(server.store, call):
             if len(found) == args.limit:
-                output.note(f"loom: these are the oldest {args.limit}; pass a greater --limit for more")
+                output.say(f"loom: these are the oldest {args.limit}; pass a greater --limit for more")
                 break
             found.append(approval)
     if output.json or found:
         output.result(found, *(_show_in_full(found, output.commands) if args.execution else [_tabulate(found)]))
     if not found:
-        output.note("no approval waits for a decision")
+        output.say("no approval waits for a decision")
     elif args.execution is None:
         output.hint(output.commands.format("approvals", found[0].execution_id), "shows the oldest in full")
         output.hint(_format_decide(found[0], output.commands))

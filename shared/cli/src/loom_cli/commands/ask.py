@@ -58,7 +58,7 @@ async def _ask(args: Namespace, session: Session) -> Exit:
             reply = await await_reply(server.store, c.ReadReply(**address), args.timeout, withdraws=args.id is None)
         except ReplyTimeout as timeout:
             again = "" if timeout.withdrawn else f"; repeat the command with --id {message_id} to get the reply"
-            output.note(f"loom: {timeout}{again}")
+            output.say(f"loom: {timeout}{again}")
             output.hint(output.commands.format("why", args.execution))
             return Exit.TIMED_OUT
         output.result(await _read_value(values, reply.payload or NULL, output))

@@ -189,13 +189,13 @@ def _print_summary(summary: Summary, args: Namespace, output: Output) -> None:
     for record in summary.repairs:
         done = "repaired" if record.reason is None else f'accepted with the reason "{record.reason}"'
         by = f" by {record.actor}" if record.actor else ""
-        output.note(f"{show_instant(record.at)}{by}, {done}: {'; '.join(record.findings)}")
+        output.say(f"{show_instant(record.at)}{by}, {done}: {'; '.join(record.findings)}")
     if args.accept is not None and not summary.accepted:
-        output.note(f"loom: nothing was accepted, because no audit had reported a suspect finding for {args.execution}")
+        output.say(f"loom: nothing was accepted, because no audit had reported a suspect finding for {args.execution}")
     if summary.unchecked:
         names = _format_names(execution.execution_id for execution in summary.unchecked)
-        output.note(f"loom: not checked, because their logs have events of a newer server: {names}; upgrade this one")
-    output.note(f"loom: {_format_scope(summary, args)}: {_format_counts(summary)}")
+        output.say(f"loom: not checked, because their logs have events of a newer server: {names}; upgrade this one")
+    output.say(f"loom: {_format_scope(summary, args)}: {_format_counts(summary)}")
     if any(finding.code != c.SUSPECT for finding in summary.findings) and not args.repair:
         output.hint(output.commands.format("audit", *filter(None, [args.execution]), repair=True))
     if suspect := next((finding for finding in summary.findings if finding.code == c.SUSPECT), None):

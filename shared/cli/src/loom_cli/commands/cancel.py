@@ -71,7 +71,7 @@ async def _cancel_one(store: EventStore, args: Namespace, output: Output) -> Exi
     asked = await store.ask(call)
     output.value(asked, asked.status)
     if asked.cancel_seq is not None:
-        output.note(f"cancel requested at event {asked.cancel_seq}; the workflow may still run cleanup code")
+        output.say(f"cancel requested at event {asked.cancel_seq}; the workflow may still run cleanup code")
         output.hint(output.commands.format("result", args.execution), "waits for the execution to end")
     return Exit.COMPLETED
 
@@ -105,11 +105,11 @@ def _preview(plan: CancelPlan, output: Output) -> None:
         tables.append(TableBlock(("workflow", "status", "matches"), tuple((*kind, f"{n:,}") for kind, n in counts)))
     output.result(plan, *tables)
     if plan.cancels:
-        output.note(
+        output.say(
             f"this is a preview of {len(plan.cancels):,} cancels, and nothing has changed; add --yes to apply it"
         )
     else:
-        output.note(f"no open execution matches in namespace {plan.namespace}")
+        output.say(f"no open execution matches in namespace {plan.namespace}")
 
 
 async def _apply(store: EventStore, plan: CancelPlan, args: Namespace, output: Output) -> Exit:
@@ -122,9 +122,9 @@ async def _apply(store: EventStore, plan: CancelPlan, args: Namespace, output: O
     if rows or output.json:
         output.result(report, TableBlock(("execution", "wasn't cancelled because"), rows))
     if report.cancelled:
-        output.note(f"{len(report.cancelled):,} of {total:,} executions are cancelled, and may still clean up")
+        output.say(f"{len(report.cancelled):,} of {total:,} executions are cancelled, and may still clean up")
     else:
-        output.note(
+        output.say(
             "this has cancelled nothing" if total else f"no open execution matches in namespace {plan.namespace}"
         )
     return Exit.FAILED if report.failed else Exit.COMPLETED

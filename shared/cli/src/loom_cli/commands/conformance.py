@@ -44,12 +44,12 @@ async def _run_suites(args: Namespace, session: Session) -> Exit:
     try:
         cases = list_cases(args.suite)
     except ValueError as error:
-        session.output.note(f"loom: no-suite: {error}, {DOOR}")
+        session.output.say(f"loom: no-suite: {error}, {DOOR}")
         return Exit.USAGE
     async with session.connect(args.url) as server:
         if args.suite not in UNDISTURBED and (others := await list_other_services(server.store)):
             names = " and ".join(others)
-            session.output.note(f"loom: not-alone: {names} would interfere; run this against an event store on its own")
+            session.output.say(f"loom: not-alone: {names} would interfere; run this against an event store on its own")
             session.output.hint(session.output.commands.format_local("dev", only="event-store", data="DIR", port="0"))
             return Exit.USAGE
         with session.output.progress() as show:
@@ -126,7 +126,7 @@ async def _run_door(args: Namespace, output: Output) -> Exit:
     from loom_conformance.door import closing_line, run_door
 
     if is_database(args.url):
-        output.note(f"loom: usage: the suite {DOOR} tests the REST API: pass the URL of a server")
+        output.say(f"loom: usage: the suite {DOOR} tests the REST API: pass the URL of a server")
         return Exit.USAGE
     rows = await run_door(args.url, tell=lambda row: None if output.json else output.value(None, str(row)))
     form = {"door": [_row(row) for row in rows], "passed": sum(row.passed for row in rows), "rows": len(rows)}

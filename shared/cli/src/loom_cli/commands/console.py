@@ -42,7 +42,7 @@ async def _console(args: Namespace, session: Session) -> Exit:
         asyncio.get_running_loop().add_signal_handler(number, stopping.set)
     async with embed(args.url, leads=False, address=(HOST, port)):
         _announce(session.output, f"http://{HOST}:{port}", args.namespace)
-        session.output.note("Ctrl-C stops the console")
+        session.output.say("Ctrl-C stops the console")
         await stopping.wait()
     return Exit.COMPLETED
 

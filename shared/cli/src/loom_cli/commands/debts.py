@@ -44,7 +44,7 @@ async def _list(store: EventStore, args: Namespace, output: Output) -> Exit:
     debts = await _read_chosen(store, args)
     _print_debts(debts, output, await _read_expiries(store, debts))
     if not debts:
-        output.note("found no debts that need an operator")
+        output.say("found no debts that need an operator")
     return Exit.COMPLETED
 
 
@@ -53,18 +53,18 @@ async def dismiss(store: EventStore, args: Namespace, output: Output) -> Exit:
     check_dismissable(_choose(args)[0])
     if args.execution is None and not args.yes:
         _print_debts(debts := await _read_chosen(store, args), output)
-        output.note(
+        output.say(
             f"this is a preview, and nothing has changed; add --yes to dismiss {format_number(len(debts), 'debt')}"
         )
     elif args.error == FAILED_ITEMS:
         await dismiss_debts(store, _choose(args)[0], args.dismiss)
         if output.json:
             _print_debts((), output)
-        output.note(f"dismissed the failed items of {args.execution}; any debts stay listed")
+        output.say(f"dismissed the failed items of {args.execution}; any debts stay listed")
     else:
         debts = [debt for chosen in _choose(args) for debt in await dismiss_debts(store, chosen, args.dismiss)]
         _print_debts(debts, output)
-        output.note(f"dismissed {format_number(len(debts), 'debt')}")
+        output.say(f"dismissed {format_number(len(debts), 'debt')}")
     return Exit.COMPLETED
 
 

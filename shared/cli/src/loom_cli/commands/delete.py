@@ -31,7 +31,7 @@ async def _delete(args: Namespace, session: Session) -> Exit:
     async with session.connect(args.url) as server:
         erased = await server.store.ask(call)
     session.output.value(erased, "can be deleted" if args.dry_run else "deleted")
-    session.output.note(f"the final status was {erased.final_status}; Loom keeps the ID and the status")
+    session.output.say(f"the final status was {erased.final_status}; Loom keeps the ID and the status")
     return Exit.COMPLETED
 
 

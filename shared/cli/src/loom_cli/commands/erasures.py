@@ -43,9 +43,9 @@ def print_receipt(receipt: Erasure, output: Output) -> Exit:
     if "unreadable" in receipt.remaining:
         output.warn("a part of the archive couldn't be searched, and may still have copies")
     if receipt.state == "preview":
-        output.note("this is a preview, and nothing has changed; add --yes to erase for good")
+        output.say("this is a preview, and nothing has changed; add --yes to erase for good")
     elif receipt.state != "done":
-        output.note("the erasure isn't done yet; it continues while retention or an embedded application runs")
+        output.say("the erasure isn't done yet; it continues while retention or an embedded application runs")
         output.hint(output.commands.format("erasures", receipt.id), "prints its current receipt")
         return Exit.TIMED_OUT
     return Exit.COMPLETED

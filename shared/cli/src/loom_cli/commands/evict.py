@@ -37,7 +37,7 @@ async def _evict(args: Namespace, session: Session) -> Exit:
         released = await server.store.ask(call)
     session.output.value(released, released.token.display)
     effect = "its quarantine is lifted" if seen.awaits_trial else f"late writes from {seen.owner} will be rejected"
-    session.output.note(f"runnable; {effect} (token {released.token.display})")
+    session.output.say(f"runnable; {effect} (token {released.token.display})")
     return Exit.COMPLETED
 
 

@@ -18,7 +18,7 @@ def _declare(parser: ArgumentParser) -> None:
 
 async def _healthcheck(args: Namespace, session: Session) -> Exit:
     code, reason = await asyncio.to_thread(probe, args.service, only_alive=args.live)
-    session.output.note(reason)
+    session.output.say(reason)
     return code
 
 

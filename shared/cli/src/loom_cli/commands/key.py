@@ -80,7 +80,7 @@ def _with_file(work: Callable[[Namespace, Output], Exit]) -> Run:
         try:
             return work(args, session.output)
         except (OSError, ValueError) as error:
-            session.output.note(f"loom: keys: {args.file}: {error}")
+            session.output.say(f"loom: keys: {args.file}: {error}")
             return Exit.FAILED
 
     return run
@@ -88,7 +88,7 @@ def _with_file(work: Callable[[Namespace, Output], Exit]) -> Run:
 
 def _create(args: Namespace, output: Output) -> Exit:
     if args.out is not None and args.out.exists():
-        output.note(f"loom: {args.out} exists, so no key was created; delete the file first to create another")
+        output.say(f"loom: {args.out} exists, so no key was created; delete the file first to create another")
         return Exit.COMPLETED
     caller = Caller(args.name, tuple(args.scope or [Allowance.parse("read")]), args.rate)
     text, key = new_key(caller, None if args.expires is None else int(time.time()) + args.expires // 1000)
@@ -127,7 +127,7 @@ def _remove(args: Namespace, output: Output) -> Exit:
     if removed is None:
         listing = output.commands.format_local("key", "list", file=str(args.file))
         fix = f"pass an ID that `{listing}` shows, not a name or the key itself"
-        output.note(f"loom: {args.file} has no key with this ID, so nothing was removed: {fix}")  # it may be a key
+        output.say(f"loom: {args.file} has no key with this ID, so nothing was removed: {fix}")  # it may be a key
         return Exit.NOT_FOUND
     output.value({"removed": args.name}, f"removed key {args.name}")
     return Exit.COMPLETED

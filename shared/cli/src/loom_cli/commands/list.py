@@ -66,7 +66,7 @@ async def _list(args: Namespace, session: Session) -> Exit:
             session.output.result(counts, counts_table(counts))
             return Exit.COMPLETED
         found, more = await _read_heads(server.store, args)
-        await note_pauses(server.store, args.namespace, session.output)
+        await say_pauses(server.store, args.namespace, session.output)
     heads = tuple(head for head, _ in found)
     metas = tuple(meta for _, meta in found)
     session.output.result({"items": heads, "metas": metas, "more": more}, heads_table(heads, metas))
@@ -74,17 +74,17 @@ async def _list(args: Namespace, session: Session) -> Exit:
         start = session.output.commands.format("start", args.workflow or "WORKFLOW")
         session.output.hint(start, f"no matching executions in namespace {args.namespace}")
     elif more:
-        session.output.note(f"these are the newest {len(heads)}; use --limit to see more")
+        session.output.say(f"these are the newest {len(heads)}; use --limit to see more")
     return Exit.COMPLETED
 
 
-async def note_pauses(store: EventStore, namespace: str, output: Output) -> None:
+async def say_pauses(store: EventStore, namespace: str, output: Output) -> None:
     """Name the pauses in force, because a held execution only shows as parked."""
     from loom.kernel.text.pauses import format_paused
 
     with suppress(LoomError):  # an older server has no pauses, and a key may lack the scope `read`
         for pause in (await store.ask(c.ListPauses(namespace=ids.Namespace(namespace)))).items:
-            output.note(format_paused(pause))
+            output.say(format_paused(pause))
 
 
 async def _search(args: Namespace, session: Session) -> Exit:
@@ -123,13 +123,13 @@ async def _search(args: Namespace, session: Session) -> Exit:
         rows = tuple((*row, matches[head.incarnation]) for row, head in zip(table.rows, heads, strict=True))
         table = TableBlock((*table.columns, "match"), rows)
     output.result(document, table)
-    output.note(format_search(search))
+    output.say(format_search(search))
     if search.coded and codec is None:
-        output.note("to search the coded inputs, pass your workers' codec as --codec FILE:NAME")
+        output.say("to search the coded inputs, pass your workers' codec as --codec FILE:NAME")
     elif search.coded:
-        output.note("the codec can't decode the skipped inputs: they may have another codec, or an erased key")
+        output.say("the codec can't decode the skipped inputs: they may have another codec, or an erased key")
     if search.cursor is not None:
-        output.note(f"to search older executions, repeat the command with --cursor {search.cursor}")
+        output.say(f"to search older executions, repeat the command with --cursor {search.cursor}")
     return Exit.COMPLETED
 
 

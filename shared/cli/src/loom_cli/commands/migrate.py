@@ -79,13 +79,13 @@ async def _migrate(args: Namespace, session: Session) -> int:
             application=None if args.embedded else args.application,
             configures_role=not args.embedded,
             wait_s=args.wait / 1000,
-            report=lambda line: session.output.note(f"loom: {line}"),
+            report=lambda line: session.output.say(f"loom: {line}"),
         )
     except MigrationFault as fault:
-        session.output.note(f"loom: {fault}")
+        session.output.say(f"loom: {fault}")
         return fault.exit_code
     if await is_history_hidden(args.database):
-        session.output.note(f"loom: {HIDDEN_HISTORY}")
+        session.output.say(f"loom: {HIDDEN_HISTORY}")
     document = {"applied": applied}
     if applied:
         session.output.result(document, TableBlock(("migration",), tuple((name,) for name in applied)))

@@ -36,7 +36,7 @@ async def _list(args: Namespace, session: Session) -> Exit:
     if found.missing_shards:
         session.output.warn(format_missing(found.missing_shards))
     if found.is_partial:
-        session.output.note(PARTIAL)
+        session.output.say(PARTIAL)
     return Exit.COMPLETED
 
 

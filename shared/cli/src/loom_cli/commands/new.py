@@ -59,7 +59,7 @@ async def _new(args: Namespace, session: Session) -> Exit:
     step = "welcome" if args.name == "greet" else "greet"
     template = JOB_TEMPLATE if args.job else TEMPLATE
     if not _write(path, template.replace("STEP", step).replace("NAME", args.name)):
-        output.note(f"loom: {path} already exists; choose another name")
+        output.say(f"loom: {path} already exists; choose another name")
         return Exit.USAGE
     output.value({"path": str(path), "workflow": args.name}, str(path))
     output.hint(output.commands.format_local("dev", str(path)), "starts Loom and a worker; leave them running")

@@ -48,7 +48,7 @@ async def _relay(args: Namespace, session: Session) -> Exit:
 
     start_logging(None)
     async with make_pool(args.database, pooler="transaction", size=1) as pool, session.connect(args.url) as server:
-        session.output.note(f"loom: relaying the outbox of the namespace {args.namespace}")
+        session.output.say(f"loom: relaying the outbox of the namespace {args.namespace}")
         relaying = asyncio.create_task(Relay(pool, server.store, args.namespace).run())
         asyncio.get_running_loop().add_signal_handler(signal.SIGTERM, relaying.cancel)
         with suppress(asyncio.CancelledError):

@@ -67,7 +67,7 @@ async def _pause(args: Namespace, session: Session) -> Exit:
         pause = await set_pause(server.store, call)
         fields = ("paused", format_paused(pause)), ("holds", format_reach(pause.scope, pause.name))
         output.result(pause, FieldsBlock(fields))
-        output.note(BOUND)
+        output.say(BOUND)
         commands = output.commands
         try:
             commands = replace(commands, now=(await server.store.ask(c.ReadStore())).now)
@@ -94,7 +94,7 @@ async def _list(args: Namespace, session: Session) -> Exit:
         pauses = await ask_about_pauses(server.store, c.ListPauses(namespace=args.namespace))
     session.output.result({"items": pauses.items}, _make_table(pauses.items))
     if not pauses.items:
-        session.output.note(f"no execution, workflow or step is paused in namespace {args.namespace}")
+        session.output.say(f"no execution, workflow or step is paused in namespace {args.namespace}")
     return Exit.COMPLETED
 
 

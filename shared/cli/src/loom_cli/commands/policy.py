@@ -106,7 +106,7 @@ async def _change(store: EventStore, args: Namespace, given: Times, output: Outp
     _check_one_policy(args)
     own = _locate_own(await store.ask(p.ReadNamespacePolicies(namespace=args.namespace)), args)
     if not given and own is None:
-        output.note("loom: there is no such policy, so nothing was removed; `loom policy list` prints those that exist")
+        output.say("loom: there is no such policy, so nothing was removed; `loom policy list` prints those that exist")
         return Exit.NOT_FOUND
     call = _make_change(args, {**(own or {}), **given} if given else {})
     table = await store.ask(replace(call, dry_run=True))

@@ -59,7 +59,7 @@ async def _list(args: Namespace, session: Session) -> Exit:
     if found.hint_since is not None and found.now - found.hint_since > HINT_LATE_MS:
         late = show_duration(found.now - found.hint_since)
         doctor = session.output.commands.format("doctor")
-        session.output.note(f"loom: hints have not been published for {late}; check the brokers with {doctor}")
+        session.output.say(f"loom: hints have not been published for {late}; check the brokers with {doctor}")
     return Exit.COMPLETED
 
 

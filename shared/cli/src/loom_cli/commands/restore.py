@@ -31,7 +31,7 @@ async def _finish(args: Namespace, session: Session) -> Exit:
     databases = read_database_urls(None, "LOOM_SHARD_DB_URLS")
     epoch = await finish_restore(args.database, args.reason)
     session.output.value({"epoch": epoch}, f"epoch is now {epoch}: workers from before the restore can no longer write")
-    session.output.note(
+    session.output.say(
         "steps that ran after the backup will run again, also those with `once`: "
         "check their effects before you start any worker"
     )

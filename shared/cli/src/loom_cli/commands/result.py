@@ -98,11 +98,11 @@ async def report_end(
         )
     if result is None:
         head = await store.ask(c.ReadHead(namespace=namespace, execution_id=execution))
-        output.note(f"loom: stopped waiting for {execution}; the execution is still running: {format_progress(head)}")
+        output.say(f"loom: stopped waiting for {execution}; the execution is still running: {format_progress(head)}")
         output.hint(output.commands.format("why", execution))
         return Exit.TIMED_OUT
     if result.head.ended and result.last_event is None:
-        output.note(f"loom: {execution} has no result: its head says {result.head.status}, but its log hasn't ended")
+        output.say(f"loom: {execution} has no result: its head says {result.head.status}, but its log hasn't ended")
         output.hint(output.commands.format("audit", execution))
         return Exit.FAILED
     outcome = await _read_outcome(result, open_values(store, namespace, codec), output)
@@ -139,18 +139,18 @@ def _print_end(output: Output, result: WaitResult, outcome: RawJson, traceback: 
         output.result(outcome)
         if head.tally and head.tally.failed:
             failed = f"{format_failed(head.tally)}: {format_causes(head.tally)}"
-            output.note(f"loom: {head.execution_id} completed, {failed}")
+            output.say(f"loom: {head.execution_id} completed, {failed}")
             output.hint(output.commands.format("show", head.execution_id), "lists the failed items")
             if not head.tally.is_dismissed:
                 is_gate_on = head.replay >= ReplayFor.CAUTIOUS_RERUNS
                 rerun = output.commands.format("rerun", head.execution_id, cautious=is_gate_on)
                 output.hint(rerun, "previews a rerun of the failed items")
     elif result.last_event is not None:
-        output.note(f"loom: {head.execution_id} {head.status}: {format_event(result.last_event)}")
+        output.say(f"loom: {head.execution_id} {head.status}: {format_event(result.last_event)}")
         _print_traceback(output, traceback)
         output.hint(output.commands.format("show", head.execution_id))
     else:
-        output.note(f"loom: {head.execution_id} is blocked: {add_labels(why_blocked(head.waits) or '', labels)}")
+        output.say(f"loom: {head.execution_id} is blocked: {add_labels(why_blocked(head.waits) or '', labels)}")
         _print_traceback(output, traceback)
         _suggest_resume(output, head)
 
@@ -158,7 +158,7 @@ def _print_end(output: Output, result: WaitResult, outcome: RawJson, traceback: 
 def _print_traceback(output: Output, traceback: str) -> None:
     if traceback:
         for line in ("", *list_traceback_lines(traceback), ""):
-            output.note(line)
+            output.say(line)
 
 
 def _suggest_resume(output: Output, head: Head) -> None:

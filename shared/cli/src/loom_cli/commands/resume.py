@@ -25,7 +25,7 @@ from loom.kernel.rules.waiting_steps import list_timers
 from loom.kernel.text.commands import locate_waiting_step
 from loom.kernel.text.events import make_line, why_blocked
 from loom.stores.event_store import EventStore
-from loom_cli.commands.list import iterate_heads, note_pauses
+from loom_cli.commands.list import iterate_heads, say_pauses
 from loom_cli.exits import Exit
 from loom_cli.frame.arguments import declare_incarnation, declare_server, filled_text
 from loom_cli.frame.command import Command, Session
@@ -107,35 +107,35 @@ async def _resume_one(args: Namespace, session: Session) -> Exit:
         is_plain = not (args.park or args.wait or has_answer)
         if is_plain and (lifted := await lift_quarantine(server.store, park)):
             session.output.value(lifted, f"event {lifted.resumed_seq}")
-            session.output.note("the quarantine is lifted; the next free worker continues the execution")
+            session.output.say("the quarantine is lifted; the next free worker continues the execution")
             return Exit.COMPLETED
         results = {args.result[0]: escape_look_alikes(args.result[1].json)} if args.result else {}
         call = _add_answers(plan_resume(park, args.park, args.wait), args)
         call = add_verdict(call, park.waits, results, args.fail)
         resumed = await server.store.ask(call)
         if args.repeat:  # a pause also holds the extra attempt
-            await note_pauses(server.store, args.namespace, session.output)
+            await say_pauses(server.store, args.namespace, session.output)
     if call.verdict is None and (step := locate_unsettled(park.waits)):
         session.output.warn(
             f"the step {step} has `once`, so the execution stays blocked: pass --result, --fail or --repeat"
         )
     session.output.value(resumed, f"event {resumed.resumed_seq}")
-    session.output.note(f"runnable; the next free worker continues the execution (token {resumed.token.display})")
+    session.output.say(f"runnable; the next free worker continues the execution (token {resumed.token.display})")
     if why is not None and not has_answer and args.wait is None:
-        _note_waiting_step(why, session.output)
+        _say_waiting_step(why, session.output)
     return Exit.COMPLETED
 
 
-def _note_waiting_step(why: c.Why, output: Output) -> None:
+def _say_waiting_step(why: c.Why, output: Output) -> None:
     """Name a step that a plain resume leaves waiting. The resume would otherwise look successful."""
     reason = locate_waiting_step(why.head, why.reasons)
     if reason is None:
         return
     if reason.pause is not None:
-        output.note(f"the step {reason.key} stays paused")
+        output.say(f"the step {reason.key} stays paused")
         output.hint(replace(output.commands, now=why.now).format_lift(reason.pause), "ends the pause")
     else:
-        output.note(f"the step {reason.key} still waits for its retry")
+        output.say(f"the step {reason.key} still waits for its retry")
         output.hint(output.commands.format("resume", why.head.execution_id, repeat=reason.key), "runs the retry now")
 
 
@@ -151,16 +151,16 @@ async def _warn_of_descendants(store: EventStore, parent: ExecutionRef, output: 
         output.warn(f"can't look for blocked descendants: {error.detail}")
         return None
     if not is_whole:
-        output.note(f"{parent.execution_id} has too many descendants to check, so others may be blocked")
+        output.say(f"{parent.execution_id} has too many descendants to check, so others may be blocked")
         output.hint(output.commands.format("list", status="blocked"), "lists all blocked executions")
     if not blocked:
         return why
     count = "1 descendant stays" if len(blocked) == 1 else f"{len(blocked):,} descendants stay"
     output.warn(f"{count} blocked, because a resume of {parent.execution_id} doesn't resume its children")
     for head in blocked[:DESCENDANTS_NAMED]:
-        output.note(f"  {head.execution_id} ({head.workflow}): {make_line(why_blocked(head.waits) or '')}")
+        output.say(f"  {head.execution_id} ({head.workflow}): {make_line(why_blocked(head.waits) or '')}")
     if len(blocked) > DESCENDANTS_NAMED:
-        output.note(f"  and {len(blocked) - DESCENDANTS_NAMED:,} more")
+        output.say(f"  and {len(blocked) - DESCENDANTS_NAMED:,} more")
     output.hint(output.commands.format("why", blocked[0].execution_id), "prints the command that ends this block")
     return why
 
@@ -221,7 +221,7 @@ async def _resume_blocked(args: Namespace, session: Session) -> Exit:
     table = TableBlock(("execution", "workflow", "result", "was blocked because"), rows)
     session.output.result({"items": items}, table)
     done = "found" if args.dry_run else f"found, {results.count('resumed')} resumed"
-    session.output.note(f"{len(blocked)} blocked executions {done}")
+    session.output.say(f"{len(blocked)} blocked executions {done}")
     return Exit.FAILED if "contended" in results else Exit.COMPLETED
 
 
@@ -272,12 +272,12 @@ async def _repeat_waiting(args: Namespace, session: Session) -> Exit:
                     await asyncio.sleep(1 / args.rate)
                 results.append(await _try_repeat(server.store, head, step))
                 show(f"repeating: {len(results)} of {len(waiting)}")
-        await note_pauses(server.store, args.namespace, session.output)
+        await say_pauses(server.store, args.namespace, session.output)
     rows = tuple((head.execution_id, head.workflow_key, result) for head, result in zip(waiting, results, strict=True))
     items = [dict(zip(("execution_id", "workflow", "result"), row, strict=True)) for row in rows]
     session.output.result({"items": items}, TableBlock(("execution", "workflow", "result"), rows))
     done = "" if args.dry_run else f", {results.count('repeated')} repeated"
-    session.output.note(f"{len(waiting)} executions found that wait for a retry of {step}{done}")
+    session.output.say(f"{len(waiting)} executions found that wait for a retry of {step}{done}")
     return Exit.FAILED if "contended" in results else Exit.COMPLETED
 
 

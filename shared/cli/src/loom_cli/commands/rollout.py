@@ -131,9 +131,9 @@ async def _report_choice(
     others.update(use.code_version for use in shown.items if use.counts["pending"])
     for other in sorted(filter(None, others - {target})):
         if differences := await _compare_versions(store, place, other, target):
-            output.note(f"compared with {name}@{other}, {name}@{target} {differences}")
+            output.say(f"compared with {name}@{other}, {name}@{target} {differences}")
     for pinned in shown.pinned:
-        output.note(describe_pinned(name, pinned))
+        output.say(describe_pinned(name, pinned))
     return shown
 
 

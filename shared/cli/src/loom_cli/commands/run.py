@@ -199,7 +199,7 @@ async def _run_for_dev(args: Namespace, session: Session, sources: Sources, code
     parent = asyncio.create_task(end_with_parent(args.dev))
     if isinstance(code, BaseException):
         _report_target(code, session.output)
-        session.output.note(f"loom: waiting until {args.target} changes")
+        session.output.say(f"loom: waiting until {args.target} changes")
         await sources.await_change(*list_locations(args.target), *list_failed(code))
         return Exit.COMPLETED
     exit = await run_until_change(_run_workflows(args, session, code), sources, session.output)
@@ -210,10 +210,10 @@ async def _run_for_dev(args: Namespace, session: Session, sources: Sources, code
 def _report_target(error: BaseException, output: Output) -> Exit:
     """Print why the workflows of a target can't be loaded, and return the exit code."""
     if isinstance(error, NoTarget):
-        output.note(f"loom: no-target: {error}")
+        output.say(f"loom: no-target: {error}")
         return Exit.USAGE
     for line in format_file_error(error):
-        output.note(line)
+        output.say(line)
     return Exit.FAILED
 
 
@@ -223,17 +223,17 @@ async def _run_workflows(args: Namespace, session: Session, code: _Code) -> Exit
         for work, options in _split(args, code, {"queue": args.queue}):
             register(list_workflows(work, options["queue"]))
     except (ValueError, TypeError) as error:
-        output.note(f"loom: usage: {error}")
+        output.say(f"loom: usage: {error}")
         return Exit.USAGE
     first, *others = _list_namespaces(args)
     if others and args.start:
-        output.note(f"loom: usage: --start runs one execution in one namespace: pass --namespace {first}")
+        output.say(f"loom: usage: --start runs one execution in one namespace: pass --namespace {first}")
         return Exit.USAGE
     output.commands = point_at(output.commands, args.url, first)
     if args.start and len(code.workflows) > 1:
         place = split_target(args.target)[0]
         names = ", ".join(quote(f"{place}:{_name_among(each, code.workflows)}") for each in code.workflows)
-        output.note(f"loom: which-one: --start runs one workflow; choose one of {names}")
+        output.say(f"loom: which-one: --start runs one workflow; choose one of {names}")
         return Exit.USAGE
     return await _work(args, session, code)
 
@@ -251,18 +251,18 @@ async def _work(args: Namespace, session: Session, code: _Code) -> Exit:
         try:
             workers = _make_workers(args, store, code)
         except ValueError as error:
-            session.output.note(f"loom: usage: {error}")
+            session.output.say(f"loom: usage: {error}")
             return Exit.USAGE
         _announce(args, session.output, code, workers[0].owner)
         try:
             with export_metrics("worker", {"worker"}, settings):
                 return await _run_worker(args, session.output, store, code, workers)
         except IncompatibleStore as error:
-            session.output.note(f"loom: wrong-store: {error}: use the same version of Loom for worker and server")
+            session.output.say(f"loom: wrong-store: {error}: use the same version of Loom for worker and server")
         except WrongLease as error:
-            session.output.note(f"loom: wrong-lease: {error}: change --lease")
+            session.output.say(f"loom: wrong-lease: {error}: change --lease")
         except NameTaken as error:
-            session.output.note(f"loom: name-taken: {error}")
+            session.output.say(f"loom: name-taken: {error}")
         return Exit.FAILED
 
 
@@ -344,7 +344,7 @@ async def _await_server(store: EventStore, output: Output, url: str) -> None:
         except Contended as error:
             if not is_reported:
                 output.problem(error, url)
-                output.note("loom: waiting for the server")
+                output.say("loom: waiting for the server")
             is_reported = True
             await asyncio.sleep(_INTERVAL_S)
 
@@ -379,27 +379,27 @@ def _announce(args: Namespace, output: Output, code: _Code, owner: str) -> None:
     workflows = code.workflows
     for step in code.steps:
         queue = step.queue if _serves_all_queues(args) else args.queue
-        output.note(f"{f'{args.target}: a worker' if args.dev else owner} runs the step {step.name} from queue {queue}")
+        output.say(f"{f'{args.target}: a worker' if args.dev else owner} runs the step {step.name} from queue {queue}")
     jobs = () if _serves_all_queues(args) else _list_routed_jobs(code, args.queue)
     if jobs:
         names = ", ".join(each.name for each in jobs)
-        output.note(f"these jobs also need a worker of the queue default, or one with --all-queues: {names}")
+        output.say(f"these jobs also need a worker of the queue default, or one with --all-queues: {names}")
     for workflow in code.left_out:
-        output.note(f"{workflow.name} doesn't run here, or its schedule or limits would apply to queue {args.queue}")
+        output.say(f"{workflow.name} doesn't run here, or its schedule or limits would apply to queue {args.queue}")
     for workflow in workflows:
         if args.dev:
-            output.note(f"{args.target}: a worker runs {workflow.key}")
+            output.say(f"{args.target}: a worker runs {workflow.key}")
         else:
             place = f"queue {args.queue} in namespace {args.namespace} at {describe_url(args.url)}"
-            output.note(f"{owner} runs {workflow.key} from {place}")
+            output.say(f"{owner} runs {workflow.key} from {place}")
         if workflow.timing is not None:
             when = format_timing(workflow.timing, workflow.start_at, workflow.end_at)
-            output.note(f"{workflow.name} has the schedule {when}")
+            output.say(f"{workflow.name} has the schedule {when}")
         is_of_loom = workflow.function.__module__.startswith("loom.django.")  # only `enqueue` makes its input
         if not args.start and not is_of_loom and workflow not in jobs:
             output.hint(_suggest_start(args, output, workflow, _name_among(workflow, workflows)))
     if not args.dev:
-        output.note("Ctrl-C stops the worker within some seconds, after its running steps")
+        output.say("Ctrl-C stops the worker within some seconds, after its running steps")
 
 
 def _list_routed_jobs(code: _Code, queue: str) -> tuple[AnyWorkflow, ...]:

@@ -132,7 +132,7 @@ async def _list(store: EventStore, args: Namespace, output: Output) -> None:
     columns = ("name", "workflow", "when", "status", "next", "last execution", "trouble")
     output.result({"items": found}, TableBlock(columns, tuple(map(_make_row, found))))
     if not found and not args.name:
-        output.note("there are no schedules: set one with `loom schedule set`, or with @loom.workflow(schedule=...)")
+        output.say("there are no schedules: set one with `loom schedule set`, or with @loom.workflow(schedule=...)")
 
 
 def _make_row(shown: c.ShownSchedule) -> tuple[str, ...]:

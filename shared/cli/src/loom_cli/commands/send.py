@@ -90,7 +90,7 @@ async def _send(args: Namespace, session: Session) -> Exit:
         call.message_id,
         label="message ID",
     )
-    session.output.note(
+    session.output.say(
         "the execution was waiting for this message and resumes" if sent.resumed else "the message is in the inbox"
     )
     return Exit.COMPLETED

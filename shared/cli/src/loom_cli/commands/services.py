@@ -55,7 +55,7 @@ async def _serve(session: Session, cls: type[Settings], serve: Callable[[Setting
         await serve(configure_process(cls))
     except SettingsError as error:
         for fault in str(error).splitlines():
-            session.output.note(fault)
+            session.output.say(fault)
         return Exit.USAGE
     return Exit.COMPLETED
 

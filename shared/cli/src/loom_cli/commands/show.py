@@ -110,15 +110,15 @@ async def _show(args: Namespace, session: Session) -> Exit:
         document["traceback"] = traceback
     session.output.result(document, *blocks, *format_traceback(traceback))
     if any(isinstance(line, RowGroup) for line in lines):
-        session.output.note("similar steps and children are folded; use --all to see each")
+        session.output.say("similar steps and children are folded; use --all to see each")
     if first > 1:
-        session.output.note(f"{first - 1} earlier events not shown; use --all to see them")
+        session.output.say(f"{first - 1} earlier events not shown; use --all to see them")
     if problem:
         session.output.warn(problem)
     if not args.all and len(items) == ITEMS_SHOWN < count_failed(tally):
-        session.output.note(f"{count_failed(tally) - ITEMS_SHOWN:,} more failed items not shown; use --all to see them")
+        session.output.say(f"{count_failed(tally) - ITEMS_SHOWN:,} more failed items not shown; use --all to see them")
     if not all(item.is_certain for item in items):
-        session.output.note(UNCERTAIN)
+        session.output.say(UNCERTAIN)
     return WaitResult(head=head, last_event=ending).exit
 
 

@@ -105,9 +105,9 @@ def _print(output: Output, findings: Findings) -> None:
         rows = tuple((name, str(each["accepted"]), str(each["refused"])) for name, each in surfaces.items())
         output.result(form, TableBlock(("surface", "accepted", "refused as stale"), rows))
         for violation in findings.violations:
-            output.note(f"violation: {violation}")
+            output.say(f"violation: {violation}")
         if findings.missing and not findings.violations:
-            output.note(f"too little happened to prove anything: {'; '.join(findings.missing)}")
+            output.say(f"too little happened to prove anything: {'; '.join(findings.missing)}")
     output.value(form, findings.line)
 
 

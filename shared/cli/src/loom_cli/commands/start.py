@@ -104,7 +104,7 @@ def report_started(output: Output, started: c.Started, codec: str | None, *, is_
     output.value(started, execution)
     taken = f"gave {execution} these arguments" if is_debounced else f"{execution} already exists"
     done = f"started {execution}" if started.created else taken
-    output.note(f"{done} ({started.status})")
+    output.say(f"{done} ({started.status})")
     result = output.commands.format("result", execution, codec=codec)
     output.hint(result, "waits for the execution to end and prints its result")
     output.hint(output.commands.format("why", execution), "shows what the execution is waiting for")

@@ -37,7 +37,7 @@ async def _terminate(args: Namespace, session: Session) -> Exit:
 def report_ended(session: Session, execution_id: str, ended: c.Ended) -> Exit:
     """Print the status of an execution that a command has ended, and what stays owed."""
     session.output.value(ended, ended.status)
-    session.output.note(
+    session.output.say(
         f"ended at event {ended.seq}; "
         f"late writes from the previous worker will be rejected (token {ended.token.display})"
     )

@@ -33,7 +33,7 @@ def with_brokers(work: Callable[[KafkaSettings, Namespace, Output], Awaitable[Ex
             if not settings.bootstrap:
                 raise SettingsError("LOOM_KAFKA_BOOTSTRAP is not set: set it to HOST:PORT of a broker")
         except SettingsError as error:
-            session.output.note(str(error))
+            session.output.say(str(error))
             return Exit.USAGE
         logging.getLogger("aiokafka").setLevel(logging.CRITICAL)  # the command reports errors itself
         return await work(settings, args, session.output)
@@ -62,7 +62,7 @@ async def _create(settings: KafkaSettings, args: Namespace, output: Output) -> E
     created = await create_topics(settings, replication=args.replication)
     output.value({"created": created}, f"created {', '.join(created)}" if created else "all topics exist")
     for difference in await check_topics(settings):
-        output.note(f"loom: warning: {difference}")
+        output.say(f"loom: warning: {difference}")
     return Exit.COMPLETED
 
 
@@ -81,7 +81,7 @@ async def _follow(settings: KafkaSettings, args: Namespace, output: Output) -> E
             is_unread.set()
 
     def announce() -> None:
-        output.note("loom: following the hints from now on; stop with Ctrl-C")
+        output.say("loom: following the hints from now on; stop with Ctrl-C")
 
     # The event store uses all three topics, so its check finds them.
     async with KafkaBus.open(settings, service="event-store") as bus:

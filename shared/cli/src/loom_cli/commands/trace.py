@@ -31,7 +31,7 @@ async def _show(args: Namespace, session: Session) -> Exit:
         traces = list_traces(await read_slice(server.store, head, 1, head.last_seq))
     session.output.result({"execution": head.ref, "traces": traces}, traces_table(traces))
     if not traces:
-        session.output.note(
+        session.output.say(
             f"{head.execution_id} has no traces: set OTEL_EXPORTER_OTLP_ENDPOINT for services and workers"
         )
     return Exit.COMPLETED

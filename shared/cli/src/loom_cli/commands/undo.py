@@ -46,10 +46,10 @@ async def _undo(args: Namespace, session: Session) -> Exit:
     table = TableBlock(EFFECT_COLUMNS, tuple(row.cells for row in list_effects(planned.preview)))
     output.result({"result": result}, summary, table)
     if result.execution is None:
-        output.note("this is a preview, and nothing has changed; add --yes to apply it")
+        output.say("this is a preview, and nothing has changed; add --yes to apply it")
     else:
         execution = result.execution.execution_id
-        output.note(f"{execution} runs the undos; the old run is {result.of.execution_id}")
+        output.say(f"{execution} runs the undos; the old run is {result.of.execution_id}")
         output.hint(output.commands.format("why", execution), "shows whether the undos have ended")
     return Exit.COMPLETED
 

@@ -10,7 +10,7 @@ from loom.kernel.calls.pauses import WAKE_RATE
 from loom.kernel.store.pauses import locate_turn
 from loom.kernel.text.pauses import format_held, name_target
 from loom.kernel.text.times import show_second
-from loom_cli.commands.list import note_pauses
+from loom_cli.commands.list import say_pauses
 from loom_cli.commands.pause import declare_target, read_target
 from loom_cli.exits import Exit
 from loom_cli.frame.arguments import declare_server
@@ -41,7 +41,7 @@ async def _unpause(args: Namespace, session: Session) -> Exit:
         if pause.held:
             wakes += f"; the last one wakes at {show_second(locate_turn(pause, pause.held - 1))}"
         session.output.result(pause, FieldsBlock((("ended", ended), ("next", wakes))))
-        await note_pauses(server.store, args.namespace, session.output)
+        await say_pauses(server.store, args.namespace, session.output)
     return Exit.COMPLETED
 
 

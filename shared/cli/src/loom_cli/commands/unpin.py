@@ -20,7 +20,7 @@ async def _unpin(args: Namespace, session: Session) -> Exit:
         pins = await server.store.ask(call)
     session.output.result(pins, format_pins(pins))
     if pins.items and pins.items == before.items:
-        session.output.note(f"loom: {args.owner} has no pin on {args.execution}, so nothing was removed: pass --owner")
+        session.output.say(f"loom: {args.owner} has no pin on {args.execution}, so nothing was removed: pass --owner")
         return Exit.NOT_FOUND
     return Exit.COMPLETED
 

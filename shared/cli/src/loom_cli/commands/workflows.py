@@ -33,7 +33,7 @@ async def _list(args: Namespace, session: Session) -> Exit:
     columns = ("workflow", "version", "queue", "last poll", "arguments", "description")
     session.output.result(found, TableBlock(columns, tuple(_make_row(item, found.now) for item in found.items)))
     if not found.items:
-        session.output.note(f"no worker has polled for {args.workflow or 'a workflow'} yet")
+        session.output.say(f"no worker has polled for {args.workflow or 'a workflow'} yet")
     return Exit.COMPLETED
 
 

@@ -50,7 +50,7 @@ async def choose_source(store: EventStore, namespace: Namespace, execution: Exec
         _warn_of_reuse(manifest, archived.head, output)
     else:
         when = show_instant(manifest.archived_at)
-        output.note(f"{execution} was deleted; this is its copy in the archive, from {when}")
+        output.say(f"{execution} was deleted; this is its copy in the archive, from {when}")
     return archived
 
 

@@ -17,13 +17,13 @@ INDENT = "    "
 def format_conversation(lines: Sequence[Line], totals: Totals, *, is_whole: bool) -> list[Block]:
     """Return the totals, and below them the end of the conversation or the whole of it."""
     shown = lines if is_whole else lines[-LINES_SHOWN:]
-    notes = [*list_gaps(totals), *([NO_PROMPTS] if lacks_prompts(lines) else [])]
+    remarks = [*list_gaps(totals), *([NO_PROMPTS] if lacks_prompts(lines) else [])]
     if hidden := len(lines) - len(shown):
-        notes.append(f"{hidden:,} earlier entries aren't shown. To see them, pass --all.")
+        remarks.append(f"{hidden:,} earlier entries aren't shown. To see them, pass --all.")
     fields = ("model calls", f"{totals.calls:,}"), ("tokens", format_tokens(totals)), ("cost", format_cost(totals))
     chars_max = None if is_whole else VALUE_CHARS
     texts = (visible(INDENT * line.depth + text).rstrip() for line in shown for text in _format(line, chars_max))
-    return [FieldsBlock((*fields, *(("note", note) for note in notes))), TextBlock("\n".join(("", *texts)))]
+    return [FieldsBlock((*fields, *(("note", remark) for remark in remarks))), TextBlock("\n".join(("", *texts)))]
 
 
 def _format(line: Line, chars_max: int | None) -> Iterator[str]:

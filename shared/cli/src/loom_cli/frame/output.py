@@ -85,18 +85,18 @@ class Output:
         for line in text.split("\n")[:-1]:
             _print_json(RawJson(line), self._stdout)
 
-    def note(self, text: str) -> None:
+    def say(self, text: str) -> None:
         """Print a message on stderr."""
         print(visible(text), file=self._stderr, flush=True)
 
     def warn(self, text: str) -> None:
         """Print a warning on stderr."""
-        self.note(f"loom: warning: {text}")
+        self.say(f"loom: warning: {text}")
 
     def hint(self, command: str, why: str = "") -> None:
         """Suggest the next command. Prints nothing with --json."""
         if not self.json:
-            self.note(f"next: {command}" + (f"   # {why}" if why else ""))
+            self.say(f"next: {command}" + (f"   # {why}" if why else ""))
 
     def problem(self, error: LoomError, url: str | None = None) -> None:
         """Print an error: its code and detail, the ids involved, and what to do."""
@@ -105,11 +105,11 @@ class Output:
             form = {"code": error.code, "detail": error.detail, "exit": int(exit_of_error(error)), "next": advice}
             _print_json({**_plain(error.extensions), **form}, self._stderr)
             return
-        self.note(f"loom: {error.code}: {error.detail}")
+        self.say(f"loom: {error.code}: {error.detail}")
         for name, value in error.extensions.items():
-            self.note(f"  {name}  {value}")
+            self.say(f"  {name}  {value}")
         if advice:
-            self.note(f"  next: {advice}")
+            self.say(f"  next: {advice}")
 
     @property
     def is_watched(self) -> bool:
@@ -136,7 +136,7 @@ class Output:
         def show(text: str) -> None:
             nonlocal last
             if text != last:
-                self.note(text)
+                self.say(text)
             last = text
 
         yield show

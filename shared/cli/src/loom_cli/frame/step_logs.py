@@ -56,7 +56,7 @@ async def read_logs(
         )
     else:
         if logs and len(chosen) < len(logged):
-            output.note("the log lines of earlier steps are not shown; use --all to see them")
+            output.say("the log lines of earlier steps are not shown; use --all to see them")
     return logs
 
 

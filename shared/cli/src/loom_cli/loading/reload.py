@@ -30,7 +30,7 @@ async def run_until_change(working: Coroutine[None, None, Exit], sources: Source
     if worker.done() and worker.result() is not Exit.USAGE:
         change.cancel()
         return worker.result()
-    output.note(f"{await change} has changed; restarting the worker")
+    output.say(f"{await change} has changed; restarting the worker")
     worker.cancel()
     await asyncio.wait({worker})
     return Exit.COMPLETED

@@ -43,7 +43,7 @@ class _Hidden:
     thoughts: int = 0  # earlier reasoning that the provider has kept; each was part of one answer
 
     def remove_from(self, value: object) -> object:
-        """Return the value without such input, and note what that was."""
+        """Return the value without such input, and say what that was."""
         match value:
             case {"type": str(kind)} if kind in _UNSEEN_TYPES:
                 self.inputs.append(f"its {kind}")

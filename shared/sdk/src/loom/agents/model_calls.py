@@ -24,7 +24,7 @@ from loom.agents.usage import count_tokens, read_tokens, read_variant
 from loom.errors import NotReplaySafe
 from loom.kernel.model.conversations import Message, Usage, list_new
 from loom.worker.commands.bugs import outline_error
-from loom.worker.commands.conversations import as_model_call, note_answer, note_usage, with_input
+from loom.worker.commands.conversations import as_model_call, track_answer, track_usage, with_input
 from loom.worker.context import current_context
 from loom.worker.mistakes.findings import warn
 from loom.worker.retry import Retry, choose_retry
@@ -110,7 +110,7 @@ class _ModelCall:
         return bound_amounts(self.describe(), units, self.options) if units else {}
 
     async def run_as_step(self) -> Any:
-        return await self._ask(this_step().reserved, note_answer)
+        return await self._ask(this_step().reserved, track_answer)
 
     async def run_in_other_step(self) -> Any:
         check_reserved(self.options)
@@ -125,17 +125,17 @@ class _ModelCall:
         try:
             with overhear() as bill, tracing.model_call(self.agent, self.model, self.provider.standard_name) as span:
                 response = await self.send(attempt)
-                usages = self._note(lambda: _add_bill(self._read(response, show, span), bill), asked, span)
+                usages = self._track(lambda: _add_bill(self._read(response, show, span), bill), asked, span)
                 return response
         except Exception as error:
             advise_retry(error)
             if bill:  # a stream may have gone on after its last usage
-                usages += self._note(
+                usages += self._track(
                     lambda: Reply(message=Message(role="assistant"), tokens=Tokens(), body=bill), asked
                 )
             elif is_free(error):
                 usages = []
-                note_usage(Usage(model=self.model, input_tokens=0, output_tokens=0, cost=0))
+                track_usage(Usage(model=self.model, input_tokens=0, output_tokens=0, cost=0))
             raise
         finally:
             view.spend(**count_amounts(usages, bounds))
@@ -146,7 +146,7 @@ class _ModelCall:
         tracing.set_reply(span, reply.model, reply.id, reply.finish_reason)
         return reply
 
-    def _note(self, read: Callable[[], Reply], asked: Variant, span: Span = INVALID_SPAN) -> list[Usage | None]:
+    def _track(self, read: Callable[[], Reply], asked: Variant, span: Span = INVALID_SPAN) -> list[Usage | None]:
         """Return the usage of each request. Never raises, because the response is paid for and must be recorded."""
         try:
             reply = read()
@@ -156,7 +156,7 @@ class _ModelCall:
             return [None]
         for usage in filter(None, usages):
             tracing.set_usage(span, usage)
-            note_usage(usage)
+            track_usage(usage)
         return usages
 
     def _measure(self, reply: Reply, asked: Variant) -> Usage | None:

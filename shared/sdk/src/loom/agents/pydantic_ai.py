@@ -149,7 +149,7 @@ class LoomDurability(BaseDurabilityCapability[AgentDepsT]):
     async def prepare_model_request(
         self, ctx: RunContext[AgentDepsT], request_context: ModelRequestContext
     ) -> ModelRequestContext:
-        """Note the model that gets the request, which a hook may have replaced."""
+        """Remember the model that gets the request, which a hook may have replaced."""
         if self.in_durable_context:
             CHOSEN_MODELS.get([]).append(request_context.model)
         return await super().prepare_model_request(ctx, request_context)

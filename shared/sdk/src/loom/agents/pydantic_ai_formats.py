@@ -114,7 +114,7 @@ def _list_schemas(parameters: ModelRequestParameters) -> dict[str, Any]:
 
 
 def _list_sent(message: m.ModelMessage) -> list[Any]:
-    """Return what the model reads of a message, without the notes that PydanticAI keeps in it."""
+    """Return what the model reads of a message, without the remarks that PydanticAI keeps in it."""
     sent: list[Any] = [{"part_kind": part.part_kind, "content": _read_sent(part)} for part in message.parts]
     thoughts = [part for part in message.parts if isinstance(part, m.ThinkingPart)]
     if any(each.id for each in thoughts) and not any(each.signature for each in thoughts):

@@ -37,7 +37,7 @@ from loom.agents.pydantic_ai_models import ask_model, limit_retries
 from loom.agents.tool_calls import call_tool, lend
 from loom.errors import NotReplaySafe
 from loom.kernel.model.conversations import Message, ToolCall
-from loom.worker.commands.conversations import as_chore, note_answer
+from loom.worker.commands.conversations import as_chore, track_answer
 from loom.worker.context import current_context
 from loom.worker.steps import Step
 from loom.worker.this_step import locate_step
@@ -207,13 +207,13 @@ def _name_context(params: object) -> str:
     return "ctx" if hasattr(params, "ctx") else "run_context"
 
 
-def _note_result(result: Any) -> None:
+def _track_result(result: Any) -> None:
     """Show people what the model gets from a tool. Other operations have other results."""
     match getattr(result, "kind", None):
         case "tool_return" | "tool_content_result":
-            note_answer(Message(role="tool", content=show_content(_read_return_value(result))))
+            track_answer(Message(role="tool", content=show_content(_read_return_value(result))))
         case "model_retry" | "tool_failed":
-            note_answer(Message(role="tool", content=result.message, is_error=True))
+            track_answer(Message(role="tool", content=result.message, is_error=True))
 
 
 @dataclass(frozen=True, slots=True)
@@ -224,21 +224,21 @@ class _OutcomeCodec(ResultCodec[_Outcome]):
 
     def dump(self, value: _Outcome) -> object:
         result = _convert_return_value(value.result, _as_model_sees)
-        _note_result(result)
-        notes: dict[str, object] = {}
+        _track_result(result)
+        extras: dict[str, object] = {}
         if value.usage.has_values() or value.usage.unmeasured_requests:
-            notes["usage"] = JSON_CODEC.dump(RunUsage, value.usage)
+            extras["usage"] = JSON_CODEC.dump(RunUsage, value.usage)
         if isinstance(_read_return_value(result), tuple):
-            notes["is_tuple"] = True
+            extras["is_tuple"] = True
         payload = self.inner.dump(result)
-        return {"loom": payload, **notes} if notes else payload
+        return {"loom": payload, **extras} if extras else payload
 
     def load(self, payload: object) -> _Outcome:
         match payload:
-            case {"loom": recorded, **notes}:
+            case {"loom": recorded, **extras}:
                 result = self.inner.load(recorded)
-                usage = JSON_CODEC.load(RunUsage, notes.get("usage", {}))
-                return _Outcome(_convert_return_value(result, tuple) if "is_tuple" in notes else result, usage)
+                usage = JSON_CODEC.load(RunUsage, extras.get("usage", {}))
+                return _Outcome(_convert_return_value(result, tuple) if "is_tuple" in extras else result, usage)
         return _Outcome(self.inner.load(payload), RunUsage())
 
 

@@ -7,7 +7,7 @@ import secrets
 from dataclasses import replace
 from typing import Any
 
-from loom.client.running_step import note_start_without_key
+from loom.client.running_step import track_start_without_key
 from loom.client.values.converter import Converter
 from loom.client.values.former import digest_value
 from loom.client.values.storage import Values
@@ -76,7 +76,7 @@ class Outgoing:
             check_debounce(call, has_id=bool(options.get("id")))
         is_single = options.get("key") or (options.get("id") and call.if_exists in ("raise", "return"))
         if not (is_single or is_for_outbox):
-            note_start_without_key(workflow.name)
+            track_start_without_key(workflow.name)
         return call
 
     async def build_scheduled_start(

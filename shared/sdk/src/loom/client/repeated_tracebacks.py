@@ -27,7 +27,7 @@ class Tracebacks:
         """Return the event with its whole traceback. If the original is gone, return the event as it is."""
         if event.kind != EventKind.STEP_RETRIED:
             return event
-        self._note(event)
+        self._track(event)
         with suppress(Refused, *UNREADABLE):
             form: StepRetried = event.payload.parse()
             if repeat := form.get("repeats"):
@@ -35,7 +35,7 @@ class Tracebacks:
                 return _with_traceback(event, rebuild_traceback(original, repeat))
         return event
 
-    def _note(self, event: Event) -> None:
+    def _track(self, event: Event) -> None:
         with suppress(*UNREADABLE):
             if event.kind == EventKind.STEP_RETRIED and "repeats" not in (form := event.payload.parse()):
                 self._originals[form["command"], form["attempt"]] = form["failure"]["traceback"]
@@ -51,7 +51,7 @@ class Tracebacks:
 
     async def _read(self, first: int, last: int) -> None:
         async for event in read_between(self._store, self._run, first, last):
-            self._note(event)
+            self._track(event)
 
 
 def _with_traceback(event: Event, traceback: str) -> Event:

@@ -11,7 +11,7 @@ RUNNING_STEP: ContextVar[Any] = ContextVar("loom_step", default=None)
 """The `ThisStep` of the running step, or None. Only the worker sets it, whose classes a client can't import."""
 
 
-def note_start_without_key(workflow: str) -> None:
+def track_start_without_key(workflow: str) -> None:
     """Let the running step warn of a start that its next attempt would repeat."""
     if (step := RUNNING_STEP.get()) is not None:
         step._warn_of_start(workflow)

@@ -40,7 +40,7 @@ class LocalDatabase:
         self._relay_thread = ThreadPoolExecutor(1, "loom-test-relay")
         self._relaying = asyncio.Lock()
 
-    def note_connection(self, connection: Any, **_: object) -> None:
+    def track_connection(self, connection: Any, **_: object) -> None:
         """Remember a step's new connection. Raises Fatal if the step would miss the test's rows, or wait for them."""
         if locate_step() is None or connection is self._of_test[connection.alias]:
             return

@@ -57,7 +57,7 @@ def _find_all_work() -> tuple[Work, ...]:
 
 @pytest.hookimpl(wrapper=True)
 def pytest_fixture_setup(fixturedef: Any, request: pytest.FixtureRequest) -> Generator[None, Any, Any]:
-    """Give the client the Loom of an async test. Note the test database: the outbox of another one isn't the test's."""
+    """Give the client the Loom of an async test. Remember the test database: another one's outbox isn't the test's."""
     value = yield
     if fixturedef.argname == "django_db_setup":
         request.config.stash[_HAS_TEST_DATABASE] = True
@@ -73,7 +73,7 @@ def pytest_runtest_setup(item: pytest.Item) -> Generator[None, Any, Any]:
     from loom.testing.fixtures import read_options
 
     database = item.stash[_DATABASE] = LocalDatabase()
-    connection_created.connect(database.note_connection)
+    connection_created.connect(database.track_connection)
     around_steps(refuse_blocked_queries)
     begin_test(item.nodeid, partial(_relay_for, item, database), read_options(item))
     return (yield)
@@ -86,7 +86,7 @@ def pytest_runtest_teardown(item: pytest.Item) -> Generator[None, Any, Any]:
     try:
         with ExitStack() as stack:
             stack.callback(database.close, has_outbox=_has_test_database(item))
-            stack.callback(connection_created.disconnect, database.note_connection)
+            stack.callback(connection_created.disconnect, database.track_connection)
             begin_test(item.nodeid)
     finally:
         yield

@@ -148,7 +148,7 @@ class _Session(_SQLAlchemy):
     async def transaction(self) -> AsyncIterator[None]:
         with self._listeners:
             self._begun.clear()
-            self._listen("after_begin", self._note_connection)
+            self._listen("after_begin", self._track_connection)
             async with super().transaction():
                 yield
 
@@ -163,7 +163,7 @@ class _Session(_SQLAlchemy):
         self._listen("before_commit", self._commit_others)  # after the application's listeners, which may write
         return len(self._begun) > 1
 
-    def _note_connection(self, session: Any, transaction: Any, connection: Any) -> None:
+    def _track_connection(self, session: Any, transaction: Any, connection: Any) -> None:
         if not transaction.nested:
             self._begun.append(connection)
 

@@ -79,7 +79,7 @@ class LaneTables(Protocol):
     def turns(self, queue_ref: QueueRef) -> tuple[int, int]:
         """Return the turn of the plain executions, and the last turn that was given out."""
 
-    def note_full(self, queue_ref: QueueRef, until: Instant) -> None:
+    def mark_full(self, queue_ref: QueueRef, until: Instant) -> None:
         """Record until when the queue's waiting executions count as held by its total."""
 
     def write_turns(self, queue_ref: QueueRef, plain: int, last: int) -> None: ...
@@ -97,7 +97,7 @@ def read_capacity(tables: LaneTables, queue_ref: QueueRef, group: str) -> Capaci
     )
 
 
-def note_head(tables: LaneTables, before: Head | None, head: Head, now: Instant) -> tuple[WriteHint, ...]:
+def track_head(tables: LaneTables, before: Head | None, head: Head, now: Instant) -> tuple[WriteHint, ...]:
     """Add the change that a write of this head needs. Return the hint if it frees a slot that a limit counts."""
     if not (is_laned(head) or head.has_total) or has_slot(head, "running"):
         return ()
@@ -174,7 +174,7 @@ class LanedClaim:
         while len(self._claimed) < most and self._reads < READS_MAX and self._step():
             pass
         if len(self._claimed) == room:
-            self._tables.note_full(self._queue_ref, Instant(self._tx.now + FULL_MS))
+            self._tables.mark_full(self._queue_ref, Instant(self._tx.now + FULL_MS))
         self._tables.write_turns(self._queue_ref, self._plain_turn, self._last_turn)
         is_cut = self._reads >= READS_MAX
         hints = hint_queue(self._view.locate_queued(self._queue_ref), "admitted", self._tx.now) if is_cut else ()

@@ -15,7 +15,7 @@ from loom.errors import LoomError
 from loom.ids import Chain, ExecutionId, ExecutionRef, Incarnation, Instant, Namespace, Sequence, Token, WorkflowKey
 from loom.kernel import calls as c
 from loom.kernel.audit.repair import overwrite
-from loom.kernel.audit.rows import Noted, WriteAudit, WriteRepair
+from loom.kernel.audit.rows import Remembered, WriteAudit, WriteRepair
 from loom.kernel.decide import AnyWrite, answer, decide
 from loom.kernel.erasure.rows import RemoveValues
 from loom.kernel.model import objects
@@ -255,10 +255,12 @@ class Rows(VersionRows, BudgetRows, PauseRows, RateRows, MessageRows, ScheduleRo
         last = {report.step: report for report in self.report_rows[head] if report.fence == fence}
         return tuple(sorted(last.values(), key=lambda report: report.number)[:limit])
 
-    def hung_notes(self, namespace: Namespace | None, limit: int) -> tuple[tuple[Head, bytes], ...]:
+    def hung_notices(self, namespace: Namespace | None, limit: int) -> tuple[tuple[Head, bytes], ...]:
         heads = (head for head in self.heads.values() if namespace in (None, head.namespace))
-        notes = ((head, self.transcript_rows[head.row_id].get(hung_steps.REF)) for head in heads)
-        current = ((head, note.data) for head, note in notes if note and hung_steps.is_current(note.fence, head))
+        notices = ((head, self.transcript_rows[head.row_id].get(hung_steps.REF)) for head in heads)
+        current = (
+            (head, notice.data) for head, notice in notices if notice and hung_steps.is_current(notice.fence, head)
+        )
         return tuple(take_turns(current, lambda each: (each[0].namespace, each[0].owner))[:limit])
 
     def count_reports(self, head: int) -> int:
@@ -620,7 +622,7 @@ class Rows(VersionRows, BudgetRows, PauseRows, RateRows, MessageRows, ScheduleRo
         self.heads[head.row_id] = head
         self.ids[head.namespace, head.execution_id] = head.row_id
         self.incarnations[head.incarnation] = head.row_id
-        for hint in self.note_write(before, head, self.now()):
+        for hint in self.track_write(before, head, self.now()):
             self.apply(hint)
         if head.ended:  # nobody must be asked to decide for an execution that has ended
             for key, row in self.approval_rows.items():
@@ -697,7 +699,7 @@ class MemoryEventStore:
             found: A = answer(self.rows, call, self._limits)
             if isinstance(found, Looked):  # the next sweep skips the parents that still wait for other children
                 self.rows.judge(found.unmet)
-            if isinstance(found, Noted):  # the next audit only reads the events that are new
+            if isinstance(found, Remembered):  # the next audit only reads the events that are new
                 self.rows.remember(found)
                 found = found.answer
             return found

@@ -10,7 +10,7 @@ from typing import Any
 
 from loom.ids import Chain, ExecutionId, Incarnation, Namespace, Sequence, Token
 from loom.kernel import calls as c
-from loom.kernel.audit.rows import REPAIRS_SHOWN, AuditedHead, AuditRow, Noted, ParentEdge, SequenceSum, Wanted
+from loom.kernel.audit.rows import REPAIRS_SHOWN, AuditedHead, AuditRow, ParentEdge, Remembered, SequenceSum, Wanted
 from loom.kernel.model.approvals import Approval
 from loom.kernel.model.events import Event
 from loom.kernel.model.heads import LIVE, GrantRow, Head, InboxMessage, Pin, Status
@@ -132,12 +132,12 @@ class AuditRows:
     def repairs(self, head: int) -> tuple[c.RepairRecord, ...]:
         return tuple(self.repair_rows[head][-REPAIRS_SHOWN:])
 
-    def remember(self, noted: Noted[Any]) -> None:
+    def remember(self, remembered: Remembered[Any]) -> None:
         """Store what an audit has read and found. Nothing can have changed since."""
-        for row in noted.rows:
+        for row in remembered.rows:
             self.write_audit(row)
-        if noted.cursor:
-            lane, cursor = noted.cursor
+        if remembered.cursor:
+            lane, cursor = remembered.cursor
             self.lane_cursors[lane] = cursor
 
     def write_audit(self, row: AuditRow) -> None:

@@ -64,7 +64,7 @@ class ErasureRows:
         return ValueState(key[1], is_pointer, bool(users - {ARCHIVE}), ARCHIVE in users, offered_at)
 
     def write_value(self, write: WriteValue) -> None:
-        """Store a large value, and note when it was offered."""
+        """Store a large value, and remember when it was offered."""
         key = (write.namespace, write.digest)
         if key in self.large_values:
             self.stored_again[key] = write.at

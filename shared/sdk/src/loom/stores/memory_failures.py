@@ -58,11 +58,11 @@ class FailureRows(LaneRows, AuditRows):
     def _list_counted(self) -> list[Edge]:
         return [edge for edge in self.edges.values() if edge.tally and edge.status == "completed" and edge.input_digest]
 
-    def live_notes(self, ref: str, namespace: Namespace | None, limit: int) -> tuple[tuple[Head, bytes], ...]:
+    def live_notices(self, ref: str, namespace: Namespace | None, limit: int) -> tuple[tuple[Head, bytes], ...]:
         heads = (head for head in self.heads.values() if namespace in (None, head.namespace) and not head.ended)
-        notes = ((head, cast(FailureView, self).transcript_bytes(head.row_id, ref)) for head in heads)
-        noted = ((head, note) for head, note in notes if note is not None)
-        return cut_in_turns(noted, lambda each: name_workflow(each[0]), limit)
+        notices = ((head, cast(FailureView, self).transcript_bytes(head.row_id, ref)) for head in heads)
+        found = ((head, notice) for head, notice in notices if notice is not None)
+        return cut_in_turns(found, lambda each: name_workflow(each[0]), limit)
 
     def without_progress(self, namespace: Namespace | None, limit: int) -> tuple[Head, ...]:
         heads = (head for head in self.heads.values() if namespace in (None, head.namespace))

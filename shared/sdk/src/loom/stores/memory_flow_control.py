@@ -34,7 +34,7 @@ from loom.kernel.store.flow_control import (
     list_numbers,
     track_of,
 )
-from loom.stores.flow_control import LaneChange, fits, note_head, read_capacity, remove_lanes
+from loom.stores.flow_control import LaneChange, fits, read_capacity, remove_lanes, track_head
 
 
 class LaneRows:
@@ -151,13 +151,13 @@ class LaneRows:
 
     # Writes of the kernel.
 
-    def note_write(self, before: Head | None, head: Head, now: Instant) -> tuple[WriteHint, ...]:
+    def track_write(self, before: Head | None, head: Head, now: Instant) -> tuple[WriteHint, ...]:
         """Keep the index and the changes up to date after a head was written. Return the hints to write."""
         if before is not None and is_laned(before):
             self._members[QueueRef.of(before), before.group or ""].pop(before.row_id, None)
         if is_laned(head) and head.status in LIVE:
             self._members[QueueRef.of(head), head.group or ""][head.row_id] = head
-        return note_head(self, before, head, now)
+        return track_head(self, before, head, now)
 
     def apply_to_queue(self, write: WriteLimits | WriteQueue | RemoveLanes) -> None:
         match write:
@@ -233,7 +233,7 @@ class LaneRows:
     def turns(self, queue_ref: QueueRef) -> tuple[int, int]:
         return self.turn_rows.get(queue_ref, (0, 0))
 
-    def note_full(self, queue_ref: QueueRef, until: Instant) -> None:
+    def mark_full(self, queue_ref: QueueRef, until: Instant) -> None:
         self.full_rows[queue_ref] = until
 
     def write_turns(self, queue_ref: QueueRef, plain: int, last: int) -> None:

@@ -72,13 +72,13 @@ def _follow(
     """Return the calls, the first difference that isn't only of values, and any exception that has ended the code."""
     calls: list[Call] = []
 
-    def note_call(command: Command, arguments: dict[str, Any]) -> None:
+    def track_call(command: Command, arguments: dict[str, Any]) -> None:
         copies = Snapshot((), arguments, shared=None).kwargs  # the function may change its objects later
         calls.append(Call(name=name_in(command.id), arguments=dict(copies)))
 
     instance = WorkflowInstance(workflow, head)
     instance.watch_for_mistakes()
-    comparison = Comparison(instance, Frames(instance), head, None, on_call=note_call)
+    comparison = Comparison(instance, Frames(instance), head, None, on_call=track_call)
     stopped_by: BaseException | None = None
     try:
         try:

@@ -94,7 +94,7 @@ class Approvals:
             ended = await self._ask_once(question, problem)
             if ended.cancelled():
                 timed_out = MessageTimeout(f"nobody decided {name} within {timeout_ms} ms")
-                self._commands.loop.note_error(timed_out)
+                self._commands.loop.track_error(timed_out)
                 raise timed_out
             if isinstance(error := ended.exception(), StepFailed):
                 problem = explain_misfit(error)

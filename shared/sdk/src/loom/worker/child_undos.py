@@ -22,7 +22,7 @@ from loom.worker.workflow_state import WorkflowState
 async def run_with_undo(
     state: WorkflowState, run: Callable[..., Awaitable[Any]], ref: WorkflowRef[..., Any], args: Any, kwargs: Any
 ) -> Any:
-    """Call `run` for the child without its option `undo`, and note the undo. Raises TypeError if that doesn't fit."""
+    """Call `run` for the child without its option `undo`, and remember the undo. Raises TypeError for a misfit."""
     commands, plain = state.commands, copy.copy(ref)
     plain.chosen = ref.chosen.copy()
     if (undo := plain.chosen.pop("undo")) is None:

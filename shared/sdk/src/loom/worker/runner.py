@@ -460,11 +460,11 @@ class Worker:
                 info = await self._store.ask(c.ReadStore())
             except Contended as error:
                 for outage in self._outages.values():
-                    outage.note_failure()
+                    outage.track_failure()
                 await self._back_off_after(error, attempt)
                 attempt += 1
             else:
-                self._gates.note(info)
+                self._gates.update(info)
                 if outdated := why_outdated(self.owner, REPLAY, info.features):
                     logger.warning("%s", outdated)
                 return info.limits
@@ -635,14 +635,14 @@ class Worker:
                 if cancelled and not self._gates.has_replay_8:  # this store can't claim only cancelled executions
                     return c.Claims(items=())
                 # Leases lapse during an outage. Their owners get them back first, or their steps would run twice.
-                outage.note_failure()
+                outage.track_failure()
                 call = replace(call, spares_expired=self._gates.has_replay_8, wait_ms=0)
                 self._ready.discard(namespace)
                 await self._back_off_after(error, attempt)
                 attempt += 1
             else:
                 if outage.began_at is not None:
-                    outage.note_end()
+                    outage.track_end()
                 if polls is not None and polls.is_heavy:
                     polls.record_claims(call, claims)
                 elif not cancelled:

@@ -208,7 +208,7 @@ def enter_call(
 
 
 class WithWatchedKey(ThisStep):
-    """The view of an agent's tool, and of its own calls. It notes who reads a key, but not a copy or a `repr`."""
+    """The view of an agent's tool, and of its own calls. It remembers who reads a key, but not a copy or a `repr`."""
 
     def __getattribute__(self, name: str) -> Any:
         if name == "idempotency_key" and sys._getframe(1).f_globals.get("__name__") not in _NO_USES:

@@ -92,7 +92,7 @@ class WorkflowState:
         return WorkflowClock(self.patches, self._defaults)
 
     def capture(self, step: Step[..., Any, Any]) -> dict[str, str]:
-        """Note the values that the function of `ctx.step` brings along, and return their digests."""
+        """Remember the values that the function of `ctx.step` brings along, and return their digests."""
         if self.captures is None:
             from loom.worker.commands.captures import Captures
 

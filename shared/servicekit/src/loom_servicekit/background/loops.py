@@ -98,8 +98,8 @@ class Loop:
         try:
             due_ms = await self.step()
         except Exception as error:
-            return self._note_failure(error)
-        self._note_success()
+            return self._track_failure(error)
+        self._track_success()
         return round(self._every_ms * self._rng.uniform(1 - JITTER, 1 + JITTER)) if due_ms is None else due_ms
 
     async def _wait(self, delay_ms: int) -> None:
@@ -108,7 +108,7 @@ class Loop:
         else:
             await self._waiter(self._stopping if self._failures else self._woken, delay_ms)
 
-    def _note_failure(self, error: Exception) -> int:
+    def _track_failure(self, error: Exception) -> int:
         self._failures += 1
         self._failure = error
         if self._failures == 1:
@@ -117,7 +117,7 @@ class Loop:
         least_ms = min(self._every_ms, self._cap_ms, STARTING_MS if self._failures > self.rounds else self._cap_ms)
         return least_ms + full_jitter_ms(self._failures, self._rng, cap_ms=self._cap_ms)
 
-    def _note_success(self) -> None:
+    def _track_success(self) -> None:
         if self._failures:
             log.info("%s: works again after %d failed rounds", self._name, self._failures)
         self._failures, self._failure = 0, None

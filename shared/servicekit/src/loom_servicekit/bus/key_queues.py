@@ -188,11 +188,11 @@ class KeyQueues:
     async def _persist(self, delivery: Delivery, act: Callable[[], Awaitable[None]]) -> bool:
         """Retry `act` without limit while it raises Contended. Return False if the delivery is draining or lost."""
 
-        async def act_or_note() -> None:
+        async def act_or_track() -> None:
             try:
                 await act()
             except Contended as error:
-                self._note_trouble(delivery, error)
+                self._track_trouble(delivery, error)
                 raise
 
         when = retry_if_exception_type(Contended)
@@ -200,14 +200,14 @@ class KeyQueues:
             delivery.draining, self._rng, waiter=self._waiter, is_over=lambda: delivery.lost, retry=when
         )
         try:
-            await retry(act_or_note, attempts)
+            await retry(act_or_track, attempts)
             return True
         except Stopped:
             return False
         finally:
             self._troubles.pop(delivery, None)
 
-    def _note_trouble(self, delivery: Delivery, error: LoomError) -> None:
+    def _track_trouble(self, delivery: Delivery, error: LoomError) -> None:
         if delivery not in self._troubles:
             log.warning("%s: retrying a hint for %s: %s: %s", self._name, delivery.key, error.code, error.detail)
         self._troubles[delivery] = error

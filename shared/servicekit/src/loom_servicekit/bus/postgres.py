@@ -49,7 +49,7 @@ class PostgresBus:
 
     def make_listener(self, url: str, settings: Mapping[str, str]) -> Listener:
         """Return the background without which this process hears no other."""
-        self._listener = Listener(url, settings, CHANNEL, self.receive, self.note_gap, waits=not self._is_standalone)
+        self._listener = Listener(url, settings, CHANNEL, self.receive, self.track_gap, waits=not self._is_standalone)
         return self._listener
 
     @property
@@ -102,7 +102,7 @@ class PostgresBus:
                 self._deliveries.add(delivery)
                 delivery.add_done_callback(self._deliveries.discard)
 
-    def note_gap(self) -> None:
+    def track_gap(self) -> None:
         """Tell the subscribers without a group that they may have missed hints."""
         self.on_ring()
         for on_gap in self._on_gaps:

@@ -55,7 +55,7 @@ class SpanExporter(trace_sdk.SpanExporter):
         result = self._exporter.export(spans)
         if result is not SpanExportResult.SUCCESS:
             metrics.OTLP_DROPPED.add(len(spans))
-        self._outage.note(is_over=result is SpanExportResult.SUCCESS)
+        self._outage.track(is_over=result is SpanExportResult.SUCCESS)
         return result
 
     def shutdown(self) -> None:
@@ -79,7 +79,7 @@ class MetricExporter(metric_sdk.MetricExporter):
 
     def export(self, metrics_data: MetricsData, timeout_millis: float = 10_000, **kwargs: Any) -> MetricExportResult:
         result = self._exporter.export(metrics_data, timeout_millis, **kwargs)
-        self._outage.note(is_over=result is MetricExportResult.SUCCESS)
+        self._outage.track(is_over=result is MetricExportResult.SUCCESS)
         return result
 
 
@@ -108,7 +108,7 @@ class Outage:
         logger.handlers, logger.propagate = [_REASONS], False
         logger.setLevel(logging.WARNING)  # its parent's level may hide the reason
 
-    def note(self, *, is_over: bool) -> None:
+    def track(self, *, is_over: bool) -> None:
         """Log if exports have begun to fail or to work again. Call this after each export."""
         reason = _REASONS.by_thread.pop(threading.get_ident(), None)
         if is_over and self._is_out:

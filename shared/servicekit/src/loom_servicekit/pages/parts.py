@@ -115,10 +115,10 @@ def show_command(line: str) -> Element:
     return div(".command")[code[line], button(".copy", type="button", aria_label="Copy the command")[show_icon("copy")]]
 
 
-def show_pager(links: Mapping[str, str | None], note: Node = None) -> Node:
+def show_pager(links: Mapping[str, str | None], remark: Node = None) -> Node:
     """Return links to other pages of a list, by their text. Those without an address are left out."""
     shown = [a(".button", href=address)[text] for text, address in links.items() if address]
-    return (shown or note) and div(".pager")[span(".quiet")[note], shown]
+    return (shown or remark) and div(".pager")[span(".quiet")[remark], shown]
 
 
 def show_tabs(label: str, links: Mapping[str, str], current: str) -> Element:

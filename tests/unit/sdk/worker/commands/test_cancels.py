@@ -979,7 +979,7 @@ MUTANTS = {
         test_a_timeout_waits_for_a_child_whose_worker_is_full,
     ),
     "only cancelled steps": (
-        (Attempts, "note_running", no_op),
+        (Attempts, "track_running", no_op),
         test_a_cleanup_waits_for_the_running_step_of_another_task,
     ),
     "no wait for a timed-out step": (

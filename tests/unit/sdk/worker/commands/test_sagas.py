@@ -265,7 +265,7 @@ MUTANTS = {
         partial(test_a_block_whose_bug_is_caught_is_undone, False, None, {}),
     ),
     "a caught bug waits for the end": (
-        (Sagas, "_note_command", "self._unwind_broken(saga)", "pass"),
+        (Sagas, "_track_command", "self._unwind_broken(saga)", "pass"),
         partial(test_a_block_whose_bug_is_caught_is_undone, False, HOUR, {}),
     ),
     "a cleanup has caught the bug": (

@@ -11,7 +11,7 @@ from loom.kernel import calls as c
 from loom.kernel.model.conversations import Message, Usage, list_new
 from loom.kernel.model.store_limits import Limits
 from loom.testing import Loom, run_virtually
-from loom.worker.commands.conversations import as_model_call, note_answer, note_usage
+from loom.worker.commands.conversations import as_model_call, track_answer, track_usage
 from loom.worker.event_log.conversations import EXCERPT_BYTES
 
 USAGE = Usage(model="small", input_tokens=10, output_tokens=2, cost=0.25)
@@ -39,8 +39,8 @@ def asking(content, prompt=None):
 
     @loom.step
     def ask():
-        note_usage(USAGE)
-        note_answer(Message(role="assistant", content=content))
+        track_usage(USAGE)
+        track_answer(Message(role="assistant", content=content))
         return "result"
 
     @loom.workflow
@@ -118,8 +118,8 @@ def test_each_attempt_records_the_usage_of_the_steps_inside_it_but_not_their_ans
 
     @loom.step
     async def inner():
-        note_usage(USAGE)
-        note_answer(Message(role="assistant", content="inner"))
+        track_usage(USAGE)
+        track_answer(Message(role="assistant", content="inner"))
 
     @loom.step
     async def outer():

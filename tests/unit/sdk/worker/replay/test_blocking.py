@@ -13,7 +13,7 @@ from loom.kernel.store.blocked_steps import read_reasons
 from loom.reruns import DryReplay
 from loom.testing import Loom, explore, run_virtually
 from loom.worker.replay.blocked_steps import BlockedSteps
-from loom.worker.run.blocked_note import BlockedNote
+from loom.worker.run.blocked_notice import BlockedNotice
 from loom.worker.warm import Warm
 
 WARM_OR_NOT = pytest.mark.parametrize("warm", [Warm(age_ms=None, events_min=0), None], ids=["warm", "replayed"])
@@ -288,7 +288,7 @@ MUTANTS = {
         lambda self: iter(self._errors.items()),
         test_a_step_that_the_workflow_gives_up_blocks_nothing,
     ),
-    "a park doesn't wait for the note": (BlockedNote, "write", lambda self: asyncio.sleep(0), with_children),
+    "a park doesn't wait for the note": (BlockedNotice, "write", lambda self: asyncio.sleep(0), with_children),
 }
 
 

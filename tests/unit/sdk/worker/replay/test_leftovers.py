@@ -278,11 +278,11 @@ MUTANTS = {
         test_a_cleanup_may_have_tasks_of_its_own,
     ),
     "no wait for the step": (
-        (WorkflowTask, "note_command", always_false),
+        (WorkflowTask, "track_command", always_false),
         test_the_loser_of_a_race_cleans_up_after_its_step,
     ),
     "endless cleanup": (
-        (WorkflowTask, "note_command", always_false),
+        (WorkflowTask, "track_command", always_false),
         lambda: test_a_task_that_ignores_its_cancel_does_not_hold_up_the_end(lambda ctx: ctx.sleep(1000)),
     ),
     "wait without a command": (

@@ -128,7 +128,7 @@ async def read_rows(env):
     for event in (await env.memory.ask(c.ReadEvents(namespace="default", execution_id="job"))).events:
         timeline.add(event)
     rows = list_rows(timeline, why.head, why.now, await list_children(env))
-    return [(row.kind, row.title, row.state, row.note) for row in rows if row.kind in ("step", "child")]
+    return [(row.kind, row.title, row.state, row.remark) for row in rows if row.kind in ("step", "child")]
 
 
 async def run_command(env, *words):

@@ -15,7 +15,7 @@ from loom.kernel.rules import again
 from loom.kernel.store.unawaited_steps import REF
 from loom.worker.run.run import Run
 from loom.worker.run.steps import Steps
-from loom.worker.run.unawaited_note import UnawaitedNote
+from loom.worker.run.unawaited_notice import UnawaitedNotice
 from tests.fixtures.mutants.patches import patch_function
 from tests.fixtures.mutants.rewriting import rewrite
 from tests.fixtures.sdk.bank import MINUTE, Bank, End, charge, do, pay, play, refund, sold_out
@@ -251,43 +251,43 @@ MUTANTS = {
         partial(test_a_start_during_the_undos_of_a_failure_gets_a_new_run, 6.1, 0, FEATURES),
     ),
     "each note is late": (
-        partial(rewrite, UnawaitedNote, "_begin", "owned.head.is_serial", "False"),
+        partial(rewrite, UnawaitedNotice, "_begin", "owned.head.is_serial", "False"),
         test_a_start_after_the_return_gets_a_new_run,
     ),
     "a continuation is an end": (
-        partial(rewrite, UnawaitedNote, "_describe", "has_ended=continuation_in(outcome) is None", "has_ended=True"),
+        partial(rewrite, UnawaitedNotice, "_describe", "has_ended=continuation_in(outcome) is None", "has_ended=True"),
         test_a_start_joins_a_run_that_continues_as_new,
     ),
     "a bug is an end": (
-        partial(rewrite, UnawaitedNote, "write", "self._instance.loop.is_detached", "False"),
+        partial(rewrite, UnawaitedNotice, "write", "self._instance.loop.is_detached", "False"),
         test_a_start_joins_a_run_that_a_bug_will_block,
     ),
     "a cancel gets no note": (
-        partial(rewrite, Steps, "note_blocked", " or instance.seen_cancel_seq or has_had_cleanup(instance)", ""),
+        partial(rewrite, Steps, "write_step_notices", " or instance.seen_cancel_seq or has_had_cleanup(instance)", ""),
         partial(HELD, polls_after_cancel, {}),
     ),
     "a handler gets no note": (
-        partial(rewrite, UnawaitedNote, "_is_failing", "will_raise(main)", "False"),
+        partial(rewrite, UnawaitedNotice, "_is_failing", "will_raise(main)", "False"),
         partial(HELD, polls_in_handler, {}),
     ),
     "a failed block gets no note": (
-        partial(rewrite, UnawaitedNote, "_is_failing", "self._instance.unwindings.cleaning", "False"),
+        partial(rewrite, UnawaitedNotice, "_is_failing", "self._instance.unwindings.cleaning", "False"),
         partial(HELD, polls_in_failed_block, {}),
     ),
     "each handler is a cleanup": (
-        partial(rewrite, UnawaitedNote, "_is_failing", "will_raise(main)", "main.has_handled"),
+        partial(rewrite, UnawaitedNotice, "_is_failing", "will_raise(main)", "main.has_handled"),
         partial(test_a_workflow_that_goes_on_after_a_failure_holds_up_no_undo, waits_in_handler, {}),
     ),
     "a note outlasts its cleanup": (
-        partial(rewrite, UnawaitedNote, "_withdraw_if_needless", "await self.delete()", "pass"),
+        partial(rewrite, UnawaitedNotice, "_withdraw_if_needless", "await self.delete()", "pass"),
         partial(test_a_workflow_that_goes_on_after_a_failure_holds_up_no_undo, goes_on_after_cleanups, {}),
     ),
     "each owner begins the ten minutes": (
-        partial(rewrite, UnawaitedNote, "_read_since", "earlier.since", "self._since"),
+        partial(rewrite, UnawaitedNotice, "_read_since", "earlier.since", "self._since"),
         partial(HELD, polls_after_failure, {}),
     ),
     "undos count as a cleanup": (
-        partial(rewrite, UnawaitedNote, "_describe", "unwindings.active or unwindings.of_run", "False"),
+        partial(rewrite, UnawaitedNotice, "_describe", "unwindings.active or unwindings.of_run", "False"),
         partial(HELD, polls_in_block, {}),
     ),
     "only children are spared": (

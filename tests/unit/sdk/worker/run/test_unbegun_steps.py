@@ -289,11 +289,11 @@ MUTANTS = {
         test_the_start_already_has_a_wait_that_is_foreseen,
     ),
     "a late wait isn't recorded": (
-        (Steps, "_must_announce", "self.note_wait(step)", "pass"),
+        (Steps, "_must_announce", "self.track_wait(step)", "pass"),
         test_a_wait_that_is_not_foreseen_is_recorded_too,
     ),
     "a wait for a budget isn't recorded": (
-        (Steps, "_delay", "self.note_wait(step)", "pass"),
+        (Steps, "_delay", "self.track_wait(step)", "pass"),
         test_a_payment_that_has_waited_for_its_budget_is_in_no_doubt,
     ),
     "no beginning is committed": (

@@ -561,7 +561,7 @@ MUTANTS = {
     "the log fills up": (OldUndos, "events_needed", 0, test_a_log_keeps_room_for_its_undos),
     "a fork undoes its original": (
         OldUndos,
-        "note_rerun",
+        "track_rerun",
         lambda *_, **__: None,
         test_a_fork_does_not_undo_a_step_that_it_keeps,
     ),

@@ -9,7 +9,7 @@ from types import SimpleNamespace
 import pytest
 
 import loom
-from loom.worker.run.hung_steps import HungNote
+from loom.worker.run.hung_steps import HungNotice
 from loom.worker.run.run import Run
 from loom.worker.step_calls import threads
 from loom.worker.step_calls.threads import HungThreads
@@ -156,7 +156,7 @@ MUTANTS = (
         "self.stop()",
         test_a_stuck_worker_lets_no_undo_overtake_its_thread,
     ),
-    (HungNote.write, " or is_stuck", "", test_a_stuck_worker_lets_no_undo_overtake_its_thread),
+    (HungNotice.write, " or is_stuck", "", test_a_stuck_worker_lets_no_undo_overtake_its_thread),
 )
 
 

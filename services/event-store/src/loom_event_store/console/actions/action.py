@@ -74,7 +74,7 @@ class Action(ABC):
     text: ClassVar[str]
     done: ClassVar[str]
     look: ClassVar[str] = "primary"
-    note: ClassVar[str | None] = None
+    remark: ClassVar[str | None] = None
     fields: ClassVar[tuple[Field, ...]] = ()
     columns: ClassVar[tuple[str, ...]] = ()
 
@@ -100,7 +100,7 @@ class Action(ABC):
 class Send(Action):
     verb, title, done = buttons.SEND, "Send a message to {}", "Sent the message to {}"
     text = "The message waits in the inbox until the workflow receives it. After that you can't take it back."
-    fields, note = (NAME, KEY, PAYLOAD), READABLE
+    fields, remark = (NAME, KEY, PAYLOAD), READABLE
 
     async def apply(self, form: Form, seen: Seen) -> None:
         head = await form.read_head(seen.execution_id, seen.incarnation)

@@ -76,7 +76,7 @@ async def ask(action: Action, form: Form) -> Question:
             _pin_next(cursor),
         ),
         fields=(*action.fields, *asked.values()) if can_act else (),
-        note=cursor and _explain_rest(form, now),
+        remark=cursor and _explain_rest(form, now),
         choices=_list_choices(action, form, has_some=bool(found), has_more=cursor is not None),
         commands=[action.format_command(form, preview.seen) for _, preview in found],
     )

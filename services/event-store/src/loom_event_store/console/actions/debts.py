@@ -57,7 +57,7 @@ async def _ask(form: Form) -> Question:
         back=_locate_back(form),
         shown=(show_debts(page.items, SHOWN_MAX, is_group=not id), pins),
         fields=(REASON,),
-        note=page.cursor and "There may be more, which stay listed. The command covers all of them.",
+        remark=page.cursor and "There may be more, which stay listed. The command covers all of them.",
         choices=(Choice(f"Dismiss {format_number(len(page.items), 'debt')}", "primary danger"),),
         commands=(form.commands.format("undo", *filter(None, [id]), **options),),
     )

@@ -45,7 +45,7 @@ async def _ask(action: Action, form: Form) -> Question:
         back=back,
         shown=(_show_subject(head), preview.details, pin(encode(preview.seen))),
         fields=(*action.fields, *preview.fields),
-        note=action.note,
+        remark=action.remark,
         choices=(Choice(f"{action.verb.name.capitalize()} it", action.look),),
         commands=(action.format_command(form, preview.seen),),
     )

@@ -45,7 +45,7 @@ class Question:
     shown: Node = None
     fields: Sequence[Field] = ()
     proposed: Mapping[str, str] = field(default_factory=dict)  # the texts with which fields begin, by their names
-    note: Node = None
+    remark: Node = None
     choices: Sequence[Choice] = ()
     commands: Sequence[str] = ()
 
@@ -69,7 +69,7 @@ async def show_question(form: Form, verb: Verb, question: Question, error: LoomE
         None if error is None else _show_problem(error),
         question.shown,
         [controls.show(each) for each in question.fields],
-        question.note and p(".hint")[question.note],
+        question.remark and p(".hint")[question.remark],
         _show_choices(question.choices, question.back),
     ]
     commands = div("#commands", tabindex="0", role="group", aria_label="Commands")[map(show_command, question.commands)]

@@ -24,7 +24,7 @@ class Report:
 
     @contextmanager
     def count(self, execution_id: str) -> Iterator[None]:
-        """Count the block as done, or note its error. Raises the errors that all further executions would get."""
+        """Count the block as done, or remember its error. Raises the errors that all further executions would get."""
         try:
             yield
         except StoreUnavailable:

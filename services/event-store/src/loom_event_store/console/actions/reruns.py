@@ -93,7 +93,7 @@ class Resume(Action):
 class Rerun(Action):
     verb, title, done = buttons.RERUN, "Rerun {}", "Reran {}"
     text = "A new run takes over the work that has completed, and tries the rest again. It undoes nothing."
-    note = "To start at another step, or to replace a result, use the command with --from or --result."
+    remark = "To start at another step, or to replace a result, use the command with --from or --result."
     columns = words.SUMMARY_COLUMNS
 
     async def preview(self, form: Form, head: Head) -> Preview:

@@ -51,7 +51,7 @@ async def _ask_resume(form: Form) -> Question:
         text=text,
         back=schedule_of(form.namespace, name),
         shown=_show(shown),
-        note=shown.schedule.note and f"It was paused with the reason: {shown.schedule.note}",
+        remark=shown.schedule.note and f"It was paused with the reason: {shown.schedule.note}",
         choices=(Choice("Resume it"),),
         commands=(form.commands.format("schedule resume", name),),
     )

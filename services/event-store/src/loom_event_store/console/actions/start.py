@@ -39,7 +39,7 @@ async def _ask(form: Form) -> Question:
         back=listing_of(form.namespace, workflow=known.workflow),
         shown=(div(".subject")[span[key], span(".quiet")[f"on the queue {known.queue}"]], pins),
         fields=(arguments, ID),
-        note=(READABLE, " An empty optional field gets its default.", _offer_json(form, arguments)),
+        remark=(READABLE, " An empty optional field gets its default.", _offer_json(form, arguments)),
         choices=(Choice("Start it"),),
         commands=(form.commands.format("start", key, input=given, id=form.data.get(ID.name) or None, queue=queue),),
     )

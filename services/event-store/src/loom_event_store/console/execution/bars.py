@@ -104,8 +104,8 @@ def _list_inner(row: Row, level: _Level) -> Iterator[Element]:
     if child and child.rows:
         yield from _list_items(arrange(child.rows), inner)
     else:
-        note = "No step yet" if child else "The child was deleted"
-        yield li(class_=inner.name_classes("stopped", ""))[div(".name.quiet")[note]]
+        remark = "No step yet" if child else "The child was deleted"
+        yield li(class_=inner.name_classes("stopped", ""))[div(".name.quiet")[remark]]
 
 
 def _scale(axis: Axis) -> Element:

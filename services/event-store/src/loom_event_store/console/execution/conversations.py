@@ -48,14 +48,14 @@ async def read_conversation(visit: Visit, reading: Reading, choices: Choices) ->
     pager = _show_pager(first, len(lines), choices)
     view = _View(visit, choices, await _read_approvals(visit, shown), visit.kept.get("values", {}))
     visit.kept["values"] = view.values
-    notes = " ".join([*list_gaps(totals), *([NO_PROMPTS] if lacks_prompts(lines) else [])])
+    remarks = " ".join([*list_gaps(totals), *([NO_PROMPTS] if lacks_prompts(lines) else [])])
     return section(".card", id="conversation")[
         header[
             h2(".unseen")[CONVERSATION],
             show_views(reading.head, CONVERSATION, has_agents=True),
             _show_totals(totals, reading.head),
         ],
-        notes and p(".gaps")[notes],
+        remarks and p(".gaps")[remarks],
         pager,
         view.show_thread(deque(shown), 0) if shown else show_empty("No agent has called a model", icon="waiting"),
         pager,

@@ -48,11 +48,11 @@ async def make_log_page(visit: Visit) -> Page:
     links = {
         text: f"{address}?{urlencode(filters | {'from': str(seq)}, errors='replace')}" for text, seq in others.items()
     }
-    note = f"{'Searched events' if filters else 'Events'} {min(first, last):,} to {last:,} of {head.last_seq:,}"
+    remark = f"{'Searched events' if filters else 'Events'} {min(first, last):,} to {last:,} of {head.last_seq:,}"
     content = (
         _form(address, filters),
         show_events(found, head) if found else show_empty("No event matches"),
-        show_pager(links, note),
+        show_pager(links, remark),
         show_lines("log", curl(visit.server, head, "/events")),
     )
     return make_view(head, LOG, show_view(visit, head, LOG, *content))

@@ -119,8 +119,8 @@ def _show_input(visit: Visit, row: Row, events: Sequence[Event], reading: Readin
     if recorded:
         return _part("Arguments", show_value(recorded, head, VALUE_CHARS))
     command = visit.commands.format("replay", "FILE", id=head.execution_id, calls=True)
-    note = p(".quiet")["Only stored with ", code["record_arguments=True"], ". This command computes the arguments:"]
-    return _part("Arguments", [note, show_command(command)])
+    remark = p(".quiet")["Only stored with ", code["record_arguments=True"], ". This command computes the arguments:"]
+    return _part("Arguments", [remark, show_command(command)])
 
 
 def _advise(option: str) -> Element:

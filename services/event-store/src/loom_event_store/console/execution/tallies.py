@@ -44,8 +44,8 @@ async def read_tally(visit: Visit, why: c.Why) -> Node:
     more: Node = None
     if 0 < len(items) < tally.failed and not problem:
         links = {"List more": f"{address_of(head)}?items=more#items"} if len(items) == ITEMS_SHOWN else {}
-        note = [f"{len(items):,} of {tally.failed:,} failed items. ", code["loom show --all"], " lists all."]
-        more = show_pager(links, note)
+        remark = [f"{len(items):,} of {tally.failed:,} failed items. ", code["loom show --all"], " lists all."]
+        more = show_pager(links, remark)
     return show_tally(tally, _show_items(visit, items, problem), more)
 
 

@@ -161,13 +161,13 @@ async def make_value_page(visit: Visit) -> Page:
         "Previous": f"{address}{part - 1}" if part > 1 else "",
         "Next": f"{address}{part + 1}" if part < parts else "",
     }
-    note = f"{len(data):,} bytes" + (f", part {part} of {parts}" if parts > 1 else "")
-    return make_page(head, "Large value", show_card(None, content, show_pager(links, note)))
+    remark = f"{len(data):,} bytes" + (f", part {part} of {parts}" if parts > 1 else "")
+    return make_page(head, "Large value", show_card(None, content, show_pager(links, remark)))
 
 
 def _show_object(name: ObjectName, pointer: Pointer) -> Node:
-    note = p[f"This value has {pointer.size:,} bytes. Only your workers and clients can read it, from their bucket."]
-    return show_card(None, note, _block(f"object   {name.path}\nSHA-256  {pointer.sha256}"))
+    remark = p[f"This value has {pointer.size:,} bytes. Only your workers and clients can read it, from their bucket."]
+    return show_card(None, remark, _block(f"object   {name.path}\nSHA-256  {pointer.sha256}"))
 
 
 def _align(data: bytes, place: int) -> int:

@@ -28,8 +28,8 @@ class Controls:
             members = [self.show(member) for member in field.members.values()]
             hint = [p(".hint")[text] for text in (field.hint, _explain_empty(field)) if text]
             return members and fieldset[legend[field.label, _show_kind(field)], hint, members]
-        notes = {"hint": field.hint, "fault": self.faults.get(field.name)}
-        shown = {f"{kind}-{field.name}": (kind, text) for kind, text in notes.items() if text}
+        remarks = {"hint": field.hint, "fault": self.faults.get(field.name)}
+        shown = {f"{kind}-{field.name}": (kind, text) for kind, text in remarks.items() if text}
         return div(".field")[
             div[label(for_=field.name)[field.label], _show_kind(field)],
             self._show_control(field, " ".join(shown)),

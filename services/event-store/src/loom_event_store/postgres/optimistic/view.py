@@ -34,7 +34,7 @@ class Snapshot:
         return found
 
     def apply(self, writes: Iterable[Write]) -> None:
-        """Note the writes that the calls of other executions can read."""
+        """Remember the writes that the calls of other executions can read."""
         for write in writes:
             match write:
                 case WriteBudget(row=budget):

@@ -117,7 +117,7 @@ async def _on_postgres(args: Namespace, output: Output, listening: socket.socket
 
 
 def _refuse(output: Output, exit: Exit, code: str, why: str) -> Exit:
-    output.note(f"loom: {code}: {why}")
+    output.say(f"loom: {code}: {why}")
     return exit
 
 

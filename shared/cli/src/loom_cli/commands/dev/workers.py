@@ -56,7 +56,7 @@ class DevWorkers:
             code = await process.wait()
             del self._processes[target]
             if code != Exit.COMPLETED and not self._is_stopping:
-                self._output.note(f"the worker for {target} exited with code {code}; restarting it")
+                self._output.say(f"the worker for {target} exited with code {code}; restarting it")
                 await asyncio.sleep(BACKOFF_S)
 
     async def _start(self, target: str) -> Process:

@@ -62,7 +62,9 @@ class CallList:
         self.difference: tuple[str, SourceLine | None] | None = None
         self._instance = instance
         self._frames = frames
-        self._calls = Calls(instance, takes_patches=False, on_call=self._note_call, on_difference=self._note_difference)
+        self._calls = Calls(
+            instance, takes_patches=False, on_call=self._track_call, on_difference=self._track_difference
+        )
         self._arguments: dict[str, dict[str, str]] = {}  # by the command's id, as the next table
         self._outcomes: dict[str, str] = {}
         self._children: dict[str, Command] = {}  # by key
@@ -90,14 +92,14 @@ class CallList:
         """Return the calls in the order in which the function has made them."""
         return tuple(map(self._list, self._calls.by_id.values()))
 
-    def _note_call(self, command: Command, arguments: dict[str, Any]) -> None:
+    def _track_call(self, command: Command, arguments: dict[str, Any]) -> None:
         if not isinstance(command.request, RunStep):
             arguments = {name: value for name, value in arguments.items() if value is not None and name not in _OF_LOOM}
         self._arguments[command.id] = {name: show_value(value) for name, value in arguments.items()}
         if isinstance(command.request, ChildRequest):
             self._children[command.request.key] = command
 
-    def _note_difference(self, call: Call) -> None:
+    def _track_difference(self, call: Call) -> None:
         if self.difference is None:
             text = f"the event log has {call.command.label} with other arguments"
             self.difference = text, self._frames.locate(call.command.branch)

@@ -91,7 +91,7 @@ async def _replay(args: Namespace, session: Session) -> Exit:
             await _warn_of_missing_workers(report, server.store, output)
     except NotImported as error:
         for line in error.code.lines:
-            output.note(line)
+            output.say(line)
         return Exit.USAGE if error.code.is_missing else Exit.FAILED
     finally:
         for replayer in replayers:

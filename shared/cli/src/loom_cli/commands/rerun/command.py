@@ -104,7 +104,7 @@ async def _rerun(args: Namespace, session: Session) -> Exit:
         _advise(plan, args, output)
     else:
         execution = result.execution.execution_id
-        output.note(f"{execution} is runnable; the old run is {result.of.execution_id}")
+        output.say(f"{execution} is runnable; the old run is {result.of.execution_id}")
         output.hint(output.commands.format("result", execution, codec=args.codec), "waits for the new run's result")
     return Exit.COMPLETED
 
@@ -131,7 +131,7 @@ def _load_code(targets: Sequence[str], output: Output) -> DryReplay:
         raise Invalid(str(error)) from None
     except (Exception, SystemExit) as error:
         for line in format_file_error(error):
-            output.note(line)
+            output.say(line)
         raise Invalid(f"--code {' '.join(targets)} can't be imported") from None
 
 
@@ -147,15 +147,15 @@ def _format_preview(planned: Planned, handled: str | None) -> Iterator[Block]:
 def _advise(plan: Sequence[Planned], args: Namespace, output: Output) -> None:
     preview = plan[-1].preview
     if any(each.child is None for each in preview.after_failure) and not args.undone and not args.start_at:
-        output.note("to repeat a step that was undone, add --undone STEP")
+        output.say("to repeat a step that was undone, add --undone STEP")
     if any(each.child for each in preview.after_failure):
-        output.note("to repeat a step that a child has undone, first rerun that child with --undone STEP")
+        output.say("to repeat a step that a child has undone, first rerun that child with --undone STEP")
     if preview.asks:
-        output.note("to answer now, add --keep NAME or --repeat NAME")
+        output.say("to answer now, add --keep NAME or --repeat NAME")
     others = (each for each in preview.twice if each.id != plan[-1].result.start_at)
     if args.start_at and not args.new_id and any(each.type == "child" for each in others):
-        output.note("with --keep NAME, the children of this workflow keep their results")
-    output.note("this is a preview, and nothing has changed; add --yes to apply it")
+        output.say("with --keep NAME, the children of this workflow keep their results")
+    output.say("this is a preview, and nothing has changed; add --yes to apply it")
 
 
 DETAILS = """The execution may also be cancelled, blocked or completed. Without --yes you get a preview.

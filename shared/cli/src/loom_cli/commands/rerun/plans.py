@@ -56,7 +56,7 @@ async def rerun_failed(planner: Planner, args: Namespace, output: Output) -> Exi
         for done, head in enumerate(heads):
             show(format_bar("planning", done, len(heads)))
             if head.is_renamed:
-                output.note(f"{head.execution_id} is left out: a later run has its ID, so it can only be forked")
+                output.say(f"{head.execution_id} is left out: a later run has its ID, so it can only be forked")
                 continue
             try:
                 family = await _plan_next(planner, head, planned)
@@ -66,7 +66,7 @@ async def rerun_failed(planner: Planner, args: Namespace, output: Output) -> Exi
                 output.warn(f"{head.execution_id} is left out: {error}")
                 family, exit = [], Exit.FAILED
             if family and (handled := family[-1].preview.handled):
-                output.note(f"{head.execution_id} is left out: {handled}")
+                output.say(f"{head.execution_id} is left out: {handled}")
                 family = []
             if family:
                 if handled := why_plan_handled(family):
@@ -75,9 +75,9 @@ async def rerun_failed(planner: Planner, args: Namespace, output: Output) -> Exi
                 planned.update(each.call.execution_id for each in family)
             for each in family:
                 for note in each.preview.notes:
-                    output.note(f"{each.call.execution_id}: {note}")
+                    output.say(f"{each.call.execution_id}: {note}")
                 if expired := each.preview.expired:
-                    output.note(f"{each.call.execution_id}: the key of {format_names(expired)} may have expired")
+                    output.say(f"{each.call.execution_id}: the key of {format_names(expired)} may have expired")
 
     await planner.check_names(each for family in families for each in family)
     if args.plan is not None:
@@ -85,10 +85,10 @@ async def rerun_failed(planner: Planner, args: Namespace, output: Output) -> Exi
     dangers = tuple(summarize_many([each.preview for family in families for each in family]))
     if args.yes:
         for heading, sentence in dangers:
-            output.note(f"{heading}: {sentence}")
+            output.say(f"{heading}: {sentence}")
         return max(await apply_many(planner.store, families, args.rate, output), exit)
     output.result({"reruns": families}, FieldsBlock(dangers), _tabulate(families))
-    output.note(f"this is a preview of {len(planned)} reruns, and nothing has changed; add --yes to apply the reruns")
+    output.say(f"this is a preview of {len(planned)} reruns, and nothing has changed; add --yes to apply the reruns")
     return exit
 
 
@@ -127,7 +127,7 @@ async def apply_many(store: EventStore, families: Sequence[Family], rate: float,
     failed = tuple((str(item["execution_id"]), item["problem"]) for item in items if item["problem"])
     if output.json or failed:
         output.result({"items": items}, TableBlock(("execution", "wasn't rerun because"), failed))
-    output.note(f"{len(items) - len(failed)} of {len(items)} executions are rerun")
+    output.say(f"{len(items) - len(failed)} of {len(items)} executions are rerun")
     return Exit.FAILED if failed else Exit.COMPLETED
 
 

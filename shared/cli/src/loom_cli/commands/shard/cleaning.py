@@ -23,7 +23,7 @@ async def clean_shards(databases: Sequence[str], output: Output, *, deletes: boo
         ]
         output.result({"items": items}, TableBlock(COLUMNS, tuple(tuple(map(str, item.values())) for item in items)))
         if not deletes:
-            return output.note("nothing was deleted: add --yes to delete the old rows for good")
+            return output.say("nothing was deleted: add --yes to delete the old rows for good")
         for shard in shards.values():
-            rows = await delete_foreign_rows(shard.at, None, output.note)
-            output.note(f"{shard.name} has deleted {rows:,} rows of other shards")
+            rows = await delete_foreign_rows(shard.at, None, output.say)
+            output.say(f"{shard.name} has deleted {rows:,} rows of other shards")

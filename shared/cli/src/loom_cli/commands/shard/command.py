@@ -129,7 +129,7 @@ async def _place(args: Namespace, session: Session) -> Exit:
             await place_namespace(shards, namespace, args.to, settles=args.settle)
     show_owner(session.output, args.to, args.namespaces)
     if args.settle:
-        session.output.note("the other shard keeps its old rows, also erased ones, until you run `loom shard clean`")
+        session.output.say("the other shard keeps its old rows, also erased ones, until you run `loom shard clean`")
     return Exit.COMPLETED
 
 

@@ -65,14 +65,14 @@ class SplitCommand:
     async def _attempt(self) -> None:
         plan, output = self._plan, self._output
         async with open_shards(self._databases, new=plan.shard) as shards, open_database(self._args.standby) as copy:
-            splitter = Splitter(plan, shards, copy, report=output.note, wait_s=self._wait_s)
+            splitter = Splitter(plan, shards, copy, report=output.say, wait_s=self._wait_s)
             for database in () if splitter.has_given else (splitter.source, copy):
                 await database.check_rights()
             if not (splitter.has_given or self._running or self._args.no_check):
                 await check_event_stores(splitter.urls, copy, plan.shard)
             if not self._args.yes:
                 await self._show_plan(splitter, copy)
-                return output.note("this was only the plan: add --yes to split")
+                return output.say("this was only the plan: add --yes to split")
             if plan.shard not in splitter.source.splits and not output.json:
                 await self._show_plan(splitter, copy)
             self._running = splitter

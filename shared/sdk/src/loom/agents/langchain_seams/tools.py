@@ -24,7 +24,7 @@ from loom.agents.seams import around, own_branch, setting
 from loom.agents.tool_calls import call_tool, lend, name_step
 from loom.errors import NotReplaySafe, UnsupportedValue
 from loom.kernel.model.conversations import Message, ToolCall
-from loom.worker.commands.conversations import note_answer, under_call
+from loom.worker.commands.conversations import track_answer, under_call
 
 _IN_WORKFLOW = "`async def` and `in_workflow` for this tool in new executions"
 _OF_WORKFLOW = (
@@ -97,7 +97,7 @@ async def _attempt(invoke: Callable[[Any], Any], tool: str, runtime: Any) -> dic
     for message in _list_messages(result):
         message.id = message.id or str(uuid.uuid4())
         if isinstance(message, ToolMessage) and message.tool_call_id == runtime.tool_call_id:
-            note_answer(Message(role="tool", content=str(message.text), is_error=message.status == "error"))
+            track_answer(Message(role="tool", content=str(message.text), is_error=message.status == "error"))
     try:
         return pack_result({"result": result, "chunks": chunks, "call_id": runtime.tool_call_id})
     except UnsupportedValue as error:

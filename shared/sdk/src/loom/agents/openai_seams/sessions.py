@@ -56,7 +56,7 @@ class _RecordedSession:
         self.session_settings = getattr(inner, "session_settings", None)
 
     async def get_items(self, *, wrapper: Any = None, **options: Any) -> Any:
-        """A store notes in the SDK's window whether it has cut the history."""
+        """A store remembers in the SDK's window whether it has cut the history."""
         if "limit" in options and _locate_next_step() == "save_session":
             return []
         window = _current_history_window.get()

@@ -26,7 +26,7 @@ from loom.agents.seams import around, own_branch, refuse, setting
 from loom.agents.tool_calls import call_tool, lend, name_step
 from loom.errors import StepFailed, UnsupportedValue
 from loom.kernel.model.conversations import Message, ToolCall
-from loom.worker.commands.conversations import note_answer, under_call
+from loom.worker.commands.conversations import track_answer, under_call
 from loom.worker.context import current_context
 
 _MEMBERS = {"value", "note", "classes", "is_error", "custom_data", "usage"}  # of a record
@@ -80,7 +80,7 @@ async def _attempt(invoke: Any, tool: Any, context: Any) -> dict[str, Any]:
         own.context, own.usage, own._function_tool_arguments = lent["context"], copy.deepcopy(before), None
         result = await invoke(context=own)
     record = _pack_output(result.output)
-    note_answer(Message(role="tool", content=record["value"], is_error=result.is_sdk_generated_error))
+    track_answer(Message(role="tool", content=record["value"], is_error=result.is_sdk_generated_error))
     extras = {
         "is_error": result.is_sdk_generated_error,
         "custom_data": own._custom_data,

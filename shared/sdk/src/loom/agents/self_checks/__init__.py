@@ -27,7 +27,7 @@ _FREE = "/load_session/"  # versions may differ in these steps, because a replay
 _unrecorded: list[str] = []
 
 
-def note_effect(name: str) -> str:
+def track_effect(name: str) -> str:
     """Stand for an effect, which only a step may have. Return the name."""
     if locate_step() is None:
         _unrecorded.append(name)

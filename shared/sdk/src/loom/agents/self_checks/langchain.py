@@ -16,7 +16,7 @@ from langgraph.checkpoint.memory import InMemorySaver
 from langsmith import configure
 
 from loom.agents.langchain import LoomMiddleware, in_workflow
-from loom.agents.self_checks import note_effect, run_check
+from loom.agents.self_checks import run_check, track_effect
 
 # LangSmith only starts a task around a hook if Python's signature shows that parameter, which that of 3.14 doesn't.
 _HELP = "0.12.0.0.0" if "context" in inspect.signature(asyncio.create_task).parameters else "0.12.0.0"
@@ -49,7 +49,7 @@ class _Model(BaseChatModel):
         return self
 
     def _generate(self, messages: Any, *args: Any, **others: Any) -> ChatResult:
-        note_effect("model")
+        track_effect("model")
         turns = messages[0].text.split()[sum(message.type == "ai" for message in messages) :]
         calls = [{"id": name, "name": name, "args": {}} for turn in turns[:1] for name in turn.split("+")]
         return ChatResult(generations=[ChatGeneration(message=AIMessage("done", tool_calls=calls))])
@@ -57,16 +57,16 @@ class _Model(BaseChatModel):
 
 class _Saver(InMemorySaver):
     def get_tuple(self, *args: Any, **others: Any) -> Any:
-        note_effect("get_tuple")
+        track_effect("get_tuple")
         return super().get_tuple(*args, **others)
 
     def put(self, *args: Any, **others: Any) -> Any:
-        note_effect("put")
+        track_effect("put")
         return super().put(*args, **others)
 
 
 def _make_tool(name: str) -> Any:
-    return tool(name, description=name)(lambda: note_effect(name))
+    return tool(name, description=name)(lambda: track_effect(name))
 
 
 def _make_agent(**options: Any) -> Any:

@@ -14,7 +14,7 @@ from openai.types.responses import ResponseFunctionToolCall, ResponseOutputMessa
 
 from loom.agents.openai import LoomRunner
 from loom.agents.openai_seams.streams import list_events
-from loom.agents.self_checks import note_effect, run_check
+from loom.agents.self_checks import run_check, track_effect
 from loom.errors import StepFailed
 
 # Released logs have ids like these. Never adapt them to a new version of the framework.
@@ -44,7 +44,7 @@ class _Model(agents.Model):
     """Calls the tools of each turn that its instructions list, and then says `done`."""
 
     async def get_response(self, system_instructions: Any, input: Any, *args: Any, **others: Any) -> ModelResponse:
-        note_effect("model")
+        track_effect("model")
         called = {item.get("call_id") for item in input}
         turns = (turn.split("+") for turn in system_instructions.split())
         calls: list[Any] = [
@@ -64,11 +64,11 @@ class _Server(MCPServer):
     name = "server"
 
     async def list_tools(self, *args: Any, **others: Any) -> Any:
-        note_effect("list_tools")
+        track_effect("list_tools")
         return [Tool.model_validate({"name": "remote", "inputSchema": {"type": "object"}})]
 
     async def call_tool(self, *args: Any, **others: Any) -> Any:
-        note_effect("call_tool")
+        track_effect("call_tool")
         return CallToolResult(content=[])
 
     connect = cleanup = list_prompts = get_prompt = call_tool
@@ -78,11 +78,11 @@ class _Session:
     session_id = "session"
 
     async def get_items(self, limit: int | None = None) -> list[Any]:
-        note_effect("get_items")
+        track_effect("get_items")
         return []
 
     async def add_items(self, items: list[Any]) -> None:
-        note_effect("add_items")
+        track_effect("add_items")
 
 
 def _make_agent(name: str, turns: str = "", **options: Any) -> Agent[Any]:
@@ -91,7 +91,7 @@ def _make_agent(name: str, turns: str = "", **options: Any) -> Agent[Any]:
 
 def _make_tool(name: str, **options: Any) -> Any:
     def tool(input: str) -> str:
-        if note_effect(name) == "fail":
+        if track_effect(name) == "fail":
             raise ConnectionError
         return name
 

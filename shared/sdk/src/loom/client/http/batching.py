@@ -133,9 +133,9 @@ class _Batcher:
         self._batches[task] = batch
         self._in_flight.add(task)
         task.add_done_callback(self._batches.pop)
-        task.add_done_callback(self._note_response)
+        task.add_done_callback(self._track_response)
 
-    def _note_response(self, task: asyncio.Task[None] | None) -> None:
+    def _track_response(self, task: asyncio.Task[None] | None) -> None:
         if task in self._in_flight:
             self._in_flight.discard(task)
             self._depart()
@@ -175,7 +175,7 @@ class _Batcher:
 
         def pass_on(line: BatchedResponse) -> None:
             batch[line.call].arrive(Response(line.status, line.body.encode()))
-            self._note_response(task)
+            self._track_response(task)
 
         await read_lines(chunks, pass_on)
         if not all(passenger.response.done() for passenger in batch):

@@ -93,17 +93,17 @@ def _attempt(call: Call) -> dict[str, Any]:
     except (SystemExit, StopIteration) as error:
         # The worker would replace these two, and so drop the details.
         replacement = describe_exit(error)
-        _note_failure(call, result, attempts, error, replacement)
+        _track_failure(call, result, attempts, error, replacement)
         raise replacement from error
     except Exception as error:
-        _note_failure(call, result, attempts, error, error)
+        _track_failure(call, result, attempts, error, error)
         raise
     set_members(result, _return_value=value)
     _finish(result, TaskResultStatus.SUCCESSFUL)
     return {"value": value, "attempts": asdict(attempts)}
 
 
-def _note_failure(call: Call, result: Any, attempts: Attempts, error: BaseException, raised: Exception) -> None:
+def _track_failure(call: Call, result: Any, attempts: Attempts, error: BaseException, raised: Exception) -> None:
     """Give the `raised` exception what `errors` and `attempts` need. Announce the failure of a last attempt."""
     is_last = result is not None and read_options(call["backend"]).get("retry") is None
     details = {"task": {"class": name_class(error), "attempts": asdict(attempts), "is_announced": is_last}}

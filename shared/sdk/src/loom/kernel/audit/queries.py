@@ -12,7 +12,7 @@ from loom.ids import ExecutionId, Instant, Namespace
 from loom.kernel import calls as c
 from loom.kernel.audit.examination import Examined, Reading, examine, read_row
 from loom.kernel.audit.log_reader import NOTHING_READ
-from loom.kernel.audit.rows import AuditedHead, AuditView, Noted
+from loom.kernel.audit.rows import AuditedHead, AuditView, Remembered
 from loom.kernel.model.heads import Status
 from loom.kernel.model.store_limits import TOGETHER_MAX, Limits
 from loom.kernel.rules.fence import require_not_deleted
@@ -28,14 +28,14 @@ ROWS_FOR_EVENT = 20
 A = TypeVar("A")
 
 
-def read_audit(view: AuditView, call: c.ReadAudit, limits: Limits) -> Noted[c.AuditReport]:
+def read_audit(view: AuditView, call: c.ReadAudit, limits: Limits) -> Remembered[c.AuditReport]:
     """Audit one execution. Raises NotFound, and Deleted for a tombstone that has no events."""
     subject = read_subject(view, call.namespace, call.execution_id)
     if _is_gone(subject):
         require_not_deleted(subject.head)
     repairs = view.repairs(subject.number)
     (examined,) = examine(view, [Reading.of(subject, full=call.full)])
-    return _note(replace(_build_report(examined), repairs=repairs), [examined])
+    return _remember(replace(_build_report(examined), repairs=repairs), [examined])
 
 
 def read_subject(view: AuditView, namespace: Namespace, execution_id: ExecutionId) -> AuditedHead:
@@ -50,13 +50,13 @@ def _is_gone(subject: AuditedHead) -> bool:
     return subject.head is not None and subject.head.status is Status.DELETED and not subject.log_end
 
 
-def audit(view: AuditView, call: c.Audit, limits: Limits) -> Noted[c.Audited]:
+def audit(view: AuditView, call: c.Audit, limits: Limits) -> Remembered[c.Audited]:
     """Audit a set of executions. Raises TooLarge if there are too many."""
     if len(call.incarnations) > TOGETHER_MAX:
         raise TooLarge(f"{len(call.incarnations)} executions, at most {TOGETHER_MAX} per call: split them")
     subjects = view.subjects(view.numbers_of(call.namespace, call.incarnations))
     examined = examine(view, [Reading.of(subject, full=call.full) for subject in subjects if not _is_gone(subject)])
-    return _note(c.Audited(items=tuple(map(_build_report, examined))), examined)
+    return _remember(c.Audited(items=tuple(map(_build_report, examined))), examined)
 
 
 def _build_report(examined: Examined) -> c.AuditReport:
@@ -71,17 +71,17 @@ def _build_report(examined: Examined) -> c.AuditReport:
     )
 
 
-def _note(answer: A, examined: Sequence[Examined]) -> Noted[A]:
+def _remember(answer: A, examined: Sequence[Examined]) -> Remembered[A]:
     """Return the response with the rows to remember. A caller relies on those of findings and of unfinished logs."""
     news = [each for each in examined if each.is_news]
     needed = frozenset(each.row.head for each in news if each.verdict in ("inconsistent", "unfinished"))
-    return Noted(answer, tuple(each.row for each in news), needed)
+    return Remembered(answer, tuple(each.row for each in news), needed)
 
 
 # --- pages ------------------------------------------------------------------------------------------------------------
 
 
-def audit_page(view: AuditView, call: c.AuditNamespace | c.AuditStore, limits: Limits) -> Noted[c.AuditPage]:
+def audit_page(view: AuditView, call: c.AuditNamespace | c.AuditStore, limits: Limits) -> Remembered[c.AuditPage]:
     """Audit the executions after the cursor, up to the first whose log is too long to finish.
 
     The cursor is twice the last number that was finished, plus one if the next is begun, so that `full` continues it.
@@ -111,7 +111,7 @@ def audit_page(view: AuditView, call: c.AuditNamespace | c.AuditStore, limits: L
         unchecked=unchecked,
         cursor=cursor,
     )
-    return _note(page, examined)
+    return _remember(page, examined)
 
 
 def _up_to_unfinished(examined: Iterable[Examined]) -> Iterator[Examined]:
@@ -124,7 +124,7 @@ def _up_to_unfinished(examined: Iterable[Examined]) -> Iterator[Examined]:
 # --- the continuous audit ---------------------------------------------------------------------------------------------
 
 
-def audit_next(view: AuditView, call: c.AuditNext, limits: Limits) -> Noted[c.AuditRound]:
+def audit_next(view: AuditView, call: c.AuditNext, limits: Limits) -> Remembered[c.AuditRound]:
     """Audit the next executions of a lane, at least one, and move its cursor. All lanes but `new` begin again."""
     after = view.lane_cursor(call.lane)
     limit = max(1, call.limit // EVENTS_FOR_HEAD // 2)
@@ -138,8 +138,8 @@ def audit_next(view: AuditView, call: c.AuditNext, limits: Limits) -> Noted[c.Au
     more = len(finished) < len(subjects) or len(subjects) == limit
     cursor = max(finished, default=after) if more or call.lane == "new" else 0
     found = tuple(each for one in examined for each in one.row.findings if each not in one.subject.stored.findings)
-    noted = _note(c.AuditRound(spent=sum(map(_cost_of, examined)), more=more, findings=found), examined)
-    return noted if cursor == after else replace(noted, cursor=(call.lane, cursor))
+    remembered = _remember(c.AuditRound(spent=sum(map(_cost_of, examined)), more=more, findings=found), examined)
+    return remembered if cursor == after else replace(remembered, cursor=(call.lane, cursor))
 
 
 def _is_young(subject: AuditedHead, now: Instant) -> bool:

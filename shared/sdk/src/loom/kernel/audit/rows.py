@@ -133,7 +133,7 @@ class Wanted(NamedTuple):
 
 
 @dataclass(frozen=True, slots=True)
-class Noted(Generic[A]):
+class Remembered(Generic[A]):
     """The response of an audit, and what the store remembers of it in a transaction of its own.
 
     A row is only written if it follows the stored version. If one of `needed` isn't, the store audits again.

@@ -1,4 +1,4 @@
-"""The list of a subject's executions, with all that an erasure must note before it deletes them."""
+"""The list of a subject's executions, with all that an erasure must remember before it deletes them."""
 
 from __future__ import annotations
 

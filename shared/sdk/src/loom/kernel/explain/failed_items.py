@@ -70,10 +70,10 @@ class ItemLog:
                 case K.STEP_STARTED:
                     self._begin_step(event.payload.parse())
                 case K.STEP_COMPLETED if '"tally":' in event.payload:  # the progress of maps, if no step starts
-                    self._note_tally(event.payload.parse())
+                    self._track_tally(event.payload.parse())
                 case K.STEP_FAILED:
                     form = event.payload.parse()
-                    self._note_failure(form["command"], format_failure(form["failure"]), event)
+                    self._track_failure(form["command"], format_failure(form["failure"]), event)
                 case K.CHILD_STARTED | K.EXECUTION_CHILD_RERUN:
                     self._begin_child(event.payload.parse())
                 case K.CHILD_OUTCOME:
@@ -105,7 +105,7 @@ class ItemLog:
                 yield part
 
     def _begin_step(self, form: StepStarted) -> None:
-        self._note_tally(form)
+        self._track_tally(form)
         if isinstance(label := form.get("label"), str):
             self._labels[form.get("child_key", form["command"])] = label
             for branch in iterate_branches(branch_in(form["command"])):
@@ -132,19 +132,19 @@ class ItemLog:
             case _ if status == "completed":
                 pass
             case {"type": _, "message": _} as failure:
-                self._note_failure(key, format_failure(failure), event)
+                self._track_failure(key, format_failure(failure), event)
             case _:
-                self._note_failure(key, status, event)
+                self._track_failure(key, status, event)
 
-    def _note_failure(self, cause: str, error: str, event: Event) -> None:
+    def _track_failure(self, cause: str, error: str, event: Event) -> None:
         id = self._head.execution_id
         self._failures[cause] = FailedItem(execution_id=id, step=cause, error=shorten(error, TEXT_MAX), seq=event.seq)
 
-    def _note_tally(self, form: Any) -> None:
+    def _track_tally(self, form: Any) -> None:
         self._tally = read_tally(form.get("tally")) or self._tally
 
     def _count_items(self, form: Any) -> None:
-        self._note_tally(form)
+        self._track_tally(form)
         if self._items is None:
             self._items = {}
         for item, causes in form["items"].items():

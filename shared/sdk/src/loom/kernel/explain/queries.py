@@ -108,11 +108,11 @@ def _cause(
     """Explain one execution. Only with its last `events`, also mention its maps and the messages that it has missed."""
     is_root = depth == 0
     polled_since = Instant(now - POLL_SEEN_MS)
-    noted: tuple[Wait, ...] = ()
+    announced: tuple[Wait, ...] = ()
     if head.status is Status.RUNNING and head.holds_lease(now):
         # Only a park stores its waits in the head. While a step runs, the other branches may wait, too.
-        noted = open_waits.read_note(view.transcript_bytes(head.row_id, open_waits.REF), head.token)
-    waits = head.waits or noted
+        announced = open_waits.read_notice(view.transcript_bytes(head.row_id, open_waits.REF), head.token)
+    waits = head.waits or announced
     blocked = _read_blocked_steps(view, head, blocked_steps.STEPS_MAX if is_root else CHILDREN_SHOWN)
     steps: tuple[c.Reason, ...] = ()
     if head.status in LIVE:
@@ -129,7 +129,7 @@ def _cause(
         approvals = view.open_approvals(head.namespace, head.row_id, 0, CAUSES_MAX, now)
     circle = locate_way(view, head, head.chain) or ()
     diagnostics = Diagnostics(
-        noted=noted,
+        announced=announced,
         edges=read_all_awaited(view, [replace(head, waits=waits)])[head.incarnation],
         blocked_steps=blocked,
         budgets=tuple(list_shortages(view, head, waits, now)),
@@ -212,8 +212,8 @@ def count_outdated(view: OriginView, head: Head, now: Instant) -> int:
 
 
 def _read_blocked_steps(view: OriginView, head: Head, limit: int) -> tuple[c.Reason, ...]:
-    note = view.transcript_bytes(head.row_id, blocked_steps.REF) if head.status in LIVE else None
-    return blocked_steps.read_reasons(note, head, limit)
+    notice = view.transcript_bytes(head.row_id, blocked_steps.REF) if head.status in LIVE else None
+    return blocked_steps.read_reasons(notice, head, limit)
 
 
 def _read_running_steps(view: OriginView, head: Head) -> tuple[str, ...]:

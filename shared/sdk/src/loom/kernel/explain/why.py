@@ -104,7 +104,7 @@ class Diagnostics:
     the workflows that workers of its queue poll for.
 
     `running_steps`: the ids of its running steps, if it was cancelled and has an owner. `approvals`: its open ones.
-    `noted`: the waits of its other branches, if it is running. `maps`: the progress of its calls of `ctx.map`.
+    `announced`: the waits of its other branches, if it is running. `maps`: the progress of its calls of `ctx.map`.
     """
 
     edges: dict[str, Edge]
@@ -122,7 +122,7 @@ class Diagnostics:
     limits: Limits
     now: Instant
     approvals: tuple[Approval, ...] = ()
-    noted: tuple[Wait, ...] = ()
+    announced: tuple[Wait, ...] = ()
     budgets: tuple[Reason, ...] = ()
     pauses: tuple[Reason, ...] = ()
     blocked_steps: tuple[Reason, ...] = ()
@@ -229,7 +229,7 @@ def _why_not_running(head: Head, diagnostics: Diagnostics) -> Iterator[Reason]:
         yield Reason(code="unfenced")
     elif head.holds_lease(diagnostics.now):
         yield Reason(code="owned", owner=head.owner, until=head.lease_until)
-        reasons = (reason for wait in diagnostics.noted for reason in _why_waiting(head, wait, diagnostics))
+        reasons = (reason for wait in diagnostics.announced for reason in _why_waiting(head, wait, diagnostics))
         yield from (replace(reason, since=None) for reason in reasons if reason.code in _BESIDE_A_STEP)
     elif head.queue is None:
         yield Reason(code="no-queue")

@@ -115,15 +115,15 @@ def list_needs(
     troubles += _list_paused(view, namespace, now)
     troubles += view.once(list_pause_needs, namespace, now)
     items = (*findings, *debts.items, *troubles, *(need for kind in waits for need in kind))
-    notes = *_describe_rate_delays(view, namespace, now, seen), *_describe_unlisted(view, namespace, failures)
+    remarks = *_describe_rate_delays(view, namespace, now, seen), *_describe_unlisted(view, namespace, failures)
     # Each search is bounded. Without these sentences, a short list would look complete.
-    notes += tuple(map(format_hidden, ["debts", *hidden] if debts.may_hide else hidden))
+    remarks += tuple(map(format_hidden, ["debts", *hidden] if debts.may_hide else hidden))
     if len(of_items) > GROUPS_MAX or any(need.more for need in of_items):
-        notes += (format_hidden("failed-items"),)
+        remarks += (format_hidden("failed-items"),)
     needs = c.Needs(
         now=now,
         items=items,
-        others=" ".join((format_others(_count_others(view, namespace, now, seen, items)), *notes)),
+        others=" ".join((format_others(_count_others(view, namespace, now, seen, items)), *remarks)),
         other_failures=tuple(group for group in failures.items if not _is_need(group, now)),
         is_partial=failures.is_partial,
         gates=_list_gates(view),
@@ -316,31 +316,31 @@ def _find_audited(view: AttentionView, namespace: Namespace | None, now: Instant
 
 
 def _find_hung(view: AttentionView, namespace: Namespace | None, now: Instant) -> Iterator[NeedyExecution | None]:
-    yield from _mark_if_full(notes := view.hung_notes(namespace, LOOKED_MAX))
-    for head, note in notes:
-        if reasons := hung_steps.read_reasons(note, head):
+    yield from _mark_if_full(notices := view.hung_notices(namespace, LOOKED_MAX))
+    for head, notice in notices:
+        if reasons := hung_steps.read_reasons(notice, head):
             yield NeedyExecution.of(head, reasons[0])
 
 
 def _find_failing(view: AttentionView, namespace: Namespace | None, now: Instant) -> Iterator[NeedyExecution | None]:
-    yield from _mark_if_full(notes := view.live_notes(failing_steps.REF, namespace, LOOKED_MAX))
-    for head, note in notes:
-        if reason := failing_steps.read_reason(note, head):
+    yield from _mark_if_full(notices := view.live_notices(failing_steps.REF, namespace, LOOKED_MAX))
+    for head, notice in notices:
+        if reason := failing_steps.read_reason(notice, head):
             yield NeedyExecution.of(head, reason)
 
 
 def _find_ending(view: AttentionView, namespace: Namespace | None, now: Instant) -> Iterator[NeedyExecution | None]:
-    yield from _mark_if_full(notes := view.live_notes(unawaited_steps.REF, namespace, LOOKED_MAX))
-    for head, note in notes:
-        reason = unawaited_steps.read_reason(note, head) or unawaited_steps.read_held_undos(note, head)
+    yield from _mark_if_full(notices := view.live_notices(unawaited_steps.REF, namespace, LOOKED_MAX))
+    for head, notice in notices:
+        reason = unawaited_steps.read_reason(notice, head) or unawaited_steps.read_held_undos(notice, head)
         if reason and now - (reason.since or now) >= ENDING_MS and not is_troubled(head):
             yield NeedyExecution.of(head, reason)
 
 
 def _find_filling(view: AttentionView, namespace: Namespace | None, now: Instant) -> Iterator[NeedyExecution | None]:
-    yield from _mark_if_full(notes := view.live_notes(filling_logs.REF, namespace, LOOKED_MAX))
-    for head, note in notes:
-        since = filling_logs.read_since(note)
+    yield from _mark_if_full(notices := view.live_notices(filling_logs.REF, namespace, LOOKED_MAX))
+    for head, notice in notices:
+        since = filling_logs.read_since(notice)
         if since is not None and now - since >= FILLING_MS:
             yield NeedyExecution.of(head, c.Reason(code="log-filling", since=since, count=head.last_seq))
 

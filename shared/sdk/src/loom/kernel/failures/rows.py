@@ -73,8 +73,8 @@ class Sorted(Generic[A]):
 class FailureView(OriginView, Protocol):
     """A view that also reads troubles. The namespace None stands for all.
 
-    In `live_notes`, `without_progress`, `with_failed_items` and `ended_before_messages`, the workflows share the limit
-    evenly.
+    In `live_notices`, `without_progress`, `with_failed_items` and `ended_before_messages`, the workflows share the
+    limit evenly.
     """
 
     def unsorted(self, namespace: Namespace | None, limit: int) -> tuple[Head, ...]:
@@ -103,8 +103,8 @@ class FailureView(OriginView, Protocol):
     def sorted_origins(self, heads: tuple[int, ...]) -> dict[int, Origin]:
         """Return the origins of those of these troubled heads whose rows are sorted, by `row_id`."""
 
-    def live_notes(self, ref: str, namespace: Namespace | None, limit: int) -> tuple[tuple[Head, bytes], ...]:
-        """Return up to `limit` live heads with their note of `failing_steps`, `unawaited_steps` or `filling_logs`."""
+    def live_notices(self, ref: str, namespace: Namespace | None, limit: int) -> tuple[tuple[Head, bytes], ...]:
+        """Return up to `limit` live heads with their notice of `failing_steps`, `unawaited_steps` or `filling_logs`."""
 
     def without_progress(self, namespace: Namespace | None, limit: int) -> tuple[Head, ...]:
         """Return up to `limit` heads for which `lacks_progress` is true."""

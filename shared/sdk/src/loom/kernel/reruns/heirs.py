@@ -25,8 +25,8 @@ def needs_heir(old: Head) -> bool:
 
 def locate_heir(log: Sequence[Entry]) -> ExecutionId | None:
     """Return the id of the run's heir, or None."""
-    notes = (entry.event.payload for entry in log if entry.kind == K.ANNOTATED)
-    found = (split_members(note)[_MEMBER].parse() for note in notes if note.startswith(f'{{"{_MEMBER}":"'))
+    payloads = (entry.event.payload for entry in log if entry.kind == K.ANNOTATED)
+    found = (split_members(payload)[_MEMBER].parse() for payload in payloads if payload.startswith(f'{{"{_MEMBER}":"'))
     return next(found, None)
 
 

@@ -375,7 +375,7 @@ def _make_preview(plan: _Plan, aftermath: Aftermath, forks: tuple[ExecutionId, .
     expired = list_expired(cache.keys, cache.since, tx.now)
     if plan.keeps_keys:
         expired += aftermath.expired
-    notes = [*lost_items, *_list_notes(plan)]
+    notes = [*lost_items, *_list_remarks(plan)]
     has_gone_on = cleanups or groups["asks"] or parts
     if items and plan.old.tally and plan.old.status is Status.COMPLETED:
         # No rule can see that another step has done the work of a failed item, which would now happen twice.
@@ -437,7 +437,7 @@ def _preview_undos(plan: _Plan, forks: tuple[ExecutionId, ...], now: Instant) ->
     return c.RerunPreview(kept=(), again=(), behind=(), children=(), notes=notes, forks=forks, undos=undos)
 
 
-def _list_notes(plan: _Plan) -> Iterator[str]:
+def _list_remarks(plan: _Plan) -> Iterator[str]:
     names = [name for name in plan.call.undone if name not in plan.call.repeat_names]
     if names:
         yield from explain_wide_names(plan.old, plan.log, names, plan.debts.undone)

@@ -100,7 +100,7 @@ def why_changed(head: Head, log: c.SeenLog) -> str | None:
 
 
 def postpone(view: View, call: c.Postpone, tx: TxContext) -> Change:
-    """Note when to list each execution again. Those that are not pinned any more stay as they are."""
+    """Remember when to list each execution again. Those that are not pinned any more stay as they are."""
     heads = [head for head, _ in locate_logs(view, call) if head.ended]
     ties = view.ties(heads)
     pinned = find_pinned(view, heads, ties, tx.now)

@@ -108,8 +108,8 @@ def _join_or_follow(old: ChangeBuilder, call: c.Start) -> Change:
 
 
 def _has_function_ended(view: View, run: Head) -> bool:
-    note = unawaited_steps.read_note(view.transcript_bytes(run.row_id, unawaited_steps.REF), run)
-    return note is not None and note.has_ended
+    notice = unawaited_steps.read_notice(view.transcript_bytes(run.row_id, unawaited_steps.REF), run)
+    return notice is not None and notice.has_ended
 
 
 def _debounce(old: ChangeBuilder, call: c.Start) -> Change:

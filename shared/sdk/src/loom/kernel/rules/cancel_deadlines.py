@@ -168,7 +168,7 @@ class _Account:
         self._stops_at = math.inf
 
     def add_event(self, event: Event) -> None:
-        """Count the time up to the event, and note whether a delay begins with it."""
+        """Count the time up to the event, and remember whether a delay begins with it."""
         self.count_until(event.recorded_at)
         if event.kind == EventKind.EXECUTION_SUSPENDED:
             park: payloads.ExecutionSuspended = event.payload.parse()

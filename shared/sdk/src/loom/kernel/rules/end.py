@@ -356,7 +356,7 @@ def _end_by_operator(
         failing_steps.REF,
         unawaited_steps.REF,
         filling_logs.REF,
-    ):  # or old notes would crowd out those of live runs
+    ):  # or old notices would crowd out those of live runs
         changes.write(RemoveTranscript(head.row_id, ref))
     changes.write(*(remember_stop(call, head, tx) if call.incarnation == ANY else ()))
     changes.hint_owner("end")

@@ -204,7 +204,7 @@ def may_be_put_off(view: View, head: Head, wait: Wait) -> bool:
 
 
 def line_up(changes: ChangeBuilder) -> None:
-    """Note a new park's waits for pauses, so that a sweep finds them. Raises NotFound for a wait without a hold."""
+    """Remember a new park's waits for pauses, so that a sweep finds them. Raises NotFound for a wait without a hold."""
     head = changes.head
     numbers = [number for wait in head.waits if (number := pause_of(wait)) is not None]
     if not numbers:

@@ -360,12 +360,12 @@ def run_schedule(view: ScheduleView, call: c.RunSchedule, tx: TxContext) -> Chan
             execution_id=holder.execution_id,
         )
     if holder is not None:
-        _note_overlap(draft, holder)
+        _track_overlap(draft, holder)
     head = _start(draft, execution_id, Instant(tx.now // 1000 * 1000), "run")
     return Change(draft.finish(), _build_started(head))
 
 
-def _note_overlap(draft: _Draft, holder: Head) -> None:
+def _track_overlap(draft: _Draft, holder: Head) -> None:
     draft.update(overlapped_ids=(*draft.schedule.overlapped_ids, holder.execution_id)[:OVERLAPPED_MAX])
 
 
@@ -479,7 +479,7 @@ def _check_times(schedule: c.ScheduleState, call: c.FireSchedule, now: Instant) 
 
 def _fire_own(draft: _Draft, call: c.FireSchedule) -> None:
     """Start, skip or hold one of the schedule's own times. `holder` is the last execution, while it is open."""
-    _note_outage(draft)
+    _track_outage(draft)
     schedule = draft.schedule
     time = call.time
     if time is None:
@@ -520,7 +520,7 @@ def _fire_own(draft: _Draft, call: c.FireSchedule) -> None:
 
     _advance(draft, call)
     _start(draft, execution_id, time, "schedule")
-    _note_catching_up(draft, time)
+    _track_catching_up(draft, time)
 
 
 def _locate_expiry(schedule: c.ScheduleState, time: Instant) -> Instant | None:
@@ -558,7 +558,7 @@ def _choose_overlap(schedule: c.ScheduleState, time: Instant) -> c.Overlap:
     return "wait" if schedule.last_is_backfill or is_catching_up else schedule.timing.overlap
 
 
-def _note_outage(draft: _Draft) -> None:
+def _track_outage(draft: _Draft) -> None:
     """Begin a catch-up if Loom hasn't run. The last execution couldn't end then, and would skip each missed time."""
     schedule, now = draft.schedule, draft.tx.now
     is_late = now - (schedule.look_at or now) > LATE_MS
@@ -566,7 +566,7 @@ def _note_outage(draft: _Draft) -> None:
         draft.update(catching_up_until=Instant(now - offset_of(schedule)))
 
 
-def _note_catching_up(draft: _Draft, time: Instant) -> None:
+def _track_catching_up(draft: _Draft, time: Instant) -> None:
     """Times that come during a catch-up don't extend it. Otherwise a slow workflow would never skip again."""
     schedule = draft.schedule
     if schedule.timing.catch_up == "all" and time > (schedule.catching_up_until or 0):

@@ -1,4 +1,4 @@
-"""Steps with `then="block"` that have no attempt left. Their events may be far back, so the worker notes them."""
+"""Steps with `then="block"` that have no attempt left. Their events may be far back, so the worker writes a notice."""
 
 from __future__ import annotations
 
@@ -11,20 +11,20 @@ from loom.kernel.model.parks import OperatorWait
 from loom.kernel.model.raw_json import RawJson, encode
 
 REF = "loom/blocked"
-"""The name of the transcript with the note. It decides nothing, and only counts under the token that it names."""
+"""The name of the transcript with the notice. It decides nothing, and only counts under the token that it names."""
 
-STEPS_MAX = 1_000  # in a note
+STEPS_MAX = 1_000  # in a notice
 
 
-def write_note(token: Token, steps: Iterable[tuple[str, str]], total: int) -> bytes:
-    """Return the note of the owner with this token. `steps`: the id and the error of each, or of the first ones."""
+def write_notice(token: Token, steps: Iterable[tuple[str, str]], total: int) -> bytes:
+    """Return the notice of the owner with this token. `steps`: the id and the error of each, or of the first ones."""
     return encode({"token": token, "steps": list(steps), "total": total}).encode()
 
 
 def read_reasons(data: bytes | None, head: Head, limit: int) -> tuple[Reason, ...]:
     """Return a reason for all steps together, then one for each of the first `limit`.
 
-    Return none if the note is missing, unreadable or from an earlier owner.
+    Return none if the notice is missing, unreadable or from an earlier owner.
     """
     try:
         form = RawJson((data or b"").decode()).parse()

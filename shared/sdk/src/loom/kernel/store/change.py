@@ -179,7 +179,7 @@ class WriteTranscript(Write):
 
 @dataclass(frozen=True, slots=True)
 class WriteValue(Write):
-    """Insert a large value, or note that the existing one was stored again at `at`."""
+    """Insert a large value, or remember that the existing one was stored again at `at`."""
 
     namespace: Namespace
     digest: str

@@ -1,4 +1,4 @@
-"""Steps that keep failing. The head only shows a timer or an owner, so the worker notes the first such step."""
+"""Steps that keep failing. The head only shows a timer or an owner, so the worker names the first such step."""
 
 from __future__ import annotations
 
@@ -8,18 +8,18 @@ from loom.kernel.model.heads import LIVE, Head
 from loom.kernel.model.raw_json import RawJson, encode
 
 REF = "loom/failing"
-"""The name of the transcript with the note, which decides nothing. The indexes `blobs_failing` contain it, too."""
+"""The name of the transcript with the notice, which decides nothing. The indexes `blobs_failing` contain it, too."""
 
 TEXT_CHARS_MAX = 800
 
 
-def write_note(step: str, attempts: int, since: Instant, error: str) -> bytes:
-    """Return the note. `since`: the time of the first failure. `error`: the last one, as `Type at place: message`."""
+def write_notice(step: str, attempts: int, since: Instant, error: str) -> bytes:
+    """Return the notice. `since`: the time of the first failure. `error`: the last one, as `Type at place: message`."""
     return encode({"step": step, "attempts": attempts, "since": since, "error": error}).encode()
 
 
 def read_reason(data: bytes | None, head: Head) -> Reason | None:
-    """Return the reason in a note. None if the note is missing or unreadable, or the execution retries nothing now."""
+    """Return the reason in a notice. None if it is missing or unreadable, or the execution retries nothing now."""
     if data is None or head.status not in LIVE or head.display_status == "blocked":
         return None
     try:

@@ -1,4 +1,4 @@
-"""Steps whose thread still runs after their attempt has ended. Only their worker can know that, so it notes them."""
+"""Steps whose thread still runs after their attempt has ended. Only their worker knows that, so it writes a notice."""
 
 from __future__ import annotations
 
@@ -10,16 +10,16 @@ from loom.kernel.model.heads import LIVE, Head, Status
 from loom.kernel.model.raw_json import RawJson, encode
 
 REF = "loom/hung"
-"""The name of the transcript with the note, which decides nothing. The indexes `blobs_hung` contain it, too."""
+"""The name of the transcript with the notice, which decides nothing. The indexes `blobs_hung` contain it, too."""
 
 STEPS_SHOWN = 20
 OVERDUE = "overdue"
 
 
-def write_note(
+def write_notice(
     token: Token, owner: str, steps: Iterable[tuple[str, int]], overdue: Iterable[tuple[str, int]] = ()
 ) -> bytes:
-    """Return the note of this owner.
+    """Return the notice of this owner.
 
     `steps`: the id of each silent step in a place, and the time of its last sign of life. `overdue`: the id of each
     other step, and the end of its attempt.
@@ -28,7 +28,7 @@ def write_note(
 
 
 def read_reasons(data: bytes | None, head: Head) -> tuple[Reason, ...]:
-    """Return a reason for each of the first steps, or none if the note is missing, unreadable or outdated."""
+    """Return a reason for each of the first steps, or none if the notice is missing, unreadable or outdated."""
     try:
         form = RawJson((data or b"").decode()).parse()
         if not is_current(int(form["token"]), head):

@@ -59,7 +59,7 @@ class WriteHolds(Write):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class WriteHeldPark(Write):
-    """Note that a park waits for a turn. This replaces the head's earlier park for the same pause."""
+    """Remember that a park waits for a turn. This replaces the head's earlier park for the same pause."""
 
     namespace: Namespace
     pause: int

@@ -1,4 +1,4 @@
-"""Steps and cleanups that delay a run's end. The log doesn't show the function's end, so the worker notes it."""
+"""Steps and cleanups that delay a run's end. The log doesn't show the function's end, so the worker writes a notice."""
 
 from __future__ import annotations
 
@@ -11,12 +11,12 @@ from loom.kernel.model.parks import is_for_cancelled
 from loom.kernel.model.raw_json import RawJson, encode
 
 REF = "loom/unawaited"
-"""The name of the transcript with the note. The indexes `blobs_unawaited` contain it, too."""
+"""The name of the transcript with the notice. The indexes `blobs_unawaited` contain it, too."""
 
 ID_CHARS_MAX = 255
 
 
-class EndNote(NamedTuple):
+class EndNotice(NamedTuple):
     """The state of a run that is ending."""
 
     since: Instant  # of the function's end, or of its cancel
@@ -25,13 +25,13 @@ class EndNote(NamedTuple):
     holds_undos: bool = False  # the undos wait for a cleanup
 
 
-def write_note(note: EndNote) -> bytes:
-    """Return the note's bytes. Older services ignore a note without a `step`."""
-    return encode({name: value for name, value in note._asdict().items() if value or name == "since"}).encode()
+def write_notice(notice: EndNotice) -> bytes:
+    """Return the notice's bytes. Older services ignore a notice without a `step`."""
+    return encode({name: value for name, value in notice._asdict().items() if value or name == "since"}).encode()
 
 
-def read_note(data: bytes | None, head: Head) -> EndNote | None:
-    """Return the note. None if the note is missing or unreadable, or the execution has ended."""
+def read_notice(data: bytes | None, head: Head) -> EndNotice | None:
+    """Return the notice. None if the notice is missing or unreadable, or the execution has ended."""
     if data is None or head.status not in LIVE:
         return None
     try:
@@ -40,18 +40,23 @@ def read_note(data: bytes | None, head: Head) -> EndNote | None:
         step = str(form["step"])[:ID_CHARS_MAX].encode(errors="replace").decode() if "step" in form else None
     except (KeyError, TypeError, ValueError, OverflowError, RecursionError):
         return None
-    return EndNote(since, step, "has_ended" in form, "holds_undos" in form)
+    return EndNotice(since, step, "has_ended" in form, "holds_undos" in form)
 
 
 def read_reason(data: bytes | None, head: Head) -> Reason | None:
     """Return the reason for the step that a returned run waits for, or None."""
-    note = read_note(data, head)
-    return Reason(code="returned", key=note.step, since=note.since) if note and note.step is not None else None
+    notice = read_notice(data, head)
+    return Reason(code="returned", key=notice.step, since=notice.since) if notice and notice.step is not None else None
 
 
 def read_held_undos(data: bytes | None, head: Head) -> Reason | None:
     """Return the reason for undos that wait for a cleanup, or None. A cut run and cancelled children have their own."""
-    note = read_note(data, head)
-    if note and note.holds_undos and head.undos_ahead and not (head.is_cut or any(map(is_for_cancelled, head.waits))):
-        return Reason(code="undo-held", count=head.undos_ahead, since=note.since)
+    notice = read_notice(data, head)
+    if (
+        notice
+        and notice.holds_undos
+        and head.undos_ahead
+        and not (head.is_cut or any(map(is_for_cancelled, head.waits)))
+    ):
+        return Reason(code="undo-held", count=head.undos_ahead, since=notice.since)
     return None

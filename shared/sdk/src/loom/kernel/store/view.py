@@ -361,8 +361,8 @@ class View(BudgetView, FlowControlView, PauseView, Protocol):
         The groups with the same namespace, workflow and `by` share the limit evenly.
         """
 
-    def hung_notes(self, namespace: Namespace | None, limit: int) -> tuple[tuple[Head, bytes], ...]:
-        """Return up to `limit` heads with a current note about hung steps, and that note. Old ones may be missing."""
+    def hung_notices(self, namespace: Namespace | None, limit: int) -> tuple[tuple[Head, bytes], ...]:
+        """Return up to `limit` heads with their current notice about hung steps. Old notices may be missing."""
 
     def held_heads(self, namespace: Namespace | None, limit: int) -> tuple[Head, ...]:
         """Return heads parked for a turn at a rate, in descending order of namespace and `wake_at`."""

@@ -59,7 +59,7 @@ def format_events(events: Iterable[Event]) -> Iterator[str]:
 
 
 def describe_repeat(event: Event, began_under: Token) -> str:
-    """Return the note for the end of an attempt, or an empty text unless a later owner has run the step again.
+    """Return the remark for the end of an attempt, or an empty text unless a later owner has run the step again.
 
     A later owner also records results that outlasted a lease, and blocks or fails steps without an attempt.
     """

@@ -376,11 +376,11 @@ class Attempts:
         else:
             command.future.add_done_callback(lambda _: self._on_future_done(running))
 
-    def note_running(self) -> None:
+    def track_running(self) -> None:
         """Count the running steps as cancelled. A cancel request misses shielded ones and those of other tasks."""
         self._leaving.update(each for each in self._running.values() if each.has_begun and not each.has_left)
 
-    def note_outlived(self, attempts: Iterable[RunningAttempt]) -> None:
+    def track_outlived(self, attempts: Iterable[RunningAttempt]) -> None:
         """Count these attempts as cancelled. The attempts have ended, but their functions still run."""
         self._leaving.update(attempts)
 
@@ -628,11 +628,11 @@ class Attempts:
         )
         if running.is_silent:
             self._hung_threads.add(running)
-        running.overdue_timer = asyncio.get_running_loop().call_later(OVERDUE_S, self._note_overdue, running)
+        running.overdue_timer = asyncio.get_running_loop().call_later(OVERDUE_S, self._track_overdue, running)
         running.threads.append(running.call)
         self._follow_threads(running)
 
-    def _note_overdue(self, running: RunningAttempt) -> None:
+    def _track_overdue(self, running: RunningAttempt) -> None:
         running.is_overdue = True
         if running.ticket is not None:
             running.ticket.close()  # or a few hung threads would keep all seats for ever
@@ -649,7 +649,7 @@ class Attempts:
         self._put_back(running)
 
     def _follow_threads(self, running: RunningAttempt) -> None:
-        """Note that the step has left its function once all its threads have returned."""
+        """Remember that the step has left its function once all its threads have returned."""
         loop = asyncio.get_running_loop()
 
         def look_again(_: object) -> None:

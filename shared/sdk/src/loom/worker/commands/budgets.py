@@ -25,7 +25,7 @@ class Declarations:
         self._budgets: dict[tuple[str | None, str], Budget] = {}
 
     def add(self, amount: Amount, unit: str, name: str | None, key: Key | None, then: Literal["wait", "raise"]) -> None:
-        """Note a budget. Raises ValueError for a bad argument, and RuntimeError outside the workflow function."""
+        """Remember a budget. Raises ValueError for a bad argument, and RuntimeError outside the workflow function."""
         self._commands.branch()
         text = str(key) if isinstance(key, int | UUID) else key
         _check_options(name, text, then)

@@ -50,7 +50,7 @@ class Captures:
         self._found: set[_Value] = set()  # and those calls now have these
 
     def take(self, step: Step[..., Any, Any]) -> dict[str, str]:
-        """Note a call, and return the digests of its values by their names."""
+        """Remember a call, and return the digests of its values by their names."""
         call = _Call(step)
         if call.cells:
             # The step may still run or be retried when the loop moves on, and would then pay the next turn's item.

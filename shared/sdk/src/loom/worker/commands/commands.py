@@ -536,7 +536,7 @@ class Command:
             self.lost_owners = 0
 
     def apply_retry(self, event: Event, payload: StepRetried) -> None:
-        """Note a failed attempt."""
+        """Remember a failed attempt."""
         self.tried_by = event.fence
         self.attempts = payload["attempt"]
         self.failed_after_ms = payload.get("ran_ms", 0)
@@ -720,7 +720,7 @@ class Commands:
         command.under = OPEN_CALLS.get()
 
         # A new cleanup first waits for the cancelled steps (`run/cancelled_steps.py`), or it could overtake them.
-        begins_handler = task.note_command(handled)
+        begins_handler = task.track_command(handled)
         if begins_handler and (self.rules.ends_in_order or isinstance(handled, asyncio.CancelledError)):
             self.cleanups += 1
         command.is_cleanup = self.rules.marks_cleanups and task.is_of_cleanup

@@ -58,13 +58,13 @@ def under_call(call_id: str) -> Iterator[None]:
             OPEN_CALLS.reset(token)
 
 
-def note_usage(usage: Usage) -> None:
+def track_usage(usage: Usage) -> None:
     """Record a request's usage with the end of the running attempt, even if that fails. Does nothing outside a step."""
     if view := locate_step():
         view._usages.append(usage)
 
 
-def note_answer(answer: Message) -> None:
+def track_answer(answer: Message) -> None:
     """Record the running step's result in the form that people read. Does nothing outside a step."""
     if view := locate_step():
         view._answers.append(answer)

@@ -187,8 +187,8 @@ class Debts:
         """Return whether the step's function must not run before `take_beginning` is committed."""
         return step.id in self.by_step and self.by_step[step.id].waits
 
-    def note_wait(self, step: Command, owner: Token, now: Instant) -> None:
-        """Note that a step has to wait. If it has never begun, the log will prove that to later owners."""
+    def track_wait(self, step: Command, owner: Token, now: Instant) -> None:
+        """Remember that a step has to wait. If it has never begun, the log will prove that to later owners."""
         if not self._rules.records_waits or not self.is_logged:
             return
         debt = self.by_step.get(step.id)
@@ -323,19 +323,19 @@ class Debts:
             self.changed[debt["step"]] = debt
 
     def review(self, step: Command) -> None:
-        """Note that the state of this command's debt may have changed, if it has one."""
+        """Remember that the state of this command's debt may have changed, if it has one."""
         if debt := self.by_step.get(step.id):
             self.changed.setdefault(step.id)
             if debt.state is DebtState.BEGUN and not debt.step.open and not debt.is_of_child:
                 self.given_up[debt] = None
 
-    def note_due(self, debt: Debt) -> None:
-        """Note that the step's repeat or undo is about to begin."""
+    def track_due(self, debt: Debt) -> None:
+        """Remember that the step's repeat or undo is about to begin."""
         debt.is_due = True
         self.review(debt.step)
 
-    def note_success(self) -> None:
-        """Note that the run completes or continues as new."""
+    def track_success(self) -> None:
+        """Remember that the run completes or continues as new."""
         self.has_succeeded = True
         for debt in self.by_step.values():
             self.review(debt.step)
@@ -370,7 +370,7 @@ class Debts:
         return EVENTS_PER_STEP
 
     def apply_start(self, step: Command, event: Event, payload: p.StepStarted, key: str) -> None:
-        """Note the STEP_STARTED of a debt. If the payload has a `key`, an earlier run may have made attempts."""
+        """Remember the STEP_STARTED of a debt. If the payload has a `key`, an earlier run may have made attempts."""
         if undone := self.by_step.get(payload.get("undoes", "")):
             undone.undo_since = event.recorded_at or None
         if "debts" not in payload:
@@ -400,34 +400,34 @@ class Debts:
             future.on_late_read = lambda: self.review(step)
 
     def apply_delay(self, debt: Debt, event: Event, payload: p.StepDelayed) -> None:
-        """Note an EXECUTION_STEP_DELAYED, before the step has its new wait."""
+        """Remember an EXECUTION_STEP_DELAYED, before the step has its new wait."""
         self._pass_on(debt, event.fence, payload["at"])
 
     def apply_retry(self, debt: Debt, payload: p.StepRetried) -> None:
-        """Note a failed attempt."""
-        self._note_error(debt, payload["failure"])
+        """Remember a failed attempt."""
+        self._track_error(debt, payload["failure"])
         debt.was_asked = debt.step.is_repeat
         self._untried.pop(debt, None)
         self.review(debt.step)
 
     def apply_failure(self, debt: Debt, payload: p.StepFailed, key: str) -> None:
-        """Note the end of a step without a result."""
-        self._note_error(debt, payload["failure"])
+        """Remember the end of a step without a result."""
+        self._track_error(debt, payload["failure"])
         self.end(debt, DebtState.DOUBT if payload.get("in_doubt") else DebtState.VOID, key)
 
-    def _note_error(self, debt: Debt, failure: p.Failure) -> None:
+    def _track_error(self, debt: Debt, failure: p.Failure) -> None:
         """Keep the type of the failure. A cancel doesn't replace an earlier error, which explains a doubt better."""
         if debt.error is None or failure["type"] != "Cancelled":
             debt.error = failure["type"]
 
     def apply_result(self, debt: Debt, key: str) -> None:
-        """Note the result of a step, whether or not the function still awaits it."""
+        """Remember the result of a step, whether or not the function still awaits it."""
         debt.rank = next(self._ranks)
         self.kept.apply_result(debt.step, lambda: self.review(debt.step))
         self.end(debt, DebtState.OWED, key)
 
     def apply_stopped_child(self, debt: Debt, child: ExecutionRef) -> None:
-        """Note the outcome of a child that hasn't completed. Its debt stays open until `end_child`."""
+        """Remember the outcome of a child that hasn't completed. Its debt stays open until `end_child`."""
         self.stopped_children[debt] = child
 
     def end_child(self, debt: Debt, *, has_final_steps: bool) -> None:
@@ -440,11 +440,11 @@ class Debts:
             self.end(debt, DebtState.VOID, key)
 
     def apply_undone(self, step: str) -> None:
-        """Note the result of this step's undo."""
+        """Remember the result of this step's undo."""
         self.end(self.by_step[step], DebtState.UNDONE, self.by_step[step].key)
 
     def end(self, debt: Debt, state: DebtState, key: str) -> None:
-        """Note the end of a step, a child or an undo."""
+        """Remember the end of a step, a child or an undo."""
         debt.state = state
         debt.key = key
         self._untried.pop(debt, None)
@@ -452,12 +452,12 @@ class Debts:
         self.review(debt.step)
 
     def apply_cancel(self, *, is_in_time: bool) -> None:
-        """Note that the function gets a cancel request. `is_in_time`: the function hadn't ended."""
+        """Remember that the function gets a cancel request. `is_in_time`: the function hadn't ended."""
         self.is_ending = True
         self.kept.apply_cancel(self.by_step if is_in_time else ())
 
     def apply_timeout(self, block: Block, number: int) -> None:
-        """Note that a timeout has ended this block. The futures of the block's commands come after `number`."""
+        """Remember that a timeout has ended this block. The futures of the block's commands come after `number`."""
         for debt in reversed(self.by_step.values()):
             if (debt.future.number or debt.step.future.number) <= number:
                 break
@@ -466,7 +466,7 @@ class Debts:
                 self.review(debt.step)
 
     def apply_park(self, event: Event, payload: p.ExecutionSuspended) -> None:
-        """Note a park. The owner has recorded all attempts, unless it has stopped to ask an operator."""
+        """Remember a park. The owner has recorded all attempts, unless it has stopped to ask an operator."""
         is_orderly = not any("operator" in wait for wait in payload["waits"])
         for debt in list(self._untried):
             self._pass_on(debt, event.fence if is_orderly else None, event.recorded_at)
@@ -485,7 +485,7 @@ class Debts:
         self._untried = dict.fromkeys(self._untried, event.fence.next(event.fence.epoch))
 
     def apply_rerun(self, payload: p.ExecutionRerun) -> None:
-        """Note an EXECUTION_RERUN.
+        """Remember an EXECUTION_RERUN.
 
         The copied log may lack attempts, and a newly deployed undo must not reach final steps.
         """

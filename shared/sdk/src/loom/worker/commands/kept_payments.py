@@ -78,13 +78,13 @@ class KeptPayments:
         return any(task.cancelled() or not task.is_read for task in self._losers.get(step.id, ()))
 
     def apply_result(self, step: Command, on_read: Callable[[], None]) -> None:
-        """Note the result of a step with an undo. `on_read` is called if the function later awaits its lost task."""
+        """Remember the result of a step with an undo. `on_read` is called if the function then awaits its lost task."""
         for task in filter(None, map(self._loop.locate_task, _iterate_up(step.branch))):
             if is_loser(task):
                 self._losers.setdefault(step.id, []).append(WatchedTask.watch(task, on_read))
 
     def apply_cancel(self, steps: Iterable[str]) -> None:
-        """Note that a cancel interrupts the work for which the commands with these ids pay."""
+        """Remember that a cancel interrupts the work for which the commands with these ids pay."""
         self._cancelled.update(steps)
         if self._cancelled and self._place is None:  # at the return, the function no longer has a line to warn of
             self._place = self._loop.locate_branch("0")
@@ -103,11 +103,11 @@ class KeptPayments:
         return step.id in self._cancelled
 
     def confirm(self, child: Command) -> None:
-        """Note that the cancel of this child came too late to change the child's work."""
+        """Remember that the cancel of this child came too late to change the child's work."""
         self._cancelled.discard(child.id)
 
     def apply_failure(self, command: Command, error: BaseException) -> None:
-        """Note that the function gets this error of a command."""
+        """Remember that the function gets this error of a command."""
         if isinstance(command.request, RunStep) or isinstance(error, ChildFailed):
             name = error.name if isinstance(error, ChildFailed) else name_in(command.id)
             self._failures[command.branch] = _Failure(command, name, error, len(self._commands.by_id))

@@ -62,7 +62,7 @@ class Room:
         self._changed.pop(progress, None)
 
     def apply_block(self, block: Operator) -> None:
-        """Note a replayed block, after which the execution was resumed. Old blocks name their map in the text."""
+        """Remember a replayed block, after which the execution was resumed. Old blocks name their map in the text."""
         for progress, use in self._uses.items() if read_code(block) == BlockCode.MAP_TOO_LARGE else ():
             use.is_allowed |= _name(progress) in (block.at or block.reason)
 

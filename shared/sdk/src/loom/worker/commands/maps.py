@@ -144,7 +144,7 @@ class Maps:
         return None
 
     def apply_block(self, block: Operator) -> None:
-        """Note a replayed block. The execution was resumed since, so a map with too many failures counts anew."""
+        """Remember a replayed block. The execution was resumed since, so a map with too many failures counts anew."""
         self.room.apply_block(block)
         for progress in self._running.values() if read_code(block) == BlockCode.TOO_MANY_FAILURES else ():
             progress.failed, progress.is_past_threshold = 0, False

@@ -89,14 +89,14 @@ class Sagas:
                 f"ctx.saga() can't work in a run that began before the feature gate {REPLAY_8} was on: "
                 "turn the gate on, and use the block in a new version of the workflow"
             )
-        commands.on_new = self._note_command
+        commands.on_new = self._track_command
         owner = asyncio.current_task()
         assert isinstance(owner, WorkflowTask)
         saga = Saga(_current.get(), owner, Block(branch, commands.loop.count_created(branch), ()), owner.id_branch)
         self._open[saga] = None
         return saga
 
-    def _note_command(self, command: Command) -> None:
+    def _track_command(self, command: Command) -> None:
         self._add([command], _current.get())
         if isinstance(command.request, BeginChild) and _current.get() is not None:
             self.children.add(command.id)

@@ -124,7 +124,7 @@ class Snapshot:
         self.frozen_args, self.frozen_kwargs = copies
 
     def _find_stand_ins(self, root: object) -> tuple[dict[int, Any], Iterable[Any]]:
-        """Note the shared objects. Return replacements by id for objects that `deepcopy` refuses, and all parts."""
+        """Remember the shared objects. Return replacements by id for objects that `deepcopy` refuses, and all parts."""
         seen: dict[int, Any] = {}  # also keeps the objects alive, so that their ids stay unique
         stand_ins: dict[int, Any] = {}
         uncopyable: list[tuple[Any, Any]] = []

@@ -40,7 +40,7 @@ def describe_start(event: NewEvent, request: object, values: Values, limits: Lim
 
 
 def describe_end(event: NewEvent, view: ThisStep, values: Values, limits: Limits) -> NewEvent:
-    """Return the end of an attempt with the usage and the answer that it has noted."""
+    """Return the end of an attempt with the usage and the answer that it has reported."""
     if view._usages:
         event = _Members(view.name, values, limits).add(event, USAGE, partial(_sum_by_model, view._usages))
     if view._answers and event.kind == EventKind.STEP_COMPLETED:

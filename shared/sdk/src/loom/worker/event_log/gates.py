@@ -21,7 +21,7 @@ class Gates:
         self._store = store
         self._read_at = -math.inf
 
-    def note(self, info: c.StoreInfo) -> None:
+    def update(self, info: c.StoreInfo) -> None:
         """Remember the gates in a response of the store."""
         self.has_replay_5 = REPLAY_5 in info.features
         self.has_replay_7 = self.has_replay_5 and REPLAY_7 in info.features
@@ -41,4 +41,4 @@ class Gates:
         """Read the gates again if one was off a while ago. Raises the store's errors."""
         has_all = self.has_replay_10 and self.has_replay_11
         if not has_all and asyncio.get_running_loop().time() >= self._read_at + REFRESH_S:
-            self.note(await self._store.ask(c.ReadStore()))
+            self.update(await self._store.ask(c.ReadStore()))

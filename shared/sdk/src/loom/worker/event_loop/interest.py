@@ -14,29 +14,29 @@ _OF_AS_COMPLETED = ("as_completed.", "_AsCompletedIterator.")  # the owners of i
 
 
 class WatchedFuture(WorkflowFuture):
-    """The future of a step with an undo, which notes whether the workflow function has received the result."""
+    """The future of a step with an undo, which remembers whether the workflow function has received the result."""
 
     is_read = False
     on_late_read: Callable[[], None] | None = None  # for a result that the function had gone on without
 
     def result(self) -> Any:
-        self._note_read()
+        self._track_read()
         return super().result()
 
     def __await__(self) -> Generator[Any, None, Any]:
         if self.done():
-            self._note_read()
+            self._track_read()
         self.has_lost = False
         return super().__await__()
 
-    def _note_read(self) -> None:
+    def _track_read(self) -> None:
         if self.on_late_read and is_unreceived(self):
             self.on_late_read()
         self.is_read, self.on_late_read = True, None
 
 
 class WatchedTask(WorkflowTask):
-    """A task that has paid after it lost a race, and that notes whether the workflow function reads its outcome."""
+    """A task that has paid after it lost a race, and that remembers whether the workflow function reads its outcome."""
 
     is_read = False
     on_reads: tuple[Callable[[], None], ...] = ()
@@ -50,37 +50,37 @@ class WatchedTask(WorkflowTask):
         return task
 
     def result(self) -> Any:
-        self.note_read()
+        self.track_read()
         return super().result()
 
     def __await__(self) -> Generator[Any, None, Any]:
-        self.note_read()
+        self.track_read()
         return super().__await__()
 
-    def note_read(self) -> None:
-        """Note that the function looks at the task, which only counts once the task has ended."""
+    def track_read(self) -> None:
+        """Remember that the function looks at the task, which only counts once the task has ended."""
         if self.done():
             self.is_read, on_reads, self.on_reads = True, self.on_reads, ()
             for on_read in on_reads:
                 on_read()
 
 
-def note_race(members: Iterable[object]) -> None:
+def track_race(members: Iterable[object]) -> None:
     """Mark the unfinished members of a wait as losers. A later wait may still get their results."""
     for member in members:
         if isinstance(member, Interest) and isinstance(member, asyncio.Future):
             member.has_lost = not member.done()
         if isinstance(member, WatchedTask):
-            member.note_read()
+            member.track_read()
 
 
-def note_shield(inner: asyncio.Future[Any], outer: asyncio.Future[Any], is_timing_out: Callable[[], bool]) -> None:
+def track_shield(inner: asyncio.Future[Any], outer: asyncio.Future[Any], is_timing_out: Callable[[], bool]) -> None:
     """Mark what `asyncio.shield` protects. The work still loses against a timeout, unless it is a cleanup."""
     members = [each for each in list_reached(inner) if isinstance(each, Interest)]
     for member in members:
         member.is_shielded, member.has_lost = True, False
     if locate_handled() is None:
-        outer.add_done_callback(lambda _: note_race(members if is_timing_out() else ()))
+        outer.add_done_callback(lambda _: track_race(members if is_timing_out() else ()))
 
 
 def is_loser(future: WorkflowFuture | WorkflowTask) -> bool:

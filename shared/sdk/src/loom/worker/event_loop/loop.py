@@ -24,7 +24,7 @@ from loom.kernel.model.replay_rules import ReplayRules
 from loom.kernel.text.tracebacks import Frame
 from loom.worker.event_loop.agent_branches import OBSERVER_ADVICE, AgentBranches
 from loom.worker.event_loop.blocks import list_awaited
-from loom.worker.event_loop.interest import note_race, note_shield
+from loom.worker.event_loop.interest import track_race, track_shield
 from loom.worker.event_loop.libraries import name_calling_library, name_failed_call
 from loom.worker.event_loop.tasks import WorkflowFuture, WorkflowTask
 from loom.worker.event_loop.threaded import describe_function, locate_call_of_anyio
@@ -253,8 +253,8 @@ class WorkflowLoop(_Abstract):  # type: ignore[misc]
             self.watcher.has_read_replay_flag = True
         return (self.is_replaying or self.is_detached) and asyncio._get_running_loop() is self
 
-    def note_error(self, error: BaseException) -> None:
-        """Note an error that the function is about to get, for the warning about clauses that miss it."""
+    def track_error(self, error: BaseException) -> None:
+        """Remember an error that the function is about to get, for the warning about clauses that miss it."""
         if self.findings:
             self.findings.raised.append(error)
 
@@ -362,9 +362,9 @@ class WorkflowLoop(_Abstract):  # type: ignore[misc]
         future = WorkflowFuture(next(self._numbers), loop=self)
         if (caller := sys._getframe(1)).f_code is _SHIELD:
             self.shielded |= list_awaited(caller.f_locals["inner"])
-            note_shield(caller.f_locals["inner"], future, lambda: self.is_timing_out)
+            track_shield(caller.f_locals["inner"], future, lambda: self.is_timing_out)
         elif members:
-            future.add_done_callback(lambda _: note_race(members))
+            future.add_done_callback(lambda _: track_race(members))
         return future
 
     def call_soon(self, callback: Callable[..., Any], *args: Any, context: Context | None = None) -> asyncio.Handle:

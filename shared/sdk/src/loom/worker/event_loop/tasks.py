@@ -97,8 +97,8 @@ class WorkflowTask(asyncio.Task[Any], Interest):
         """True if the task has made its last command while it handled an exception."""
         return self._handled is not None
 
-    def note_command(self, handled: BaseException | None) -> bool:
-        """Note a new command of the task. Return whether the command is the first while the task handles `handled`."""
+    def track_command(self, handled: BaseException | None) -> bool:
+        """Remember a new command of the task. Return whether it is the first while the task handles `handled`."""
         begins = isinstance(handled, asyncio.CancelledError) and self._ignored >= 0
         if begins or handled is None:
             self._ignored = -1 if begins else self.cancelling()

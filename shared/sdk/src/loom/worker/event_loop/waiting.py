@@ -9,7 +9,7 @@ from functools import partial
 from typing import Any, cast
 
 from loom.worker.event_loop import groups
-from loom.worker.event_loop.interest import note_race
+from loom.worker.event_loop.interest import track_race
 from loom.worker.event_loop.loop import WorkflowLoop
 from loom.worker.event_loop.tasks import WorkflowTask
 
@@ -68,7 +68,7 @@ async def wait(members: Members, sleep: asyncio.Future[None] | None, return_when
         if members:
             await _until(is_enough, [*members, *([sleep] if sleep else [])])
     finally:
-        note_race(members)
+        track_race(members)
         if sleep:
             sleep.cancel()
     return [member for member in members if member.done()], [member for member in members if not member.done()]
@@ -111,7 +111,7 @@ async def timeout(sleep: asyncio.Future[None], due: asyncio.Future[None] | None 
         if expired and task.uncancel() <= asked_before:
             timed_out = TimeoutError()
             vars(timed_out)[SLEEP_OF_TIMEOUT] = sleep
-            cast(WorkflowLoop, task.get_loop()).note_error(timed_out)
+            cast(WorkflowLoop, task.get_loop()).track_error(timed_out)
             raise timed_out from error
         raise
     finally:

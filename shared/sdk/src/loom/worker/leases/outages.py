@@ -30,13 +30,13 @@ class Outage:
         self.began_at: float | None = None  # None while the store responds
         self._reserved_until: float | None = None
 
-    def note_failure(self) -> None:
-        """Note that a call has failed."""
+    def track_failure(self) -> None:
+        """Remember that a call has failed."""
         if self.began_at is None:
             self.began_at = asyncio.get_running_loop().time()
 
-    def note_end(self) -> None:
-        """Note that a poll has succeeded after a failure."""
+    def track_end(self) -> None:
+        """Remember that a poll has succeeded after a failure."""
         assert self.began_at is not None
         now = asyncio.get_running_loop().time()
         until = now + min(now - self.began_at, RESERVED_S)

@@ -41,14 +41,14 @@ class BlockedSteps:
         return bool(self._errors) and any(True for _ in self)
 
     def apply_retry(self, command: Command, payload: p.StepRetried) -> None:
-        """Note a failed attempt at this step."""
+        """Remember a failed attempt at this step."""
         assert isinstance(command.request, RunStep)
         self._errors.pop(command, None)
         if payload.get("blocks"):
             self._errors[command] = StepFailed(command.request.step.name, *read_failure(payload["failure"]))
 
     def apply_park(self, payload: p.ExecutionSuspended) -> None:
-        """Note whether a park waits for an operator."""
+        """Remember whether a park waits for an operator."""
         self._is_at_operator = any("operator" in wait for wait in payload["waits"])
 
     def apply_resume(self, payload: p.ExecutionResumed) -> None:

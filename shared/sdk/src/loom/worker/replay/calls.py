@@ -74,7 +74,7 @@ class Calls:
         self._on_difference = on_difference
         self._differing_steps: set[str] = set()  # their ids
         self._differing_children: set[str] = set()  # their keys
-        instance.commands.on_call = self._note_call
+        instance.commands.on_call = self._track_call
         instance.compare_arguments = self._compare
         instance.state.patches.takes_all = takes_patches
 
@@ -95,7 +95,7 @@ class Calls:
             return end["command"] in self._differing_steps and has_value
         return False
 
-    def _note_call(self, command: Command, arguments: dict[str, Any]) -> None:
+    def _track_call(self, command: Command, arguments: dict[str, Any]) -> None:
         named = {command.name_argument(key): value for key, value in arguments.items()}
         if self._on_call is not None and command.id not in self.by_id:  # each event of an undo repeats its call
             self._on_call(command, named)
@@ -122,7 +122,7 @@ class Calls:
     def _compare(self, command: Command, payload: p.OfCall, seq: int) -> None:
         request = command.request
         if isinstance(request, RunStep) and command.is_undo:  # the worker calls an undo, and not the function
-            self._note_call(command, request.compared)
+            self._track_call(command, request.compared)
         try:
             compare_arguments(command, payload, seq)
         except NonDeterminism as error:
@@ -131,9 +131,9 @@ class Calls:
                 names = tuple(name for name in names if name != "version")
                 if not names:
                     return
-            self._note_difference(self.by_id[command.id], names)
+            self._track_difference(self.by_id[command.id], names)
 
-    def _note_difference(self, call: Call, names: tuple[str, ...]) -> None:
+    def _track_difference(self, call: Call, names: tuple[str, ...]) -> None:
         call.differing = names
         if self._on_difference is not None:
             self._on_difference(call)

@@ -140,7 +140,7 @@ class ChildWaits:
         return Marks(tuple(begun), tuple(ceased))
 
     def apply_marks(self, begun: Iterable[str], ceased: Iterable[str]) -> None:
-        """Note the changes of a park in the log. With other code, the function may await other children there."""
+        """Remember the changes of a park in the log. With other code, the function may await other children there."""
         self._marked.update(begun)
         self._marked.difference_update(ceased)
         keys = self._changed.union(begun, ceased)

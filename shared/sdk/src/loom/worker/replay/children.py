@@ -47,7 +47,7 @@ def list_interrupted(debts: Debts, stop: StopRequest, end: p.StepCompleted) -> l
 
 
 def settle_child(state: WorkflowState, start: Command, payload: p.ChildOutcome, copy_result: Callable[[], Any]) -> None:
-    """Note a child's outcome for its undo. A stopped child has undone or listed all but its final steps."""
+    """Remember a child's outcome for its undo. A stopped child has undone or listed all but its final steps."""
     debts, has_completed = state.debts, payload["status"] == "completed"
     if (debt := debts.by_step.get(start.id)) is None:
         if has_completed and start.id in state.sagas.children:

@@ -48,13 +48,13 @@ class Defaults:
         self.new: dict[str, Packed] = {}  # those that the log lacks
 
     def remember(self, result: Mapping[str, Any], types: RawJson | None) -> None:
-        """Note the defaults of an event."""
+        """Remember the defaults of an event."""
         note = decode_note(types)
         for path, form in result.items():
             self._known[path] = Packed(RawJson.of(form), encode_note(read_item_note(note, path)))
 
     def fill(self, value: Any, form: Any, types: RawJson | None, origin: str) -> None:
-        """Give a value that was made from the JSON `form` its recorded defaults. Note new defaults."""
+        """Give a value that was made from the JSON `form` its recorded defaults. Remember new defaults."""
         has_records = types is not None and "record" in types  # their sender has seen what the validators do
         if value is form or type(value) in ATOMS or is_flat(value) or not _may_have_defaults(value, has_records):
             return

@@ -59,7 +59,7 @@ class Comparison:
         self._head = head
         self._next_start = next_start
         self._frames = frames
-        self._calls = Calls(instance, takes_patches=True, on_call=on_call, on_difference=self._note_arguments)
+        self._calls = Calls(instance, takes_patches=True, on_call=on_call, on_difference=self._track_arguments)
         self._marked = 0  # how many calls `_mark_due` has seen
         self._due: list[Command] = []  # calls that a worker would have recorded by now
         self._found: list[Difference] = []
@@ -109,7 +109,7 @@ class Comparison:
         place = self._frames.locate(difference.branch) if difference.branch else None
         self._found.append(replace(difference, place=place, is_conditional=is_conditional))
 
-    def _note_arguments(self, call: Call) -> None:
+    def _track_arguments(self, call: Call) -> None:
         command = call.command
         names = call.differing or ()
         if names:

@@ -40,18 +40,18 @@ class OldUndos:
         """True while an undo is open, or a step that is repeated for its result is open."""
         return self._current is not None and self._current.open
 
-    def note_start(self, step: Command) -> None:
-        """Note the STEP_STARTED of a step with an undo."""
+    def track_start(self, step: Command) -> None:
+        """Remember the STEP_STARTED of a step with an undo."""
         assert isinstance(step.request, RunStep)
         self._unended[step] = False
         self._routed_events += EVENTS_OF_CHILD if step.request.step.undo and step.request.step.undo.queue else 0
         step.future.add_done_callback(lambda _: self._give_up(step))
 
-    def note_failure(self, step: Command) -> None:
-        """Note that a step has ended without a result, so that there is nothing to undo."""
+    def track_failure(self, step: Command) -> None:
+        """Remember that a step has ended without a result, so that there is nothing to undo."""
         self._unended.pop(step, None)
 
-    def note_result(self, step: Command, result: Any, key: str, *, is_kept: bool) -> None:
+    def track_result(self, step: Command, result: Any, key: str, *, is_kept: bool) -> None:
         """Register the undo of a step, whether or not the function still awaits it. `key`: that of the step."""
         self._unended.pop(step, None)
         if is_kept and self._is_fork:
@@ -68,8 +68,8 @@ class OldUndos:
         """Return the undos that haven't begun."""
         return [undo for undo, _ in self._due.values()]
 
-    def note_rerun(self, *, is_fork: bool) -> None:
-        """Note an EXECUTION_RERUN. A fork must not undo the steps of its original, whether it copies or keeps them."""
+    def track_rerun(self, *, is_fork: bool) -> None:
+        """Remember an EXECUTION_RERUN. A fork must not undo its original's steps, whether it copies or keeps them."""
         self._is_fork = is_fork
         if is_fork:
             self._due.clear()
@@ -117,7 +117,7 @@ class OldUndos:
         self.first = self._current = None
 
     def _give_up(self, step: Command) -> None:
-        """Note that the function no longer awaits a step. Unless the step backs off, an attempt may have been lost.
+        """Remember that the function no longer awaits a step. Unless the step backs off, an attempt may have been lost.
 
         A backoff that is over still counts if nobody has begun the next attempt, as during an outage.
         """

@@ -34,7 +34,7 @@ class OpenReceipts:
         self.unwanted: dict[Command, None] = {}
 
     def apply_start(self, step: Command, event: Event, payload: p.StepStarted) -> None:
-        """Note a STEP_STARTED.
+        """Remember a STEP_STARTED.
 
         If the payload has a `key`, an earlier run may have made attempts. An undo's receipt doesn't name the call,
         because a deploy may change undos.
@@ -42,20 +42,20 @@ class OpenReceipts:
         assert isinstance(step.request, RunStep)
         call = "" if step.is_undo else f" {step.request.step.name} {payload['digest']}"
         self.steps[step] = OpenReceipt(call, None if "key" in payload else event.fence)
-        step.future.add_done_callback(lambda _: self._note_done(step))
+        step.future.add_done_callback(lambda _: self._track_done(step))
 
     def apply_retry(self, step: Command, event: Event, payload: p.StepRetried) -> None:
-        """Note a STEP_RETRIED."""
+        """Remember a STEP_RETRIED."""
         if step in self.steps:
             self.steps[step].sure_for = None if "in_doubt" in payload else event.fence
 
     def apply_end(self, step: Command) -> None:
-        """Note a STEP_COMPLETED or a STEP_FAILED."""
+        """Remember a STEP_COMPLETED or a STEP_FAILED."""
         self.steps.pop(step, None)
         self.unwanted.pop(step, None)
 
     def apply_park(self, event: Event, payload: p.ExecutionSuspended) -> None:
-        """Note a park. The owner has recorded all attempts, unless it has stopped to ask an operator."""
+        """Remember a park. The owner has recorded all attempts, unless it has stopped to ask an operator."""
         is_orderly = not any("operator" in wait for wait in payload["waits"])
         for receipt in self.steps.values():
             receipt.sure_for = event.fence if is_orderly and receipt.sure_for == event.fence else None
@@ -73,6 +73,6 @@ class OpenReceipts:
         self.steps.clear()
         self.unwanted.clear()
 
-    def _note_done(self, step: Command) -> None:
+    def _track_done(self, step: Command) -> None:
         if step in self.steps:
             self.unwanted[step] = None

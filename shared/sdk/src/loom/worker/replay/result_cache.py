@@ -60,7 +60,7 @@ class ResultCache:
     # Apply events.
 
     def add_items(self, event: Event) -> None:
-        """Note the items of an EXECUTION_KEPT."""
+        """Remember the items of an EXECUTION_KEPT."""
         for item in read_items(event.payload):
             self.seqs[item.id] = event.seq
             if item.child is not None and item.child.is_started:
@@ -69,7 +69,7 @@ class ResultCache:
                 self._items.append(item)
 
     def apply_rerun(self, payload: p.ExecutionRerun) -> None:
-        """Note the keys and the answers of this run's own EXECUTION_RERUN."""
+        """Remember the keys and the answers of this run's own EXECUTION_RERUN."""
         from loom.worker.replay.reruns.answers import Answers
         from loom.worker.replay.reruns.matcher import Matcher
         from loom.worker.replay.reruns.new_undos import NewUndos
@@ -89,36 +89,36 @@ class ResultCache:
         self._items = []
 
     def apply_patch(self) -> None:
-        """Note an EXECUTION_PATCHED. A patch of this run may have moved the calls."""
+        """Remember an EXECUTION_PATCHED. A patch of this run may have moved the calls."""
         if self.matcher:
             self.matcher.is_patched = True
 
     def apply_question(self, question: Operator) -> None:
-        """Note a park with a question."""
+        """Remember a park with a question."""
         if self._answers:
             self._answers.apply_question(question)
 
     def apply_answers(self, payload: p.Answers) -> None:
-        """Note the answers of a resume."""
+        """Remember the answers of a resume."""
         if self._answers:
             self._answers.apply(payload)
 
     def apply_dismissals(self, changes: Iterable[p.DebtChange]) -> None:
-        """Note the old run's debts that an operator dismisses during this run."""
+        """Remember the old run's debts that an operator dismisses during this run."""
         if self.matcher:
             self.matcher.apply_dismissals(changes)
 
     def apply_start(self, command: Command, payload: p.StepStarted) -> None:
-        """Note a STEP_STARTED."""
+        """Remember a STEP_STARTED."""
         if self.matcher:
             self.matcher.apply_start(command, payload)
 
     def apply_child(self, command: Command, payload: p.ChildStarted) -> None:
-        """Note a CHILD_STARTED."""
+        """Remember a CHILD_STARTED."""
         if self.matcher:
             self.matcher.apply_call(command, payload.get("kept"))
 
     def apply_child_rerun(self, event: Event) -> None:
-        """Note an EXECUTION_CHILD_RERUN."""
+        """Remember an EXECUTION_CHILD_RERUN."""
         payload: p.ChildStarted = event.payload.parse()
         self.stopped.pop(payload["key"], None)

@@ -46,7 +46,7 @@ class RoutedSteps:
         self._waits = waits
 
     def apply_start(self, command: Command, route: Route, child_id: str) -> None:
-        """Note a CHILD_STARTED. The wait takes no number from the loop, or sets of futures would change their order."""
+        """Remember a CHILD_STARTED. The wait takes no number from the loop, or sets of futures would change order."""
         future = WorkflowFuture(command.future.number, loop=command.future.get_loop())
         wait = Command(route.key, command.branch, AwaitChild(route.key), "", future)
         self.close(command)
@@ -60,7 +60,7 @@ class RoutedSteps:
             self.give_up(step)
 
     def apply_outcome(self, route: Route, event: Event) -> None:
-        """Note a CHILD_OUTCOME."""
+        """Remember a CHILD_OUTCOME."""
         step = self.open[route.command]
         step.outcome, step.wait.ended = event, True
         self._waits.end(route.key, failed=False)
@@ -69,17 +69,17 @@ class RoutedSteps:
         self.ended.append(step)
 
     def apply_block(self) -> None:
-        """Note a park that waits for an operator."""
+        """Remember a park that waits for an operator."""
         for step in self.open.values():
             step.has_seen_block = True
 
     def apply_cancel(self) -> None:
-        """Note a cancel request. The cleanup also waits for shielded steps and those of other tasks."""
+        """Remember a cancel request. The cleanup also waits for shielded steps and those of other tasks."""
         self.leaving.update(step for step in self.open.values() if step.outcome is None)
         self.unwanted += (step for step in self.leaving if step.is_given_up)
 
     def give_up(self, step: RoutedStep) -> None:
-        """Note that the function no longer needs the step's result."""
+        """Remember that the function no longer needs the step's result."""
         if step.outcome is None and not step.is_given_up:
             step.is_given_up = True
             self.unwanted.append(step)

@@ -63,7 +63,7 @@ class Unwindings:
         self._routed = routed
         self._counts: dict[str, int] = {}
 
-    def note_difference(self, error: Exception) -> None:
+    def track_difference(self, error: Exception) -> None:
         """Keep the first difference between the code and the log.
 
         Only a NonDeterminism keeps its message. Other messages may have data that a codec protects.
@@ -187,7 +187,7 @@ class Unwindings:
         """Open the step again, under its id. The queues of the worker may still have the old command."""
         debt.step = replace(debt.step, future=self._make_future(), is_repeat=True, is_awaited=True, is_cleanup=True)
         self._commands.add(debt.step)
-        self._state.debts.note_due(debt)
+        self._state.debts.track_due(debt)
         return debt.step
 
     def end_repeats(self, unwinding: Unwinding) -> None:
@@ -202,7 +202,7 @@ class Unwindings:
         """Add the command that undoes this step. `id`: its id in the log, if an earlier owner has begun the undo."""
         assert debt.undo is not None
         self.end_repeats(unwinding)
-        self._state.debts.note_due(debt)
+        self._state.debts.track_due(debt)
         id = id or make_command_id(_branch_of(unwinding), f"undo {debt.undo.step.name}", self.count_undo())
         undo = self._add(id, replace(debt.undo, saga=unwinding.end.id if unwinding.end else None))
         undo.key, undo.is_cleanup = f"{debt.key}/undo", True
@@ -216,7 +216,7 @@ class Unwindings:
         return self._count("undo")
 
     def end(self, id: str | None) -> None:
-        """Note that an unwinding has nothing left to do."""
+        """Remember that an unwinding has nothing left to do."""
         if unwinding := self.active.pop(id, None):
             self.end_repeats(unwinding)
             unwinding.is_over = True

@@ -73,7 +73,7 @@ class Announcer:
         """
         if self._replay >= ReplayFor.ANNOUNCEMENTS or self._gates.has_replay_5:
             return
-        self._gates.note(await self._log.ask(c.ReadStore()))
+        self._gates.update(await self._log.ask(c.ReadStore()))
         if not self._gates.has_replay_5:
             raise explain_gate(feature, REPLAY_5)
 
@@ -82,7 +82,7 @@ class Announcer:
         if not all(asked.get("not_by", ())):
             raise StepFailed(f"approval {asked['key']}", "UnknownCaller", _UNKNOWN_CALLER)
         if "groups" in asked or "not_by" in asked:
-            self._gates.note(await self._log.ask(c.ReadStore()))
+            self._gates.update(await self._log.ask(c.ReadStore()))
             if not self._gates.has_replay_9:
                 raise explain_gate("`groups` and `not_by`", REPLAY_9)
 
@@ -93,7 +93,7 @@ class Announcer:
         """
         if self._replay >= ReplayFor.BATCHES or self._gates.has_replay_7:
             return
-        self._gates.note(await self._log.ask(c.ReadStore()))
+        self._gates.update(await self._log.ask(c.ReadStore()))
         if not self._gates.has_replay_7:
             raise explain_gate("batches of messages", REPLAY_7)
 

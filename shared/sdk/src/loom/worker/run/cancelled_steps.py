@@ -79,7 +79,7 @@ class CancelledSteps:
     def await_threads(self, steps: Collection[Command] | None = None) -> None:
         """Let new commands also wait for the threads that have outlived a timeout, of these steps or of all."""
         if threads := self._list_threads(steps):
-            self._attempts.note_outlived(threads)
+            self._attempts.track_outlived(threads)
             self._go_on_at = Instant(self._now() + UNDOS_WAIT_MS)
 
     def abandon_threads(self, steps: Collection[Command] | None = None) -> None:

@@ -34,7 +34,7 @@ class MessageBatch:
         self._command.wake_at = None
 
     async def look(self) -> None:
-        """Note the messages that have arrived since the last call, until the batch is full."""
+        """Remember the messages that have arrived since the last call, until the batch is full."""
         own, (name,) = self._log.credential, self._request.types
         while missing := self._request.most - len(self._sizes):
             call = c.ReadInbox(

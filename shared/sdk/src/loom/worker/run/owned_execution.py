@@ -75,7 +75,7 @@ class OwnedExecution:
             gates=runtime.gates,
         )
         self.local = LocalChildren(runtime.host, self.log, self.instance.child_waits)
-        self.filling_seq = runtime.limits.log_events * FILLING_PERCENTS[-1] // 100  # no shorter log has a note
+        self.filling_seq = runtime.limits.log_events * FILLING_PERCENTS[-1] // 100  # no shorter log has a notice
         self.lineage: c.Holds | None = None  # the ancestors, once a pause may name one of them
         self.lines = None
         if runtime.keeps_step_logs:

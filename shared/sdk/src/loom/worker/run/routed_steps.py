@@ -87,7 +87,7 @@ class Router:
         if self._is_marked:
             return
         if not gates.has_replay_7:
-            gates.note(await self._log.ask(c.ReadStore()))
+            gates.update(await self._log.ask(c.ReadStore()))
         if not gates.has_replay_7:
             remedy = f"upgrade the services, run `loom features on {REPLAY_7}`, and resume the execution"
             raise StepFailed("the store", "FeatureOff", f"a step with a queue needs the gate {REPLAY_7}: {remedy}")

@@ -53,11 +53,11 @@ class YieldingSteps:
         """Line a step up. The run wakes when the step is admitted."""
         assert isinstance(step.request, RunStep)
         priority = self._owned.head.priority or 0
-        on_admit = partial(self._note_admitted, step)
+        on_admit = partial(self._track_admitted, step)
         name = self._owned.head.namespace, step.request.step.name
         self._tickets[step] = self._retries.add(name, priority, step.retry_at or 0, on_admit)
 
-    def _note_admitted(self, step: Command) -> None:
+    def _track_admitted(self, step: Command) -> None:
         self._admitted.append(step)
         self._owned.log.wake.set()
 

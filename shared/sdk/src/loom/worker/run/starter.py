@@ -64,8 +64,8 @@ class Starter:
         self._announcer = announcer
         self._may_miss_cancel = False
 
-    def note_claim_of_child(self) -> None:
-        """Note whether this child may be about to get a cancel from an ancestor.
+    def track_claim_of_child(self) -> None:
+        """Remember whether this child may be about to get a cancel from an ancestor.
 
         If the child has had no worker for a long time, its cancelled parent may also be getting a worker only now.
         """
@@ -137,7 +137,7 @@ class Starter:
                     continue
                 if self._stopping.is_set():
                     # The next owner would otherwise assume that a payment has begun, and repeat it for its undo.
-                    self._steps.note_wait(command)
+                    self._steps.track_wait(command)
                 else:
                     await self._begin(command)
         if not self._stopping.is_set():

@@ -22,7 +22,7 @@ from loom.worker.event_loop.callbacks import in_callback
 from loom.worker.event_loop.interest import is_loser
 from loom.worker.retry import choose_retry, has_attempt_left
 from loom.worker.run import invariants, once
-from loom.worker.run.blocked_note import BlockedNote
+from loom.worker.run.blocked_notice import BlockedNotice
 from loom.worker.run.budgets import Budgets
 from loom.worker.run.cancelled_steps import CancelledSteps
 from loom.worker.run.owned_execution import OwnedExecution
@@ -31,16 +31,16 @@ from loom.worker.run.rescued_results import Start
 from loom.worker.run.routed_steps import Router
 from loom.worker.run.step_ends import StepEnds
 from loom.worker.run.step_states import FATES, OLD_FATES, Cause, Fate, StepState, choose_column, is_always_awaited
-from loom.worker.run.unawaited_note import UnawaitedNote, has_had_cleanup
+from loom.worker.run.unawaited_notice import UnawaitedNotice, has_had_cleanup
 from loom.worker.run.waits import Waits
 from loom.worker.step_calls.places import RunPlaces
 from loom.worker.steps import retry_of
 
 if TYPE_CHECKING:
-    from loom.worker.run.failing_note import FailingNote
-    from loom.worker.run.filling_note import FillingNote
+    from loom.worker.run.failing_notice import FailingNotice
+    from loom.worker.run.filling_notice import FillingNotice
     from loom.worker.run.held_steps import HeldSteps
-    from loom.worker.run.hung_steps import HungNote
+    from loom.worker.run.hung_steps import HungNotice
     from loom.worker.run.slow_retries import YieldingSteps
     from loom.worker.step_calls.slow_retries import Ticket
     from loom.worker.step_processes.pool import Borrower
@@ -103,7 +103,7 @@ class Steps:
             owned.lines,
         )
         self._routed_report: c.PendingWork | None = None  # the last one for which `_consume_routed` has looked
-        self._blocked_note = BlockedNote(log, instance.blocked_steps)
+        self._blocked_notice = BlockedNotice(log, instance.blocked_steps)
         self.cancelled = CancelledSteps(log, instance, self._attempts, now)
 
     # States.
@@ -248,8 +248,8 @@ class Steps:
             return await self._log.record(event_factory.step_blocked(step, step.attempts + 1, lost, self._now()))
         if self._owned.pauses.may_hold or options.queue is not None:  # a routed step has no attempt here
             if await self._held_steps.take(step, self._backoffs):
-                self.note_wait(step)
-                return self._waits.note.mark_changed()
+                self.track_wait(step)
+                return self._waits.notice.mark_changed()
         if self._instance.debts.is_used:
             # The other service may have forgotten an old key, and would then charge again.
             if not await self._admit(step):
@@ -266,7 +266,7 @@ class Steps:
         if self._log.has_short_lease:  # it could lapse in a brief outage, and another worker would repeat the step
             await self._log.extend_lease()
         if self._instance.debts.is_used and self._must_hear_cancel(step):
-            self.note_wait(step)
+            self.track_wait(step)
             return self._backoffs.add(self._now(), step)
         is_running = self._attempts.is_running(step)
         invariants.check_attempt(self._instance, step, has_unwritten=self._log.has_unwritten, is_running=is_running)
@@ -299,12 +299,12 @@ class Steps:
         if self._yielding is None:
             self._yielding = YieldingSteps(self._owned)
         self._yielding.add(step)
-        self._waits.note.mark_changed()
+        self._waits.notice.mark_changed()
         if self._yielding.has_admitted:
             await self._begin_admitted(*self._yielding.take_admitted())
 
     async def _begin_admitted(self, step: Command, ticket: Ticket) -> None:
-        self._waits.note.mark_changed()
+        self._waits.notice.mark_changed()
         try:
             await self.begin(step, has_yielded=True)
         finally:
@@ -335,22 +335,22 @@ class Steps:
 
     def _delay(self, step: Command) -> None:
         """Let a step wait for its budget, or for the time of its next attempt."""
-        self.note_wait(step)
+        self.track_wait(step)
         if step.demand is not None:
             return self._budgets.add(step)
         assert step.retry_at is not None, "only a step with another attempt is still open"
         self._backoffs.add(step.retry_at, step)
 
-    def note_wait(self, step: Command) -> None:
-        """Note that a step doesn't begin at once, so that a later owner doesn't assume that it has begun."""
+    def track_wait(self, step: Command) -> None:
+        """Remember that a step doesn't begin at once, so that a later owner doesn't assume that it has begun."""
         if self._instance.debts.is_used:
-            self._instance.debts.note_wait(step, self._log.credential.token, self._now())
+            self._instance.debts.track_wait(step, self._log.credential.token, self._now())
 
     def _must_announce(self, step: Command) -> bool:
         assert isinstance(step.request, RunStep)
         # Even a free process may have to import the step first.
         if not self._places.count_free() or (self.borrower is not None and step.request.step._process is not None):
-            self.note_wait(step)
+            self.track_wait(step)
             self._log.wake.set()
         return self._instance.debts.is_waiting(step)
 
@@ -377,7 +377,7 @@ class Steps:
             return True
         if self._by_pause and self._held_steps.look_at is not None and self._held_steps.look_at <= now:
             for lifted in await self._held_steps.take_lifted():
-                self._waits.note.mark_changed()
+                self._waits.notice.mark_changed()
                 self._backoffs.add(now, lifted)
             return True
         if step := self._backoffs.take(now):
@@ -415,7 +415,7 @@ class Steps:
             await in_callback(partial(self._instance.unwindings.halt, [step]))
         if is_recorded and step.open and step not in self._instance.blocked_steps:
             self._delay(step)
-            self._waits.note.mark_changed()
+            self._waits.notice.mark_changed()
         elif attempt.is_deferred:
             self._instance.cancels.deferred.append(step)
 
@@ -423,7 +423,7 @@ class Steps:
         """Begin the steps whose wait for a budget is over. Return whether there were any."""
         steps = await self._budgets.admit() if self._budgets.lines else []
         for step in steps:
-            self._waits.note.mark_changed()
+            self._waits.notice.mark_changed()
             await self.begin(step)
         return bool(steps)
 
@@ -438,7 +438,7 @@ class Steps:
         if not self._router.unstarted:
             return False
         await self._router.start()
-        self._waits.note.mark_changed()
+        self._waits.notice.mark_changed()
         return True
 
     async def advance_routed(self) -> bool:
@@ -459,7 +459,7 @@ class Steps:
                 return False
         else:
             return False
-        self._waits.note.mark_changed()
+        self._waits.notice.mark_changed()
         return True
 
     async def _consume_routed(self) -> bool:
@@ -485,7 +485,7 @@ class Steps:
     async def hear_cancel(self) -> None:
         """Pass the newest cancel request to the workflow function. Its cleanup waits for the steps that run now."""
         self._stop_yielding()  # the cancel deadline now runs for shielded steps, too
-        self._attempts.note_running()
+        self._attempts.track_running()
         self.cancelled.await_threads()
         await self._log.record_cancel(self._now(), is_idle=self._is_idle_with_undos())
 
@@ -710,16 +710,16 @@ class Steps:
         self._waits.keep_only_routed(with_undo=True)
         return self.are_attempted or self._instance.routed.has_undos or undos.take_next()
 
-    # The place in the worker, and notes for people.
+    # The place in the worker, and notices for people.
 
     async def tend(self) -> None:
-        """Note the threads that hang. Keep the execution's place between steps, unless it waits for something.
+        """List the threads that hang. Keep the execution's place between steps, unless it waits for something.
 
         A cleanup also keeps its place beside timers and messages, because waiting for a place would use up its time.
         """
         if self._attempts.outlived:
             is_stuck = self._owned.runtime.hung_threads.have_all_places
-            await self._hung_note.write(self._attempts.outlived, is_stuck=is_stuck)
+            await self._hung_notice.write(self._attempts.outlived, is_stuck=is_stuck)
         places, instance = self._places, self._instance
         places.is_urgent = self._log.cancel_seq is not None
         is_waiting = self._waits.are_open and (not places.is_urgent or instance.child_waits.started)
@@ -729,38 +729,38 @@ class Steps:
         places.keep(not (is_waiting or instance.routed.leaving or self.are_delayed))
 
     @cached_property
-    def _hung_note(self) -> HungNote:
-        from loom.worker.run.hung_steps import HungNote
+    def _hung_notice(self) -> HungNotice:
+        from loom.worker.run.hung_steps import HungNotice
 
-        return HungNote(self._log, self._owned.head.owner or "", self._now)
-
-    @cached_property
-    def failing_note(self) -> FailingNote:
-        """The note about a step that keeps failing. Only use it while the function has `failing_steps`."""
-        from loom.worker.run.failing_note import FailingNote
-
-        return FailingNote(self._log, self._instance)
+        return HungNotice(self._log, self._owned.head.owner or "", self._now)
 
     @cached_property
-    def filling_note(self) -> FillingNote:
-        """The note about an event log that is nearly full. Only use it from the execution's `filling_seq` on."""
-        from loom.worker.run.filling_note import FillingNote
+    def failing_notice(self) -> FailingNotice:
+        """The notice about a step that keeps failing. Only use it while the function has `failing_steps`."""
+        from loom.worker.run.failing_notice import FailingNotice
 
-        return FillingNote(self._owned)
+        return FailingNotice(self._log, self._instance)
 
     @cached_property
-    def unawaited_note(self) -> UnawaitedNote:
-        """The note about the work that delays the run's end. Only use it after the end, a cancel or a cleanup."""
+    def filling_notice(self) -> FillingNotice:
+        """The notice about an event log that is nearly full. Only use it from the execution's `filling_seq` on."""
+        from loom.worker.run.filling_notice import FillingNotice
+
+        return FillingNotice(self._owned)
+
+    @cached_property
+    def unawaited_notice(self) -> UnawaitedNotice:
+        """The notice about the work that delays the run's end. Only use it after the end, a cancel or a cleanup."""
         self.has_outlasted = True
-        return UnawaitedNote(self._owned)
+        return UnawaitedNotice(self._owned)
 
-    async def note_waits(self) -> float:
-        """Write the notes about waits and steps if they are due. Return the seconds until the next note is due."""
+    async def write_notices(self) -> float:
+        """Write the notices about waits and steps if they are due. Return the seconds until the next notice is due."""
         instance = self._instance
         if instance.failing_steps:
-            await self.failing_note.write()
+            await self.failing_notice.write()
         if self._log.last_seq >= self._owned.filling_seq:
-            await self.filling_note.write()
+            await self.filling_notice.write()
         waits = chain(self._budgets.list_first(), self._waits)
         if self._backoffs.last_at_rate:
             waits = chain(self._backoffs.list_last_at_rate(), waits)
@@ -768,21 +768,21 @@ class Steps:
             waits = chain(self._held_steps.list_stand_ins(), waits)
         if self._yielding:
             waits = chain([self._yielding.make_stand_in()], waits)
-        due_s = min(await self._waits.note.write_if_due(waits), await self._blocked_note.write_if_due())
+        due_s = min(await self._waits.notice.write_if_due(waits), await self._blocked_notice.write_if_due())
         if instance.ended_under or instance.seen_cancel_seq or (instance.debts.is_used and has_had_cleanup(instance)):
-            return min(due_s, await self.unawaited_note.write_if_due())
+            return min(due_s, await self.unawaited_notice.write_if_due())
         return due_s
 
-    async def note_blocked(self) -> None:
-        """Write the notes about steps now, because the execution parks."""
+    async def write_step_notices(self) -> None:
+        """Write the notices about steps now, because the execution parks."""
         instance = self._instance
         if instance.failing_steps:
-            await self.failing_note.write()
+            await self.failing_notice.write()
         if self._log.last_seq >= self._owned.filling_seq:
-            await self.filling_note.write()
+            await self.filling_notice.write()
         if instance.ended_under or instance.seen_cancel_seq or has_had_cleanup(instance):
-            await self.unawaited_note.write()
-        await self._blocked_note.write()
+            await self.unawaited_notice.write()
+        await self._blocked_notice.write()
 
 
 def _read_times(owned: OwnedExecution) -> tuple[Instant, Instant] | None:

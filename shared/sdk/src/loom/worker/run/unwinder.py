@@ -85,7 +85,7 @@ class Unwinder:
         unwindings.active[None] = unwinding
         if not has_failed or not self._debts.is_logged:
             # No undo follows here, so the run must not wait for the results of steps that it has given up.
-            await self._note_success()
+            await self._track_success()
             await self._steps.interrupt(each.step for each in self._debts.given_up if self._debts.is_final(each))
 
         # The children only end first if an undo or a replacement could overtake them. Otherwise they delay the end.
@@ -101,7 +101,7 @@ class Unwinder:
             unwinding.children.difference_update(self._list_children(d.step for d in self._debts.list_open_children()))
         return True
 
-    async def _note_success(self) -> None:
+    async def _track_success(self) -> None:
         debts, kept = self._debts, self._debts.kept
         if kept.has_cancelled:
             if await self._others.is_undone_by_parent(self._instance.seen_cancel_seq):
@@ -112,7 +112,7 @@ class Unwinder:
                 await self._confirm_children(payments)
             maps = self._instance.state.maps
             kept.look_back(payments, maps.items if maps.is_used else None)
-        debts.note_success()
+        debts.track_success()
 
     async def _confirm_children(self, payments: list[Command]) -> None:
         """Don't list a child that has done all its work, although a timeout has requested its cancel."""

@@ -17,7 +17,7 @@ class HeartbeatTimer:
         self._last = self._time()
 
     def beat(self) -> None:
-        """Note a sign of life."""
+        """Remember a sign of life."""
         self._last = self._time()
 
     def count_silent_ms(self) -> int:

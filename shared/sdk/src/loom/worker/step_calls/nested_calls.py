@@ -26,7 +26,7 @@ class NestedCalls:
         self._digests: dict[str, str] = {}
 
     def is_key_taken(self, name: str, index: int, args: Sequence[Any], kwargs: Mapping[str, Any]) -> bool:
-        """Note a call. Return whether an attempt before the checkpoint has made it with other arguments."""
+        """Remember a call. Return whether an attempt before the checkpoint has made it with other arguments."""
         if index >= CALLS_MAX:
             return False
         texts = [*map(_describe, args), *(f"{key}={_describe(kwargs[key])}" for key in sorted(kwargs))]

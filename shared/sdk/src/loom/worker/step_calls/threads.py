@@ -107,7 +107,7 @@ class HungThreads:
         return len(self._in_places) >= self._places
 
     def add(self, attempt: object) -> None:
-        """Note that the thread of this attempt keeps its place, perhaps for ever."""
+        """Remember that the thread of this attempt keeps its place, perhaps for ever."""
         if attempt not in self._in_places:
             self._in_places.add(attempt)
             asyncio.get_running_loop().call_later(STUCK_S, self._check_stuck, attempt)
@@ -119,7 +119,7 @@ class HungThreads:
         self._set_next_aside()
 
     def remove(self, attempt: object) -> None:
-        """Note that the thread has returned."""
+        """Remember that the thread has returned."""
         self._in_places.discard(attempt)
         self._overdue.pop(attempt, None)
         self._aside.discard(attempt)

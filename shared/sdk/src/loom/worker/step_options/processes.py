@@ -30,7 +30,7 @@ class Address(NamedTuple):
 
 
 def define(name: str, function: Callable[..., Any], *, has_transaction: bool) -> Address:
-    """Note a step with a process. Raises TypeError if no other process could run the function."""
+    """Remember a step with a process. Raises TypeError if no other process could run the function."""
     if has_transaction:
         raise TypeError(
             f"step {name} can't have both `process` and `transaction`, whose connection is the worker's: "

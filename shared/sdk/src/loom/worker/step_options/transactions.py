@@ -1,7 +1,7 @@
 """Steps in the application's own transaction. The result commits with the step's writes, as a row: its *receipt*.
 
 An attempt inserts the receipt as its last statement, and commits only if that works. So one attempt at most commits.
-To *close* a receipt is to note in it that no attempt so far may commit, and to read the result if one has. The insert
+To *close* a receipt is to record in it that no attempt so far may commit, and to read the result if one has. The insert
 comes last, so that a function which hangs doesn't delay the worker that closes.
 
 A receipt is *in doubt* if an attempt may have committed, or still may. Then the next attempt closes it first, and so

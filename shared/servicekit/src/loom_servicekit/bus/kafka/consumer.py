@@ -108,7 +108,7 @@ class GroupSubscription:
             await self._live(member)
         except Exception as error:
             self._joining_until = -math.inf
-            self._note(error)
+            self._report(error)
             if member is not None:
                 await member.close(drain=False)
             raise
@@ -187,7 +187,7 @@ class GroupSubscription:
             dead_letters=self._dead_letters,
         )
 
-    def _note(self, error: Exception) -> None:
+    def _report(self, error: Exception) -> None:
         """Log why the consumer isn't in its group, once for each reason in a row."""
         trouble = f"{error!r}: {GRANT}" if isinstance(error, DENIED) else repr(error)
         if trouble != self._trouble:

@@ -203,7 +203,7 @@ class Member(ConsumerRebalanceListener):  # type: ignore[misc]
             except ConsumerStoppedError:
                 return
             except Exception as error:  # also of the group's coordination, which rests until a poll has raised it
-                self._note(error)
+                self._report(error)
                 if isinstance(error, UNREADABLE + DENIED):  # the broker did answer, so a restart wouldn't help
                     self._polled_at = self._monotonic()
                 await asyncio.sleep(RETRY_S)
@@ -252,7 +252,7 @@ class Member(ConsumerRebalanceListener):  # type: ignore[misc]
             try:
                 await self._commit(self._assigned.values())
             except Exception as error:  # of any kind: without further commits, every record would be delivered again
-                self._note(error)
+                self._report(error)
 
     async def _commit(self, assignments: Iterable[Assignment]) -> None:
         """Commit the offset of each assignment that has a new one.
@@ -300,9 +300,9 @@ class Member(ConsumerRebalanceListener):  # type: ignore[misc]
             async with asyncio.timeout(COMMIT_S):
                 await self._commit(leaving)
         except (KafkaError, TimeoutError) as error:
-            self._note(error)
+            self._report(error)
 
-    def _note(self, error: Exception) -> None:
+    def _report(self, error: Exception) -> None:
         if self.trouble is None:
             log.warning("%s: %r%s", self._group, error, f": {GRANT}" if isinstance(error, DENIED) else "")
         self.trouble = repr(error)

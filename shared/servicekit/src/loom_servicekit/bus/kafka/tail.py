@@ -94,13 +94,13 @@ class Tail:
         if self._stopping.is_set():
             return
         with suppress(Stopped):
-            async for attempt in back_off(self._stopping, self._rng, cap_ms=RETRY_CAP_MS, after=self._note):
+            async for attempt in back_off(self._stopping, self._rng, cap_ms=RETRY_CAP_MS, after=self._report):
                 with attempt:
                     async with self._open_consumer() as consumer:
                         attempt.retry_state.attempt_number = 1  # the next failure is the first of its outage
                         await self._poll(consumer)
 
-    def _note(self, state: RetryCallState) -> None:
+    def _report(self, state: RetryCallState) -> None:
         if state.attempt_number == 1 and state.outcome is not None:
             log.warning("can't read %s, retrying: %r", ", ".join(sorted(self._names)), state.outcome.exception())
 

@@ -81,15 +81,15 @@ class TopicsCheck:
                 joins_group = any(self._service in topic.readers for topic in self._topics)
                 no_groups = await why_no_groups(admin) if joins_group else None
         except KafkaUnusable as error:
-            self._note([error.fault])
+            self._report([error.fault])
             return LOOK_AGAIN_MS
         self._found = frozenset(topic.name for topic, found in there.items() if isinstance(found, Found))
         self._looked.set()
         faults = compare(there, self._settings.topic_prefix)
-        self._note([*faults, no_groups] if no_groups else faults)
+        self._report([*faults, no_groups] if no_groups else faults)
         return LOOK_AGAIN_MS if len(self._found) < len(there) else None
 
-    def _note(self, faults: Sequence[Fault]) -> None:
+    def _report(self, faults: Sequence[Fault]) -> None:
         for fault in faults:
             if fault not in self.faults:
                 line = f"Kafka: {fault}. The service keeps working, but executions may wake some seconds later"

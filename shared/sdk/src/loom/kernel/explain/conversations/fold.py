@@ -90,8 +90,8 @@ class Conversation:
         messages = [each if _is_message(each) else {"role": "prompt", "content": each} for each in given]
         messages = [each for each in messages if not self._pass_result(each, thread, branch)]
         if not self._is_whole and len(messages) > MESSAGES_KEPT:
-            note = {"role": "prompt", "content": f"[{len(messages) - MESSAGES_KEPT:,} earlier messages not shown]"}
-            messages = [note, *messages[-MESSAGES_KEPT:]]
+            remark = {"role": "prompt", "content": f"[{len(messages) - MESSAGES_KEPT:,} earlier messages not shown]"}
+            messages = [remark, *messages[-MESSAGES_KEPT:]]
         return [(_read_name(each, "role"), text) for each in messages if (text := self._keep(each.get("content")))]
 
     def _pass_result(self, message: Form, thread: Thread, branch: str) -> bool:

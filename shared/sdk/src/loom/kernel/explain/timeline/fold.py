@@ -108,7 +108,7 @@ class Timeline:
 
     def _delay_step(self, event: Event, form: payloads.StepDelayed) -> None:
         key = ("step", form["command"])
-        note = "budget" if "budget" in form else _cut(f"rate {form['rate']}")
+        remark = "budget" if "budget" in form else _cut(f"rate {form['rate']}")
         self._tokens.pop(key, None)  # it hasn't run
         row, at = self._end_attempt(event, form)
         until = max(at, _read_time(form.get("until")) or at)
@@ -116,11 +116,11 @@ class Timeline:
         due_at = None if form.get("budget") else until
         if form.get("rate") == PAUSE:
             # The log doesn't know the end of a pause.
-            note = "paused"
+            remark = "paused"
             due_at = None
         elif cause := misfit_of(form.get("rate")):
-            note = _cut(cause)
-        self._update(key, event, replace(row, spans=spans, due_at=due_at, state="waiting", note=note))
+            remark = _cut(cause)
+        self._update(key, event, replace(row, spans=spans, due_at=due_at, state="waiting", remark=remark))
 
     def _end_step(self, event: Event, form: Form) -> None:
         command = _read_text(form, "command")
@@ -138,8 +138,10 @@ class Timeline:
             text = "" if form.get("result") is None else format_value(form["result"])
             text = outline_answer(form) or text
         row, at = self._end_attempt(event, form)
-        note = "result replaced in a rerun" if "replaced" in form else "kept in a rerun" if "kept" in form else row.note
-        self._update(("step", command), event, replace(row, state=state, ended_at=at, text=_cut(text), note=note))
+        remark = (
+            "result replaced in a rerun" if "replaced" in form else "kept in a rerun" if "kept" in form else row.remark
+        )
+        self._update(("step", command), event, replace(row, state=state, ended_at=at, text=_cut(text), remark=remark))
         return None
 
     def _end_attempt(self, event: Event, form: Form) -> tuple[Row, int]:
@@ -154,7 +156,7 @@ class Timeline:
             at = max(at, row.began_at + ran_ms)
         at = max(row.began_at, min(at, event.recorded_at))
         if repeat := describe_repeat(event, self._tokens.pop(key, event.fence)):
-            row = replace(row, note=repeat)
+            row = replace(row, remark=repeat)
         if row.spans and row.attempt_began_at > at:
             row = _end_wait(row, at)
         if ran_ms is not None and at - ran_ms > row.attempt_began_at:
@@ -202,7 +204,7 @@ class Timeline:
     def _resume(self, event: Event, form: payloads.ExecutionResumed) -> None:
         self._resumed_at = self.runnable_at[event.fence] = event.recorded_at
         if _BLOCK in self._open:
-            self._end(_BLOCK, event, "completed", note=_by(event, "resumed"))
+            self._end(_BLOCK, event, "completed", remark=_by(event, "resumed"))
         elif form["wait"] is not None and ("wait", form["wait"]) in self._open:
             self._fire(event, form["wait"])
         if form["by"] == "operator":
@@ -250,9 +252,9 @@ class Timeline:
         self._end(key, event, "completed", name=_cut(form["name"]), label=_cut(form["key"] or ""), text=_cut(text))
 
     def _reply(self, event: Event, form: payloads.MessageReplied) -> None:
-        note = "rejected" if event.kind == K.EXECUTION_MESSAGE_REJECTED else ""
+        remark = "rejected" if event.kind == K.EXECUTION_MESSAGE_REJECTED else ""
         text = _cut(format_value(form["payload"]))
-        self._add(_make_row(event, "reply", form["name"], ended_at=event.recorded_at, text=text, note=note))
+        self._add(_make_row(event, "reply", form["name"], ended_at=event.recorded_at, text=text, remark=remark))
 
     def _ask(self, event: Event, form: payloads.ApprovalRequested) -> None:
         text = "" if form.get("show") is None else _cut(format_value(form["show"]))
@@ -265,7 +267,7 @@ class Timeline:
         changes = {}
         if form["status"] == "decided":
             by = f"decided by {form['decided_by']}" if form["decided_by"] else "decided"
-            changes = {"text": _cut(format_value(form["decision"])), "note": by}
+            changes = {"text": _cut(format_value(form["decision"])), "remark": by}
         self._end(("approval", form["key"]), event, read_state(form["status"]), **changes)
 
     # Children.
@@ -276,13 +278,13 @@ class Timeline:
         if (route := read_route(key)) and (step := ("step", route.command)) in self._open:
             self._tokens.pop(step, None)  # any owner may record its end
             self.children[key] = self._open[step]
-            note = _cut(f"on the queue {route.queue}")
+            remark = _cut(f"on the queue {route.queue}")
             return self._update(
-                step, event, replace(self._rows[self._open[step]], child=child, note=note, state="running")
+                step, event, replace(self._rows[self._open[step]], child=child, remark=remark, state="running")
             )
         row = make_child(key, child, form.get("workflow"), event.recorded_at)
         row = replace(row, label=self._labels.pop(key, "") or row.label)
-        self._begin(("child", key), replace(row, seqs=(event.seq,), note="kept in a rerun" if "kept" in form else ""))
+        self._begin(("child", key), replace(row, seqs=(event.seq,), remark="kept in a rerun" if "kept" in form else ""))
         self.children[key] = self._open["child", key]
 
     def _end_child(self, event: Event, form: payloads.ChildOutcome) -> None:
@@ -302,10 +304,10 @@ class Timeline:
     def _debounce(self, event: Event, form: payloads.ExecutionDebounced) -> None:
         text = _cut(f"input {format_value(form['input'])}")
         self._starts = self._starts + 1
-        note = f"the last of {self._starts} starts"
+        remark = f"the last of {self._starts} starts"
         self._rows.pop(self._debounced, None)
         self._debounced = self._add(
-            _make_row(event, "event", "debounced", ended_at=event.recorded_at, text=text, note=note)
+            _make_row(event, "event", "debounced", ended_at=event.recorded_at, text=text, remark=remark)
         )
 
     def _rerun(self, event: Event, form: payloads.ExecutionRerun) -> None:
@@ -321,7 +323,7 @@ class Timeline:
         text = "" if event.kind == K.EXECUTION_CONTINUED else _cut(format_event(event))
         state = _STATES.get(event.kind, "completed") if kind_of(event.kind) else "completed"
         at = event.recorded_at
-        self._add(_make_row(event, "event", name, state=state, ended_at=at, text=text, note=_by(event)))
+        self._add(_make_row(event, "event", name, state=state, ended_at=at, text=text, remark=_by(event)))
 
     # The table of rows.
 

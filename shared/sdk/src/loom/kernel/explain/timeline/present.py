@@ -77,13 +77,13 @@ def _apply_head(row: Row, head: Head, now: int) -> Row:
     if head.ended_at is not None:
         state: State = "failed" if row.state == "blocked" else "unfinished"
         return replace(row, state=state, ended_at=max(row.began_at, head.ended_at))
-    if (row.state, row.note, row.due_at) == ("waiting", "budget", None):
+    if (row.state, row.remark, row.due_at) == ("waiting", "budget", None):
         return row
     is_worked_on = head.unfenced or (head.owner is not None and (head.lease_until or 0) > now)
     if row.kind == "step" and row.state in ("retrying", "waiting") and is_worked_on and (row.due_at or 0) <= now:
         return replace(row, state="running")
     if row.state == "running" and not is_worked_on:
-        return replace(row, state="waiting", note="no worker runs it now")
+        return replace(row, state="waiting", remark="no worker runs it now")
     return row
 
 
@@ -120,5 +120,7 @@ def _list_worker_waits(timeline: Timeline, head: Head, owners: Iterable[TokenRec
         yield replace(_make_row("queued", began_at, None, ""), state="waiting", due_at=head.not_before)
 
 
-def _make_row(name: str, began_at: int, ended_at: int | None, note: str) -> Row:
-    return Row(seqs=(), kind="worker", name=name, state="completed", began_at=began_at, ended_at=ended_at, note=note)
+def _make_row(name: str, began_at: int, ended_at: int | None, remark: str) -> Row:
+    return Row(
+        seqs=(), kind="worker", name=name, state="completed", began_at=began_at, ended_at=ended_at, remark=remark
+    )

@@ -46,7 +46,7 @@ class Row:
     spans: tuple[Span, ...] = ()  # in order; the last attempt follows them
     failures: int = 0  # attempts after which the step went on
     text: str = ""  # the beginning of its result or error
-    note: str = ""
+    remark: str = ""
     child: str | None = None  # its id, also for a routed step
     command: str = ""  # the id of a step
     key: str = field(default="", compare=False)
@@ -94,7 +94,7 @@ def format_remarks(row: Row, now: int) -> str:
         row.failures and (f"attempt {attempts} failed" if is_between_attempts else f"attempt {attempts}"),
         _format_due(row, now),
         waited >= NOTICED_MS and row.state != "waiting" and f"waited {show_duration(waited)}",
-        row.note,
+        row.remark,
     )
     return ", ".join(remark for remark in remarks if remark)
 

@@ -46,7 +46,7 @@ class Answers:
         self._keeps.pop(name, None)
 
     def apply_question(self, question: Operator) -> None:
-        """Note a park with a question."""
+        """Remember a park with a question."""
         code = read_code(question)
         name = name_in(question.at or "")
         if code in (BlockCode.OUTCOME_OF_OTHER_CALL, BlockCode.KEY_OF_OTHER_CALL):
@@ -56,7 +56,7 @@ class Answers:
             self._may_be_added = name
 
     def apply(self, payload: p.Answers) -> None:
-        """Note the answers of a rerun or a resume. A later answer replaces an earlier answer."""
+        """Remember the answers of a rerun or a resume. A later answer replaces an earlier answer."""
         for name in payload.get("keep", ()):
             self._keeps[name] = True
         for name in payload.get("repeat", ()):

@@ -65,7 +65,7 @@ class Matcher:
         if self._may_be_done_by_hand(command):
             self._choose_for_undo(command)
             return
-        own = self._note_place(command)
+        own = self._track_place(command)
         is_same = own is not None and own.digest == command.digest_input()
         key_id = None if is_same else self._keys.locate(command)
         self._choose_outcome(command, own, is_same=is_same, has_key=key_id is not None)
@@ -320,7 +320,7 @@ class Matcher:
     # Apply events.
 
     def apply_start(self, command: Command, payload: p.StepStarted) -> None:
-        """Note a STEP_STARTED."""
+        """Remember a STEP_STARTED."""
         command.input_digest = payload.get("input_digest", command.digest)
         self.apply_call(command, payload.get("kept"))
         if command.has_undo and "key" not in payload:
@@ -329,13 +329,13 @@ class Matcher:
             self._keys.apply_use(payload["key"])
 
     def apply_call(self, command: Command, kept: str | None) -> None:
-        """Note a call that the log has, with the id of the item that the call has taken."""
-        self._note_place(command)
+        """Remember a call that the log has, with the id of the item that the call has taken."""
+        self._track_place(command)
         if kept in self._outcomes.unused:
             self._outcomes.use(command, self._outcomes.unused[kept])
 
     def apply_dismissals(self, changes: Iterable[p.DebtChange]) -> None:
-        """Note the old run's debts that an operator dismisses during this run.
+        """Remember the old run's debts that an operator dismisses during this run.
 
         The operator may have reversed the effect, so only a later answer gives a step the old key or outcome.
         """
@@ -349,8 +349,8 @@ class Matcher:
         for name in self._outcomes.settle(keys):
             self._answers.forget(name)
 
-    def _note_place(self, command: Command) -> Item | None:
-        """Note whether the old run had the same arguments in the command's place. Return the unused item there."""
+    def _track_place(self, command: Command) -> Item | None:
+        """Remember whether the old run had the same arguments in the command's place. Return the unused item there."""
         own = self._outcomes.locate_own(command)
         digest = own.digest if own else self._keys.digests.get(command.id)
         if digest == command.digest_input():

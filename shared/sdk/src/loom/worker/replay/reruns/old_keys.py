@@ -48,7 +48,7 @@ class OldKeys:
         return self.unused.pop(id)
 
     def apply_use(self, key: str) -> None:
-        """Note that a step has started with this key."""
+        """Remember that a step has started with this key."""
         id = self.owners.get(key)
         if id in self.unused:
             self.take(id)

@@ -1,4 +1,4 @@
-"""The note from which `loom needs` reads that an event log is nearly full."""
+"""The notice from which `loom needs` reads that an event log is nearly full."""
 
 from __future__ import annotations
 
@@ -7,31 +7,31 @@ from contextlib import suppress
 from loom.errors import Invalid, Refused
 from loom.kernel import calls as c
 from loom.kernel.model.store_limits import FILLING_PERCENTS
-from loom.kernel.store.filling_logs import REF, write_note
-from loom.worker.event_log.notes import ask_for_note
+from loom.kernel.store.filling_logs import REF, write_notice
+from loom.worker.event_log.notices import ask_for_notice
 from loom.worker.event_log.owned_log import Unreadable
 from loom.worker.run.owned_execution import OwnedExecution
 
 
-class FillingNote:
-    """Writes the note of one execution once. The note outlasts a claim, and goes with the run's end."""
+class FillingNotice:
+    """Writes the notice of one execution once. The notice outlasts a claim, and goes with the run's end."""
 
     def __init__(self, owned: OwnedExecution) -> None:
         self._owned = owned
         self._own = owned.log.credential
-        self._is_noted = False
+        self._is_written = False
 
     async def write(self) -> None:
-        """Write the note if it is due, unless an earlier owner has done so."""
-        if self._is_noted or not self._is_filling():
+        """Write the notice if it is due, unless an earlier owner has done so."""
+        if self._is_written or not self._is_filling():
             return
-        self._is_noted = True
+        self._is_written = True
         own, log = self._own, self._owned.log
         listing = c.ListTranscripts(namespace=own.namespace, execution_id=own.execution_id, prefix=REF)
-        listed = await ask_for_note(log, listing)
-        if listed is not None and not listed.items:  # a new time at each wake would keep the note too young for ever
-            data = write_note(self._owned.now())
-            await ask_for_note(
+        listed = await ask_for_notice(log, listing)
+        if listed is not None and not listed.items:  # a new time at each wake would keep the notice too young for ever
+            data = write_notice(self._owned.now())
+            await ask_for_notice(
                 log,
                 c.PutTranscript(
                     namespace=own.namespace, execution_id=own.execution_id, credential=own, ref=REF, data=data
@@ -39,7 +39,7 @@ class FillingNote:
             )
 
     async def delete(self) -> None:
-        """Delete the note, which would crowd out those of live runs. Write no events, because the log may be full."""
+        """Delete the notice, which would crowd out those of live runs. Write no events, because the log may be full."""
         own = self._own
         call = c.DeleteTranscript(namespace=own.namespace, execution_id=own.execution_id, credential=own, ref=REF)
         with suppress(Invalid, Refused, Unreadable):

@@ -1,37 +1,37 @@
-"""The note from which `loom why` and `loom needs` read which step keeps failing."""
+"""The notice from which `loom why` and `loom needs` read which step keeps failing."""
 
 from __future__ import annotations
 
 from loom.kernel import calls as c
 from loom.kernel.explain.origins import format_origin, read_origin
 from loom.kernel.model.payloads import Failure, StepRetried
-from loom.kernel.store.failing_steps import REF, write_note
+from loom.kernel.store.failing_steps import REF, write_notice
 from loom.kernel.text.tracebacks import rebuild_traceback
 from loom.worker.commands.commands import Command
-from loom.worker.event_log.notes import ask_for_note
+from loom.worker.event_log.notices import ask_for_notice
 from loom.worker.event_log.owned_log import OwnedLog
 from loom.worker.replay.instance import WorkflowInstance
 
 
-class FailingNote:
-    """Keeps the note of one execution up to date. The note outlasts a claim, so it stays during the next attempt."""
+class FailingNotice:
+    """Keeps the notice of one execution up to date. The notice outlasts a claim, so it stays for the next attempt."""
 
     def __init__(self, log: OwnedLog, instance: WorkflowInstance) -> None:
         self._log = log
         self._instance = instance
-        self._noted: tuple[Command, int] | None = None
+        self._written: tuple[Command, int] | None = None
 
     async def write(self) -> None:
-        """Note the step that began to fail first, if it has failed again. Delete the note if there is none."""
+        """Name the step that began to fail first, if it has failed again. Delete the notice if there is none."""
         failing, blocked, own = self._instance.failing_steps, self._instance.blocked_steps, self._log.credential
         step = next((each for each in failing if each.open and each not in blocked), None)
         if step is None:
             return await self.delete()
-        if (step, step.attempts) != self._noted:
-            self._noted, retry = (step, step.attempts), failing[step]
+        if (step, step.attempts) != self._written:
+            self._written, retry = (step, step.attempts), failing[step]
             error = format_origin(read_origin(_restore_failure(step, retry)))
-            data = write_note(step.id, retry["attempt"], step.first_failed_at or retry["at"], error)
-            await ask_for_note(
+            data = write_notice(step.id, retry["attempt"], step.first_failed_at or retry["at"], error)
+            await ask_for_notice(
                 self._log,
                 c.PutTranscript(
                     namespace=own.namespace, execution_id=own.execution_id, credential=own, ref=REF, data=data
@@ -39,10 +39,10 @@ class FailingNote:
             )
 
     async def delete(self) -> None:
-        """Delete the note, and forget the steps until one fails again."""
+        """Delete the notice, and forget the steps until one fails again."""
         own = self._log.credential
         self._instance.failing_steps.clear()
-        await ask_for_note(
+        await ask_for_notice(
             self._log,
             c.DeleteTranscript(namespace=own.namespace, execution_id=own.execution_id, credential=own, ref=REF),
         )

@@ -1,4 +1,4 @@
-"""Calls for the notes under `loom/`. A note only explains an execution, so the execution never waits long for one."""
+"""Calls for the notices under `loom/`. A notice only explains an execution, so a run never waits long for one."""
 
 from __future__ import annotations
 
@@ -18,10 +18,10 @@ logger = logging.getLogger("loom.worker")
 _Answer = TypeVar("_Answer")
 
 
-async def ask_for_note(log: OwnedLog, call: c.Call[_Answer]) -> _Answer | None:
+async def ask_for_notice(log: OwnedLog, call: c.Call[_Answer]) -> _Answer | None:
     """Write the recorded events, and make the call. Return None if it is refused, or fails although other calls work.
 
-    An outage delays the call like any other, so that the note is right afterwards.
+    An outage delays the call like any other, so that the notice is right afterwards.
     """
     with suppress(Invalid, Refused, Unreadable):
         await log.flush()

@@ -1,4 +1,4 @@
-"""The note from which `loom why` reads which steps wait for an operator."""
+"""The notice from which `loom why` reads which steps wait for an operator."""
 
 from __future__ import annotations
 
@@ -7,28 +7,28 @@ import math
 
 from loom.errors import StepFailed
 from loom.kernel import calls as c
-from loom.kernel.store.blocked_steps import REF, STEPS_MAX, write_note
+from loom.kernel.store.blocked_steps import REF, STEPS_MAX, write_notice
 from loom.kernel.text.events import shorten
 from loom.worker.commands.commands import Command, RunStep
-from loom.worker.event_log.notes import ask_for_note
+from loom.worker.event_log.notices import ask_for_notice
 from loom.worker.event_log.owned_log import OwnedLog
 from loom.worker.replay.blocked_steps import BlockedSteps
 
-INTERVAL_S = 0.5  # between two notes, because in an outage thousands of steps fail one after another
+INTERVAL_S = 0.5  # between two notices, because in an outage thousands of steps fail one after another
 ERROR_CHARS_MAX = 200
 
 
-class BlockedNote:
-    """Keeps the note of one run up to date."""
+class BlockedNotice:
+    """Keeps the notice of one run up to date."""
 
     def __init__(self, log: OwnedLog, steps: BlockedSteps) -> None:
         self._log = log
         self._steps = steps
-        self._noted: list[tuple[Command, StepFailed]] = []
+        self._written: list[tuple[Command, StepFailed]] = []
         self._next_at = 0.0
 
     async def write_if_due(self) -> float:
-        """Write the note unless the last one is recent. Return the seconds until it is due, or infinity."""
+        """Write the notice unless the last one is recent. Return the seconds until it is due, or infinity."""
         left_s = self._next_at - asyncio.get_running_loop().time()
         if left_s > 0:
             return left_s
@@ -36,18 +36,18 @@ class BlockedNote:
         return math.inf
 
     async def write(self) -> None:
-        """Write the note if the steps have changed."""
+        """Write the notice if the steps have changed."""
         steps, own = list(self._steps), self._log.credential
-        if steps == self._noted:
+        if steps == self._written:
             return
-        data = write_note(
+        data = write_notice(
             own.token, [(step.id, _describe(step, error)) for step, error in steps[:STEPS_MAX]], len(steps)
         )
         call = c.PutTranscript(
             namespace=own.namespace, execution_id=own.execution_id, credential=own, ref=REF, data=data
         )
-        await ask_for_note(self._log, call)
-        self._noted = steps
+        await ask_for_notice(self._log, call)
+        self._written = steps
         self._next_at = asyncio.get_running_loop().time() + INTERVAL_S
 
 
