@@ -78,7 +78,7 @@ class Stage(Harness):
             await owner.declare(budget)
         return owners
 
-    async def line_up(self, budget, *calls):
+    async def enlist(self, budget, *calls):
         """Start calls that all wait for this budget before the first gets its turn."""
         async with self.store._lock.take([f"{self.namespace}/{budget.id}"]):
             tasks = [asyncio.create_task(call) for call in calls]
@@ -86,7 +86,7 @@ class Stage(Harness):
         return tasks
 
     async def group(self, budget, *calls):
-        return await asyncio.gather(*await self.line_up(budget, *calls), return_exceptions=True)
+        return await asyncio.gather(*await self.enlist(budget, *calls), return_exceptions=True)
 
 
 def through(store, execution):
@@ -323,7 +323,7 @@ async def a_locked_head_breaks_up_its_group(stage):
 
     async with stage.connection.transaction():
         await stage.lock(locked)
-        tasks = await stage.line_up(free.budgets[0], free.reserve(), locked.reserve())
+        tasks = await stage.enlist(free.budgets[0], free.reserve(), locked.reserve())
         done, _ = await asyncio.wait(tasks[:1], timeout=stage.patience_s)
 
     assert await asyncio.gather(*tasks) == [True, True]
@@ -349,7 +349,7 @@ async def a_stale_or_damaged_member_fails_alone(stage):
 async def a_group_outlives_its_first_caller(stage):
     """H37."""
     first, second = await stage.share_budget(2)
-    tasks = await stage.line_up(first.budgets[0], first.reserve(), second.reserve())
+    tasks = await stage.enlist(first.budgets[0], first.reserve(), second.reserve())
     await asyncio.sleep(0)
 
     tasks[0].cancel()

@@ -17,7 +17,7 @@ GONE = "ImportError: cannot import name 'Line' from 'loom.worker.places' (places
         "AttributeError: <module 'loom.flow' from 'flow.py'> has no attribute 'check'",
         "AttributeError: type object 'Client' has no attribute 'sta'",
         "AttributeError: 'Client' object has no attribute '_store'",
-        "ValueError: _rank must contain 'line.in_use' once",
+        "ValueError: _rank must contain 'waitlist.in_use' once",
     ],
 )
 def test_a_moved_private_name_is_only_counted(error):

@@ -182,7 +182,7 @@ MUTANTS = {
         "priorities_hold_at_the_rate", 1714, patch_function("rank_of", lambda *_: 0, rates)
     ),
     "places for the oldest line": Mutant(
-        "nobody_starves", 286, partial(rewrite, Places, "sort", "line.in_use or line.is_surplus", "False")
+        "nobody_starves", 286, partial(rewrite, Places, "sort", "waitlist.in_use or waitlist.is_surplus", "False")
     ),
     "hand-back that drops running steps": Mutant(
         "floods_repeat_no_step",

@@ -52,8 +52,8 @@ class SqlPauseView:
         return self._all("waking_pauses", pause_from, now=now, limit=limit)
 
     def held_parks(self, pause: c.Pause, after: int, last: int, limit: int) -> tuple[tuple[int, Head], ...]:
-        line = {"namespace": pause.namespace, "pause": pause.number}
-        return self._all("held_parks", _held_park_from, **line, after=after, last=last, limit=limit)
+        pause_key = {"namespace": pause.namespace, "pause": pause.number}
+        return self._all("held_parks", _held_park_from, **pause_key, after=after, last=last, limit=limit)
 
 
 def pause_from(row: rows.Row) -> c.Pause:

@@ -318,7 +318,7 @@ def refusal_from(row: Row) -> RefusalRow:
 
 
 def rate_from(row: Row) -> RateRow:
-    """Read a row of `rates`. One that an older service has written has a single line."""
+    """Read a row of `rates`. One that an older service has written has a single waitlist."""
     ends = {"0": row["booked_us"]} if row["ends_us"] is None else json.loads(row["ends_us"])
     values = {name: row[name] for name in _columns(RateRow)} | {"extra_us": row["extra_us"] or 0}
     return RateRow(**{**values, "ends_us": {int(rank): end_us for rank, end_us in ends.items()}})
@@ -358,7 +358,7 @@ def rollout_row(write: WriteRollout) -> Parameters:
 
 
 def rate_row(rate: RateRow) -> Parameters:
-    """Return the columns of a row of `rates`. Older services only read the end of all lines, `booked_us`."""
+    """Return the columns of a row of `rates`. Older services only read the end of all waitlists, `booked_us`."""
     return plain_row(rate) | {"ends_us": json.dumps(rate.ends_us), "booked_us": max(rate.ends_us.values(), default=0)}
 
 

@@ -62,12 +62,12 @@ class PauseRows:
         return tuple(takewhile(lambda park: park[0] <= last, parks))
 
     def _iterate_parks(self, pause: c.Pause, after: int) -> Iterator[tuple[int, Head]]:
-        line = self.held_park_rows.get((pause.namespace, pause.number), [])
-        while line and not self._is_open(line[0]):  # a test's store has no heartbeat that would forget them
-            del line[0]
-        for index in range(bisect_left(line, (after + 1,)), len(line)):
-            if self._is_open(line[index]):
-                place, head, _ = line[index]
+        waitlist = self.held_park_rows.get((pause.namespace, pause.number), [])
+        while waitlist and not self._is_open(waitlist[0]):  # a test's store has no heartbeat that would forget them
+            del waitlist[0]
+        for index in range(bisect_left(waitlist, (after + 1,)), len(waitlist)):
+            if self._is_open(waitlist[index]):
+                place, head, _ = waitlist[index]
                 yield place, self.heads[head]
 
     def _is_open(self, park: tuple[int, int, Sequence]) -> bool:
@@ -82,8 +82,8 @@ class PauseRows:
             case WriteHolds():
                 self._write_holds(write)
             case WriteHeldPark():
-                line = self.held_park_rows.setdefault((write.namespace, write.pause), [])
-                insort(line, (write.place, write.head, write.park_seq))
+                waitlist = self.held_park_rows.setdefault((write.namespace, write.pause), [])
+                insort(waitlist, (write.place, write.head, write.park_seq))
             case ForgetPauses():
                 self._forget_pauses(write.before)
 

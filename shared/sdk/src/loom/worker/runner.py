@@ -202,7 +202,7 @@ class Worker:
         self._runs: dict[asyncio.Task[None], Run] = {}
         self._backlogs = Backlogs(self._runs.values(), concurrency)
         self._places = Places(concurrency, self._backlogs.review_soon)
-        self._in_line: set[asyncio.Task[None]] = set()  # claimed executions that wait for a place
+        self._enlisted: set[asyncio.Task[None]] = set()  # claimed executions that wait for a place
         self._trial_room = TrialRoom()
         self._quarantine: Quarantine | None = None
         self._stopping = asyncio.Event()
@@ -319,8 +319,8 @@ class Worker:
             )
         context = copy_context()  # a child must not run in that of its parent
 
-        def line_up(claimed: c.Claimed, requested_at: float) -> None:
-            context.run(self._line_up, claimed, requested_at, runtime)
+        def enlist(claimed: c.Claimed, requested_at: float) -> None:
+            context.run(self._enlist, claimed, requested_at, runtime)
 
         self._hung_threads = HungThreads(threads, self._concurrency, self._aside_max, self._release_runs)
         from loom.worker.run.pause_list import PauseList
@@ -333,7 +333,7 @@ class Worker:
             pauses={each: PauseList(self._store, each, self._gates, self._ttl_ms) for each in self._namespaces},
             rescued=RescuedResults(),
             cache=self.cache,
-            host=ChildHost(self.owner, self._concurrency, self._gates, line_up),
+            host=ChildHost(self.owner, self._concurrency, self._gates, enlist),
             destinations=self._destinations,
             result_waits=ResultWaits(self._concurrency, lambda: self._pool.most if self._pool else 0),
             threads=threads,
@@ -436,12 +436,12 @@ class Worker:
             await self._finish()
 
     async def _finish(self) -> None:
-        while tasks := [*self._runs, *self._in_line]:
+        while tasks := [*self._runs, *self._enlisted]:
             await asyncio.wait(tasks)
 
     async def _cancel_runs(self) -> None:
         """End the runs that are left if the worker was cancelled. Nothing would renew their leases any more."""
-        for task in (*self._runs, *self._in_line):
+        for task in (*self._runs, *self._enlisted):
             task.cancel()
         await self._finish()
 
@@ -567,7 +567,7 @@ class Worker:
             elif claimed.head.cancel_seq is not None:
                 await self._dispatch(claimed, requested_at, runtime, RunPlaces(self._places, is_admitted=False))
             elif runtime.host.is_busy:
-                self._line_up(claimed, requested_at, runtime)
+                self._enlist(claimed, requested_at, runtime)
             else:
                 await self._release(claimed, None)
         polled_ms = (asyncio.get_running_loop().time() - requested_at) * 1000
@@ -672,10 +672,10 @@ class Worker:
             spares_expired=spares_expired,
         )
 
-    def _line_up(self, claimed: c.Claimed, requested_at: float, runtime: WorkerRuntime) -> None:
+    def _enlist(self, claimed: c.Claimed, requested_at: float, runtime: WorkerRuntime) -> None:
         task = asyncio.create_task(self._dispatch_in_turn(claimed, requested_at, runtime))
-        self._in_line.add(task)
-        task.add_done_callback(self._in_line.discard)
+        self._enlisted.add(task)
+        task.add_done_callback(self._enlisted.discard)
 
     async def _dispatch_in_turn(self, claimed: c.Claimed, requested_at: float, runtime: WorkerRuntime) -> None:
         """Run a claimed execution when it gets a place. If that takes long, leave it to other workers."""

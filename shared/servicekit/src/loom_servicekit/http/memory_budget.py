@@ -13,12 +13,12 @@ class MemoryBudget:
     def __init__(self, room_bytes: int) -> None:
         self.used_bytes = 0
         self._room_bytes = room_bytes
-        self._line = asyncio.Lock()  # taken while waiting for room, so that later requests wait behind
+        self._waiting = asyncio.Lock()  # taken while waiting for room, so that later requests wait behind
         self._freed = asyncio.Event()
 
     def take_if_free(self, size: int) -> bool:
         """Take `size` bytes until you `free` them. Return False if they don't fit now, or if others wait."""
-        if self._line.locked() or self.used_bytes + size > self._room_bytes:
+        if self._waiting.locked() or self.used_bytes + size > self._room_bytes:
             return False
         self.used_bytes += size
         return True
@@ -26,7 +26,7 @@ class MemoryBudget:
     async def take(self, size: int, *, patience_s: float) -> None:
         """Wait for `size` bytes, and keep them until you `free` them. Raises Busy after `patience_s`."""
         try:
-            async with asyncio.timeout(patience_s), self._line:
+            async with asyncio.timeout(patience_s), self._waiting:
                 while self.used_bytes and self.used_bytes + size > self._room_bytes:
                     self._freed.clear()
                     await self._freed.wait()

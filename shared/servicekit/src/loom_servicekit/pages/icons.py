@@ -5,7 +5,7 @@ from __future__ import annotations
 from htpy import Element, path, svg
 
 _RING = "M8 1.75a6.25 6.25 0 1 0 0 12.5a6.25 6.25 0 0 0 0-12.5z"
-_LINES = {
+_STROKES = {
     "Loom": "M5 2v12M11 2v12M2 5.5h12M2 10.5h12",
     "Home": "M2.5 7 8 2.25 13.5 7v6.5H10V9.5H6v4H2.5z",
     "Executions": "M2.5 3.5h7M5.5 8h8M4 12.5h6",
@@ -32,4 +32,4 @@ _LINES = {
 
 def show_icon(name: str) -> Element:
     """Return the icon. Screen readers skip it, so put a word beside it."""
-    return svg(".icon", viewBox="0 0 16 16", aria_hidden="true")[path(d=_LINES[name])]
+    return svg(".icon", viewBox="0 0 16 16", aria_hidden="true")[path(d=_STROKES[name])]

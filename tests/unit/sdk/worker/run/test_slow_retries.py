@@ -339,7 +339,12 @@ MUTANTS = (
     (SlowRetries._rest_seat, " + waited_s", "", partial(QUARTER, places=10)),
     (SlowRetries._has_seat, "self._seats", "0", QUARTER),
     (SlowRetries._fill_idle_places, "self._places.fewest_free", "0", test_slow_retries_get_the_idle_places),
-    (SlowRetries._admit_next, "self._waiting[step] = line", "self._waiting = {step: line} | self._waiting", TURN),
+    (
+        SlowRetries._admit_next,
+        "self._waiting[step] = waitlist",
+        "self._waiting = {step: waitlist} | self._waiting",
+        TURN,
+    ),
     (YieldingSteps.must_stay, "> 0", ">= 0", test_two_kills_do_not_quarantine_the_waiting_retries),
     (YieldingSteps.must_stay, "> 0", "> 9", test_a_retry_that_has_lost_an_owner_does_not_park),
     (

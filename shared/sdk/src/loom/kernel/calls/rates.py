@@ -20,13 +20,13 @@ class Permit:
 
 @strict_dataclass
 class RequestPermit(Call[Permit]):
-    """Ask for a permit for one attempt at a step. If there is none, book a turn at the end of your line.
+    """Ask for a permit for one attempt at a step. If there is none, book a turn at the end of your waitlist.
 
     The permits of one rate and key are at least `interval_us` apart. A call that you repeat takes another permit or
     turn, which costs time but never exceeds the rate. This needs the feature gate `replay-6`.
 
-    Each priority of executions has its own line, and higher lines go first. The highest is that of cleanups, which has
-    all steps of executions with a cancel request.
+    Each priority of executions has its own waitlist, and higher waitlists go first. The highest is that of cleanups,
+    which has all steps of executions with a cancel request.
 
     These need the gate `replay-7`.
     """
@@ -43,7 +43,7 @@ class RequestPermit(Call[Permit]):
     overdue_ms: int | None = None
     """The time since your turn came, if you have booked one."""
     cleanup: bool | None = None
-    """Use the line of cleanups, also without a cancel request."""
+    """Use the waitlist of cleanups, also without a cancel request."""
     extra_us: int | None = None
     """By how much the cost of this attempt lengthens the interval after its permit."""
     hold_ms: int | None = None

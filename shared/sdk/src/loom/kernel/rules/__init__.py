@@ -16,7 +16,7 @@ heads before each claim. Other writes only leave a *change* for the group. The c
 `loom/stores/flow_control.py` and `flow_control_v1.sql` (ADR 20).
 
 **A rate delays a step** (`rates.py`). Before each attempt, the worker asks for a permit. One row for each key has the
-last permit and the end of the line. A step without a permit records its turn and waits as it does between attempts.
+last permit and the end of the waitlist. A step without a permit records its turn and waits as it does between attempts.
 Its execution parks on one timer for each rate, whose id names the rate for `loom why`.
 
 **A budget delays a step** (`budgets.py`). The head lists its budgets, and children inherit the list. Before each

@@ -91,7 +91,7 @@ def why_limited(view: View, head: Head, now: Instant) -> c.Reason | None:
         return _describe_wait(head, "running", None, state.total, view.list_owned(queue_ref, HOLDERS_SHOWN + 1))
     if head.group is None:
         return None
-    if slot is None and view.is_limited(head, now):  # a slot has just become free, and goes to the first in line
+    if slot is None and view.is_limited(head, now):  # a slot has just become free, and goes to the first that waits
         slot = replace(capacity, running_taken=capacity.running or 0, open_taken=capacity.open or 0).why_full(
             is_new=is_new(head)
         )

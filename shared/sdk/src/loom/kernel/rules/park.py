@@ -68,7 +68,7 @@ def park(view: View, call: c.Park, tx: TxContext) -> Change:
     changes.with_idempotency_key(call.batch_id, digest_of(call))
     _prepare_edges(changes, call.waits)
     park_seq = suspend(changes, call.waits, seen_cancel_seq=call.seen_cancel_seq, **mark_awaited(changes, call))
-    pauses.line_up(changes)
+    pauses.enlist(changes)
     answered = _answer_at_once(changes, call)
     if call.set_meta is not None:
         changes.write(replace_meta(view, head, call.set_meta, tx))

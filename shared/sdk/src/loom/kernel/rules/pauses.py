@@ -121,7 +121,7 @@ def list_pauses(view: View, call: c.ListPauses, limits: Limits) -> c.Pauses:
 
 
 def add_hold(view: View, call: c.AddHold, tx: TxContext) -> Change:
-    """Line the execution up. Its ancestors get the same place, because they may wait for it."""
+    """Enlist the execution. Its ancestors get the same place, because they may wait for it."""
     check_own(call.credential, call.namespace, call.execution_id)
     head = view.head_named(call.namespace, call.execution_id)
     writer = authorize(head, call.credential, tx)
@@ -200,10 +200,10 @@ def may_be_put_off(view: View, head: Head, wait: Wait) -> bool:
     return isinstance(wait, TimerWait) and is_timeout(wait.id) and bool(view.holds((head.chain,)))
 
 
-# The line of a pause.
+# The waitlist of a pause.
 
 
-def line_up(changes: ChangeBuilder) -> None:
+def enlist(changes: ChangeBuilder) -> None:
     """Remember a new park's waits for pauses, so that a sweep finds them. Raises NotFound for a wait without a hold."""
     head = changes.head
     numbers = [number for wait in head.waits if (number := pause_of(wait)) is not None]

@@ -1,12 +1,13 @@
 """Decisions about rates. `request_permits_v2.sql` has the same rule, for calls without a cost or a hold.
 
-The last permit alone enforces the rate. The lines only give each waiting step its own time to ask again, so that they
-don't all ask at once. A booking promises nothing, and so nobody has to cancel one.
+The last permit alone enforces the rate. The waitlists only give each waiting step its own time to ask again, so that
+they don't all ask at once. A booking promises nothing, and so nobody has to cancel one.
 
-Each *rank* has a line: the priorities, and cleanups above them. A step books behind its own and all higher lines, so it
-may get the same turn as a lower step. That one then yields and books again. No other turn moves, and none stays empty.
+Each *rank* has a waitlist: the priorities, and cleanups above them. A step books behind its own and all higher
+waitlists, so it may get the same turn as a lower step. That one then yields and books again. No other turn moves, and
+none stays empty.
 
-A cost makes a step's permit or turn longer, and changes nothing else. So large and small steps share one line.
+A cost makes a step's permit or turn longer, and changes nothing else. So large and small steps share one waitlist.
 """
 
 from __future__ import annotations
@@ -33,7 +34,9 @@ AHEAD_US = 100_000  # how far ahead a permit may be for a step that hasn't waite
 DUE_AHEAD_US = 5_000_000  # and for one whose turn has come; with less, late timers would cost steps their turns
 OUTRANKED_AHEAD_US = 2_500_000  # by then the permit after that of a step must be free, if higher steps wait
 RACE_US = 1_000_000  # steps whose turns are this close may ask in any order
-IDLE_US = 5_000_000  # if a free permit isn't taken for so long, the steps in the line were cancelled or have no worker
+IDLE_US = (
+    5_000_000  # if a free permit isn't taken for so long, the steps in the waitlist were cancelled or have no worker
+)
 EXPIRY_MS = 60_000  # rows expire at multiples of this, so that most writes change no index
 FORGOTTEN = 2  # expired rows that each new row deletes; with 1 they would never become fewer
 CLEANUP = PRIORITY_MAX + 1  # the highest rank
@@ -61,12 +64,12 @@ def request_permit(view: View, call: c.RequestPermit, tx: TxContext) -> Change:
 
 
 def rank_of(head: Head, call: c.RequestPermit) -> int:
-    """Return the rank of the caller's line."""
+    """Return the rank of the caller's waitlist."""
     return CLEANUP if call.cleanup or head.cancel_seq is not None else head.priority or 0
 
 
 def bring_up_to_date(stored: RateRow | None, call: c.RequestPermit, now: Instant) -> RateRow:
-    """Return the row as it counts now: a new one if there is none, or if its line is abandoned.
+    """Return the row as it counts now: a new one if there is none, or if its waitlist is abandoned.
 
     If the clock has gone back, the times go back with it. Otherwise the key would stand still until it has caught up.
     """
@@ -109,7 +112,7 @@ def count_span_us(call: c.RequestPermit) -> int:
 
 
 def hold(row: RateRow, until_us: int) -> tuple[RateRow, bool, int]:
-    """Return the row without a permit before this time. A step whose turn comes meanwhile goes to the end of its line.
+    """Return the row without a permit until then. A step whose turn comes meanwhile goes last in its waitlist.
 
     That spreads the steps again, which would otherwise all ask at the end of the hold.
     """
@@ -119,7 +122,7 @@ def hold(row: RateRow, until_us: int) -> tuple[RateRow, bool, int]:
 
 
 def locate_end(row: RateRow, rank: int) -> int:
-    """Return the first turn behind the line of this rank and all higher ones."""
+    """Return the first turn behind the waitlist of this rank and all higher ones."""
     return max((end_us for other, end_us in row.ends_us.items() if other >= rank), default=0)
 
 
@@ -142,12 +145,12 @@ def decide_turn(row: RateRow, call: c.RequestPermit, rank: int, now_us: int) -> 
 
 
 def book_turn(row: RateRow, rank: int, until_us: int) -> RateRow:
-    """Return the row with a line that lasts at least so long. Lower steps only yield to a turn that is booked."""
+    """Return the row with a waitlist that lasts at least so long. Lower steps only yield to a turn that is booked."""
     return replace(row, ends_us=row.ends_us | {rank: max(row.ends_us.get(rank, 0), until_us)})
 
 
 def take_permit(row: RateRow, call: c.RequestPermit, at_us: int) -> RateRow:
-    """Return the row with this permit as its last, and without the lines that have no later turn."""
+    """Return the row with this permit as its last, and without the waitlists that have no later turn."""
     ends_us = {rank: end_us for rank, end_us in row.ends_us.items() if end_us > at_us + count_span_us(call)}
     return replace(row, last_us=at_us, interval_us=call.interval_us, extra_us=call.extra_us or 0, ends_us=ends_us)
 

@@ -21,7 +21,7 @@ MEMBERS_MAX = 10_000
 """How many children the parents of one page may wait for in total. A single parent may wait for more."""
 
 AMONG_TURNS = "0"
-"""Begins a cursor that is a place in the line of a pause. The number of an edge never begins with it."""
+"""Begins a cursor that is a place in the waitlist of a pause. The number of an edge never begins with it."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -33,7 +33,7 @@ def is_held(view: View, head: Head, total: int, now: Instant) -> bool:
     """Return whether a waiting execution waits for the total, and not for a worker."""
     # Expired leases don't count here. If all workers are gone, `why` must say so.
     running, _, _ = view.count_queued(QueueRef.of(head), now, 0)
-    # A slot that has just become free goes to the first in line, so the others still wait for the total.
+    # A slot that has just become free goes to the first that waits, so the others still wait for the total.
     return running >= total or view.is_limited(head, now)
 
 

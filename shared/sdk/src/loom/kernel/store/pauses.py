@@ -1,6 +1,6 @@
 """The rows of pauses, and the times that follow from them.
 
-A pause lines up the executions that it holds. After its end, each has a *turn* at which it wakes.
+A pause enlists the executions that it holds. After its end, each has a *turn* at which it wakes.
 """
 
 from __future__ import annotations
@@ -15,7 +15,7 @@ from loom.kernel.calls.pauses import FRESH_MS, WAKE_RATE
 from loom.kernel.store.change import Write
 
 AHEAD_MS = 5_000
-"""A sweep resumes an execution this long before its turn, with a delay. Less would wake the line in bursts."""
+"""A sweep resumes an execution this long before its turn, with a delay. Less would wake the waitlist in bursts."""
 
 WAKE_MS = 10_000
 """Timeouts stand still for this long after a turn. Otherwise a short one could end before the sweep has come."""
@@ -32,7 +32,7 @@ class HoldRow:
     pause: int
     since: Instant
     place: int
-    """The place in the pause's line, from 0. An ancestor has that of its last held descendant."""
+    """The place in the pause's waitlist, from 0. An ancestor has that of its last held descendant."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -44,7 +44,7 @@ class WritePause(Write):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class WriteHolds(Write):
-    """Give these chains the next place in the pause's line, and count it in the pause's `held`.
+    """Give these chains the next place in the pause's waitlist, and count it in the pause's `held`.
 
     The write chooses the place, because a lock around the whole decision would make all held executions queue up.
     A chain that has a hold keeps its `since`.

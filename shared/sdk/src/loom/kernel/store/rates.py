@@ -31,7 +31,7 @@ class RateRow:
     last_us: int  # the time of the last permit, or the end of a hold
     interval_us: int  # with which that was requested; 0 for a hold
     extra_us: int = 0  # by which its cost lengthens the interval
-    ends_us: dict[int, int]  # by the rank of a line: the first turn after those that its steps have booked
+    ends_us: dict[int, int]  # by the rank of a waitlist: the first turn after those that its steps have booked
     written_at: Instant
     expires_at: Instant  # from then on, the row makes no difference
 

@@ -436,7 +436,7 @@ class Attempts:
             permit = await self._permits.take(running.command, step.rate)
         else:
             permit = None
-            # At the end of a long line, a slow retry would keep its seat from all other retries.
+            # At the end of a long waitlist, a slow retry would keep its seat from all other retries.
             await self._places.take(step.name, is_first=running.ticket is not None)
         try:
             # After all waits, but before the log says that the step has begun.

@@ -528,7 +528,7 @@ class Command:
         return end.kind == EventKind.STEP_COMPLETED and self.future.cancelled()
 
     def give_up_turn(self) -> None:
-        """Let a step that a rate or budget delays ask again at once, because the line or the code may differ."""
+        """Let a step that a rate or budget delays ask again at once, because the waitlist or the code may differ."""
         self.demand = None
         if self.delayed_by is not None:
             self.delayed_by = None

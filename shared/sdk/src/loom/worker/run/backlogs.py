@@ -11,7 +11,7 @@ from loom.ids import Namespace
 from loom.kernel import calls as c
 from loom.worker.run.run import Run
 
-REVIEW_S = 1.0  # between the searches for surplus executions; a younger line may end too soon to be worth a replay
+REVIEW_S = 1.0  # between the searches for surplus executions; a younger waitlist may end too soon to be worth a replay
 SURPLUS_ROUNDS = 2  # waiting steps for each place; must exceed the one round at which the worker ceases to claim
 SURPLUS_STEPS_MIN = 5  # an execution with fewer waiting steps stays
 KINDS_MAX = 100
@@ -30,13 +30,15 @@ class Backlogs:
         if not self._is_review_due:  # no step waits, so plain workflows don't pay for the search
             return None
         # A map's unbegun items don't count here, or one large import would keep out all small ones of its workflow.
-        fan_outs = [run for run in self._list_fan_outs() if run.head.namespace == namespace and run.places.line.waiters]
+        fan_outs = [
+            run for run in self._list_fan_outs() if run.head.namespace == namespace and run.places.waitlist.waiters
+        ]
         if not fan_outs:
             return None
-        priority, waiting = max(run.places.line.priority for run in fan_outs), Counter[tuple[str, str | None]]()
+        priority, waiting = max(run.places.waitlist.priority for run in fan_outs), Counter[tuple[str, str | None]]()
         for run in fan_outs:
-            if run.places.line.priority == priority:
-                waiting[run.head.workflow_key, run.head.group] += len(run.places.line.waiters)
+            if run.places.waitlist.priority == priority:
+                waiting[run.head.workflow_key, run.head.group] += len(run.places.waitlist.waiters)
         many = (kind for kind, steps in waiting.most_common(KINDS_MAX) if steps >= self._places)
         kinds = tuple(c.KindOfWork(workflow_key=key, group=group) for key, group in many)
         return c.WorkerBacklog(priority=priority, kinds=kinds)
@@ -47,9 +49,9 @@ class Backlogs:
         Skip runs that need other executions, because the worker must keep claiming those executions.
         """
         for run in self._runs:
-            line = run.places.line
-            has_line = line.waiters and line.in_use + len(line.waiters) > 1
-            if (has_line or run.count_unbegun()) and not run.needs_others:
+            waitlist = run.places.waitlist
+            has_waitlist = waitlist.waiters and waitlist.in_use + len(waitlist.waiters) > 1
+            if (has_waitlist or run.count_unbegun()) and not run.needs_others:
                 yield run
 
     def review_soon(self) -> None:
@@ -63,7 +65,7 @@ class Backlogs:
         surplus = set(self._choose_surplus(asyncio.get_running_loop().time() - REVIEW_S))
         for run in self._runs:
             run.set_surplus(run in surplus)
-            if run.places.line.waiters:
+            if run.places.waitlist.waiters:
                 self.review_soon()
 
     def _choose_surplus(self, begun_by: float) -> Iterator[Run]:
@@ -74,8 +76,8 @@ class Backlogs:
         """
         ahead = Counter[object]()
         for run in sorted(self._list_fan_outs(), key=lambda run: run.backlog_since):
-            line, head = run.places.line, run.head
-            level, kind = line.priority, (line.priority, head.namespace, head.workflow_key, head.group)
+            waitlist, head = run.places.waitlist, run.head
+            level, kind = waitlist.priority, (waitlist.priority, head.namespace, head.workflow_key, head.group)
             is_behind = ahead[kind if run.places.is_invited else level] >= SURPLUS_ROUNDS * self._places
             is_worth_replay = run.count_backlog() >= SURPLUS_STEPS_MIN and run.backlog_since <= begun_by
             if is_behind and is_worth_replay and run.can_leave():

@@ -27,15 +27,15 @@ from loom.worker.run.announcing import explain_gate
 
 LOOK_MS = 1_000  # between two looks at the budgets, while another step keeps the execution from parking
 
-_Line = list[tuple[Demand, int, Command]]  # a heap
+_Waitlist = list[tuple[Demand, int, Command]]  # a heap
 
 
 class Budgets:
-    """Keeps a line of waiting steps for each budget. The smallest demand is first, and then the oldest."""
+    """Keeps a waitlist of waiting steps for each budget. The smallest demand is first, and then the oldest."""
 
     def __init__(self, log: OwnedLog, head: Head, now: Callable[[], Instant], *, has_codec: bool) -> None:
         self.reservations = Reservations(log.credential, head.budgets, log.ask_aside)
-        self.lines = defaultdict[tuple[str, bool], _Line](list)  # by budget, and by whether the steps raise
+        self.waitlists = defaultdict[tuple[str, bool], _Waitlist](list)  # by budget, and by whether the steps raise
         self._log = log
         self._head = head
         self._now = now
@@ -68,20 +68,22 @@ class Budgets:
         return await self.reservations.close(running.reservation, has_begun=running.has_begun, is_cut_off=is_cut_off)
 
     def add(self, step: Command) -> None:
-        """Put a step with a demand into its line."""
+        """Put a step with a demand into its waitlist."""
         assert step.demand is not None
-        heapq.heappush(self.lines[step.demand.budget_id, step.demand.raises], (step.demand, next(self._added), step))
+        heapq.heappush(
+            self.waitlists[step.demand.budget_id, step.demand.raises], (step.demand, next(self._added), step)
+        )
 
     def list_first(self) -> list[Command]:
-        """Return the first step of each line, which stands for the others in a park."""
-        for line in self.lines.values():
-            while line and not line[0][-1].open:
-                heapq.heappop(line)
-        return [line[0][-1] for line in self.lines.values() if line]
+        """Return the first step of each waitlist, which stands for the others in a park."""
+        for waitlist in self.waitlists.values():
+            while waitlist and not waitlist[0][-1].open:
+                heapq.heappop(waitlist)
+        return [waitlist[0][-1] for waitlist in self.waitlists.values() if waitlist]
 
     def list_waiting(self) -> list[Command]:
         """Return all steps that wait."""
-        return [step for line in self.lines.values() for _, _, step in line if step.open]
+        return [step for waitlist in self.waitlists.values() for _, _, step in waitlist if step.open]
 
     @property
     def due_at(self) -> Instant | None:
@@ -94,7 +96,9 @@ class Budgets:
             return []
         rooms = await self._read_rooms()
         self._look_at = Instant(self._now() + LOOK_MS)
-        admitted = dict(each for (id, _), line in self.lines.items() for each in _pop_admitted(line, rooms.get(id)))
+        admitted = dict(
+            each for (id, _), waitlist in self.waitlists.items() for each in _pop_admitted(waitlist, rooms.get(id))
+        )
         self.reservations.admitted |= admitted
         for step in admitted:
             await self._log.record(event_factory.step_admitted(step, self._now()))
@@ -113,12 +117,12 @@ class Budgets:
         return rooms
 
 
-def _pop_admitted(line: _Line, room: Room | None) -> Iterator[tuple[Command, Demand]]:
-    """Remove and yield the first steps of the line that fit into `room`, with their demands.
+def _pop_admitted(waitlist: _Waitlist, room: Room | None) -> Iterator[tuple[Command, Demand]]:
+    """Remove and yield the first steps of the waitlist that fit into `room`, with their demands.
 
-    Without a `room`, another budget has replaced the line's budget, so all steps are admitted.
+    Without a `room`, another budget has replaced the waitlist's budget, so all steps are admitted.
     """
-    while line and (room is None or not line[0][-1].open or room.admit(line[0][0])):
-        demand, _, step = heapq.heappop(line)
+    while waitlist and (room is None or not waitlist[0][-1].open or room.admit(waitlist[0][0])):
+        demand, _, step = heapq.heappop(waitlist)
         if step.open:
             yield step, demand

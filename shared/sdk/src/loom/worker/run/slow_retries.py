@@ -50,7 +50,7 @@ class YieldingSteps:
         return step in self._tickets
 
     def add(self, step: Command) -> None:
-        """Line a step up. The run wakes when the step is admitted."""
+        """Enlist a step. The run wakes when the step is admitted."""
         assert isinstance(step.request, RunStep)
         priority = self._owned.head.priority or 0
         on_admit = partial(self._track_admitted, step)

@@ -175,8 +175,8 @@ class Steps:
 
         A function that ignores its cancel may run without a place.
         """
-        line = self._places.line
-        if line.in_use or not line.waiters or self._attempts.outlived:
+        waitlist = self._places.waitlist
+        if waitlist.in_use or not waitlist.waiters or self._attempts.outlived:
             return False
         return not any(attempt.has_begun for attempt in self._attempted.values())
 
@@ -191,7 +191,7 @@ class Steps:
         """True while a step waits for its next attempt, for room in a budget, or for the end of a pause."""
         if self._by_pause and self._held_steps.list_stand_ins():
             return True
-        return bool(self._backoffs or self._yielding or (self._budgets.lines and self._budgets.list_first()))
+        return bool(self._backoffs or self._yielding or (self._budgets.waitlists and self._budgets.list_first()))
 
     def are_busy(self) -> bool:
         """Return whether the execution must not park: a step runs, or a step's next attempt is due soon."""
@@ -211,7 +211,7 @@ class Steps:
 
     def list_due_times(self) -> list[Instant | None]:
         """Return when the first backoff ends, and when to look at the budgets and the slow retries again."""
-        times = [self._backoffs.first, self._budgets.due_at if self._budgets.lines else None]
+        times = [self._backoffs.first, self._budgets.due_at if self._budgets.waitlists else None]
         if self._by_pause:
             times.append(self._held_steps.look_at)
         if self._yielding and not self._attempted:  # older retries may come in between, and then this run parks
@@ -293,7 +293,7 @@ class Steps:
         return must_yield(self._owned, step)
 
     async def _yield(self, step: Command) -> None:
-        """Line a slow retry up. If a seat is free, begin at once, before the run gives up the place of its claim."""
+        """Enlist a slow retry. If a seat is free, begin at once, before the run gives up the place of its claim."""
         from loom.worker.run.slow_retries import YieldingSteps
 
         if self._yielding is None:
@@ -369,7 +369,7 @@ class Steps:
         if self._attempts.beginning:
             await self._let_begin()
             return True
-        if self._budgets.lines:
+        if self._budgets.waitlists:
             if await self.admit():
                 return True
         if self._yielding is not None and self._yielding.has_admitted:
@@ -421,7 +421,7 @@ class Steps:
 
     async def admit(self) -> bool:
         """Begin the steps whose wait for a budget is over. Return whether there were any."""
-        steps = await self._budgets.admit() if self._budgets.lines else []
+        steps = await self._budgets.admit() if self._budgets.waitlists else []
         for step in steps:
             self._waits.notice.mark_changed()
             await self.begin(step)
@@ -614,7 +614,7 @@ class Steps:
             ids = ", ".join(step.id for step in self._backoffs)
             logger.warning("%s ends without the steps that a rate still holds: %s; await them", own, ids)
         held = self._held_steps.list_open() if self._by_pause else []
-        waiting = self._budgets.list_waiting() if self._budgets.lines else []
+        waiting = self._budgets.list_waiting() if self._budgets.waitlists else []
         if (held or waiting) and self.are_awaited([*held, *waiting], cause):
             return [*self._budgets.list_first(), *self._held_steps.list_stand_ins()]
         if held:

@@ -14,8 +14,8 @@ WIDE_S = 1.0  # a map has gaps between its items, in which it still counts as wa
 
 
 @dataclass(slots=True, eq=False)
-class Line:
-    """The steps of one execution that wait for places, oldest first. A claim has a line to itself."""
+class Waitlist:
+    """The steps of one execution that wait for places, oldest first. A claim has a waitlist to itself."""
 
     waiters: OrderedDict[asyncio.Future[None], None] = field(default_factory=OrderedDict)
     since: float = 0.0  # when it was last empty, on the loop's clock
@@ -26,8 +26,8 @@ class Line:
     is_resting: bool = False  # a surplus map gets no place, or it would slip in between the items of the other maps
 
 
-def _rank(line: Line) -> tuple[bool, int, int]:
-    return line.is_surplus, -line.priority, line.in_use
+def _rank(waitlist: Waitlist) -> tuple[bool, int, int]:
+    return waitlist.is_surplus, -waitlist.priority, waitlist.in_use
 
 
 class Places:
@@ -40,19 +40,19 @@ class Places:
     3. The execution with the highest priority, and among equals the one with the fewest places.
     4. An execution that the worker is about to hand back.
 
-    `on_line` is called if a step begins to wait.
+    `on_wait` is called if a step begins to wait.
     """
 
-    def __init__(self, most: int, on_line: Callable[[], None]) -> None:
+    def __init__(self, most: int, on_wait: Callable[[], None]) -> None:
         self.most = most
         self.free = most  # 0 while anything waits that may get a place
         self.fewest_free = most  # since `SlowRetries` has last set this
         self.queued_until: dict[Namespace, float] = {}  # until then, a free place only waits for the next poll
         self.has_spare = asyncio.Event()  # set when nothing has wanted a place that was put back
-        self._urgent: OrderedDict[asyncio.Future[None], Line] = OrderedDict()
-        self._first: dict[Line, None] = {}  # in the order of their turns
-        self._further: dict[Line, None] = {}
-        self._on_line = on_line
+        self._urgent: OrderedDict[asyncio.Future[None], Waitlist] = OrderedDict()
+        self._first: dict[Waitlist, None] = {}  # in the order of their turns
+        self._further: dict[Waitlist, None] = {}
+        self._on_wait = on_wait
         self._count()
 
     @property
@@ -60,63 +60,63 @@ class Places:
         """True if a step or a claim is waiting for a place."""
         return bool(self._first or self._further)
 
-    async def take(self, line: Line | None = None, *, is_urgent: bool = False, is_first: bool = False) -> None:
-        """Wait for a place and take it, for a step of an execution's `line` or else for a claim.
+    async def take(self, waitlist: Waitlist | None = None, *, is_urgent: bool = False, is_first: bool = False) -> None:
+        """Wait for a place and take it, for a step of an execution's `waitlist` or else for a claim.
 
-        `is_first`: the step goes to the front of its line.
+        `is_first`: the step goes to the front of its waitlist.
         """
-        if self.free and not (line and (line.is_closed or line.is_resting)):
+        if self.free and not (waitlist and (waitlist.is_closed or waitlist.is_resting)):
             self.free -= 1
-            if line:
-                line.in_use += 1
+            if waitlist:
+                waitlist.in_use += 1
             return self._count()
-        if line:
-            self._on_line()
-        await self._wait(line or Line(), is_urgent=is_urgent, is_first=is_first)
+        if waitlist:
+            self._on_wait()
+        await self._wait(waitlist or Waitlist(), is_urgent=is_urgent, is_first=is_first)
 
-    async def _wait(self, line: Line, *, is_urgent: bool, is_first: bool) -> None:
+    async def _wait(self, waitlist: Waitlist, *, is_urgent: bool, is_first: bool) -> None:
         loop = asyncio.get_running_loop()
         waiter: asyncio.Future[None] = loop.create_future()
-        if not line.waiters:
-            line.since = loop.time()
-        line.waiters[waiter] = None
+        if not waitlist.waiters:
+            waitlist.since = loop.time()
+        waitlist.waiters[waiter] = None
         if is_first:
-            line.waiters.move_to_end(waiter, last=False)
+            waitlist.waiters.move_to_end(waiter, last=False)
         if is_urgent:
-            self._urgent[waiter] = line
-        self.sort(line)
+            self._urgent[waiter] = waitlist
+        self.sort(waitlist)
         try:
             await waiter
         except asyncio.CancelledError:
             if waiter.cancelled():
-                self._remove(waiter, line)
+                self._remove(waiter, waitlist)
             else:  # it got the place at the same moment
-                line.in_use -= 1
-                self.sort(line)
+                waitlist.in_use -= 1
+                self.sort(waitlist)
                 self.put_back()
             raise
 
-    def _remove(self, waiter: asyncio.Future[None], line: Line) -> None:
-        line.waiters.pop(waiter, None)
+    def _remove(self, waiter: asyncio.Future[None], waitlist: Waitlist) -> None:
+        waitlist.waiters.pop(waiter, None)
         self._urgent.pop(waiter, None)
-        self.sort(line)
+        self.sort(waitlist)
 
-    def sort(self, line: Line) -> None:
-        """Move a changed line to the right queue. A line that stays in its queue keeps its turn."""
-        own = self._further if line.in_use or line.is_surplus else self._first
-        for lines in (self._first, self._further):
-            if lines is own and line.waiters and not line.is_closed and not line.is_resting:
-                lines.setdefault(line)
+    def sort(self, waitlist: Waitlist) -> None:
+        """Move a changed waitlist to the right queue. A waitlist that stays in its queue keeps its turn."""
+        own = self._further if waitlist.in_use or waitlist.is_surplus else self._first
+        for waitlists in (self._first, self._further):
+            if waitlists is own and waitlist.waiters and not waitlist.is_closed and not waitlist.is_resting:
+                waitlists.setdefault(waitlist)
             else:
-                lines.pop(line, None)
+                waitlists.pop(waitlist, None)
 
     def put_back(self) -> None:
         """Free a place, and pass it to the step or claim whose turn it is."""
         while self._first or self._further:
-            waiter, line = self._choose()
+            waiter, waitlist = self._choose()
             if is_waiting := not waiter.done():
-                line.in_use += 1
-            self._remove(waiter, line)
+                waitlist.in_use += 1
+            self._remove(waiter, waitlist)
             if is_waiting:
                 return waiter.set_result(None)
         self.free += 1
@@ -124,17 +124,17 @@ class Places:
         self._count()
 
     def share_free(self) -> None:
-        """Give the free places to a line that has ceased to rest."""
+        """Give the free places to a waitlist that has ceased to rest."""
         while self.free and self.is_wanted:
             self.free -= 1
             self.put_back()
         self._count()
 
-    def _choose(self) -> tuple[asyncio.Future[None], Line]:
+    def _choose(self) -> tuple[asyncio.Future[None], Waitlist]:
         if self._urgent:
             return next(iter(self._urgent.items()))
-        line = next(iter(self._first), None) or min(self._further, key=_rank)
-        return next(iter(line.waiters)), line
+        waitlist = next(iter(self._first), None) or min(self._further, key=_rank)
+        return next(iter(waitlist.waiters)), waitlist
 
     def _count(self) -> None:
         if self.free < self.fewest_free:
@@ -165,7 +165,7 @@ class RunPlaces:
         self.pool = pool
         self._on_steps = on_steps
         self._steps: list[str] = []
-        self.line = Line()
+        self.waitlist = Waitlist()
         self.is_invited = False  # the worker has claimed the execution although it was full
         self.is_urgent = False
         self.steps_s = 0.0  # for which its steps have had places
@@ -181,11 +181,11 @@ class RunPlaces:
         return self._wants_all() or asyncio.get_running_loop().time() < self._wide_until
 
     def _wants_all(self) -> bool:
-        return self.line.in_use + len(self.line.waiters) >= max(2, self.pool.most)
+        return self.waitlist.in_use + len(self.waitlist.waiters) >= max(2, self.pool.most)
 
     def count_free(self) -> int:
         """Return how many steps would get a place at once."""
-        return 0 if self.line.is_closed or self.line.is_resting else self.pool.free + self._is_free
+        return 0 if self.waitlist.is_closed or self.waitlist.is_resting else self.pool.free + self._is_free
 
     def keep(self, wanted: bool) -> None:
         """Set whether the execution keeps its place between steps."""
@@ -198,9 +198,9 @@ class RunPlaces:
         """Take a place for a step: the one that the execution has kept, or else wait for one."""
         if self._is_free:
             self._is_free = False
-            self.line.in_use += 1
+            self.waitlist.in_use += 1
         else:
-            await self.pool.take(self.line, is_urgent=self.is_urgent, is_first=is_first)
+            await self.pool.take(self.waitlist, is_urgent=self.is_urgent, is_first=is_first)
         if not self._steps:
             self._taken_at = asyncio.get_running_loop().time()
         self._steps.append(step)
@@ -209,8 +209,8 @@ class RunPlaces:
 
     def close(self) -> None:
         """Give no further step a place."""
-        self.line.is_closed = True
-        self.pool.sort(self.line)
+        self.waitlist.is_closed = True
+        self.pool.sort(self.waitlist)
 
     def put_back(self, step: str) -> None:
         """Free the place of a step that has ended, or keep it for the next step.
@@ -219,18 +219,18 @@ class RunPlaces:
         places might be kept like this. Only keep a second place if nothing waits, or a map would pass all its places
         from item to item.
         """
-        if (self.line.in_use > 1 or self.line.waiters) and self._wants_all():
+        if (self.waitlist.in_use > 1 or self.waitlist.waiters) and self._wants_all():
             self._wide_until = asyncio.get_running_loop().time() + WIDE_S
         self._steps.remove(step)
         if not self._steps:
             self.steps_s += asyncio.get_running_loop().time() - self._taken_at
         if self._on_steps:
             self._on_steps(tuple(self._steps))
-        self.line.in_use -= 1
-        if self.line.waiters:
-            self.pool.sort(self.line)
+        self.waitlist.in_use -= 1
+        if self.waitlist.waiters:
+            self.pool.sort(self.waitlist)
             self.pool.put_back()
-        elif self._is_kept and not self._is_free and not (self.line.in_use and self.pool.is_wanted):
+        elif self._is_kept and not self._is_free and not (self.waitlist.in_use and self.pool.is_wanted):
             self._is_free = True
         else:
             self.pool.put_back()

@@ -67,7 +67,7 @@ class SlowRetries:
         self._last_wake_at = 0.0
 
     def add(self, step: StepName, priority: int, due_at: int, on_admit: Callable[[], None]) -> Ticket:
-        """Line a retry up. If a seat is free, `on_admit` is called at once."""
+        """Enlist a retry. If a seat is free, `on_admit` is called at once."""
         ticket = Ticket(self, step, (-priority, due_at, next(self._numbers)), on_admit)
         insort(self._waiting.setdefault(step, []), ticket, key=_rank)
         self._fill_seats()
@@ -75,11 +75,11 @@ class SlowRetries:
         return ticket
 
     def remove(self, ticket: Ticket) -> None:
-        """Take a ticket out of its line, or pass its seat on."""
+        """Take a ticket out of its waitlist, or pass its seat on."""
         if ticket.admitted_at is None:
-            line = self._waiting[ticket.step]
-            del line[bisect_left(line, ticket.rank, key=_rank)]
-            if not line:
+            waitlist = self._waiting[ticket.step]
+            del waitlist[bisect_left(waitlist, ticket.rank, key=_rank)]
+            if not waitlist:
                 del self._waiting[ticket.step]
             return
 
@@ -90,8 +90,8 @@ class SlowRetries:
 
     def list_next(self) -> Iterator[Ticket]:
         """Yield the tickets that may get the next seat, or a place that is free now."""
-        for line in self._waiting.values():
-            yield from line[: max(1, self._places.free)]
+        for waitlist in self._waiting.values():
+            yield from waitlist[: max(1, self._places.free)]
 
     def book_wake(self) -> float:
         """Return the least seconds for which a further retry parks. The more have parked, the longer that is."""
@@ -116,10 +116,10 @@ class SlowRetries:
 
     def _admit_next(self) -> None:
         step = next(iter(self._waiting))
-        line = self._waiting.pop(step)
-        ticket = line.pop(0)
-        if line:
-            self._waiting[step] = line  # behind the other names
+        waitlist = self._waiting.pop(step)
+        ticket = waitlist.pop(0)
+        if waitlist:
+            self._waiting[step] = waitlist  # behind the other names
         self._admitted += 1
         ticket.admitted_at = _now()
         ticket.on_admit()
