@@ -22,7 +22,7 @@ from loom.stores.timer_store import REDRIVE, WAKE, ClaimDue, Schedule, TimerKey,
 from loom_conformance import Subject
 from loom_conformance.approvals import requested
 from loom_conformance.checks import attempt
-from loom_conformance.flow import place, poll
+from loom_conformance.flow import name_queue, poll
 from loom_conformance.harness import WORKFLOW, Harness, event, mint_grant_secret
 from loom_conformance.waits import child, message, timer
 from loom_event_store.storage.stats import SETTLE_MS
@@ -177,8 +177,8 @@ async def _fill_pauses(harness: Harness) -> None:
 
 async def _fill_lanes(harness: Harness) -> None:
     """Leave a limit, a held lane, a change and a paused queue."""
-    await harness.store.ask(c.SetLimit(**place(harness), group="*", running=0))
+    await harness.store.ask(c.SetLimit(**name_queue(harness), group="*", running=0))
     await harness.start(group="acme", priority=1)
     await poll(harness)
     await harness.start(group="globex")
-    await harness.store.ask(c.PauseQueue(**place(harness)))
+    await harness.store.ask(c.PauseQueue(**name_queue(harness)))

@@ -20,7 +20,7 @@ from loom.stores.memory import MemoryEventStore
 from loom_conformance import Subject
 from loom_conformance.checks import attempt
 from loom_conformance.expiring import NEVER, read_logs
-from loom_conformance.flow import place, poll
+from loom_conformance.flow import name_queue, poll
 from loom_conformance.harness import SHORT_LEASE_MS, WORKFLOW, Harness, mint, mint_grant_secret
 from loom_conformance.waits import message
 from loom_event_store.polls.long_polls import LongPolls
@@ -52,7 +52,7 @@ class Scene(Harness):
         self.namespace, self.owner, self.rival = mint("shop"), owner, rival
 
     async def limit(self, group="*", **numbers):
-        await self.store.ask(c.SetLimit(**place(self), group=group, **numbers))
+        await self.store.ask(c.SetLimit(**name_queue(self), group=group, **numbers))
 
     async def claim_ids(self, most=100):
         return [each.ref.execution_id for each in await poll(self, most)]
@@ -298,7 +298,7 @@ async def test_hand_over_skips_a_queue_with_lanes_or_a_pause(opened, holds):
     if holds == "limit":
         await scene.start(group="a")
     elif holds == "pause":
-        await scene.store.ask(c.PauseQueue(**place(scene)))
+        await scene.store.ask(c.PauseQueue(**name_queue(scene)))
     else:
         await scene.limit(total=1)
     plain = await scene.start()
@@ -383,7 +383,7 @@ async def test_backlog_tells_limited_executions_from_those_without_a_worker(scen
     whole = await _read_backlog(scene)
     monkeypatch.setattr(flow_control, "COUNTED_MAX", 3)
     cut = await _read_backlog(scene)
-    await scene.store.ask(c.PauseQueue(**place(scene)))
+    await scene.store.ask(c.PauseQueue(**name_queue(scene)))
     paused = await _read_backlog(scene)
 
     counts = [(each.waiting, each.limited, each.more_limited) for each in (whole, cut, paused)]
@@ -445,7 +445,7 @@ async def test_gauges_of_postgres_count_limited_executions(opened):
     scene = Scene(*opened)
     before = (await scene.store.count_live()).get("limited", 0)
     await scene.start()
-    await scene.store.ask(c.PauseQueue(**place(scene)))
+    await scene.store.ask(c.PauseQueue(**name_queue(scene)))
 
     assert (await scene.store.count_live())["limited"] == before + 1
     assert (await scene.store.read_gauge_values()).now
@@ -475,7 +475,9 @@ async def test_freed_slot_wakes_a_poll_of_the_same_process_without_a_hint():
 
     def ask():
         given = {"workflows": (f"{WORKFLOW}@0",), "max": 5, "grant_secret": mint_grant_secret(), "owner": "worker"}
-        return asyncio.ensure_future(polls.ask(c.ClaimRunnable(**place(scene), **given, wait_ms=9_000), asyncio.Future))
+        return asyncio.ensure_future(
+            polls.ask(c.ClaimRunnable(**name_queue(scene), **given, wait_ms=9_000), asyncio.Future)
+        )
 
     first.credential = (await ask()).items[0].credential
     held = ask()

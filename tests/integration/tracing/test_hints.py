@@ -36,7 +36,7 @@ def make_envelope(traceparent: str | None = ROW) -> Envelope:
 
 def process(age_ms: int) -> AbstractContextManager[Any]:
     """Handle a hint of that age."""
-    return tracing.process(make_envelope(), group="loom-supervisor", now=Instant(age_ms), place=PLACE)
+    return tracing.process(make_envelope(), group="loom-supervisor", now=Instant(age_ms), position=PLACE)
 
 
 def fire(age_ms: int) -> AbstractContextManager[Any]:
@@ -66,7 +66,7 @@ def test_young_hints_continue_their_trace_and_older_ones_link_to_it(
 def test_unsampled_traces_get_no_links(spans: Spans) -> None:
     """Most traces are not recorded, so a link to one of them would lead nowhere."""
     starved = Envelope(hint=HINT, created_at=Instant(0), traceparent=ROW[:-2] + "00")
-    with tracing.process(starved, group="g", now=Instant(CONTINUE_MS + 1), place=PLACE):
+    with tracing.process(starved, group="g", now=Instant(CONTINUE_MS + 1), position=PLACE):
         pass
 
     assert read_links(spans.all[0]) == {}

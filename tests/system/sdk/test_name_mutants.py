@@ -50,7 +50,7 @@ MUTANTS = {
         "True",
         blocks("a, b", "1, 2", "x=0, y=0, b=0"),
     ),
-    "keywords block": (parameters._locate_place, "or name in keywords", "", holds(law.draw_input)),
+    "keywords block": (parameters._locate_position, "or name in keywords", "", holds(law.draw_input)),
     "a digest is enough": (
         Fingerprint.list_differences,
         "self.locate_old_parameters(details)",
@@ -59,7 +59,7 @@ MUTANTS = {
     ),
     "a removed member is renamed": (members._locate_changed, "name not in now", "False", holds(law.draw_enum)),
     "bare values pass": (unpacking.Restorer._build_record, "has_bare_enums(cls)", "False", holds(law.draw_enum)),
-    "fields shift": (members._check_fields, "key == place", "True", holds(law.draw_tuple)),
+    "fields shift": (members._check_fields, "key == position", "True", holds(law.draw_tuple)),
     "an input fails": (
         MainTask._prepare,
         "poison = error",

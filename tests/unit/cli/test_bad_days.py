@@ -300,7 +300,7 @@ MUTANTS = [
     (NAMED, why._why_not_running, "lacks_progress(head)", "False"),
     (test_an_outage_of_the_vendor_names_no_worker, workers.describe_workers, " or len(alike) < ALIKE_MIN", ""),
     (test_the_only_worker_is_not_named, workers.describe_workers, "pollers < 2", "False"),
-    (test_steps_that_keep_failing_name_their_worker, needs._group, "place < CAUSES_MAX", "False"),
+    (test_steps_that_keep_failing_name_their_worker, needs._group, "position < CAUSES_MAX", "False"),
     (test_a_new_parameter_needs_a_resume_after_the_deploy, commands.needs_newer_workers, '== "Meaning', '!= "Meaning'),
     (LISTED, needs._find_filling, "FILLING_MS", "0"),
     (LISTED, FillingNotice.write, " and not listed.items", ""),

@@ -338,8 +338,8 @@ MUTANTS = {
         "False",
         test_the_steps_of_a_completed_order_stay_final,
     ),
-    "new key unasked": (Matcher, "_choose_key_of_place", "key in self._keys.unsure", "False", NEW_KEY),
-    "old key without a warning": (Matcher, "_choose_key_of_place", "name in self._answers.warned", "True", NEW_KEY),
+    "new key unasked": (Matcher, "_choose_key_of_position", "key in self._keys.unsure", "False", NEW_KEY),
+    "old key without a warning": (Matcher, "_choose_key_of_position", "name in self._answers.warned", "True", NEW_KEY),
     "second rerun forgets the doubt": (result_cache.CachePlanner, "sort", '"unsure"', '""', NEW_KEY),
     "every failure a doubt": (
         result_cache.CachePlanner,

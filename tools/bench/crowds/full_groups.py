@@ -13,7 +13,7 @@ import asyncpg
 
 from loom.kernel import calls as c
 from loom_conformance import Subject
-from loom_conformance.flow import place, poll
+from loom_conformance.flow import name_queue, poll
 from loom_conformance.harness import Harness
 from loom_event_store.postgres.store import PostgresEventStore
 from tests.fixtures.event_stores import migrated_database
@@ -81,7 +81,7 @@ async def run(size: int) -> bool:
                     for table in ("heads", "lanes", "lane_changes"):  # its reads would count as those of the claims
                         await owner.execute(f"ALTER TABLE event_store.{table} SET (autovacuum_enabled = false)")
                     for group, running in (("*", 0), (FULL, 1), ("other", 1)):
-                        await store.ask(c.SetLimit(**place(crowded.harness), group=group, running=running))
+                        await store.ask(c.SetLimit(**name_queue(crowded.harness), group=group, running=running))
                     await add_to_full_group(crowded, 4 * TIMES)
                     found = {}
                     for total, added in ((size // 100, size // 100), (size, size - size // 100)):

@@ -172,7 +172,7 @@ MUTANTS = {
         "the_last_debounced_start_counts", 16, patch_function("merge_starts", list, owned_log)
     ),
     "rerun that needs no slot": Mutant(
-        "limits_hold", 38, _change_result(slots, "place_run", lambda head: replace(head, shares_slot=True))
+        "limits_hold", 38, _change_result(slots, "choose_run_slot", lambda head: replace(head, shares_slot=True))
     ),
     "room for everybody": Mutant("budgets_hold", 18, patch_function("fits", always_true, budgets)),
     "child without budgets": Mutant("budgets_hold", 18, _change_result(start, "inherit_budgets", lambda _: ())),

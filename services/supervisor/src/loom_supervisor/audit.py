@@ -49,8 +49,8 @@ class ContinuousAudit:
             return None
         left, lanes = self._budget - self._debt, get_args(AuditLane)
         try:
-            for place, lane in enumerate(lanes):
-                left -= await self._audit(lane, left // (len(lanes) - place))
+            for position, lane in enumerate(lanes):
+                left -= await self._audit(lane, left // (len(lanes) - position))
         except NotFound:
             return None  # the event store is older, and is being upgraded
         self._debt = max(0, -left)

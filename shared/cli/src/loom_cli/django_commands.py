@@ -110,7 +110,7 @@ def _run(words: Sequence[str]) -> None:
 
 def _require_loom() -> str:
     if (url := project.locate_loom()) is None:
-        raise CommandError(f"{project.NO_PLACE}: {project.USE_DEV}")
+        raise CommandError(f"{project.NO_LOCATION}: {project.USE_DEV}")
     return url
 
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from loom.kernel import calls as c
 from loom_conformance.case import Suite
-from loom_conformance.flow import TENANT, check_polled, place
+from loom_conformance.flow import TENANT, check_polled, name_queue
 from loom_conformance.harness import WORKFLOW, Harness, mint_grant_secret
 
 SUITE = Suite("backlogs")
@@ -46,11 +46,11 @@ async def a_backlog_admits_a_cancelled_execution_within_its_limit(harness: Harne
         await execution.release()
     await first.cancel()
     await second.cancel()
-    await harness.store.ask(c.SetLimit(**place(harness), group=TENANT, running=1))
+    await harness.store.ask(c.SetLimit(**name_queue(harness), group=TENANT, running=1))
     backlog, secret = _backlog_of(TENANT), mint_grant_secret()
-    await harness.store.ask(c.PauseQueue(**place(harness)))
+    await harness.store.ask(c.PauseQueue(**name_queue(harness)))
     await check_polled(harness, backlog=backlog)
-    await harness.store.ask(c.ResumeQueue(**place(harness)))
+    await harness.store.ask(c.ResumeQueue(**name_queue(harness)))
     await check_polled(harness, backlog=backlog, workflows=BOTH[1:])
     await check_polled(harness, backlog=backlog, quarantined=True)
 

@@ -22,7 +22,11 @@ TENANT = 'Zoë "17", (a/b)\\'
 
 async def poll(harness: Harness, most: int = 100, **members: Any) -> list[Execution]:
     """Claim executions of the case's queue, and return them with their credentials."""
-    given = place(harness) | {"workflows": (f"{WORKFLOW}@0",), "grant_secret": mint_grant_secret(), "ttl_ms": LEASE_MS}
+    given = name_queue(harness) | {
+        "workflows": (f"{WORKFLOW}@0",),
+        "grant_secret": mint_grant_secret(),
+        "ttl_ms": LEASE_MS,
+    }
     claims = await harness.store.ask(c.ClaimRunnable(max=most, owner=mint("owner"), **given | members))
     claimed = []
     for item in claims.items:
@@ -43,7 +47,7 @@ async def check_polled(harness: Harness, *wanted: Execution, most: int = 100, **
     return claimed
 
 
-def place(harness: Harness) -> dict[str, Any]:
+def name_queue(harness: Harness) -> dict[str, Any]:
     """Return the arguments that address a call to the case's queue."""
     return {"namespace": harness.namespace, "queue": harness.queue}
 
@@ -120,7 +124,7 @@ async def groups_take_turns(harness: Harness) -> None:
 @SUITE.case
 async def a_turn_lasts_for_the_weight(harness: Harness) -> None:
     """Also across polls."""
-    await harness.store.ask(c.SetLimit(**place(harness), group="gold", weight=3))
+    await harness.store.ask(c.SetLimit(**name_queue(harness), group="gold", weight=3))
     for group in ["gold"] * 7 + ["a", "b", None] * 3:
         await harness.start(group=group)
 
@@ -168,7 +172,7 @@ async def a_retried_poll_gets_the_same_executions(harness: Harness) -> None:
 async def a_paused_queue_gives_nothing_out(harness: Harness) -> None:
     """Neither to polls nor by id. Owners go on, and starts and messages are accepted."""
     owned, parked = await harness.start_owned(), await harness.start_parked(message("mail"))
-    paused = await harness.store.ask(c.PauseQueue(**place(harness)))
+    paused = await harness.store.ask(c.PauseQueue(**name_queue(harness)))
     await parked.send()
     grouped = await harness.start(group="a")
     await owned.end()
@@ -176,9 +180,9 @@ async def a_paused_queue_gives_nothing_out(harness: Harness) -> None:
     await check_polled(harness)
     for execution in (parked, grouped):
         await check_refused(NotYet, execution.claim())
-    check_equal(await harness.store.ask(c.PauseQueue(**place(harness))), paused, "a second pause")
+    check_equal(await harness.store.ask(c.PauseQueue(**name_queue(harness))), paused, "a second pause")
     check_equal((await harness.store.ask(c.ReadWhy(**parked.at))).reasons[0].code, "paused", "the reason")
-    check_equal((await harness.store.ask(c.ResumeQueue(**place(harness)))).paused_at, None, "the end of the pause")
+    check_equal((await harness.store.ask(c.ResumeQueue(**name_queue(harness)))).paused_at, None, "the end of the pause")
     await check_polled(harness, parked, grouped)
 
 
@@ -193,8 +197,8 @@ async def flow_control_needs_its_feature_gate(harness: Harness) -> None:
         await check_refused(FleetBehind, harness.start(group="a"))
         await check_refused(FleetBehind, harness.start(priority=1))
         await check_refused(FleetBehind, parent.start_child("kid", code_version="0", group="a"))
-        await check_refused(FleetBehind, harness.store.ask(c.SetLimit(**place(harness), group="a", running=1)))
-        await check_refused(FleetBehind, harness.store.ask(c.PauseQueue(**place(harness))))
-        await harness.store.ask(c.ResumeQueue(**place(harness)))
+        await check_refused(FleetBehind, harness.store.ask(c.SetLimit(**name_queue(harness), group="a", running=1)))
+        await check_refused(FleetBehind, harness.store.ask(c.PauseQueue(**name_queue(harness))))
+        await harness.store.ask(c.ResumeQueue(**name_queue(harness)))
     finally:
         await harness.store.ask(c.SwitchFeature(name=FLOW_CONTROL, on=True))

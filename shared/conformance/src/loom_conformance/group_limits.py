@@ -11,7 +11,7 @@ from loom.kernel import calls as c
 from loom.kernel.model.hints import NotifyResume
 from loom_conformance.case import Suite
 from loom_conformance.checks import check, check_equal, check_refused, run_concurrently
-from loom_conformance.flow import TENANT, check_polled, place, poll
+from loom_conformance.flow import TENANT, check_polled, name_queue, poll
 from loom_conformance.harness import (
     FAILURE,
     FIRST_DELAY_MS,
@@ -28,7 +28,7 @@ SUITE = Suite("group-limits")
 
 
 async def _limit(harness: Harness, group: str = "*", **numbers: Any) -> c.GroupLimits:
-    return await harness.store.ask(c.SetLimit(**place(harness), group=group, **numbers))
+    return await harness.store.ask(c.SetLimit(**name_queue(harness), group=group, **numbers))
 
 
 async def _start(harness: Harness, count: int, group: str = TENANT) -> list[Execution]:
@@ -38,12 +38,12 @@ async def _start(harness: Harness, count: int, group: str = TENANT) -> list[Exec
 async def _declare(harness: Harness, *limits: dict[str, Any], is_first: bool, workflow: str = WORKFLOW) -> None:
     declared = tuple(c.DeclaredLimit(workflow=workflow, **{"group": "*", **limit}) for limit in limits)
     await harness.store.ask(
-        c.DeclareLimits(**place(harness), workflows=(workflow,), limits=declared, is_first=is_first)
+        c.DeclareLimits(**name_queue(harness), workflows=(workflow,), limits=declared, is_first=is_first)
     )
 
 
 async def _list_running(harness: Harness) -> list[int | None]:
-    return [limit.running for limit in (await harness.store.ask(c.ListLimits(**place(harness)))).items]
+    return [limit.running for limit in (await harness.store.ask(c.ListLimits(**name_queue(harness)))).items]
 
 
 @SUITE.case
@@ -296,7 +296,7 @@ async def a_changed_limit_applies_to_waiting_executions(harness: Harness) -> Non
     await _limit(harness, TENANT, running=3)
     await check_polled(harness, waiting[2])
     for group in (TENANT, "*"):
-        await harness.store.ask(c.UnsetLimit(**place(harness), group=group))
+        await harness.store.ask(c.UnsetLimit(**name_queue(harness), group=group))
     await check_polled(harness, *waiting[3:])
 
 
@@ -329,8 +329,8 @@ async def numbers_are_set_one_by_one(harness: Harness) -> None:
 
     check_equal((own.running, own.open, own.weight), (None, 5, 3), "the group's numbers")
     await check_polled(harness, first)
-    page = await harness.store.ask(c.ListLimits(**place(harness), limit=1))
-    check_equal((await harness.store.ask(c.ListLimits(**place(harness), cursor=page.cursor))).items, (own,))
+    page = await harness.store.ask(c.ListLimits(**name_queue(harness), limit=1))
+    check_equal((await harness.store.ask(c.ListLimits(**name_queue(harness), cursor=page.cursor))).items, (own,))
     for wrong in ({}, {"running": -1}, {"weight": 0}):
         await check_refused(Invalid, _limit(harness, "*", **wrong))
 
@@ -346,7 +346,7 @@ async def an_operator_wins_over_code(harness: Harness) -> None:
     await _limit(harness, running=2)
     await _declare(harness, {"group": TENANT, "running": 4}, is_first=True)
     await check_polled(harness, waiting[1])
-    await harness.store.ask(c.UnsetLimit(**place(harness), group="*"))
+    await harness.store.ask(c.UnsetLimit(**name_queue(harness), group="*"))
     await check_polled(harness, waiting[2])
 
 
@@ -410,9 +410,9 @@ async def a_cancelled_parent_is_claimed_once_beyond_its_limit(harness: Harness) 
     await parent.cancel()
     await childless.cancel()
 
-    await harness.store.ask(c.PauseQueue(**place(harness)))
+    await harness.store.ask(c.PauseQueue(**name_queue(harness)))
     check_equal(await poll_cancelled(), [], "the claims in a paused queue")
-    await harness.store.ask(c.ResumeQueue(**place(harness)))
+    await harness.store.ask(c.ResumeQueue(**name_queue(harness)))
     await check_polled(harness)
     check_equal(await poll_cancelled(workflows=("other@0",)), [], "the claims of another workflow")
     secret = mint_grant_secret()

@@ -7,7 +7,7 @@ from typing import Any
 from loom.kernel import calls as c
 from loom_conformance.case import Suite
 from loom_conformance.checks import check_equal
-from loom_conformance.flow import TENANT, place, poll
+from loom_conformance.flow import TENANT, name_queue, poll
 from loom_conformance.harness import SHORT_LEASE_MS, Harness
 from loom_conformance.waits import message
 
@@ -17,7 +17,7 @@ LONG_MS = 3_600_000
 
 
 async def _check_load(harness: Harness, *, running: int, waiting: int) -> None:
-    load = await harness.store.ask(c.ReadLoad(**place(harness)))
+    load = await harness.store.ask(c.ReadLoad(**name_queue(harness)))
     check_equal(load, c.Load(places=running + waiting, running=running, waiting=waiting, more=False))
 
 
@@ -60,8 +60,8 @@ async def expired_leases_and_delays_need_a_worker(harness: Harness) -> None:
 @SUITE.case
 async def a_group_counts_up_to_its_free_slots(harness: Harness) -> None:
     """Also before the first poll, and between an end and the next poll."""
-    await harness.store.ask(c.SetLimit(**place(harness), group="*", running=2))
-    await harness.store.ask(c.SetLimit(**place(harness), group="spam", running=0))
+    await harness.store.ask(c.SetLimit(**name_queue(harness), group="*", running=2))
+    await harness.store.ask(c.SetLimit(**name_queue(harness), group="spam", running=0))
     for group, count in ((TENANT, 5), ("small", 1), ("spam", 3)):
         await _start(harness, count, group=group)
     await _check_load(harness, running=0, waiting=3)
@@ -70,14 +70,14 @@ async def a_group_counts_up_to_its_free_slots(harness: Harness) -> None:
     await _check_load(harness, running=3, waiting=0)
     await first.end()
     await _check_load(harness, running=2, waiting=1)
-    await harness.store.ask(c.UnsetLimit(**place(harness), group="spam"))
+    await harness.store.ask(c.UnsetLimit(**name_queue(harness), group="spam"))
     await _check_load(harness, running=2, waiting=3)
 
 
 @SUITE.case
 async def an_open_limit_only_holds_new_executions(harness: Harness) -> None:
     """A child that shares its parent's slot needs a worker, or the group would never go on."""
-    await harness.store.ask(c.SetLimit(**place(harness), group="*", open=1))
+    await harness.store.ask(c.SetLimit(**name_queue(harness), group="*", open=1))
     await _start(harness, 3, group=TENANT)
     await _check_load(harness, running=0, waiting=1)
 
@@ -94,7 +94,7 @@ async def a_paused_queue_only_needs_its_running_executions(harness: Harness) -> 
     await harness.start()
     await harness.start(group=TENANT)
 
-    await harness.store.ask(c.PauseQueue(**place(harness)))
+    await harness.store.ask(c.PauseQueue(**name_queue(harness)))
     await _check_load(harness, running=1, waiting=0)
-    await harness.store.ask(c.ResumeQueue(**place(harness)))
+    await harness.store.ask(c.ResumeQueue(**name_queue(harness)))
     await _check_load(harness, running=1, waiting=2)

@@ -12,19 +12,19 @@ from loom.kernel.model.hints import NotifyResume
 from loom.kernel.model.replay_rules import REPLAY
 from loom_conformance.case import Suite
 from loom_conformance.checks import check_equal, check_refused, run_concurrently
-from loom_conformance.flow import check_polled, place, poll
+from loom_conformance.flow import check_polled, name_queue, poll
 from loom_conformance.harness import LEASE_MS, SHORT_LEASE_MS, WORKFLOW, Execution, Harness, mint_grant_secret
 
 SUITE = Suite("totals")
 
 
 async def _limit(harness: Harness, group: str = "*", **numbers: Any) -> c.GroupLimits:
-    return await harness.store.ask(c.SetLimit(**place(harness), group=group, **numbers))
+    return await harness.store.ask(c.SetLimit(**name_queue(harness), group=group, **numbers))
 
 
 async def _declare(harness: Harness, total: int | None) -> None:
     limits = () if total is None else (c.DeclaredLimit(workflow=WORKFLOW, group="*", total=total),)
-    await harness.store.ask(c.DeclareLimits(**place(harness), workflows=(WORKFLOW,), limits=limits, is_first=True))
+    await harness.store.ask(c.DeclareLimits(**name_queue(harness), workflows=(WORKFLOW,), limits=limits, is_first=True))
 
 
 @SUITE.case
@@ -87,7 +87,7 @@ async def concurrent_polls_share_the_total(harness: Harness) -> None:
 
     await run_concurrently(poll(harness, 1) for _ in range(6))
 
-    load = await harness.store.ask(c.ReadLoad(**place(harness)))
+    load = await harness.store.ask(c.ReadLoad(**name_queue(harness)))
     check_equal(load.running, 2, "the running executions")
     check_equal(load.waiting, 0, "the executions that a further worker would get")
 
@@ -127,11 +127,11 @@ async def an_operator_wins_over_code(harness: Harness) -> None:
     await _limit(harness, total=1)
     await _declare(harness, 2)
     await _limit(harness, "a", running=5)
-    await harness.store.ask(c.PauseQueue(**place(harness)))
-    await harness.store.ask(c.ResumeQueue(**place(harness)))
+    await harness.store.ask(c.PauseQueue(**name_queue(harness)))
+    await harness.store.ask(c.ResumeQueue(**name_queue(harness)))
 
     await check_polled(harness, first)
-    await harness.store.ask(c.UnsetLimit(**place(harness), group="*"))
+    await harness.store.ask(c.UnsetLimit(**name_queue(harness), group="*"))
     await check_polled(harness, second)
     await _declare(harness, None)
     await check_polled(harness, *rest)

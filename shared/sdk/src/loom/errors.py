@@ -357,8 +357,8 @@ class UnsupportedValue(TypeError, ValueError):
         return self
 
     def __str__(self) -> str:
-        place = "".join(f"[{key}]" if isinstance(key, int) else f".{key}" for key in self.path).removeprefix(".")
-        where = ", at ".join(filter(None, (self.subject, place)))
+        location = "".join(f"[{key}]" if isinstance(key, int) else f".{key}" for key in self.path).removeprefix(".")
+        where = ", at ".join(filter(None, (self.subject, location)))
         return f"{where}: {self.reason}" if where else self.reason
 
 
@@ -376,12 +376,12 @@ class Shredded(Exception):
 class _Located(WorkflowError):
     """An error that Loom finds in the user's code. Its traceback may lack that line, so a note has it."""
 
-    _place: Any = None  # a `Frame` of `kernel/text/tracebacks.py`
+    _location: Any = None  # a `Frame` of `kernel/text/tracebacks.py`
 
-    def _at(self, place: Any) -> Self:
-        if self._place is None and place is not None:
-            self._place = place
-            self.add_note(f"at {place.describe()}")
+    def _at(self, location: Any) -> Self:
+        if self._location is None and location is not None:
+            self._location = location
+            self.add_note(f"at {location.describe()}")
         return self
 
 

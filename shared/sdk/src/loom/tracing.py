@@ -416,10 +416,10 @@ def annotate_response(span: Span, method: str, template: str, status: int, named
 
 
 @contextmanager
-def process(envelope: Envelope, *, group: str, now: Instant, place: Mapping[str, str | int]) -> Iterator[Span]:
+def process(envelope: Envelope, *, group: str, now: Instant, position: Mapping[str, str | int]) -> Iterator[Span]:
     """Open the span for handling one hint. It is in the hint's trace if that is recent, else in a new one with a link.
 
-    `place`: attributes of the message, named after OpenTelemetry's messaging conventions without their prefix.
+    `position`: attributes of the message, named after OpenTelemetry's messaging conventions without their prefix.
     """
     topic, traceparent = envelope.hint.TOPIC, envelope.traceparent
     recent = now - envelope.created_at <= _threshold_ms
@@ -428,7 +428,7 @@ def process(envelope: Envelope, *, group: str, now: Instant, place: Mapping[str,
         "messaging.operation.type": "process",
         "messaging.destination.name": topic,
         "messaging.consumer.group.name": group,
-        **{f"messaging.{name}": value for name, value in place.items()},
+        **{f"messaging.{name}": value for name, value in position.items()},
         **_of_hint(envelope.hint),
     }
     within = _child_context(traceparent if recent else None)

@@ -49,7 +49,7 @@ MUTANTS = [
     (CacheHits._make_failure, "(await self._log.values.read_event(old))", "old", handled("step")),
     (rules._make_plan, "- handled | named", "| named", handled("saga")),
     (undos.list_undos, '"undone_in" in start', "False", reruns.test_kept_payment_is_still_known_as_refunded),
-    (_split_by_task, "place == item or ", "", reruns.test_items_may_begin_with_different_steps),
+    (_split_by_task, "position == item or ", "", reruns.test_items_may_begin_with_different_steps),
     (Effects._list_independent, " and not failure.is_handled", "", handled("saga")),
     (
         Matcher.choose,

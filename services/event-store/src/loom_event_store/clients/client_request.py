@@ -31,7 +31,7 @@ class ClientRequest:
     def __init__(self, http: Request, parameters: Sequence[Parameter[Any]], limits: Limits) -> None:
         self.http = http
         self._limits = limits
-        query = _read_query(http.query, [each.name for each in parameters if each.place == "query"])
+        query = _read_query(http.query, [each.name for each in parameters if each.location == "query"])
         self._values = {each: _read(each, http, query) for each in parameters}
 
     def get(self, parameter: Parameter[T]) -> T | None:
@@ -92,7 +92,7 @@ def _read_query(query: bytes, known: Sequence[str]) -> dict[str, list[str]]:
 
 
 def _read(parameter: Parameter[Any], request: Request, query: dict[str, list[str]]) -> object:
-    if parameter.place != "query":
+    if parameter.location != "query":
         return _parse(parameter, _locate_text(parameter, request))
     texts = query.get(parameter.name, [])
     if parameter.is_repeatable:
@@ -105,7 +105,7 @@ def _read(parameter: Parameter[Any], request: Request, query: dict[str, list[str
 def _locate_text(parameter: Parameter[Any], request: Request) -> str | None:
     if parameter.name == "Last-Event-ID":
         return read_last_id(request.headers)
-    if parameter.place == "header":
+    if parameter.location == "header":
         return read_single_header(request.headers, parameter.name)
     return request.names.get(parameter.name)
 

@@ -29,18 +29,18 @@ class Parameter(Generic[T]):
     description: str
     schema: Mapping[str, Any]
     parse: Callable[[str], T]
-    place: Location = "query"
+    location: Location = "query"
     blanks: tuple[str, ...] = ()  # texts that count as no value
     is_repeatable: bool = False  # the query may have it several times
 
     def describe(self) -> dict[str, Any]:
         """Return the parameter as OpenAPI has it."""
-        head = {"name": self.name, "in": self.place, "required": self.place == "path"}
+        head = {"name": self.name, "in": self.location, "required": self.location == "path"}
         schema = {"type": "array", "items": self.schema} if self.is_repeatable else self.schema
         return {**head, "description": self.description, "schema": schema}
 
 
-def text(name: str, description: str, form: TextForm, place: Location = "query") -> Parameter[str]:
+def text(name: str, description: str, form: TextForm, location: Location = "query") -> Parameter[str]:
     """Return a parameter that is a text of this form, such as `text_form(c.Start, "queue")`."""
     is_valid = form.compile().match
 
@@ -50,7 +50,7 @@ def text(name: str, description: str, form: TextForm, place: Location = "query")
         return given
 
     schema = {"type": "string", "pattern": f"^({form.pattern})$", "minLength": form.shortest, "maxLength": form.longest}
-    return Parameter(name, description, schema, parse, place)
+    return Parameter(name, description, schema, parse, location)
 
 
 def number(name: str, description: str, form: NumberForm) -> Parameter[int]:

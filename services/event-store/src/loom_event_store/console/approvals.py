@@ -102,8 +102,8 @@ def show_approval(approval: Approval, now: Instant) -> Element:
 
 def _show_question(visit: Visit, alike: Sequence[Approval], now: Instant) -> Element:
     first, is_mine = alike[0], may_decide(visit.request, alike[0])
-    place = {"id": first.execution_id, "key": first.key, "alike": visit.query.get("cursor", "")}
-    for_all = Buttons(visit.request).link(DECIDE, first.namespace, f"Decide all {len(alike)}", **place)
+    address = {"id": first.execution_id, "key": first.key, "alike": visit.query.get("cursor", "")}
+    for_all = Buttons(visit.request).link(DECIDE, first.namespace, f"Decide all {len(alike)}", **address)
     workflow = a(href=workflow_of(first.namespace, first.workflow))[first.workflow]
     title = _name(first), span(".quiet")[" · asked by the workflow "], workflow
     columns = ["Execution", "Details", "Who may decide", "Asked", "Expires", *([">Decision"] if is_mine else [])]

@@ -118,24 +118,24 @@ class Buttons:
 
     def _list_answers(self, head: Head, reasons: Sequence[c.Reason]) -> Iterator[Element | None]:
         for reason in [each for each in reasons if each.code in ("approval", "budget", "message")][:REASONS_MAX]:
-            place = {"id": head.execution_id, "key": reason.key}
+            address = {"id": head.execution_id, "key": reason.key}
             if reason.code == "approval":
-                yield self.link(DECIDE, head.namespace, f"Decide {reason.key}", **place)
+                yield self.link(DECIDE, head.namespace, f"Decide {reason.key}", **address)
             elif reason.code == "budget":
-                yield self.link(SET_BUDGET, head.namespace, **place)
+                yield self.link(SET_BUDGET, head.namespace, **address)
             else:
-                yield self.link(SEND, head.namespace, f"Send {reason.message}", **place, name=reason.message)
+                yield self.link(SEND, head.namespace, f"Send {reason.message}", **address, name=reason.message)
 
     def _list_for_pauses(self, head: Head, reasons: Sequence[c.Reason]) -> Iterator[Element | None]:
         pauses = [each.pause for each in reasons if each.pause is not None and each.code != "pause-over"]
         yield from map(self.to_unpause, pauses[:1])
         if waiting := locate_waiting_step(head, reasons):
-            place = {"id": head.execution_id, "step": waiting.key}
+            address = {"id": head.execution_id, "step": waiting.key}
             if waiting.pause is None:
-                yield self.link(REPEAT, head.namespace, **place)
+                yield self.link(REPEAT, head.namespace, **address)
                 step = name_in(waiting.key or "").removeprefix("undo ")
                 yield self.link(PAUSE, head.namespace, f"Pause {step} everywhere", scope="step", name=step)
-            yield self.link(GIVE_RESULT, head.namespace, **place)
+            yield self.link(GIVE_RESULT, head.namespace, **address)
         if not head.ended and not pauses:
             yield self.link(PAUSE, head.namespace, scope="execution", name=head.execution_id)
 

@@ -71,13 +71,13 @@ def show_chart(chart: Chart, tallies: Sequence[Tally], over: Span, now: Instant)
 def show_durations(tallies: Iterable[Tally]) -> Element:
     """Return a card with the median and the distribution of the durations of completed executions."""
     spread = read_durations(tallies)
-    numbers = Counter({_place_of(least_ms): number for least_ms, (number, _) in spread.items()})
+    numbers = Counter({_position_of(least_ms): number for least_ms, (number, _) in spread.items()})
     first = max(min(numbers, default=18) - 5, 0)
-    places = range(first, max(max(numbers, default=0) + 5, first + 18))
-    bars = [(f"from {show_duration(_least_ms_of(place))}", numbers[place]) for place in places]
+    positions = range(first, max(max(numbers, default=0) + 5, first + 18))
+    bars = [(f"from {show_duration(_least_ms_of(position))}", numbers[position]) for position in positions]
     median, slow = format_percentile(spread, 0.5), format_percentile(spread, 0.95)
     remark = f"95th percentile {slow}" if spread else ""
-    axis = (show_duration(_least_ms_of(places[0])), show_duration(_least_ms_of(places.stop)))
+    axis = (show_duration(_least_ms_of(positions[0])), show_duration(_least_ms_of(positions.stop)))
     drawing = _show_bars(bars, f"Durations: median {median}, {remark}" if spread else "Durations: none")
     return _show_card(Chart("Median duration", "waiting", ()), median, remark, drawing, axis)
 
@@ -115,13 +115,13 @@ def _show_bars(bars: Sequence[tuple[str, int]], about: str) -> Element:
     peak = max(number for _, number in bars)
     box = f"0 0 {len(bars) * STEP - GAP} {HEIGHT}"
     return svg(viewBox=box, preserveAspectRatio="none", role="img", aria_label=about)[
-        [_show_bar(place, label, number, peak) for place, (label, number) in enumerate(bars) if number]
+        [_show_bar(position, label, number, peak) for position, (label, number) in enumerate(bars) if number]
     ]
 
 
-def _show_bar(place: int, label: str, number: int, peak: int) -> Element:
+def _show_bar(position: int, label: str, number: int, peak: int) -> Element:
     """Return the bar, in front of a column that shows its tooltip."""
-    height, at = max(round(HEIGHT * number / peak), LEAST_HEIGHT), {"x": place * STEP, "width": STEP - GAP}
+    height, at = max(round(HEIGHT * number / peak), LEAST_HEIGHT), {"x": position * STEP, "width": STEP - GAP}
     return g[title[f"{number:,} {label}"], rect(at, height=HEIGHT), rect(".bar", at, y=HEIGHT - height, height=height)]
 
 
@@ -134,11 +134,11 @@ def _format_backlog(number: int) -> str:
     return f"{number:,}{'+' if number >= BACKLOG_MAX else ''}"
 
 
-def _place_of(least_ms: int) -> int:
+def _position_of(least_ms: int) -> int:
     """Return the number of a duration in the series 0, 1, 2 … 9, 10, 20 … 90, 100."""
     return 9 * (len(str(least_ms)) - 1) + int(str(least_ms)[0])
 
 
-def _least_ms_of(place: int) -> int:
-    zeros, digit = divmod(place - 1, 9)
-    return int((digit + 1) * 10**zeros) if place else 0
+def _least_ms_of(position: int) -> int:
+    zeros, digit = divmod(position - 1, 9)
+    return int((digit + 1) * 10**zeros) if position else 0

@@ -89,8 +89,8 @@ def name_child(key: str) -> str:
     if not (parts := _DEFAULT_KEY.fullmatch(key)):
         return key
     numbers = [*parts["branch"].split(".")[1:], *([parts["index"]] if parts["index"] != "0" else [])]
-    place = ".".join(str(int(number) + 1) for number in numbers)
-    return f"{parts['name']} #{place}" if place else parts["name"]
+    position = ".".join(str(int(number) + 1) for number in numbers)
+    return f"{parts['name']} #{position}" if position else parts["name"]
 
 
 def listing_of(namespace: str, **filters: str | None) -> str:

@@ -142,7 +142,7 @@ def _show_cause(need: c.Need, group: c.FailureGroup) -> Node:
 
 def _show_executions(visit: Visit, oldest: Sequence[ExecutionRef], count: int) -> Node:
     links = [link_by_name(visit, each.namespace, each.execution_id) for each in oldest[:NAMED_MAX]]
-    named = [(", " if place else "", link) for place, link in enumerate(links)]
+    named = [(", " if position else "", link) for position, link in enumerate(links)]
     return named and span[named, ", …" if count > len(named) else None]
 
 

@@ -77,8 +77,8 @@ class FrequentCalls:
         async def work(connection: Connection) -> str:
             at = Statements(connection)
             since = await at.number("instant") - VERSION_SEEN_MS
-            place = {"namespace": call.namespace, "queue": call.queue, "workflow": call.workflow}
-            (rollout,) = await at.all("rollout", rollout_from, **place, since=since)
+            address = {"namespace": call.namespace, "queue": call.queue, "workflow": call.workflow}
+            (rollout,) = await at.all("rollout", rollout_from, **address, since=since)
             return choose_version(rollout, call.execution_id)
 
         return await self._database.run(work)

@@ -213,8 +213,8 @@ class PostgresEventStore(SqlEventStore):
                     "write_polls", **polls[0]._asdict(), workflows=[poll.workflow for poll in polls], replay=replay
                 )
                 workflows, versions = zip(*(WorkflowKey.parse(poll.workflow) for poll in polls), strict=True)
-                place = {"namespace": polls[0].namespace, "queue": polls[0].queue}
-                await at.run("write_versions", **place, workflows=workflows, code_versions=versions)
+                address = {"namespace": polls[0].namespace, "queue": polls[0].queue}
+                await at.run("write_versions", **address, workflows=workflows, code_versions=versions)
             await at.run("forget_polls", kept_ms=POLLS_KEPT_MS, span_ms=VERSION_SEEN_MS)
 
         await self._database.run(work)

@@ -17,7 +17,7 @@ from loom.kernel.rules.polls import (
     is_still_owned,
     list_still_owned,
     list_unspared,
-    place_in_queue,
+    position_in_queue,
 )
 from loom.kernel.store.change import Change
 from loom.kernel.store.digests import grant_hash
@@ -38,11 +38,11 @@ def has_work_for(at: Snapshot, call: c.ClaimRunnable) -> bool:
         return True
     if call.cancelled:
         return bool(_find_unheard(at, call))
-    place, lanes = QueueRef(call.namespace, call.queue), SqliteLanes(at.statements)
+    queue_ref, lanes = QueueRef(call.namespace, call.queue), SqliteLanes(at.statements)
     has_plain = any(True for _ in _runnable(at, replace(call, max=1)))
-    has_work = has_plain or (lanes.needs_lanes(place, at.tx.now) and lanes.has_work_for(call, at.tx.now))
+    has_work = has_plain or (lanes.needs_lanes(queue_ref, at.tx.now) and lanes.has_work_for(call, at.tx.now))
     has_work = has_work or (call.backlog is not None and bool(_find_cancelled(at, call)))
-    return has_work and at.view.queue_state(place).paused_at is None
+    return has_work and at.view.queue_state(queue_ref).paused_at is None
 
 
 def decide_claims(at: Snapshot, call: c.ClaimRunnable) -> Change:
@@ -61,11 +61,11 @@ def decide_claims(at: Snapshot, call: c.ClaimRunnable) -> Change:
 
 
 def _claim_in_order(at: Snapshot, call: c.ClaimRunnable) -> Change:
-    place, lanes = QueueRef(call.namespace, call.queue), SqliteLanes(at.statements)
-    state = at.view.queue_state(place)
+    queue_ref, lanes = QueueRef(call.namespace, call.queue), SqliteLanes(at.statements)
+    state = at.view.queue_state(queue_ref)
     if state.paused_at is not None:
         return Change((), c.Claims(items=()))
-    if state.total is not None or lanes.needs_lanes(place, at.tx.now):
+    if state.total is not None or lanes.needs_lanes(queue_ref, at.tx.now):
         plain = _runnable(at, call)
         return LanedClaim(at.view, lanes, lambda write: apply(at.statements, [write]), call, plain, at.tx).run(
             state.total
@@ -99,7 +99,7 @@ def _find_lost(at: Snapshot, call: c.ClaimRunnable, limit: int) -> tuple[Head, .
 def _runnable(at: Snapshot, call: c.ClaimRunnable) -> Iterator[Head]:
     """Yield the runnable executions of all workflows, oldest first."""
     looks = product(sorted(set(backlogs.list_plain_workflows(call))), (False, True))
-    return merge(*(_runnable_of(at, call, workflow, delayed) for workflow, delayed in looks), key=place_in_queue)
+    return merge(*(_runnable_of(at, call, workflow, delayed) for workflow, delayed in looks), key=position_in_queue)
 
 
 def _runnable_of(at: Snapshot, call: c.ClaimRunnable, workflow: str, delayed: bool) -> Iterator[Head]:
@@ -115,7 +115,7 @@ def _runnable_of(at: Snapshot, call: c.ClaimRunnable, workflow: str, delayed: bo
         "latest": at.tx.now if delayed else rows.GREATEST,
         "limit": call.max,
     }
-    place = (0, 0)
-    while page := at.statements.all("runnable", rows.head_from, **wanted, at=place[0], head=place[1]):
+    position = (0, 0)
+    while page := at.statements.all("runnable", rows.head_from, **wanted, at=position[0], head=position[1]):
         yield from page
-        place = place_in_queue(page[-1])
+        position = position_in_queue(page[-1])

@@ -172,8 +172,10 @@ class SqliteEventStore(SqlEventStore):
             for poll in due:
                 at.statements.run("write_poll", **poll._asdict(), replay=replay, seen_at=at.tx.now)
                 workflow, version = WorkflowKey.parse(poll.workflow)
-                place = {"namespace": poll.namespace, "queue": poll.queue}
-                at.statements.run("write_version", **place, workflow=workflow, code_version=version, seen_at=at.tx.now)
+                address = {"namespace": poll.namespace, "queue": poll.queue}
+                at.statements.run(
+                    "write_version", **address, workflow=workflow, code_version=version, seen_at=at.tx.now
+                )
             at.statements.run("forget_polls", now=at.tx.now, kept_ms=POLLS_KEPT_MS, span_ms=VERSION_SEEN_MS)
 
         await self._write(work, flush=False)

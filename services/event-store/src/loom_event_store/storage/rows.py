@@ -59,12 +59,12 @@ def _make_reader(cls: type[T], columns: Mapping[str, str], **convert: Callable[[
     pick_by_name: Callable[[Any], Any] = itemgetter(*columns.values())
 
     @cache
-    def pick_by_place(*names: str) -> Callable[[Any], Any]:
+    def pick_by_position(*names: str) -> Callable[[Any], Any]:
         """A row of SQLite is no mapping, and would compare each wanted name with all of its names."""
         return itemgetter(*map(names.index, columns.values()))
 
     def read_row(row: Row) -> T:
-        pick = pick_by_name if hasattr(row, "get") else pick_by_place(*cast(Any, row).keys())
+        pick = pick_by_name if hasattr(row, "get") else pick_by_position(*cast(Any, row).keys())
         values = dict(zip(columns, pick(row), strict=True))
         for name, make in convert.items():
             values[name] = defaults[name] if values[name] is None else make(values[name])

@@ -31,8 +31,8 @@ def split_json(text: str, depth_max: int) -> Iterator[RawJson]:
         try:
             json.loads(whole, parse_int=str, parse_float=str, parse_constant=_refuse_constant)
         except json.JSONDecodeError as error:
-            place = piece.start() + error.pos - len(before)
-            raise Invalid(f"the body is not JSON at byte {place}: send JSON or a form") from None
+            position = piece.start() + error.pos - len(before)
+            raise Invalid(f"the body is not JSON at byte {position}: send JSON or a form") from None
         yield cast(RawJson, whole)  # one string may be the whole body, so don't copy it
 
 

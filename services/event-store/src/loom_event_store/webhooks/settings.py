@@ -45,9 +45,9 @@ def read_webhooks(text: str) -> tuple[Webhook, ...]:
     try:
         tables = tomllib.loads(text)
     except tomllib.TOMLDecodeError as error:
-        place = "".join(re.findall(r" \(at [\w ,]+\)$", str(error)))
+        where = "".join(re.findall(r" \(at [\w ,]+\)$", str(error)))
         raise ValueError(
-            f"isn't valid TOML{place}: use the form {_EXAMPLE}, or put a file's path into LOOM_WEBHOOKS_FILE"
+            f"isn't valid TOML{where}: use the form {_EXAMPLE}, or put a file's path into LOOM_WEBHOOKS_FILE"
         ) from None
     return tuple(_read_webhook(name, table) for name, table in tables.items())
 

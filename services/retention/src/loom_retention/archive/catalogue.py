@@ -1,4 +1,4 @@
-"""The archive's tables: the place of each archived execution, and the batches of objects that may be orphans."""
+"""The archive's tables: the location of each archived execution, and the batches of objects that may be orphans."""
 
 from __future__ import annotations
 

@@ -36,7 +36,7 @@ class ErasureCatalogue:
         self._tables = tables
 
     async def add(self, receipt: Erasure, number: int | None = None) -> None:
-        """Store a request, unless one has its id. `number`: its place in the journal."""
+        """Store a request, unless one has its id. `number`: its position in the journal."""
         row = {name: getattr(receipt, name) for name in ("id", "namespace", "subject", "requested_at")}
         numbering = [] if number is None else [("number_erasure", {"id": receipt.id, "number": number})]
         await self._tables.write(("add_erasure", {**row, "receipt": encode(receipt)}), *numbering)

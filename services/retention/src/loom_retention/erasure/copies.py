@@ -9,7 +9,7 @@ from loom.buckets.port import Bucket, BucketUnavailable
 from loom.kernel import calls as c
 from loom.retention.erasures import Remnant
 from loom_retention.archive.batches import locate_object, put_verified
-from loom_retention.erasure.frames import Copy, Place, blank_frames
+from loom_retention.erasure.frames import Copy, Location, blank_frames
 from loom_retention.erasure.index import CopyIndex
 from loom_retention.erasure.receipts import describe_later
 from loom_retention.erasure.rounds import Round
@@ -49,7 +49,7 @@ async def _erase_in_batch(round: Round, bucket: Bucket, index: CopyIndex, copies
     except BucketUnavailable as error:
         round.remnants.add(Remnant(kind="failed", name=batch, why=str(error)))
         return
-    erased = [copy for copy in copies if missing.isdisjoint(place.file for place in copy.frames)]
+    erased = [copy for copy in copies if missing.isdisjoint(location.file for location in copy.frames)]
     if len(erased) < len(copies):
         round.remnants.add(Remnant(kind="unreadable", name=batch, why=MISSING))
     if erased:
@@ -62,13 +62,13 @@ async def overwrite_condemned(bucket: Bucket, index: CopyIndex, batch: str) -> s
 
     It reads the list again afterwards, because a former leader may just have written back what the new one has blanked.
     """
-    blanked, missing = set[Place](), set[str]()
+    blanked, missing = set[Location](), set[str]()
     while (condemned := await index.read_condemned(batch)) != blanked:
         # The last object first: while a copy has its first frame, a new search finds the others.
-        for file in sorted({place.file for place in condemned}, key=lambda file: (len(file), file), reverse=True):
+        for file in sorted({location.file for location in condemned}, key=lambda file: (len(file), file), reverse=True):
             if (data := await locate_object(bucket, file)) is None:
                 missing.add(file)
-            elif (changed := blank_frames(data, (place for place in condemned if place.file == file))) != data:
+            elif (changed := blank_frames(data, (location for location in condemned if location.file == file))) != data:
                 await put_verified(bucket, file, changed)
         blanked = condemned
     if batch.endswith(SUFFIX):

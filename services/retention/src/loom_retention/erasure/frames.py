@@ -1,6 +1,6 @@
 """The frames of an archive's objects: finding the executions in them, and overwriting them with blanks.
 
-A blank is a frame of the same length that zstd skips. So all other frames keep their places and their digests, and
+A blank is a frame of the same length that zstd skips. So all other frames keep their locations and their digests, and
 every catalogue still finds them, even one from a backup.
 """
 
@@ -22,7 +22,7 @@ HEADER_BYTES = 8
 CHUNK_BYTES = 4096
 
 
-class Place(NamedTuple):
+class Location(NamedTuple):
     """The bytes of a frame."""
 
     file: str
@@ -40,7 +40,7 @@ class Copy:
     root: Incarnation
     subject: str | None
     created_at: Instant
-    frames: list[Place] = field(default_factory=list)
+    frames: list[Location] = field(default_factory=list)
     digests: list[str] = field(default_factory=list)
     objects: list[str] = field(default_factory=list)
 
@@ -51,29 +51,29 @@ class Contents:
     def __init__(self, batch: str) -> None:
         self.batch = batch
         self.copies: list[Copy] = []
-        self.blanks: set[Place] = set()
+        self.blanks: set[Location] = set()
         self._current: Copy | None = None
 
     def add_object(self, file: str, data: bytes) -> None:
         """Raises ZstdError, ValueError or LookupError if the object is damaged."""
-        for place, lines in split_frames(file, data):
-            if data.startswith(SKIPPED, place.offset):
-                self.blanks.add(place)
+        for location, lines in split_frames(file, data):
+            if data.startswith(SKIPPED, location.offset):
+                self.blanks.add(location)
                 self.interrupt()
             else:
-                self._add_frame(place, lines)
+                self._add_frame(location, lines)
 
     def interrupt(self) -> None:
         """Remember that the next frame doesn't continue the last one."""
         self._current = None
 
-    def _add_frame(self, place: Place, lines: bytes) -> None:
+    def _add_frame(self, location: Location, lines: bytes) -> None:
         if lines.startswith(b'{"head":'):
             self._current = read_copy(self.batch, lines.partition(b"\n")[0])
             self.copies.append(self._current)
         if (copy := self._current) is None:
             return
-        copy.frames.append(place)
+        copy.frames.append(location)
         for line in lines.split(b"\n"):
             if line.startswith(b'{"value":'):
                 value = json.loads(line)["value"]
@@ -95,7 +95,7 @@ def read_copy(batch: str, first_line: str | bytes) -> Copy:
     )
 
 
-def split_frames(file: str, data: bytes) -> Iterator[tuple[Place, bytes]]:
+def split_frames(file: str, data: bytes) -> Iterator[tuple[Location, bytes]]:
     """Yield each frame with its lines. Raises ZstdError or ValueError at a damaged one."""
     start, decompressor = 0, zstandard.ZstdDecompressor()
     while start < len(data):
@@ -105,14 +105,14 @@ def split_frames(file: str, data: bytes) -> Iterator[tuple[Place, bytes]]:
                 raise ValueError("it ends within a frame")
             parts.append(reader.decompress(chunk))
             end += len(chunk) - len(reader.unused_data)
-        yield Place(file, start, end - start), b"".join(parts)
+        yield Location(file, start, end - start), b"".join(parts)
         start = end
 
 
-def blank_frames(data: bytes, places: Iterable[Place]) -> bytes:
-    """Return the object with blanks in these places."""
+def blank_frames(data: bytes, locations: Iterable[Location]) -> bytes:
+    """Return the object with blanks in these locations."""
     blanked = bytearray(data)
-    for _, offset, length in places:
+    for _, offset, length in locations:
         rest = length - HEADER_BYTES
         blanked[offset : offset + length] = SKIPPED + rest.to_bytes(4, "little") + bytes(rest)
     return bytes(blanked)

@@ -12,7 +12,7 @@ from loom.kernel.erasure.rows import derive_prefix, is_derived
 from loom.retention.archives import Manifest
 from loom.retention.erasures import Erasure
 from loom_retention.archive.catalogue import parse_manifests
-from loom_retention.erasure.frames import Copy, Place
+from loom_retention.erasure.frames import Copy, Location
 from loom_servicekit.database.tables import Request, Row, Tables
 
 PAGE = 1_000
@@ -73,10 +73,10 @@ class CopyIndex:
     async def condemn(self, copies: Sequence[Copy]) -> None:
         await self._tables.write(*(("condemn_copy", _name_copy(copy)) for copy in copies))
 
-    async def read_condemned(self, batch: str) -> set[Place]:
+    async def read_condemned(self, batch: str) -> set[Location]:
         """Return the frames of a batch that any erasure has condemned."""
         rows = await self._tables.read("read_condemned_frames", batch=batch)
-        return {place for row in rows for place in _decode_frames(row)}
+        return {location for row in rows for location in _decode_frames(row)}
 
     async def clear(self, copies: Sequence[Copy]) -> None:
         """Remove the entries of these copies, and forget whose they were."""
@@ -104,5 +104,5 @@ def _decode_copy(row: Row) -> Copy:
     return Copy(**plain, **numbers, **lists, frames=_decode_frames(row))
 
 
-def _decode_frames(row: Row) -> list[Place]:
-    return [Place(*each) for each in json.loads(row["frames"])]
+def _decode_frames(row: Row) -> list[Location]:
+    return [Location(*each) for each in json.loads(row["frames"])]

@@ -12,7 +12,7 @@ from loom.buckets.port import Bucket
 from loom.retention.archives import Manifest
 from loom.retention.erasures import Erasure, Remnant
 from loom_retention.archive.batches import locate_object, name_object
-from loom_retention.erasure.frames import Contents, Place
+from loom_retention.erasure.frames import Contents, Location
 from loom_retention.erasure.index import CopyIndex, Search
 
 MISSING = "the archive lacks this object: unless it has expired, bring it back and erase again"
@@ -47,7 +47,7 @@ async def _search(
     contents = Contents(batch)
     fault = await _read_objects(bucket, contents, files, {frame.file for each in entries for frame in each.frames})
     search = Search(batch, erasure.requested_at if entries else None, fault)
-    blanked = (each for each in entries if Place(each.file, each.offset, each.bytes) in contents.blanks)
+    blanked = (each for each in entries if Location(each.file, each.offset, each.bytes) in contents.blanks)
     await index.write_search(erasure.namespace, search, contents.copies, blanked)
     return _describe(search)
 

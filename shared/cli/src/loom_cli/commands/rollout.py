@@ -88,19 +88,19 @@ async def _set(store: EventStore, args: Namespace, output: Output) -> None:
     name, _, version = args.workflow.partition("@")
     if not version:
         raise Invalid(f"`loom rollout set` needs a version: write {name}@VERSION")
-    place = await _locate(store, args, name)
-    before = await _read_if_allowed(store, place)
-    rollout = await store.ask(c.SetRollout(**place, code_version=version, percent=args.percent, force=args.force))
-    shown = await _report_choice(store, place, before, rollout, output)
+    address = await _locate(store, args, name)
+    before = await _read_if_allowed(store, address)
+    rollout = await store.ask(c.SetRollout(**address, code_version=version, percent=args.percent, force=args.force))
+    shown = await _report_choice(store, address, before, rollout, output)
     if shown and any(use.counts["pending"] and not use.percent for use in shown.items):
         output.hint(output.commands.format("rollout", "move", name, queue=args.queue), "starts wait for other versions")
 
 
 async def _back(store: EventStore, args: Namespace, output: Output) -> None:
-    place = await _locate(store, args, args.workflow)
-    before = await _read_if_allowed(store, place)
-    rollout = await store.ask(c.RollBack(**place, force=args.force))
-    shown = await _report_choice(store, place, before, rollout, output)
+    address = await _locate(store, args, args.workflow)
+    before = await _read_if_allowed(store, address)
+    rollout = await store.ask(c.RollBack(**address, force=args.force))
+    shown = await _report_choice(store, address, before, rollout, output)
     if shown is None:
         return
     if rollout == before:
@@ -111,36 +111,36 @@ async def _back(store: EventStore, args: Namespace, output: Output) -> None:
         _offer_replay(output, f"{args.workflow}@{rollout.current}")
 
 
-async def _read_if_allowed(store: EventStore, place: dict[str, Any]) -> c.Rollout | None:
+async def _read_if_allowed(store: EventStore, address: dict[str, Any]) -> c.Rollout | None:
     with suppress(Forbidden, Contended):  # the advice needs this read, but a rollback must also work without
-        return (await store.ask(c.ReadRollout(**place))).rollout
+        return (await store.ask(c.ReadRollout(**address))).rollout
     return None
 
 
 async def _report_choice(
-    store: EventStore, place: dict[str, Any], before: c.Rollout | None, after: c.Rollout, output: Output
+    store: EventStore, address: dict[str, Any], before: c.Rollout | None, after: c.Rollout, output: Output
 ) -> c.ShownRollout | None:
     """Print the choice, how the versions differ, and the pinned starts. Without `before`, only print the choice."""
-    name = place["workflow"]
+    name = address["workflow"]
     output.result(after, TextBlock(describe_choice(name, after)))
     if before is None:
         return None
-    shown = await store.ask(c.ReadRollout(**place, thorough=True))
+    shown = await store.ask(c.ReadRollout(**address, thorough=True))
     target = after.candidate or after.current
     others = {before.current, before.candidate, after.previous}
     others.update(use.code_version for use in shown.items if use.counts["pending"])
     for other in sorted(filter(None, others - {target})):
-        if differences := await _compare_versions(store, place, other, target):
+        if differences := await _compare_versions(store, address, other, target):
             output.say(f"compared with {name}@{other}, {name}@{target} {differences}")
     for pinned in shown.pinned:
         output.say(describe_pinned(name, pinned))
     return shown
 
 
-async def _compare_versions(store: EventStore, place: dict[str, Any], old: str, new: str) -> str:
+async def _compare_versions(store: EventStore, address: dict[str, Any], old: str, new: str) -> str:
     known: list[c.KnownWorkflow] = []
     for version in (old, new):
-        known += (await store.ask(c.ListWorkflows(**place, code_version=version))).items
+        known += (await store.ask(c.ListWorkflows(**address, code_version=version))).items
     found = list_differences(*known) if len(known) == 2 else []
     if len(found) > DIFFERENCES_SHOWN:
         found[DIFFERENCES_SHOWN:] = [f"and has {len(found) - DIFFERENCES_SHOWN:,} more differences"]
@@ -162,15 +162,17 @@ async def _unset(store: EventStore, args: Namespace, output: Output) -> None:
 
 
 async def _move(store: EventStore, args: Namespace, output: Output) -> None:
-    place = await _locate(store, args, args.workflow)
-    rollout = (await store.ask(c.ReadRollout(**place))).rollout
+    address = await _locate(store, args, args.workflow)
+    rollout = (await store.ask(c.ReadRollout(**address))).rollout
     if not rollout.is_chosen:
         raise Invalid(f"nobody has chosen a version of {args.workflow}: run `loom rollout back` or `set` first")
-    ids, places = defaultdict[str, list[str]](list, moved=[]), asyncio.Semaphore(MOVES_AT_ONCE)
+    ids, room = defaultdict[str, list[str]](list, moved=[]), asyncio.Semaphore(MOVES_AT_ONCE)
     with output.progress(lines=False) as show:
         async for page in _list_open(store, args):
-            left = [head for head in page if head.queue == place["queue"] and not rollout.percent_of(head.code_version)]
-            outcomes = await asyncio.gather(*(_move_one(store, head, places, force=args.force) for head in left))
+            left = [
+                head for head in page if head.queue == address["queue"] and not rollout.percent_of(head.code_version)
+            ]
+            outcomes = await asyncio.gather(*(_move_one(store, head, room, force=args.force) for head in left))
             for head, outcome in zip(left, outcomes, strict=True):
                 ids[outcome].append(head.execution_id)
             show(f"{len(ids['moved']):,} moved")
@@ -194,14 +196,14 @@ def _report_moves(output: Output, ids: Mapping[str, list[str]], key: str) -> Non
         _offer_replay(output, key)
 
 
-async def _move_one(store: EventStore, head: Head, places: asyncio.Semaphore, *, force: bool) -> str:
+async def _move_one(store: EventStore, head: Head, room: asyncio.Semaphore, *, force: bool) -> str:
     """Return `moved`, or a key of `_STAYS`."""
     if head.status is Status.PARKED:
         return "begun"
     call = c.FollowRollout(
         namespace=head.namespace, execution_id=head.execution_id, incarnation=head.incarnation, force=force
     )
-    async with places:
+    async with room:
         try:
             followed = await store.ask(call)
         except Refused:

@@ -231,8 +231,8 @@ async def _run_workflows(args: Namespace, session: Session, code: _Code) -> Exit
         return Exit.USAGE
     output.commands = point_at(output.commands, args.url, first)
     if args.start and len(code.workflows) > 1:
-        place = split_target(args.target)[0]
-        names = ", ".join(quote(f"{place}:{_name_among(each, code.workflows)}") for each in code.workflows)
+        where = split_target(args.target)[0]
+        names = ", ".join(quote(f"{where}:{_name_among(each, code.workflows)}") for each in code.workflows)
         output.say(f"loom: which-one: --start runs one workflow; choose one of {names}")
         return Exit.USAGE
     return await _work(args, session, code)
@@ -390,8 +390,8 @@ def _announce(args: Namespace, output: Output, code: _Code, owner: str) -> None:
         if args.dev:
             output.say(f"{args.target}: a worker runs {workflow.key}")
         else:
-            place = f"queue {args.queue} in namespace {args.namespace} at {describe_url(args.url)}"
-            output.say(f"{owner} runs {workflow.key} from {place}")
+            where = f"queue {args.queue} in namespace {args.namespace} at {describe_url(args.url)}"
+            output.say(f"{owner} runs {workflow.key} from {where}")
         if workflow.timing is not None:
             when = format_timing(workflow.timing, workflow.start_at, workflow.end_at)
             output.say(f"{workflow.name} has the schedule {when}")

@@ -201,8 +201,8 @@ async def _read_archive(
     store: EventStore, namespace: NamespaceName, execution: ExecutionId, incarnation: Incarnation | None
 ) -> RetentionState:
     manifest = await locate_manifest(store, namespace, execution, incarnation)
-    place = "none: the execution was deleted without a copy" if manifest is None else manifest.location or manifest.file
-    return RetentionState(archive=manifest, fields=(("archive", place),))
+    where = "none: the execution was deleted without a copy" if manifest is None else manifest.location or manifest.file
+    return RetentionState(archive=manifest, fields=(("archive", where),))
 
 
 DETAILS = """

@@ -145,9 +145,9 @@ def _list_disorder(events: tuple[Event, ...]) -> Iterator[str]:
 
 
 def _list_differences(expected: State, stored: State) -> Iterator[str]:
-    for place, (wanted, got) in enumerate(zip_longest(expected.log, stored.log), 1):
+    for position, (wanted, got) in enumerate(zip_longest(expected.log, stored.log), 1):
         if wanted != got:
-            yield f"event {place} is {got}, but the history has {wanted}"
+            yield f"event {position} is {got}, but the history has {wanted}"
             break
     if stored.meta != expected.meta:
         yield f"the meta is {stored.meta}, but the history has {expected.meta}"

@@ -15,7 +15,7 @@ Write = Callable[[str], None]
 
 @dataclass(frozen=True, slots=True)
 class Api:
-    """The place of an API in its client, the class of its responses, and a function that gathers one from a stream."""
+    """The path of an API in its client, the class of its responses, and a function that gathers one from a stream."""
 
     find: Callable[[Any], Any]
     response_class: str

@@ -14,7 +14,7 @@ from loom.variables import Variables
 VARIABLE = "LOOM_LARGE_VALUES"
 TRANSFER_TIMEOUT = timedelta(minutes=10)  # of a request for a large value; far below the day that an unused one is kept
 
-Place = str | os.PathLike[str] | Bucket
+Location = str | os.PathLike[str] | Bucket
 """A folder or `s3://BUCKET/PREFIX`, or an open bucket."""
 
 
@@ -31,20 +31,20 @@ def open_bucket(location: str, s3: S3Settings, timeout: timedelta | None = None)
     return S3Bucket(found["name"], found["prefix"].strip("/"), s3, timeout)
 
 
-def open_large_values(place: Place | None = None) -> Bucket | None:
+def open_large_values(given: Location | None = None) -> Bucket | None:
     """Return the bucket for large values, by default that of LOOM_LARGE_VALUES. None if the location is empty.
 
     Raises ValueError for an invalid location or setting.
     """
-    if place is not None and not isinstance(place, str | os.PathLike):
-        return place
+    if given is not None and not isinstance(given, str | os.PathLike):
+        return given
     variables = Variables(os.environ)
-    location = variables.read(VARIABLE) if place is None else os.fspath(place)
+    location = variables.read(VARIABLE) if given is None else os.fspath(given)
     s3 = read_s3_settings(variables) if BUCKET.fullmatch(location) else S3Settings()
     if variables.faults:
         raise ValueError("; ".join(variables.faults))
     try:
         check_location(location)
     except ValueError as error:
-        raise ValueError(f"{VARIABLE if place is None else 'large_values'}: {error}") from None
+        raise ValueError(f"{VARIABLE if given is None else 'large_values'}: {error}") from None
     return open_bucket(os.path.expanduser(location), s3, TRANSFER_TIMEOUT) if location else None

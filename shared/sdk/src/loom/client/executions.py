@@ -12,7 +12,7 @@ from datetime import datetime, timedelta
 from functools import partial
 from typing import TYPE_CHECKING, Any, Generic, ParamSpec, Self, TypeVar, cast, overload
 
-from loom.buckets.opening import Place, open_large_values
+from loom.buckets.opening import Location, open_large_values
 from loom.client.approvals import DecidedApproval, OpenApproval, build_decision, list_approvals
 from loom.client.budgets import BudgetMethods
 from loom.client.cancels import CancelPreview, plan_cancels
@@ -132,7 +132,7 @@ class Client(ScheduleMethods, QueueMethods, PauseMethods, BudgetMethods, DebtMet
         *,
         namespace: str = UNCHOSEN,
         codec: Codec | None = None,
-        large_values: Place | None = None,
+        large_values: Location | None = None,
     ) -> None:
         self.large_values = open_large_values(large_values)
         if store is None and namespace is UNCHOSEN:
@@ -305,8 +305,8 @@ class Client(ScheduleMethods, QueueMethods, PauseMethods, BudgetMethods, DebtMet
         Raises NotFound if the workflow hasn't asked yet, Forbidden if you may not decide, Invalid if the decision
         doesn't fit the approval's type, and AlreadyDecided if somebody else or the timeout was first.
         """
-        place = {"namespace": self.namespace, "execution_id": execution_id, "chain": chain}
-        call = build_decision(decision, groups, **place, key=key, decided_by=decided_by)
+        address = {"namespace": self.namespace, "execution_id": execution_id, "chain": chain}
+        call = build_decision(decision, groups, **address, key=key, decided_by=decided_by)
         return DecidedApproval.of(await self.store.ask(call))
 
     async def cancel(

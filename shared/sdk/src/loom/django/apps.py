@@ -22,13 +22,13 @@ class LoomConfig(AppConfig):  # type: ignore[misc]
 
     def ready(self) -> None:
         around_steps(StepConnections)
-        checks.register(_check_place)
+        checks.register(_check_location)
         checks.register(_check_jobs)
 
 
-def _check_place(**_: object) -> list[checks.CheckMessage]:
+def _check_location(**_: object) -> list[checks.CheckMessage]:
     """Only warn, because tests and most commands need no Loom."""
-    return [] if project.locate_loom() else [checks.Warning(project.NO_PLACE, hint=project.USE_DEV, id="loom.W001")]
+    return [] if project.locate_loom() else [checks.Warning(project.NO_LOCATION, hint=project.USE_DEV, id="loom.W001")]
 
 
 def _check_jobs(**_: object) -> list[checks.CheckMessage]:

@@ -13,7 +13,7 @@ from django.utils.module_loading import import_string
 
 from loom.client.values import Codec
 
-NO_PLACE = "Loom has no place for its data, because the default database isn't Postgres and LOOM_URL isn't set"
+NO_LOCATION = "Loom has no place for its data, because the default database isn't Postgres and LOOM_URL isn't set"
 USE_DEV = "run `loom dev`, and set LOOM_URL=http://127.0.0.1:7300"
 
 _OPTIONS = ("assume_role", "connect_timeout", "options", "passfile", "service", "target_session_attrs")

@@ -63,7 +63,7 @@ class ProjectStore:
 
 def _require_url() -> str:
     if (url := project.locate_loom()) is None:
-        raise ImproperlyConfigured(f"{project.NO_PLACE}: {project.USE_DEV}")
+        raise ImproperlyConfigured(f"{project.NO_LOCATION}: {project.USE_DEV}")
     return url
 
 

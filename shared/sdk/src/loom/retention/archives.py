@@ -22,7 +22,7 @@ class Frame:
 
 @lenient_dataclass
 class Manifest:
-    """The contents of an archived execution, and their place."""
+    """The contents of an archived execution, and their location."""
 
     format: int
     """1 for a file of its own, 2 for frames in shared objects."""

@@ -12,7 +12,7 @@ from loom.kernel.model.heads import Head, Status
 from loom.kernel.rules import backlogs
 from loom.kernel.rules.flow_control import hint_queue
 from loom.kernel.rules.leases import claim
-from loom.kernel.rules.polls import build_claims, claim_from, place_in_queue
+from loom.kernel.rules.polls import build_claims, claim_from, position_in_queue
 from loom.kernel.store.change import Change, TxContext, Write, WriteHint
 from loom.kernel.store.flow_control import (
     EVERY_GROUP,
@@ -218,7 +218,7 @@ class LanedClaim:
             self._reads += 1
             self._tables.replace_lanes(self._queue_ref, lane.group, self._derive(lane.group))
             return
-        self._claim(min(ready, key=place_in_queue))
+        self._claim(min(ready, key=position_in_queue))
         lanes = self._derive(lane.group)
         turn, served = (lane.turn, lane.served + 1) if lane.served + 1 < capacity.weight else (self._take_turn(), 0)
         moved = [replace(each, turn=turn, served=served) if self._is_beside(each, lane) else each for each in lanes]
@@ -240,7 +240,7 @@ class LanedClaim:
             self._read_capacity(group),
             {lane.track: lane for lane in self._tables.lanes(self._queue_ref, group)},
         )
-        fronts = sorted(self._tables.fronts(self._queue_ref, group), key=place_in_queue)
+        fronts = sorted(self._tables.fronts(self._queue_ref, group), key=position_in_queue)
         wanted = (self._describe(head, capacity) for head in fronts)
         return [
             replace(before[lane.track], due_at=lane.due_at)

@@ -35,7 +35,7 @@ from loom.kernel.rules import backlogs
 from loom.kernel.rules.cancelled_parents import choose_unheard, claim_unheard, is_unheard
 from loom.kernel.rules.lists import matches
 from loom.kernel.rules.park import append_stamped
-from loom.kernel.rules.polls import claim_runnable, free, list_still_owned, list_unspared, place_in_queue
+from loom.kernel.rules.polls import claim_runnable, free, list_still_owned, list_unspared, position_in_queue
 from loom.kernel.rules.sweeps import Looked, Unmet
 from loom.kernel.schedules.rows import RemoveSchedule, WriteSchedule
 from loom.kernel.store import hung_steps
@@ -359,15 +359,15 @@ class Rows(VersionRows, BudgetRows, PauseRows, RateRows, MessageRows, ScheduleRo
         return list_polling(self.polls, owned, call, now, span_ms)[:limit]
 
     def busy(self, head: Head, now: Instant) -> int:
-        place = (head.namespace, head.queue)
+        address = (head.namespace, head.queue)
         owners = {
             other.owner
             for other in self._list_queued()
-            if (other.namespace, other.queue) == place and other.holds_lease(now)
+            if (other.namespace, other.queue) == address and other.holds_lease(now)
         }
         replays = {}
         for (namespace, queue, workflow, _, worker), (_, replay) in self.polls.items():
-            if (namespace, queue) == place and workflow == head.workflow_key:
+            if (namespace, queue) == address and workflow == head.workflow_key:
                 replays[worker] = replay
         return sum(worker in owners and (replay is None or replay >= head.replay) for worker, replay in replays.items())
 
@@ -601,7 +601,7 @@ class Rows(VersionRows, BudgetRows, PauseRows, RateRows, MessageRows, ScheduleRo
 
     def _write_report(self, write: WriteReport) -> None:
         self.last_report += 1
-        # A new attempt reports from an earlier place. Readers must not get the old attempt's values, too.
+        # A new attempt reports from an earlier position. Readers must not get the old attempt's values, too.
         kept = [row for row in self.report_rows[write.head] if row.step != write.step or row.start < write.start]
         report = StepReport(
             number=self.last_report,
@@ -744,7 +744,7 @@ class MemoryEventStore:
 
     def _claim_in_order(self, call: c.ClaimRunnable, queue: QueueRef, tx: TxContext) -> Change:
         runnable = (head for head in self.rows.list_for_polls() if is_runnable(head, call, tx))
-        in_order = sorted(runnable, key=place_in_queue)
+        in_order = sorted(runnable, key=position_in_queue)
         state = self.rows.queue_state(queue)
         if state.paused_at is not None:
             return Change((), c.Claims(items=()))

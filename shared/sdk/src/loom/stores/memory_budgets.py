@@ -37,8 +37,8 @@ class BudgetRows:
         watched = sorted(item for item in self.budget_rows.items() if item[1].is_watched)
         return tuple(
             row
-            for place, row in watched
-            if any(wait.raises or wait.amount <= float(row.free) for wait, _ in self._list_open_waits(*place))
+            for address, row in watched
+            if any(wait.raises or wait.amount <= float(row.free) for wait, _ in self._list_open_waits(*address))
         )[:limit]
 
     def own_reservations(self, incarnation: Incarnation, token: Token) -> tuple[ReservationRow, ...]:
@@ -55,9 +55,9 @@ class BudgetRows:
         return tuple(head for wait, head in reversed(self._list_open_waits(namespace, id)) if wait.raises)[:limit]
 
     def budget_waiters(self, namespace: Namespace | None, limit: int) -> tuple[Head, ...]:
-        places = {(wait.namespace, wait.budget_id) for wait in self.budget_waits.values()}
-        wanted = (place for place in sorted(places) if namespace in (None, place[0]))
-        waits = ((place, head) for place in wanted for _, head in self._list_open_waits(*place))
+        addresses = {(wait.namespace, wait.budget_id) for wait in self.budget_waits.values()}
+        wanted = (address for address in sorted(addresses) if namespace in (None, address[0]))
+        waits = ((address, head) for address in wanted for _, head in self._list_open_waits(*address))
         return tuple(head for _, head in cut_in_turns(waits, lambda each: each[0], limit))
 
     def count_budget_waiters(self, namespace: Namespace, id: str, limit: int) -> int:

@@ -12,7 +12,7 @@ from loom.ids import Instant, Namespace
 from loom.kernel import calls as c
 from loom.kernel.model.heads import LIVE, Head, Status
 from loom.kernel.rules import backlogs
-from loom.kernel.rules.polls import place_in_queue
+from loom.kernel.rules.polls import position_in_queue
 from loom.kernel.store.change import TxContext, WriteHint
 from loom.kernel.store.flow_control import (
     EVERY_GROUP,
@@ -207,7 +207,9 @@ class LaneRows:
         }
 
     def fronts(self, queue_ref: QueueRef, group: str) -> Iterable[Head]:
-        waiting = sorted(filter(is_waiting, self._members[queue_ref, group].values()), key=place_in_queue, reverse=True)
+        waiting = sorted(
+            filter(is_waiting, self._members[queue_ref, group].values()), key=position_in_queue, reverse=True
+        )
         return {track_of(head): head for head in waiting}.values()
 
     def lanes(self, queue_ref: QueueRef, group: str) -> Iterable[Lane]:

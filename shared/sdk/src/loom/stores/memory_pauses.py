@@ -24,7 +24,7 @@ class PauseRows:
         super().__init__()
         self.pause_rows: dict[_Key, c.Pause] = {}
         self.hold_rows: dict[Chain, dict[int, HoldRow]] = {}
-        self.held_park_rows: dict[_Key, list[tuple[int, int, Sequence]]] = {}  # sorted: place, head and park
+        self.held_park_rows: dict[_Key, list[tuple[int, int, Sequence]]] = {}  # sorted: position, head and park
 
     def lock_pauses(self, namespace: Namespace) -> None:
         pass  # a decision runs without interruption
@@ -67,8 +67,8 @@ class PauseRows:
             del waitlist[0]
         for index in range(bisect_left(waitlist, (after + 1,)), len(waitlist)):
             if self._is_open(waitlist[index]):
-                place, head, _ = waitlist[index]
-                yield place, self.heads[head]
+                position, head, _ = waitlist[index]
+                yield position, self.heads[head]
 
     def _is_open(self, park: tuple[int, int, Sequence]) -> bool:
         _, head, park_seq = park

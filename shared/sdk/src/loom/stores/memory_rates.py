@@ -10,7 +10,7 @@ from loom.kernel.model.heads import Head
 from loom.kernel.store.change import ForgetRates, WriteRate
 from loom.kernel.store.rates import RateRow, rate_of
 
-_Place = tuple[Namespace, str, str]
+_Address = tuple[Namespace, str, str]
 
 
 class RateRows:
@@ -20,8 +20,8 @@ class RateRows:
 
     def __init__(self) -> None:
         super().__init__()
-        self.rate_rows: dict[_Place, RateRow] = {}
-        self._expiries: list[tuple[Instant, _Place]] = []  # a heap, which also has the earlier expiries of a row
+        self.rate_rows: dict[_Address, RateRow] = {}
+        self._expiries: list[tuple[Instant, _Address]] = []  # a heap, which also has the earlier expiries of a row
 
     def rate(self, namespace: Namespace, rate: str, key: str) -> RateRow | None:
         return self.rate_rows.get((namespace, rate, key))
@@ -38,13 +38,13 @@ class RateRows:
         """Write a row, or delete all expired ones."""
         if isinstance(write, ForgetRates):
             return self._forget_rates(write.before)
-        place = (write.row.namespace, write.row.rate, write.row.key)
-        if place not in self.rate_rows or self.rate_rows[place].expires_at != write.row.expires_at:
-            heapq.heappush(self._expiries, (write.row.expires_at, place))
-        self.rate_rows[place] = write.row
+        address = (write.row.namespace, write.row.rate, write.row.key)
+        if address not in self.rate_rows or self.rate_rows[address].expires_at != write.row.expires_at:
+            heapq.heappush(self._expiries, (write.row.expires_at, address))
+        self.rate_rows[address] = write.row
 
     def _forget_rates(self, before: Instant) -> None:
         while self._expiries and self._expiries[0][0] < before:
-            _, place = heapq.heappop(self._expiries)
-            if place in self.rate_rows and self.rate_rows[place].expires_at < before:
-                del self.rate_rows[place]
+            _, address = heapq.heappop(self._expiries)
+            if address in self.rate_rows and self.rate_rows[address].expires_at < before:
+                del self.rate_rows[address]

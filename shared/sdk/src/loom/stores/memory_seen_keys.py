@@ -25,9 +25,9 @@ class SeenKeyRows:
         return self.seen_keys.get((namespace, execution_id, key))
 
     def write_seen_key(self, row: SeenKey) -> None:
-        place = (row.namespace, row.execution_id, row.key)
-        self.seen_keys[place] = row
-        self.seen_keys.move_to_end(place)
+        address = (row.namespace, row.execution_id, row.key)
+        self.seen_keys[address] = row
+        self.seen_keys.move_to_end(address)
 
     def remember_messages(self, write: RememberMessages, inbox: Iterable[InboxMessage | PastMessage]) -> None:
         for message in inbox:

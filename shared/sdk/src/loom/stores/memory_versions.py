@@ -34,8 +34,8 @@ class VersionRows:
         live = {key[2] for key, (seen, _) in self.polls.items() if key[:2] == (namespace, queue) and seen > since}
         found = (
             (str(WorkflowKey(workflow, version)) in live, first_seen_at, len(version), version)
-            for (*place, version), first_seen_at in self.versions.items()
-            if place == [namespace, queue, workflow]
+            for (*address, version), first_seen_at in self.versions.items()
+            if address == [namespace, queue, workflow]
         )
         return c.Rollout(current=max(found, default=(False, 0, 0, "0"))[-1])
 

@@ -27,8 +27,8 @@ def list_known(
 ) -> tuple[c.KnownWorkflow, ...]:
     """Return everything that `View.workflows` has for the call."""
     # The versions that an operator has chosen come first, and are listed even without a worker.
-    ranks = {(*place, each.current): 2 for place, each in rollouts.items()}
-    ranks |= {(*place, each.candidate): 1 for place, each in rollouts.items() if each.candidate}
+    ranks = {(*address, each.current): 2 for address, each in rollouts.items()}
+    ranks |= {(*address, each.candidate): 1 for address, each in rollouts.items() if each.candidate}
     versions = {**dict.fromkeys(ranks, Instant(0)), **versions}
 
     wanted = (call.namespace, call.queue, call.workflow, call.code_version)

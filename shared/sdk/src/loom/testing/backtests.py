@@ -59,8 +59,8 @@ def backtest(path: str | os.PathLike[str], *workflows: Workflow[..., Any], codec
     with leave_running_loop():
         calls, difference, raised = _follow(workflow, head, events)
     if difference is not None:
-        place = f", at {difference.place}" if difference.place else ""
-        raise AssertionError(f"on {path}, the code {difference.change}{place}") from raised
+        location = f", at {difference.place}" if difference.place else ""
+        raise AssertionError(f"on {path}, the code {difference.change}{location}") from raised
     if not head.ended and head.display_status != "blocked":
         warn(f"{path} was recorded before its execution ended, so `backtest` lacks the calls after its wait")
     return calls

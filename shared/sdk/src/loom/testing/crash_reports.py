@@ -95,7 +95,7 @@ class Report:
 
 
 def _show_apart(one: str, other: str) -> tuple[str, str]:
-    """Shorten two texts, and keep the place where they begin to differ."""
+    """Shorten two texts, and keep the position where they begin to differ."""
     same = next((nth for nth, (a, b) in enumerate(zip(one, other, strict=False)) if a != b), min(len(one), len(other)))
     if same > VALUE_CHARS_MAX // 2:
         one, other = ("…" + text[same - VALUE_CHARS_MAX // 4 :] for text in (one, other))

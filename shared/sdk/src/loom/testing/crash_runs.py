@@ -51,7 +51,7 @@ class Plan:
 
 
 class CrashRun:
-    """A run that crashes `at` a place such as `before 3`, or nowhere. It is also the store of its worker."""
+    """A run that crashes `at` a position such as `before 3`, or nowhere. It is also the store of its worker."""
 
     def __init__(self, plan: Plan, at: str | None = None) -> None:
         self.writes = 0

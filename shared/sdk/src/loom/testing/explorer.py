@@ -79,20 +79,23 @@ def explore(
 def _try_crashes(plan: Plan, at: str | None) -> Report:
     ends_at = time.monotonic() + plan.timeout_s
     expected, writes = _play_without_crash(plan)
-    places = [f"{side} {nth}" for nth in range(1, writes + 1) for side in ("before", "after")]
-    if at is not None and at not in places:
+    positions = [f"{side} {nth}" for nth in range(1, writes + 1) for side in ("before", "after")]
+    if at is not None and at not in positions:
         raise ValueError(f"there is no crash at {at!r}: choose one from 'before 1' to 'after {writes}'")
-    chosen, crashes = [at] if at else Random(0).sample(places, len(places)), {}  # if time runs out, they are spread
-    for tried, place in enumerate(chosen):
+    chosen, crashes = (
+        [at] if at else Random(0).sample(positions, len(positions)),
+        {},
+    )  # if time runs out, they are spread
+    for tried, position in enumerate(chosen):
         if tried and time.monotonic() > ends_at:
             warnings.warn(f"explore tried only {tried} of {len(chosen)} crashes: raise timeout", stacklevel=3)
             break
-        run = CrashRun(plan, place)
+        run = CrashRun(plan, position)
         ending = run.play()
         if run.write is not None:  # steps in threads may end in another order, which takes fewer writes
-            crashes[place] = Crash(at=place, write=run.write, ending=ending, ran_twice=run.ran_twice)
-    in_order = tuple(crashes[place] for place in places if place in crashes)
-    return Report(workflow=plan.workflow.name, expected=expected, crashes=in_order, places=len(places))
+            crashes[position] = Crash(at=position, write=run.write, ending=ending, ran_twice=run.ran_twice)
+    in_order = tuple(crashes[position] for position in positions if position in crashes)
+    return Report(workflow=plan.workflow.name, expected=expected, crashes=in_order, places=len(positions))
 
 
 def _play_without_crash(plan: Plan) -> tuple[Ending, int]:

@@ -12,7 +12,7 @@ from random import Random
 from typing import Any, Self
 
 from loom import acting
-from loom.buckets.opening import Place
+from loom.buckets.opening import Location
 from loom.client.destinations import LoopDestination, Offers, offer
 from loom.client.executions import Client
 from loom.client.values import Codec
@@ -84,7 +84,7 @@ class Loom:
         *,
         namespace: str = "default",
         codec: Codec | None = None,
-        large_values: Place | None = None,
+        large_values: Location | None = None,
         start: datetime | None = None,
         patience: Duration = PATIENCE_S,
     ) -> None:

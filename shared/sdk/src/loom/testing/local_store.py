@@ -156,8 +156,8 @@ class LocalStore(MemoryEventStore):
         for pause in self.rows.pause_rows.values():
             yield pause.until
             if pause.until is not None:
-                for place, _ in self.rows.held_parks(pause, -1, pause.held, 1):
-                    yield Instant(locate_turn(pause, place) - AHEAD_MS + 1)
+                for position, _ in self.rows.held_parks(pause, -1, pause.held, 1):
+                    yield Instant(locate_turn(pause, position) - AHEAD_MS + 1)
         yield from locate_deadlines(self.rows, self.rows.due("deadlines", 0, len(self.rows.heads), now), now).values()
 
     def _check_progress(self) -> None:

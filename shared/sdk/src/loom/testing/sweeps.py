@@ -39,16 +39,16 @@ async def _fire_schedules(store: EventStore) -> int:
 
 
 def _decide_call(kind: str, due: c.Due) -> c.Call[Any]:
-    place: dict[str, Any] = {"namespace": due.execution.namespace, "execution_id": due.execution.execution_id}
+    address: dict[str, Any] = {"namespace": due.execution.namespace, "execution_id": due.execution.execution_id}
     incarnation = due.execution.incarnation
     if kind in ("overdue", "satisfied"):
         assert due.park_seq is not None
-        return c.Resume(**place, incarnation=incarnation, park_seq=due.park_seq, wait=due.wait, keys=due.keys)
+        return c.Resume(**address, incarnation=incarnation, park_seq=due.park_seq, wait=due.wait, keys=due.keys)
     if kind == "cancels":
         reason = "the deadline of the cancel request passed"
-        return c.Terminate(**place, incarnation=incarnation, reason=reason, cancel_seq=due.cancel_seq)
+        return c.Terminate(**address, incarnation=incarnation, reason=reason, cancel_seq=due.cancel_seq)
     if kind == "deadlines":
-        return c.Cancel(**place, chain=due.chain, reason="the deadline of the execution passed", by="deadline")
+        return c.Cancel(**address, chain=due.chain, reason="the deadline of the execution passed", by="deadline")
     if due.on_parent_close == "terminate":
-        return c.Terminate(**place, incarnation=incarnation, reason="its parent has ended", by="parent")
-    return c.Cancel(**place, chain=due.chain, reason="its parent has ended", by="parent")
+        return c.Terminate(**address, incarnation=incarnation, reason="its parent has ended", by="parent")
+    return c.Cancel(**address, chain=due.chain, reason="its parent has ended", by="parent")

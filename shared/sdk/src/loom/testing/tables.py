@@ -45,13 +45,13 @@ class Table(MutableMapping[K, V]):
         return len(self._rows)
 
     def rename(self, before: K, after: K, row: V) -> None:
-        """Replace a row by one with another key, in the same place of each index."""
+        """Replace a row by one with another key, in the same position of each index."""
         self._numbers[after] = self._numbers[before]
         del self[before]
         self[after] = row
 
     def number_of(self, key: K) -> int:
-        """Return the place of the key among all that were ever added, from 1."""
+        """Return the position of the key among all that were ever added, from 1."""
         return self._numbers[key]
 
     def count(self, index: str, first: int) -> int:
@@ -68,10 +68,10 @@ class Table(MutableMapping[K, V]):
 
     def _scan(self, index: str, least: Columns, prefix: Columns) -> Iterator[V]:
         entries = self._entries[index]
-        for place in range(bisect_left(entries, least), len(entries)):
-            if entries[place][: len(prefix)] != prefix:
+        for position in range(bisect_left(entries, least), len(entries)):
+            if entries[position][: len(prefix)] != prefix:
                 return
-            yield self._rows[entries[place][-1]]
+            yield self._rows[entries[position][-1]]
 
     def _move(self, key: K, before: V | None, after: V | None) -> None:
         for name, columns_of in self._indexes.items():

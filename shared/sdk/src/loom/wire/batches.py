@@ -42,7 +42,7 @@ class BatchedResponse:
     """The response to the call with this number, counted from 0."""
 
     call: int
-    """The place of the call in the request, from 0."""
+    """The position of the call in the request, from 0."""
     status: int
     """The HTTP status that the call would have had alone."""
     body: str

@@ -45,7 +45,7 @@ _Answer = TypeVar("_Answer")
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class _Layout:
-    """The places of a call's fields in its request, worked out once."""
+    """The locations of a call's fields in its request, worked out once."""
 
     query: Members
     encode_body: Encoder

@@ -28,7 +28,7 @@ FAULTS_MAX = 10
 ITEMS_MAX = 50_000  # of a list without a limit of its own, unless an event log may be longer
 
 _TAGGED = (c.SetMeta, NewMeta, c.Start, c.StartIfAbsent, c.StartChild, c.NewChild)
-_Place = tuple[str | int, ...]
+_Location = tuple[str | int, ...]
 
 
 def parse_request(kind: Any, text: str, limits: Limits) -> Any:
@@ -92,20 +92,20 @@ class _Shape:
 _PLAIN = _Shape()
 
 
-def _find_strays(value: dict[str, Any] | list[Any], shape: _Shape, place: _Place) -> Iterator[_Place]:
-    """Yield the place of each value that the shape has no room for. Raises TooLarge for too many items."""
+def _find_strays(value: dict[str, Any] | list[Any], shape: _Shape, location: _Location) -> Iterator[_Location]:
+    """Yield the location of each value that the shape has no room for. Raises TooLarge for too many items."""
     if shape.items is not None and len(value) > shape.longest:
-        raise TooLarge(f"{_format(place[:-1])} has more than {shape.longest} {place[-1]}: send less at a time")
+        raise TooLarge(f"{_format(location[:-1])} has more than {shape.longest} {location[-1]}: send less at a time")
     for name, part in value.items() if isinstance(value, dict) else enumerate(value):
         inner = shape.fields.get(name, shape.items)
         if inner is None:
-            yield (*place, name)
+            yield (*location, name)
         if isinstance(part, (dict, list)):
-            yield from _find_strays(part, inner or _PLAIN, (*place, name))
+            yield from _find_strays(part, inner or _PLAIN, (*location, name))
 
 
-def _format(place: _Place) -> str:
-    return ".".join(ascii(str(name)[:60])[1:-1] for name in place) or "the body"
+def _format(location: _Location) -> str:
+    return ".".join(ascii(str(name)[:60])[1:-1] for name in location) or "the body"
 
 
 @cache

@@ -20,7 +20,7 @@ as the first run:
    commands are waits, because the next owner would repeat a running step. If there are no open commands at all, the
    function is deadlocked, and the execution is blocked.
 4. A command's id consists of its task's branch, its name, and how often the branch has used that name. The log also
-   has a digest of its arguments. Without the digest, two tasks that swapped places would get each other's results
+   has a digest of its arguments. Without the digest, two tasks that swapped positions would get each other's results
    unnoticed. The tasks of an agent's framework share a branch in ids (`event_loop/agent_branches.py`).
 5. If the function has cancelled a command, its result is recorded but not delivered, in a replay as in the first run.
 6. The log contains the deadline and the end of each sleep beside a running step, and the point at which the worker

@@ -15,7 +15,7 @@ from functools import partial
 from random import Random, SystemRandom
 from typing import TYPE_CHECKING, Any
 
-from loom.buckets.opening import Place
+from loom.buckets.opening import Location
 from loom.client.database_store import DatabaseStore
 from loom.client.destinations import LoopDestination, Offers, offer
 from loom.client.event_store import HttpEventStore
@@ -148,7 +148,7 @@ class Worker:
         poll_wait_ms: int = 5_000,
         idle_ms: int = 1_000,
         codec: Codec | None = None,
-        large_values: Place | None = None,
+        large_values: Location | None = None,
         retry: Retry | None = DEFAULT_RETRY,
         warm: Warm | None = DEFAULT_WARM,
         rng: Random | None = None,

@@ -49,7 +49,7 @@ class WorkflowState:
         self.scheduled_at: datetime | None = None
         self.moves = 0  # to another version, before the execution began
         self.starts: dict[str, Start] = {}  # by child key
-        self.outcomes: dict[str, tuple[int, Any]] = {}  # by child key: place in the log's order, and result or error
+        self.outcomes: dict[str, tuple[int, Any]] = {}  # by child key: position in the log's order, and result or error
         self.child_keys: dict[asyncio.Future[Any], str] = {}  # by the futures of the children's handles
         self.own_keys: set[str] = set()  # generated keys of children, which no later run can use
         self.debts = Debts(commands)
@@ -61,7 +61,7 @@ class WorkflowState:
         self.patches = Patches()
         self.maps = commands.maps = Maps(self.patches, counts_items=self.rules.counts_items)
         commands.loop.is_tolerant = None if self.rules.tolerates_data else self.patches.is_tolerant
-        self._places: dict[str, int] | None = None  # of the starts in a replay, by command
+        self._positions: dict[str, int] | None = None  # of the starts in a replay, by command
         self._run = run  # in generated keys
         self._seed = execution.incarnation
         self._generators: dict[str, Random] = {}  # by branch
@@ -127,8 +127,10 @@ class WorkflowState:
 
     def arrivals_of(self, keys: Iterable[str]) -> groups.Arrivals:
         """Return the outcomes of those children that have ended, in the order of the log."""
-        ended = sorted((self.outcomes[key][0], place, key) for place, key in enumerate(keys) if key in self.outcomes)
-        return [(place, self.outcomes[key][1]) for _, place, key in ended]
+        ended = sorted(
+            (self.outcomes[key][0], position, key) for position, key in enumerate(keys) if key in self.outcomes
+        )
+        return [(position, self.outcomes[key][1]) for _, position, key in ended]
 
     def hand_over(self, key: str, result: Any) -> Any:
         """Return the result of `run_child`, and forget it unless the workflow can ask for this child again."""
@@ -138,11 +140,11 @@ class WorkflowState:
 
     def locate_next_step(self, *names: str) -> str | None:
         """Return the one of these names whose step the log has next in the running task. None if the log has none."""
-        if self._places is None:
+        if self._positions is None:
             events = self.patches.replayed
             starts: list[p.OfCommand] = [it.payload.parse() for it in events if it.kind == EventKind.STEP_STARTED]
-            self._places = {start["command"]: place for place, start in enumerate(starts)}
-        found = {self._places[id]: name for name in names if (id := self.commands.peek_id(name)) in self._places}
+            self._positions = {start["command"]: position for position, start in enumerate(starts)}
+        found = {self._positions[id]: name for name in names if (id := self.commands.peek_id(name)) in self._positions}
         return found[min(found)] if found else None
 
     # For the replay.
@@ -152,7 +154,7 @@ class WorkflowState:
         self.patches.preview(events)
         self.maps.preview(events)
         self.moves = count_moves(events)
-        self._places = None
+        self._positions = None
         self.commands.completed = CompletedSteps(events)
 
     def end_replay(self) -> None:

@@ -158,9 +158,9 @@ def _parameters(path: Path, limits: Limits) -> Iterator[dict[str, Any]]:
     schema = schema_of(path.call, limits)
     members, required = schema["properties"], schema.get("required", ())
     for name in fields_of(path.call):
-        place = "path" if name in path.in_path else "query" if is_in_query(path, name) else None
-        if place:
-            yield _parameter(name, place, members[name], required=place == "path" or name in required)
+        location = "path" if name in path.in_path else "query" if is_in_query(path, name) else None
+        if location:
+            yield _parameter(name, location, members[name], required=location == "path" or name in required)
     if path.has_key:
         part = {**members["batch_id"], "title": KEY_HEADER}
         yield _parameter(KEY_HEADER, "header", part, required="batch_id" in required)
@@ -170,11 +170,11 @@ def _parameters(path: Path, limits: Limits) -> Iterator[dict[str, Any]]:
         yield header
 
 
-def _parameter(name: str, place: str, member: dict[str, Any], *, required: bool) -> dict[str, Any]:
+def _parameter(name: str, location: str, member: dict[str, Any], *, required: bool) -> dict[str, Any]:
     """Return a member as a parameter, whose description is beside its schema."""
     schema = _without_null(member)
     described = {"description": schema.pop("description")} if "description" in schema else {}
-    return {"name": name, "in": place, "required": required, **described, "schema": schema}
+    return {"name": name, "in": location, "required": required, **described, "schema": schema}
 
 
 def _without_null(part: dict[str, Any]) -> dict[str, Any]:

@@ -64,7 +64,7 @@ class Delivery(Protocol):
     def lost(self) -> bool: ...
     @property
     def span_attributes(self) -> Mapping[str, str | int]:
-        """The message's place in the bus, by the names of OpenTelemetry's messaging conventions."""
+        """The message's position in the bus, by the names of OpenTelemetry's messaging conventions."""
 
     def finish(self, done: bool) -> None:
         """Called once, when the message leaves its key queue. If it isn't `done`, it stays unacknowledged."""
@@ -164,7 +164,7 @@ class KeyQueues:
     async def _handle(self, delivery: Delivery, envelope: Envelope) -> None:
         if not self._traced:
             return await self._measure(envelope.hint)
-        with tracing.process(envelope, group=self._name, now=self._clock.now(), place=delivery.span_attributes):
+        with tracing.process(envelope, group=self._name, now=self._clock.now(), position=delivery.span_attributes):
             await self._measure(envelope.hint)
 
     async def _measure(self, hint: Hint) -> None:

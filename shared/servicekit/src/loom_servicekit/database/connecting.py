@@ -107,7 +107,7 @@ def _read_current_url(url: str) -> str:
         return url
     renewed = replace_login(url, current)
     if renewed != replace_login(current, current):
-        _warn_of_other_place()
+        _warn_of_other_location()
     return renewed
 
 
@@ -162,7 +162,7 @@ def _is_of_files(error: Exception) -> bool:
 
 
 @cache  # once in each process
-def _warn_of_other_place() -> None:
+def _warn_of_other_location() -> None:
     log.warning("the file of the database's URL has changed in more than its login: restart to apply the rest")
 
 

@@ -120,7 +120,7 @@ def _schema(name: str, schema: Schema) -> Element:
 
 def _format_code(text: str) -> Node:
     """Return the text, with the parts in backticks as code."""
-    return [code[part] if place % 2 else part for place, part in enumerate(text.split("`"))]
+    return [code[part] if position % 2 else part for position, part in enumerate(text.split("`"))]
 
 
 def _members(members: Mapping[str, Schema]) -> Node:

@@ -437,7 +437,7 @@ MUTANTS = {
     ),
     "tuples have one type": (
         column_packing._Describer._leave_unusual_parts,
-        "expected.has_places",
+        "expected.has_positions",
         "False",
         at_edge("a subclass at a tuple's second place"),
     ),

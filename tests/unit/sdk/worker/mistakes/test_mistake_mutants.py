@@ -61,7 +61,7 @@ MUTANTS = [
     (WorkflowLoop.detach, "if self.watcher", "if False", stopped(m.clean_up_at_a_park)),
     (Findings.report, "UNCHECKED.get()", "False", right("allow_on_purpose")),
     (Findings.report, "self.is_new()", "True", m.test_turning_strict_on_only_blocks_at_new_lines),
-    (Findings.report, "place not in self.passed", "True", m.test_turning_strict_on_only_blocks_at_new_lines),
+    (Findings.report, "location not in self.passed", "True", m.test_turning_strict_on_only_blocks_at_new_lines),
     (Source._find_use_of_variable, "len(mentions) != len(reads) + 1", "False", right("pipeline")),
     (missing_awaits.check_future, " and not may_be_dropped", "", right("start_without_waiting")),
     (Exits.refuse_replay, "Stop(error)", "await self._block_because('-')", m.test_fixed_code_repeats_no_step),

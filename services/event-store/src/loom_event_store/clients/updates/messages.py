@@ -26,9 +26,9 @@ class ReportMessage:
     name: str
     """The name of the step."""
     start: int
-    """The place of the first value among those of this step.
+    """The position of the first value among those of this step.
 
-    Drop the values that you have from this place on, then add the new ones.
+    Drop the values that you have from this position on, then add the new ones.
     """
     values: RawJson
     """The new values, as a list."""
@@ -59,7 +59,7 @@ class EmitMessage:
     run: int
     """The number of the run, from 1. It grows with each `continue_as_new`."""
     seq: Sequence
-    """The sequence of the event, which is its place in the log, from 1."""
+    """The sequence of the event, which is its position in the log, from 1."""
     kind: str
     """The kind of the event, such as `STEP_COMPLETED`, or one of your own."""
     payload: RawJson

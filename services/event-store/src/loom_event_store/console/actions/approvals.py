@@ -139,12 +139,12 @@ async def _act(form: Form) -> Response:
     if form.caller is None:
         form.actor = form.data.get(NAME.name, "").strip() or form.actor
     if "alike" not in form.query:
-        place = {"id": ticked[0].execution_id, "key": ticked[0].key}
+        address = {"id": ticked[0].execution_id, "key": ticked[0].key}
         try:
             await _decide(form, ticked[0], decision)
         except AlreadyDecided:  # the next page names who was first
-            place["late"] = "yes"
-        return form.go_to(DECIDE.address_in(form.namespace, **place))
+            address["late"] = "yes"
+        return form.go_to(DECIDE.address_in(form.namespace, **address))
     report = Report()
     for seen in ticked:
         with report.count(seen.execution_id):

@@ -232,8 +232,8 @@ def _list_starts(form: Form, head: Head, preview: c.RerunPreview) -> Iterator[tu
     """Yield the label, the address and the explanation of each."""
     query = {**form.query, AFTER: words.format_names(preview.after_failure)}
     address = buttons.RERUN.address_in(form.namespace, **query | {UNDONE: None})
-    place = "the cancel request" if head.status is Status.CANCELLED else "the failure"
-    yield f"Start at {place}", address, f"Nothing. The new run keeps all results before {place}."
+    where = "the cancel request" if head.status is Status.CANCELLED else "the failure"
+    yield f"Start at {where}", address, f"Nothing. The new run keeps all results before {where}."
     for name in _list_undoable(preview.kept) if any(each.child is None for each in preview.after_failure) else ():
         address = buttons.RERUN.address_in(form.namespace, **query | {UNDONE: name})
         yield (

@@ -34,7 +34,7 @@ class Piece:
     width: float
     is_cut: bool
 
-    def place(self, at: int) -> float:
+    def position(self, at: int) -> float:
         return self.left + self.width * min(1, max(0, at - self.began_at) / max(1, self.ended_at - self.began_at))
 
 
@@ -50,13 +50,13 @@ class Axis:
         self.until = until
         self._beginnings = [piece.began_at for piece in self.pieces]
 
-    def place(self, at: int | None) -> float:
-        """Return the place of a time in percent. None is the present."""
+    def position(self, at: int | None) -> float:
+        """Return the position of a time in percent. None is the present."""
         at = self.until if at is None else min(at, self.pieces[-1].ended_at)
-        return self.pieces[max(0, bisect_right(self._beginnings, at) - 1)].place(at)
+        return self.pieces[max(0, bisect_right(self._beginnings, at) - 1)].position(at)
 
     def list_ticks(self) -> Iterator[tuple[float, str]]:
-        """Yield places with their labels. After a cut, they count from the end of that cut."""
+        """Yield positions with their labels. After a cut, they count from the end of that cut."""
         for piece in self.pieces:
             length = piece.ended_at - piece.began_at
             if piece.is_cut or not length:
@@ -64,8 +64,8 @@ class Axis:
             step = min((ms for ms in _ROUND_MS if ms / length * piece.width >= 1.4 * LABEL_WIDTH), default=length)
             is_first = piece is self.pieces[0]
             for ms in range(0 if is_first else step, length, step):
-                if (place := piece.place(piece.began_at + ms)) + LABEL_WIDTH <= piece.left + piece.width:
-                    yield place, ("" if is_first else "+") + (_show_round(ms) if ms else "0")
+                if (position := piece.position(piece.began_at + ms)) + LABEL_WIDTH <= piece.left + piece.width:
+                    yield position, ("" if is_first else "+") + (_show_round(ms) if ms else "0")
 
 
 def _count_changes(rows: Sequence[Row], began_at: int, until: int) -> Counter[int]:
@@ -85,9 +85,9 @@ def _choose_cuts(idle: list[tuple[int, int]], length: int) -> list[tuple[int, in
     """Return the gaps to cut: from the shortest one that dwarfs the work and all shorter gaps together."""
     gaps = sorted(idle, key=lambda gap: gap[1] - gap[0])
     kept = length - sum(last - first for first, last in gaps)
-    for place, (first, last) in enumerate(gaps):
-        if last - first >= max(CUT_MIN_MS, CUT_FACTOR * kept) and len(gaps) - place <= CUTS_MAX:
-            return sorted(gaps[place:]) if kept else []
+    for position, (first, last) in enumerate(gaps):
+        if last - first >= max(CUT_MIN_MS, CUT_FACTOR * kept) and len(gaps) - position <= CUTS_MAX:
+            return sorted(gaps[position:]) if kept else []
         kept += last - first
     return []
 
@@ -97,9 +97,9 @@ def _lay_out(began_at: int, ended_at: int, cuts: list[tuple[int, int]]) -> list[
     kept = ended_at - began_at - sum(last - first for first, last in cuts)
     scale = (100 - cut_width * len(cuts)) / max(1, kept)
     pieces, left = [], 0.0
-    for place, (first, last) in enumerate(pairwise([began_at, *(at for cut in cuts for at in cut), ended_at])):
-        width = cut_width if place % 2 else (last - first) * scale
-        pieces.append(Piece(began_at=first, ended_at=last, left=left, width=width, is_cut=bool(place % 2)))
+    for position, (first, last) in enumerate(pairwise([began_at, *(at for cut in cuts for at in cut), ended_at])):
+        width = cut_width if position % 2 else (last - first) * scale
+        pieces.append(Piece(began_at=first, ended_at=last, left=left, width=width, is_cut=bool(position % 2)))
         left += width
     return pieces
 

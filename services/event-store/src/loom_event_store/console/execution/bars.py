@@ -61,8 +61,8 @@ class _Level:
     choices: Choices | None = None
     path: Path = ()
 
-    def name_classes(self, tone: str, place: str) -> list[str]:
-        return [f"tone-{tone}", place, f"inner level-{min(len(self.path), LEVELS_INDENTED)}" if self.path else ""]
+    def name_classes(self, tone: str, position: str) -> list[str]:
+        return [f"tone-{tone}", position, f"inner level-{min(len(self.path), LEVELS_INDENTED)}" if self.path else ""]
 
 
 def _list_items(lines: Iterable[Row | RowGroup], level: _Level) -> Iterator[Element]:
@@ -71,19 +71,19 @@ def _list_items(lines: Iterable[Row | RowGroup], level: _Level) -> Iterator[Elem
         if isinstance(each, RowGroup):
             yield _group(each, level)
             rows = _list_members(each, level)
-            place = "member"
+            position = "member"
             task = ""
         else:
             if each.branch == "0":  # the workflow function itself
-                place = ""
+                position = ""
             elif each.branch == task:
-                place = "in-task"
+                position = "in-task"
             else:
-                place = "in-task first"
+                position = "in-task first"
             rows = [each]
             task = each.branch
         for row in rows:
-            yield _row(row, level, place)
+            yield _row(row, level, position)
             yield from _list_inner(row, level)
 
 
@@ -114,8 +114,8 @@ def _scale(axis: Axis) -> Element:
     labelled = [cut for cut in cuts if cut.width >= LABEL_WIDTH]  # a narrower cut has no room for its duration
     return svg(".scale", aria_hidden="true")[
         [rect(".cut", x=_percent(cut.left), width=_percent(cut.width), height="100%") for cut in cuts],
-        [line(x1=_percent(place), x2=_percent(place), y1="8", y2="100%") for place, _ in ticks],
-        [text(x=_percent(place), dx="5", y="20")[label] for place, label in ticks],
+        [line(x1=_percent(position), x2=_percent(position), y1="8", y2="100%") for position, _ in ticks],
+        [text(x=_percent(position), dx="5", y="20")[label] for position, label in ticks],
         [
             text(".skipped", x=_percent(cut.left + cut.width / 2), y="20")[show_duration(cut.ended_at - cut.began_at)]
             for cut in labelled
@@ -123,7 +123,7 @@ def _scale(axis: Axis) -> Element:
     ]
 
 
-def _row(row: Row, level: _Level, place: str) -> Element:
+def _row(row: Row, level: _Level, position: str) -> Element:
     axis = level.axis
     reading = level.reading
     path = (*level.path, row.seq)
@@ -136,14 +136,14 @@ def _row(row: Row, level: _Level, place: str) -> Element:
     name = [row.name, number, row.label and [" ", span(".label")[row.label]]]
     is_grey_wait = row.kind not in (*WORK, "event") and tone == "stopped"
     # Later rows of a task don't repeat its name, and a child's number already has that of its task.
-    names_task = place != "in-task" and row.branch != "0" and not number
+    names_task = position != "in-task" and row.branch != "0" and not number
     if remarks:
         aside = span(".remark")[remarks]
     elif is_error:
         aside = None  # the error has a line of its own, below the bar
     else:
         aside = span(".result")[text]
-    return li(class_=level.name_classes(tone, place), id=f"row-{format_path(path)}" if row.seq else None)[
+    return li(class_=level.name_classes(tone, position), id=f"row-{format_path(path)}" if row.seq else None)[
         div(".name")[
             show_icon("waiting" if is_grey_wait else tone),
             _tag(row, path, level.choices),
@@ -196,13 +196,13 @@ def address_of_row(row: Row, head: Head) -> str | None:
 
 
 def _draw(row: Row, axis: Axis) -> Iterator[Element]:
-    end = axis.place(row.ended_at)
+    end = axis.position(row.ended_at)
     for part in row.spans:
-        left = axis.place(part.began_at)
-        right = min(end, axis.place(part.ended_at))
+        left = axis.position(part.began_at)
+        right = min(end, axis.position(part.ended_at))
         if part.kind == "failed" or right - left >= BAR_MIN:
             yield _rect(_SPANS[part.kind], left, right)
-    left = min(end, axis.place(row.attempt_began_at))
+    left = min(end, axis.position(row.attempt_began_at))
     if row.state in ("retrying", "blocked", "waiting") and row.kind == "step":
         yield _rect("thread", left, end)
     elif row.kind not in WORK and row.ended_at == row.began_at:
@@ -242,8 +242,8 @@ def _draw_many(rows: Sequence[Row], axis: Axis) -> Node:
     }
     for row in sorted(rows, key=lambda row: row.began_at):
         bars = merged[choose_tone(row)]
-        left = axis.place(row.began_at)
-        right = axis.place(row.ended_at)
+        left = axis.position(row.began_at)
+        right = axis.position(row.ended_at)
         if bars and left <= max(bars[-1][1], bars[-1][0] + BAR_MIN) + BAR_MIN / 2:
             bars[-1][1] = max(bars[-1][1], right)
         else:
@@ -263,5 +263,5 @@ def _rect(classes: str, left: float, right: float) -> Element:
     return rect(class_=classes, x=_percent(min(left, 100 - width)), width=_percent(width), y=top, height=height, rx="3")
 
 
-def _percent(place: float) -> str:
-    return f"{place:.2f}%"
+def _percent(position: float) -> str:
+    return f"{position:.2f}%"

@@ -128,11 +128,11 @@ class _View:
         if inside and line.totals.calls:
             inside = details(".inside", open=True)[summary[f"Model calls: {line.totals.calls:,}"], inside]
         if isinstance(entry, Turn):
-            for place, (role, content) in enumerate(entry.prompt or ()):
-                yield li(".said", id=f"{id}-prompt-{place}")[self._show_prompt(role, content, line)]
+            for position, (role, content) in enumerate(entry.prompt or ()):
+                yield li(".said", id=f"{id}-prompt-{position}")[self._show_prompt(role, content, line)]
             yield li(".turn", id=id)[self._show_turn(entry, line), inside]
         elif isinstance(entry, Call):
-            id = f"call-{format_path((*line.tree.path, *entry.place))}" if entry.place else ""
+            id = f"call-{format_path((*line.tree.path, *entry.position))}" if entry.position else ""
             yield li(".act", id=id or None)[self._show_call(entry, line), _show_error(line), inside]
         elif line.row is not None:
             yield li(".act", id=id)[self._show_row(line.row, line), _show_error(line), inside]

@@ -259,7 +259,7 @@ async def _read_traceback(visit: Visit, reading: Reading) -> Node:
 def _owners(reading: Reading, server: str) -> Node:
     head = reading.head
     records = reading.story.records
-    shown = [each for place, each in enumerate(records) if each.refused or len(records) - place <= OWNERS_MAX]
+    shown = [each for position, each in enumerate(records) if each.refused or len(records) - position <= OWNERS_MAX]
     rows = (_owner(record, reading) for record in shown)
     return bool(records) and _fold(
         "owners",

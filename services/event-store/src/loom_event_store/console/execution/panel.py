@@ -26,7 +26,7 @@ from loom_event_store.console.execution.bars import address_of_row, choose_tone
 from loom_event_store.console.execution.choices import Choices, format_path
 from loom_event_store.console.execution.log_viewer import link_to_logs
 from loom_event_store.console.execution.step_logs import read_log_lines
-from loom_event_store.console.execution.values import PLACES, show_failure, show_text, show_value
+from loom_event_store.console.execution.values import VALUE_MEMBERS, show_failure, show_text, show_value
 from loom_event_store.console.folded_logs import Reading, read_event
 from loom_event_store.console.links import address_of
 from loom_event_store.console.visit import Visit
@@ -139,14 +139,14 @@ def _show_reports(row: Row, values: Sequence[Any], head: Head) -> Node:
 
 def _show_values(event: Event, head: Head) -> Iterator[Node]:
     members = split_members(event.payload)
-    place = PLACES.get(event.kind, "")
+    member = VALUE_MEMBERS.get(event.kind, "")
     if event.kind == K.STEP_COMPLETED and ANSWER in members:
         yield _part("Answer", _show_messages(members[ANSWER], head))
-        yield details(".lines")[summary["the recorded result"], show_value(members[place], head, VALUE_CHARS)]
-    elif place == "failure" or event.kind == K.EXECUTION_FAILED:
-        yield _part("Error", show_failure(members.get(place, event.payload), head))
-    elif place in members:
-        yield _part("Details" if place == "show" else place.title(), show_value(members[place], head, VALUE_CHARS))
+        yield details(".lines")[summary["the recorded result"], show_value(members[member], head, VALUE_CHARS)]
+    elif member == "failure" or event.kind == K.EXECUTION_FAILED:
+        yield _part("Error", show_failure(members.get(member, event.payload), head))
+    elif member in members:
+        yield _part("Details" if member == "show" else member.title(), show_value(members[member], head, VALUE_CHARS))
     elif event.kind not in (*_ENDS, *_WITHOUT_VALUES):
         yield _part("Payload", show_value(event.payload, head, VALUE_CHARS))
 

@@ -140,4 +140,4 @@ async def _locate(visit: Visit, id: str) -> Head | None:
 
 
 def _join(links: list[Element | str] | list[Element]) -> Node:
-    return [[" · " if place else "", link] for place, link in enumerate(links)] or None
+    return [[" · " if position else "", link] for position, link in enumerate(links)] or None

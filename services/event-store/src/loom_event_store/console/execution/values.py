@@ -38,7 +38,7 @@ _TOKEN = re.compile(
     r'|(?P<text>"(?:[^"\\]|\\.?)*+"?)(?P<key>\s*:)?|(?P<empty>\{\s*\}|\[\s*\])|(?P<mark>[\[\]{},])|[^\s"\[\]{},]+',
     re.DOTALL,
 )
-PLACES: dict[str, str] = {
+VALUE_MEMBERS: dict[str, str] = {
     K.EXECUTION_STARTED: "input",
     K.EXECUTION_DEBOUNCED: "input",
     K.STEP_COMPLETED: "result",
@@ -55,11 +55,11 @@ PLACES: dict[str, str] = {
 
 def show_content(event: Event, head: Head) -> Node:
     """Return the value or failure in an event, with the whole payload folded below it."""
-    place = PLACES.get(event.kind)
-    value = event.payload if event.kind == K.EXECUTION_FAILED else place and split_members(event.payload).get(place)
+    member = VALUE_MEMBERS.get(event.kind)
+    value = event.payload if event.kind == K.EXECUTION_FAILED else member and split_members(event.payload).get(member)
     if not value:
         return show_value(event.payload, head)
-    show = show_failure if place in ("failure", None) else show_value
+    show = show_failure if member in ("failure", None) else show_value
     return [show(value, head), details(".lines")[summary["the whole payload"], show_value(event.payload, head)]]
 
 
@@ -170,6 +170,6 @@ def _show_object(name: ObjectName, pointer: Pointer) -> Node:
     return show_card(None, remark, _block(f"object   {name.path}\nSHA-256  {pointer.sha256}"))
 
 
-def _align(data: bytes, place: int) -> int:
+def _align(data: bytes, member: int) -> int:
     """Return the first place from this one on that isn't within a character of UTF-8."""
-    return next((at for at in range(place, min(place + 4, len(data))) if data[at] & 0xC0 != 0x80), place)
+    return next((at for at in range(member, min(member + 4, len(data))) if data[at] & 0xC0 != 0x80), member)

@@ -134,8 +134,8 @@ def _give_up(verdicts: BinaryIO, frame: FrameType | None, limit_s: float) -> Non
     """Report where the code hangs, and exit. An exception could be caught by that code."""
     if debuggers.is_at_prompt():
         return _send(verdicts, Stopped())
-    place = locate_innermost(reversed(list(traceback.walk_stack(frame))))
-    _send(verdicts, Verdict(result=Result.HANGS, detail=f"the replay took more than {limit_s:g} s", place=place))
+    location = locate_innermost(reversed(list(traceback.walk_stack(frame))))
+    _send(verdicts, Verdict(result=Result.HANGS, detail=f"the replay took more than {limit_s:g} s", place=location))
     os._exit(1)
 
 

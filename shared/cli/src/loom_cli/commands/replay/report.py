@@ -139,9 +139,11 @@ def _group(findings: Iterable[Finding]) -> list[SimilarFindings]:
 
 
 def _format_group(group: SimilarFindings) -> Iterator[str]:
-    place = group.place
-    yield f"{group.workflow}: {format_count(len(group.executions), group.result)}" + (f" at {place}" if place else "")
-    if place and (source := linecache.getline(place.file, place.line).strip()):
+    location = group.place
+    yield f"{group.workflow}: {format_count(len(group.executions), group.result)}" + (
+        f" at {location}" if location else ""
+    )
+    if location and (source := linecache.getline(location.file, location.line).strip()):
         yield f"    {source}"
     yield f"  {group.executions[0]}: {group.detail}"
     if group.executions[1:]:

@@ -135,8 +135,8 @@ def _list_calls(workflow: Workflow[..., Any], instance: WorkflowInstance, frames
     verdict = _decide(workflow, job.head, instance, frames, _replay(instance, job, calls.apply))
     if calls.difference is not None:
         # A worker would have stopped there, before any later difference.
-        detail, place = calls.difference
-        verdict = Verdict(result=Result.DIFFERS, detail=detail, place=place)
+        detail, location = calls.difference
+        verdict = Verdict(result=Result.DIFFERS, detail=detail, place=location)
     return replace(verdict, calls=calls.list_calls())
 
 

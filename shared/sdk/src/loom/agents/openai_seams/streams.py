@@ -88,9 +88,9 @@ def _outline_events(whole: Any) -> Iterator[tuple[Any, str, dict[str, Any]]]:
         yield responses.ResponseOutputItemAddedEvent, "output_item.added", {"output_index": index, "item": item}
         for nth, part in enumerate(item.content if item.type == "message" else ()):
             if part.type == "output_text":
-                place = {"output_index": index, "item_id": item.id, "content_index": nth, "logprobs": []}
-                yield responses.ResponseTextDeltaEvent, "output_text.delta", {**place, "delta": part.text}
-                yield responses.ResponseTextDoneEvent, "output_text.done", {**place, "text": part.text}
+                address = {"output_index": index, "item_id": item.id, "content_index": nth, "logprobs": []}
+                yield responses.ResponseTextDeltaEvent, "output_text.delta", {**address, "delta": part.text}
+                yield responses.ResponseTextDoneEvent, "output_text.done", {**address, "text": part.text}
         yield responses.ResponseOutputItemDoneEvent, "output_item.done", {"output_index": index, "item": item}
     yield responses.ResponseCompletedEvent, "completed", {"response": whole}
 

@@ -79,7 +79,7 @@ class _Describer:
                 inner = expected.at(key)
             elif isinstance(column, Maps):
                 inner = expected.at("")
-            elif expected.has_places:  # each position of a tuple has its own serializer
+            elif expected.has_positions:  # each position of a tuple has its own serializer
                 inner = _NOTHING
             else:
                 inner = expected.at(0)

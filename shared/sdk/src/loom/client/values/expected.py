@@ -1,4 +1,4 @@
-"""The types that an annotation allows at one place of a value, and the choice of a class among them."""
+"""The types that an annotation allows at one position of a value, and the choice of a class among them."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ class Expected:
     """The members of an annotation, without unions and aliases. Any is among them if the annotation says nothing.
 
     `is_open`: every value is allowed. `classes`: those of the members, such as `list` for `list[int]`.
-    `has_places`: the items of a list may have different types, as in a tuple.
+    `has_positions`: the items of a list may have different types, as in a tuple.
     `is_map`: all items of a dict have the same type.
     """
 
@@ -32,7 +32,7 @@ class Expected:
         self.members = members
         self.is_open = any(member is Any for member in members)
         self.classes = [cls for member in members if member is not Any and isinstance(cls := _class_of(member), type)]
-        self.has_places = any(_derives(cls, tuple) or _derives(cls, RootModel) for cls in self.classes)
+        self.has_positions = any(_derives(cls, tuple) or _derives(cls, RootModel) for cls in self.classes)
         self.is_map = all(cls in (dict, Mapping, NoneType) for cls in self.classes)
         self._item = lru_cache(maxsize=256)(self._expect_item)  # every item of a long list asks the same
         self.admits = cache_by_class(self._admits)
@@ -59,7 +59,7 @@ class Expected:
 
     def at(self, key: int | str) -> Expected:
         """Return what is expected of the item or field with this index or key."""
-        return self._item(key if self.has_places or isinstance(key, str) else 0)
+        return self._item(key if self.has_positions or isinstance(key, str) else 0)
 
     def _expect_item(self, key: int | str) -> Expected:
         return Expected.of(*(annotation for member in self.members for annotation in _list_item_types(member, key)))

@@ -25,7 +25,7 @@ OF_JOB = "_loom_of_job"  # marks the StepFailed that ends a job
 RAISED_BY_USERS = (Exception, SystemExit, KeyboardInterrupt)
 """Exceptions to catch around users' code. If one of the last two left its task, it would stop the worker's loop."""
 
-_PLACE = re.compile(r'^  File "[^"\n]+", line \d+, in \S+$', re.MULTILINE)
+_LOCATION = re.compile(r'^  File "[^"\n]+", line \d+, in \S+$', re.MULTILINE)
 
 
 def describe_exception(error: BaseException) -> Failure:
@@ -68,10 +68,10 @@ def outline_exception(error: BaseException, deep: int = CAUSES_MAX) -> str:
     """Return the types and code locations of an exception and its causes. Leaves out messages, which may quote data."""
     if OF_JOB in vars(error) and isinstance(own := as_plain(error), StepFailed):
         # The frames around a job's function are only Loom's.
-        return "\n".join([own.type_name, *_PLACE.findall(drop_loom_frames(own.traceback)), ""])
+        return "\n".join([own.type_name, *_LOCATION.findall(drop_loom_frames(own.traceback)), ""])
     outline = type(error).__name__ + "\n" + "".join(traceback.format_tb(error.__traceback__))
     if isinstance(plain := as_plain(error), StepFailed | ChildFailed):  # the original traceback was stored as text
-        outline += "\n".join([f"{plain.name}: {plain.type_name}", *_PLACE.findall(plain.traceback), ""])
+        outline += "\n".join([f"{plain.name}: {plain.type_name}", *_LOCATION.findall(plain.traceback), ""])
     cause = error.__context__ if error.__cause__ is None and not error.__suppress_context__ else error.__cause__
     causes = error.exceptions[:CAUSES_MAX] if isinstance(error, BaseExceptionGroup) else (cause,)
     deeper = (outline_exception(each, deep - 1) for each in causes if each is not None and deep)

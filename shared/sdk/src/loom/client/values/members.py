@@ -44,8 +44,8 @@ class SentNames:
 def _describe_members(cls: type[Enum], sent: set[str]) -> Members:
     values = _read_values(cls)
     numbered = [each._name_ for each in cls if isinstance(values.get(each._name_), int)]
-    places = (index for index, name in enumerate(numbered) if name in sent)
-    near = (name for index in places for name in numbered[max(index - NEIGHBOURS, 0) : index + NEIGHBOURS + 1])
+    positions = (index for index, name in enumerate(numbered) if name in sent)
+    near = (name for index in positions for name in numbered[max(index - NEIGHBOURS, 0) : index + NEIGHBOURS + 1])
     return {
         "sent": {name: values[name] for name in sorted(sent) if name in values},
         "near": {name: values[name] for name in near if name not in sent},
@@ -147,9 +147,9 @@ def _check_fields(cls: type[Any], before: list[str]) -> None:
     """Code also reads a tuple by position, so a field may only be renamed or added at the end."""
     old, new = Parameters(", ".join(before)), Parameters(", ".join(_list_fields(cls)))
     with suppress(MeaningChanged):
-        places = follow_names(old, new, range(len(before)), ())
-        if all(key == place for key, place in places.items()):
-            warn_of_renames(cls.__name__, old, new, places)
+        positions = follow_names(old, new, range(len(before)), ())
+        if all(key == position for key, position in positions.items()):
+            warn_of_renames(cls.__name__, old, new, positions)
             return
     raise MeaningChanged(
         f"the fields of {cls.__name__} have moved: restore their old order, and add new fields at the end. "

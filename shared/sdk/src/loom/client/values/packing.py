@@ -347,8 +347,8 @@ class Packer:
             first = error.errors()[0]
             raise UnsupportedValue(f"{first['msg']}. {_REJECTED}", *first["loc"]) from None
         except Exception as error:
-            place = traceback.extract_tb(error.__traceback__)[-1]
-            raised = f"{type(error).__name__} in {place.name} at {place.filename}:{place.lineno}"
+            location = traceback.extract_tb(error.__traceback__)[-1]
+            raised = f"{type(error).__name__} in {location.name} at {location.filename}:{location.lineno}"
             raise UnsupportedValue(f"restoring it raises {raised}. {_REJECTED}") from None
         if type(arrived) is not type(record):
             raise UnsupportedValue(f"its validators return a {type(arrived).__name__}. {_REJECTED}")

@@ -108,24 +108,24 @@ class Binding:
         whole = read_signature(function)
         signature = _drop_context(whole) if has_context else whole
         now = Parameters.of(signature)
-        self._places = {key: key for key in keys}
+        self._positions = {key: key for key in keys}
         self._defaults: dict[Key, Any] = {}  # of the parameters that the arguments skip
         if sent_to is not None and sent_to != now.text:
-            places = follow_names(Parameters(sent_to), now, keys, keywords)
-            warn_of_renames(getattr(function, "__name__", "a step"), Parameters(sent_to), now, places)
-            if any(places[key] != now.prefer_index(key) for key in keys):
-                self._places, self._defaults = places, _fill_gaps(signature, places.values())
-        args, kwargs = _split({place: place for place in (*self._places.values(), *self._defaults)})
-        by_place = {
-            place: name
+            positions = follow_names(Parameters(sent_to), now, keys, keywords)
+            warn_of_renames(getattr(function, "__name__", "a step"), Parameters(sent_to), now, positions)
+            if any(positions[key] != now.prefer_index(key) for key in keys):
+                self._positions, self._defaults = positions, _fill_gaps(signature, positions.values())
+        args, kwargs = _split({position: position for position in (*self._positions.values(), *self._defaults)})
+        by_position = {
+            position: name
             for name, given in whole.bind(*([None] if has_context else []), *args, **kwargs).arguments.items()
-            for place in (given if whole.parameters[name].kind in _VARIADIC else (given,))
+            for position in (given if whole.parameters[name].kind in _VARIADIC else (given,))
         }
-        self.names: dict[Key, str] = {key: by_place[place] for key, place in self._places.items()}
+        self.names: dict[Key, str] = {key: by_position[position] for key, position in self._positions.items()}
 
     def arrange(self, values: Mapping[Key, Any]) -> Arguments:
         """Return the arguments of the call, given the value of each key."""
-        return _split({self._places[key]: value for key, value in values.items()} | self._defaults)
+        return _split({self._positions[key]: value for key, value in values.items()} | self._defaults)
 
 
 def _split(values: Mapping[Key, Any]) -> Arguments:
@@ -133,9 +133,11 @@ def _split(values: Mapping[Key, Any]) -> Arguments:
     return [values[index] for index in range(len(values) - len(kwargs))], kwargs
 
 
-def _fill_gaps(signature: Signature, places: Collection[Key]) -> dict[Key, Any]:
-    last = max((place for place in places if isinstance(place, int)), default=0)
-    gaps = {index: each for index, each in enumerate(list(signature.parameters.values())[:last]) if index not in places}
+def _fill_gaps(signature: Signature, positions: Collection[Key]) -> dict[Key, Any]:
+    last = max((position for position in positions if isinstance(position, int)), default=0)
+    gaps = {
+        index: each for index, each in enumerate(list(signature.parameters.values())[:last]) if index not in positions
+    }
     for each in gaps.values():
         if each.default is each.empty:
             raise MeaningChanged(f"no stored argument is for `{each.name}`: give that parameter a default")
@@ -143,39 +145,39 @@ def _fill_gaps(signature: Signature, places: Collection[Key]) -> dict[Key, Any]:
 
 
 def follow_names(old: Parameters, new: Parameters, keys: Iterable[Key], keywords: Collection[str]) -> dict[Key, Key]:
-    """Return the new place of each argument, as an index if there is one. Raises MeaningChanged if one is in doubt."""
-    places: dict[Key, Key] = {}
+    """Return the new position of each argument, as an index if there is one. Raises MeaningChanged if unsure."""
+    positions: dict[Key, Key] = {}
     for key in keys:
-        place = _locate_place(old, new, key, keywords)
-        if place is None and old.locate_name(key) not in (None, *new.names) and set(new.names) < set(old.names):
+        position = _locate_position(old, new, key, keywords)
+        if position is None and old.locate_name(key) not in (None, *new.names) and set(new.names) < set(old.names):
             # The sender has only known further parameters. It is mostly newer, and old code would be the wrong cure.
             raise MeaningChanged(
                 f"`{old.locate_name(key)}` may reach the wrong parameter, {UNKNOWN_PARAMETER}: deploy workers that "
                 f"have it, and resume. ({old.text}) has become ({new.text})"
             )
-        if place is None or place in places.values():
+        if position is None or position in positions.values():
             name = old.locate_name(key) or (key if isinstance(key, str) else old.rest)
             raise MeaningChanged(
                 f"`{name}` may reach the wrong parameter: {_ADVICE}. ({old.text}) has become ({new.text})"
             )
-        places[key] = place
-    return places
+        positions[key] = position
+    return positions
 
 
-def warn_of_renames(owner: str, old: Parameters, new: Parameters, places: Mapping[Key, Key]) -> None:
+def warn_of_renames(owner: str, old: Parameters, new: Parameters, positions: Mapping[Key, Key]) -> None:
     """Warn of each argument that `follow_names` has placed under another name."""
-    for key, place in places.items():
+    for key, position in positions.items():
         was = old.locate_name(key) or (old.rest if isinstance(key, int) else key)
-        now = new.locate_name(place) or (new.rest if isinstance(place, int) else place)
+        now = new.locate_name(position) or (new.rest if isinstance(position, int) else position)
         if was and now and was != now:
             warn_of_rename(owner, was, now)
 
 
-def _locate_place(old: Parameters, new: Parameters, key: Key, keywords: Collection[str]) -> Key | None:
+def _locate_position(old: Parameters, new: Parameters, key: Key, keywords: Collection[str]) -> Key | None:
     name, before = old.locate_name(key), old.prefer_index(key)
     if name in new.names:
-        place = new.positional.index(name) if name in new.positional else name
-        return place if place == before or name in keywords or _is_only_shifted(old, new, name) else None
+        position = new.positional.index(name) if name in new.positional else name
+        return position if position == before or name in keywords or _is_only_shifted(old, new, name) else None
     if isinstance(before, str):
         return new.prefer_index(before) if new.takes_any_keyword or before in new.by_keyword else None
     if name is None and old.rest == new.rest is not None:

@@ -21,7 +21,7 @@ from loom.client.values.annotations import locate_adapter, read_annotation
 T = TypeVar("T")
 
 MODEL_SLOTS = ("__dict__", "__pydantic_fields_set__", "__pydantic_extra__", "__pydantic_private__")
-"""The places of a model's data. If a version of pydantic has others, no model counts as ordinary."""
+"""The locations of a model's data. If a version of pydantic has others, no model counts as ordinary."""
 
 _COPY_HOOKS = ("__copy__", "__deepcopy__", "__reduce_ex__", "__reduce__", "__getstate__", "__setstate__", "__new__")
 

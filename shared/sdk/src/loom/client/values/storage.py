@@ -50,7 +50,7 @@ _VALUES: dict[str, tuple[JsonPath, ...]] = {
     EventKind.CHILD_OUTCOME: (("outcome",), ("outcome", "details"), ("outcome", "attributes")),
     EventKind.EXECUTION_COMPLETED: ((),),
 }
-"""The places of inputs, results and messages, which their sender has coded."""
+"""The locations of inputs, results and messages, which their sender has coded."""
 
 _DETAILS: dict[str, tuple[JsonPath, ...]] = {
     EventKind.STEP_STARTED: (("arguments",),),
@@ -59,7 +59,7 @@ _DETAILS: dict[str, tuple[JsonPath, ...]] = {
     EventKind.STEP_FAILED: (("failure", "details"), ("failure", "attributes")),
     EventKind.EXECUTION_FAILED: (("details",), ("attributes",)),
 }
-"""The places of other data of the user's, which `code_event` codes. In an emitted event, it is the whole payload."""
+"""The locations of other data of the user's, which `code_event` codes. In an emitted event, it is the whole payload."""
 
 _FROM_OUTSIDE = (EventKind.EXECUTION_STARTED, EventKind.EXECUTION_DEBOUNCED, EventKind.MESSAGE_CONSUMED)
 
@@ -258,7 +258,7 @@ class Values:
         return data.removeprefix(_PLAIN_BYTES)
 
     async def _read_at(self, payload: RawJson, paths: tuple[JsonPath, ...], *, may_dangle: bool) -> RawJson:
-        """Replace the markers of coded values at these places. A reference may also be a part of a value."""
+        """Replace the markers of coded values at these locations. A reference may also be a part of a value."""
         is_coded = f'{{"{CODED}":"' in payload
         if not is_coded and not has_references(payload):
             return payload
@@ -330,7 +330,7 @@ def _mark_coded(data: bytes) -> RawJson:
 
 
 def _follow(form: Any, path: JsonPath) -> Any:
-    """Return the part of parsed JSON at this place, or None."""
+    """Return the part of parsed JSON at this location, or None."""
     for member in path:
         form = form.get(member) if isinstance(form, dict) else None
     return form

@@ -206,7 +206,7 @@ class Restorer:
                 if (restored := self._restore_by_columns(form, note, expected)) is not None:
                     return restored
             except Exception:
-                self._takes_columns = False  # one by one, the first bad item raises the error with its place
+                self._takes_columns = False  # one by one, the first bad item raises the error with its position
         if isinstance(form, list):
             return [restore_item(index, item) for index, item in enumerate(form)]
         if not isinstance(form, dict):
@@ -268,7 +268,7 @@ class Restorer:
     def _restore_by_columns(self, form: list[Any] | dict[str, Any], note: Note, expected: Expected) -> Any:
         """Return what `_restore_items` does. None if each item may have its own type."""
         if isinstance(form, list):
-            return None if expected.has_places else self._restore_list(form, note, expected.at(0))
+            return None if expected.has_positions else self._restore_list(form, note, expected.at(0))
         if not note.get("each") or not expected.is_map:
             return None
         items = self._restore_column(list(form.values()), note["each"], expected.at(""))
@@ -309,7 +309,7 @@ class Restorer:
         types = set(map(type, forms))
         if types == {list} and note.keys() <= _OF_SEQUENCE and note.get("type") in (None, "tuple"):
             cls = tuple if note.get("type") and expected.admits(tuple) else list
-            if note.get("each") and not expected.has_places and any(forms):
+            if note.get("each") and not expected.has_positions and any(forms):
                 items = iter(self._restore_column(list(chain.from_iterable(forms)), note["each"], expected.at(0)))
                 return [cls(islice(items, len(form))) for form in forms]
             if set(map(len, forms)) == {len(forms[0])} and len(forms[0]) < len(forms):

@@ -121,7 +121,7 @@ class AppendBatch(Call[BatchAppended]):
 @lenient_dataclass
 class AuditAppended:
     seq: Sequence
-    """The sequence of the event, which is its place in the log, from 1."""
+    """The sequence of the event, which is its position in the log, from 1."""
 
 
 @strict_dataclass

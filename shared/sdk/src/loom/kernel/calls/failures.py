@@ -32,7 +32,7 @@ class FailureGroup:
     is_child: bool
     """The executions are children whose parents got the error.
 
-    A parent that failed because of it is in another group, with the same error and place.
+    A parent that failed because of it is in another group, with the same error and location.
     """
     count: int
     """The number of executions, up to 1,000."""

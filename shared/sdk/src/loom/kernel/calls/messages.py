@@ -18,7 +18,7 @@ from loom.kernel.model.raw_json import NULL, RawJson
 @lenient_dataclass
 class Sent:
     inbox_seq: int
-    """The place of the message in the inbox. It grows in the order of arrival."""
+    """The position of the message in the inbox. It grows in the order of arrival."""
     resumed: bool
     """True if the message has resumed the execution."""
 

@@ -28,7 +28,7 @@ class ValueStored:
 class PutValue(Call[ValueStored]):
     """Store a value that is too large for an event, under the SHA-256 of its bytes. Nobody can change it afterwards.
 
-    Then send the `payload` returned in its place. The value is deleted with the last execution that refers to it, or
+    Then send the `payload` returned in its stead. The value is deleted with the last execution that refers to it, or
     after a day if none does.
     """
 
@@ -115,9 +115,9 @@ class AddReport(Call[ReportAdded]):
     step: str
     """The id of the step, which you choose."""
     start: int
-    """The place of its first item among the values of this `step`.
+    """The position of its first item among the values of this `step`.
 
-    It replaces those from this place on, so a new attempt begins with 0.
+    It replaces those from this position on, so a new attempt begins with 0.
     """
     values: RawJson
     """The values, as a list."""

@@ -1,4 +1,4 @@
-"""The call that runs an execution again from a place in its log."""
+"""The call that runs an execution again from a position in its log."""
 
 from __future__ import annotations
 

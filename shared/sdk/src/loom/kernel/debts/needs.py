@@ -63,8 +63,8 @@ def _has_only_given_up(head: Head) -> bool:
 
 
 def _find_stuck(view: View, parents: Sequence[Head], stuck_before: Instant) -> Iterator[Head]:
-    for place, head in enumerate(take_turns((head for head in parents if head.undos_ahead), name_workflow)):
-        child = view.once(locate_oldest_child, head) if place < PARENTS_ASKED else None
+    for position, head in enumerate(take_turns((head for head in parents if head.undos_ahead), name_workflow)):
+        child = view.once(locate_oldest_child, head) if position < PARENTS_ASKED else None
         if head.status_at <= stuck_before or (child and child.display_status == "blocked"):
             yield head
 

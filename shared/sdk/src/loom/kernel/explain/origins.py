@@ -42,7 +42,9 @@ _IN_EACH_PACKAGE = ("__init__", "workflows", "steps", "tasks", "models", "servic
 _WRAPPERS = ("StepFailed", "ChildFailed")  # their message is `name: Type: message`
 _FIRST_OF_GROUP = re.compile(r"^( +)\+-\+-+ 1 -+\n((?:\1  (?!\+-{4}).*\n)+)", re.MULTILINE)
 _RAISED = re.compile(r"^(?:[\w.<>]+\.)?(\w+)(?:: (.*))?$", re.MULTILINE)
-_PLACE_AT_END = re.compile(r"(.*? now has .*?) at (.+?):(\d+) in (\S+)(?: `(.*)`)?", re.DOTALL)  # of a NonDeterminism
+_LOCATION_AT_END = re.compile(
+    r"(.*? now has .*?) at (.+?):(\d+) in (\S+)(?: `(.*)`)?", re.DOTALL
+)  # of a NonDeterminism
 _BLOCK = re.compile(r"(?:(\S+): )??([A-Z_]\w*|\w+(?= at ))(?: at (.+?):(\d+) in (\S+)(?: `(.*?)`)?)?: (.*)", re.DOTALL)
 
 
@@ -137,11 +139,11 @@ def _list_passed(forms: Iterable[tuple[str, Any]]) -> Iterator[tuple[Mapping[str
 
 
 def _refine(outer: Origin, inner: Origin | None) -> Origin:
-    """Return the origin that a step or child has recorded. If that has no place, keep the line that awaited it."""
+    """Return the origin that a step or child has recorded. If that has no location, keep the line that awaited it."""
     if inner is None:
         return outer
-    placed = inner if inner.place else outer
-    return replace(inner, place=placed.place, source=placed.source, through=(*outer.through[:1], *inner.through))
+    located = inner if inner.place else outer
+    return replace(inner, place=located.place, source=located.source, through=(*outer.through[:1], *inner.through))
 
 
 def _read_raised(failure: Any) -> _Raised:
@@ -174,8 +176,8 @@ def _read_block(wait: OperatorWait) -> Origin:
     reason = format_block(wait.operator)
     if found := _BLOCK.fullmatch(reason):
         name, error, *frame, message = found.groups("")
-        if wait.operator.expected and (placed := _PLACE_AT_END.fullmatch(message)):
-            message, *frame = placed.groups("")
+        if wait.operator.expected and (located := _LOCATION_AT_END.fullmatch(message)):
+            message, *frame = located.groups("")
         return _make_origin(error, message, tuple(frame) if frame[0] else None, (name,) if name else ())
     return _make_origin("", reason, None, ())
 
@@ -183,11 +185,11 @@ def _read_block(wait: OperatorWait) -> Origin:
 def _make_origin(error: str, message: str, frame: tuple[str, ...] | None, through: tuple[str, ...]) -> Origin:
     """Return short texts."""
     file, line, function, source = frame or ("", "", "", "")
-    place = f"{_name_file(PureWindowsPath(file))}:{line} in {function}" if frame else ""
+    location = f"{_name_file(PureWindowsPath(file))}:{line} in {function}" if frame else ""
     return Origin(
         error=_clean(error, NAME_CHARS_MAX),
         message=_clean(message, MESSAGE_CHARS_MAX),
-        place=_clean(place, MESSAGE_CHARS_MAX),
+        place=_clean(location, MESSAGE_CHARS_MAX),
         source=_clean(source, MESSAGE_CHARS_MAX),
         through=tuple(_clean(name, NAME_CHARS_MAX) for name in through),
     )

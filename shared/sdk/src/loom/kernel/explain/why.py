@@ -320,14 +320,16 @@ def _why_beside(head: Head, diagnostics: Diagnostics) -> Iterator[Reason]:
 def locate_culprit(causes: Sequence[Cause]) -> tuple[tuple[Cause, ...], Reason]:
     """Return the path from the first of `causes` to the one that delays it, and the reason why that one waits."""
     found = (
-        (place, reason)
-        for place, cause in enumerate(causes)
+        (position, reason)
+        for position, cause in enumerate(causes)
         for reason in cause.reasons
         if cause.head.status is Status.PARKED or reason.code not in _BESIDE_A_STEP
     )
-    place, reason = min(found, key=lambda pair: _rank(pair[1]), default=(0, Reason(code="", text="waits for nothing")))
-    way = [causes[place]]
-    for cause in reversed(causes[:place]):
+    position, reason = min(
+        found, key=lambda pair: _rank(pair[1]), default=(0, Reason(code="", text="waits for nothing"))
+    )
+    way = [causes[position]]
+    for cause in reversed(causes[:position]):
         if cause.depth < way[-1].depth:
             way.append(cause)
     return tuple(reversed(way)), reason

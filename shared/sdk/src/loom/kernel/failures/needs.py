@@ -248,8 +248,8 @@ def _list_in_progress(
 
 def _is_stuck(execution: InProgress, stuck: set[tuple[Namespace, str | None, str | None]]) -> bool:
     """Return whether it is in a queue for which a need stands as a whole, or for all executions of its workflow."""
-    place = (execution.namespace, execution.queue)
-    return execution.kind in ("queued", "limited") and bool({(*place, execution.workflow), (*place, None)} & stuck)
+    queue = (execution.namespace, execution.queue)
+    return execution.kind in ("queued", "limited") and bool({(*queue, execution.workflow), (*queue, None)} & stuck)
 
 
 def _group(view: AttentionView, found: list[NeedyExecution], seen: set[int]) -> Iterator[c.Need]:
@@ -259,9 +259,9 @@ def _group(view: AttentionView, found: list[NeedyExecution], seen: set[int]) -> 
         if each.row_id not in seen:
             seen.add(each.row_id)
             groups[_need_of(each.like, each.reason)].append(each)
-    for place, group in enumerate(sorted(groups.values(), key=len, reverse=True)):
+    for position, group in enumerate(sorted(groups.values(), key=len, reverse=True)):
         need = _need(group, more=len(found) >= LOOKED_MAX)
-        if need.code == "retrying" and place < CAUSES_MAX:
+        if need.code == "retrying" and position < CAUSES_MAX:
             newest_first = sorted(group, key=lambda each: (each.since, each.row_id), reverse=True)
             if workers := describe_workers(view, [each.like for each in newest_first]):
                 need = replace(need, text=f"{need.text} ({workers})")

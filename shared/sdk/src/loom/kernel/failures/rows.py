@@ -154,7 +154,7 @@ def sort_troubles(view: FailureView, heads: Iterable[Head]) -> tuple[Trouble, ..
 
 
 def _make_row(head: Head, origin: Origin, *, is_child: bool) -> Trouble:
-    """Without a place, the message tells causes apart. Its words with digits don't, because they are often ids."""
+    """Without a location, the message tells causes apart. Its words with digits don't, because they are often ids."""
     status = head.status.value if head.ended else "blocked"
     where = origin.place or _WITH_DIGITS.sub("", origin.message)
     key = encode((head.namespace, head.workflow, status, is_child, origin.through, origin.error, where))

@@ -165,8 +165,8 @@ def format_need(head: Head, reason: Reason, *, count: int, more: bool) -> str:
         case "budget":
             return f"{number} wait{'s' if one else ''} for a used-up budget: a step {reason.detail}"
         case "hung":
-            place = f"whose thread {'still runs' if reason.detail else 'keeps a place'} in the worker {reason.owner}"
-            return f"{number} {'has' if one else 'have'} a hung step, {place}: restart that worker"
+            where = f"whose thread {'still runs' if reason.detail else 'keeps a place'} in the worker {reason.owner}"
+            return f"{number} {'has' if one else 'have'} a hung step, {where}: restart that worker"
         case "retrying":
             step = f"the step {name_in(reason.key or '')} ({'' if one else 'the oldest '}{reason.count} times)"
             return f"{number} of {head.workflow} keep{'s' if one else ''} failing at {step}: {reason.detail}"

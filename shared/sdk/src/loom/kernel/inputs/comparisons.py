@@ -63,8 +63,8 @@ def locate_span(value: str, text: str) -> tuple[int, int]:
     if start < 0:
         return 0, 0
 
-    def unfold(place: int) -> int:
-        # A letter such as ß becomes two, which shifts all places after it.
-        return bisect_left(range(len(value) + 1), place, key=lambda length: len(value[:length].casefold()))
+    def unfold(position: int) -> int:
+        # A letter such as ß becomes two, which shifts all positions after it.
+        return bisect_left(range(len(value) + 1), position, key=lambda length: len(value[:length].casefold()))
 
     return unfold(start), unfold(start + len(text.casefold()))

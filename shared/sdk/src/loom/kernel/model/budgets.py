@@ -15,8 +15,8 @@ from loom.ids import Chain, Incarnation, strict_dataclass
 
 BUDGETS_MAX = 32  # of one execution, with those that it inherits
 DIGITS = 24  # of an amount, before the point
-PLACES = 18  # and after it
-AMOUNT_PATTERN = rf"[0-9]{{1,{DIGITS}}}(?:\.[0-9]{{1,{PLACES}}})?"
+DECIMALS = 18  # and after it
+AMOUNT_PATTERN = rf"[0-9]{{1,{DIGITS}}}(?:\.[0-9]{{1,{DECIMALS}}})?"
 ID_PATTERN = "[0-9a-f]{32}"
 
 
@@ -81,6 +81,6 @@ def fork_budgets(budgets: Iterable[Budget], root: Incarnation, old: Chain, new: 
 
 
 def write_amount(amount: Fraction | Decimal | int) -> str:
-    """Return an amount from 0 as a decimal text. Further places than `PLACES` are rounded up."""
-    whole, part = divmod(math.ceil(Fraction(amount) * 10**PLACES), 10**PLACES)
-    return f"{whole}.{part:0{PLACES}}".rstrip("0").removesuffix(".")
+    """Return an amount from 0 as a decimal text. Further decimals than `DECIMALS` are rounded up."""
+    whole, part = divmod(math.ceil(Fraction(amount) * 10**DECIMALS), 10**DECIMALS)
+    return f"{whole}.{part:0{DECIMALS}}".rstrip("0").removesuffix(".")

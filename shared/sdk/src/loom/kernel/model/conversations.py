@@ -66,5 +66,5 @@ class Part:
 
 def list_new(messages: Sequence[Message]) -> Sequence[Message]:
     """Return the messages of a request that follow the model's last answer. Earlier requests had the others."""
-    answers = (place for place in reversed(range(len(messages))) if messages[place].role == "assistant")
+    answers = (position for position in reversed(range(len(messages))) if messages[position].role == "assistant")
     return messages[next(answers, -1) + 1 :]

@@ -35,7 +35,7 @@ def read_window(start: Event) -> Window | None:
 def merge_starts(events: Sequence[Event]) -> list[Event]:
     """Return a whole log as a workflow function needs it: event 1 has the input, caller and time of the last start.
 
-    The later starts keep their places, but lose their payloads. So nobody reads an input that didn't count.
+    The later starts keep their positions, but lose their payloads. So nobody reads an input that didn't count.
     """
     later = [event for event in events if event.kind == EventKind.EXECUTION_DEBOUNCED and event.payload != NULL]
     if not later:

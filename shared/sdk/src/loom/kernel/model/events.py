@@ -58,7 +58,7 @@ class Event:
     """An event in a log."""
 
     seq: Sequence
-    """The sequence of the event, which is its place in the log, from 1."""
+    """The sequence of the event, which is its position in the log, from 1."""
     kind: str
     """The kind of the event, such as `STEP_COMPLETED`, or one of your own."""
     payload: RawJson

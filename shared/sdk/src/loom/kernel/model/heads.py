@@ -318,7 +318,7 @@ class InboxMessage:
     message_id: str
     """The id of the message. A message with an id that the receiver already has is ignored."""
     inbox_seq: int
-    """The place of the message in the inbox. It grows in the order of arrival."""
+    """The position of the message in the inbox. It grows in the order of arrival."""
     name: str
     """The name by which the workflow receives the message."""
     key: str | None = None

@@ -1,6 +1,6 @@
 """Objects: values that are too large for the store, and lie in a bucket.
 
-The store has a *pointer* in the object's place, as an ordinary large value. So logs refer to it in the ordinary way,
+The store has a *pointer* instead of the object, as an ordinary large value. So logs refer to it in the ordinary way,
 and its uses are counted. Three rules make deletion safe:
 
 - A pointer is stored before its object, so retention finds every object without listing the bucket.

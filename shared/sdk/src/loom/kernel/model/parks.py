@@ -72,18 +72,18 @@ class Message:
 class Operator:
     """A decision by an operator. Until then the execution is blocked, for this `reason`.
 
-    If the code no longer matches the log: `at` is the place, `expected` what the log has, `actual` what the code did.
-    Without `expected`, Loom's workers put a code for the kind of block into `actual`.
+    If the code no longer matches the log: `at` is the position, `expected` what the log has, `actual` what the code
+    did. Without `expected`, Loom's workers put a code for the kind of block into `actual`.
     """
 
     reason: str
     """Why the execution is blocked, in words."""
     expected: str | None = None
-    """What the log has at this place."""
+    """What the log has at this position."""
     actual: str | None = None
-    """What the code did at this place."""
+    """What the code did at this position."""
     at: str | None = None
-    """The place at which the code differs from the log."""
+    """The position at which the code differs from the log."""
 
 
 @strict_dataclass

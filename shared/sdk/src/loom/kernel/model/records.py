@@ -70,10 +70,10 @@ class StepReport:
     step: str
     """The id of the step."""
     start: int
-    """The place of the first one among the values of this step.
+    """The position of the first one among the values of this step.
 
-    Drop those that you have from this place on, then add the new ones. So a new attempt replaces the values of the last
-    one.
+    Drop those that you have from this position on, then add the new ones. So a new attempt replaces the values of the
+    last one.
     """
     values: RawJson
     """The values, as a list."""

@@ -93,9 +93,9 @@ class Effects:
         found = {effect for effect in effects if effect.start.seq < failure.seq}
         running, items = self._split(effects, failure, outer)
         command = self.locate_command(failure) or ""
-        for place, item in items.items():
+        for position, item in items.items():
             ends = list(_list_failed_ends(item, failure.seq))
-            is_in_item = f"{branch_in(command)}.".startswith(f"{place}.")
+            is_in_item = f"{branch_in(command)}.".startswith(f"{position}.")
             if is_in_item and not failure.is_handled:  # it may be a timeout, which ends no effect
                 ends.append(failure)
             first = min(ends, key=lambda end: end.seq, default=None)
@@ -155,10 +155,10 @@ def _split_by_task(effects: list[Effect], branch: str, item: str | None) -> _Ite
                 tasks[".".join(other[: depth + 1])].append(effect)
         if len(tasks) < 2:
             continue
-        place = ".".join(parts[: depth + 1])
+        position = ".".join(parts[: depth + 1])
         names = [task[0].start.name for task in tasks.values()]
-        own_name = tasks[place][0].start.name if place in tasks else names[0]
-        if place == item or names.count(own_name) > 1:
+        own_name = tasks[position][0].start.name if position in tasks else names[0]
+        if position == item or names.count(own_name) > 1:
             return tasks
     return {}
 

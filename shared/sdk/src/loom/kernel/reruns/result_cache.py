@@ -313,7 +313,7 @@ def _read_cache(log: Sequence[Entry]) -> Iterator[Item]:
 
 
 def _name_item(effect: Effect) -> str:
-    """Return the id of the item that an effect has taken, or else of the item in the effect's place."""
+    """Return the id of the item that an effect has taken, or else of the item in the effect's position."""
     return effect.first.read(p.StepStarted).get("kept") or effect.first.child or effect.command
 
 
@@ -339,7 +339,7 @@ def _has_completed(effect: Effect) -> bool:
 
 
 def _claim_id(id: str, used: set[str]) -> str:
-    """Return an unused id. An item or key whose place another call has taken can still be found by its arguments."""
+    """Return an unused id. An item or key whose position another call has taken can still be found by its arguments."""
     while id in used:
         id += "'"
     used.add(id)

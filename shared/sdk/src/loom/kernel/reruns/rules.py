@@ -99,7 +99,7 @@ def rerun(view: View, call: c.Rerun, tx: TxContext, *, is_for_heir: bool = False
     `is_for_heir`: the heir of the old run's parent forks it.
 
     Raises IllegalTransition unless the execution has ended or is blocked, UnchangedMismatch if it differs from the
-    preview, Invalid for a place that its log doesn't have, AlreadyExists if the id of a fork is taken.
+    preview, Invalid for a position that its log doesn't have, AlreadyExists if the id of a fork is taken.
     """
     if call.undo:
         call = undo_runs.choose_id(call, named_head(view, call))
@@ -165,7 +165,7 @@ def rerun(view: View, call: c.Rerun, tx: TxContext, *, is_for_heir: bool = False
         return Change((), replace(result, preview=text.add_summary(preview)))
 
     result = replace(result, of=replace(old.ref, execution_id=ExecutionId(new.rerun_of or "")))
-    following = ChangeBuilder(view, tx, slots.place_run(view, new, old, relatives))
+    following = ChangeBuilder(view, tx, slots.choose_run_slot(view, new, old, relatives))
     _copy_log(following, plan, result)
     _copy_edges(following, plan)
     for message in inbox.list_messages(plan.log, plan.selection, messages):

@@ -9,11 +9,11 @@ from loom.kernel.model.replay_rules import ReplayFor
 from loom.kernel.reruns.relatives import Relatives
 from loom.kernel.rules.change_builder import ChangeBuilder
 from loom.kernel.store.change import TxContext, Write
-from loom.kernel.store.flow_control import is_new, place_child
+from loom.kernel.store.flow_control import choose_slot, is_new
 from loom.kernel.store.view import View
 
 
-def place_run(view: View, new: Head, old: Head, relatives: Relatives) -> Head:
+def choose_run_slot(view: View, new: Head, old: Head, relatives: Relatives) -> Head:
     """Return the new run with the slot of a blocked old one, or of a parent that waits. Otherwise it needs its own."""
     if new.chain != old.chain:
         return new
@@ -23,7 +23,7 @@ def place_run(view: View, new: Head, old: Head, relatives: Relatives) -> Head:
     for edge in relatives.waiting:
         parent = parents[edge.parent.execution_id]
         if parent is not None and parent.root == old.root and not parent.ended:
-            return place_child(new, parent, edge.on_parent_close)
+            return choose_slot(new, parent, edge.on_parent_close)
     return new
 
 
@@ -40,6 +40,6 @@ def adopt(view: View, tx: TxContext, child: Head, parent: Head, on_parent_close:
     """Return the writes that let such a child begin beside its parent."""
     if not needs_adoption(child, parent):
         return ()
-    changes = ChangeBuilder(view, tx, place_child(child, parent, on_parent_close))
+    changes = ChangeBuilder(view, tx, choose_slot(child, parent, on_parent_close))
     changes.hint_runnable("admitted")
     return changes.writes

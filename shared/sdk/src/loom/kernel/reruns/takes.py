@@ -21,7 +21,7 @@ from loom.kernel.rules import children
 from loom.kernel.rules.change_builder import ChangeBuilder
 from loom.kernel.store.change import Change, TxContext, Write, WriteHead
 from loom.kernel.store.digests import chain_id, child_id, digest_of
-from loom.kernel.store.flow_control import place_child
+from loom.kernel.store.flow_control import choose_slot
 from loom.kernel.store.result_cache import Item, KeptChild, read_item
 from loom.kernel.store.view import View
 
@@ -154,7 +154,7 @@ def _rerun_child(
         own = (each for each in child.budgets if each.chain in (None, child.chain))
         budgets = merge_budgets(parent.budgets, fork_budgets(own, head.root, child.chain, head.chain))
         head = replace(head, budgets=budgets)
-        return WriteHead(place_child(replace(head, parent_key=edge.child_key), parent, edge.on_parent_close))
+        return WriteHead(choose_slot(replace(head, parent_key=edge.child_key), parent, edge.on_parent_close))
 
     writes: list[Write] = []
     for write in change.writes:

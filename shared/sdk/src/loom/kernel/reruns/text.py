@@ -134,7 +134,7 @@ def _describe_repeats(
 
 
 def format_start(old: Head, start_at: str | None, kept: _Effects, others: _Effects) -> str:
-    """Return the place at which the new run starts, after the word "starts"."""
+    """Return the position at which the new run starts, after the word "starts"."""
     replaced = [each for each in kept if each.is_replaced]
     if replaced:
         return f"with your result for {format_names(replaced)}"

@@ -10,7 +10,7 @@ from loom.ids import Instant
 from loom.kernel import calls as c
 from loom.kernel.model.heads import Head
 from loom.kernel.rules.cancelled_parents import can_hear
-from loom.kernel.rules.polls import claim_runnable, place_in_queue
+from loom.kernel.rules.polls import claim_runnable, position_in_queue
 from loom.kernel.store.change import Change, TxContext
 from loom.kernel.store.turns import cut_in_turns
 from loom.kernel.store.view import View
@@ -41,7 +41,7 @@ def may_take_cancelled(call: c.ClaimRunnable, found: c.Claims) -> bool:
 def choose_cancelled(call: c.ClaimRunnable, queued: Iterable[Head], now: Instant) -> tuple[Head, ...]:
     """Return the oldest executions with a cancel request that the poll can run."""
     cancelled = (head for head in queued if head.cancel_seq is not None and can_hear(head, call, now))
-    return cut_in_turns(sorted(cancelled, key=place_in_queue), attrgetter("group"), CANCELS_TRIED)
+    return cut_in_turns(sorted(cancelled, key=position_in_queue), attrgetter("group"), CANCELS_TRIED)
 
 
 def claim_cancelled(view: View, call: c.ClaimRunnable, chosen: Sequence[Head], tx: TxContext) -> Change:

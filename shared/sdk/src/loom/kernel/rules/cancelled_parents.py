@@ -12,7 +12,7 @@ from loom.kernel import calls as c
 from loom.kernel.model.heads import Head
 from loom.kernel.rules.change_builder import ChangeBuilder
 from loom.kernel.rules.leases import take_claim
-from loom.kernel.rules.polls import claim_from, place_in_queue
+from loom.kernel.rules.polls import claim_from, position_in_queue
 from loom.kernel.store.change import Change, TxContext
 from loom.kernel.store.flow_control import QueueRef, is_new, is_waiting
 from loom.kernel.store.view import View
@@ -47,7 +47,7 @@ def claim_unheard(view: View, call: c.ClaimRunnable, unheard: Sequence[Head], tx
 def choose_unheard(call: c.ClaimRunnable, unheard: Iterable[Head], now: Instant) -> list[Head]:
     """Return up to `max` of these parents, the oldest first. A new one would keep an `open` slot after its release."""
     fitting = (head for head in unheard if can_hear(head, call, now) and not is_new(head))
-    return sorted(fitting, key=place_in_queue)[: call.max]
+    return sorted(fitting, key=position_in_queue)[: call.max]
 
 
 def can_hear(head: Head, call: c.ClaimRunnable, now: Instant) -> bool:

@@ -80,7 +80,7 @@ class ChangeBuilder:
     ) -> Sequence:
         """Add an event and return its sequence. Raises LimitReached if the log is full.
 
-        `reserved` false: the event may not use the last `log_reserved` places, which are for kernel kinds.
+        `reserved` false: the event may not use the last `log_reserved` positions, which are for kernel kinds.
         """
         self._check_room(kind, reserved)
         seq = Sequence(self.head.last_seq + 1)

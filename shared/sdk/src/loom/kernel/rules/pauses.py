@@ -121,7 +121,7 @@ def list_pauses(view: View, call: c.ListPauses, limits: Limits) -> c.Pauses:
 
 
 def add_hold(view: View, call: c.AddHold, tx: TxContext) -> Change:
-    """Enlist the execution. Its ancestors get the same place, because they may wait for it."""
+    """Enlist the execution. Its ancestors get the same position, because they may wait for it."""
     check_own(call.credential, call.namespace, call.execution_id)
     head = view.head_named(call.namespace, call.execution_id)
     writer = authorize(head, call.credential, tx)
@@ -210,26 +210,30 @@ def enlist(changes: ChangeBuilder) -> None:
     if not numbers:
         return
     assert head.park_seq is not None
-    places = {row.pause: row.place for row, _ in changes.view.holds((head.chain,))}
+    positions = {row.pause: row.place for row, _ in changes.view.holds((head.chain,))}
     for number in numbers:
-        if number not in places:
+        if number not in positions:
             raise NotFound(f"the pause {number} doesn't hold {head.execution_id}: add the hold first")
         changes.write(
             WriteHeldPark(
-                namespace=head.namespace, pause=number, place=places[number], head=head.row_id, park_seq=head.park_seq
+                namespace=head.namespace,
+                pause=number,
+                place=positions[number],
+                head=head.row_id,
+                park_seq=head.park_seq,
             )
         )
     changes.raise_replay(ReplayFor.PAUSES)
 
 
 def list_turns(view: View, after: int, limit: int) -> list[tuple[int, c.Due]]:
-    """Return the parks whose turn comes before the next sweep, each after its place, from above `after`."""
+    """Return the parks whose turn comes before the next sweep, each after its position, from above `after`."""
     now = view.now()
     turns = []
     for pause in view.waking_pauses(now, WAKING_MAX):
         wait = make_pause_wait(pause.number).id
-        for place, head in view.held_parks(pause, after, count_turns(pause, now + AHEAD_MS) - 1, limit):
-            turns.append((place, c.Due(execution=head.ref, chain=head.chain, park_seq=head.park_seq, wait=wait)))
+        for position, head in view.held_parks(pause, after, count_turns(pause, now + AHEAD_MS) - 1, limit):
+            turns.append((position, c.Due(execution=head.ref, chain=head.chain, park_seq=head.park_seq, wait=wait)))
     return sorted(turns, key=lambda turn: turn[0])[:limit]
 
 

@@ -37,7 +37,7 @@ def claim_from(call: c.ClaimRunnable, head: Head) -> c.Claim:
     )
 
 
-def place_in_queue(head: Head) -> tuple[int, int]:
+def position_in_queue(head: Head) -> tuple[int, int]:
     """Return the sort key of a queue: the start of the execution, or the end of its delay. The oldest comes first."""
     return head.created_at if head.not_before is None else head.not_before, head.row_id
 

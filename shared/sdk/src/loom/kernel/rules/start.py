@@ -24,7 +24,7 @@ from loom.kernel.rules.sizes import check_payload_size
 from loom.kernel.rules.tags import encode_tags, write_tags
 from loom.kernel.store.change import Change, TxContext
 from loom.kernel.store.digests import digest_of, is_in_share, recreated_incarnation
-from loom.kernel.store.flow_control import check_gate, place_child
+from loom.kernel.store.flow_control import check_gate, choose_slot
 from loom.kernel.store.sameness import is_same_value
 from loom.kernel.store.version_schemas import why_unlike
 from loom.kernel.store.view import View
@@ -215,7 +215,7 @@ def open_head(
     )
     if parent is not None and isinstance(call, c.StartChild):
         head = replace(head, budgets=inherit_budgets(parent.budgets, is_cleanup=call.is_cleanup))
-        head = place_child(head, parent, call.on_parent_close)
+        head = choose_slot(head, parent, call.on_parent_close)
     return ChangeBuilder(view, tx, head)
 
 

@@ -61,8 +61,8 @@ def hand_over(ended: ChangeBuilder, following: ChangeBuilder) -> None:
     old, new = ended.head, following.head
     _remember_messages(ended)
     key = f"{CHAIN}{int(old.chain)}"
-    place: dict[str, Any] = {"namespace": old.namespace, "execution_id": old.execution_id}
-    ended.write(WriteSeenKey(SeenKey(**place, key=key, incarnation=old.incarnation, seen_at=ended.tx.now)))
+    address: dict[str, Any] = {"namespace": old.namespace, "execution_id": old.execution_id}
+    ended.write(WriteSeenKey(SeenKey(**address, key=key, incarnation=old.incarnation, seen_at=ended.tx.now)))
     _rename(ended, ended_link_id(old.ref))
     mark = old.inbox_mark or BY_REQUEST
     ended.update_head(successor=new.incarnation, inbox_mark=mark, archived_seq=None, postponed_until=None)

@@ -21,7 +21,7 @@ MEMBERS_MAX = 10_000
 """How many children the parents of one page may wait for in total. A single parent may wait for more."""
 
 AMONG_TURNS = "0"
-"""Begins a cursor that is a place in the waitlist of a pause. The number of an edge never begins with it."""
+"""Begins a cursor that is a position in the waitlist of a pause. The number of an edge never begins with it."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -71,8 +71,8 @@ def _list_resumable(view: View, call: c.ListDue) -> c.DueList:
     turns = view.once(pauses.list_turns, int(cursor) if cursor else -1, call.limit)
     items = tuple(due for _, due in turns)
     if len(turns) == call.limit:
-        last_place, _ = turns[-1]
-        return c.DueList(items=items, cursor=f"{AMONG_TURNS}{last_place}")
+        last_position, _ = turns[-1]
+        return c.DueList(items=items, cursor=f"{AMONG_TURNS}{last_position}")
     items += view.once(budgets.list_admitted, (call.limit - len(items)) // 2)
     page = _list_satisfied(view, 0, call.limit - len(items))
     return replace(page, items=page.items + items)
@@ -140,12 +140,12 @@ def _cut_to_bound(found: tuple[UncheckedEdge, ...], parents: Mapping[Incarnation
     """Return the first edges, cut before the parent with which the page would exceed `MEMBERS_MAX` children."""
     members = 0
     seen: set[Incarnation] = set()
-    for place, edge in enumerate(found):
+    for position, edge in enumerate(found):
         if edge.parent in seen or edge.parent not in parents:
             continue
         members += sum(len(children_of(wait)) for wait in parents[edge.parent].waits)
         if seen and members > MEMBERS_MAX:
-            return found[:place]
+            return found[:position]
         seen.add(edge.parent)
     return found
 

@@ -34,11 +34,11 @@ def _suggest_zone(name: str) -> str:
         fixed = f"Etc/GMT{'-' if offset[1] == '+' else '+'}{offset[2]}"
         if fixed in _list_zones():
             return f"Europe/Berlin, or {fixed} for UTC{offset[1]}{offset[2]} all year (its sign is reversed)"
-    region, _, place = name.lower().replace(" ", "_").rpartition("/")
+    region, _, city = name.lower().replace(" ", "_").rpartition("/")
     zones = sorted(zone for zone in _list_zones() if "/" in zone and not re.search("[0-9]", zone))  # no abbreviations
     nearby = [zone for zone in zones if zone.lower().startswith(f"{region}/")] or zones
-    places = {zone.rpartition("/")[2].lower(): zone for zone in nearby}
-    return next((places[each] for each in get_close_matches(place, places, 1, 0.82)), "Europe/Berlin")
+    cities = {zone.rpartition("/")[2].lower(): zone for zone in nearby}
+    return next((cities[each] for each in get_close_matches(city, cities, 1, 0.82)), "Europe/Berlin")
 
 
 def doubt_zone(name: str | None) -> str | None:

@@ -1,7 +1,7 @@
 """The check of a workflow's arguments against the schema that its worker has published.
 
 It only finds what a worker is certain to refuse: a wrong number or name of arguments, a missing member, and an object
-or a list in the wrong place. A member that only looks misspelt may be right, so it gets a warning.
+or a list in the wrong position. A member that only looks misspelt may be right, so it gets a warning.
 Pydantic accepts `"17"` for a number, so types aren't checked. What is too large to check passes.
 """
 

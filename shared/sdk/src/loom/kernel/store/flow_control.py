@@ -137,7 +137,7 @@ def is_new(head: Head) -> bool:
     return head.lease_ms is None and not head.shares_slot
 
 
-def place_child(child: Head, parent: Head, on_parent_close: str) -> Head:
+def choose_slot(child: Head, parent: Head, on_parent_close: str) -> Head:
     """Return the child with its open slot. `add_children` in Postgres has the same rule.
 
     In its parent's group and queue it waits for none, because the parent may wait for it. It shares the parent's slot,

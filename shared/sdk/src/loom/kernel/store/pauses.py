@@ -32,7 +32,7 @@ class HoldRow:
     pause: int
     since: Instant
     place: int
-    """The place in the pause's waitlist, from 0. An ancestor has that of its last held descendant."""
+    """The position in the pause's waitlist, from 0. An ancestor has that of its last held descendant."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -44,9 +44,9 @@ class WritePause(Write):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class WriteHolds(Write):
-    """Give these chains the next place in the pause's waitlist, and count it in the pause's `held`.
+    """Give these chains the next position in the pause's waitlist, and count it in the pause's `held`.
 
-    The write chooses the place, because a lock around the whole decision would make all held executions queue up.
+    The write chooses the position, because a lock around the whole decision would make all held executions queue up.
     A chain that has a hold keeps its `since`.
     """
 
@@ -86,16 +86,16 @@ def is_in_force(pause: c.Pause, now: Instant) -> bool:
     return pause.until is None or pause.until > now
 
 
-def locate_turn(pause: c.Pause, place: int) -> Instant:
-    """Return when the execution at this place wakes. The pause must have an end."""
+def locate_turn(pause: c.Pause, position: int) -> Instant:
+    """Return when the execution at this position wakes. The pause must have an end."""
     assert pause.until is not None
     # A worker with an older list would hold the first executions again.
     first_at = pause.rate_since or pause.until + FRESH_MS
-    return Instant(first_at + max(0, place - pause.woken) * 1000 // pause.rate)
+    return Instant(first_at + max(0, position - pause.woken) * 1000 // pause.rate)
 
 
 def count_turns(pause: c.Pause, at: int) -> int:
-    """Return how many places have had their turn by this time."""
+    """Return how many positions have had their turn by this time."""
     passed_ms = at - locate_turn(pause, 0)
     if passed_ms < 0:
         return pause.woken

@@ -118,7 +118,7 @@ _TEXTS = {
     "ref": _REF,
     "budget_id": TextForm(rule="must be the id of a budget, 32 hexadecimal digits", pattern=budgets.ID_PATTERN),
     "amount": TextForm(
-        rule=f"must be a number from 0 with at most {budgets.DIGITS} digits and {budgets.PLACES} decimal places",
+        rule=f"must be a number from 0 with at most {budgets.DIGITS} digits and {budgets.DECIMALS} decimal places",
         pattern=budgets.AMOUNT_PATTERN,
     ),
     "delete_transcripts": _REF,

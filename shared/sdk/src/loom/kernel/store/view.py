@@ -82,7 +82,7 @@ class PauseView(Protocol):
         """Return the pauses that have ended by `now`, and for which a park waits, by namespace and number."""
 
     def held_parks(self, pause: c.Pause, after: int, last: int, limit: int) -> tuple[tuple[int, Head], ...]:
-        """Return the heads that are parked for this pause, each after its place, from above `after` up to `last`."""
+        """Return the heads that are parked for this pause, each after its position, from above `after` up to `last`."""
 
 
 class View(BudgetView, FlowControlView, PauseView, Protocol):

@@ -45,8 +45,8 @@ class Commands:
 
     def format(self, verb: str, /, *arguments: str, **options: Option) -> str:
         """Return a command that talks to the server: `format("send", "o-1", "paid", key="7")`."""
-        place = {"namespace": self.namespace, "url": self.url, "env_file": self.env_files}
-        return self.format_local(verb, *arguments, **options, **place)
+        address = {"namespace": self.namespace, "url": self.url, "env_file": self.env_files}
+        return self.format_local(verb, *arguments, **options, **address)
 
     def format_local(self, verb: str, /, *arguments: str, **options: Option) -> str:
         """Return a command that has no server, such as `loom new`."""

@@ -21,7 +21,7 @@ from loom.kernel.text.tracebacks import Frame, is_of_library, locate_frame
 from loom.misuse import as_misuse, is_misuse
 from loom.worker.commands.outcomes import ResultTooLarge
 
-MESSAGE_CHARS_MAX = 400  # of the reason for a block, which also has to contain the place and some advice
+MESSAGE_CHARS_MAX = 400  # of the reason for a block, which also has to contain the location and some advice
 
 _BUILT_IN = (TypeError, AttributeError, NameError, LookupError, ImportError, AssertionError, RecursionError)
 _OF_LOOM = (pydantic.ValidationError, ResultTooLarge, TooLarge, LoopRunning, NotReplaySafe, UnsupportedValue)
@@ -67,8 +67,8 @@ def outline_error(error: BaseException, default: Frame | None = None, *, with_so
 
     `default`: the line for an error that has no line in the user's code.
     """
-    place = locate_error(error, default)
-    return name_error(error) + (f" at {place.describe(with_source=with_source)}" if place else "")
+    location = locate_error(error, default)
+    return name_error(error) + (f" at {location.describe(with_source=with_source)}" if location else "")
 
 
 def explain_error(error: BaseException, default: Frame | None = None) -> str:
@@ -91,8 +91,8 @@ def locate_error(error: BaseException, default: Frame | None = None) -> Frame | 
 
     If a failed step or child has no such line, as in an agent's call of its model, the line that awaited it counts.
     """
-    if isinstance(error, NotReplaySafe) and isinstance(error._place, Frame):
-        return error._place
+    if isinstance(error, NotReplaySafe) and isinstance(error._location, Frame):
+        return error._location
     own = [error.traceback] if isinstance(error, StepFailed | ChildFailed) else []
-    places = [*map(locate_frame, (*own, "".join(traceback.format_tb(error.__traceback__)))), default]
-    return min(filter(None, places), key=lambda place: is_of_library(place.file), default=None)
+    locations = [*map(locate_frame, (*own, "".join(traceback.format_tb(error.__traceback__)))), default]
+    return min(filter(None, locations), key=lambda location: is_of_library(location.file), default=None)

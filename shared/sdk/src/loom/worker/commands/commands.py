@@ -94,7 +94,7 @@ class RunStep:
         return {key: thaw(value) for key, value in self.frozen.items()}
 
     def name_argument(self, key: str) -> str:
-        """Return the name of the parameter for an index or keyword, or its place if there is no such parameter."""
+        """Return the name of the parameter for an index or keyword, or its position if there is no such parameter."""
         if not key.isdecimal():
             return key
         return (locate_parameters(self.step.plain) or Parameters("")).locate_name(int(key)) or f"args[{key}]"

@@ -120,12 +120,12 @@ class Fingerprint:
         else:
             old, keys = now, _SOLE
         try:  # the values show whether a name has kept its meaning, so all count as keywords
-            places = follow_names(old, now, map(_read_key, keys), old.names)
+            positions = follow_names(old, now, map(_read_key, keys), old.names)
         except MeaningChanged:
             return None
         if not self._is_of_child:  # a child's own replay warns, with the child's name
-            warn_of_renames(self._name, old, now, places)
-        logged = {place: str(key) for key, place in places.items()}
+            warn_of_renames(self._name, old, now, positions)
+        logged = {position: str(key) for key, position in positions.items()}
         return {key: logged.get(now.prefer_index(_read_key(key)), f"new {key}") for key in self._keys}
 
     def _outline_frozen(self, value: Frozen) -> Any:

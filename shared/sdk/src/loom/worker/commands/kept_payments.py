@@ -46,7 +46,7 @@ class KeptPayments:
         self._commands = commands
         self._loop = commands.loop
         self._cancelled: set[str] = set()  # the commands that had started when a cancel came
-        self._place: Frame | None = None  # at which the function got that cancel
+        self._location: Frame | None = None  # at which the function got that cancel
         self._failures: dict[str, _Failure] = {}  # the last of each branch
         self._losers: dict[str, list[WatchedTask]] = {}  # by command: the tasks around it that had lost at its result
 
@@ -86,8 +86,8 @@ class KeptPayments:
     def apply_cancel(self, steps: Iterable[str]) -> None:
         """Remember that a cancel interrupts the work for which the commands with these ids pay."""
         self._cancelled.update(steps)
-        if self._cancelled and self._place is None:  # at the return, the function no longer has a line to warn of
-            self._place = self._loop.locate_branch("0")
+        if self._cancelled and self._location is None:  # at the return, the function no longer has a line to warn of
+            self._location = self._loop.locate_branch("0")
 
     @property
     def has_cancelled(self) -> bool:
@@ -118,7 +118,7 @@ class KeptPayments:
         cancelled = [step for step in unconfirmed if step.id in self._cancelled]
         if cancelled:
             names = _join_names(cancelled)
-            warn(f"the workflow has returned despite a cancel, so {names} isn't undone: {_ADVICE}", self._place)
+            warn(f"the workflow has returned despite a cancel, so {names} isn't undone: {_ADVICE}", self._location)
             return
 
         unlisted = [step for step in unconfirmed if not self.why_kept(step)]
@@ -155,10 +155,10 @@ class KeptPayments:
 
         The first dict has the failures that the branch has caught. The second has those of the branches below it.
         """
-        last: dict[str, int] = {}  # by branch: the place of the last call in or below it
-        for place, command in enumerate(self._commands.by_id.values()):
+        last: dict[str, int] = {}  # by branch: the position of the last call in or below it
+        for position, command in enumerate(self._commands.by_id.values()):
             if _goes_on(command):
-                last |= dict.fromkeys(_list_with_main(command.branch), place)
+                last |= dict.fromkeys(_list_with_main(command.branch), position)
 
         caught: dict[str, _Failure] = {}
         below: dict[str, _Failure] = {}

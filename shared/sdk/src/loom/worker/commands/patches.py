@@ -24,7 +24,7 @@ _ALWAYS_BINDING = TERMINAL_KINDS | {
 
 
 class Patches:
-    """The patches of one run. A patch is on if the log has it, or if no code has got past its place yet."""
+    """The patches of one run. A patch is on if the log has it, or if no code has got past its position yet."""
 
     def __init__(self) -> None:
         self.seq = 0  # of the event that the workflow function is getting
@@ -40,7 +40,7 @@ class Patches:
 
     @property
     def is_unbound(self) -> bool:
-        """True if no code has got past this place, so that no event depends on what the function does now."""
+        """True if no code has got past this position, so that no event depends on what the function does now."""
         return self.seq >= self._bound_until
 
     def is_untried(self) -> bool:
@@ -72,7 +72,7 @@ class Patches:
         return self.decided[name]
 
     def recognise(self, name: str, called: str, branch: str, made: Container[str]) -> None:
-        """Turn an undecided patch on if the log has a call of this name at the place where `branch` is now.
+        """Turn an undecided patch on if the log has a call of this name at the position where `branch` is now.
 
         `made`: the ids of the function's commands so far.
         """
@@ -84,7 +84,7 @@ class Patches:
     def decide_for_user(self, name: str, *, is_in_map: bool) -> bool:
         """Decide a `ctx.patched`.
 
-        In the rerun of a batch, a new patch stays off if the old run got past its place, even after the end of the
+        In the rerun of a batch, a new patch stays off if the old run got past its position, even after the end of the
         copied log.
         """
         if self._had_completed or (self._had_items and is_in_map):

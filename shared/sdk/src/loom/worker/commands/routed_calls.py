@@ -47,9 +47,9 @@ def pack_call(command: Command, execution_id: str, key: str, retry: Retry, conve
     step, (args, kwargs) = command.request.step, command.request.copy_arguments()
     names = Binding(step.plain, [*range(len(args)), *kwargs], None, kwargs, has_context=False).names
 
-    def pack(place: int | str, value: Any) -> list[RawJson]:
-        subject = f"the argument {names[place]} of step {step.name}"
-        packed = converter.pack(value, subject, read_annotation(step.plain, names[place]))
+    def pack(position: int | str, value: Any) -> list[RawJson]:
+        subject = f"the argument {names[position]} of step {step.name}"
+        packed = converter.pack(value, subject, read_annotation(step.plain, names[position]))
         return [packed.json] if packed.types is None else [packed.json, packed.types]
 
     call = {
@@ -96,19 +96,19 @@ def unpack_arguments(call: Form, step: Step[..., Any, Any], converter: Converter
         raise error.about(f"the arguments of step {step.name}") from None
     names = binding.names
 
-    def unpack(place: int | str, form: Any, types: Any = None) -> Any:
-        subject = f"the argument {names[place]} of step {step.name}"
+    def unpack(position: int | str, form: Any, types: Any = None) -> Any:
+        subject = f"the argument {names[position]} of step {step.name}"
         note = None if types is None else RawJson.of(types)
         try:
-            return converter.unpack(form, note, read_annotation(step.plain, names[place]), subject)
+            return converter.unpack(form, note, read_annotation(step.plain, names[position]), subject)
         except Exception as error:  # a validator may raise anything
-            if form is None and defaults_to_none(step.plain, names[place]):
+            if form is None and defaults_to_none(step.plain, names[position]):
                 return None  # as for `name: str = None`
             if isinstance(error, ValueError):
                 error.add_note(f"{subject} doesn't fit its annotation:")
             raise
 
-    args, kwargs = binding.arrange({place: unpack(place, *packed) for place, packed in stored.items()})
+    args, kwargs = binding.arrange({position: unpack(position, *packed) for position, packed in stored.items()})
     return tuple(args), kwargs
 
 

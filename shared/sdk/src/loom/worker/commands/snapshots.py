@@ -119,7 +119,7 @@ class Snapshot:
         memo = self._shared | stand_ins
         copies = _copy_arguments(self.frozen_args, self.frozen_kwargs, memo, _copy_others)
         if not in_columns.isdisjoint(memo):
-            # An object is both in a column and outside. The step must find one object at both places, too.
+            # An object is both in a column and outside. The step must find one object at both positions, too.
             copies = _copy_arguments(args, kwargs, self._shared | stand_ins, _copy)
         self.frozen_args, self.frozen_kwargs = copies
 

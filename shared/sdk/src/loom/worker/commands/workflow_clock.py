@@ -12,7 +12,7 @@ from loom.worker.commands.patches import Patches
 LATE_MS = 1_000  # a shorter wait for a worker isn't worth an event
 
 Moment = tuple[Instant, int]
-"""A place in the log: the newest time of an event, and how many further events the function has got at that time.
+"""A position in the log: the newest time of an event, and how many further events the function has got at that time.
 
 A sequence wouldn't do, because the copy in a rerun has other sequences.
 """
@@ -50,7 +50,7 @@ class WorkflowClock:
             # An earlier reading also counts if a deploy has removed its call, or later calls would get other times.
             self._now = max(self._now, self._recorded.pop()[1])
 
-        if read_store is None or not self._is_new_place():
+        if read_store is None or not self._is_new_position():
             return self._now
         now = read_store()
         if now > self._now + LATE_MS:
@@ -58,7 +58,7 @@ class WorkflowClock:
             self._defaults.add_number(f"{_PREFIX}{moment[0]}.{moment[1]}", now)
         return self._now
 
-    def _is_new_place(self) -> bool:
+    def _is_new_position(self) -> bool:
         """Return whether no event depends on the time that the function reads here."""
         if not self._patches.is_unbound:
             return False

@@ -52,7 +52,7 @@ def step_started(command: Command, news: p.News, *, has_codec: bool) -> NewEvent
     if step and step.step._input and (input_digest := command.digest_input()):
         payload["input_digest"] = input_digest
     if command.under:
-        _add_place(payload, command)
+        _add_position(payload, command)
     return NewEvent(kind=K.STEP_STARTED, payload=encode({**payload, **news}))
 
 
@@ -75,7 +75,7 @@ def event_written(command: Command, at: Instant) -> NewEvent:
     payload = p.StepCompleted(command=command.id, type=command.request.TYPE)
     _add_arguments(payload, command)
     if command.under:
-        _add_place(payload, command)
+        _add_position(payload, command)
     return _completed({**payload, "at": at})
 
 
@@ -211,7 +211,7 @@ def add_doubt(event: NewEvent) -> NewEvent:
 
 
 def cancel_heard(request: Sequence, at: Instant, *, is_idle: bool = False, is_cut: bool = False) -> NewEvent:
-    """Build the event that fixes the place in the log where the workflow gets this cancel request."""
+    """Build the event that fixes the position in the log where the workflow gets this cancel request."""
     payload = p.CancelHeard(request=request, at=at)
     if is_idle:
         payload["idle"] = True
@@ -246,7 +246,7 @@ def message_consumed(command: Command, message_id: str) -> NewEvent:
 
 
 def batch_ended(command: Command, set_aside: list[int], at: Instant) -> NewEvent:
-    """Build the event that passes the consumed messages to a batch, without those at the places `set_aside`."""
+    """Build the event that passes the consumed messages to a batch, without those at the positions `set_aside`."""
     return _completed({"command": command.id, "type": command.request.TYPE, "set_aside": set_aside, "at": at})
 
 
@@ -281,7 +281,7 @@ def _add_arguments(payload: p.OfCall, command: Command) -> None:
         payload["arguments"] = details
 
 
-def _add_place(payload: p.OfCall, command: Command) -> None:
+def _add_position(payload: p.OfCall, command: Command) -> None:
     """Add the ids of the tool calls around the command. A model has chosen the ids, so they are cleaned first."""
     payload["under"] = {"calls": [make_line(str(id)) for id in command.under]}
     if isinstance(command.request, ChildRequest):

@@ -26,7 +26,7 @@ _TRIGGERS = frozenset({EventKind.EXECUTION_STARTED, EventKind.EXECUTION_RESUMED,
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Origin:
-    """The place of a segment among the traces.
+    """The position of a segment among the traces.
 
     - `parent`: the trace context that the segment continues, or None for a new trace
     - `links`: span links as pairs of name (`park` or `cause`) and trace context

@@ -1,4 +1,4 @@
-"""The places in a workflow function from which a step, child or task was made. These places identify cleanups."""
+"""The locations in a workflow function from which a step, child or task was made. These locations identify cleanups."""
 
 from __future__ import annotations
 

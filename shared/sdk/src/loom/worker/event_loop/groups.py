@@ -64,7 +64,7 @@ def result_of(policy: Policy, on_error: OnError, arrivals: Arrivals) -> Any:
     """
     if on_error == "collect":
         return _in_order(arrivals)
-    results = [(place, came) for place, came in arrivals if not isinstance(came, BaseException)]
+    results = [(position, came) for position, came in arrivals if not isinstance(came, BaseException)]
     needed = {"all": len(arrivals), "any": 1}.get(str(policy), policy)
     if len(results) < int(needed):
         raise next(came for came in _in_order(arrivals) if isinstance(came, BaseException))

@@ -30,7 +30,7 @@ from loom.worker.event_loop.tasks import WorkflowFuture, WorkflowTask
 from loom.worker.event_loop.threaded import describe_function, locate_call_of_anyio
 from loom.worker.mistakes.finalizers import is_finalizing
 from loom.worker.mistakes.findings import UNCHECKED, Findings
-from loom.worker.mistakes.own_code import make_place, walk_callers
+from loom.worker.mistakes.own_code import make_location, walk_callers
 
 if TYPE_CHECKING:
     from loom.worker.mistakes.watcher import Watcher
@@ -233,8 +233,8 @@ class WorkflowLoop(_Abstract):  # type: ignore[misc]
         if self.is_detached:
             self._refuse(Detached())
         else:
-            place = self.findings.own.locate(walk_callers(sys._getframe())) if self.findings else None
-            error = NotReplaySafe(call, instead)._at(place)
+            location = self.findings.own.locate(walk_callers(sys._getframe())) if self.findings else None
+            error = NotReplaySafe(call, instead)._at(location)
             self._poison(error)
             self._refuse(error)
 
@@ -265,7 +265,7 @@ class WorkflowLoop(_Abstract):  # type: ignore[misc]
         if (call := name_failed_call(error)) and (findings := self.findings) and findings.is_new():
             lines = [each for each in traceback.walk_tb(error.__traceback__) if findings.own.has(each[0])]
             self._poison(
-                NotReplaySafe(call, "a step")._at(make_place(lines[-1][0].f_code, lines[-1][1]) if lines else None)
+                NotReplaySafe(call, "a step")._at(make_location(lines[-1][0].f_code, lines[-1][1]) if lines else None)
             )
 
     def locate_branch(self, branch: str) -> Frame | None:
@@ -273,8 +273,8 @@ class WorkflowLoop(_Abstract):  # type: ignore[misc]
         if self.findings is None:
             return None
         tasks = [task for task in reversed(self._open.values()) if f"{branch}.".startswith(f"{task.branch}.")]
-        places = (self.findings.own.locate_wait(task.get_coro()) for task in tasks)
-        return next(filter(None, places), None) or self.findings.own.locate_definition()
+        locations = (self.findings.own.locate_wait(task.get_coro()) for task in tasks)
+        return next(filter(None, locations), None) or self.findings.own.locate_definition()
 
     def locate_id_branch(self, branch: str) -> Frame | None:
         """Return the user's line as `locate_branch` does, but for the branch in a command's id."""

@@ -76,7 +76,7 @@ async def call_each(
     `count_end` gets each item that has ended, with its collected exception.
     """
     results: list[Any] = [None] * len(items)
-    running: dict[asyncio.Future[Any], list[int]] = {}  # with their places: items may share a future
+    running: dict[asyncio.Future[Any], list[int]] = {}  # with their positions: items may share a future
     ended = progress.ended
 
     async def take_next() -> None:
@@ -86,8 +86,8 @@ async def call_each(
         has_failed = member.cancelled() or member.exception() is not None
         if has_failed and raises(outcome):
             raise outcome
-        for place in running.pop(member):
-            results[place] = outcome
+        for position in running.pop(member):
+            results[position] = outcome
             progress.done += 1
             progress.failed += has_failed
             count_end(progress, member, outcome if has_failed else None)
@@ -96,7 +96,7 @@ async def call_each(
 
     choose_limit(progress)
     try:
-        for place, item in enumerate(items):
+        for position, item in enumerate(items):
             while len(running) >= progress.limit:
                 await take_next()
             progress.begun += 1
@@ -104,7 +104,7 @@ async def call_each(
             member = _as_future(begin(item), progress.name)
             if member not in running:
                 member.add_done_callback(ended.put_nowait)
-            running.setdefault(member, []).append(place)
+            running.setdefault(member, []).append(position)
         while running:
             await take_next()
     finally:

@@ -16,8 +16,8 @@ async def gather(members: Members, policy: groups.Policy, on_error: groups.OnErr
     try:
         while not groups.is_met(policy, on_error, arrivals, len(members)):
             await asyncio.wait(pending.values(), return_when=asyncio.FIRST_COMPLETED)
-            came = [place for place, member in pending.items() if member.done()]
-            arrivals += [(place, _read_outcome(pending.pop(place))) for place in came]
+            came = [position for position, member in pending.items() if member.done()]
+            arrivals += [(position, _read_outcome(pending.pop(position))) for position in came]
     finally:
         for member in pending.values():
             member.cancel()

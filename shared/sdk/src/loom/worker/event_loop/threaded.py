@@ -15,7 +15,7 @@ CALLERS_MAX = 6  # how many stack frames are searched for the function of anyio
 
 
 def describe_function(function: Any, args: Sequence[Any]) -> str:
-    """Return the name and place of the function behind all wrappers, such as `route (graph.py:12)`."""
+    """Return the name and location of the function behind all wrappers, such as `route (graph.py:12)`."""
     for _ in range(WRAPPERS_MAX):
         closure = _read_closure(function)
         owner = getattr(function, "__self__", closure.get("self"))

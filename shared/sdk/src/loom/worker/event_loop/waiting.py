@@ -22,10 +22,10 @@ async def gather(members: Members, policy: groups.Policy, on_error: groups.OnErr
     arrivals: list[tuple[int, Any]] = []
     failed = 0
 
-    def is_met(place: int, member: asyncio.Future[Any]) -> bool:
+    def is_met(position: int, member: asyncio.Future[Any]) -> bool:
         nonlocal failed
         came = outcome_of(member)
-        arrivals.append((place, came))
+        arrivals.append((position, came))
         failed += isinstance(came, BaseException)
         return groups.is_enough(policy, on_error, len(arrivals) - failed, failed, members=len(members))
 
@@ -81,12 +81,12 @@ async def _until(is_enough: Callable[[int, asyncio.Future[Any]], bool], members:
     """
     enough = asyncio.get_running_loop().create_future()
 
-    def look(place: int, member: asyncio.Future[Any]) -> None:
-        if not enough.done() and is_enough(place, member):
+    def look(position: int, member: asyncio.Future[Any]) -> None:
+        if not enough.done() and is_enough(position, member):
             enough.set_result(None)
 
-    for place, member in enumerate(members):
-        member.add_done_callback(partial(look, place))
+    for position, member in enumerate(members):
+        member.add_done_callback(partial(look, position))
     await enough
 
 

@@ -47,19 +47,19 @@ class Findings:
         self.raised: list[BaseException] = []  # the errors that the function has got with the current event
         self._block = block
 
-    def report(self, error: NotReplaySafe, place: Frame | None) -> bool:
+    def report(self, error: NotReplaySafe, location: Frame | None) -> bool:
         """Warn of a mistake, or block the execution. Return whether the mistake's effect must not happen."""
         if UNCHECKED.get():
             return False
-        if not self.has_blocked and not (self.is_strict and place not in self.passed and self.is_new()):
-            self.passed.add(place)
-            warn(str(error), place)
+        if not self.has_blocked and not (self.is_strict and location not in self.passed and self.is_new()):
+            self.passed.add(location)
+            warn(str(error), location)
             return False
         if self.is_closing:
-            warn(str(error), place)
+            warn(str(error), location)
         elif not self.has_blocked:
             self.has_blocked = True
-            self._block(error._at(place))
+            self._block(error._at(location))
         return True
 
     def check_new_errors(self, *, is_replaying: bool) -> None:
@@ -73,8 +73,8 @@ class Findings:
         """Warn if the error has passed an `except` clause that seems to be meant for it. The program may be right."""
         from loom.worker.mistakes.missed_handlers import list_missed
 
-        for text, place in list_missed(error, self.own):
-            warn(text, place)
+        for text, location in list_missed(error, self.own):
+            warn(text, location)
 
     def report_caller(self, text: str) -> None:
         """Report a mistake in the user's line that is running."""
@@ -91,14 +91,14 @@ def leave_unchecked() -> Iterator[None]:
         UNCHECKED.reset(token)
 
 
-def warn(text: str, place: Frame | None = None) -> None:
-    """Log a warning once per place, or once per text if there is no place."""
-    if (key := place or text) in _warned:
+def warn(text: str, location: Frame | None = None) -> None:
+    """Log a warning once per location, or once per text if there is no location."""
+    if (key := location or text) in _warned:
         return
     if len(_warned) >= WARNINGS_MAX:
         _warned.clear()
         _untaken.clear()
-    line = text if place is None else f"{place.describe()}: {text}"
+    line = text if location is None else f"{location.describe()}: {text}"
     _warned[key] = None
     _untaken.append(line)
     logger.warning("%s", line)

@@ -13,7 +13,7 @@ from types import CodeType, FrameType
 
 from loom.errors import ChildFailed, ExecutionFailed, MessageTimeout, StepFailed
 from loom.kernel.text.tracebacks import Frame
-from loom.worker.mistakes.own_code import OwnCode, make_place
+from loom.worker.mistakes.own_code import OwnCode, make_location
 from loom.worker.mistakes.sources import evaluate, read_source
 
 
@@ -33,7 +33,7 @@ def _locate_missed(failed: BaseException, frame: FrameType, line: int) -> tuple[
             return None
         for cls in classes:
             if reason := _why_missed(failed, cls):
-                return f"this clause misses {reason}", make_place(frame.f_code, names[0].lineno)
+                return f"this clause misses {reason}", make_location(frame.f_code, names[0].lineno)
     return None
 
 

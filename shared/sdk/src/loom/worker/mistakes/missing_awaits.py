@@ -9,7 +9,7 @@ from types import CodeType, CoroutineType, FrameType
 from typing import Any
 
 from loom.worker.mistakes.findings import Findings, Mistake
-from loom.worker.mistakes.own_code import make_place, name_module
+from loom.worker.mistakes.own_code import make_location, name_module
 from loom.worker.mistakes.sources import Use, read_source
 
 _DROPPED = "the workflow goes on without waiting for this call: write `await`, or use asyncio.create_task"
@@ -28,7 +28,9 @@ def check_future(findings: Findings, frame: FrameType | None, *, may_be_dropped:
         code = frame.f_code
         use = _find_use(kind, code, frame.f_lasti, code.co_filename)
         if use is Use.AS_VALUE or (use is Use.DROPPED and not may_be_dropped):
-            findings.report(Mistake(_AS_VALUE if use is Use.AS_VALUE else _DROPPED), make_place(code, frame.f_lineno))
+            findings.report(
+                Mistake(_AS_VALUE if use is Use.AS_VALUE else _DROPPED), make_location(code, frame.f_lineno)
+            )
         if use is not Use.RETURNED:
             return
         frame, kind = frame.f_back, ast.Await if code.co_flags & inspect.CO_COROUTINE else ast.Call
@@ -40,7 +42,7 @@ def check_child(findings: Findings, frame: FrameType | None) -> None:
         return
     code = frame.f_code
     if findings.own.has(frame) and _drops_result(code, frame.f_lasti, code.co_filename):
-        findings.report(Mistake(_ORPHAN), make_place(code, frame.f_lineno))
+        findings.report(Mistake(_ORPHAN), make_location(code, frame.f_lineno))
 
 
 def check_dropped(findings: Findings, frame: FrameType, coroutine: CoroutineType[Any, Any, Any]) -> None:
@@ -68,7 +70,7 @@ def _locate_caller(frame: FrameType | None) -> FrameType | None:
 
 def _report_coroutine(findings: Findings, code: CodeType, line: int, coroutine: CoroutineType[Any, Any, Any]) -> None:
     text = f"without `await`, {coroutine.__name__} never runs, and its call always counts as true: write `await`"
-    findings.report(Mistake(text), make_place(code, line))
+    findings.report(Mistake(text), make_location(code, line))
 
 
 # Equal code in two files has the same hash, so the caches also get the file.

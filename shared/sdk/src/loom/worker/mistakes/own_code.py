@@ -34,8 +34,8 @@ class OwnCode:
 
     def locate(self, frames: Iterable[FrameType]) -> Frame | None:
         """Return the user's line in the first of these frames that has one, or None."""
-        places = [make_place(frame.f_code, frame.f_lineno) for frame in frames if self.has(frame)]
-        return min(places, key=lambda place: place.file.startswith("<"), default=None)
+        locations = [make_location(frame.f_code, frame.f_lineno) for frame in frames if self.has(frame)]
+        return min(locations, key=lambda location: location.file.startswith("<"), default=None)
 
     def locate_wait(self, coroutine: Any) -> Frame | None:
         """Return the user's line at which a coroutine waits, or None."""
@@ -43,7 +43,7 @@ class OwnCode:
 
     def locate_definition(self) -> Frame | None:
         """Return the first line of the workflow function, or None if the function is Loom's."""
-        return make_place(self.code, self.code.co_firstlineno) if self.code and self._package != "loom" else None
+        return make_location(self.code, self.code.co_firstlineno) if self.code and self._package != "loom" else None
 
 
 @lru_cache(maxsize=4096)
@@ -67,7 +67,7 @@ def _list_installed(folder: Path) -> set[str]:
     return {name for record in records for name in re.findall(r"^[^/,]+", record, re.MULTILINE)}
 
 
-def make_place(code: CodeType, line: int) -> Frame:
+def make_location(code: CodeType, line: int) -> Frame:
     """Return a line of this code, with its source."""
     return Frame(code.co_filename, str(line), code.co_name, linecache.getline(code.co_filename, line).strip())
 

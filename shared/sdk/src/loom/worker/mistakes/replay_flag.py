@@ -8,7 +8,7 @@ from functools import lru_cache
 from types import CodeType, FrameType
 
 from loom.worker.mistakes.findings import Findings, Mistake
-from loom.worker.mistakes.own_code import make_place, walk_callers
+from loom.worker.mistakes.own_code import make_location, walk_callers
 from loom.worker.mistakes.sources import read_source
 
 _DEPENDS = (
@@ -23,7 +23,7 @@ def check_command(findings: Findings, frame: FrameType | None) -> None:
     for caller in filter(findings.own.has, walk_callers(frame)):
         code = caller.f_code
         if _depends(code, caller.f_lasti, code.co_filename):
-            findings.report(Mistake(_DEPENDS), make_place(code, caller.f_lineno))
+            findings.report(Mistake(_DEPENDS), make_location(code, caller.f_lineno))
 
 
 @lru_cache(maxsize=4096)

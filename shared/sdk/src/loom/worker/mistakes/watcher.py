@@ -121,10 +121,10 @@ class Watcher:
             return
         if not kind.is_anywhere and not all(module.startswith(WRAPPERS) for module in between):
             return
-        place = own.locate(callers)
-        if place not in self._findings.passed and _is_in_signal_handler(callers):
+        location = own.locate(callers)
+        if location not in self._findings.passed and _is_in_signal_handler(callers):
             return
-        if self._findings.report(NotReplaySafe(kind.call, kind.instead), place) and kind.has_effect:
+        if self._findings.report(NotReplaySafe(kind.call, kind.instead), location) and kind.has_effect:
             self._come_back(callers[len(between)])
             raise Stopped
 

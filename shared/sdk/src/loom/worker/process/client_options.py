@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
-from loom.buckets.opening import Place, open_large_values
+from loom.buckets.opening import Location, open_large_values
 from loom.buckets.port import Bucket
 from loom.client.destinations import LoopDestination
 from loom.client.executions import UNCHOSEN, Client
@@ -43,7 +43,7 @@ def choose_codec(store: object, option: Codec | None) -> Codec | None:
     return of_client if option is None else option
 
 
-def choose_bucket(store: object, option: Place | None) -> Bucket | None:
+def choose_bucket(store: object, option: Location | None) -> Bucket | None:
     """Return the worker's bucket for large values: that of the option, of its client, or of LOOM_LARGE_VALUES."""
     return store.large_values if option is None and isinstance(store, Client) else open_large_values(option)
 

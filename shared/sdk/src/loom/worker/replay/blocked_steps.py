@@ -73,8 +73,8 @@ class BlockedSteps:
         ids = ", ".join(command.id for command, _ in islice(steps, NAMED_MAX))
         more = f" and {len(steps) - NAMED_MAX} more" if len(steps) > NAMED_MAX else ""
         others = f" (the first of {len(steps)} blocked steps: {ids}{more})" if len(steps) > 1 else ""
-        error, place = steps[0][1], loop.locate_branch(steps[0][0].branch)
+        error, location = steps[0][1], loop.locate_branch(steps[0][0].branch)
         step = steps[0][0]
         is_item = step.at_bug == "block" and maps.is_collected(branch_in(step.id))
         advice = IF_BAD_DATA.format(error.type_name) if is_item else ""
-        return explain_error(error, place) + others + advice, outline_error(error, place) + others
+        return explain_error(error, location) + others + advice, outline_error(error, location) + others

@@ -106,8 +106,8 @@ class Comparison:
         return {(name_in(id), name) for id, call in self._calls.by_id.items() for name in call.defaults}
 
     def _add(self, difference: Difference, *, is_conditional: bool) -> None:
-        place = self._frames.locate(difference.branch) if difference.branch else None
-        self._found.append(replace(difference, place=place, is_conditional=is_conditional))
+        location = self._frames.locate(difference.branch) if difference.branch else None
+        self._found.append(replace(difference, place=location, is_conditional=is_conditional))
 
     def _track_arguments(self, call: Call) -> None:
         command = call.command

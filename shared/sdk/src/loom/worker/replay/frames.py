@@ -82,7 +82,7 @@ class Frames:
 
     def _list_branches(self, above: str | None = None) -> dict[str, list[FrameType]]:
         """Return the frames of all branches, or only of the branch `above` and its ancestors."""
-        if above is None or above not in self._tasks:  # each item of a large map may ask for its own place
+        if above is None or above not in self._tasks:  # each item of a large map may ask for its own location
             found = sorted((each for each in asyncio.all_tasks(self._loop) if isinstance(each, WorkflowTask)), key=hash)
             self._tasks = {task.branch: task for task in found}
         names = list(self._tasks) if above is None else list(iterate_branches(above))
@@ -93,16 +93,16 @@ class Frames:
 
 def locate_error(error: BaseException) -> SourceLine | None:
     """Return the line of the user's code that raised the error, or at which it arrived."""
-    if isinstance(error, NotReplaySafe) and (place := error._place):
-        return SourceLine(shorten_path(place.file), int(place.line), place.function)
+    if isinstance(error, NotReplaySafe) and (location := error._location):
+        return SourceLine(shorten_path(location.file), int(location.line), location.function)
     return locate_innermost(traceback.walk_tb(error.__traceback__))
 
 
 def locate_innermost(frames: Iterable[FrameLine]) -> SourceLine | None:
-    """Return the last place in the user's code, and prefer it to that of installed packages. None if there is none."""
-    places = [_make_source_line(frame, line) for frame, line in frames if _is_own(frame)]
-    own = [place for place in places if not _is_installed(place.file)]
-    return (own or places)[-1] if places else None
+    """Return the last location in the user's code, and prefer it to one in a package. None if there is none."""
+    locations = [_make_source_line(frame, line) for frame, line in frames if _is_own(frame)]
+    own = [location for location in locations if not _is_installed(location.file)]
+    return (own or locations)[-1] if locations else None
 
 
 def shorten_path(text: str) -> str:

@@ -15,7 +15,7 @@ Taken = dict[Command, list[Any]]
 def list_unended(taken: Taken) -> list[tuple[Command, list[int]]]:
     """Return the open batches with at least one valid message, each with the indexes of its invalid messages."""
     found = (
-        (command, [place for place, item in enumerate(items) if isinstance(item, StepFailed)])
+        (command, [position for position, item in enumerate(items) if isinstance(item, StepFailed)])
         for command, items in taken.items()
         if command.open
     )
@@ -24,7 +24,7 @@ def list_unended(taken: Taken) -> list[tuple[Command, list[int]]]:
 
 def build_result(command: Command, items: list[Any], set_aside: Collection[int], at: str) -> list[Any]:
     """Return the batch with the same messages as in the first run. Raises NonDeterminism if one no longer fits."""
-    result = [item for place, item in enumerate(items) if place not in set_aside]
+    result = [item for position, item in enumerate(items) if position not in set_aside]
     if unfit := next((item for item in result if isinstance(item, StepFailed)), None):
         actual = f"a type that one of them doesn't fit ({' '.join(unfit.message.split())})"
         raise NonDeterminism(f"{len(result)} messages for {command.label}", actual, at)

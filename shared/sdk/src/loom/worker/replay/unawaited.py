@@ -26,7 +26,7 @@ def report_unawaited(failed: list[Any], findings: Findings, *, may_block: bool) 
         if isinstance(error := future.exception(), MessageTimeout) or future.has_lost:
             continue
         text = f"nobody has awaited a call that failed ({name_error(error)}): await the step or its task"
-        place = locate_error(error) or findings.own.locate_definition()
+        location = locate_error(error) or findings.own.locate_definition()
         if may_block and not future.is_unchecked:
-            raise UnawaitedFailure(f"{text}, or resume to end the run all the same")._at(place)
-        warn(text, place)
+            raise UnawaitedFailure(f"{text}, or resume to end the run all the same")._at(location)
+        warn(text, location)

@@ -228,8 +228,8 @@ class Starter:
         try:
             yield
         except StepFailed as error:
-            if not error.traceback and (place := self._instance.loop.locate_branch(command.branch)):
-                error.traceback = place.format()
+            if not error.traceback and (location := self._instance.loop.locate_branch(command.branch)):
+                error.traceback = location.format()
             raise
 
 

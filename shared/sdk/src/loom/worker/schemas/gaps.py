@@ -1,4 +1,4 @@
-"""The places where pydantic accepts values that its JSON Schema forbids. A check by that schema would refuse them."""
+"""Where pydantic accepts values that its JSON Schema forbids. A check by that schema would refuse them."""
 
 from __future__ import annotations
 

@@ -114,7 +114,7 @@ def _encode(schema: dict[str, Any]) -> RawJson | None:
 
 
 class _Generator(WithHiddenChoices):
-    """Marks the places where a worker accepts more than the schema says. Leaves out defaults, which may be secrets."""
+    """Marks where a worker accepts more than the schema says. Leaves out defaults, which may be secrets."""
 
     @property
     def mode(self) -> JsonSchemaMode:
@@ -139,7 +139,7 @@ class _Generator(WithHiddenChoices):
         generated = super().generate_inner(schema)
         if self.mode != "validation" or not may_accept_more(schema, generated):
             return generated
-        if "ref" in schema and "$ref" in generated:  # other places refer to it, too
+        if "ref" in schema and "$ref" in generated:  # other locations refer to it, too
             self.resolve_ref_schema(generated)[UNCHECKED] = True
         return self._mark(generated)
 

@@ -14,7 +14,7 @@ from loom.kernel.model.raw_json import RawJson, encode
 logger = logging.getLogger("loom.worker.reporter")
 
 Send = Callable[[str, int, RawJson], Awaitable[None]]
-"""Stores values of a step, given its id, the place of the first value, and a JSON array."""
+"""Stores values of a step, given its id, the position of the first value, and a JSON array."""
 
 
 class Reporter:

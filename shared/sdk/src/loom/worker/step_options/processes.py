@@ -18,7 +18,7 @@ _DEFINED = "_loom_process_steps"
 
 
 class Address(NamedTuple):
-    """The place of a step's function. Its own name won't do, because decorators may have wrapped or hidden it."""
+    """The location of a step's function. Its own name won't do, because decorators may have wrapped or hidden it."""
 
     module: str
     """The module whose import defines the step."""

@@ -100,7 +100,7 @@ class StoredDeadLetter:
 
 
 def decode_dead_letter(record: ConsumerRecord) -> StoredDeadLetter:
-    """Read a record of the dead letters' topic. If its headers name no origin, its own place counts as the origin.
+    """Read a record of the dead letters' topic. If its headers name no origin, its own position counts as the origin.
 
     A record is only replayable if it came from one of Loom's topics. Otherwise anybody who may write dead letters could
     have records written to any topic.

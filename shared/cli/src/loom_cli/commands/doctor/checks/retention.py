@@ -45,10 +45,10 @@ async def _read_policies(url: str, default: RetentionPolicy) -> Policies:
 
 def _check_built_in(policies: Policies) -> Iterator[Finding]:
     """Find times that undercut the settings and equal the built-in ones, which release 0.1.0 stored if left out."""
-    for place in (place for place in policies.own if place.is_namespace):
+    for scope in (scope for scope in policies.own if scope.is_namespace):
         for ending in ENDINGS:
-            ms = policies.rule_of(place, ending).ms or 0
+            ms = policies.rule_of(scope, ending).ms or 0
             if ms == RetentionPolicy().ms_of(ending) and ms < (policies.rule_of(Target(), ending).ms or 0):
-                found = f"{place} keeps {ending.value} executions for {show_duration(ms)}"
+                found = f"{scope} keeps {ending.value} executions for {show_duration(ms)}"
                 fix = f"if it should follow LOOM_KEEP_{ending.name}, set it again without `{ending.value}`"
                 yield warn("retention", f"{found}, less than the default", fix)

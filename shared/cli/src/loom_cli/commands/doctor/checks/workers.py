@@ -49,10 +49,10 @@ async def _why_without_worker(store: EventStore, head: Head) -> c.Reason | None:
 
 def _report(heads: list[Head], reason: c.Reason, commands: Commands) -> Finding:
     first = heads[0]
-    place, waiting = f"queue {first.queue} in namespace {first.namespace}", f"executions waiting: {len(heads)}"
+    where, waiting = f"queue {first.queue} in namespace {first.namespace}", f"executions waiting: {len(heads)}"
     if reason.count:
-        found = f"all that poll {place} are too old for replay rules {first.replay}; {waiting}"
+        found = f"all that poll {where} are too old for replay rules {first.replay}; {waiting}"
         return wrong(f"worker for {first.workflow_key}", found, "upgrade Loom in these workers")
-    found = f"none polls {place}; {waiting}"
+    found = f"none polls {where}; {waiting}"
     command = commands.format_remedy(first, reason, first.queue)
     return wrong(f"worker for {first.workflow_key}", found, f"run `{command}`")

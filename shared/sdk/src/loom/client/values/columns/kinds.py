@@ -1,4 +1,4 @@
-"""The kinds of columns. A column has the values at one place of a value, in the order in which a walk meets them."""
+"""The kinds of columns. A column has the values at one position of a value, in the order in which a walk meets them."""
 
 from __future__ import annotations
 

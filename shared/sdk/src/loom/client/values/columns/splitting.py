@@ -53,8 +53,8 @@ _flatten = chain.from_iterable
 def split(value: Any, seen: set[int] | None = None) -> Column:
     """Return a column with this one value.
 
-    `seen` gets the ids of the lists, dicts and records in the columns. If one of them turns up again at another place,
-    it is among the `Others` there.
+    `seen` gets the ids of the lists, dicts and records in the columns. If one of them turns up again at another
+    position, it is among the `Others` there.
     """
     return _split([value], _locate_whole, set() if seen is None else seen, DEPTH_MAX)
 
@@ -153,7 +153,7 @@ def _split_mutables(values: list[Any], locate: Locate, seen: set[int], depth: in
     if len(ids) < len(values):
         return _split_repeats(values, locate, seen, depth)
     if not ids.isdisjoint(seen):
-        # The value may contain itself. Or it has one object at two places, and so must a copy.
+        # The value may contain itself. Or it has one object at two positions, and so must a copy.
         return Others(values, locate)
     cls = type(values[0])
     if cls is dict:
@@ -169,9 +169,9 @@ def _split_repeats(values: list[Any], locate: Locate, seen: set[int], depth: int
     firsts: dict[int, int] = {}
     for index, value in enumerate(values):
         firsts.setdefault(id(value), index)
-    places = {key: place for place, key in enumerate(firsts)}
+    positions = {key: position for position, key in enumerate(firsts)}
     part = _split_some(values, list(firsts.values()), locate, seen, depth)
-    return Merged([places[id(value)] for value in values], parts={0: part})
+    return Merged([positions[id(value)] for value in values], parts={0: part})
 
 
 def _split_lists(values: list[Any], locate: Locate, seen: set[int], depth: int) -> Column:

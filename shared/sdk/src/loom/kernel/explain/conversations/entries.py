@@ -55,7 +55,7 @@ class Turn(Entry):
     hides_calls: bool = False  # the answer is coded or missing, so only their steps show them
 
     def add_call(self, call: Call) -> None:
-        call.place = self.seq, len(self.calls)
+        call.position = self.seq, len(self.calls)
         self.calls.append(call)
 
 
@@ -73,7 +73,7 @@ class Call(Entry):
     """A call of a tool, or a handoff to another agent."""
 
     id: str
-    place: tuple[int, ...] = ()  # the sequence of its turn, and its index there; unlike `seq` it never changes
+    position: tuple[int, ...] = ()  # the sequence of its turn, and its index there; unlike `seq` it never changes
     name: str = ""
     arguments: Content | None = None
     result: Content | None = None

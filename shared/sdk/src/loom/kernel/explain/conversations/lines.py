@@ -26,7 +26,7 @@ class Tree:
     rows: Mapping[int, Row]  # by sequence
     path: tuple[int, ...] = ()  # the sequences of the rows that lead from the root to it
     children: dict[int, Tree] = field(default_factory=dict)  # by the sequences of their rows
-    repeats: set[int] = field(default_factory=set)  # the rows of children that the tree has at another place
+    repeats: set[int] = field(default_factory=set)  # the rows of children that the tree has at another position
     reports: Mapping[str, Sequence[Any]] = field(default_factory=dict)  # by command
 
 
@@ -130,13 +130,13 @@ def _add_entry(lines: list[Line], entry: Entry, tree: Tree, depth: int) -> Total
 def _sort_by_run(entries: Iterable[Entry]) -> list[Entry]:
     """Keep the turns of each run together. Other entries stay behind the turn that precedes them in the log."""
     firsts: dict[str, int] = {}
-    places = {}
-    place = 0
+    positions = {}
+    position = 0
     for entry in sorted(entries, key=_find_beginning):
         if isinstance(entry, Turn):
-            place = firsts.setdefault(entry.run, entry.seq) if entry.run else entry.seq
-        places[entry] = place
-    return sorted(places, key=places.__getitem__)
+            position = firsts.setdefault(entry.run, entry.seq) if entry.run else entry.seq
+        positions[entry] = position
+    return sorted(positions, key=positions.__getitem__)
 
 
 def _find_beginning(entry: Entry) -> int:

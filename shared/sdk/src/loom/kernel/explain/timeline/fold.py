@@ -57,21 +57,23 @@ class Timeline:
 
     def __init__(self) -> None:
         self.runnable_at: dict[Token, int] = {}
-        self.children: dict[str, int] = {}  # the places of their rows, by key
-        self._rows: dict[int, Row] = {}  # by place, in the order in which they began
-        self._places = 0
+        self.children: dict[str, int] = {}  # the positions of their rows, by key
+        self._rows: dict[int, Row] = {}  # by position, in the order in which they began
+        self._positions = 0
         self._open: dict[Key, int] = {}
         self._waits: set[Key] = set()
         self._tokens: dict[Key, Token] = {}  # under which the running attempts began
         self._labels: dict[str, str] = {}  # of the children that are about to start, by key
         self._resumed_at = 0  # 0 while it is parked
         self._starts = 1
-        self._debounced = 0  # the place of the one row for all later starts
+        self._debounced = 0  # the position of the one row for all later starts
 
     @property
     def rows(self) -> dict[int, Row]:
-        """The rows by their places. A timeout only has one if it has fired."""
-        return {place: row for place, row in self._rows.items() if not (_is_timeout(row) and row.ended_at is None)}
+        """The rows by their positions. A timeout only has one if it has fired."""
+        return {
+            position: row for position, row in self._rows.items() if not (_is_timeout(row) and row.ended_at is None)
+        }
 
     def add(self, event: Event) -> None:
         """Apply the next event of the log. Never raises: owners may write any payload."""
@@ -211,15 +213,15 @@ class Timeline:
             self._unblock_steps(event.recorded_at)
 
     def _unblock_steps(self, at: int) -> None:
-        for place in self._open.values():
-            if (row := self._rows[place]).state == "blocked":
-                self._rows[place] = replace(_end_wait(row, at), state="retrying", due_at=at)
+        for position in self._open.values():
+            if (row := self._rows[position]).state == "blocked":
+                self._rows[position] = replace(_end_wait(row, at), state="retrying", due_at=at)
 
     def _fire(self, event: Event, command: str) -> None:
         """End a timer. If it is the timeout of a wait that has a row, that row shows it."""
         self._begin_timer(event, command, None)
-        place = self._open["wait", command]
-        timer = self._rows[place]
+        position = self._open["wait", command]
+        timer = self._rows[position]
         self._end(("wait", command), event, "timed-out" if _is_timeout(timer) else "completed")
         if timer.name.endswith(f"~{TIMEOUT}"):
             prefix = command.rpartition("~")[0] + "/"
@@ -227,17 +229,17 @@ class Timeline:
             if len(limited) == 1:
                 self._end(limited[0], event, "timed-out")
             if len(limited) == 1 or timer.name.startswith("decision "):
-                del self._rows[place]
+                del self._rows[position]
 
     def _drop_waits(self, event: Event, keys: set[Key]) -> None:
         """End waits that the workflow has given up. No event says when, so take the last time that it woke up."""
         for key in keys:
-            place = self._open.pop(key)
-            row = self._rows[place]
+            position = self._open.pop(key)
+            row = self._rows[position]
             woke_at = self._resumed_at if self._resumed_at > row.began_at else event.recorded_at
-            self._rows[place] = replace(row, state="unfinished", ended_at=max(row.began_at, woke_at))
+            self._rows[position] = replace(row, state="unfinished", ended_at=max(row.began_at, woke_at))
             if _is_timeout(row):
-                del self._rows[place]
+                del self._rows[position]
         self._waits -= keys
 
     # Messages and approvals.
@@ -328,9 +330,9 @@ class Timeline:
     # The table of rows.
 
     def _add(self, row: Row) -> int:
-        self._places += 1
-        self._rows[self._places] = row
-        return self._places
+        self._positions += 1
+        self._rows[self._positions] = row
+        return self._positions
 
     def _begin(self, key: Key, row: Row) -> None:
         self._open[key] = self._add(row)

@@ -83,13 +83,13 @@ def _fold_middle(lines: list[Row | RowGroup]) -> list[Row | RowGroup]:
 
 
 def sort_by_task(rows: Sequence[Row]) -> list[Row]:
-    """Keep the rows of each task together, at the place of its first one."""
+    """Keep the rows of each task together, at the position of its first one."""
     firsts: dict[str, int] = {}
     keys = []
-    for place, row in enumerate(rows):
+    for position, row in enumerate(rows):
         parts = row.branch.split(".")
         tasks = (".".join(parts[:depth]) for depth in range(2, len(parts) + 1))
-        keys.append((*(firsts.setdefault(task, place) for task in tasks), place))
+        keys.append((*(firsts.setdefault(task, position) for task in tasks), position))
     return [rows[key[-1]] for key in sorted(keys)]
 
 

@@ -21,12 +21,12 @@ def list_rows(
     rows = timeline.rows
     inherited = []
     for edge in edges:
-        place = timeline.children.get(edge.child_key)
-        if place is None and head.link > 1:  # an earlier run has started it
+        position = timeline.children.get(edge.child_key)
+        if position is None and head.link > 1:  # an earlier run has started it
             workflow = edge.workflow and WorkflowKey.parse(edge.workflow).name
             inherited.append(_apply_edge(make_child(edge.child_key, "", workflow, head.created_at), edge))
-        elif place is not None and rows[place].ended_at is None and _is_of_edge(rows[place], edge):
-            rows[place] = _apply_edge(rows[place], edge)
+        elif position is not None and rows[position].ended_at is None and _is_of_edge(rows[position], edge):
+            rows[position] = _apply_edge(rows[position], edge)
     present = [row if row.ended_at is not None else _apply_head(row, head, now) for row in (*inherited, *rows.values())]
     present = _end_given_up(present, head)
     return sorted((*_list_worker_waits(timeline, head, owners, now), *present), key=lambda row: row.began_at)

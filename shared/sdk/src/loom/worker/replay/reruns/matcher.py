@@ -30,7 +30,7 @@ OTHER_ARGUMENTS = "has other arguments than in the old run"
 SETTLED = "may have been reversed, because its debt was dismissed or went to another run"
 NEW_KEY = f"{OTHER_ARGUMENTS}, where it got no result but may have had its effect"
 HIDDEN_ARGUMENTS = "has completed in the old run, but the workflow has changed and a closure hides its arguments"
-OTHER_PLACE = "has completed in the old run with the same arguments, but in another place"
+OTHER_POSITION = "has completed in the old run with the same arguments, but in another place"
 NEW_WORK = "is new to an item that had finished in the old run"  # event stores of 0.5.0 look for these words
 IDS_SHOWN = 5
 
@@ -52,7 +52,7 @@ class Matcher:
         self._rules = rules
         self._undone = set(payload.get("undone", ()))  # commands that run again without a question
         self._retried: set[str] = set()  # commands that the old run has begun, also if they get a new key now
-        self._same_tasks: set[str] = set()  # branches that have made a call of the old run in its place
+        self._same_tasks: set[str] = set()  # branches that have made a call of the old run in its position
         self._shifted: set[str] = set()  # names whose calls have come with other arguments
         self._finished: dict[str, list[str]] = {}  # by branch: the items of maps that had a result
         for id in payload.get("finished", ()):
@@ -65,7 +65,7 @@ class Matcher:
         if self._may_be_done_by_hand(command):
             self._choose_for_undo(command)
             return
-        own = self._track_place(command)
+        own = self._track_position(command)
         is_same = own is not None and own.digest == command.digest_input()
         key_id = None if is_same else self._keys.locate(command)
         self._choose_outcome(command, own, is_same=is_same, has_key=key_id is not None)
@@ -105,7 +105,7 @@ class Matcher:
     # Outcomes.
 
     def _choose_outcome(self, command: Command, own: Item | None, *, is_same: bool, has_key: bool) -> None:
-        """Take an item, or ask. `own`: the item in the command's place. `is_same`: it had the command's arguments."""
+        """Take an item, or ask. `own`: the item at the command's position. `is_same`: it had the same arguments."""
         name = name_in(command.id)
         if _tries_again(own, is_same=is_same, has_key=has_key) and (later := self._locate_later_success(command)):
             # The old run has made this call again after its failure. A success now would be the second one.
@@ -124,7 +124,7 @@ class Matcher:
         elif own is not None:
             self._ask_about_arguments(command, own)
         elif name in self._outcomes.asking and command.id not in self._undone:
-            # The old run may have done this work after its failure, in another place and with other arguments.
+            # The old run may have done this work after its failure, in another position and with other arguments.
             self._ask(command, None, AFTER_FAILURE)
 
     def _why_doubt_own(self, command: Command, own: Item) -> str | None:
@@ -132,7 +132,7 @@ class Matcher:
             return AFTER_FAILURE
         may_have_moved = self.is_patched or bool(self._shifted)
         if may_have_moved and command.hides_arguments and self._outcomes.counts[own.name] > 1:
-            # One customer could get the result of another customer, who had this place.
+            # One customer could get the result of another customer, who had this position.
             return HIDDEN_ARGUMENTS
         return None
 
@@ -141,9 +141,9 @@ class Matcher:
             return AFTER_FAILURE
         if twin.name not in self._shifted:
             # Nothing shows that the calls have moved, so this may be a second purchase of the same thing.
-            return OTHER_PLACE
+            return OTHER_POSITION
         if _is_of_agent(command) or self._is_ambiguous(command):
-            return OTHER_PLACE
+            return OTHER_POSITION
         return None
 
     def _ask(self, command: Command, item: Item | None, problem: str | None) -> None:
@@ -200,7 +200,7 @@ class Matcher:
         return None
 
     def _locate_twin(self, command: Command) -> Item | None:
-        """Return an unused item with the same arguments in another place, or None."""
+        """Return an unused item with the same arguments in another position, or None."""
         branch = branch_in(command.id)
         has_shifted = name_in(command.id) in self._shifted
         is_unique = has_shifted and self._outcomes.count_alike(command) == 1
@@ -277,7 +277,7 @@ class Matcher:
         if command.key is not None:  # as of an undo, whose key derives from that of its step
             return alike
         if alike is None:
-            return self._choose_key_of_place(command)
+            return self._choose_key_of_position(command)
         key = self._keys.unused[alike]
         if self._may_reverse_new_work(command, key):
             problem = OLD_CLEANUP
@@ -291,8 +291,8 @@ class Matcher:
             raise Question(command, problem, BlockCode.KEY)
         return alike if self._answers.keeps(name) else None
 
-    def _choose_key_of_place(self, command: Command) -> str | None:
-        """Decide on the key of the call that had this command's place, but other arguments."""
+    def _choose_key_of_position(self, command: Command) -> str | None:
+        """Decide on the key of the call that had this command's position, but other arguments."""
         key = self._keys.unused.get(command.id)
         if key in self._keys.settled:
             problem = f"{NEW_KEY}, and {SETTLED}"
@@ -330,7 +330,7 @@ class Matcher:
 
     def apply_call(self, command: Command, kept: str | None) -> None:
         """Remember a call that the log has, with the id of the item that the call has taken."""
-        self._track_place(command)
+        self._track_position(command)
         if kept in self._outcomes.unused:
             self._outcomes.use(command, self._outcomes.unused[kept])
 
@@ -349,8 +349,8 @@ class Matcher:
         for name in self._outcomes.settle(keys):
             self._answers.forget(name)
 
-    def _track_place(self, command: Command) -> Item | None:
-        """Remember whether the old run had the same arguments in the command's place. Return the unused item there."""
+    def _track_position(self, command: Command) -> Item | None:
+        """Remember whether the old run had the same arguments at the command's position. Return its unused item."""
         own = self._outcomes.locate_own(command)
         digest = own.digest if own else self._keys.digests.get(command.id)
         if digest == command.digest_input():

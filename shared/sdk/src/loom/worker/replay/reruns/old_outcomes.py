@@ -1,4 +1,4 @@
-"""The items of a result cache, which a call finds by its place or by its arguments."""
+"""The items of a result cache, which a call finds by its position or by its arguments."""
 
 from __future__ import annotations
 
@@ -34,7 +34,7 @@ class OldOutcomes:
                 self._call_counts[likeness] += 1
 
     def locate_own(self, command: Command) -> Item | None:
-        """Return the unused item with the command's place and name, whatever its arguments were."""
+        """Return the unused item with the command's position and name, whatever its arguments were."""
         request = command.request
         item = self.unused.get(request.key if isinstance(request, BeginChild) else command.id)
         if item is None or (item.type, item.name) != (request.TYPE, name_in(command.id)):
@@ -82,7 +82,7 @@ class OldOutcomes:
 def _list_likenesses(item: Item) -> tuple[_Likeness, ...]:
     """Return the item's lookup keys: one for its own branch, and one for any branch.
 
-    A child uses the digest of its input alone, because the digest of its command also covers its place.
+    A child uses the digest of its input alone, because the digest of its command also covers its position.
     """
     arguments = item.digest if item.child is None else item.child.input_digest
     return (item.name, arguments, item.branch), (item.name, arguments, None)
