@@ -926,7 +926,7 @@ MUTANTS = {
         partial(test_a_step_that_ends_or_aborts_its_transaction_commits_nothing, driver="asyncpg pool"),
     ),
     "attempt that is never given up": (
-        patch_function("next_turn", lambda _: 0, transactions.Receipt),
+        patch_function("next_number", lambda _: 0, transactions.Receipt),
         partial(test_a_hung_thread_cant_commit_after_its_end, end="cancel"),
     ),
     "rerun without doubt": (

@@ -210,10 +210,10 @@ async def a_timeout_and_a_decision_exclude_each_other(harness: Harness) -> None:
 @SUITE.case
 async def of_two_deciders_and_a_timeout_one_wins(harness: Harness) -> None:
     """I65: calls at the same time close the approval once, and only a winning decision is delivered."""
-    for turn in range(3):
+    for attempt_number in range(3):
         execution = await start_asking(harness)
         calls: list[c.Call[Any]] = [decide_call(execution, 1), decide_call(execution, 2)]
-        calls.insert(turn, execution.append_call(timed_out()))
+        calls.insert(attempt_number, execution.append_call(timed_out()))
 
         results = await run_concurrently(map(harness.store.ask, calls))
 

@@ -194,10 +194,10 @@ async def a_child_started_before_its_parents_end_is_closed(harness: Harness) -> 
 @SUITE.case
 async def a_child_started_during_its_parents_end_is_refused_or_closed(harness: Harness) -> None:
     """I59: a child started while its parent ends is either refused or closed."""
-    for turn in range(8):
+    for attempt_number in range(8):
         parent = await harness.start_owned()
         calls: list[Awaitable[Any]] = [parent.start_child("kid"), parent.append(event("EXECUTION_COMPLETED"))]
-        answers = await run_concurrently(calls[::-1] if turn % 2 else calls)
+        answers = await run_concurrently(calls[::-1] if attempt_number % 2 else calls)
 
         kids = [answer for answer in answers if isinstance(answer, Execution)]
         check_equal(list(await parent.edges()), ["kid"] * len(kids))

@@ -62,7 +62,7 @@ async def _run_one(harness: Harness, resumer: Resumer, schedule: tuple[int, ...]
     execution = await harness.start_parked()
     execution.credential = None
     ends = await run_schedule(harness.store, (resumer(execution), resumer(execution)), schedule)
-    name = "".join("AB"[turn] for turn in schedule)
+    name = "".join("AB"[player] for player in schedule)
 
     log = await execution.log()
     answers = [event for event in log if event.kind == "EXECUTION_RESUMED"]
@@ -122,7 +122,7 @@ def _add_pair(
             ends = await run_schedule(
                 harness.store, (_read_head_first(execution, calls[0]), _read_head_first(execution, calls[1])), schedule
             )
-            await check_result(execution, "".join("AB"[turn] for turn in schedule), ends)
+            await check_result(execution, "".join("AB"[player] for player in schedule), ends)
 
     SUITE.add(name, title, run)
 

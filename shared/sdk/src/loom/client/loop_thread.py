@@ -92,7 +92,7 @@ class LoopThread(Generic[T]):
 
 
 class _Mail(Generic[T]):
-    """Passes the items of one turn of the sender's loop to `send` together, apart for each caller's loop.
+    """Passes the items of one pass of the sender's loop to `send` together, apart for each caller's loop.
 
     One by one, each item would wake the other thread, and the store would make a statement for each call.
     """

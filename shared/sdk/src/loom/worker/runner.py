@@ -673,11 +673,11 @@ class Worker:
         )
 
     def _enlist(self, claimed: c.Claimed, requested_at: float, runtime: WorkerRuntime) -> None:
-        task = asyncio.create_task(self._dispatch_in_turn(claimed, requested_at, runtime))
+        task = asyncio.create_task(self._dispatch_with_place(claimed, requested_at, runtime))
         self._enlisted.add(task)
         task.add_done_callback(self._enlisted.discard)
 
-    async def _dispatch_in_turn(self, claimed: c.Claimed, requested_at: float, runtime: WorkerRuntime) -> None:
+    async def _dispatch_with_place(self, claimed: c.Claimed, requested_at: float, runtime: WorkerRuntime) -> None:
         """Run a claimed execution when it gets a place. If that takes long, leave it to other workers."""
         try:
             async with asyncio.timeout(STAY_S):

@@ -300,7 +300,7 @@ class Database:
             return await self._run(work, deadline, result)
 
     async def _run(self, work: Work[_T], deadline: float, result: asyncio.Future[_T]) -> _T:
-        """Set the result before the connection is back in the pool, which takes several turns of the event loop.
+        """Set the result before the connection is back in the pool, which takes several passes of the event loop.
 
         Not if others wait for a connection: the caller's next call would overtake them, again and again.
         """

@@ -308,7 +308,7 @@ MUTANTS = [
     (LocalChildren, "count_stay_s", "is None", "!= 0", test_a_cleanup_parks_so_that_its_deadline_stands_still),
     (Waits, "_consume_local", "IllegalTransition", "()", RERUN),
     (Worker, "_claim_for_free_places", "runtime.host.is_busy", "False", TAKEN),
-    (Worker, "_dispatch_in_turn", "STAY_S", "None", WRONG_GUESS),
+    (Worker, "_dispatch_with_place", "STAY_S", "None", WRONG_GUESS),
     (Worker, "_make_runtime", "context.run", "copy_context().run", SHORT_ONES),
 ]
 

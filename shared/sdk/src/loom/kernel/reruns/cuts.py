@@ -29,12 +29,12 @@ from loom.kernel.reruns.undos import (
 class Cut:
     """`start_at`: the command or child that was asked for or has failed. The cut may lie before its events.
 
-    `turn`: the event from which on the new run may differ. `is_for_undo`: an undone step has moved the cut back.
+    `differs_from`: the event from which on the new run may differ. `is_for_undo`: an undone step has moved the cut back.
     """
 
     seq: int
     start_at: str | None = None
-    turn: int = 0
+    differs_from: int = 0
     is_for_undo: bool = False
 
 
@@ -71,10 +71,10 @@ def choose_cut(
     # The copy must have neither a result that is replaced, nor the cancel, which would end the new run, too.
     ends = (entry for entry in log if entry.is_end)
     changed = (entry.seq for entry in ends if entry.command in replaced)
-    turn = min(wanted.seq, end, _locate_cancel(head, log) or end, *changed)
-    cut = Cut(turn, wanted.start_at, turn)
+    differs_from = min(wanted.seq, end, _locate_cancel(head, log) or end, *changed)
+    cut = Cut(differs_from, wanted.start_at, differs_from)
     is_left_to_loom = start_at is None and not replaced
-    if is_left_to_loom and (item := locate_failed_item(log, turn)):
+    if is_left_to_loom and (item := locate_failed_item(log, differs_from)):
         # The items that had failed before the run stopped would otherwise stay failed.
         cut = Cut(item.seq, item.subject, item.seq)
     return _avoid_undos(log, cut, replaced, lost, {*named, *settled})

@@ -83,7 +83,7 @@ class CachePlanner:
         """Return the cache and the keys. Behind an explicit `start_at`, only the names to keep go into the cache."""
         independent: set[Effect] = set()
         if guards(self.call):
-            independent = self.effects.list_independent(self.log[self.cut.turn - 1])
+            independent = self.effects.list_independent(self.log[self.cut.differs_from - 1])
         copied = set(self.selection.copied)
         left: list[Effect] = []
         undone: set[Entry] = set()
@@ -277,7 +277,7 @@ class CachePlanner:
         for item in _list_untaken(self.log, self.effects, rerun):
             if item in self.dropped:
                 continue
-            if self.cut.turn <= rerun.seq and item.status == "completed":
+            if self.cut.differs_from <= rerun.seq and item.status == "completed":
                 # This rerun begins earlier than the last one, so the outcome may depend on what changes now.
                 item = replace(item, asks=True)
             if not (item.asks and item.name in self.call.repeat_names):

@@ -43,7 +43,7 @@ from loom.worker.step_calls.stragglers import guard_shutdown
 from loom.worker.step_calls.threads import OVERDUE_S, HungThreads
 from loom.worker.step_calls.variables import make_step_variables
 from loom.worker.step_options.budgets import count_reservation
-from loom.worker.step_options.transactions import TURN, Turn
+from loom.worker.step_options.transactions import PERMISSION, Permission
 from loom.worker.steps import Step, retry_of
 from loom.worker.this_step import Ending, ReadTimes, ThisStep, WithWatchedKey, as_this_step
 
@@ -301,7 +301,7 @@ class Attempts:
     def launch(
         self,
         command: Command,
-        turn: Turn | None = None,
+        permission: Permission | None = None,
         must_announce: Announcing | None = None,
         borrower: Borrower | None = None,
     ) -> RunningAttempt:
@@ -331,8 +331,8 @@ class Attempts:
             _spending=None if reservation is None else reservation.spending,
         )
         retry, variables = retry_of(request.step, self._retry), make_step_variables(request.variables)
-        if turn is not None:
-            variables.run(TURN.set, turn)
+        if permission is not None:
+            variables.run(PERMISSION.set, permission)
         running = RunningAttempt(
             command, request, view, retry, variables, self._places, heartbeat=heartbeat, reservation=reservation
         )

@@ -53,7 +53,7 @@ class Captures:
         """Remember a call, and return the digests of its values by their names."""
         call = _Call(step)
         if call.cells:
-            # The step may still run or be retried when the loop moves on, and would then pay the next turn's item.
+            # The step may still run or be retried when the loop moves on, and would then pay the next pass's item.
             call.detach(call.cells.keys() & find_loop_variables(step.plain.__code__))
         origin = getattr(step.plain, "__code__", step.name)
         last = self._last.get(origin)

@@ -43,7 +43,7 @@ class Findings:
     def __init__(self, own: OwnCode, is_new: Callable[[], bool], block: Callable[[NotReplaySafe], None]) -> None:
         self.own = own
         self.is_new = is_new
-        self.passed: set[Frame | None] = set()  # these lines only cause warnings, also in later turns of a loop
+        self.passed: set[Frame | None] = set()  # these lines only cause warnings, also in later passes of a loop
         self.raised: list[BaseException] = []  # the errors that the function has got with the current event
         self._block = block
 

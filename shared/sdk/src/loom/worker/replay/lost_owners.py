@@ -40,7 +40,7 @@ class LostOwners:
     def count(self, step: Command, own: Token) -> int:
         """Return how many owners before `own` were lost during the step's attempt.
 
-        Losses before a park for a rate count, too. Otherwise a step could kill workers anew at each turn.
+        Losses before a park for a rate count, too. Otherwise a step could kill workers anew at each attempt.
         """
         if step.demand is not None or self.handed_back_by is not None:  # no attempt was under way
             return step.lost_owners

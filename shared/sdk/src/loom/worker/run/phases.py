@@ -1,4 +1,4 @@
-"""The phases of a run. Each turn of its loop takes one action of the current phase, and returns the next phase.
+"""The phases of a run. Each pass of its loop takes one action of the current phase, and returns the next phase.
 
 ```
    ┌─────────────── undos ───────────────┐

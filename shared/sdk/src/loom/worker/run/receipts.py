@@ -19,7 +19,7 @@ from loom.worker.replay.receipts import OpenReceipts
 from loom.worker.run.runtime import WorkerRuntime
 from loom.worker.step_calls.functions import call_function, submit_alone
 from loom.worker.step_calls.variables import make_step_variables
-from loom.worker.step_options.transactions import TURN, Committed, Receipt, Turn
+from loom.worker.step_options.transactions import PERMISSION, Committed, Permission, Receipt
 from loom.worker.this_step import ThisStep, as_this_step
 
 PATIENCE_S = 30  # to close a receipt, beyond the length of a lease, for which a frozen worker may keep its lock
@@ -33,7 +33,7 @@ class InDoubt(Exception):
 
 
 class Receipts:
-    """Gives attempts their turns, and closes receipts. `pack` converts the result of a step."""
+    """Gives attempts their permissions, and closes receipts. `pack` converts the result of a step."""
 
     def __init__(
         self, log: OwnedLog, logged: OpenReceipts, runtime: WorkerRuntime, pack: Callable[[RunStep, Any], Packed]
@@ -44,15 +44,15 @@ class Receipts:
         self._pack = pack
         self._receipts: dict[Command, Receipt] = {}
 
-    def begin_attempt(self, step: Command) -> Turn:
-        """Return the turn for the step's next attempt."""
+    def begin_attempt(self, step: Command) -> Permission:
+        """Return the permission for the step's next attempt."""
         receipt = self._find(step)
-        return Turn(receipt, receipt.next_turn())
+        return Permission(receipt, receipt.next_number())
 
     def end_attempts(self, step: Command) -> bool:
         """Keep the step's attempts from beginning to commit. Return whether its receipt is in doubt."""
         receipt = self._find(step)
-        receipt.next_turn()
+        receipt.next_number()
         return receipt.is_in_doubt
 
     def forget(self, step: Command) -> None:
@@ -88,7 +88,7 @@ class Receipts:
         """Try once to close the receipt, in a new task and thread, because those of the attempts may hang."""
         receipt = self._find(step)
         variables = make_step_variables(request.variables)
-        variables.run(TURN.set, Turn(receipt, receipt.next_turn(), only_closes=True))
+        variables.run(PERMISSION.set, Permission(receipt, receipt.next_number(), only_closes=True))
         closing = asyncio.create_task(self._call_as_step(step, request), context=variables)
         try:
             await asyncio.wait([closing], timeout=within_s)

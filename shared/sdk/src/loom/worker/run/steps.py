@@ -270,10 +270,10 @@ class Steps:
             return self._backoffs.add(self._now(), step)
         is_running = self._attempts.is_running(step)
         invariants.check_attempt(self._instance, step, has_unwritten=self._log.has_unwritten, is_running=is_running)
-        turn = self._ends.receipts.begin_attempt(step) if options.has_transaction else None
+        permission = self._ends.receipts.begin_attempt(step) if options.has_transaction else None
         must_announce = self._must_announce if self._instance.debts.is_used else None
         borrower = None if step.request.step._process is None else self._find_borrower()
-        self._attempted[step] = self._attempts.launch(step, turn, must_announce, borrower)
+        self._attempted[step] = self._attempts.launch(step, permission, must_announce, borrower)
 
     def _find_borrower(self) -> Borrower | None:
         """Return the run's account with the worker's processes, or None if the worker has none, as in a test."""
@@ -556,7 +556,7 @@ class Steps:
     def apply_fates(self, cause: Cause) -> None:
         """Take the steps of this worker out of their queues, unless the table lets them go on.
 
-        A step whose backoff ends in this very turn still counts as waiting.
+        A step whose backoff ends at this very moment still counts as waiting.
         """
         self._stop_yielding()
         if self._backoffs:

@@ -110,14 +110,14 @@ class Receipt:
     _count: int = 0  # grows at the beginning and the end of each attempt
     _lock: threading.Lock = field(default_factory=threading.Lock)
 
-    def next_turn(self) -> int:
-        """Keep the attempts so far from beginning to commit, and return the number of the next turn."""
+    def next_number(self) -> int:
+        """Keep the attempts so far from beginning to commit, and return the next number."""
         with self._lock:
             self._count += 1
             return self._count
 
     async def close(self, driver: Driver, count: int) -> Committed | None:
-        """Close the receipt for all attempts before turn `count`. Return the committed result, or None."""
+        """Close the receipt for all attempts before the number `count`. Return the committed result, or None."""
         with _explain(_AT_BEGIN):
             async with driver.transaction():
                 row = await driver.fetch(_CLOSE, **self.row, count=count - 1, idle_ms=self.idle_ms)
@@ -170,7 +170,7 @@ class Receipt:
         return RawJson(self.values.read_checkpoint(bytes(data)).decode())
 
 
-class Turn(NamedTuple):
+class Permission(NamedTuple):
     """The permission for one call of a step's function to use its receipt."""
 
     receipt: Receipt
@@ -178,24 +178,24 @@ class Turn(NamedTuple):
     only_closes: bool = False
 
 
-TURN: ContextVar[Turn | None] = ContextVar("loom_turn", default=None)
+PERMISSION: ContextVar[Permission | None] = ContextVar("loom_permission", default=None)
 
 
 def in_transaction(function: Callable[..., Any], source: object) -> Callable[..., Any]:
     """Return a function that lacks the first parameter, and passes a connection from `source` inside a transaction.
 
-    With a TURN it returns Committed, or None after a close without a result. Raises TypeError for a method, and for a
+    With a PERMISSION it returns Committed, or None after a close without a result. Raises TypeError for a method, and for a
     function without such a parameter.
     """
     signature, is_async = _drop_connection(function), inspect.iscoroutinefunction(function)
 
     async def run(*args: Any, **kwargs: Any) -> Any:
-        turn = _take_turn(wrapper)
-        if turn is not None and not turn.only_closes:
-            return await _attempt(turn, source, _Call(function, args, kwargs), is_async)
+        permission = _take_permission(wrapper)
+        if permission is not None and not permission.only_closes:
+            return await _attempt(permission, source, _Call(function, args, kwargs), is_async)
         async with connect(source, is_async=is_async) as driver:
-            if turn is not None:
-                return await turn.receipt.close(driver, turn.number)
+            if permission is not None:
+                return await permission.receipt.close(driver, permission.number)
             async with driver.transaction():
                 return await _Call(function, args, kwargs).make(driver)
 
@@ -224,14 +224,14 @@ class _Call:
         return await result if driver.is_async else result
 
 
-async def _attempt(turn: Turn, source: object, call: _Call, is_async: bool) -> Committed:
+async def _attempt(permission: Permission, source: object, call: _Call, is_async: bool) -> Committed:
     """Make one attempt, with as many transactions as contention needs. Keep no connection during a backoff."""
-    receipt, patience = turn.receipt, Patience(is_async=is_async)
+    receipt, patience = permission.receipt, Patience(is_async=is_async)
     while True:
         try:
             async with connect(source, is_async=is_async) as driver:
                 with _mention_idle_limit(receipt.idle_ms):
-                    return await receipt.run(driver, turn.number, functools.partial(call.make, driver))
+                    return await receipt.run(driver, permission.number, functools.partial(call.make, driver))
         except Exception as error:
             is_routine = is_contention(error, has_called=call.has_begun, is_metered=receipt.is_metered)
             if not is_routine:
@@ -242,16 +242,16 @@ async def _attempt(turn: Turn, source: object, call: _Call, is_async: bool) -> C
         call = _Call(call.function, *receipt.copy_arguments())
 
 
-def _take_turn(function: object) -> Turn | None:
-    """Take the current turn if it is for this function, otherwise return None.
+def _take_permission(function: object) -> Permission | None:
+    """Take the current permission if it is for this function, otherwise return None.
 
     A hook or the step itself may call other functions with a transaction, and those functions have no receipt.
     """
-    turn = TURN.get()
-    if turn is None or turn.receipt.function is not function:
+    permission = PERMISSION.get()
+    if permission is None or permission.receipt.function is not function:
         return None
-    TURN.set(None)
-    return turn
+    PERMISSION.set(None)
+    return permission
 
 
 def _drop_connection(function: Callable[..., Any]) -> inspect.Signature:
