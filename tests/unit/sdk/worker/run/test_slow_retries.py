@@ -334,7 +334,7 @@ MUTANTS = (
     (slow_retries.must_yield, "step.is_undo", "False", REFUNDS),
     (slow_retries.must_yield, "owned.log.cancel_seq", "None", CANCEL),
     (Steps.hear_cancel, "self._stop_yielding()", "pass", CANCEL),
-    (Steps.detach, "self._yielding.take_all()", "pass", partial(QUARTER, places=10)),
+    (Steps.detach, "self._slow_retries.take_all()", "pass", partial(QUARTER, places=10)),
     (SlowRetries._rest_seat, "ran_s * self._rest", "0", QUARTER),
     (SlowRetries._rest_seat, " + waited_s", "", partial(QUARTER, places=10)),
     (SlowRetries._has_seat, "self._seats", "0", QUARTER),

@@ -23,7 +23,7 @@ class Backoffs(Deadlines):
         if command.delayed_by is not None and at >= self.last_at_rate.get(command.delayed_by, (at,))[0]:
             self.last_at_rate[command.delayed_by] = at, command
 
-    def list_for_park(self) -> list[Command]:
+    def list_stand_ins(self) -> list[Command]:
         """Return the steps that wait after a failure, and the first waiting step of each rate.
 
         If parks listed every step, their total size in a fan-out would be quadratic.
@@ -42,5 +42,5 @@ class Backoffs(Deadlines):
 
     def count_seconds(self, now: Instant, until: Instant | None) -> float:
         """Return the seconds until the next attempt, or infinity if no attempt is due by `until`."""
-        first = self.first
+        first = self.due_at
         return math.inf if first is None or until is None or first > until else (first - now) / 1000

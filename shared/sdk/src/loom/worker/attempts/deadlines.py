@@ -18,7 +18,7 @@ class Deadlines:
         self._added = itertools.count()  # breaks ties: the command that was added first comes first
 
     def __bool__(self) -> bool:
-        return bool(self._heap) and self.first is not None
+        return bool(self._heap) and self.due_at is not None
 
     def __iter__(self) -> Iterator[Command]:
         return (command for _, _, command in self._heap if command.open)
@@ -28,13 +28,13 @@ class Deadlines:
         heapq.heappush(self._heap, (at, next(self._added), command))
 
     @property
-    def first(self) -> Instant | None:
+    def due_at(self) -> Instant | None:
         """The earliest due time, or None if the queue is empty."""
         while self._heap and not self._heap[0][-1].open:
             heapq.heappop(self._heap)
         return self._heap[0][0] if self._heap else None
 
-    def take(self, now: Instant) -> Command | None:
+    def take_due(self, now: Instant) -> Command | None:
         """Remove and return the command that is due first, or None if none is due yet."""
-        first = self.first if self._heap else None
+        first = self.due_at if self._heap else None
         return None if first is None or first > now else heapq.heappop(self._heap)[-1]

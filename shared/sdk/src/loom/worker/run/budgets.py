@@ -74,7 +74,7 @@ class Budgets:
             self.waitlists[step.demand.budget_id, step.demand.raises], (step.demand, next(self._added), step)
         )
 
-    def list_first(self) -> list[Command]:
+    def list_stand_ins(self) -> list[Command]:
         """Return the first step of each waitlist, which stands for the others in a park."""
         for waitlist in self.waitlists.values():
             while waitlist and not waitlist[0][-1].open:
@@ -88,9 +88,9 @@ class Budgets:
     @property
     def due_at(self) -> Instant | None:
         """The time of the next check of the budgets, or None if no step waits."""
-        return self._look_at if self.list_first() else None
+        return self._look_at if self.list_stand_ins() else None
 
-    async def admit(self) -> list[Command]:
+    async def take_due(self) -> list[Command]:
         """Look at the budgets if that is due. Record the end of the waits that are over, and return their steps."""
         if self.due_at is None or self._look_at > self._now():
             return []

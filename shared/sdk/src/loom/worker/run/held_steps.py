@@ -71,7 +71,7 @@ class HeldSteps:
     """
 
     def __init__(self, owned: OwnedExecution, by_pause: dict[int, dict[Command, None]]) -> None:
-        self.look_at: Instant | None = None
+        self.due_at: Instant | None = None
         self._owned = owned
         self._by_pause = by_pause
         self._list = owned.pauses
@@ -91,7 +91,7 @@ class HeldSteps:
                 stand_ins.append(replace(step, delayed_by=make_pause_wait(number).id))
         return stand_ins
 
-    async def take(self, step: Command, backoffs: Backoffs) -> bool:
+    async def add_if_paused(self, step: Command, backoffs: Backoffs) -> bool:
         """Hold the step if a pause forbids its attempt, and return whether it has to wait.
 
         While the pauses are unknown, the step waits among the `backoffs`.
@@ -116,9 +116,9 @@ class HeldSteps:
                 c.AddHold(namespace=own.namespace, execution_id=own.execution_id, credential=own, pause=pause.number)
             )
         self._by_pause.setdefault(pause.number, {})[step] = None
-        self.look_at = self.look_at or Instant(now + LOOK_MS)
+        self.due_at = self.due_at or Instant(now + LOOK_MS)
 
-    async def take_lifted(self) -> list[Command]:
+    async def take_due(self) -> list[Command]:
         """Remove and return the steps whose pause has ended. Another pause may hold them again."""
         try:
             in_force = {each.number for each in (await self._list.read(self._owned.head)).items}
@@ -126,7 +126,7 @@ class HeldSteps:
             in_force = set(self._by_pause)
         ended = [number for number in self._by_pause if number not in in_force]
         lifted = [step for number in ended for step in self._by_pause.pop(number)]
-        self.look_at = Instant(self._owned.now() + LOOK_MS) if self.list_stand_ins() else None
+        self.due_at = Instant(self._owned.now() + LOOK_MS) if self.list_stand_ins() else None
         return lifted
 
     def list_as_dropped(self, steps: list[Command]) -> None:

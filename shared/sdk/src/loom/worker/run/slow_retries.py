@@ -12,6 +12,7 @@ from loom.worker.commands.commands import Command, RunStep
 from loom.worker.run.owned_execution import OwnedExecution
 from loom.worker.step_calls.slow_retries import SLOW_MS, Ticket
 
+LOOK_MS = 1_000
 PARK_MIN_MS = 10_000
 PARK_MAX_MS = 60_000  # a longer park would delay the recovery
 PARK_SHARE = 0.01  # of the time since the first failure, or the parks of a long outage would fill the event log
@@ -62,10 +63,15 @@ class YieldingSteps:
         self._owned.log.wake.set()
 
     @property
+    def due_at(self) -> Instant:
+        """When to check again whether one of these retries is still among the worker's next."""
+        return Instant(self._owned.now() + LOOK_MS)
+
+    @property
     def has_admitted(self) -> bool:
         return bool(self._admitted)
 
-    def take_admitted(self) -> tuple[Command, Ticket]:
+    def take_due(self) -> tuple[Command, Ticket]:
         """Remove and return the first admitted step, which may be cancelled by now. The caller closes the ticket."""
         step = self._admitted.popleft()
         return step, self._tickets.pop(step)
@@ -85,14 +91,14 @@ class YieldingSteps:
         # A park forgives lost owners, so a retry that kills its workers would never be quarantined.
         return self._owned.instance.count_lost_owners(self._owned.log.credential.token) > 0
 
-    def make_stand_in(self) -> Command:
-        """Return a step whose wait represents all these steps, as one step does for a rate."""
+    def list_stand_ins(self) -> list[Command]:
+        """Return one step whose wait represents all these steps, as one step does for a rate."""
         first = next(step for step in self._tickets if step.open)
-        return replace(first, delayed_by=PLACE)
+        return [replace(first, delayed_by=PLACE)]
 
     def plan_park(self) -> Command:
         """Return the stand-in, with the time at which the execution asks for a place again."""
-        step = self.make_stand_in()
+        (step,) = self.list_stand_ins()
         now = self._owned.now()
         waited_ms = now - (step.retry_at or now)
         failing_ms = now - (step.first_failed_at or now)

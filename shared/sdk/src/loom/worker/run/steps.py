@@ -46,7 +46,6 @@ if TYPE_CHECKING:
     from loom.worker.step_processes.pool import Borrower
 
 BACKOFF_MAX_MS = 5_000  # if the next attempt is further away and nothing else runs, the execution parks until then
-YIELD_LOOK_MS = 1_000  # between the checks whether a slow retry is still among the next
 _GIVEN_UP = (Fate.DROP, Fate.LEAVE)
 
 logger = logging.getLogger("loom.worker.run")
@@ -56,6 +55,9 @@ class Steps:
     """Moves each open step from state to state, and gives it its fate when the run ends.
 
     Only this class puts a step into the queue of a state, or takes it out. No method waits for a step: the run does.
+
+    A step waits in `Backoffs`, `Budgets`, `HeldSteps` or `YieldingSteps`. In each, `due_at` is when to look again,
+    `take_due` takes out what may go on, and `list_stand_ins` has the few steps that represent all others in a park.
     """
 
     def __init__(self, owned: OwnedExecution, places: RunPlaces, ends: StepEnds, waits: Waits) -> None:
@@ -77,7 +79,7 @@ class Steps:
         self._ends = ends
         self._waits = waits
         self._backoffs = Backoffs()  # RETRY and RATE
-        self._yielding: YieldingSteps | None = None  # RETRY, after the backoff
+        self._slow_retries: YieldingSteps | None = None  # RETRY, after the backoff
         self._budgets = Budgets(log, head, now, has_codec=runtime.codec is not None)  # BUDGET
         self._by_pause: dict[int, dict[Command, None]] = {}  # PAUSE
         self._router = Router(log, instance, ends, runtime, head, retry, now)  # QUEUE
@@ -124,7 +126,7 @@ class Steps:
             return StepState.BUDGET
         if step.retry_at is not None and step.retry_at > self._now():
             return _state_of_backoff(step)
-        if self._yielding is not None and step in self._yielding:
+        if self._slow_retries is not None and step in self._slow_retries:
             return StepState.RETRY
         return StepState.READY
 
@@ -191,15 +193,17 @@ class Steps:
         """True while a step waits for its next attempt, for room in a budget, or for the end of a pause."""
         if self._by_pause and self._held_steps.list_stand_ins():
             return True
-        return bool(self._backoffs or self._yielding or (self._budgets.waitlists and self._budgets.list_first()))
+        return bool(
+            self._backoffs or self._slow_retries or (self._budgets.waitlists and self._budgets.list_stand_ins())
+        )
 
     def are_busy(self) -> bool:
         """Return whether the execution must not park: a step runs, or a step's next attempt is due soon."""
         if self._attempted:
             return True
-        if self._yielding and (self._yielding.must_stay() or self.cancelled.have_threads):
+        if self._slow_retries and (self._slow_retries.must_stay() or self.cancelled.have_threads):
             return True
-        retry_at = self._backoffs.first
+        retry_at = self._backoffs.due_at
         return retry_at is not None and retry_at <= self._now() + BACKOFF_MAX_MS
 
     def allow_early_inputs(self) -> bool:
@@ -211,20 +215,20 @@ class Steps:
 
     def list_due_times(self) -> list[Instant | None]:
         """Return when the first backoff ends, and when to look at the budgets and the slow retries again."""
-        times = [self._backoffs.first, self._budgets.due_at if self._budgets.waitlists else None]
+        times = [self._backoffs.due_at, self._budgets.due_at if self._budgets.waitlists else None]
         if self._by_pause:
-            times.append(self._held_steps.look_at)
-        if self._yielding and not self._attempted:  # older retries may come in between, and then this run parks
-            times.append(Instant(self._now() + YIELD_LOOK_MS))
+            times.append(self._held_steps.due_at)
+        if self._slow_retries and not self._attempted:  # older retries may come in between, and then this run parks
+            times.append(self._slow_retries.due_at)
         return times
 
     def list_for_park(self) -> list[Command]:
         """Return the delayed steps whose waits a park needs. One step may represent a whole rate or budget."""
-        steps = [*self._backoffs.list_for_park(), *self._budgets.list_first()]
+        steps = [*self._backoffs.list_stand_ins(), *self._budgets.list_stand_ins()]
         if self._by_pause:
             steps += self._held_steps.list_stand_ins()
-        if self._yielding:
-            steps.append(self._yielding.plan_park())
+        if self._slow_retries:
+            steps.append(self._slow_retries.plan_park())
         return steps
 
     # From state to state.
@@ -247,7 +251,7 @@ class Steps:
             lost = once.OutcomeUnknown(once.LOST)
             return await self._log.record(event_factory.step_blocked(step, step.attempts + 1, lost, self._now()))
         if self._owned.pauses.may_hold or options.queue is not None:  # a routed step has no attempt here
-            if await self._held_steps.take(step, self._backoffs):
+            if await self._held_steps.add_if_paused(step, self._backoffs):
                 self.track_wait(step)
                 return self._waits.notice.mark_changed()
         if self._instance.debts.is_used:
@@ -296,12 +300,12 @@ class Steps:
         """Enlist a slow retry. If a seat is free, begin at once, before the run gives up the place of its claim."""
         from loom.worker.run.slow_retries import YieldingSteps
 
-        if self._yielding is None:
-            self._yielding = YieldingSteps(self._owned)
-        self._yielding.add(step)
+        if self._slow_retries is None:
+            self._slow_retries = YieldingSteps(self._owned)
+        self._slow_retries.add(step)
         self._waits.notice.mark_changed()
-        if self._yielding.has_admitted:
-            await self._begin_admitted(*self._yielding.take_admitted())
+        if self._slow_retries.has_admitted:
+            await self._begin_admitted(*self._slow_retries.take_due())
 
     async def _begin_admitted(self, step: Command, ticket: Ticket) -> None:
         self._waits.notice.mark_changed()
@@ -315,8 +319,8 @@ class Steps:
 
     def _stop_yielding(self) -> None:
         """Turn the slow retries back into steps whose backoff is over."""
-        if self._yielding is not None:
-            for step in self._yielding.take_all():
+        if self._slow_retries is not None:
+            for step in self._slow_retries.take_all():
                 self._backoffs.add(self._now(), step)
 
     def _must_hear_cancel(self, step: Command) -> bool:
@@ -372,15 +376,15 @@ class Steps:
         if self._budgets.waitlists:
             if await self.admit():
                 return True
-        if self._yielding is not None and self._yielding.has_admitted:
-            await self._begin_admitted(*self._yielding.take_admitted())
+        if self._slow_retries is not None and self._slow_retries.has_admitted:
+            await self._begin_admitted(*self._slow_retries.take_due())
             return True
-        if self._by_pause and self._held_steps.look_at is not None and self._held_steps.look_at <= now:
-            for lifted in await self._held_steps.take_lifted():
+        if self._by_pause and self._held_steps.due_at is not None and self._held_steps.due_at <= now:
+            for lifted in await self._held_steps.take_due():
                 self._waits.notice.mark_changed()
                 self._backoffs.add(now, lifted)
             return True
-        if step := self._backoffs.take(now):
+        if step := self._backoffs.take_due(now):
             await self.begin(step)
             return True
         return False
@@ -421,7 +425,7 @@ class Steps:
 
     async def admit(self) -> bool:
         """Begin the steps whose wait for a budget is over. Return whether there were any."""
-        steps = await self._budgets.admit() if self._budgets.waitlists else []
+        steps = await self._budgets.take_due() if self._budgets.waitlists else []
         for step in steps:
             self._waits.notice.mark_changed()
             await self.begin(step)
@@ -579,7 +583,7 @@ class Steps:
             await self._record(self._attempts.ended.popleft())
         elif self._attempts.beginning:
             await self._let_begin()
-        elif turns_until is not None and (step := self._backoffs.take(min(self._now(), turns_until))):
+        elif turns_until is not None and (step := self._backoffs.take_due(min(self._now(), turns_until))):
             await self.begin(step)
         else:
             return False
@@ -604,8 +608,8 @@ class Steps:
     def detach(self) -> None:
         """Cancel the attempts at once. Their ends aren't recorded, so the next owner repeats them."""
         self._attempts.end_all("detached")
-        if self._yielding is not None:
-            self._yielding.take_all()
+        if self._slow_retries is not None:
+            self._slow_retries.take_all()
 
     def list_awaited(self, cause: Cause) -> list[Command]:
         """Return the steps for whose budgets or pauses the ended execution parks. Warn of the dropped steps."""
@@ -616,7 +620,7 @@ class Steps:
         held = self._held_steps.list_open() if self._by_pause else []
         waiting = self._budgets.list_waiting() if self._budgets.waitlists else []
         if (held or waiting) and self.are_awaited([*held, *waiting], cause):
-            return [*self._budgets.list_first(), *self._held_steps.list_stand_ins()]
+            return [*self._budgets.list_stand_ins(), *self._held_steps.list_stand_ins()]
         if held:
             logger.warning("%s ends without the steps that a pause holds: %s", own, ", ".join(step.id for step in held))
             self._held_steps.list_as_dropped(held)
@@ -761,13 +765,13 @@ class Steps:
             await self.failing_notice.write()
         if self._log.last_seq >= self._owned.filling_seq:
             await self.filling_notice.write()
-        waits = chain(self._budgets.list_first(), self._waits)
+        waits = chain(self._budgets.list_stand_ins(), self._waits)
         if self._backoffs.last_at_rate:
             waits = chain(self._backoffs.list_last_at_rate(), waits)
         if self._by_pause:
             waits = chain(self._held_steps.list_stand_ins(), waits)
-        if self._yielding:
-            waits = chain([self._yielding.make_stand_in()], waits)
+        if self._slow_retries:
+            waits = chain(self._slow_retries.list_stand_ins(), waits)
         due_s = min(await self._waits.notice.write_if_due(waits), await self._blocked_notice.write_if_due())
         if instance.ended_under or instance.seen_cancel_seq or (instance.debts.is_used and has_had_cleanup(instance)):
             return min(due_s, await self.unawaited_notice.write_if_due())
