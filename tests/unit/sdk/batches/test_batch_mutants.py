@@ -38,7 +38,7 @@ MUTANTS = [
         partial(finished.test_patch_stays_off, "adds", 35),
     ),
     (failed_items.list_finished, '"finished" in rerun.form', "False", partial(finished.test_new_step_asks, "skips")),
-    (cuts.choose_cut, "locate_failed_item(log, turn)", "None", finished.test_one_rerun_finishes_a_failed_batch),
+    (cuts.choose_cut, "locate_failed_item(log, differs_from)", "None", finished.test_one_rerun_finishes_a_failed_batch),
     (failed_items._mark_interrupted, ", last)", ", 0)", partial(finished.test_open_item_keeps_its_fallback, "step")),
     (takes._needs_rerun, "is_same_part or ", "", descend),
     (Items.count_end, "branch in self._containers", "False", descend),

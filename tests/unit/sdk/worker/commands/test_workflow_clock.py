@@ -271,8 +271,10 @@ MUTANTS = (
     (WorkflowState, "read_clock", "self._is_after_message", "False", BID),
     (WorkflowState, "read_clock", "self._copied and", "False and", partial(test_a_prompt_reading_stays, True)),
     (WorkflowClock, "read", "while self._recorded", "while False", LATE),
-    (WorkflowClock, "_is_new_position", "self._patches.is_unbound", "True", partial(test_a_prompt_reading_stays, False)),
-    (WorkflowClock, "_is_new_position", "in _ENDS", "in ()", test_a_reading_that_has_cancelled_a_step_stays_after_a_crash),
+    (WorkflowClock, "_is_new_position", "self._patches.is_unbound", "True",
+     partial(test_a_prompt_reading_stays, False)),
+    (WorkflowClock, "_is_new_position", "in _ENDS", "in ()",
+     test_a_reading_that_has_cancelled_a_step_stays_after_a_crash),
 )  # fmt: skip
 
 

@@ -12,7 +12,7 @@ from loom.worker.commands.commands import Command, RunStep
 from loom.worker.run.owned_execution import OwnedExecution
 from loom.worker.step_calls.slow_retries import SLOW_MS, Ticket
 
-LOOK_MS = 1_000
+LOOK_MS = 1_000  # between the checks whether a slow retry is still among the next
 PARK_MIN_MS = 10_000
 PARK_MAX_MS = 60_000  # a longer park would delay the recovery
 PARK_SHARE = 0.01  # of the time since the first failure, or the parks of a long outage would fill the event log
@@ -64,7 +64,7 @@ class YieldingSteps:
 
     @property
     def due_at(self) -> Instant:
-        """When to check again whether one of these retries is still among the worker's next."""
+        """The time of the next check."""
         return Instant(self._owned.now() + LOOK_MS)
 
     @property

@@ -184,7 +184,7 @@ PERMISSION: ContextVar[Permission | None] = ContextVar("loom_permission", defaul
 def in_transaction(function: Callable[..., Any], source: object) -> Callable[..., Any]:
     """Return a function that lacks the first parameter, and passes a connection from `source` inside a transaction.
 
-    With a PERMISSION it returns Committed, or None after a close without a result. Raises TypeError for a method, and for a
+    With a PERMISSION it returns Committed, or None after a close without a result. Raises TypeError for a method, or a
     function without such a parameter.
     """
     signature, is_async = _drop_connection(function), inspect.iscoroutinefunction(function)
