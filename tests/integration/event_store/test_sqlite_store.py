@@ -211,7 +211,7 @@ SCANNED = {
     "unheld_groups": ("due", "changed"),  # the same
     "count_waiting": ("fronts",),  # a row per track of the given groups
     **dict.fromkeys(
-        ("failing_notices", "unawaited_notes", "filling_notes", "ended_before_messages"), ("found", "noted")
+        ("failing_notices", "unawaited_notices", "filling_notices", "ended_before_messages"), ("found", "noted")
     ),  # limited
     "budget_waiters": ("found", "chosen"),  # rows that another step has found, up to a limit
     **dict.fromkeys(("debtors_by_kind", "unwinding_by_workflow"), ("found",)),  # a row per kind, up to a limit

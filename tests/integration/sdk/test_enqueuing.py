@@ -2,6 +2,7 @@
 # ruff: noqa: D103 - the names of the tests say what they check
 
 import asyncio
+import sys
 
 import pytest
 
@@ -13,6 +14,8 @@ from loom.errors import StoreUnavailable
 from loom.stores.memory import MemoryEventStore
 from loom.worker.mistakes import findings
 from loom.worker.step_processes.numbers import SETTING
+from tests.fixtures import forking
+from tests.fixtures.cli.processes import environ
 from tests.fixtures.console_forms import write_keys
 from tests.fixtures.ports import keepable_ports
 from tests.fixtures.sdk import enqueuing_jobs as jobs
@@ -87,6 +90,16 @@ async def test_without_anything_else_the_variables_choose(tmp_path, monkeypatch,
         ids = {await send_mail.aenqueue("ada"), await asyncio.to_thread(send_mail.enqueue, "ada")}
 
         assert {head.execution_id async for head in client.list()} == ids
+
+
+async def test_a_script_ends_without_a_word():
+    """Its connections are still open while Python clears the modules."""
+    script = "from tests.fixtures.sdk.enqueuing_jobs import send_mail; send_mail.options(key='jörg').enqueue('ada')"
+    async with serve_store() as server:
+        options = {"env": environ(LOOM_URL=server.url), "capture_output": True, "timeout": PATIENCE_S}
+        done = await asyncio.to_thread(forking.run, [sys.executable, "-c", script], **options)
+
+    assert (done.returncode, done.stderr) == (0, b"")
 
 
 def test_an_outage_raises(monkeypatch, outside_tests):

@@ -539,7 +539,7 @@ async def test_endless_conflicts_end_with_the_patience_a_rate_or_the_timeout(ban
 
     with as_this_step(view := enter_call("late")):
         view.end("timeout")
-        assert not await contention.Patience(is_async=False).pause()
+        assert not await contention.Patience(is_async=False).back_off()
 
 
 # Late and lost commits.

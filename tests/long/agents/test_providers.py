@@ -348,7 +348,7 @@ async def test_a_span_has_opentelemetrys_name_of_the_provider(env, adapter, prov
             GEMINI[1],
             [{"cached_content": "1"}],
         ),
-        ("provider_errors._read_pause", lambda *_: "", test_geminis_pause_is_in_the_body, GEMINI[0], []),
+        ("provider_errors._read_backoff", lambda *_: "", test_geminis_pause_is_in_the_body, GEMINI[0], []),
         ("provider_errors._read_code", lambda _: "", test_a_used_up_quota_is_final_and_free, "plain-chat", []),
     ],
 )

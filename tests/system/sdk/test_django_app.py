@@ -143,11 +143,11 @@ def test_enqueue_waits_for_the_commit_of_each_database(project):
     shutil.copy(FURTHER / "enqueuing.py", project.folder / "test_enqueuing.py")
     words = ("-m", "pytest", "-q", "-Werror", "-pno:asyncio", "-pno:schemathesis", "test_enqueuing.py")
 
-    assert "11 passed" in project.run(*words, LOOM_URL="nowhere")
+    assert "13 passed" in project.run(*words, LOOM_URL="nowhere")
 
     with (project.folder / "test_enqueuing.py").open("a") as file:
         file.write("import loom.django.enqueuing\nloom.django.enqueuing._locate_transaction = lambda: None\n")
-    with pytest.raises(AssertionError, match="8 failed, 3 passed"):
+    with pytest.raises(AssertionError, match="8 failed, 5 passed"):
         project.run(*words, LOOM_URL="nowhere")
 
 

@@ -67,6 +67,28 @@ async def main():
 if __name__ == "__main__":
     run_virtually(main)
 """
+NEIGHBOURS = """
+import asyncio
+from loom.testing import Loom, run_virtually
+
+@loom.job
+async def slow() -> int:
+    act("first")
+    await asyncio.sleep(2)
+    Session.commit()
+    return Session.scalar(sqlalchemy.text("SELECT count(*) FROM orders"))
+
+@loom.job
+async def idle() -> None: ...
+
+async def main():
+    async with Loom() as env:
+        env.work(slow, idle)
+        idle.options(delay=1).enqueue()
+        print(await env.client.result(slow.enqueue()))
+
+run_virtually(main)
+"""
 
 
 def run_jobs(folder, section, processes, *, has_hook=True):
@@ -90,6 +112,20 @@ def test_nothing_of_a_failed_job_reaches_the_next_job(tmp_path, section, process
 def test_without_a_hook_the_next_job_finds_what_the_failed_job_has_left(tmp_path, section):
     """Negative control."""
     assert json.loads(run_jobs(tmp_path, section, 0, has_hook=False).stdout) == ["first", "second"]
+
+
+@pytest.mark.parametrize(("scope", "rows"), [("attempt", 1), ("thread", 0)])
+def test_the_end_of_an_async_job_leaves_the_session_of_another(tmp_path, scope, rows):
+    """The second case is a negative control, with a session for each thread."""
+    (hook,) = list_blocks("docs/hooks.md", "SQLAlchemy")
+    if scope == "thread":
+        hook = hook.replace("ATTEMPT.get() or ", "")
+    (tmp_path / "shop.py").write_text(SESSIONS + hook + NEIGHBOURS)
+
+    command = [sys.executable, "shop.py"]
+    done = forking.run(command, cwd=tmp_path, env=environ(), capture_output=True, timeout=PATIENCE_S)
+
+    assert int(done.stdout) == rows, done.stderr
 
 
 @pytest.mark.parametrize("processes", [0, 1])

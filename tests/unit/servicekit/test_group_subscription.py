@@ -97,7 +97,7 @@ async def groups(monkeypatch: pytest.MonkeyPatch) -> AsyncIterator[list[Group]]:
     async def at_once(event: asyncio.Event, ms: int) -> None:
         await asyncio.sleep(0)
 
-    monkeypatch.setattr(consumer, "pause", at_once)
+    monkeypatch.setattr(consumer, "wait_for_event", at_once)
     opened: list[Group] = []
     yield opened
     for group in opened:

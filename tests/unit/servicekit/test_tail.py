@@ -86,7 +86,7 @@ async def test_hints_of_this_process_are_handled_once_and_at_once(monkeypatch: p
 async def test_tail_pauses_only_while_no_other_process_publishes(monkeypatch: pytest.MonkeyPatch) -> None:
     """Its own hints are in no hurry to come back. Once there are others, none of them waits."""
     happened: asyncio.Queue[object] = asyncio.Queue()
-    monkeypatch.setattr(tails, "pause", lambda *_: happened.put("pause"))
+    monkeypatch.setattr(tails, "wait_for_event", lambda *_: happened.put("pause"))
     consumer = SlowConsumer()
     tail = make_tail(consumer, monkeypatch, happened.put)
     own, other, later = map(make_hint, ("own", "other", "later"))

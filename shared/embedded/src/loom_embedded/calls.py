@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Sequence
+from collections.abc import Coroutine, Sequence
+from functools import partial
 from typing import Any
 
 from starlette.types import Message
@@ -24,10 +25,10 @@ class Calls:
         paths = (*PATHS, *OF_RETENTION, *OF_TIMERS)
         self._acts = {path.call: acts[key] for path in paths if (key := (path.method, path.template)) in acts}
 
-    async def carry_out(self, call: Any, hung_up: asyncio.Event) -> Any:
+    def carry_out(self, call: Any, hung_up: asyncio.Event) -> Coroutine[Any, Any, Any]:
         """Return the response. A long poll ends early when `hung_up` is set."""
         act, request = self._acts[type(call)], _make_request(hung_up)
-        return await repeat_call(call, lambda: act(call, request), hung_up)
+        return repeat_call(call, partial(act, call, request), hung_up)
 
 
 def _make_request(hung_up: asyncio.Event) -> Request:

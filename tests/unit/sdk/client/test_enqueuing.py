@@ -6,11 +6,12 @@ import threading
 from contextlib import asynccontextmanager
 from datetime import date
 from functools import partial
+from uuid import uuid4
 
 import pytest
 
 import loom
-from loom.client import background, destinations, enqueuing
+from loom.client import background, destinations, enqueuing, outgoing
 from loom.client.destinations import Offers
 from loom.clock import SystemClock
 from loom.errors import AlreadyExists, UnsupportedValue
@@ -87,6 +88,30 @@ async def test_no_queue_means_the_default_queue(env):
 async def test_only_a_key_makes_two_starts_one(env):
     assert len({send_mail.enqueue("ada") for _ in range(2)}) == 2
     assert len({send_mail.options(key="welcome").enqueue("ada") for _ in range(2)}) == 1
+
+
+@on_loom
+async def test_a_key_may_be_any_text(env):
+    keys = ("jörg@example.com", "jürg@example.com", " padded", "two\nlines", "y" * 300, "y" * 301, 17, uuid4())
+
+    ids = [send_mail.options(key=key).enqueue("ada") for key in keys * 2]
+
+    assert len(set(ids)) == len(keys)
+    assert ids[: len(keys)] == ids[len(keys) :]
+
+
+def test_a_plain_key_keeps_its_spelling():
+    """Otherwise a start that is repeated after an upgrade would run twice."""
+    assert outgoing.spell_key("order 17/ada@example.com") == "order 17/ada@example.com"
+
+
+@on_loom
+async def test_arguments_that_the_function_lacks_are_refused_at_the_call(env):
+    for call in (greet.enqueue, send_mail.enqueue, partial(greet.enqueue, "Ada", "Bob")):
+        with pytest.raises(TypeError, match=r"the arguments don't fit (greet|send_mail): (missing|too many)"):
+            call()
+
+    assert await list_ids(env.client) == []
 
 
 @on_loom
@@ -276,6 +301,7 @@ IN_STEP = partial(test_a_step_uses_the_namespace_and_codec_of_its_worker, jobs.f
 IN_WORKFLOW = partial(test_a_workflow_function_is_refused_and_gets_the_ways_to_a_child, is_async=True)
 CHOOSE = enqueuing._choose_destination
 MUTANTS = (
+    (outgoing.spell_key, "BATCH_ID.why_not(str(key))", "True", test_a_plain_key_keeps_its_spelling),
     (CHOOSE, "step is not None and", "False and", IN_STEP),
     (CHOOSE, " and not is_test", "", test_a_test_without_a_loom_reaches_none),
     (CHOOSE, "len(of_workers) > 1", "False", run(test_workers_that_differ_leave_no_choice, "namespace")),

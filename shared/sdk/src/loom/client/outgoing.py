@@ -15,7 +15,7 @@ from loom.client.workflow_ref import WorkflowRef, as_ref
 from loom.clock import ms_left
 from loom.ids import ANY, ExecutionId, Namespace, SeenChain
 from loom.kernel import calls as c
-from loom.kernel.store.validation import NEW_ID
+from loom.kernel.store.validation import BATCH_ID, NEW_ID
 
 DEFAULT_QUEUE = "default"
 START_OPTIONS = (
@@ -33,6 +33,13 @@ def derive_id(workflow: str, key: str) -> str:
     return f"{prefix}-{digest_value(key if prefix == workflow else [workflow, key])[:16]}"
 
 
+def spell_key(key: object) -> str:
+    """Return the user's key as a header can carry it. Untyped programs also pass an order's number or UUID."""
+    if isinstance(key, str | int) and not BATCH_ID.why_not(str(key)):
+        return str(key)
+    return f"digest:{digest_value(key)}"
+
+
 class Outgoing:
     """Builds the calls of one namespace, which a client makes at once and an outbox stores for later."""
 
@@ -46,13 +53,14 @@ class Outgoing:
     ) -> c.Start:
         """Return the call for `Client.start`. Large arguments are stored first."""
         options = workflow.read_options(*START_OPTIONS)
-        key = options.get("key") or secrets.token_hex(16)
+        given = options.get("key")
+        key = given or secrets.token_hex(16)
         packed = workflow.pack_input(workflow.arrange_input(args, kwargs), self._converter, kwargs)
         input = await self._values.for_subject(options.get("subject")).write_packed(packed, is_compared=True)
         call = c.Start(
             namespace=self._namespace,
             execution_id=ExecutionId(options.get("id") or derive_id(workflow.name, key)),
-            batch_id=key,
+            batch_id=spell_key(given) if given else key,
             workflow=workflow.name,
             code_version=workflow.version,
             follows_rollout=workflow.follows_rollout,
@@ -74,7 +82,7 @@ class Outgoing:
             from loom.kernel.rules.debounce import check_debounce  # it imports rules that few clients need
 
             check_debounce(call, has_id=bool(options.get("id")))
-        is_single = options.get("key") or (options.get("id") and call.if_exists in ("raise", "return"))
+        is_single = given or (options.get("id") and call.if_exists in ("raise", "return"))
         if not (is_single or is_for_outbox):
             track_start_without_key(workflow.name)
         return call

@@ -14,7 +14,7 @@ class PackedStart(WorkflowRef[..., Any]):
     """A reference that has its arguments, and lacks the function. Start it without further arguments.
 
     Make it on the caller's thread, to which a lazy value such as a translation belongs. Raises TypeError for wrong
-    options, and UnsupportedValue for an argument that wouldn't arrive whole.
+    options or arguments, and UnsupportedValue for an argument that wouldn't arrive whole.
     """
 
     def __init__(
@@ -26,6 +26,7 @@ class PackedStart(WorkflowRef[..., Any]):
         if self.chosen.get("queue") is None:
             # The caller only gets an id, so it won't run an execution without a queue itself.
             self.chosen["queue"] = DEFAULT_QUEUE
+        workflow.check_arguments(args, kwargs, "the")
         converter = Converter(has_codec=has_codec, warns=False)
         self._input = workflow.pack_input(workflow.arrange_input(args, kwargs), converter, kwargs)
 

@@ -127,8 +127,8 @@ class WorkflowRef(Generic[P, R]):
 
         Inside Django's `atomic`, the execution only starts if the transaction commits. No other transaction counts.
 
-        Raises the errors of `client.start`, TypeError in a workflow function, and RuntimeError in a test without a Loom
-        or if this process has workers on different Looms or namespaces.
+        Raises the errors of `client.start`, and TypeError for a missing or unknown argument or in a workflow function.
+        Raises RuntimeError in a test without a Loom, or if this process has workers on different Looms or namespaces.
         """
         id: str = _load_enqueuing().enqueue(self, args, kwargs)
         return id
@@ -160,13 +160,13 @@ class WorkflowRef(Generic[P, R]):
             raise TypeError(f"pass all arguments of {self.name} by position, or all by name")
         return kwargs or list(args)
 
-    def check_arguments(self, args: Sequence[Any], kwargs: dict[str, Any]) -> None:
+    def check_arguments(self, args: Sequence[Any], kwargs: dict[str, Any], whose: str = "the schedule's") -> None:
         """Raise TypeError if this program has the workflow's function, and it can't be called with these arguments."""
         try:
             if self._definition is not None:
                 read_signature(self._definition).bind(None, *args, **kwargs)
         except TypeError as error:
-            raise TypeError(f"the schedule's arguments don't fit {self.name}: {error}") from None
+            raise TypeError(f"{whose} arguments don't fit {self.name}: {error}") from None
 
     def pack_input(
         self, arguments: list[Any] | dict[str, Any], converter: Converter, keywords: Collection[str] = ()

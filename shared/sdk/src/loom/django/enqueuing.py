@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import secrets
 from functools import partial
 from typing import Any, cast
 
@@ -12,11 +11,10 @@ from django.db import DEFAULT_DB_ALIAS, connections, transaction
 
 import loom.django
 from loom.client.destinations import ClientDestination, Destination, Offers
-from loom.client.outgoing import derive_id
 from loom.client.packed_start import PackedStart
 from loom.client.running_test import is_in_test
 from loom.django.store import _is_testing
-from loom.outbox.outbox import Outbox
+from loom.outbox.outbox import Outbox, check_start
 
 
 def locate_destination() -> Destination | None:
@@ -35,9 +33,11 @@ def defer(destination: Destination, start: PackedStart) -> str | None:
         return None
     if connection.vendor == "postgresql" and connection.alias == DEFAULT_DB_ALIAS and _has_relay(destination):
         return Outbox(loom.django.client).start(cast(object, connection), start)
-    key = start.chosen.get("key") or secrets.token_hex(16)  # the id derives from it, and the caller needs that now
+    # After the commit, a refusal would leave the rows without their job, and Django would drop the later callbacks.
+    call = check_start(start, destination.namespace)
+    key = start.chosen.get("key") or call.batch_id  # the id derives from it, and the caller needs that now
     transaction.on_commit(partial(destination.start, start.options(key=key)), using=connection.alias)
-    return start.chosen.get("id") or derive_id(start.name, key)
+    return call.execution_id
 
 
 async def adefer(destination: Destination, start: PackedStart) -> str | None:

@@ -13,6 +13,7 @@ from loom.client.values.converter import Converter
 from loom.client.values.storage import Values
 from loom.client.workflow_ref import WorkflowRef, as_ref
 from loom.errors import Invalid, TooLarge
+from loom.ids import Namespace
 from loom.kernel import calls as c
 from loom.kernel.model.large_values import Reference
 from loom.kernel.model.store_limits import Limits
@@ -185,6 +186,15 @@ class _LargeValues:
                 f"a value of {size} bytes, at most {Limits().value_bytes} in the outbox, which has no bucket for "
                 "large values: pass an id and load the data in a step, or use the client after the commit"
             )
+
+
+def check_start(workflow: WorkflowRef[..., Any], namespace: str) -> c.Start:
+    """Return the call for a start that has its arguments. Raises what the store would raise for its options."""
+    own = Namespace(namespace)
+    outgoing = Outgoing(own, Converter(has_codec=False), Values(_LargeValues().keep, own, None))
+    call = finish(outgoing.build_start(workflow, (), {}, is_for_outbox=True))
+    check_wellformed(call, Limits())
+    return call
 
 
 async def _return_after(inserting: Awaitable[object], execution_id: str) -> str:

@@ -936,12 +936,12 @@ def holds_only_later(self, command):
 _has = Block.has
 MUTANTS = {
     "no hold": (
-        (cancels._Stop, "holds", always_false),
+        (cancels._Stop, "defers", always_false),
         lambda: test_a_cancelled_parent_cleans_up_after_its_children(in_gather, WARM),
     ),
-    "hold of every task": ((cancels._Stop, "holds", always_true), test_other_tasks_go_on_while_a_timeout_waits),
+    "hold of every task": ((cancels._Stop, "defers", always_true), test_other_tasks_go_on_while_a_timeout_waits),
     "no hold of a start": (
-        (cancels._Stop, "holds", holds_only_later),
+        (cancels._Stop, "defers", holds_only_later),
         test_a_child_of_an_earlier_run_ends_before_the_cleanup,
     ),
     "early end": ((cancels.Cancels, "delays_end", False), test_a_parent_without_a_cleanup_ends_after_its_children),

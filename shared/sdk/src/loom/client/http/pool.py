@@ -4,8 +4,9 @@ from __future__ import annotations
 
 import asyncio
 import os
+import sys
 from collections.abc import AsyncIterator, Callable
-from contextlib import asynccontextmanager, suppress
+from contextlib import asynccontextmanager
 from io import BytesIO
 from typing import Any, Self
 
@@ -39,7 +40,13 @@ class Connections:
     async def open(self, request: Request) -> AsyncIterator[aiohttp.ClientResponse]:
         """Send the request once, and yield the response to read. Raises the errors of `send`."""
         timeout = aiohttp.ClientTimeout(total=request.timeout_s, sock_connect=CONNECT_S)
-        url = _parse_url(request.url)
+        try:
+            url = URL(request.url, encoded=True)
+            is_valid = bool(url.host and url.port)  # yarl only parses them now
+        except ValueError:  # its text quotes the part that yarl can't parse, which may be the password
+            is_valid = False
+        if not is_valid:
+            raise ValueError(explain_invalid_url(request.url))
         body = BytesIO(request.body) if request.body and len(request.body) > WHOLE_BYTES else request.body
         sessions = self._sessions.get(asyncio.get_running_loop()) or await self._open_sessions()
         try:
@@ -84,15 +91,6 @@ class Connections:
         await self.close()
 
 
-def _parse_url(text: str) -> URL:
-    """Raises ValueError. yarl's own errors quote the part that they can't parse, which may be the password."""
-    with suppress(ValueError):
-        url = URL(text, encoded=True)
-        if url.host and url.port:  # yarl only parses them now
-            return url
-    raise ValueError(explain_invalid_url(text))
-
-
 async def read_response(response: aiohttp.ClientResponse) -> Response:
     """Read the whole response."""
     headers = response.headers
@@ -110,9 +108,9 @@ class _Connector(aiohttp.TCPConnector):
         self._process = os.getpid()
         super().__init__(limit=limit, keepalive_timeout=keepalive_timeout)
 
-    def __del__(self, *args: Any, getpid: Callable[[], int] = os.getpid) -> None:
-        """At the program's end, Python may already have cleared this module's names."""
-        if self._process == getpid():
+    def __del__(self, *args: Any, is_finalizing: Callable[[], bool] = sys.is_finalizing) -> None:
+        """At the program's end, Python may already have cleared the names that this module and aiohttp need."""
+        if not is_finalizing() and self._process == os.getpid():
             super().__del__(*args)
 
 

@@ -113,6 +113,10 @@ _REF = TextForm(
 )
 """The name of a transcript, which is a part of URLs."""
 
+BATCH_ID = TextForm(
+    rule="must be 1 to 255 visible ASCII characters, because it is sent as a header",
+    pattern=r"[\x21-\x7e]([\x20-\x7e]*[\x21-\x7e])?",
+)
 _TEXTS = {
     "digest": TextForm(rule="must be a SHA-256 in lowercase hexadecimal", pattern="[0-9a-f]{64}"),
     "ref": _REF,
@@ -130,10 +134,7 @@ _TEXTS = {
         rule=f"must be {_GRANT_SECRET_MIN} to {_NAME_MAX} characters with at least 128 random bits",
         shortest=_GRANT_SECRET_MIN,
     ),
-    "batch_id": TextForm(
-        rule="must be 1 to 255 visible ASCII characters, because it is sent as a header",
-        pattern=r"[\x21-\x7e]([\x20-\x7e]*[\x21-\x7e])?",
-    ),
+    "batch_id": BATCH_ID,
     "workflow": TextForm(rule="must be a name without @, which separates name and version", pattern=r"[^\x00@]*"),
     "cursor": TextForm(rule="must be the cursor of an earlier response", pattern="[0-9]*", longest=18),
 }
