@@ -789,7 +789,7 @@ def _describe_silence(running: RunningAttempt) -> TimeoutError:
 async def _call(
     step: Step[..., Any, Any], args: Any, kwargs: Any, view: ThisStep, submit: Submit, process: StepProcess | None
 ) -> Any:
-    view._given[:] = step.plain, args, kwargs
+    view._given[:] = step.__wrapped__, args, kwargs
     with as_this_step(view):
         try:
             if process is not None:
