@@ -29,7 +29,7 @@ from loom.kernel.reruns.undos import (
 class Cut:
     """`start_at`: the command or child that was asked for or has failed. The cut may lie before its events.
 
-    `differs_from`: the first event that may differ in the new run. `is_for_undo`: an undone step has moved the cut back.
+    `differs_from`: the first event that the new run may change. `is_for_undo`: an undone step has moved the cut back.
     """
 
     seq: int
