@@ -135,7 +135,7 @@ async def a_turn_lasts_for_the_weight(harness: Harness) -> None:
 
 @SUITE.case
 async def a_poll_passes_what_it_cannot_run(harness: Harness) -> None:
-    """Other versions, newer replay rules and delays delay nobody, not even their own group."""
+    """Other versions, newer replay rules and delays block nobody, not even their own group."""
     other = await harness.start(group="a", priority=5, code_version="2")
     await harness.start(group="a", priority=5, delay_ms=3_600_000)
     known = await harness.start(group="a")

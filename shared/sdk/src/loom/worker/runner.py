@@ -251,7 +251,7 @@ class Worker:
         Set `owns_process` in the main thread of a process that does nothing else. Then:
 
         - SIGINT and SIGTERM call `stop`. A second signal ends the process at once.
-        - The process ends if blocking code blocks the event loop for a whole lease, or beyond the drain limit after a
+        - The process ends if blocking code stops the event loop for a whole lease, or beyond the drain limit after a
           signal.
         - The worker runs executions that may have killed workers in separate processes. To do so, the worker starts
           your program again with the same arguments, so everything before this call runs once more.
