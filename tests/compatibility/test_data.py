@@ -228,7 +228,8 @@ def test_record_has_its_scenes_and_no_path_of_a_machine(record: Path) -> None:
     for path in (record / "sqlite.tar.xz", record / "postgres.tar.xz"):
         with tarfile.open(path) as packed:
             scenes = {name.removesuffix(".json") for name in packed.getnames()} & set(SCENES)
-        files = re.findall(rb'File \\*"(/[^"\\]{10})', lzma.decompress(path.read_bytes()))
+        # The end of a page of SQLite can cut a path, and binary data follows.
+        files = re.findall(rb'File \\*"(/[\w./-]{10})', lzma.decompress(path.read_bytes()))
 
         assert scenes == set(SCENES[: RECORDS.index(record) + 1])
         assert files
