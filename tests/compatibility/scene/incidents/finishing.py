@@ -5,6 +5,9 @@ A release runs this module, too, so it only uses public names and routes.
 
 from __future__ import annotations
 
+from contextlib import suppress
+
+from loom.errors import NotParked
 from tests.compatibility.scene.checks import Checks, list_faults, read_end
 from tests.compatibility.scene.effects.ledger import read_effects, running_worker
 from tests.compatibility.scene.incidents import workflows as w
@@ -61,7 +64,8 @@ async def finish(place: Place) -> list[str]:
 
             await client.unpause("order:17")
             await client.unpause(step="ship")
-            await client.resume("waits", repeat=["converts"])
+            with suppress(NotParked):  # in a record that is older than an hour, the retry is due by itself
+                await client.resume("waits", repeat=["converts"])
             await client.send("backlog", "bill", "third")
             found |= {id: (await read_end(client, id), end) for id, end in ENDS.items()}
             found["late"] = await read_end(client, "late"), "shipped after"
