@@ -44,7 +44,7 @@ class Manifest:
     sha256: str
     """The frame's digest."""
     archived_at: Instant
-    """When the sweep began that archived the execution."""
+    """The start time of the sweep that archived the execution."""
     file: str
     """The path of the object with the execution's first frame."""
     offset: int = 0

@@ -112,7 +112,7 @@ class Hold:
     until: Instant | None = None
     """When the timeouts go on. Null while the pause is in force."""
     paused_at: Instant | None = None
-    """When the pause began. A stopped timeout gets back the time from then on. Null from a store of 0.7.0."""
+    """The pause's start time. A stopped timeout gets back the time from then on. Null from a store of 0.7.0."""
 
 
 @lenient_dataclass

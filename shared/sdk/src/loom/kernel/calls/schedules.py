@@ -163,7 +163,7 @@ class ShownSchedule:
     status: str
     """`active`, `paused`, or `ended` if no time is left up to its `end_at`."""
     upcoming: tuple[Instant, ...]
-    """When the schedule's next five times start, with the spread. A list has only one."""
+    """The schedule's next five start times, with the spread. A list has only one."""
     last_status: str | None = None
     """The status of the execution `last_id`."""
     trouble: ScheduleTrouble | None = None

@@ -73,7 +73,7 @@ class Start(Call[Started]):
     timeout_ms: int | None = None
     """How long the new execution may take before it is cancelled, in milliseconds."""
     subject: str | None = None
-    """Whose data the execution contains, such as a customer. Its children and its next links inherit it."""
+    """The subject of the execution's data, such as a customer. Children and next links inherit the subject."""
     group: str | None = None
     """The group, such as a tenant.
 

@@ -48,7 +48,7 @@ class TraceLength:
     """The length of a trace, along the executions that started each other."""
 
     events: int
-    """How many events the logs of the trace's executions have together."""
+    """The total number of events in the logs of the trace's executions."""
     since: Instant
     """The time when the first event was recorded."""
 

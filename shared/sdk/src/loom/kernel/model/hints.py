@@ -87,6 +87,6 @@ class Envelope:
 
     hint: Hint
     created_at: Instant
-    """When the change that the hint announces was committed."""
+    """The commit time of the change that the hint announces."""
     traceparent: str | None = None
     """The W3C trace context of that change, null without tracing."""

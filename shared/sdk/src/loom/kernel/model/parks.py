@@ -79,9 +79,9 @@ class Operator:
     reason: str
     """Why the execution is blocked, in words."""
     expected: str | None = None
-    """What the log has at this position."""
+    """The log's entry at this position."""
     actual: str | None = None
-    """What the code did at this position."""
+    """The code's action at this position."""
     at: str | None = None
     """The position at which the code differs from the log."""
 
