@@ -17,6 +17,7 @@ from loom.client import tracebacks
 from loom.client.values import failures
 from loom.clock import SystemClock
 from loom.flow import Limit
+from loom.kernel import calls as c
 from loom.stores.memory import MemoryEventStore
 from loom.testing import Loom, run_virtually
 from loom.worker import jobs, steps
@@ -24,6 +25,7 @@ from loom.worker.attempts.attempts import Attempts
 from loom.worker.commands.commands import Command
 from loom.worker.process import step_workflows
 from loom.worker.replay import arguments
+from loom.worker.run.steps import Steps
 from loom.worker.schemas.workflows import describe_workflow
 from tests.fixtures.mutants.rewriting import rewrite_in_place
 from tests.fixtures.sdk.bad_days import now, on_loom, read_needs, read_why
@@ -529,6 +531,29 @@ async def test_a_cancel_interrupts_any_other_job(env):
     assert ledger == ["begun"]
 
 
+@pytest.mark.parametrize(("queue", "cancelled"), [(None, "j"), ("bank", "j"), ("bank", "its child")])
+@on_loom
+async def test_no_job_begins_if_the_response_to_its_start_reports_a_cancel(env, queue, cancelled):
+    async def ask(call):
+        calls.append(type(call))
+        if isinstance(call, c.Append) and call.events[0].kind == "STEP_STARTED":
+            if (call.execution_id == "j") == (cancelled == "j"):
+                await env.client.cancel(call.execution_id)
+        await asyncio.sleep(0.001)
+        return await working(call)
+
+    calls, working, env.memory.ask = [], env.memory.ask, ask
+    payout = loom.job(queue=queue)(transfer)
+    env.work(payout)
+
+    await env.client.start(payout.options(id="j"), 30)
+    await env.until("j", "cancelled", "failed")
+
+    assert not ledger
+    if cancelled == "j":
+        assert not {c.StartChild, c.StartChildren} & set(calls)
+
+
 @on_loom
 async def test_a_job_with_no_queue_goes_to_the_default_queue(env):
     unset = add.options(queue="other").options(queue=None)
@@ -572,7 +597,11 @@ async def test_a_start_by_name_with_no_queue_is_a_need(env):
 FINISHES = partial(test_a_job_with_once_that_finishes_during_a_cancel_has_completed, queue=None)
 FAILS = partial(test_a_job_fails_with_its_own_error, options={})
 DEPLOYS = partial(test_an_open_job_completes_after_a_deploy, make_new=make_new_types, queue=None)
+HEARS = test_no_job_begins_if_the_response_to_its_start_reports_a_cancel
 MUTANTS = (
+    (Steps.begin, "self._log.cancel_seq is not None", "False", partial(HEARS, queue=None, cancelled="j")),
+    (Steps.begin, "if self._is_one_step", "if False", partial(HEARS, queue="bank", cancelled="j")),
+    (Steps.__init__, " or owned.workflow.serves_step", "", partial(HEARS, queue="bank", cancelled="its child")),
     (arguments.compare_arguments, '"of_job" in payload', "False", DEPLOYS),
     (failures.describe_outcome, "OF_JOB in vars(error)", "False", FAILS),
     (tracebacks._describe_cause, "text == own", "False", FAILS),

@@ -65,6 +65,7 @@ from loom.worker.step_calls.threads import CONCURRENCY, HungThreads, StepThreads
 from loom.worker.warm import DEFAULT_WARM, Warm
 
 if TYPE_CHECKING:
+    from loom.worker.run.pause_list import PauseList
     from loom.worker.step_processes.claims import Polls
     from loom.worker.step_processes.pool import ProcessPool
 
@@ -194,6 +195,7 @@ class Worker:
         self._watches_all = False
         self._last_try: asyncio.Lock | None = None  # the workers of an embedded Loom share one
         self._gates = Gates(self._store)
+        self._pauses: dict[Namespace, PauseList] = {}  # once the worker runs
         self._declarations = {
             each: Declaration(self._store, each, queue, self._workflows.values()) for each in self._namespaces
         }
@@ -296,6 +298,8 @@ class Worker:
         finally:
             self._why_unready = "stopped"
             await self._cancel_runs()
+            for pauses in self._pauses.values():
+                await pauses.close()
             if self._pool is not None:
                 await self._pool.close()
                 self._pool = None
@@ -325,12 +329,13 @@ class Worker:
         self._hung_threads = HungThreads(threads, self._concurrency, self._aside_max, self._release_runs)
         from loom.worker.run.pause_list import PauseList
 
+        self._pauses = {each: PauseList(self._store, each, self._gates, self._ttl_ms) for each in self._namespaces}
         runtime = WorkerRuntime(
             store=self._store,
             renewals=renewals,
             limits=limits,
             gates=self._gates,
-            pauses={each: PauseList(self._store, each, self._gates, self._ttl_ms) for each in self._namespaces},
+            pauses=self._pauses,
             rescued=RescuedResults(),
             cache=self.cache,
             host=ChildHost(self.owner, self._concurrency, self._gates, enlist),

@@ -4,6 +4,8 @@
 import asyncio
 from collections import Counter
 from dataclasses import replace
+from itertools import pairwise
+from types import SimpleNamespace
 
 import pytest
 
@@ -289,7 +291,7 @@ def make_step(name, **options):
 
 
 @loom.step
-async def slow(seconds: int) -> None:
+async def slow(seconds: float) -> None:
     await asyncio.sleep(seconds)
 
 
@@ -639,17 +641,98 @@ async def test_a_run_that_fails_lists_its_unawaited_held_step(env, seconds):
 
 
 @on_loom
-async def test_a_busy_worker_reads_once_a_second_and_an_idle_one_never(env):
+async def test_a_busy_worker_reads_twice_a_second_and_an_idle_one_never(env):
     env.work(mailing)
     calls, began_at = count_calls(env), now()
 
     await asyncio.gather(*[(await env.client.start(mailing, "map")).result() for _ in range(3)])
-    assert 0 < calls["ListPauses"] <= now() - began_at + 1
+    assert 0 < calls["ListPauses"] <= 2 * (now() - began_at) + 1
     assert not calls["AddHold"] + calls["ReadHolds"]
 
     calls.clear()
     await asyncio.sleep(HOUR)
     assert not calls["ListPauses"]
+
+
+async def open_list(env, read_s):
+    """Return a list that has just been read, and a head to read it for. Later reads fail after `read_s`."""
+
+    async def ask(call):
+        note("read")
+        await asyncio.sleep(read_s)
+        raise StoreUnavailable("away")
+
+    head = await env.client.get((await env.client.start(part, 1)).id)
+    store = SimpleNamespace(ask=env.memory.ask)
+    pauses = pause_list.PauseList(store, "default", Gates(env.memory), 60_000)
+    await pauses.read(head)
+    store.ask = ask
+    return pauses, head
+
+
+@loom.workflow
+async def ticking(ctx: loom.Context) -> None:
+    for _ in range(50):
+        await other()
+        await slow(0.1)
+
+
+@on_loom
+async def test_no_step_of_a_busy_worker_waits_for_the_list(env):
+    async def ask(call):
+        if isinstance(call, c.ListPauses):
+            await asyncio.sleep(0.2)
+        return await working(call)
+
+    working, env.memory.ask = env.memory.ask, ask
+    env.work(ticking)
+
+    await (await env.client.start(ticking)).result()
+
+    assert max(later - earlier for (_, earlier), (_, later) in pairwise(ledger)) < 0.11
+
+
+@on_loom
+async def test_a_reread_that_hangs_adds_little_to_the_timeout_of_a_read(env):
+    pauses, head = await open_list(env, read_s=HOUR)
+    await asyncio.sleep(0.9)
+    await pauses.read(head)
+    await asyncio.sleep(0.11)
+    began_at = now()
+
+    await pauses.read(head)
+
+    assert now() - began_at < pause_list.READ_MAX_S + 0.5
+
+
+@on_loom
+async def test_a_failed_reread_is_not_repeated_for_each_step(env):
+    pauses, head = await open_list(env, read_s=0)
+    await asyncio.sleep(0.5)
+
+    for _ in range(10):
+        await pauses.read(head)
+        await asyncio.sleep(0.01)
+
+    assert list_names() == ["read"]
+
+
+@on_loom
+async def test_a_stop_cancels_the_reread(env):
+    async def ask(call):
+        if isinstance(call, c.ListPauses) and ledger:
+            world["reread"] = asyncio.current_task()
+            worker.stop()
+            await asyncio.sleep(HOUR)
+        return await working(call)
+
+    working, env.memory.ask = env.memory.ask, ask
+    worker = loom.Worker(env.memory, [ticking])
+    await env.client.start(ticking)
+
+    await worker.run()
+
+    assert world["reread"].cancelled()
 
 
 @pytest.mark.parametrize("waiting", [20, pytest.param(80, marks=pytest.mark.exhaustive)])
@@ -822,6 +905,34 @@ MUTANTS = {
         "in ()",
         test_a_run_that_fails_lists_its_unawaited_held_step,
         {"seconds": 1},
+    ),
+    "no reread": (
+        pause_list.PauseList._keep,
+        "= self._reread_at if",
+        "= self._fresh_until if",
+        test_no_step_of_a_busy_worker_waits_for_the_list,
+        {},
+    ),
+    "long reread": (
+        pause_list.PauseList._reread,
+        "timeout(REREAD_S)",
+        "timeout(READ_MAX_S)",
+        test_a_reread_that_hangs_adds_little_to_the_timeout_of_a_read,
+        {},
+    ),
+    "a reread for each step": (
+        pause_list.PauseList.read,
+        "self._reread_at = math.inf",
+        "pass",
+        test_a_failed_reread_is_not_repeated_for_each_step,
+        {},
+    ),
+    "reread outlives the worker": (
+        loom.Worker._run,
+        "await pauses.close()",
+        "pass",
+        test_a_stop_cancels_the_reread,
+        {},
     ),
     "last list for ever": (pause_list.PauseList.read, "ttl_ms / 1000", "ttl_ms", AWAY, {"trouble": "refuses"}),
     "no last list": (pause_list.PauseList.read, "ttl_ms / 1000", "ttl_ms * 0", AWAY, {"trouble": "refuses"}),

@@ -1,10 +1,11 @@
-"""The pauses that a worker knows. The runs of a namespace share one read a second, and an idle worker reads nothing."""
+"""The pauses that a worker knows. The runs of a namespace share their reads, and an idle worker reads nothing."""
 
 from __future__ import annotations
 
 import asyncio
 import logging
 import math
+from contextvars import copy_context
 
 from loom.errors import LoomError, NotFound
 from loom.ids import Instant, Namespace
@@ -16,6 +17,7 @@ from loom.stores.event_store import EventStore
 from loom.worker.event_log.gates import Gates
 
 FRESH_S = FRESH_MS / 1000
+REREAD_S = FRESH_S / 2  # the time that a list in use has left when it is read again, and the limit of that read
 READ_MAX_S = 3.0  # a slower read counts as failed, or an outage would stop the steps of users who never pause
 READS_MAX = 3  # in a row, if each response is too old when it arrives
 
@@ -35,7 +37,7 @@ class PauseList:
         self.may_hold = False
         """False if the last list was empty. A step then only needs the check right before its attempt."""
         self.clear_until = -math.inf
-        """The loop's time until which a fresh list shows that nothing is paused. It saves each step some calls."""
+        """The loop's time until which nothing is paused and no read is due. It saves each step some calls."""
         self._store = store
         self._namespace = namespace
         self._gates = gates
@@ -45,6 +47,9 @@ class PauseList:
         self._fresh_until = -math.inf
         self._failing_since: float | None = None
         self._reading = asyncio.Lock()
+        self._reread_at = math.inf  # each list is reread only once, or a broken store would get a call for each step
+        self._rereading: asyncio.Task[None] | None = None
+        self._context = copy_context()  # a reread belongs to the worker, and not to the trace of a step
 
     async def read(self, head: Head) -> c.Pauses:
         """Return for the run of this head a list that is less than a second old.
@@ -62,6 +67,10 @@ class PauseList:
         if _time() >= self._fresh_until:
             async with self._reading:
                 await self._refresh()
+        elif _time() >= self._reread_at:
+            # If the list expired, all steps would wait for one read, and their writes would no longer share batches.
+            self._reread_at = math.inf
+            self._rereading = asyncio.create_task(self._reread(), context=self._context.copy())
         if self._failing_since is None or not self._gates.has_replay_11:
             return self._pauses or NONE
         if self._pauses is not None and _time() < self._failing_since + self._ttl_ms / 1000:
@@ -70,6 +79,21 @@ class PauseList:
             logger.warning("the worker begins no step of %s until it can read the pauses again", self._namespace)
         self.may_hold = True
         raise PausesUnknown
+
+    async def close(self) -> None:
+        """Cancel a read in the background. Call this after the last run, and before the store is closed."""
+        if self._rereading is not None and self._rereading.cancel():
+            await asyncio.wait([self._rereading])
+
+    async def _reread(self) -> None:
+        """Replace the list before it expires. After a failure it expires as usual, and the next step reads it."""
+        try:
+            # Without a short limit, steps would wait for the timeout of this read, and then for that of their own.
+            async with asyncio.timeout(REREAD_S), self._reading:
+                asked_at = _time()
+                self._keep(await self._ask(), asked_at)
+        except Exception as error:
+            logger.debug("the worker can't reread the pauses, and lets the list expire: %r", error)
 
     async def _refresh(self) -> None:
         for _ in range(READS_MAX):
@@ -82,16 +106,18 @@ class PauseList:
             except (LoomError, TimeoutError) as error:
                 logger.debug("the worker can't read the pauses, and keeps the last list: %r", error)
                 self._fresh_until = _time() + FRESH_S
+                self._reread_at = math.inf
                 if self._failing_since is None:
                     self._failing_since = asked_at
 
     def _keep(self, pauses: c.Pauses, asked_at: float) -> None:
         self._pauses = pauses
         self._fresh_until = asked_at + FRESH_S
+        self._reread_at = self._fresh_until - REREAD_S
         self._failing_since = None
         self.may_hold = bool(pauses.items)
         is_clear = pauses is not NONE and not pauses.items  # while the gate is off, a log may still show that it is on
-        self.clear_until = self._fresh_until if is_clear else -math.inf
+        self.clear_until = self._reread_at if is_clear else -math.inf
 
     async def _ask(self) -> c.Pauses:
         if not self._gates.has_replay_11:

@@ -74,6 +74,7 @@ class Steps:
         self._rescued = runtime.rescued
         self._fates = FATES if instance.rules.ends_in_order else OLD_FATES
         self._awaits_all = owned.workflow.strict or not head.skips_unawaited
+        self._is_one_step = owned.workflow._is_job or owned.workflow.serves_step
         self._cause: Cause | None = None  # once `sort_out` has it
         self._places = places
         self._ends = ends
@@ -259,6 +260,8 @@ class Steps:
             if not await self._admit(step):
                 return
         if options.queue is not None:
+            if self._is_one_step and self._must_hear_cancel(step):  # the other queue could begin the job at once
+                return self._defer_for_cancel(step)
             await once.commit_beginning(self._owned, step)  # with `once`, this keeps a second child from starting
             return self._router.unstarted.append(step)
         if step.attempts and not has_yielded and self._must_yield(step):
@@ -269,9 +272,8 @@ class Steps:
         await self.catch_up()
         if self._log.has_short_lease:  # it could lapse in a brief outage, and another worker would repeat the step
             await self._log.extend_lease()
-        if self._instance.debts.is_used and self._must_hear_cancel(step):
-            self.track_wait(step)
-            return self._backoffs.add(self._now(), step)
+        if self._log.cancel_seq is not None and self._must_hear_cancel(step):
+            return self._defer_for_cancel(step)
         is_running = self._attempts.is_running(step)
         invariants.check_attempt(self._instance, step, has_unwritten=self._log.has_unwritten, is_running=is_running)
         permission = self._ends.receipts.begin_attempt(step) if options.has_transaction else None
@@ -324,13 +326,19 @@ class Steps:
                 self._backoffs.add(self._now(), step)
 
     def _must_hear_cancel(self, step: Command) -> bool:
-        """Return whether the function must get a new cancel request before this step with an undo begins.
+        """Return whether the function must get a new cancel request before this step begins.
 
-        The response to the step's start may report the request. The function then decides whether it still wants to
-        pay.
+        The response to the step's start may report the request. A job then ends without its effect. For a step with an
+        undo, the function decides whether it still wants to pay.
         """
         instance = self._instance
-        return instance.rules.defers_payments and step.has_undo and self._log.has_unseen_cancel() and not instance.done
+        is_payment = instance.debts.is_used and instance.rules.defers_payments and step.has_undo
+        return (self._is_one_step or is_payment) and self._log.has_unseen_cancel() and not instance.done
+
+    def _defer_for_cancel(self, step: Command) -> None:
+        """Begin the step in a later pass of the run, which first passes the cancel request to the function."""
+        self.track_wait(step)
+        self._backoffs.add(self._now(), step)
 
     async def _admit(self, step: Command) -> bool:
         from loom.worker.run.key_ages import admit_attempt
