@@ -55,7 +55,7 @@ channels:
 
       It wakes the long polls of the event store. If the execution has ended, which its client waits for, `workflow` is
 
-      empty.'
+      empty. With the reason `runnable`, only `namespace` and `execution` are known, and a complete hint follows.'
     messages:
       NotifyResume:
         $ref: '#/components/messages/NotifyResume'
@@ -259,7 +259,7 @@ components:
 
         It wakes the long polls of the event store. If the execution has ended, which its client waits for, `workflow` is
 
-        empty.'
+        empty. With the reason `runnable`, only `namespace` and `execution` are known, and a complete hint follows.'
       bindings:
         kafka:
           key:
@@ -433,7 +433,7 @@ components:
 
         It wakes the long polls of the event store. If the execution has ended, which its client waits for, `workflow` is
 
-        empty.'
+        empty. With the reason `runnable`, only `namespace` and `execution` are known, and a complete hint follows.'
       properties:
         namespace:
           title: Namespace

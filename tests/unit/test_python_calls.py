@@ -19,7 +19,7 @@ from loom.stores.timer_store import MemoryTimerStore
 from loom.testing.virtual_time import LoopClock, run_virtually
 from loom.worker.run import local_children
 from loom_event_store import app
-from loom_event_store.polls.end_hints import EndHints
+from loom_event_store.polls.direct_hints import DirectHints
 from loom_event_store.polls.long_polls import LongPolls
 from loom_event_store.polls.relay import Relay
 from loom_event_store.settings import EventStoreSettings
@@ -60,7 +60,7 @@ async def count_workflow(workflow, monkeypatch):
     settings, timers = SupervisorSettings(dev=True), MemoryTimerStore(clock)
     supervisor = build_supervisor(settings, store=store, timers=timers, bus=bus, owner="a", rng=Random(1))
     parts = (*event_store.background, *supervisor.background)
-    parts = [part for part in parts if isinstance(part, LongPolls | EndHints | Relay | Consumer)]
+    parts = [part for part in parts if isinstance(part, LongPolls | DirectHints | Relay | Consumer)]
     runs = []
     for part in parts:
         await part.start()

@@ -11,7 +11,7 @@ import pytest
 from loom.kernel import calls as c
 from loom.kernel.model.parks import Message, MessageWait
 from loom.stores.memory import MemoryEventStore
-from loom_event_store.polls.end_hints import EndHints
+from loom_event_store.polls.direct_hints import DirectHints
 from loom_event_store.polls.relay import Relay
 from loom_event_store.polls.wakeups import NotifyingStore, Wakeups
 from tests.fixtures.doubles.buses import FaultyBus
@@ -45,8 +45,8 @@ async def park_for_message(store: MemoryEventStore) -> None:
 async def test_hint_is_published_at_once_unless_a_poll_was_woken(write: Any, queues: list[str], is_woken: bool) -> None:
     """I43: the hint is published in any case. A message doesn't name a queue, so it can't choose among several."""
     async with asyncio.TaskGroup() as group, run_polls() as (polls, store, bus):
-        relay, notifying = Mock(Relay), NotifyingStore(store)
-        notifying.on_write = Wakeups(polls, EndHints(bus), relay).on_write
+        relay, notifying = Mock(Relay, is_leader=True), NotifyingStore(store)
+        notifying.on_write = Wakeups(polls, DirectHints(bus), relay).on_write
         if write is SEND:
             await park_for_message(store)
         waiting = [group.create_task(polls.ask(claims(queue=queue), Caller().receive)) for queue in queues]

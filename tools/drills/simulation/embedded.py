@@ -18,7 +18,7 @@ from loom.kernel.model.store_limits import Limits
 from loom.testing.virtual_time import LoopClock
 from loom_embedded.calls import Calls
 from loom_event_store.api.routes import routes
-from loom_event_store.polls.end_hints import EndHints
+from loom_event_store.polls.direct_hints import DirectHints
 from loom_event_store.polls.long_polls import LongPolls
 from loom_event_store.polls.relay import Relay
 from loom_event_store.polls.wakeups import NotifyingStore, Wakeups
@@ -67,13 +67,13 @@ class Process:
         self.notifying = NotifyingStore(link)
         self.services: list[Service] = []
         self._channel = channel
-        polls, ends = LongPolls(link, self.bus), EndHints(self.bus, LoopClock())
+        polls, hints = LongPolls(link, self.bus), DirectHints(self.bus, LoopClock())
         relay = Relay(link, link.store, self.bus, owner or "", monotonic=read_time, clock=LoopClock())
-        self.notifying.on_write = Wakeups(polls, ends, relay).on_write
+        self.notifying.on_write = Wakeups(polls, hints, relay).on_write
         self._event_store = Service(
             name="event-store",
             routes=routes(link, Limits(), polls, self.notifying.on_write),
-            background=(polls, ends, relay) if owner else (polls, ends),
+            background=(polls, hints, relay) if owner else (polls, hints),
         )
         self._calls = Calls([self._event_store])
 

@@ -20,7 +20,7 @@ from loom_event_store.console.links import PAGES
 from loom_event_store.monitoring.backlogs import BacklogWatch
 from loom_event_store.monitoring.pending_gates import GateReminder
 from loom_event_store.monitoring.stats_loop import StatsLoop
-from loom_event_store.polls.end_hints import EndHints
+from loom_event_store.polls.direct_hints import DirectHints
 from loom_event_store.polls.long_polls import LongPolls
 from loom_event_store.polls.relay import Relay
 from loom_event_store.polls.wakeups import NotifyingStore, Wakeups
@@ -67,7 +67,8 @@ def build_service(
     shards = ShardMap(store, settings.shard)
     router = Router(shards, forwards=notifying is None)
     own = store if shards.is_fixed else OwnNamespaces(store, shards)
-    polls, ends = LongPolls(own, bus), EndHints(bus)
+    polls = LongPolls(own, bus)
+    hints = DirectHints(bus)
     shards.on_change = polls.notify_all
     retention = Proxy("retention", settings.retention_url, settings.shard, timeout_s=SWEEP_MS / 1000)
     of_retention = FORWARDED if forwards else ()
@@ -76,7 +77,7 @@ def build_service(
     of_timers = (READ,) if settings.timers_url and notifying is None else ()
     stats_loop = StatsLoop(store)
 
-    on_write = Wakeups(polls, ends, relay, stats_loop.track_write).on_write
+    on_write = Wakeups(polls, hints, relay, stats_loop.track_write).on_write
     if notifying is not None:
         notifying.on_write = on_write
     backend = Backend(own, settings.limits, polls, on_write, router)
@@ -95,7 +96,7 @@ def build_service(
         build_routers=lambda: _build_console(store, backend, settings),
         background=(
             polls,
-            ends,
+            hints,
             router,
             retention,
             timers,

@@ -21,6 +21,7 @@ from loom.wire.paths import BY_CALL
 from loom_embedded.retries import repeat_call
 from loom_embedded.schemas import SCHEMAS
 from loom_embedded.stand_by import MARK
+from loom_event_store.polls.direct_hints import DirectHints, is_runnable_start
 from loom_event_store.postgres.store import PostgresEventStore
 from loom_event_store.routing.own_store import OwnNamespaces
 from loom_event_store.routing.shard_map import ShardMap
@@ -59,15 +60,19 @@ async def open_light_store(url: str, environ: Mapping[str, str], *, creates: boo
         await guest.prepare_schemas(pool, url, SCHEMAS, creates=creates, migrates=False)
         # Without this check, reads would return the old rows of a namespace that has moved to another shard.
         of_shard = OwnNamespaces(store, ShardMap(store, settings.shard))
-        yield LightStore(of_shard, PostgresBus(pool), _Services(url, stack))
+        bus = PostgresBus(pool)
+        hints = DirectHints(bus)
+        stack.push_async_callback(hints.stop)
+        yield LightStore(of_shard, bus, hints, _Services(url, stack))
 
 
 class LightStore:
     """An `EventStore` that keeps no poll open. Use it on the loop that has opened it."""
 
-    def __init__(self, store: EventStore, bus: PostgresBus, services: EventStore) -> None:
+    def __init__(self, store: EventStore, bus: PostgresBus, hints: DirectHints, services: EventStore) -> None:
         self._store = store
         self._bus = bus
+        self._hints = hints
         self._services = services
         # Without the mark, workers would take this process for a standalone service, and leave the relay to it.
         instance = f"event-store.{MARK}{os.getpid()}-{new_owner()}"
@@ -84,7 +89,10 @@ class LightStore:
             return await repeat_call(call, lambda: self._store.ask(call))
         await self._join_fleet()
         answer = await repeat_call(call, lambda: self._store.ask(call))
-        await self._bus.ring()  # the worker that leads the relay then publishes the hints of this write
+        self._hints.announce_work(call, answer)
+        if not is_runnable_start(call, answer):
+            # The write may have other hints, which the worker that leads the relay then publishes.
+            await self._bus.ring()
         return answer
 
     async def _join_fleet(self) -> None:

@@ -13,7 +13,7 @@ from starlette.types import Receive
 
 from loom.kernel import calls as c
 from loom.kernel.model.events import REPLY_KINDS, TERMINAL_KINDS
-from loom.kernel.model.hints import REPLIED, ChildDone, Hint, NotifyResume
+from loom.kernel.model.hints import REPLIED, RUNNABLE, ChildDone, Hint, NotifyResume
 from loom.kernel.store.flow_control import may_be_limited
 from loom.stores.event_store import EventStore, is_enough
 from loom_event_store.polls.recent_looks import RecentLooks
@@ -193,6 +193,9 @@ class LongPolls:
             self._notify(("news", hint.namespace, hint.parent))
         if isinstance(hint, NotifyResume) and hint.reason.startswith(REPLIED):
             return self._notify_replies(hint.namespace, hint.execution, [hint.reason.removeprefix(REPLIED)])
+        if isinstance(hint, NotifyResume) and hint.reason == RUNNABLE:
+            self.notify_runnable(hint.namespace, None)
+            return None
         if isinstance(hint, NotifyResume) and hint.reason in ("ended", "continued"):
             self._notify_replies(hint.namespace, hint.execution, None)
         if isinstance(hint, NotifyResume):

@@ -99,6 +99,11 @@ class Relay:
             self._ringing.cancel()
         await self._leadership.resign()
 
+    @property
+    def is_leader(self) -> bool:
+        """Whether this process publishes the outbox."""
+        return self._leadership.is_leader
+
     def wake(self) -> None:
         """Publish without waiting for the next poll, because rows have just been committed."""
         if self._alarm is not None:

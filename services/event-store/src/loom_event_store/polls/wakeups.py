@@ -8,7 +8,7 @@ from typing import Any, TypeVar
 from loom.kernel import calls as c
 from loom.kernel.model.parks import TimerWait
 from loom.stores.event_store import EventStore
-from loom_event_store.polls.end_hints import EndHints
+from loom_event_store.polls.direct_hints import DirectHints
 from loom_event_store.polls.long_polls import LongPolls, list_replied, may_end
 from loom_event_store.polls.relay import Relay
 
@@ -43,10 +43,10 @@ class Wakeups:
     """
 
     def __init__(
-        self, polls: LongPolls, ends: EndHints, relay: Relay, on_change: Callable[[], None] = lambda: None
+        self, polls: LongPolls, hints: DirectHints, relay: Relay, on_change: Callable[[], None] = lambda: None
     ) -> None:
         self._polls = polls
-        self._ends = ends
+        self._hints = hints
         self._relay = relay
         self._on_change = on_change
 
@@ -63,13 +63,16 @@ class Wakeups:
         if isinstance(call, c.Append | c.Park):
             self._polls.notify_freed(call.namespace, call.execution_id)
         if isinstance(call, c.Append) and not self._polls.is_awaited(call):
-            self._ends.announce(call)
+            self._hints.announce_end(call)
         is_handed_over = self._polls.was_handed_over(call) or (type(call) is c.StartChildren and bool(answer.claims))
         self._update_looks(call, answer, is_handed_over=is_handed_over)
         if is_handed_over or self._wake_worker(call, answer) or _can_wait(call, answer):
             self._relay.wake_soon()
-        else:
-            self._relay.wake()
+            return
+        if not self._relay.is_leader:
+            # The leader would only find the hint with its next poll of the outbox.
+            self._hints.announce_work(call, answer)
+        self._relay.wake()
 
     def _update_looks(self, call: Any, answer: Any, *, is_handed_over: bool) -> None:
         """Only a hand-over shows that a start is new. Its retry has the same response, even after the end."""

@@ -10,6 +10,9 @@ from loom.ids import ExecutionId, Incarnation, Instant, Namespace, Sequence, len
 REPLIED = "replied:"
 """Begins the `reason` of the NotifyResume that announces a reply. The id of the message follows."""
 
+RUNNABLE = "runnable"
+"""The `reason` of a NotifyResume whose sender only has the id of the execution that has become runnable."""
+
 
 @lenient_dataclass
 class ChildDone:
@@ -60,7 +63,7 @@ class NotifyResume:
     """An execution is runnable, or its owner has new pending work (then `queue` is null). Keyed by the execution.
 
     It wakes the long polls of the event store. If the execution has ended, which its client waits for, `workflow` is
-    empty.
+    empty. With the reason `runnable`, only `namespace` and `execution` are known, and a complete hint follows.
     """
 
     TOPIC: ClassVar[str] = "loom.notify-resume.v1"

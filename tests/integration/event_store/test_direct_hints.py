@@ -17,7 +17,7 @@ from loom.kernel import calls as c
 from loom.kernel.model.events import EventKind, NewEvent
 from loom.stores.memory import MemoryEventStore
 from loom_event_store.app import build_service
-from loom_event_store.polls.end_hints import EndHints
+from loom_event_store.polls.direct_hints import DirectHints
 from loom_event_store.polls.long_polls import LongPolls
 from loom_event_store.settings import EventStoreSettings
 from loom_servicekit.bus.in_process import InProcessBus
@@ -101,7 +101,7 @@ async def test_without_the_hint_a_client_at_another_event_store_waits(
     replicas: Replicas, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """The negative control of the test above."""
-    monkeypatch.setattr(EndHints, "announce", lambda *_: None)
+    monkeypatch.setattr(DirectHints, "announce_end", lambda *_: None)
 
     with pytest.raises(TimeoutError):
         await asyncio.wait_for(complete_awaited(replicas, 1), 0.5)

@@ -1,0 +1,113 @@
+"""Hints that the writer publishes itself: that an execution has ended, or has become runnable."""
+
+from __future__ import annotations
+
+import asyncio
+from typing import Any
+
+from loom import tracing
+from loom.clock import Clock, SystemClock
+from loom.ids import Incarnation, Sequence
+from loom.kernel import calls as c
+from loom.kernel.model.hints import RUNNABLE, Envelope, NotifyResume
+from loom_servicekit.bus.port import MessageBus
+
+PUBLISH_S = 5.0
+
+UNKNOWN = Incarnation(0)
+
+
+class DirectHints:
+    """Publishes hints without the outbox. Those that arrive while others are being published go together.
+
+    A lost hint only costs time. The poll of a client looks again, and the relay announces runnable executions, too.
+    """
+
+    def __init__(self, bus: MessageBus, clock: Clock | None = None) -> None:
+        self._bus = bus
+        self._clock = clock or SystemClock()
+        self._waiting: dict[tuple[str, str, str | None], Envelope] = {}  # by reason, namespace, and queue or execution
+        self._publishing: asyncio.Task[None] | None = None
+
+    async def start(self) -> None:
+        """Do nothing: the first hint starts the work."""
+
+    async def stop(self) -> None:
+        if self._publishing is not None:
+            await self._publishing
+
+    def why_unready(self) -> str | None:
+        return None
+
+    def announce_end(self, call: c.Append) -> None:
+        """Publish that this call has ended its execution. A row in the outbox would make each execution dearer.
+
+        Ends of children are left out, because few clients wait for them.
+        """
+        if call.credential is None or "~" in call.execution_id:
+            return
+        hint = NotifyResume(
+            namespace=call.namespace,
+            execution=call.execution_id,
+            incarnation=call.credential.incarnation,
+            queue=None,
+            workflow="",
+            reason="ended",
+            sequence=Sequence((call.expected_seq or 0) + len(call.events)),
+        )
+        self._add(hint, about=call.execution_id)
+
+    def announce_work(self, call: Any, answer: Any) -> None:
+        """Publish that this call has made an execution runnable, if it has. The relay of another process is slower.
+
+        One waiting hint stands for all work of its queue, because a poll that has found work wakes the next one.
+        """
+        if is_runnable_start(call, answer):
+            self._add(_describe_start(call, answer), about=call.queue)
+        elif isinstance(call, c.Resume | c.Decide) or (isinstance(call, c.Send) and answer.resumed):
+            self._add(_describe_resume(call), about=None)
+
+    def _add(self, hint: NotifyResume, *, about: str | None) -> None:
+        envelope = Envelope(hint=hint, created_at=self._clock.now(), traceparent=tracing.current())
+        self._waiting[hint.reason, hint.namespace, about] = envelope
+        if self._publishing is None or self._publishing.done():
+            self._publishing = asyncio.create_task(self._publish())
+
+    async def _publish(self) -> None:
+        while self._waiting:
+            envelopes = list(self._waiting.values())
+            self._waiting.clear()
+            await self._bus.publish(envelopes, within_s=PUBLISH_S)
+
+
+def is_runnable_start(call: Any, answer: Any) -> bool:
+    """Return whether the call has done nothing but create an execution that a worker may claim now."""
+    if not isinstance(call, c.Start) or not answer.created or call.queue is None:
+        return False
+    # A replacement waits for the end of the run that it has cancelled.
+    return not (call.delay_ms or call.debounce_ms or call.if_exists == "replace")
+
+
+def _describe_start(call: c.Start, started: c.Started) -> NotifyResume:
+    return NotifyResume(
+        namespace=call.namespace,
+        execution=call.execution_id,
+        incarnation=started.execution.incarnation,
+        queue=call.queue,
+        workflow=call.workflow,
+        reason="started",
+        sequence=Sequence(1),
+    )
+
+
+def _describe_resume(call: c.Resume | c.Decide | c.Send) -> NotifyResume:
+    """The responses to these calls don't describe the execution."""
+    return NotifyResume(
+        namespace=call.namespace,
+        execution=call.execution_id,
+        incarnation=UNKNOWN,
+        queue=None,
+        workflow="",
+        reason=RUNNABLE,
+        sequence=Sequence(0),
+    )
