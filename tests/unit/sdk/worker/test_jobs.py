@@ -8,6 +8,7 @@ from dataclasses import dataclass
 from datetime import UTC, date, datetime, timedelta
 from functools import partial
 from typing import get_type_hints
+from unittest.mock import patch
 
 import pytest
 from pydantic import PositiveInt
@@ -25,6 +26,7 @@ from loom.worker.attempts.attempts import Attempts
 from loom.worker.commands.commands import Command
 from loom.worker.process import step_workflows
 from loom.worker.replay import arguments
+from loom.worker.run.owned_execution import OwnedExecution
 from loom.worker.run.steps import Steps
 from loom.worker.schemas.workflows import describe_workflow
 from tests.fixtures.mutants.rewriting import rewrite_in_place
@@ -58,6 +60,16 @@ def read_key() -> str:
 
 
 # Starts.
+
+
+@on_loom
+async def test_no_profile_function_slows_a_job_down(env):
+    env.work(add)
+
+    with patch("sys.setprofile") as set_profile:
+        assert await (await env.client.start(add, 1)).result() == 2
+
+    assert set_profile.call_count == 0
 
 
 @on_loom
@@ -602,6 +614,7 @@ MUTANTS = (
     (Steps.begin, "self._log.cancel_seq is not None", "False", partial(HEARS, queue=None, cancelled="j")),
     (Steps.begin, "if self._is_one_step", "if False", partial(HEARS, queue="bank", cancelled="j")),
     (Steps.__init__, " or owned.workflow.serves_step", "", partial(HEARS, queue="bank", cancelled="its child")),
+    (OwnedExecution.__init__, "if workflow._is_job", "if False", test_no_profile_function_slows_a_job_down),
     (arguments.compare_arguments, '"of_job" in payload', "False", DEPLOYS),
     (failures.describe_outcome, "OF_JOB in vars(error)", "False", FAILS),
     (tracebacks._describe_cause, "text == own", "False", FAILS),
