@@ -1,4 +1,4 @@
-"""The release with which benchmarks compare today's code. It comes from the repository's history."""
+"""The releases with which benchmarks compare today's code. They come from the repository's history."""
 
 from __future__ import annotations
 
@@ -10,14 +10,15 @@ from pathlib import Path
 
 from tests.fixtures.paths import ROOT
 
-VERSION = "0.6.0"
-COMMIT = "7dc88f63"
+COMMITS = {"0.6.0": "7dc88f63", "0.7.0": "408a5109"}
+*_, VERSION = COMMITS
 
 
 @contextmanager
-def extracted_release() -> Iterator[Path]:
+def extracted_release(version: str = VERSION) -> Iterator[Path]:
     """Yield a temporary tree with the release's packages and the fixtures of its tests."""
     with tempfile.TemporaryDirectory(prefix="loom-release-") as tree:
-        archive = subprocess.check_output(["git", "archive", COMMIT, "shared", "services", "tests/fixtures"], cwd=ROOT)
+        command = ["git", "archive", COMMITS[version], "shared", "services", "tests/fixtures"]
+        archive = subprocess.check_output(command, cwd=ROOT)
         subprocess.run(["tar", "-x", "-C", tree], input=archive, check=True)
         yield Path(tree)

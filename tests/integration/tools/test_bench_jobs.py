@@ -6,9 +6,10 @@ import pytest
 
 from tools.bench.document import BENCHMARKS
 from tools.bench.jobs import rounds
-from tools.bench.jobs.section import format_section
+from tools.bench.jobs.drains import Bytes
+from tools.bench.jobs.section import LATENCY, JobResults, format_section
 from tools.bench.peers import turn
-from tools.bench.peers.results import GROUPS, Results
+from tools.bench.peers.results import GROUPS
 from tools.bench.peers.systems import System
 from tools.generate.sections import replace_sections
 
@@ -37,7 +38,7 @@ def run_round(monkeypatch, tmp_path):
 
     def run(shape, worker=()):
         system = System(servers={}, client=(sys.executable, "-c", RUNS_JOBS_ITSELF), worker=worker, shapes=[shape])
-        results = Results(facts={})
+        results = JobResults(facts={})
         rounds.run_round({"celery": [system]}, 0.05, tmp_path, results)
         return results.throughput_of("celery", 1, shape).rate
 
@@ -64,7 +65,7 @@ def test_jobs_in_processes_do_not_count_as_jobs_in_threads(run_round):
 
 def test_each_shape_is_divided_by_its_own_queue():
     """Threads are compared with Procrastinate, and processes with Celery. The page has a place for the section."""
-    results = Results(facts={"date": "2027-01-01"})
+    results = JobResults(facts={"date": "2027-01-01"})
     rates = {
         "job": {"postgres": 300, "celery": 900, "procrastinate": 200},
         "process": {"postgres": 100, "celery": 400},
@@ -77,3 +78,17 @@ def test_each_shape_is_divided_by_its_own_queue():
 
     assert "| Loom on Postgres | 300 | 300 | 1.50 |" in page
     assert "| Loom on Postgres | 100 | 100 | 0.25 |" in page
+
+
+def test_the_page_has_latencies_and_the_bytes_that_were_measured():
+    """Redis has no tables, so Celery has no bytes."""
+    results = JobResults(facts={}, sizes={"postgres": Bytes(grown=4500, compacted=3000)})
+    results.latency_of("postgres", LATENCY).took_ms.extend([30, 10, 20])
+    results.throughput_of("postgres", 1, "drain").add(200, {})
+    results.throughput_of("celery", 1, "drain").add(400, {})
+
+    section = " ".join(format_section(results).split())
+
+    assert "| Loom on Postgres | 20.0 | 30.0 |" in section
+    assert "| Loom on Postgres | 200 | 200 | 4,500 | 3,000 |" in section
+    assert "| Celery | 400 | 400 | | |" in section

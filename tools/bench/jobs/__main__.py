@@ -1,4 +1,4 @@
-"""Jobs per second of Loom and of the queues that it replaces, in threads and in processes.
+"""The rate, latency and size of jobs, in Loom and in the queues that it replaces.
 
     make bench NAME=jobs ARGS="--only postgres celery --rounds 1"
 
@@ -18,11 +18,10 @@ from pathlib import Path
 from tests.fixtures.conda import NoPackage
 from tools.bench.document import BENCHMARKS, wait_until_quiet
 from tools.bench.jobs.rounds import run_round
-from tools.bench.jobs.section import describe_run, format_section
+from tools.bench.jobs.section import JobResults, describe_run, format_section
 from tools.bench.jobs.systems import SYSTEMS
 from tools.bench.peers.environment import install_peers, install_redis
 from tools.bench.peers.network import NoNamespace, leave_network
-from tools.bench.peers.results import Results
 from tools.generate.sections import write_sections
 
 QUIET_WAIT_S = 9
@@ -38,7 +37,7 @@ def main(options: argparse.Namespace) -> None:
     writes = set(options.only) == set(SYSTEMS) and wait_until_quiet(QUIET_WAIT_S)
     with ExitStack() as opened:
         folder = Path(opened.enter_context(tempfile.TemporaryDirectory(prefix="loom-jobs-")))
-        results = Results(facts=describe_run(folder, options.seconds))
+        results = JobResults(facts=describe_run(folder, options.seconds))
         systems = {}
         for name in options.only:
             (folder / name).mkdir()
@@ -59,12 +58,12 @@ def main(options: argparse.Namespace) -> None:
 
 
 if __name__ == "__main__":
-    parser = argparse.ArgumentParser(description="Measure Loom's jobs beside Celery, Procrastinate and DBOS.")
+    parser = argparse.ArgumentParser(description="Measure Loom's jobs beside Celery, Procrastinate, DBOS and PgQueuer.")
     parser.add_argument("--only", nargs="+", choices=SYSTEMS, default=[*SYSTEMS], help="systems (default: all)")
     parser.add_argument("--rounds", type=int, default=3, help="rounds (default: 3)")
     parser.add_argument("--seconds", type=float, default=2, help="seconds of a measurement (default: 2)")
     parser.add_argument(
-        "--minutes", type=float, default=3.5, help="skip further rounds that would end later (default: 3.5)"
+        "--minutes", type=float, default=10, help="skip further rounds that would end later (default: 10)"
     )
     try:
         main(parser.parse_args())

@@ -1,6 +1,6 @@
 """The job on Celery, with Redis as broker and result backend.
 
-`celery_program prepare|client URL`, and `celery_program worker URL threads|prefork`
+`celery_program prepare|client URL`, and `celery_program worker URL threads|prefork|defaults`
 """
 
 from __future__ import annotations
@@ -14,11 +14,6 @@ from celery.result import AsyncResult
 from tools.bench.jobs.protocol import POLL_S, PROCESSES, THREADS, do_job, start_jobs
 
 app = Celery("bench")
-app.conf.update(
-    task_acks_late=True,
-    task_reject_on_worker_lost=True,  # otherwise a job whose process is killed is acknowledged
-    worker_prefetch_multiplier=64,  # the manual's advice for many short tasks
-)
 job = app.task(name="job")(do_job)
 
 
@@ -30,6 +25,14 @@ def prepare() -> None:
 
 def work(pool: str) -> None:
     """Run jobs until the process is stopped."""
+    if pool == "defaults":
+        app.worker_main(["--quiet", "worker"])
+        return
+    app.conf.update(
+        task_acks_late=True,
+        task_reject_on_worker_lost=True,  # otherwise a job whose process is killed is acknowledged
+        worker_prefetch_multiplier=64,  # the manual's advice for many short tasks
+    )
     concurrency = {"threads": THREADS, "prefork": PROCESSES}[pool]
     app.worker_main(["--quiet", "worker", f"--pool={pool}", f"--concurrency={concurrency}", "--without-mingle"])
 

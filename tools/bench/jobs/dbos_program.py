@@ -1,6 +1,6 @@
 """The job on a queue of DBOS, with a worker and a client of their own.
 
-`dbos_program prepare|worker|client URL`
+`dbos_program prepare|worker|defaults|client URL`
 """
 
 from __future__ import annotations
@@ -8,6 +8,8 @@ from __future__ import annotations
 import asyncio
 import signal
 import sys
+from collections.abc import Callable
+from functools import partial
 
 from dbos import DBOS, DBOSClient, WorkflowHandleAsync
 
@@ -20,22 +22,24 @@ def job(id: str) -> str:
     return do_job(id)
 
 
-def launch(url: str) -> None:
-    """Create the tables and the queue if they are missing, and begin to run jobs."""
+def launch(url: str, queue: str) -> None:
+    """Create the tables and the queues if they are missing, and begin to run the jobs of this queue."""
     DBOS(config={"name": "bench", "system_database_url": url, "log_level": "ERROR"})
+    DBOS.listen_queues([queue])
     DBOS.launch()
-    DBOS.register_queue("jobs", worker_concurrency=THREADS, polling_interval_sec=POLL_S)
+    DBOS.register_queue("job", worker_concurrency=THREADS, polling_interval_sec=POLL_S)
+    DBOS.register_queue("drain")
 
 
 def prepare(url: str) -> None:
-    """Create the tables and the queue, which a client needs."""
-    launch(url)
+    """Create the tables and the queues, which a client needs."""
+    launch(url, "job")
     DBOS.destroy()
 
 
-def work(url: str) -> None:
-    """Run jobs until the process is stopped."""
-    launch(url)
+def work(url: str, queue: str = "job") -> None:
+    """Run jobs until the process is stopped. Each shape has the queue with its name."""
+    launch(url, queue)
     signal.pause()
 
 
@@ -44,7 +48,7 @@ def connect(url: str) -> None:
     client = DBOSClient(system_database_url=url)
 
     async def start(shape: str, id: str) -> WorkflowHandleAsync[str]:
-        return await client.enqueue_async({"queue_name": "jobs", "workflow_name": "job"}, id)
+        return await client.enqueue_async({"queue_name": shape, "workflow_name": "job"}, id)
 
     async def has_succeeded(handle: WorkflowHandleAsync[str], id: str) -> bool:
         return bool(await handle.get_result(polling_interval_sec=POLL_S) == id)
@@ -53,5 +57,10 @@ def connect(url: str) -> None:
 
 
 if __name__ == "__main__":
-    act = {"prepare": prepare, "worker": work, "client": connect}[sys.argv[1]]
-    act(sys.argv[2])
+    acts: dict[str, Callable[[str], None]] = {
+        "prepare": prepare,
+        "worker": work,
+        "defaults": partial(work, queue="drain"),
+        "client": connect,
+    }
+    acts[sys.argv[1]](sys.argv[2])

@@ -24,8 +24,8 @@ def in_process(id: str) -> str:
 
 async def connect(url: str) -> None:
     """Start jobs as a client. It has no worker."""
-    jobs = {"job": in_thread, "process": in_process}
-    async with loom.Client(url) if url.startswith("http") else loom.embedded(url) as client:
+    jobs = {"job": in_thread, "process": in_process, "drain": in_thread}
+    async with loom.Client(url) as client:
 
         async def start(shape: str, id: str) -> Execution[str]:
             return await client.start(jobs[shape], id)

@@ -1,6 +1,6 @@
 """The job on Procrastinate.
 
-`procrastinate_program prepare|worker|client URL`
+`procrastinate_program prepare|worker|defaults|client URL`
 """
 
 from __future__ import annotations
@@ -38,6 +38,12 @@ async def work(url: str) -> None:
         await app.run_worker_async(concurrency=THREADS)
 
 
+async def work_with_defaults(url: str) -> None:
+    """Run jobs until the process is stopped, one at a time."""
+    async with make_app(url, CLIENT_CONNECTIONS).open_async() as app:
+        await app.run_worker_async()
+
+
 async def connect(url: str) -> None:
     """Start jobs as a client. Procrastinate stores their status, but no result."""
     async with make_app(url, CLIENT_CONNECTIONS).open_async() as app:
@@ -54,5 +60,5 @@ async def connect(url: str) -> None:
 if __name__ == "__main__":
     # The warning about an application in the main module concerns tasks that are found by their module's name.
     logging.getLogger("procrastinate.blueprints").setLevel(logging.ERROR)
-    act = {"prepare": prepare, "worker": work, "client": connect}[sys.argv[1]]
+    act = {"prepare": prepare, "worker": work, "defaults": work_with_defaults, "client": connect}[sys.argv[1]]
     asyncio.run(act(sys.argv[2]))

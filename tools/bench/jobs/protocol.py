@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import random
 from collections.abc import Awaitable, Callable
 from typing import TypeVar
 
@@ -12,6 +13,8 @@ IN_FLIGHT = 64
 THREADS = 64
 PROCESSES = 2
 POLL_S = 0.01
+BACKLOG = 1_000
+GAP_MS = 100  # at most, between the jobs whose latency is measured, so that each finds an idle worker
 
 Handle = TypeVar("Handle")
 
@@ -29,15 +32,22 @@ async def start_jobs(
     """Carry out orders. `start` gets the shape and the id, and returns a handle for `has_succeeded`.
 
     The client hears from the job itself, because polling for every result would slow some systems more than others.
-    For the first job of an order, it also waits until the system has stored the end.
+    For the first job of an order, it also waits until the system has stored the end. It only starts the jobs of a
+    backlog, because no worker runs yet.
     """
 
     async def run(order: Order, id: str) -> None:
-        with listening_for(id) as line:
+        if order.shape == "drain":
+            await start(order.shape, id)
+            return
+        with listening_for(id) as socket:
             handle = await start(order.shape, id)
-            await asyncio.get_running_loop().sock_recv(line, 16)
+            await asyncio.get_running_loop().sock_recv(socket, 16)
         if id == f"{order.batch}-0":
-            while not await has_succeeded(handle, id):  # noqa: ASYNC110 - two of the systems can only be polled
+            while not await has_succeeded(handle, id):  # noqa: ASYNC110 - some systems can only be polled
                 await asyncio.sleep(POLL_S)
+        if order.pause_ms:
+            # With even gaps, the starts could keep step with a system's polls.
+            await asyncio.sleep(random.uniform(0.5, 1) * order.pause_ms / 1000)
 
     await take_orders(run)

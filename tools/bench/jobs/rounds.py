@@ -6,10 +6,10 @@ import sys
 from collections.abc import Mapping, Sequence
 from pathlib import Path
 
-from tools.bench.jobs.protocol import IN_FLIGHT
-from tools.bench.jobs.section import NAMES
+from tools.bench.jobs.drains import drain, drain_and_weigh
+from tools.bench.jobs.protocol import GAP_MS, IN_FLIGHT
+from tools.bench.jobs.section import LATENCY, NAMES, JobResults
 from tools.bench.peers.marks import list_processes
-from tools.bench.peers.results import Results
 from tools.bench.peers.systems import System
 from tools.bench.peers.turn import Measured, Turn, run_turn
 
@@ -18,16 +18,34 @@ class WrongProcess(Exception):
     """A system has run its jobs in threads instead of processes, or the other way round."""
 
 
-def run_round(systems: Mapping[str, Sequence[System]], seconds: float, folder: Path, results: Results) -> None:
+def run_round(systems: Mapping[str, Sequence[System]], seconds: float, folder: Path, results: JobResults) -> None:
     """Add a measurement of each system and shape to the results. Each system has its own folder in `folder`."""
     for name, forms in systems.items():
         for system in forms:
             print(f"{NAMES[name]}: {', '.join(system.shapes)}", file=sys.stderr)
-            with run_turn(system, 1, folder / name) as turn:
-                turn.warm_up(system.shapes, IN_FLIGHT)
-                for shape in system.shapes:
-                    found = _measure(turn, shape, seconds)
-                    results.throughput_of(name, 1, shape).add(found.rate, found.cpu_ms)
+            if "drain" in system.shapes:
+                _add_drain(name, system, folder / name, results)
+            else:
+                _add_turn(name, system, seconds, folder / name, results)
+
+
+def _add_drain(name: str, system: System, folder: Path, results: JobResults) -> None:
+    if system.database is None or name in results.sizes:
+        rate = drain(system, folder)
+    else:
+        rate, results.sizes[name] = drain_and_weigh(system, folder)
+    results.throughput_of(name, 1, "drain").add(rate, {})
+
+
+def _add_turn(name: str, system: System, seconds: float, folder: Path, results: JobResults) -> None:
+    with run_turn(system, 1, folder) as turn:
+        turn.warm_up(system.shapes, IN_FLIGHT)
+        for shape in system.shapes:
+            found = _measure(turn, shape, seconds)
+            results.throughput_of(name, 1, shape).add(found.rate, found.cpu_ms)
+        if "job" in system.shapes:
+            marks = turn.measure("job", seconds=seconds, in_flight=1, pause_ms=GAP_MS).marks
+            results.latency_of(name, LATENCY).took_ms.extend(1000 * (at["ran"] - at["start"]) for at in marks.values())
 
 
 def _measure(turn: Turn, shape: str, seconds: float) -> Measured:

@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 import time
+from dataclasses import dataclass, field
 from importlib.metadata import version
 from pathlib import Path
 
 from tools.bench.document import format_range, format_table
-from tools.bench.jobs.protocol import IN_FLIGHT, PROCESSES, THREADS
+from tools.bench.jobs.drains import Bytes
+from tools.bench.jobs.protocol import BACKLOG, IN_FLIGHT, PROCESSES, THREADS
 from tools.bench.peers.environment import REDIS
 from tools.bench.peers.machine import (
     describe_cpu,
@@ -25,13 +27,24 @@ NAMES = {
     "celery": "Celery",
     "procrastinate": "Procrastinate",
     "dbos": "DBOS",
+    "pgqueuer": "PgQueuer",
 }
+PEERS = ("celery", "procrastinate", "dbos", "pgqueuer")
 TITLES = {"job": "One job", "process": "One job in a process"}
 YARDSTICKS = {"job": "procrastinate", "process": "celery"}
 """The system by whose rate the table of a shape divides all rates."""
 
 LEGEND = """The milliseconds are CPU time for each job. Celery's service is Redis, `workers` includes a
 worker's processes, and `others` are the client and Kafka."""
+
+LATENCY = "start to job"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class JobResults(Results):
+    """The results of a run, with the bytes of a job in each system that uses Postgres."""
+
+    sizes: dict[str, Bytes] = field(default_factory=dict)
 
 
 def describe_run(folder: Path, seconds: float) -> dict[str, str]:
@@ -45,15 +58,37 @@ def describe_run(folder: Path, seconds: float) -> dict[str, str]:
         "fdatasync of 8 KiB": f"{measure_sync_ms(folder):.2f} ms (median)",
         "Python": describe_python(),
         "Postgres": read_postgres_version(),
-        "other systems": ", ".join([*list_peers(("celery", "procrastinate", "dbos")), REDIS.replace("=", " ")]),
+        "other systems": ", ".join([*list_peers(PEERS), REDIS.replace("=", " ")]),
     }
 
 
-def format_section(results: Results) -> str:
+def format_section(results: JobResults) -> str:
     """Return the table of each shape that was measured, and the facts."""
     measured = {each.shape for each in results.throughput}
     tables = [f"**{title}**\n\n{_format_shape(results, shape)}" for shape, title in TITLES.items() if shape in measured]
-    return "\n\n".join([*tables, LEGEND, format_facts(results)])
+    parts = [*tables, LEGEND]
+    if results.latencies:
+        parts += ["**From the start to the job,** with one job at a time", _format_latencies(results)]
+    if "drain" in measured:
+        parts += [f"**A backlog of {BACKLOG:,} jobs,** for a worker with the default settings", _format_drains(results)]
+    return "\n\n".join([*parts, format_facts(results)])
+
+
+def _format_latencies(results: Results) -> str:
+    rows = [
+        [NAMES[each.system], f"{each.percentile(50):.1f}", f"{each.percentile(95):.1f}"] for each in results.latencies
+    ]
+    return format_table(("system", "median, ms", "95 %, ms"), rows)
+
+
+def _format_drains(results: JobResults) -> str:
+    rows = []
+    for each in results.throughput:
+        if each.shape == "drain":
+            size = results.sizes.get(each.system)
+            sizes = [f"{size.grown:,}", f"{size.compacted:,}"] if size else ["", ""]
+            rows.append([NAMES[each.system], f"{each.rate:.0f}", format_range(each.rates, "{:.0f}".format), *sizes])
+    return format_table(("system", "jobs/s", "least to most", "bytes for each job", "after `VACUUM FULL`"), rows)
 
 
 def _format_shape(results: Results, shape: str) -> str:

@@ -3,10 +3,12 @@
 from __future__ import annotations
 
 import os
+import subprocess
 import sys
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import AbstractContextManager, contextmanager
 from dataclasses import replace
+from functools import partial
 from pathlib import Path
 
 from tests.fixtures.ports import keepable_ports
@@ -15,17 +17,19 @@ from tools.bench.peers import systems
 from tools.bench.peers.environment import install_redis
 from tools.bench.peers.systems import System, prepare_system, running_database, running_server
 
+COMMAND = (sys.executable, "-m", "loom_cli")
 LOOM = "tools.bench.jobs.loom_program"
 
 Forms = Sequence[System]
-"""The programs of a system. It has several forms if its shapes need different workers."""
+"""The programs of a system. Each worker has a form. The backlog comes first, because its bytes need empty tables."""
 
 
 @contextmanager
 def running_loom_on_postgres(folder: Path) -> Iterator[Forms]:
     """Run a Postgres, which the worker and the client of Loom use without services."""
     with running_database() as (servers, url):
-        yield _describe_loom(System(servers=servers, client=()), url)
+        subprocess.run([*COMMAND, "migrate", "--embedded", f"--database={url}"], check=True, stdout=subprocess.DEVNULL)
+        yield _describe_loom(System(servers=servers, client=(), database=url), url)
 
 
 @contextmanager
@@ -36,9 +40,10 @@ def running_loom(folder: Path) -> Iterator[Forms]:
 
 
 def _describe_loom(system: System, url: str) -> Forms:
-    options = (f"--concurrency={THREADS}", f"--processes={PROCESSES}", f"--url={url}")
-    worker = (sys.executable, "-m", "loom_cli", "run", LOOM, *options)
-    return [replace(system, client=(sys.executable, "-m", LOOM, url), worker=worker, shapes=("job", "process"))]
+    worker = (*COMMAND, "run", LOOM, f"--url={url}")
+    tuned = (*worker, f"--concurrency={THREADS}", f"--processes={PROCESSES}")
+    system = replace(system, client=(sys.executable, "-m", LOOM, url))
+    return [replace(system, worker=worker, shapes=("drain",)), replace(system, worker=tuned, shapes=("job", "process"))]
 
 
 @contextmanager
@@ -49,29 +54,26 @@ def running_celery(folder: Path) -> Iterator[Forms]:
     with running_server(command, os.environ, folder / "server") as servers:
         system = prepare_system(servers, "tools.bench.jobs.celery_program", f"redis://127.0.0.1:{port}")
         yield [
+            replace(system, worker=(*system.worker, "defaults"), shapes=("drain",)),
             replace(system, worker=(*system.worker, "threads"), shapes=("job",)),
             replace(system, worker=(*system.worker, "prefork"), shapes=("process",)),
         ]
 
 
 @contextmanager
-def running_procrastinate(folder: Path) -> Iterator[Forms]:
-    """Run a Postgres with the tables of Procrastinate, which runs no job in a separate process."""
+def running_queue(program: str, folder: Path) -> Iterator[Forms]:
+    """Run a Postgres with the tables of this program's queue. None of these queues runs a job in a separate process."""
     with running_database() as (servers, url):
-        yield [prepare_system(servers, "tools.bench.jobs.procrastinate_program", url, shapes=("job",))]
-
-
-@contextmanager
-def running_dbos(folder: Path) -> Iterator[Forms]:
-    """Run a Postgres with the tables of DBOS, which runs no job in a separate process."""
-    with running_database() as (servers, url):
-        yield [prepare_system(servers, "tools.bench.jobs.dbos_program", url, shapes=("job",))]
+        system = replace(prepare_system(servers, f"tools.bench.jobs.{program}", url, shapes=("job",)), database=url)
+        *command, _, _ = system.worker
+        yield [replace(system, worker=(*command, "defaults", url), shapes=("drain",)), system]
 
 
 SYSTEMS: dict[str, Callable[[Path], AbstractContextManager[Forms]]] = {
     "postgres": running_loom_on_postgres,
     "loom": running_loom,
     "celery": running_celery,
-    "procrastinate": running_procrastinate,
-    "dbos": running_dbos,
+    "procrastinate": partial(running_queue, "procrastinate_program"),
+    "dbos": partial(running_queue, "dbos_program"),
+    "pgqueuer": partial(running_queue, "pgqueuer_program"),
 }

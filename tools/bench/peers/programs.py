@@ -80,8 +80,8 @@ class Programs:
 
 
 @contextmanager
-def running_programs(system: System, workers: int, marks: Path, log: Path) -> Iterator[Programs]:
-    """Run so many workers and a client. If clients run the workflows themselves, run so many clients instead."""
+def running_programs(system: System, workers: int, marks: Path, log: Path, *, clients: int = 1) -> Iterator[Programs]:
+    """Run so many workers and clients. If clients run the workflows themselves, `workers` is their number."""
     shared = {**os.environ, **system.environ, MARKS: str(marks), WORKERS: str(workers), "PYTHONPATH": _find_path()}
     with ExitStack() as opened:
         errors = opened.enter_context(log.open("ab"))
@@ -97,10 +97,10 @@ def running_programs(system: System, workers: int, marks: Path, log: Path) -> It
 
         if system.worker:
             working = [run(system.worker, number, errors.fileno()) for number in range(workers)]
-            yield Programs(workers=working, clients=[run(system.client, 0, subprocess.PIPE)])
+            yield Programs(workers=working, clients=[run(system.client, 0, subprocess.PIPE) for _ in range(clients)])
         else:
-            clients = [run(system.client, number, subprocess.PIPE) for number in range(workers)]
-            yield Programs(workers=clients, clients=clients)
+            both = [run(system.client, number, subprocess.PIPE) for number in range(workers)]
+            yield Programs(workers=both, clients=both)
 
 
 def _find_path() -> str:

@@ -20,7 +20,7 @@ from collections.abc import Awaitable, Callable, Iterator
 from contextlib import contextmanager, suppress
 from dataclasses import asdict, dataclass, replace
 from functools import cache
-from itertools import count, takewhile
+from itertools import count, islice, takewhile
 
 CHILDREN, MANY_CHILDREN, MESSAGES = 5, 500, 200
 TENANTS, TENANT_LIMIT = 8, 2
@@ -44,8 +44,8 @@ POINTS = {
 }
 """The shapes of workflows, and the marks that each workflow must leave. `slow` has the code of `children`."""
 
-JOB_POINTS = {"job": ("ran",), "process": ("ran",)}
-"""The same for the shapes of `tools.bench.jobs`: one job in a thread, and one in a process."""
+JOB_POINTS = {"job": ("ran",), "process": ("ran",), "drain": ("ran",)}
+"""The same for the shapes of `tools.bench.jobs`: one job in a thread, one in a process, and one of a backlog."""
 
 MARKS = "BENCH_MARKS"
 """The environment variable with the path of the file of marks."""
@@ -56,13 +56,17 @@ WORKER, WORKERS = "BENCH_WORKER", "BENCH_WORKERS"
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Order:
-    """An order to run workflows of a shape. Their ids begin with `batch`. `pause_ms`: the time before a message."""
+    """An order to run workflows of a shape. Their ids begin with `batch`.
+
+    `pause_ms`: the time before a message, or the longest between two jobs. `most`: a limit of workflows.
+    """
 
     shape: str
     batch: str
     seconds: float
     in_flight: int
     pause_ms: int = 0
+    most: int | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -157,7 +161,7 @@ async def _carry_out(order: Order, run: Run) -> Report:
     if order.shape == "slow":
         order = replace(order, shape="children", batch=f"{order.batch}-slow")
     began = time.monotonic()
-    numbers = takewhile(lambda _: time.monotonic() < began + order.seconds, count())
+    numbers = takewhile(lambda _: time.monotonic() < began + order.seconds, islice(count(), order.most))
     ended = 0
 
     async def run_one_after_another() -> None:

@@ -59,6 +59,7 @@ class System:
     `worker`, `client`: the commands of the programs. `worker` is empty if the clients run the workflows themselves.
     `shapes`: the workflows that the system can run.
     `in_flight_max`: a limit for a system that more workflows at a time don't make faster.
+    `database`: the URL with which a superuser reaches the system's Postgres, for the benchmarks that look into it.
     """
 
     servers: Servers
@@ -68,6 +69,7 @@ class System:
     shapes: Sequence[str] = tuple(POINTS)
     in_flight_max: int = sys.maxsize
     workers_max: int = sys.maxsize
+    database: str | None = None
 
 
 Runner = Callable[[Path, int], AbstractContextManager[System]]
@@ -120,6 +122,7 @@ def running_event_stores(
                 worker=(*run, event_store.url),
                 servers=servers,
                 environ=environ,
+                database=stack.postgres.database_url(stack.database),
             )
             for event_store in event_stores
         )
@@ -154,7 +157,8 @@ def _start_services(stack: Stack, url: str) -> None:
 def running_embedded(folder: Path, in_flight: int, *, is_distant: bool = False) -> Iterator[System]:
     """Run a Postgres for Loom as a library, whose program creates the schemas."""
     with running_database(is_distant=is_distant) as (servers, database):
-        yield System(servers=servers, client=(sys.executable, "-m", EMBEDDED, database, str(in_flight)))
+        client = (sys.executable, "-m", EMBEDDED, database, str(in_flight))
+        yield System(servers=servers, client=client, database=database)
 
 
 @contextmanager

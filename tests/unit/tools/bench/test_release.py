@@ -1,9 +1,7 @@
-from types import SimpleNamespace
-
 from tests.fixtures.paths import ROOT
-from tools.bench.last_release import COMMIT, VERSION
+from tools.bench.last_release import COMMITS
 from tools.bench.peers.turn import Measured
-from tools.bench.release import compare
+from tools.bench.release import Sample, compare
 
 
 def test_no_version_gains_from_going_first():
@@ -11,21 +9,23 @@ def test_no_version_gains_from_going_first():
     turns_taken = []
 
     def make_turn(name, cpu_ms):
-        def measure(shape, **options):
+        def measure(seconds):
             is_first = len(turns_taken) % 3 == 0
             turns_taken.append(name)
-            return Measured(rate=200 if is_first else 100, cpu_ms={"workers": cpu_ms}, marks={})
+            measured = Measured(rate=200 if is_first else 100, cpu_ms={"workers": cpu_ms}, marks={})
+            return Sample(measured=measured, statements=cpu_ms, appends=cpu_ms / 4)
 
-        return SimpleNamespace(measure=measure)
+        return measure
 
     turns = {name: make_turn(name, cpu_ms) for name, cpu_ms in {"today": 1, "release": 2, "control": 2}.items()}
 
     today, control = compare(turns, rounds=6, seconds=1)
 
-    assert today == ["today", "1.00", "0.50 to 2.00", "0.50", "0.50 to 0.50"]
-    assert control == ["control", "1.00", "0.50 to 2.00", "1.00", "1.00 to 1.00"]
+    assert today == ["today", "1.00", "0.50 to 2.00", "0.50", "0.50 to 0.50", "1.00", "0.25"]
+    assert control == ["control", "1.00", "0.50 to 2.00", "1.00", "1.00 to 1.00", "2.00", "0.50"]
 
 
-def test_the_release_is_one_that_the_upgrade_page_lists():
+def test_the_releases_are_those_that_the_upgrade_page_lists():
     """Otherwise the results would name the wrong version."""
-    assert f"| {VERSION} | {COMMIT} |" in (ROOT / "docs" / "upgrading.md").read_text()
+    for version, commit in COMMITS.items():
+        assert f"| {version} | {commit} |" in (ROOT / "docs" / "upgrading.md").read_text()
