@@ -1,7 +1,8 @@
 # The long proofs. `make drill NAME=storm` runs the target drill-storm.
 
-# How long the drill `laws` runs the simulation.
+# How long the drill `laws` runs the simulation, and how many random programs it then checks.
 MINUTES ?= 15
+PROGRAMS_OF_LAWS ?= 500
 
 # The drills of `make test-long`, beside a short form of the interleavings.
 LONG := slow brokers databases s3 dumps embedded versions chart agents laws shop real-shop conformance access typed-starts \
@@ -13,7 +14,7 @@ drill-%: $(DEV)
 
 ##@ The store
 
-drill-conformance: .postgres .pgbouncer ## Run the conformance tests on every event store, and on broken ones
+drill-conformance: .postgres .pgbouncer ## Run the conformance tests on every event store, and on broken ones; ARGS=--short takes a sample of the cases
 drill-interleavings: .postgres ## Run every pair of store calls in every order, for hours; ARGS="--most 30" is shorter; continues the last run unless ARGS has --fresh
 drill-soak: .postgres ## Let processes compete for an execution on every store, and check each late write; ARGS=--short is shorter
 drill-failover: .postgres .pgbouncer ## Promote a standby that lacks acknowledged writes, and check that former owners are rejected
@@ -28,7 +29,7 @@ drill-real-shop: .postgres ## Check the same books with real processes, threads 
 
 drill-laws: $(DEV) ## Simulate all of Loom for MINUTES=15, then check 500 random workflows and 5,000 values; ARGS="-k crash" only checks one law of these
 	$(if $(ARGS),,@$(MAKE) drill-simulation ARGS="--minutes $(MINUTES)")
-	LOOM_TEST_PROGRAMS=500 LOOM_TEST_VALUES=5000 $(call pytest,tests/system/sdk/test_replay_laws.py tests/system/sdk/test_rerun_law.py tests/unit/sdk/client/values/test_values_law.py tests/unit/sdk/client/values/test_columns.py) -p no:logging --timeout 7200
+	LOOM_TEST_PROGRAMS=$(PROGRAMS_OF_LAWS) LOOM_TEST_VALUES=5000 $(call pytest,tests/system/sdk/test_replay_laws.py tests/system/sdk/test_rerun_law.py tests/unit/sdk/client/values/test_values_law.py tests/unit/sdk/client/values/test_columns.py) -p no:logging --timeout 7200
 
 drill-killpoints: ## Kill a worker before and after each write of a workflow, and list the repeated effects
 drill-neighbours: ## Check that executions that kill or block their worker don't harm others

@@ -6,7 +6,7 @@ UV ?= $(BIN)/uv
 COMPILE = $(UV) pip compile --quiet --universal --generate-hashes --no-annotate --no-header --no-strip-extras --python-version 3.11
 AS_IN_DEV := -c tools/pins/dev.txt
 
-.PHONY: lock reference invariants openapi openapi-examples asyncapi chart-docs dumps pictures dist image record-release
+.PHONY: lock reference invariants openapi openapi-examples asyncapi chart-docs dumps pictures check-release dist image record-release
 
 lock:
 	@command -v $(UV) >/dev/null || $(MAKE) $(DEV)
@@ -33,6 +33,9 @@ openapi-examples: $(DEV)
 asyncapi: $(DEV)
 	@$(BIN)/python -m loom_servicekit.bus.asyncapi > docs/asyncapi.yaml.new
 	@mv docs/asyncapi.yaml.new docs/asyncapi.yaml
+
+check-release: $(DEV)
+	@$(BIN)/python -m tools.drills.checklist $(ARGS)
 
 dist: $(DEV) .postgres
 	@$(BIN)/python -m tools.drills.release

@@ -3,6 +3,7 @@
 `make drill NAME=laws` checks 500 programs instead of a few.
 """
 
+import math
 import os
 import pickle
 import subprocess
@@ -11,7 +12,7 @@ from dataclasses import replace
 from functools import partial
 
 import pytest
-from hypothesis import example, given, settings
+from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from loom.kernel.model.events import Event
@@ -20,6 +21,7 @@ from loom.testing import run_virtually
 from loom.worker.replay import child_waits
 from tests.fixtures.sdk.programs import (
     LAWS,
+    PROGRAMS,
     Effects,
     Op,
     Recording,
@@ -29,6 +31,11 @@ from tests.fixtures.sdk.programs import (
     play,
     programs,
 )
+
+PARTS = math.ceil(PROGRAMS / 25)
+LAWS_OF_PART = settings(LAWS, max_examples=math.ceil(PROGRAMS / PARTS))
+each_part = pytest.mark.parametrize("part", range(PARTS))
+"""Splits a law that plays a program again for each write, so that processes share it. Each part has other programs."""
 
 
 @pytest.fixture(autouse=True)
@@ -95,9 +102,10 @@ def test_logs_replay_under_other_hash_seeds(drawn: list[list[Op]]):
     check_replay_elsewhere(drawn)
 
 
-@LAWS
-@given(programs)
-def test_workflow_has_the_same_result_after_a_crash_at_any_write(program: list[Op]):
+@each_part
+@LAWS_OF_PART
+@given(program=programs)
+def test_workflow_has_the_same_result_after_a_crash_at_any_write(part: int, program: list[Op]):
     """I53: the write may be done or lost. No completed step runs again."""
     first = run_virtually(lambda: play(program, seed=1))
 
@@ -128,12 +136,17 @@ def check_others_at_every_write(program: list[Op], features: tuple[str, ...]) ->
             check_replay(program, played)
 
 
-@LAWS
-@given(programs)
-@example([("as_completed", LATE_RACE), ("ours", 4), ("sleep", 46)])
-def test_foreign_events_at_any_position_do_not_change_the_replay(program: list[Op]):
+@each_part
+@LAWS_OF_PART
+@given(program=programs)
+def test_foreign_events_at_any_position_do_not_change_the_replay(part: int, program: list[Op]):
     """Loop rule 2: a workflow sees a cancel request where its owner recorded having seen it."""
     check_others_at_every_write(program, FEATURES)
+
+
+def test_a_race_that_begins_as_the_function_returns_replays():
+    """Loop rule 2: random programs rarely have this shape."""
+    check_others_at_every_write([("as_completed", LATE_RACE), ("ours", 4), ("sleep", 46)], FEATURES)
 
 
 @settings(LAWS, max_examples=2)

@@ -6,18 +6,24 @@ import asyncio
 import logging
 import sys
 import tempfile
+from argparse import ArgumentParser
+from collections.abc import Sequence
 from pathlib import Path
 
-from loom_conformance import Outcome, Report, run
+from loom.kernel.calls import ReadStore
+from loom_conformance import Case, Outcome, Report, list_cases, run_cases
+from tests.conformance.samples import SAMPLE
 from tests.fixtures.mutants.contract import MUTANTS, Mutant
 from tests.fixtures.stores import STORES
 from tools.drills.conformance.mutant_runs import find_killer
 
 
-async def run_store(name: str, folder: Path) -> Report:
-    """Run all cases against one implementation. A failed case is printed at once, with its reason."""
+async def run_store(name: str, folder: Path, cases: Sequence[Case]) -> Report:
+    """Run the cases against one implementation. A failed case is printed at once, with its reason."""
     async with STORES[name](folder) as subject:
-        return await run(subject, on_outcome=_print_failure(name))
+        info = await subject.store.ask(ReadStore())
+        outcomes = await run_cases(cases, subject, _print_failure(name))
+        return Report(subject=subject.name, port_version=info.port_version, outcomes=outcomes)
 
 
 def _print_failure(store: str):
@@ -37,13 +43,13 @@ async def kill(mutant: Mutant) -> bool:
     return killer == mutant.case
 
 
-async def main() -> int:
+async def main(cases: Sequence[Case]) -> int:
     """Run implementations, then mutants. Print a summary line."""
     with tempfile.TemporaryDirectory() as folder:
         reports = []
         for name in STORES:
             (place := Path(folder) / name).mkdir()
-            reports.append(await run_store(name, place))
+            reports.append(await run_store(name, place, cases))
     killed = [await kill(mutant) for mutant in MUTANTS]
     print(f"port version {reports[0].port_version}")
     print(" · ".join([*(report.line for report in reports), f"mutants {sum(killed)}/{len(killed)} killed"]))
@@ -62,4 +68,6 @@ def is_even(reports: list[Report]) -> bool:
 
 if __name__ == "__main__":
     logging.disable(logging.WARNING)  # the services would report every queue of the cases, which no worker polls
-    sys.exit(asyncio.run(main()))
+    parser = ArgumentParser(description=__doc__)
+    parser.add_argument("--short", action="store_true", help="run only some cases of each suite on the stores")
+    sys.exit(asyncio.run(main(SAMPLE if parser.parse_args().short else list_cases())))
