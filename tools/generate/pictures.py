@@ -11,6 +11,7 @@ from playwright.async_api import Page, async_playwright, expect
 
 from loom.errors import Stale
 from loom.kernel.model.events import NewEvent
+from loom.kernel.model.raw_json import RawJson
 from tests.fixtures.console_server import serve_console
 from tests.fixtures.kernel.drivers import LEASE_MS, StoreHarness, check_refused, event
 from tests.fixtures.paths import ROOT
@@ -27,6 +28,8 @@ OF_SAMPLE = {
     "console-execution": ("console/executions/shop/ticket-5131", 600),
 }
 """The address and the height of each picture."""
+SCHEDULED = ((30, "remind", "ada"), (240, "tips", "grace"), (1_440, "tips", "alan"), (10_080, "survey", "edsger"))
+"""The delay in minutes, the workflow and the receiver of each mail."""
 
 
 def _step(kind: str, name: str, **members: object) -> NewEvent:
@@ -94,12 +97,31 @@ async def take_owners(page: Page) -> None:
         await take(page, "console-takeover", ".card:has(#lines-owners)")
 
 
+def fill_scheduled(harness: StoreHarness) -> None:
+    """Start some mails with a delay."""
+    for minutes, workflow, name in SCHEDULED:
+        input = RawJson.of([f"{name}@example.com"])
+        harness.start(f"{workflow}-{name}", workflow=workflow, input=input, delay_ms=minutes * 60_000)
+        harness.clock.advance(90_000)
+
+
+async def take_scheduled(page: Page) -> None:
+    """Take the picture of the delayed starts."""
+    harness = StoreHarness()
+    await asyncio.to_thread(fill_scheduled, harness)
+    async with serve_console(harness.store) as console:
+        await page.set_viewport_size({"width": WIDTH, "height": 520})
+        await page.goto(f"{console.url}/console/scheduled/shop")
+        await take(page, "console-scheduled")
+
+
 async def main() -> None:
     """Take all pictures."""
     async with async_playwright() as playwright:
         browser = await playwright.chromium.launch(executable_path=shutil.which("chromium"), args=["--no-sandbox"])
         page = await browser.new_page()
         await take_owners(page)
+        await take_scheduled(page)
         with TemporaryDirectory() as folder:
             await take_sample(page, Path(folder) / "shop.db")
             await take_conversation(page, Path(folder) / "ticket.db")

@@ -11,6 +11,7 @@ import loom
 from loom.kernel import calls as c
 from loom.wire.paths import BY_CALL, READ
 from loom_cli.commands.replay.logs import list_open_heads
+from loom_cli.frame.output import Output
 from tests.fixtures.cli.desks import Desk, working, write
 from tests.fixtures.paths import ROOT
 
@@ -194,7 +195,7 @@ async def test_a_chain_that_continues_between_two_pages_is_listed(desk, monkeypa
             await desk.store.ask(c.ContinueAsNew(**at, batch_id="next"))
 
     desk.before = continue_once
-    listed = await list_open_heads(desk, "default")
+    listed = await list_open_heads(desk, "default", Output())
 
     assert {head.execution_id: head.link for head in listed} == {"newer": 1, "chain": 2}
 

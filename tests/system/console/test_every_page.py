@@ -53,7 +53,9 @@ async def echo(text: str, times: int) -> dict[str, str]:
 
 
 @loom.workflow(name=HOSTILE, version=HOSTILE[:60])
-async def hostile(ctx: loom.Context, part: Literal["parent", "fail", "block", "ask"], text: str = HOSTILE) -> None:
+async def hostile(
+    ctx: loom.Context, part: Literal["parent", "fail", "block", "ask", "retry"], text: str = HOSTILE
+) -> None:
     """<x-evil>"""  # noqa: D415
     ctx.tag(text[:60])
     ctx.set_status(text)
@@ -61,6 +63,8 @@ async def hostile(ctx: loom.Context, part: Literal["parent", "fail", "block", "a
     await echo.options(label=text)(text, {"parent": 2_000, "fail": 0}.get(part, 1))
     if part == "parent":
         await ctx.map(lambda times: echo.options(label=text)(text, times), [0], on_error="collect")
+    if part == "retry":
+        await echo.options(retry=loom.Retry(2, initial=3_600, cap=3_600, jitter=False))(text, 0)
     if part == "block":
         raise KeyError(text)
     if part == "ask":
@@ -75,6 +79,8 @@ def misbehave(client):
     yield 8, partial(client.start, loom.workflow_ref(HOSTILE[1:]).options(id="alone", queue=HOSTILE[1:]))
     yield 9, partial(client.store.ask, c.SetLimit(namespace="shop", queue=HOSTILE, group=HOSTILE[:60], running=5))
     yield 8, partial(client.schedule, "often", loom.Every(300), hostile.options(queue=HOSTILE), "fail", HOSTILE)
+    yield 8, partial(client.start, hostile.options(id="later", queue=HOSTILE, delay=3_600), "fail", HOSTILE)
+    yield 8, partial(client.start, hostile.options(id="retry", queue=HOSTILE), "retry")
     yield 1, partial(client.pause_schedule, "often", reason=HOSTILE)
     yield 7, partial(client.send, "parent", HOSTILE, HOSTILE)
     yield (

@@ -126,6 +126,24 @@ async def _cancel_children(harness: Harness) -> c.CancelChildren:
     return c.CancelChildren(**parent.as_owner, keys=("a",), reason="its parent was cancelled")
 
 
+@makes(c.CancelUnbegun)
+async def _cancel_unbegun(harness: Harness) -> c.CancelUnbegun:
+    run = (await harness.start()).ref
+    items = (c.SeenRun(execution_id=run.execution_id, incarnation=run.incarnation),)
+    return c.CancelUnbegun(namespace=harness.namespace, items=items, reason="the newsletter is outdated")
+
+
+@makes(c.RunNow)
+async def _run_now(harness: Harness) -> c.RunNow:
+    return c.RunNow(**(await harness.start(delay_ms=3_600_000)).seen)
+
+
+@makes(c.ListUpcoming)
+async def _list_upcoming(harness: Harness) -> c.ListUpcoming:
+    await harness.start(workflow="remind", delay_ms=3_600_000)
+    return c.ListUpcoming(namespace=harness.namespace, kind="scheduled", workflow="remind", limit=1)
+
+
 @makes(c.Attach)
 async def _attach(harness: Harness) -> c.Attach:
     return (await harness.start_owned()).attach_call("a", await harness.start())

@@ -382,6 +382,13 @@ def cancel_children(scenario: Scenario) -> Iterator[Any]:
 
 
 @_offer
+def cancel_unbegun(scenario: Scenario) -> Iterator[Any]:
+    for logs in _list_sets(scenario):
+        items = tuple(c.SeenRun(execution_id=log.execution_id, incarnation=log.incarnation) for log in logs)
+        yield c.CancelUnbegun(namespace=scenario.namespace, items=items)
+
+
+@_offer
 def terminate(scenario: Scenario) -> Iterator[Any]:
     for driver in _everybody(scenario):
         yield c.Terminate(**driver.seen, batch_id=scenario.name(), cancel_seq=driver.head.cancel_seq)
@@ -797,6 +804,7 @@ _offer_read_of_execution("list_transcripts")
 _offer_read_of_store("list_executions", namespace=Scenario)
 _offer_read_of_store("search_inputs", namespace=Scenario, text="1")
 _offer_read_of_store("read_excerpts", namespace=Scenario, incarnations=())
+_offer_read_of_store("list_upcoming", namespace=Scenario, kind="scheduled")
 _offer_read_of_store("count_executions", namespace=Scenario)
 for _name in ("list_workers", "list_workflows", "list_namespace_needs", "list_failures"):
     _offer_read_of_store(_name, namespace=Scenario)

@@ -30,6 +30,7 @@ NOW = 1_700_000_000_000
 """Timestamp at which the calls of an interleaving run; every scenario ends at it."""
 LIMITS = Limits(claims_without_progress=3)
 CANCEL_MS = 5_000
+DAY_MS = 86_400_000
 SCENARIOS_KEPT = 2048
 """Built scenarios that a process keeps. Races use the same names, and a copy is much quicker than the calls."""
 
@@ -114,6 +115,21 @@ def two_executions_with_one_budget(scenario: Scenario) -> None:
 def two_pending_executions(scenario: Scenario) -> None:
     """Start two executions that nobody has claimed."""
     scenario.put(it=scenario.start("a"), other=scenario.start("b"))
+
+
+def pending_beside_owner(scenario: Scenario) -> None:
+    """Start an execution that nobody has claimed, and one whose owner could attach it."""
+    scenario.put(it=_start_owned(scenario), other=scenario.start("b"))
+
+
+def delayed_start(scenario: Scenario) -> None:
+    """Start an execution that is due in a day."""
+    scenario.put(it=scenario.start("a", delay_ms=DAY_MS))
+
+
+def delayed_start_in_group(scenario: Scenario) -> None:
+    """Start an execution that is due in a day, so that its lane has that time, too."""
+    scenario.put(it=scenario.start("a", delay_ms=DAY_MS, group="g"))
 
 
 def two_parked_executions(scenario: Scenario) -> None:
@@ -589,6 +605,10 @@ def list_scenarios(*calls: str) -> tuple[Callable[[Scenario], None], ...]:
         return paused_step, *usual
     if "add_report" in calls and "rerun" not in calls:
         usual = (blocked_caller, *usual)
+    if "run_now" in calls or "list_upcoming" in calls:
+        usual = (delayed_start, delayed_start_in_group, *usual)
+    if "cancel_unbegun" in calls:
+        usual = (two_pending_executions, pending_beside_owner, *usual)
     if "cancel_children" in calls:
         usual = (parent_of_pending_and_parked, *usual)
     return (

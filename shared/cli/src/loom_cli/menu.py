@@ -46,6 +46,7 @@ MENU = {
     },
     "Control what starts when": {
         "schedule": "start a workflow at regular times, and show the scheduled runs",
+        "run-now": "end the delay of a start",
         "queues": "list the queues and their waiting executions, or pause a queue",
         "limit": "list or set how many executions of a group may run",
         "budget": "list budgets, or change how much steps may spend",

@@ -72,6 +72,7 @@ from loom_conformance import (
     totals,
     tracing,
     turns,
+    upcoming,
     value_types,
     workers,
 )
@@ -110,6 +111,7 @@ SUITES: tuple[Suite, ...] = (
     rerun_debts.SUITE,
     lists.SUITE,
     searches.SUITE,
+    upcoming.SUITE,
     closing.SUITE,
     cancels.SUITE,
     debts.SUITE,

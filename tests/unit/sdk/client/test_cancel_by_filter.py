@@ -181,7 +181,7 @@ async def test_one_refusal_stops_no_other_cancel_but_an_outage_does(env):
 @pytest.mark.parametrize(
     ("name", "mutant", "test"),
     [
-        ("_check_filters", lambda filters: None, test_no_filter_and_empty_filters_are_refused),
+        ("_check_filters", lambda *filters: None, test_no_filter_and_empty_filters_are_refused),
         ("SEARCHES_MAX", 1, test_a_chain_that_continues_between_two_pages_is_found),
         ("_depth_of", lambda match: 0, test_a_parent_is_cancelled_before_its_child),
     ],

@@ -18,6 +18,7 @@ from loom.kernel.model.questions import locate_question
 from loom.kernel.model.tallies import FAILED_ITEMS, count_unsettled
 from loom.kernel.reruns.rules import why_not_rerunnable
 from loom.kernel.reruns.undo_runs import why_not_undoable
+from loom.kernel.rules.upcoming import why_not_run_now
 from loom.kernel.text.commands import locate_waiting_step
 from loom.wire.paths import BY_CALL
 from loom.wire.scopes import Scope
@@ -62,6 +63,7 @@ SET_BUDGET = Verb("set-budget", "Raise the budget", c.SetBudget)
 PAUSE = Verb("pause", "Pause", c.SetPause)
 UNPAUSE = Verb("unpause", "Lift the pause", c.LiftPause, "primary")
 REPEAT = Verb("repeat", "Retry now", c.Resume)
+RUN_NOW = Verb("run-now", "Run now", c.RunNow)
 GIVE_RESULT = Verb("give-result", "Give a result", c.Resume)
 PAUSE_QUEUE = Verb("pause-queue", "Pause", c.PauseQueue)
 RESUME_QUEUE = Verb("resume-queue", "Resume", c.ResumeQueue, "primary")
@@ -140,7 +142,9 @@ class Buttons:
             yield self.link(PAUSE, head.namespace, scope="execution", name=head.execution_id)
 
     def _list_changes(self, head: Head, reasons: Sequence[c.Reason]) -> Iterator[Element | None]:
+        is_delayed = any(reason.code in ("not-before", "debounced") for reason in reasons)
         fitting = {
+            RUN_NOW: is_delayed and why_not_run_now(head) is None,
             ANSWER if locate_question(head.waits) else RESUME: head.display_status == "blocked",
             CHOOSE if any(reason.after for reason in reasons) else RERUN: why_not_rerunnable(head) is None,
             LIFT: head.awaits_trial,

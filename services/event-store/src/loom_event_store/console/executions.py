@@ -25,6 +25,7 @@ from htpy import (
     tr,
 )
 
+from loom.client.lists import split_workflow
 from loom.errors import Deleted, Invalid, NotFound
 from loom.ids import Incarnation, Instant
 from loom.kernel import calls as c
@@ -41,10 +42,13 @@ from loom.kernel.text.times import show_duration
 from loom_event_store.console.buttons import Buttons
 from loom_event_store.console.links import (
     EXECUTIONS,
+    RETRYING,
+    SCHEDULED,
     address_of,
     listing_of,
     name_child,
     name_of,
+    section_of,
     show_lines,
     workflow_of,
 )
@@ -99,8 +103,16 @@ async def _make_list(visit: Visit, asked: Filter, *, is_posted: bool = False) ->
     main: tuple[Node, ...]
     if listing.search is None:
         header = show_header("Executions", about=_describe(asked), actions=_buttons(visit, listing))
+        tabs = show_list_tabs(visit, asked.query, asked.status.capitalize() or "All")
         forms = _form(visit, asked), _search_form(visit, asked)
-        main = (header, await _read_pauses(visit), _tabs(visit, asked), *forms, card, _pager(listing))
+        main = (
+            header,
+            await show_pauses(visit),
+            tabs,
+            *forms,
+            card,
+            _pager(listing),
+        )
     else:
         # Buttons and tabs lead to addresses, which lack the text. A button would act on executions that don't match.
         header = show_header("Executions", about=_describe(asked))
@@ -109,7 +121,7 @@ async def _make_list(visit: Visit, asked: Filter, *, is_posted: bool = False) ->
     return Page(title="Executions", main=(*main, command), here=EXECUTIONS, live=not is_posted)
 
 
-async def _read_pauses(visit: Visit) -> Node:
+async def show_pauses(visit: Visit) -> Node:
     """Return a notice for each pause, because a held execution only shows as parked."""
     pauses = await visit.store.ask(c.ListPauses(namespace=visit.namespace))
     texts = [format_paused(pause) for pause in pauses.items[:PAUSES_SHOWN]]
@@ -148,10 +160,14 @@ def _format_command(visit: Visit, asked: Filter) -> str:
     return visit.commands.format("list", **filters, roots=asked.is_roots, search=asked.text or None)
 
 
-def _tabs(visit: Visit, asked: Filter) -> Element:
-    links = {word.capitalize(): listing_of(visit.namespace, **{**asked.query, "status": word}) for word in _TABS}
-    everything = listing_of(visit.namespace, **{**asked.query, "status": None})
-    return show_tabs("Statuses", {"All": everything, **links}, asked.status.capitalize() or "All")
+def show_list_tabs(visit: Visit, query: Mapping[str, str], current: str) -> Element:
+    """Return the links to all lists of executions. Each keeps those filters of the `query` that it has, too."""
+    links = {"All": listing_of(visit.namespace, **{**query, "status": None})}
+    links |= {word.capitalize(): listing_of(visit.namespace, **{**query, "status": word}) for word in _TABS}
+    kept = {"workflow": split_workflow(query.get("workflow"))["workflow"], "prefix": query.get("prefix")}
+    links["Scheduled"] = section_of(SCHEDULED, visit.namespace, **kept)
+    links["Retrying"] = section_of(RETRYING, visit.namespace, **kept)
+    return show_tabs("Statuses", links, current)
 
 
 def _form(visit: Visit, asked: Filter) -> Element:
@@ -279,7 +295,7 @@ def _row(
         ],
         td(".about")[
             _show_error(excerpt),
-            div(".details")[_list_details(head, meta), match or _show_input(excerpt)],
+            div(".details")[_list_details(head, meta), match or show_input(excerpt)],
         ],
         td(".number.quiet")[show_time(head.created_at, now)],
         td(class_=["number", {"quiet": not head.ended}])[show_duration(max(0, until - head.created_at))],
@@ -313,7 +329,8 @@ def _show_match(match: str, text: str) -> Element:
     return code(".match")[match[:start], mark[match[start:end]], match[end:]]
 
 
-def _show_input(excerpt: c.Excerpt) -> Node:
+def show_input(excerpt: c.Excerpt) -> Node:
+    """Return the beginning of the input, or None if the execution has no arguments."""
     if excerpt.is_coded:
         return span(".quiet")["coded input"]
     if excerpt.is_large:

@@ -18,11 +18,13 @@ from loom_servicekit.pages.parts import show_status as show_status
 
 HOME, EXECUTIONS, WORKFLOWS = "console", "console/executions", "console/workflows"
 QUEUES, SCHEDULES, APPROVALS = "console/queues", "console/schedules", "console/approvals"
+WORKERS, SCHEDULED, RETRYING = "console/workers", "console/scheduled", "console/retrying"
 PAGES = {
     HOME: "Home",
     EXECUTIONS: "Executions",
     WORKFLOWS: "Workflows",
     QUEUES: "Queues",
+    WORKERS: "Workers",
     SCHEDULES: "Schedules",
     APPROVALS: "Approvals",
 }

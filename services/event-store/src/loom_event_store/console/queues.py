@@ -13,7 +13,7 @@ from loom.kernel.text.flow_control import format_pause, format_setter
 from loom_event_store.console.buttons import PAUSE_QUEUE, RESUME_QUEUE, Buttons, show_row
 from loom_event_store.console.links import QUEUES, link_to, listing_of, queue_of, section_of, show_lines, workflow_of
 from loom_event_store.console.visit import Visit
-from loom_event_store.console.workers import drop_gone, is_polling, judge, read_workers, show_best, show_state
+from loom_event_store.console.workers import drop_gone, is_polling, judge, read_workers, show_best, show_workers
 from loom_servicekit.pages.frame import Page
 from loom_servicekit.pages.parts import (
     show_card,
@@ -25,8 +25,6 @@ from loom_servicekit.pages.parts import (
     show_table,
     show_time,
 )
-
-WORKERS_SHOWN = 100
 
 
 async def make_list(visit: Visit) -> Page:
@@ -95,7 +93,7 @@ async def make_page(visit: Visit) -> Page:
         any(not each.is_held_by_total for each in backlog.held)
         and show_card("Held back by a limit", _show_held(visit, backlog)),
         div(".columns")[
-            show_card("Workers", _show_workers(workers)),
+            show_card("Workers", show_workers(visit, workers, has_queues=False)),
             show_card("Workflows", _show_workflows(visit, workflows, workers)),
         ],
         _show_totals(limits),
@@ -158,23 +156,6 @@ def _show_held(visit: Visit, backlog: c.Backlog) -> Element:
 
 def _show_numbers(*numbers: int | None) -> Node:
     return [td(".number")["-" if number is None else f"{number:,}"] for number in numbers]
-
-
-def _show_workers(workers: c.Workers) -> Node:
-    ordered = sorted(workers.items, key=lambda each: judge(each, workers.now) == "gone")
-    rows = [
-        tr[
-            td(".mono")[each.owner],
-            _show_numbers(each.workflows),
-            td(".number")[show_time(each.polled_at, workers.now)],
-            _show_numbers(each.running),
-            td[show_state(judge(each, workers.now))],
-        ]
-        for each in ordered[:WORKERS_SHOWN]
-    ]
-    table = show_table("Workers", ["Worker", ">Workflows", ">Last poll", ">Runs", "Status"], rows)
-    more = len(ordered) > len(rows) and p(".quiet")[f"These are the first {len(rows)}."]
-    return (table, more) if rows else p(".quiet")["None runs an execution, or has polled in the last ten minutes."]
 
 
 def _show_workflows(visit: Visit, workflows: c.Workflows, workers: c.Workers) -> Node:

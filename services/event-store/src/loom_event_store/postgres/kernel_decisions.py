@@ -131,7 +131,7 @@ def locks_of(call: Any) -> Locks:
             return Locks(frozenset())  # the decision locks the pauses of its namespace
         case c.SetBudget():
             return Locks(frozenset(), call=call)
-        case c.DeleteEnded() | c.Postpone():
+        case c.DeleteEnded() | c.Postpone() | c.CancelUnbegun():
             return Locks(frozenset((call.namespace, item.execution_id) for item in call.items))
         case c.EraseExecutions():
             schedules = tuple(f"{call.namespace}/{name}" for name in call.schedules)

@@ -174,6 +174,7 @@ SELECT found.* FROM jsonb_array_elements_text(:namespaces::jsonb) AS names (name
  CROSS JOIN jsonb_array_elements_text(:statuses::jsonb) AS wanted (status) CROSS JOIN LATERAL (
     SELECT head, namespace, queue, workflow, CASE
                WHEN status <> 'parked' THEN CASE
+                   WHEN queue IS NOT NULL AND lease_ms IS NULL AND not_before > :now THEN 'scheduled'
                    WHEN (SELECT limited_until FROM own.backlog WHERE backlog.head = heads.head) > :now THEN 'limited'
                    WHEN queue IS NOT NULL THEN 'queued'
                END
@@ -192,6 +193,7 @@ SELECT found.* FROM jsonb_array_elements_text(:namespaces::jsonb) AS names (name
 -- the message of a decision has no name
 SELECT head, namespace, queue, workflow, CASE
            WHEN status <> 'parked' THEN CASE
+               WHEN queue IS NOT NULL AND lease_ms IS NULL AND not_before > :now THEN 'scheduled'
                WHEN (SELECT limited_until FROM backlog WHERE backlog.head = heads.head) > :now THEN 'limited'
                WHEN queue IS NOT NULL THEN 'queued'
            END

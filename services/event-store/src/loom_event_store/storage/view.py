@@ -31,6 +31,7 @@ from loom_event_store.storage.failures import HEADS_SEARCHED, SqlFailureView, ra
 from loom_event_store.storage.flow_control import SqlFlowControlView, queue_from
 from loom_event_store.storage.pauses import SqlPauseView
 from loom_event_store.storage.rows import GREATEST, Row
+from loom_event_store.storage.upcoming import SqlUpcomingView
 
 EdgeKey = tuple[int, str]  # the parent's incarnation and the child's key
 
@@ -40,7 +41,7 @@ T = TypeVar("T")
 From = Callable[[Row], T]
 
 
-class SqlView(SqlBudgetView, SqlFlowControlView, SqlFailureView, SqlErasureView, SqlPauseView):
+class SqlView(SqlBudgetView, SqlFlowControlView, SqlFailureView, SqlErasureView, SqlPauseView, SqlUpcomingView):
     """Runs one statement for each method, usually of the same name. Each database's view defines how it runs."""
 
     @abstractmethod

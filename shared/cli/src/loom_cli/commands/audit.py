@@ -20,6 +20,7 @@ from loom_cli.exits import Exit
 from loom_cli.frame.arguments import declare_server, filled_text
 from loom_cli.frame.command import Command, Session
 from loom_cli.frame.output import Output, TextBlock, visible
+from loom_cli.frame.progress import Meter
 
 REPAIRS_MAX = 100
 NAMES_SHOWN = 5  # dangling steps, open waits and unchecked executions
@@ -85,13 +86,14 @@ async def _audit(args: Namespace, session: Session) -> Exit:
 
 async def _audit_all(store: EventStore, args: Namespace, output: Output) -> Summary:
     summary, events = Summary(), 0
-    with output.progress(lines=False) as show:
+    with output.bulk_progress() as show:
+        meter = Meter("auditing", lambda text: show(f"{text}; events: {events:,}; findings: {len(summary.findings)}"))
         async for page in audit_pages(store, args.namespace, full=args.full):
             summary.executions += page.executions
             summary.events = events = events + page.events
             summary.findings += page.findings
             summary.unchecked += page.unchecked
-            show(f"audited {summary.executions:,} executions and {events:,} events; findings: {len(summary.findings)}")
+            meter.count(summary.executions)
     return summary
 
 

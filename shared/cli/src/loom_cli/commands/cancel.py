@@ -5,8 +5,10 @@ from __future__ import annotations
 import secrets
 from argparse import ArgumentParser, Namespace
 from collections import Counter
+from collections.abc import Sequence
+from dataclasses import replace
 
-from loom.client.cancels import OPEN, CancelPlan, apply_cancels, plan_cancels
+from loom.client.cancels import OPEN, CancelPlan, apply_cancels, cancel_unbegun, plan_cancels
 from loom.errors import Invalid
 from loom.ids import ANY
 from loom.kernel import calls as c
@@ -18,7 +20,8 @@ from loom_cli.exits import Exit
 from loom_cli.frame.arguments import declare_chain, declare_reason, declare_server, duration, filled_text
 from loom_cli.frame.command import Command, Session
 from loom_cli.frame.inputs import read_file, write_file
-from loom_cli.frame.output import Output, TableBlock, format_bar
+from loom_cli.frame.output import Output, TableBlock
+from loom_cli.frame.progress import measure_progress
 
 SHOWN_MAX = 20  # executions in a table; --json has all
 
@@ -52,8 +55,20 @@ async def _cancel(args: Namespace, session: Session) -> Exit:
     async with session.connect(args.url) as server:
         if args.execution is not None:
             return await _cancel_one(server.store, args, output)
-        plan = await _make_plan(server.store, args, output) if args.apply is None else _read_plan(args)
-        if args.yes or args.apply is not None:
+        if args.apply is not None:
+            return await _apply(server.store, _read_plan(args), args, output)
+        filters = await read_filters(server.store, args)
+        cause = filters.pop("cause")
+        call = c.ListExecutions(namespace=args.namespace, **filters)
+        if args.yes and args.plan is None and cause is None:
+            # A plan must name every match, and an execution with a cause has begun.
+            return await _cancel_matches(server.store, call, args, output)
+        with measure_progress(output, "listing") as meter:
+            plan = await plan_cancels(server.store, call, args.status, cause, show_progress=meter.count)
+        if args.plan is not None:
+            write_file(args.plan, encode(plan))
+            output.hint(output.commands.format("cancel", apply=args.plan), "applies this plan, and can be repeated")
+        if args.yes:
             return await _apply(server.store, plan, args, output)
     _preview(plan, output)
     return Exit.COMPLETED
@@ -76,14 +91,16 @@ async def _cancel_one(store: EventStore, args: Namespace, output: Output) -> Exi
     return Exit.COMPLETED
 
 
-async def _make_plan(store: EventStore, args: Namespace, output: Output) -> CancelPlan:
-    filters = await read_filters(store, args)
-    cause = filters.pop("cause")
-    plan = await plan_cancels(store, c.ListExecutions(namespace=args.namespace, **filters), args.status, cause)
-    if args.plan is not None:
-        write_file(args.plan, encode(plan))
-        output.hint(output.commands.format("cancel", apply=args.plan), "applies this plan, and can be repeated")
-    return plan
+async def _cancel_matches(store: EventStore, call: c.ListExecutions, args: Namespace, output: Output) -> Exit:
+    """Cancel a backlog first, many executions in a call, and then the other matches one by one."""
+    asked_at = (await store.ask(c.ReadStore())).now
+    with measure_progress(output, "cancelling") as meter:
+        ended = await cancel_unbegun(
+            store, call, args.status, args.reason, asked_at=asked_at, show_progress=meter.count
+        )
+    with measure_progress(output, "listing the rest") as meter:
+        plan = await plan_cancels(store, call, args.status, None, asked_at=asked_at, show_progress=meter.count)
+    return await _apply(store, plan, args, output, ended)
 
 
 def _read_plan(args: Namespace) -> CancelPlan:
@@ -112,12 +129,16 @@ def _preview(plan: CancelPlan, output: Output) -> None:
         output.say(f"no open execution matches in namespace {plan.namespace}")
 
 
-async def _apply(store: EventStore, plan: CancelPlan, args: Namespace, output: Output) -> Exit:
-    total = len(plan.cancels)
-    with output.progress(lines=False) as show:
+async def _apply(
+    store: EventStore, plan: CancelPlan, args: Namespace, output: Output, ended: Sequence[str] = ()
+) -> Exit:
+    """Apply the plan, and report it together with the executions that the command has `ended` before."""
+    with measure_progress(output, "cancelling the rest" if ended else "cancelling") as meter:
         report = await apply_cancels(
-            store, plan, args.reason, args.deadline, lambda done: show(format_bar("cancelling", done, total))
+            store, plan, args.reason, args.deadline, lambda done: meter.count(done, len(plan.cancels))
         )
+    report = replace(report, cancelled=[*reversed(ended), *report.cancelled])  # the oldest first, as in a plan
+    total = len(ended) + len(plan.cancels)
     rows = (*report.failed.items(), *report.left.items())[:SHOWN_MAX]
     if rows or output.json:
         output.result(report, TableBlock(("execution", "wasn't cancelled because"), rows))
@@ -136,5 +157,7 @@ The workflow function gets a `CancelledError`. An execution that no worker has c
 Instead of an ID, pass the filters of `loom list`. You get a preview of the matches that haven't ended. --yes searches
 again and cancels the matches. To cancel exactly what you saw, use --plan and then --apply. With --tag, children that
 have inherited the tags of a match aren't listed, because the cancel of that match ends them.
+
+--yes spares the executions that are started after the command. If you interrupt the command, run it again.
 """
 COMMAND = Command("cancel", _declare, _cancel, details=DETAILS)

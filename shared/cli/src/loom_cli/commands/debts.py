@@ -21,6 +21,7 @@ from loom_cli.exits import Exit
 from loom_cli.frame.arguments import declare_server, filled_text
 from loom_cli.frame.command import Command, with_store
 from loom_cli.frame.output import Output, TableBlock
+from loom_cli.frame.progress import measure_progress
 
 DATES_MAX = 200  # each takes a call, and the oldest executions come first
 
@@ -62,7 +63,10 @@ async def dismiss(store: EventStore, args: Namespace, output: Output) -> Exit:
             _print_debts((), output)
         output.say(f"dismissed the failed items of {args.execution}; any debts stay listed")
     else:
-        debts = [debt for chosen in _choose(args) for debt in await dismiss_debts(store, chosen, args.dismiss)]
+        debts = []
+        for chosen in _choose(args):
+            with measure_progress(output, "dismissing") as meter:
+                debts += await dismiss_debts(store, chosen, args.dismiss, meter.count)
         _print_debts(debts, output)
         output.say(f"dismissed {format_number(len(debts), 'debt')}")
     return Exit.COMPLETED

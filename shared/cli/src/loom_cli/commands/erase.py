@@ -40,7 +40,7 @@ async def _erase(store: EventStore, args: Namespace, output: Output) -> Exit:
         batch_id=secrets.token_hex(16),
     )
     receipt = await ask_about_erasures(store, call)
-    with output.progress(lines=False) as show:
+    with output.bulk_progress() as show:
         receipt = await await_receipt(store, receipt, args.wait, lambda now: show(f"erased {format_erased(now)}"))
     return print_receipt(receipt, output)
 

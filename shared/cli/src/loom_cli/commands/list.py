@@ -29,8 +29,10 @@ PAGE_MAX = 500
 
 def _declare(parser: ArgumentParser) -> None:
     declare_filters(parser, STORED)
+    parser.add_argument("--scheduled", action="store_true", help="list the delayed starts instead, the next one first")
+    parser.add_argument("--retrying", action="store_true", help="list the waiting retries instead, the next one first")
     parser.add_argument("--search", metavar="TEXT", help="only executions whose input has this text, in any case")
-    parser.add_argument("--cursor", help="go on with a search where it has stopped")
+    parser.add_argument("--cursor", help="go on where a search, --scheduled or --retrying has stopped")
     parser.add_argument("--codec", metavar="FILE:NAME", help="codec with which a search reads the inputs")
     parser.add_argument("--limit", type=int, default=50, help="maximum number of executions (default: 50)")
     parser.add_argument(
@@ -52,10 +54,14 @@ def declare_filters(parser: ArgumentParser, names: Collection[str]) -> None:
     parser.add_argument("--until", metavar="TIME", help="only executions started before this time")
     parser.add_argument("--roots", action="store_true", help="leave out children")
     parser.add_argument("--parent", metavar="ID", help="only the children that this execution has started or kept")
-    parser.add_argument("--cause", metavar="ID", help="only failures with this cause; the console shows the ID")
+    parser.add_argument("--cause", metavar="ID", help="only failures with this cause, from loom needs or the console")
 
 
 async def _list(args: Namespace, session: Session) -> Exit:
+    if args.scheduled or args.retrying:
+        from loom_cli.frame.upcoming import list_upcoming  # a plain list would wait for this import, too
+
+        return await list_upcoming(args, session)
     if args.search is not None:
         return await _search(args, session)
     if args.cursor is not None or args.codec is not None:
@@ -222,6 +228,9 @@ def format_lifetime(head: Head) -> str:
 DETAILS = """
 --counts includes runnable executions in `running`, and blocked executions in `parked`. A run that a rerun has replaced
 is neither counted nor listed by --status.
+
+--scheduled and --retrying take the filters --workflow and --prefix. `loom run-now` ends a delay, and `loom resume` with
+--repeat runs a retry now. --retrying looks at the next 1,000 executions with a timer, and prints how to go on.
 
 --search reads the inputs from the newest on, and stops after --limit matches, 20,000 executions or 80 MiB. It prints
 how far it has looked, and how many large or coded inputs it has skipped. With --codec, the server never gets the text.

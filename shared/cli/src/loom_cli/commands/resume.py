@@ -31,6 +31,7 @@ from loom_cli.frame.arguments import declare_incarnation, declare_server, filled
 from loom_cli.frame.command import Command, Session
 from loom_cli.frame.inputs import json_text
 from loom_cli.frame.output import Output, TableBlock
+from loom_cli.frame.progress import collect_heads, measure_progress
 
 DESCENDANTS_NAMED = 10
 
@@ -208,7 +209,8 @@ async def _resume_blocked(args: Namespace, session: Session) -> Exit:
     async with session.connect(args.url) as server:
         found = iterate_heads(server.store, args.namespace, ["blocked"], **split_workflow(args.workflow))
         names = {*(args.keep or ()), *(args.repeat or ())}
-        blocked = [head async for head, _ in found if not names or locate_question(head.waits) in names]
+        heads = await collect_heads(found, session.output)
+        blocked = [head for head in heads if not names or locate_question(head.waits) in names]
         if args.dry_run:
             results = ["blocked"] * len(blocked)
         else:
@@ -227,12 +229,12 @@ async def _resume_blocked(args: Namespace, session: Session) -> Exit:
 
 async def _resume_each(blocked: list[Head], args: Namespace, store: EventStore, output: Output) -> list[str]:
     results: list[str] = []
-    with output.progress(lines=False) as show:
+    with measure_progress(output, "resuming") as meter:
         for head in blocked:
             if results:
                 await asyncio.sleep(1 / args.rate)
             results.append(await _try_resume(store, head, args))
-            show(f"resuming: {len(results)} of {len(blocked)}")
+            meter.count(len(results), len(blocked))
     return results
 
 
@@ -261,9 +263,9 @@ async def _repeat_waiting(args: Namespace, session: Session) -> Exit:
     results: list[str] = []
     async with session.connect(args.url) as server:
         found = iterate_heads(server.store, args.namespace, ["parked"], **split_workflow(args.workflow))
-        waiting = [head async for head, _ in found if list_timers(head.waits, step)]
+        waiting = [head for head in await collect_heads(found, session.output) if list_timers(head.waits, step)]
         waiting.reverse()  # the oldest has waited longest
-        with session.output.progress(lines=False) as show:
+        with measure_progress(session.output, "repeating") as meter:
             for head in waiting:
                 if args.dry_run:
                     results.append("waiting")
@@ -271,7 +273,7 @@ async def _repeat_waiting(args: Namespace, session: Session) -> Exit:
                 if results:
                     await asyncio.sleep(1 / args.rate)
                 results.append(await _try_repeat(server.store, head, step))
-                show(f"repeating: {len(results)} of {len(waiting)}")
+                meter.count(len(results), len(waiting))
         await say_pauses(server.store, args.namespace, session.output)
     rows = tuple((head.execution_id, head.workflow_key, result) for head, result in zip(waiting, results, strict=True))
     items = [dict(zip(("execution_id", "workflow", "result"), row, strict=True)) for row in rows]

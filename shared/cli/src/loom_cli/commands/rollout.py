@@ -5,7 +5,7 @@ from __future__ import annotations
 import asyncio
 from argparse import ArgumentParser, Namespace
 from collections import defaultdict
-from collections.abc import AsyncIterator, Mapping, Sequence
+from collections.abc import Mapping
 from contextlib import suppress
 from typing import Any
 
@@ -15,11 +15,14 @@ from loom.kernel.model.heads import LIVE, Head, Status
 from loom.kernel.rollouts.differences import list_differences
 from loom.kernel.rollouts.queries import COUNTS
 from loom.kernel.rollouts.text import describe_choice, describe_pinned, format_counts, format_retirable
-from loom.stores.event_store import EventStore, iterate_pages
+from loom.stores.event_store import EventStore
+from loom_cli.commands.list import iterate_heads
 from loom_cli.frame.arguments import declare_server, filled_text
 from loom_cli.frame.command import Act, Command, with_store
 from loom_cli.frame.output import Output, TableBlock, TextBlock, visible
+from loom_cli.frame.progress import collect_heads, measure_progress
 
+MOVES_PER_COUNT = 100  # between two updates of the progress
 MOVES_AT_ONCE = 8
 IDS_SHOWN = 3
 DIFFERENCES_SHOWN = 10
@@ -166,23 +169,17 @@ async def _move(store: EventStore, args: Namespace, output: Output) -> None:
     rollout = (await store.ask(c.ReadRollout(**address))).rollout
     if not rollout.is_chosen:
         raise Invalid(f"nobody has chosen a version of {args.workflow}: run `loom rollout back` or `set` first")
+    found = await collect_heads(iterate_heads(store, args.namespace, LIVE, workflow=args.workflow), output)
+    heads = [head for head in found if head.queue == address["queue"] and not rollout.percent_of(head.code_version)]
     ids, room = defaultdict[str, list[str]](list, moved=[]), asyncio.Semaphore(MOVES_AT_ONCE)
-    with output.progress(lines=False) as show:
-        async for page in _list_open(store, args):
-            left = [
-                head for head in page if head.queue == address["queue"] and not rollout.percent_of(head.code_version)
-            ]
+    with measure_progress(output, "moving") as meter:
+        for first in range(0, len(heads), MOVES_PER_COUNT):
+            meter.count(first, len(heads))
+            left = heads[first : first + MOVES_PER_COUNT]
             outcomes = await asyncio.gather(*(_move_one(store, head, room, force=args.force) for head in left))
             for head, outcome in zip(left, outcomes, strict=True):
                 ids[outcome].append(head.execution_id)
-            show(f"{len(ids['moved']):,} moved")
     _report_moves(output, ids, f"{args.workflow}@{rollout.current}")
-
-
-async def _list_open(store: EventStore, args: Namespace) -> AsyncIterator[Sequence[Head]]:
-    call = c.ListExecutions(namespace=args.namespace, workflow=args.workflow, statuses=tuple(sorted(LIVE)), limit=500)
-    async for page in iterate_pages(store.ask, call):
-        yield page.items
 
 
 def _report_moves(output: Output, ids: Mapping[str, list[str]], key: str) -> None:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import asyncio
 import re
 import sys
 from collections.abc import Callable, Iterable, Iterator
@@ -21,6 +22,7 @@ if TYPE_CHECKING:
     from rich.console import Console, RenderableType
 
 BAR_CHARS = 30
+PROGRESS_EVERY_S = 3  # between two lines in a file; with a slow call after it, a line still comes within five seconds
 
 _STYLES = {
     "completed": "green",
@@ -58,6 +60,7 @@ class Output:
         self.commands = commands or Commands()
         self._stdout = stdout or sys.stdout
         self._stderr = stderr or sys.stderr
+        self._progress_due_at: float | None = None
 
     def result(self, document: Any, *blocks: Block) -> None:
         """Print the command's result: `document` with --json or if there are no blocks, else the blocks."""
@@ -140,6 +143,28 @@ class Output:
             last = text
 
         yield show
+
+    @contextmanager
+    def bulk_progress(self) -> Iterator[Callable[[str], None]]:
+        """Yield a function like that of `progress`, which a command may call for each of many executions.
+
+        A file gets a line every few seconds, and none from a short command. That time runs on from one part of a
+        command to the next, or several short parts would add up to a long silence.
+        """
+        with self.progress() as show:
+            if self._stderr.isatty():
+                yield show
+                return
+            clock = asyncio.get_running_loop().time
+            if self._progress_due_at is None:
+                self._progress_due_at = clock() + PROGRESS_EVERY_S
+
+            def show_if_due(text: str) -> None:
+                if clock() >= (self._progress_due_at or 0):
+                    self._progress_due_at = clock() + PROGRESS_EVERY_S
+                    show(text)
+
+            yield show_if_due
 
     def _show(self, block: Block) -> None:
         if self._stdout.isatty() and not isinstance(block, TextBlock):
@@ -254,16 +279,12 @@ def visible(text: str) -> str:
     return "".join(char if char.isprintable() else char.encode("unicode_escape").decode("ascii") for char in text)
 
 
-def format_bar(verb: str, done: int, total: int) -> str:
-    """Return a line for `Output.progress`."""
-    return f"{verb} {_draw_bar(done, total)} {done:,} of {total:,}"
-
-
 def format_items(tally: Tally) -> str:
     """Return a line with the progress of a batch."""
-    return f"{_draw_bar(tally.done + tally.failed, tally.total)} {format_tally(tally)}"
+    return f"{draw_bar(tally.done + tally.failed, tally.total)} {format_tally(tally)}"
 
 
-def _draw_bar(done: int, total: int) -> str:
+def draw_bar(done: int, total: int) -> str:
+    """Return a bar that is full when all are done."""
     filled = BAR_CHARS * done // total if done < total else BAR_CHARS
     return "█" * filled + "░" * (BAR_CHARS - filled)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+from collections import deque
 from collections.abc import AsyncIterator, Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from functools import partial
@@ -13,7 +14,9 @@ from loom.client.cleanups import Cleanups
 from loom.client.lists import STORED, read_page
 from loom.clock import Duration, ms_of
 from loom.errors import (
+    NO_ROUTE,
     Deleted,
+    ExecutionGone,
     Gone,
     IllegalTransition,
     Invalid,
@@ -24,7 +27,8 @@ from loom.errors import (
 from loom.ids import Chain, ExecutionId, Instant, Namespace, lenient_dataclass
 from loom.kernel import calls as c
 from loom.kernel.calls.end import OpenStatus
-from loom.kernel.model.heads import Head
+from loom.kernel.model.heads import Head, Status
+from loom.kernel.store.digests import chain_id
 from loom.stores.event_store import EventStore, iterate_pages
 
 if TYPE_CHECKING:
@@ -91,17 +95,26 @@ class CancelPreview:
 
 
 async def plan_cancels(
-    store: EventStore, call: c.ListExecutions, statuses: Iterable[str] | None, cause: str | None
+    store: EventStore,
+    call: c.ListExecutions,
+    statuses: Iterable[str] | None,
+    cause: str | None,
+    *,
+    asked_at: Instant | None = None,
+    show_progress: Callable[[int], object] = lambda found: None,
 ) -> CancelPlan:
     """Find the open matches, apart from cleanups. Children with inherited tags are left to matching ancestors.
 
-    Raises Invalid without a filter, and for an empty one.
+    Executions that were started after `asked_at` are spared. Raises Invalid without a filter, and for an empty one.
     """
     wanted = _read_statuses(statuses)
-    _check_filters({name: getattr(call, name) for name in _NARROWING} | {"cause": cause, "statuses": wanted})
+    _check_filters(call, wanted, cause)
     call = replace(call, statuses=tuple(sorted({STORED[name] for name in wanted or OPEN})), limit=PAGE)
-    heads = _search(store, replace(call, blocked=wanted == ("blocked",)), cause)
-    found = {head.chain: head async for head in heads if head.has_status(wanted or OPEN)}
+    found: dict[Chain, Head] = {}
+    async for head in _search(store, replace(call, blocked=wanted == ("blocked",)), cause):
+        if head.has_status(wanted or OPEN) and not await _is_started_after(store, head, asked_at):
+            found[head.chain] = head
+        show_progress(len(found))
     matches = list(reversed(found.values()))
     families = None
     if call.tags:
@@ -114,6 +127,67 @@ async def plan_cancels(
     oldest_first = [_describe(head) for head in matches if not await cleanups.includes(head)]
     cancels = tuple(sorted(oldest_first, key=_depth_of))
     return CancelPlan(namespace=call.namespace, statuses=wanted or (("blocked",) if cause else ()), cancels=cancels)
+
+
+async def cancel_unbegun(
+    store: EventStore,
+    call: c.ListExecutions,
+    statuses: Iterable[str] | None,
+    reason: str | None,
+    *,
+    asked_at: Instant | None,
+    show_progress: Callable[[int, int, bool], object],
+) -> list[str]:
+    """Cancel the pending matches that have no parent, and return their ids. Pass the rest to `plan_cancels`.
+
+    These have no children and no cleanup, so they need no plan. `show_progress` gets how many are handled, how many are
+    found, and whether the search goes on. Raises Invalid like `plan_cancels`.
+    """
+    wanted = _read_statuses(statuses)
+    _check_filters(call, wanted, None)
+    if "pending" not in (wanted or OPEN) or call.parent is not None:
+        return []
+    if asked_at is None:
+        # A store that doesn't report its time lacks the call, too.
+        return []
+
+    pages = iterate_pages(store.ask, replace(call, statuses=(Status.PENDING,), limit=PAGE))
+    waiting = deque[c.SeenRun]()
+    cancelled: list[str] = []
+    handled = 0
+    is_listing = True
+    while is_listing or waiting:
+        # A page is longer than a call. So the cancels begin at once, and the total is known long before their end.
+        if page := await anext(pages, None):
+            heads = (head for head in page.items if head.parent_incarnation is None and head.created_at <= asked_at)
+            waiting.extend(c.SeenRun(execution_id=head.execution_id, incarnation=head.incarnation) for head in heads)
+        is_listing = page is not None and page.cursor is not None
+        if items := tuple(waiting.popleft() for _ in range(min(len(waiting), c.UNBEGUN_MAX))):
+            try:
+                ended = await store.ask(c.CancelUnbegun(namespace=call.namespace, items=items, reason=reason))
+            except NotFound as error:
+                if error.detail != NO_ROUTE:
+                    raise
+                break  # an older store gets a call for each execution
+            cancelled += ended.cancelled
+            handled += len(items)
+        show_progress(handled, handled + len(waiting), is_listing)
+    return cancelled
+
+
+async def _is_started_after(store: EventStore, head: Head, asked_at: Instant | None) -> bool:
+    """Return whether somebody has started or rerun the execution after this time."""
+    if asked_at is None or head.created_at <= asked_at:
+        return False
+    if head.link == 1 or head.rerun_of is not None:
+        return True
+    # The execution has continued as new, which must not save it from the cancel.
+    first_id = ExecutionId(f"{chain_id(head.ref)}~{head.chain}")
+    try:
+        first = await store.ask(c.ReadHead(namespace=head.namespace, execution_id=first_id))
+    except (NotFound, ExecutionGone):
+        return False  # retention has removed the first run, so that run is old
+    return first.created_at > asked_at
 
 
 async def _keep_topmost(families: Families, matches: list[Head]) -> list[Head]:
@@ -137,8 +211,9 @@ def _read_statuses(statuses: Iterable[str] | None) -> tuple[OpenStatus, ...]:
     return tuple(name for name in OPEN if name in given)
 
 
-def _check_filters(filters: dict[str, object]) -> None:
+def _check_filters(call: c.ListExecutions, statuses: tuple[OpenStatus, ...], cause: str | None) -> None:
     """An empty text usually comes from a variable that wasn't set."""
+    filters = {name: getattr(call, name) for name in _NARROWING} | {"cause": cause, "statuses": statuses}
     if empty := [name for name, value in filters.items() if value == ""]:
         raise Invalid(f"the filter {empty[0]} is empty: give it a value, or leave it out")
     if all(value in (None, ()) for value in filters.values()):

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import secrets
 from collections import Counter
-from collections.abc import AsyncIterator, Iterable
+from collections.abc import AsyncIterator, Callable, Iterable
 from contextlib import suppress
 
 from loom.client.reruns import apply_plan, plan_undos
@@ -84,8 +84,16 @@ async def read_pages(store: EventStore, chosen: c.ListDebts) -> AsyncIterator[c.
             yield page
 
 
-async def dismiss_debts(store: EventStore, chosen: c.ListDebts, reason: str) -> list[c.Debt]:
-    """Dismiss the chosen debts, and return them. In a group, skip each run that changes meanwhile."""
+async def dismiss_debts(
+    store: EventStore,
+    chosen: c.ListDebts,
+    reason: str,
+    show_progress: Callable[[int, int, bool], object] = lambda done, total, is_listing: None,
+) -> list[c.Debt]:
+    """Dismiss the chosen debts, and return them. In a group, skip each run that changes meanwhile.
+
+    `show_progress` gets how many runs are handled, how many are found, and whether the search goes on.
+    """
     from loom.kernel.text.debts import format_unlisted
 
     check_dismissable(chosen)
@@ -93,11 +101,18 @@ async def dismiss_debts(store: EventStore, chosen: c.ListDebts, reason: str) -> 
         head = await store.ask(c.ReadHead(namespace=chosen.namespace, execution_id=chosen.execution_id))
         await store.ask(make_dismissal(chosen, head.ref, None, reason, secrets.token_hex(16)))
         return []
-    debts, done = await read_debts(store, chosen), set()
+    debts: list[c.Debt] = []
+    counts = Counter[ExecutionRef]()
+    async for page in read_pages(store, chosen):
+        debts += page.items
+        counts.update(debt.execution for debt in page.items)
+        show_progress(0, len(counts), True)
     if not debts and (id := chosen.execution_id):
         head = await store.ask(c.ReadHead(namespace=chosen.namespace, execution_id=id))
         raise IllegalTransition(format_unlisted(head), execution_id=id)
-    for run, count in Counter(debt.execution for debt in debts).items():
+    done = set()
+    for handled, (run, count) in enumerate(counts.items()):
+        show_progress(handled, len(counts), False)
         with suppress(*(() if chosen.execution_id else OVERTAKEN)):
             await store.ask(make_dismissal(chosen, run, count, reason, secrets.token_hex(16)))
             done.add(run)

@@ -368,6 +368,16 @@ class Client(ScheduleMethods, QueueMethods, PauseMethods, BudgetMethods, DebtMet
         )
         return await self.store.ask(call)
 
+    async def run_now(self, execution_id: str, *, incarnation: SeenIncarnation = ANY) -> c.DelayEnded:
+        """End the delay of a start, as an operator: `await client.run_now("reminder-17")`.
+
+        The execution joins the end of its queue. A second call changes nothing. Raises IllegalTransition if the
+        execution has begun, or waits for the end of another run. For a step's retry, use `resume` with `repeat`.
+        """
+        from loom.client.upcoming import run_now
+
+        return await run_now(self.store, self.namespace, ExecutionId(execution_id), incarnation)
+
     async def resume(
         self,
         execution_id: str,

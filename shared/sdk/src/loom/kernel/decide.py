@@ -22,6 +22,7 @@ from loom.kernel.erasure import rules as erasure_rules
 from loom.kernel.erasure.rows import ErasureView, RemoveValues
 from loom.kernel.explain import flow_control as queue_queries
 from loom.kernel.explain import queries as explain_queries
+from loom.kernel.explain.upcoming import UpcomingView, list_upcoming
 from loom.kernel.failures import needs
 from loom.kernel.failures import queries as failure_queries
 from loom.kernel.failures.rows import FailureView
@@ -58,6 +59,7 @@ from loom.kernel.rules import (
     requests,
     resume,
     sweeps,
+    upcoming,
     versions,
     workers,
 )
@@ -74,7 +76,7 @@ from loom.kernel.store.pauses import ForgetPauses, WriteHeldPark, WriteHolds, Wr
 A = TypeVar("A")
 
 
-class StoreView(AuditView, ErasureView, ScheduleView, FailureView, RolloutView, Protocol):
+class StoreView(AuditView, ErasureView, ScheduleView, FailureView, RolloutView, UpcomingView, Protocol):
     """All reads that a store implements: those of the core, and those of the features."""
 
 
@@ -100,6 +102,8 @@ DECISIONS: dict[type, Callable[[StoreView, Any, TxContext], Change]] = {
     c.WithdrawMessage: requests.withdraw_message,
     c.Decide: approvals.decide,
     c.Cancel: end.cancel,
+    c.CancelUnbegun: end.cancel_unbegun,
+    c.RunNow: upcoming.run_now,
     c.Terminate: end.terminate,
     c.Fail: end.fail,
     c.Rerun: rerun_rules.rerun,
@@ -191,6 +195,7 @@ ANSWERS: dict[type, Callable[[StoreView, Any, Limits], Any]] = {
     c.ListQueues: queue_queries.list_queues,
     c.ExportExecutions: exports.export_executions,
     c.ListExecutions: lists.list_executions,
+    c.ListUpcoming: list_upcoming,
     c.SearchInputs: input_queries.search_inputs,
     c.ReadExcerpts: input_queries.read_excerpts,
     c.CountExecutions: reads.count_executions,

@@ -97,6 +97,7 @@ from loom.stores.memory_messages import MessageRows
 from loom.stores.memory_pauses import PauseRows
 from loom.stores.memory_rates import RateRows
 from loom.stores.memory_schedules import ScheduleRows
+from loom.stores.memory_upcoming import UpcomingRows
 from loom.stores.memory_versions import VersionRows
 from loom.stores.memory_workers import list_polling
 from loom.tracing import current, current_length
@@ -104,7 +105,9 @@ from loom.tracing import current, current_length
 A = TypeVar("A")
 
 
-class Rows(VersionRows, BudgetRows, PauseRows, RateRows, MessageRows, ScheduleRows, ErasureRows, FailureRows):
+class Rows(
+    VersionRows, BudgetRows, PauseRows, RateRows, MessageRows, ScheduleRows, ErasureRows, FailureRows, UpcomingRows
+):
     """The tables as dicts, with the methods of the kernel's `StoreView`."""
 
     def __init__(self, clock: Clock) -> None:

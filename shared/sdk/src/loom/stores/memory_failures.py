@@ -20,6 +20,7 @@ from loom.kernel.model.parks import ChildWait, Edge, GroupWait, MessageWait, is_
 from loom.kernel.model.progress import lacks_progress
 from loom.kernel.model.raw_json import RawJson
 from loom.kernel.model.tallies import Tally, count_unsettled
+from loom.kernel.rules.upcoming import starts_later
 from loom.kernel.store import map_progress
 from loom.kernel.store.turns import cut_in_turns
 from loom.stores.memory_audit import AuditRows
@@ -162,6 +163,8 @@ class FailureRows(LaneRows, AuditRows):
             return _read_kind_of_park(head, overdue_at)
         if head.queue is None:
             return None
+        if starts_later(head, now):
+            return "scheduled"
         return "limited" if self.is_limited(head, now) else "queued"
 
     def _sort(self, namespace: Namespace | None) -> dict[str, list[Trouble]]:

@@ -57,6 +57,7 @@ def _longest(cls: type[Any], name: str, limits: Limits) -> int:
         (c.StartChildren, "events"): limits.append_events,
         (c.StartChildren, "children"): limits.append_events,
         (c.CancelChildren, "keys"): limits.append_events,
+        (c.CancelUnbegun, "items"): c.UNBEGUN_MAX,
         (c.DescribeWorkflows, "items"): c.DESCRIPTIONS_MAX,
         (c.DeclareSchedules, "items"): c.DECLARATIONS_MAX,
         (c.WorkerBacklog, "kinds"): TOGETHER_MAX,

@@ -157,6 +157,9 @@ _RULES: Mapping[type, Callable[[Limits], Rule]] = {
     c.CancelChildren: lambda limits: {
         "properties": {"keys": {"minItems": 1, "maxItems": limits.append_events, "uniqueItems": True}}
     },
+    c.CancelUnbegun: lambda limits: {
+        "properties": {"items": {"minItems": 1, "maxItems": c.UNBEGUN_MAX, "uniqueItems": True}}
+    },
     c.Attach: _owner_rule,
     c.ContinueAsNew: _continue_rule,
     c.SetMeta: _owner_and_meta_rule,

@@ -15,6 +15,7 @@ from loom.ids import ExecutionId, Incarnation, Sequence, lenient_dataclass
 from loom.kernel import calls as c
 from loom.kernel.model.heads import Head
 from loom.kernel.model.raw_json import NULL
+from loom.kernel.rules.upcoming import why_not_run_now
 from loom.kernel.text.debts import format_left
 from loom_event_store.console import buttons
 from loom_event_store.console.actions.form import Form
@@ -77,6 +78,11 @@ class Action(ABC):
     remark: ClassVar[str | None] = None
     fields: ClassVar[tuple[Field, ...]] = ()
     columns: ClassVar[tuple[str, ...]] = ()
+
+    @property
+    def confirmation(self) -> str:
+        """The label of the button that applies the action to one run."""
+        return f"{self.verb.name.capitalize()} it"
 
     async def preview(self, form: Form, head: Head) -> Preview:
         """Return the consequences, and change nothing. Raises a LoomError if the action doesn't apply to this run."""
@@ -149,6 +155,26 @@ class Lift(Action):
 
     def format_command(self, form: Form, seen: Seen) -> str:
         return form.commands.format("resume", seen.execution_id)
+
+
+class RunNow(Action):
+    verb, title, done = buttons.RUN_NOW, "Run {} now", "Ended the delay of {}"
+    text = "The execution joins the end of its queue. Limits and pauses still apply. You can't restore the delay."
+
+    @property
+    def confirmation(self) -> str:
+        return "Run it now"
+
+    async def preview(self, form: Form, head: Head) -> Preview:
+        if reason := why_not_run_now(head):
+            raise IllegalTransition(reason)
+        return await super().preview(form, head)
+
+    async def apply(self, form: Form, seen: Seen) -> None:
+        await form.ask(c.RunNow(**address_run(form, seen)))
+
+    def format_command(self, form: Form, seen: Seen) -> str:
+        return form.commands.format("run-now", seen.execution_id)
 
 
 class Terminate(Action):

@@ -12,7 +12,7 @@ from loom.kernel.model.heads import Head
 from loom.kernel.model.raw_json import encode
 from loom.wire.codec import decode_answer
 from loom_event_store.console.actions import bulk
-from loom_event_store.console.actions.action import Action, Cancel, Lift, Seen, Send, Terminate
+from loom_event_store.console.actions.action import Action, Cancel, Lift, RunNow, Seen, Send, Terminate
 from loom_event_store.console.actions.form import SEEN, Form
 from loom_event_store.console.actions.questions import Choice, Dialog, Question, pin
 from loom_event_store.console.actions.reports import Report, show_report
@@ -46,7 +46,7 @@ async def _ask(action: Action, form: Form) -> Question:
         shown=(_show_subject(head), preview.details, pin(encode(preview.seen))),
         fields=(*action.fields, *preview.fields),
         remark=action.remark,
-        choices=(Choice(f"{action.verb.name.capitalize()} it", action.look),),
+        choices=(Choice(action.confirmation, action.look),),
         commands=(action.format_command(form, preview.seen),),
     )
 
@@ -70,5 +70,5 @@ async def _act(action: Action, form: Form) -> Response:
     return form.go_to(back)
 
 
-ACTIONS = (Send(), Cancel(), Terminate(), Resume(), Rerun(), Undo(), Lift())
+ACTIONS = (Send(), Cancel(), Terminate(), Resume(), Rerun(), Undo(), Lift(), RunNow())
 DIALOGS = tuple(Dialog(each.verb, partial(_ask, each), partial(_act, each)) for each in ACTIONS)

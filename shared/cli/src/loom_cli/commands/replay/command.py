@@ -28,6 +28,7 @@ from loom_cli.exits import Exit
 from loom_cli.frame.arguments import declare_server, duration, filled_text
 from loom_cli.frame.command import Command, Session
 from loom_cli.frame.output import Output, TextBlock, visible
+from loom_cli.frame.progress import measure_progress
 from loom_cli.frame.terminals import is_in_foreground
 from loom_cli.loading.targets import declare_codec, load_codec
 
@@ -112,11 +113,12 @@ async def _check_code(
         return Report([finding], (), is_whole=False)
     heads = await _list_open(args, store, code.workflows, output)
     check = ReplayCheck(store, replayers[: 1 + len(heads) // LOGS_PER_PROCESS], code.workflows, codec, moves=args.move)
-    with output.progress(lines=False) as show:
-        findings = await check.check_all(heads, show)
-        names = {WorkflowKey.parse(key)[0] for key in code.workflows} if code.patches and args.queue is None else ()
-        ended = [head for name in names for head in await list_with_failed_items(store, args.namespace, name)]
-        batches = await ReplayCheck(store, replayers[:1], code.workflows, codec).check_all(ended, show)
+    with measure_progress(output, "replaying") as meter:
+        findings = await check.check_all(heads, meter.count)
+    names = {WorkflowKey.parse(key)[0] for key in code.workflows} if code.patches and args.queue is None else ()
+    ended = [head for name in names for head in await list_with_failed_items(store, args.namespace, name)]
+    with measure_progress(output, "replaying batches") as meter:
+        batches = await ReplayCheck(store, replayers[:1], code.workflows, codec).check_all(ended, meter.count)
     async for warning in list_unfit_schedules(store, args.namespace, args.queue, replayers[0], code, codec):
         output.warn(warning)
     # A routed step counts as a part of its caller, unless the stored call doesn't fit.
@@ -128,9 +130,9 @@ async def _backtest(
     args: Namespace, store: EventStore, replayers: Sequence[Replayer], code: Code, codec: Codec | None, output: Output
 ) -> Exit:
     backtest, check = Backtest(), ReplayCheck(store, replayers, code.workflows, codec, is_backtest=True)
-    with output.progress(lines=False) as show:
+    with measure_progress(output, "replaying") as meter:
         async for heads in _iterate_ended(args, store, code.workflows, output):
-            backtest.add(await check.check_all(heads, lambda _: show(f"replaying: {backtest.counts.total():,} done")))
+            backtest.add(await check.check_all(heads, lambda done, _: meter.count(backtest.counts.total() + done)))
     if args.id is None:
         backtest.open = await _count_open(args, store, code.workflows)
     output.result(backtest.as_document(), *(TextBlock(visible(line)) for line in backtest.format_lines()))
@@ -183,7 +185,7 @@ async def _read_one(args: Namespace, store: EventStore, workflows: Sequence[str]
 async def _list_open(args: Namespace, store: EventStore, workflows: Sequence[str], output: Output) -> list[Head]:
     """Return the open executions of these workflows, in any version. Report how many others there are."""
     others: Counter[str] = Counter()
-    heads = _select(args, await list_open_heads(store, args.namespace), workflows, others)
+    heads = _select(args, await list_open_heads(store, args.namespace, output), workflows, others)
     _warn_of_others("open", others, output)
     return heads
 

@@ -16,18 +16,20 @@ from loom.kernel.model.tallies import count_failed
 from loom.kernel.store.digests import ended_link_id
 from loom.stores.event_store import EventStore
 from loom_cli.commands.list import PAGE_MAX, iterate_heads
+from loom_cli.frame.output import Output
+from loom_cli.frame.progress import collect_heads
 from loom_cli.frame.values import open_values
 
 ENDED_SEARCHED, ENDED_REPLAYED = 2_000, 100  # for each workflow
 RUNS_MAX = 5  # how often to follow a chain that continues while it is read
 
 
-async def list_open_heads(store: EventStore, namespace: str) -> list[Head]:
+async def list_open_heads(store: EventStore, namespace: str, output: Output) -> list[Head]:
     """Return the heads of all open executions.
 
     A chain that continues between two pages jumps to the top of the list, so the top is read a second time.
     """
-    heads = {head.execution_id: head async for head, _ in iterate_heads(store, namespace, LIVE)}
+    heads = {head.execution_id: head for head in await collect_heads(iterate_heads(store, namespace, LIVE), output)}
     seen = {head.incarnation for head in heads.values()}
     async for head, _ in iterate_heads(store, namespace, LIVE):
         if head.incarnation in seen:

@@ -89,14 +89,14 @@ class ReplayCheck:
         for replayer in replayers:
             self._idle.put_nowait(replayer)
 
-    async def check_all(self, heads: Sequence[Head], show: Callable[[str], None]) -> list[Finding]:
+    async def check_all(self, heads: Sequence[Head], show: Callable[[int, int], None]) -> list[Finding]:
         """Return a finding for each open execution, ordered by id. Raises the store's errors."""
         findings: list[Finding] = []
 
         async def read(waiting: Iterator[Head]) -> None:
             for head in waiting:
                 findings.append(await self.check(head))
-                show(f"replaying: {len(findings):,} of {len(heads):,}")
+                show(len(findings), len(heads))
 
         waiting = iter(heads)
         readers = [asyncio.create_task(read(waiting)) for _ in range(READERS)]

@@ -22,7 +22,7 @@ from loom_cli.loading.modules import NoTarget
 from loom_cli.loading.targets import Targets, declare_codec, format_file_error, load_codec
 
 _FOR_ONE = {"start_at": "--from", "new_id": "--as", "result": "--result", "undone": "--undone"}
-_FOR_MANY = {"workflow": "--workflow", "since": "--since"}
+_FOR_MANY = {"workflow": "--workflow", "cause": "--cause", "since": "--since"}
 _FOR_PLANNING = {
     "cautious": "--cautious",
     "code": "--code",
@@ -57,6 +57,7 @@ def _declare(parser: ArgumentParser) -> None:
     add("--with-parent", action="store_true", help="rerun the child's parents too, with their other failed children")
     add("--failed", action="store_true", help="rerun all failed executions instead of one")
     add("--workflow", type=filled_text, help="with --failed: only executions of this workflow")
+    add("--cause", type=filled_text, metavar="ID", help="with --failed: only failures with this cause, from loom needs")
     add("--since", type=duration, metavar="DURATION", help="with --failed: only failures within this time")
     add("--plan", type=filled_text, metavar="FILE", help="write the previewed reruns to this file")
     add("--apply", type=filled_text, metavar="FILE", help="apply the remaining reruns in this file")

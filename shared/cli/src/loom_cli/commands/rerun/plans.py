@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 from argparse import Namespace
 from collections.abc import Sequence
+from itertools import count
 
 from loom.client.lists import split_workflow
 from loom.client.reruns import Planned, Planner, Wish, apply_plan, why_plan_handled
@@ -20,7 +21,10 @@ from loom.wire.codec import decode_answer
 from loom_cli.commands.list import iterate_heads
 from loom_cli.exits import Exit
 from loom_cli.frame.inputs import read_file, write_file
-from loom_cli.frame.output import FieldsBlock, Output, TableBlock, format_bar
+from loom_cli.frame.output import FieldsBlock, Output, TableBlock
+from loom_cli.frame.progress import collect_heads, measure_progress
+
+SORTING_CALLS_MAX = 2_000  # each finds at least a hundred causes
 
 Family = Sequence[Planned]
 """The reruns of an execution and its children. If one of them fails, the later ones aren't made."""
@@ -48,13 +52,13 @@ def read_plan(path: str) -> Sequence[Family]:
 
 async def rerun_failed(planner: Planner, args: Namespace, output: Output) -> Exit:
     """Plan the reruns of the failed executions, oldest first. Print the plan, or apply it."""
-    heads = await _list_failed(planner.store, args)
+    heads = await _list_failed(planner.store, args, output)
     families: list[Family] = []
     planned: set[str] = set()
     exit = Exit.COMPLETED
-    with output.progress(lines=False) as show:
+    with measure_progress(output, "planning") as meter:
         for done, head in enumerate(heads):
-            show(format_bar("planning", done, len(heads)))
+            meter.count(done, len(heads))
             if head.is_renamed:
                 output.say(f"{head.execution_id} is left out: a later run has its ID, so it can only be forked")
                 continue
@@ -100,13 +104,30 @@ async def _plan_next(planner: Planner, head: Head, planned: set[str]) -> Family:
     return family
 
 
-async def _list_failed(store: EventStore, args: Namespace) -> list[Head]:
+async def _list_failed(store: EventStore, args: Namespace, output: Output) -> list[Head]:
     """Return them oldest first. Leave out the children of steps, and those whose parent is among them."""
     since = 0 if args.since is None else ((await store.ask(c.ReadStore())).now or 0) - args.since
-    found = iterate_heads(store, args.namespace, ["failed"], **split_workflow(args.workflow))
-    heads = [head async for head, _ in found if (head.ended_at or 0) >= since and not read_route(head.parent_key)]
+    if args.cause is not None:
+        await _await_causes(store, args, output)
+    found = iterate_heads(store, args.namespace, ["failed"], cause=args.cause, **split_workflow(args.workflow))
+    failed = await collect_heads(found, output)
+    if args.cause is not None and not failed:
+        output.say(f"no failed execution matches the cause {args.cause}: `loom needs` prints the current causes")
+    heads = [head for head in failed if (head.ended_at or 0) >= since and not read_route(head.parent_key)]
     ids = {head.execution_id for head in heads}
     return [head for head in reversed(heads) if head.execution_id.rpartition("~c")[0] not in ids]
+
+
+async def _await_causes(store: EventStore, args: Namespace, output: Output) -> None:
+    """Let the store find the causes of new failures. After an outage, the list of a cause would lack most of them."""
+    with output.bulk_progress() as show:
+        for calls in count(1):
+            if not (await store.ask(c.ListFailures(namespace=args.namespace, limit=1))).is_partial:
+                return
+            if calls == SORTING_CALLS_MAX:
+                output.warn("executions fail faster than Loom finds their causes: repeat the command afterwards")
+                return
+            show(f"finding the causes of new failures: round {calls:,}")
 
 
 def _tabulate(families: Sequence[Family]) -> TableBlock:
@@ -118,9 +139,9 @@ async def apply_many(store: EventStore, families: Sequence[Family], rate: float,
     """Apply a plan. Reruns that an earlier command has made are recognised, and have no second effect."""
     items, loop = [], asyncio.get_running_loop()
     due = loop.time()
-    with output.progress(lines=False) as show:
+    with measure_progress(output, "rerunning") as meter:
         for done, family in enumerate(families):
-            show(format_bar("rerunning", done, len(families)))
+            meter.count(done, len(families))
             await asyncio.sleep(due - loop.time())
             due = loop.time() + len(family) / rate
             items.append({"execution_id": family[-1].call.execution_id, "problem": await _try_apply(store, family)})

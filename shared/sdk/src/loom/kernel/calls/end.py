@@ -8,6 +8,7 @@ from loom.ids import (
     Credential,
     ExecutionId,
     ExecutionRef,
+    Incarnation,
     Namespace,
     SeenChain,
     SeenIncarnation,
@@ -22,6 +23,8 @@ from loom.kernel.model.heads import Status
 from loom.kernel.model.raw_json import NULL, RawJson
 
 OpenStatus = Literal["pending", "running", "runnable", "parked", "blocked"]
+
+UNBEGUN_MAX = 100  # executions in one call; a claim skips them while the call has their locks
 
 
 @lenient_dataclass
@@ -56,6 +59,38 @@ class Cancel(Call[CancelRequested]):
     batch_id: str | None = None
     statuses: tuple[OpenStatus, ...] = ()
     """Fail with `unchanged-mismatch` unless its `status` or `display_status` is one of these."""
+
+
+@strict_dataclass
+class SeenRun:
+    """A run that you have seen in a list."""
+
+    execution_id: ExecutionId
+    incarnation: Incarnation
+    """The run that you saw. The call leaves a later run with the same id alone."""
+
+
+@lenient_dataclass
+class UnbegunCancelled:
+    """The response to a cancel of several executions."""
+
+    cancelled: tuple[ExecutionId, ...]
+    """The items that have the status `cancelled` now, also if they had it before. Cancel the others one by one."""
+
+
+@strict_dataclass
+class CancelUnbegun(Call[UnbegunCancelled]):
+    """Cancel executions that have never run, in one transaction.
+
+    The call leaves out an execution that has begun or has a parent, or whose id was used with `if_exists` again or
+    replace. A repeated call changes nothing.
+    """
+
+    namespace: Namespace
+    items: tuple[SeenRun, ...]
+    """The executions, at most 100."""
+    reason: str | None = None
+    """Why you cancel the executions. Each log records it."""
 
 
 @lenient_dataclass

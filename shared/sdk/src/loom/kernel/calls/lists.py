@@ -2,11 +2,17 @@
 
 from __future__ import annotations
 
+from typing import Literal
+
 from loom.ids import Incarnation, Instant, Namespace, lenient_dataclass, strict_dataclass
 from loom.kernel.calls.call import Query
 from loom.kernel.model.heads import Head, Status
 from loom.kernel.model.raw_json import RawJson
 from loom.kernel.model.records import Meta
+
+UpcomingKind = Literal["scheduled", "retrying"]
+
+TIMERS_SEARCHED = 1_000  # in one call; most timers may be sleeps, which no index tells from retries
 
 
 @lenient_dataclass
@@ -207,6 +213,52 @@ class ReadExcerpts(Query[Excerpts]):
     namespace: Namespace
     incarnations: tuple[Incarnation, ...]
     """The runs, at most 1,000."""
+
+
+@lenient_dataclass
+class UpcomingItem:
+    """An execution that waits for its start, or for the next attempt at a step."""
+
+    head: Head
+    """The current state of the execution."""
+    due_at: Instant | None
+    """When the wait ends, in milliseconds since 1970. Null if the execution waits for the end of another run."""
+    step: str | None = None
+    """The id of the step that has failed. Of several steps, it is the one that is retried first."""
+    attempt: int | None = None
+    """The number of the attempt that has failed."""
+    error: str | None = None
+    """The type and the message of that attempt's error, in one line."""
+
+
+@lenient_dataclass
+class Upcoming:
+    """A page of the executions that wait for their time."""
+
+    now: Instant
+    """The store's clock."""
+    items: tuple[UpcomingItem, ...]
+    """The executions, the one that wakes first at the top."""
+    cursor: str | None
+
+
+@strict_dataclass
+class ListUpcoming(Query[Upcoming]):
+    """List the delayed starts, or the parked executions that wait for the retry of a step.
+
+    For retries, a call looks at the next 1,000 executions with a timer. So a page may be short or empty, and still have
+    a `cursor`.
+    """
+
+    namespace: Namespace
+    kind: UpcomingKind
+    """`scheduled` for delayed starts, or `retrying`."""
+    workflow: str | None = None
+    """List only executions of this workflow. For a job with a queue, that includes the child that runs the job."""
+    id_prefix: str | None = None
+    """List only executions whose id begins with this text."""
+    cursor: str | None = None
+    limit: int = 100
 
 
 @lenient_dataclass

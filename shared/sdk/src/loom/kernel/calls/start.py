@@ -1,4 +1,4 @@
-"""The call that starts an execution."""
+"""The calls that start an execution, and that end the delay of a start."""
 
 from __future__ import annotations
 
@@ -9,6 +9,8 @@ from loom.ids import (
     ExecutionId,
     ExecutionRef,
     Namespace,
+    SeenIncarnation,
+    Sequence,
     Token,
     lenient_dataclass,
     strict_dataclass,
@@ -137,3 +139,28 @@ class StartIfAbsent:
     """From -100 to 100, by default 0. Workers get a higher priority first. Children and next runs inherit it."""
     tags: tuple[str, ...] = ()
     """Tags by which you can list the execution. Next runs keep them, and children with `inherit_tags` get them."""
+
+
+@lenient_dataclass
+class DelayEnded:
+    """The response to the end of a delay."""
+
+    execution: ExecutionRef
+    seq: Sequence | None = None
+    """The sequence of the event that records the call. Null if the execution was due already."""
+
+
+@strict_dataclass
+class RunNow(Call[DelayEnded]):
+    """End the delay of a start, so that workers can claim the execution. Its queue's order, limits and pauses apply.
+
+    The log records the former time, in an ANNOTATED event with the payload `{"run_now": {"was_due_at"}}`.
+
+    The call fails with `illegal-transition` if the execution has begun or ended, is quarantined, or waits for the end
+    of another run.
+    """
+
+    namespace: Namespace
+    execution_id: ExecutionId
+    incarnation: SeenIncarnation
+    batch_id: str | None = None

@@ -59,7 +59,7 @@ class InProgress(NamedTuple):
     namespace: Namespace
     queue: str | None
     workflow: str
-    kind: str | None  # queued, limited, sleeping, listening or parent
+    kind: str | None  # queued, scheduled, limited, sleeping, listening or parent
 
 
 @dataclass(frozen=True, slots=True)

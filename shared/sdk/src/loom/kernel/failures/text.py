@@ -39,6 +39,7 @@ WORKFLOWS_SHOWN = 3
 
 _IN_PROGRESS = {
     "queued": "running or next in a queue",
+    "scheduled": "starting later",
     "limited": "waiting for a limit",
     "sleeping": "sleeping",
     "listening": "listening for a message",

@@ -13,7 +13,7 @@ from loom.errors import (
     ResumeContended,
     UnchangedMismatch,
 )
-from loom.ids import ANY, Instant, Sequence
+from loom.ids import ANY, ExecutionId, Instant, Sequence
 from loom.kernel import calls as c
 from loom.kernel.model import payloads
 from loom.kernel.model.events import EventKind, request_in
@@ -22,7 +22,7 @@ from loom.kernel.model.heads import EDGE_STATUS, LIVE, Head, Status
 from loom.kernel.model.hints import ChildDone
 from loom.kernel.model.legality import Writer, check_legal
 from loom.kernel.model.parks import Edge
-from loom.kernel.model.pins import why_pinned
+from loom.kernel.model.pins import Ties, why_pinned
 from loom.kernel.model.raw_json import NULL, RawJson, encode
 from loom.kernel.model.tombstones import make_tombstone
 from loom.kernel.rules.cancel_deadlines import is_cancel_overdue, shorten_deadline
@@ -180,6 +180,40 @@ def _check_status(head: Head, call: c.Cancel, tx: TxContext) -> None:
         raise FleetBehind(f"a cancel by status needs the feature gate {REPLAY_7}: finish the upgrade, then turn it on")
     if call.statuses and not head.has_status(call.statuses):
         raise UnchangedMismatch(f"{head.execution_id} is {head.display_status} now", execution_id=head.execution_id)
+
+
+def cancel_unbegun(view: View, call: c.CancelUnbegun, tx: TxContext) -> Change:
+    """Cancel the executions whose end changes no other execution. Each gets the event that `cancel` would write.
+
+    Raises Invalid unless the ids are distinct, TooLarge if there are too many.
+    """
+    ids = [item.execution_id for item in call.items]
+    check_together(ids, c.UNBEGUN_MAX)
+    named = view.heads_named(call.namespace, ids)
+    seen = [head for item in call.items if (head := named[item.execution_id]) and head.incarnation == item.incarnation]
+    ties = view.ties(seen)
+    cancelled: list[ExecutionId] = []
+    ended: list[ChangeBuilder] = []
+    for head in seen:
+        if head.status is Status.CANCELLED:
+            # A retry gets the response of its first try.
+            cancelled.append(head.execution_id)
+        elif _can_end_alone(head, ties[head.row_id]):
+            changes = ChangeBuilder(view, tx, head)
+            close_log(changes, EventKind.EXECUTION_CANCELLED, cancelled_payload("request", call.reason))
+            ended.append(changes)
+            cancelled.append(head.execution_id)
+    return merge_changes(ended, c.UnbegunCancelled(cancelled=tuple(cancelled)))
+
+
+def _can_end_alone(head: Head, ties: Ties) -> bool:
+    if ties.as_child:
+        # A parent, also one that has attached the execution, would wait for its outcome forever.
+        return False
+    if head.is_serial:
+        # A replacement or a waiting message must get the id at this end.
+        return False
+    return is_unbegun(head) and not head.unknown_tail
 
 
 def cancel_children(view: View, call: c.CancelChildren, tx: TxContext) -> Change:

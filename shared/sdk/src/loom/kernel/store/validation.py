@@ -138,6 +138,7 @@ _TEXTS = {
     "workflow": TextForm(rule="must be a name without @, which separates name and version", pattern=r"[^\x00@]*"),
     "cursor": TextForm(rule="must be the cursor of an earlier response", pattern="[0-9]*", longest=18),
 }
+_TIMED_CURSOR = TextForm(rule=_TEXTS["cursor"].rule, pattern="[0-9]{1,19}-[0-9]{1,18}")
 _NAME = TextForm(rule=f"must be 1 to {_NAME_MAX} characters without NUL and lone surrogates")
 _CLEARABLE = TextForm(rule=f"must be at most {_NAME_MAX} characters without NUL and lone surrogates", shortest=0)
 _PROSE = TextForm(rule=f"must be 1 to {_PROSE_MAX} characters without NUL and lone surrogates", longest=_PROSE_MAX)
@@ -155,6 +156,8 @@ WEIGHT = NumberForm(rule="must be a whole number from 1 to 1000", least=1, great
 def _text_form(cls: Any, member: str) -> TextForm:
     if (cls, member) in ((c.Start, "execution_id"), (c.Rerun, "new_id")):
         return NEW_ID
+    if (cls, member) == (c.ListUpcoming, "cursor"):
+        return _TIMED_CURSOR
     if (cls, member) == (budgets.Budget, "id"):
         return _TEXTS["budget_id"]
     if member == "group" and cls in (c.Start, c.StartIfAbsent, c.StartChild, c.NewChild):

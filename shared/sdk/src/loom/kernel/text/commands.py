@@ -214,7 +214,13 @@ class Commands:
         first = need.oldest[0]
         check = replace(self, namespace=None).format("doctor") if need.code == "timer-overdue" else None
         lines = commands.format("why", first.execution_id), *self.list_remedies(first, need, need.queue), check
-        return tuple(filter(None, lines))
+        return tuple(filter(None, (*lines, commands._format_for_cause(need))))
+
+    def _format_for_cause(self, need: Need) -> str | None:
+        """Return the command that previews the reruns of all executions with the need's cause, or None."""
+        if need.code != "failed" or need.failure is None or need.count == 1 or has_full_log(need):
+            return None
+        return self.format("rerun", failed=True, cause=need.failure.cause, cautious=self.is_cautious)
 
 
 def locate_waiting_step(head: Head, reasons: Iterable[Reason]) -> Reason | None:

@@ -1,0 +1,82 @@
+"""The lists of delayed starts and retries in the console, and their button."""
+
+from axe_playwright_python.async_playwright import Axe
+from playwright.async_api import expect
+
+from loom.kernel import calls as c
+from loom.kernel.model.raw_json import RawJson
+from loom_conformance.harness import event
+from loom_conformance.waits import timer
+from tests.fixtures.console_checks import list_faults
+from tests.fixtures.console_forms import browse, make_app, write_keys
+
+HOUR_MS = 3_600_000
+ERROR = {"type": "ConnectionError", "message": "the <b>mail server</b> is down"}
+
+
+def start_retrying(harness):
+    """Start a mail whose step waits for an hour."""
+    retry = {"command": "0/send/0", "type": "step", "attempt": 3, "failure": ERROR, "at": 1, "retry_at": 2}
+    mail = harness.start_owned(id="mail-2")
+    mail.append(event("STEP_RETRIED", retry))
+    mail.park(timer(HOUR_MS, id="0/send/0"))
+
+
+def read_head(harness, id):
+    """Return the head of an execution."""
+    return harness.do(c.ReadHead(namespace="shop", execution_id=id))
+
+
+async def test_an_operator_finds_a_delayed_job_and_a_retry_and_runs_both_now(harness, console_server, page):
+    """Each leaves its list. The other delayed job stays."""
+    harness.start("tips-1", workflow="tips", delay_ms=3 * HOUR_MS)
+    harness.start("mail-1", workflow="mail", delay_ms=5 * HOUR_MS, input=RawJson('["ada@example.com"]'))
+    start_retrying(harness)
+    await page.add_init_script(Axe().axe_script)
+    await page.goto(f"{console_server.url}/console/home/shop")
+    await expect(page.get_by_text("2 starting later")).to_be_visible()
+
+    await page.get_by_role("link", name="Executions").first.click()
+    await page.get_by_role("link", name="Scheduled").click()
+    row = page.get_by_role("row").filter(has_text="ada@example.com")
+    await expect(row).to_contain_text("in 5h")
+    assert await list_faults(page) == []
+    await row.get_by_role("link", name="Run now").click()
+    await page.get_by_role("button", name="Run it now").click()
+    await expect(page.get_by_role("button", name="Run it now")).to_have_count(0)
+
+    assert read_head(harness, "mail-1").not_before == harness.clock.now()
+    assert read_head(harness, "tips-1").not_before > harness.clock.now()
+
+    await page.goto(f"{console_server.url}/console/retrying/shop")
+    row = page.get_by_role("row").filter(has_text=ERROR["message"])
+    await expect(row).to_contain_text("in 60m")
+    assert await list_faults(page) == []
+    await row.get_by_role("link", name="Run now").click()
+    await page.get_by_role("button", name="Retry it").click()
+    await expect(page.get_by_role("button", name="Retry it")).to_have_count(0)
+
+    assert read_head(harness, "mail-2").display_status == "runnable"
+
+
+async def test_only_an_operator_gets_the_button(harness, tmp_path):
+    """In both lists, and on the page of the delayed execution."""
+    harness.start("mail-1", delay_ms=HOUR_MS)
+    start_retrying(harness)
+    keys = write_keys(tmp_path / "keys", reader="read,start", operator="read,operate")
+    app = make_app(harness.store, tmp_path / "keys")
+
+    for name, has_button in (("reader", False), ("operator", True)):
+        async with browse(app, keys[name]) as http:
+            for address in ("scheduled/shop", "retrying/shop", "executions/shop/mail-1"):
+                text = (await http.get(f"/console/{address}")).text
+                assert "mail-" in text
+                assert ("Run now" in text) == has_button
+
+
+async def test_a_bad_filter_keeps_the_form(http):
+    """The page names the fault."""
+    text = (await http.get("/console/scheduled/shop", params={"workflow": "mail@2"})).text
+
+    assert "must be a name without @" in text
+    assert 'value="mail@2"' in text
