@@ -14,6 +14,7 @@ from tools.drills.simulation import stories as s
 from tools.drills.simulation.early_inputs import draw_mishaps
 from tools.drills.simulation.errands import draw_errands
 from tools.drills.simulation.floods import draw_floods
+from tools.drills.simulation.mailings import draw_mailings
 from tools.drills.simulation.pauses import draw_pauses
 from tools.drills.simulation.rollouts import draw_rolls
 from tools.drills.simulation.upgrades import add_upgrade
@@ -113,6 +114,7 @@ class _Author:
             transactions=Random(f"transactions {self._seed}").random() < 0.12,
             errands=draw_errands(self._seed),
             floods=draw_floods(self._seed),
+            mailings=draw_mailings(self._seed),
             rolls=draw_rolls(self._seed),
             seed=self._seed,
         )

@@ -30,6 +30,7 @@ FLOOD = "flood"  # the same for the tenants that fill the workers
 ROLLED = "rolled"  # and for the workflow of rollouts
 HURRIED = "hurried"  # and for the workflow whose timeouts are shorter than its pause
 NEIGHBOUR = "neighbour"  # and for the workflow in the workers' second namespace, which has this name, too
+LETTER = "letter"  # and for the workflow of mailings
 CLERK = "clerk"  # and for the workflow with a backlog, which has this id, too
 _CHILD = re.compile(r"~c[a-z2-7]{26}")
 
@@ -341,7 +342,7 @@ class Ledger:
 
     def list_newest(self) -> list[Run]:
         """Return the newest run of each order and child, in the order of their starts."""
-        others = (ERRAND, FLOOD, ROLLED, HURRIED, NEIGHBOUR, CLERK)
+        others = (ERRAND, FLOOD, ROLLED, HURRIED, NEIGHBOUR, LETTER, CLERK)
         return [run for run in self.runs.values() if run.is_newest and run.head.workflow not in others]
 
     def list_runs(self, execution_id: str) -> list[Run]:

@@ -237,6 +237,9 @@ MUTANTS = {
     "refused input that drops the last result": Mutant(
         "a_backlog_is_paid_once_and_in_order", 156, patch_function("takewhile", lambda *_: (), owned_log)
     ),
+    "run now that changes nothing": Mutant(
+        "letters_follow_the_operator", 186, patch_decision(c.RunNow, _write_nothing)
+    ),
     "deletion that takes the outcome": Mutant(
         "retention_changes_nothing", 2784, patch_function("release_edges", _empty_all_edges, retention)
     ),

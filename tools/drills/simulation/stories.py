@@ -221,6 +221,15 @@ class Pause(Action):
 
 
 @dataclass(frozen=True)
+class Mailing(Action):
+    """Starts of letters, of which the operator runs every second now. `cancel_after`: seconds until `loom cancel`."""
+
+    letters: int = 1
+    is_delayed: bool = False
+    cancel_after: int | None = None
+
+
+@dataclass(frozen=True)
 class Mishap:
     """An event during the clerk's payment of a bill, so before the write of the next one.
 
@@ -245,6 +254,7 @@ class Story:
     `errands`: the calls of a customer, beside the actions.
     `floods`: the jobs of other tenants, beside the actions. Workers then have few places.
     `rolls`: the rollouts of another workflow, beside the actions.
+    `mailings`: the letters that an operator runs now or cancels, beside the actions.
     `pauses`: the pauses of orders and their steps, beside the actions. A long pause then holds a workflow of its own.
     `mishaps`: those of a clerk, who works through a backlog of messages after the actions.
     `bucket`: every coded value becomes an object.
@@ -267,6 +277,7 @@ class Story:
     errands: tuple[Errand, ...] = ()
     floods: tuple[Flood, ...] = ()
     rolls: tuple[Roll, ...] = ()
+    mailings: tuple[Mailing, ...] = ()
     pauses: tuple[Pause, ...] = ()
     mishaps: tuple[Mishap, ...] = ()
     bucket: bool = False

@@ -15,6 +15,7 @@ from tools.drills.simulation.embedded import EmbeddedWorld, isolate_processes
 from tools.drills.simulation.errands import run_errands, wait_for_errands
 from tools.drills.simulation.floods import run_floods
 from tools.drills.simulation.ledger import NEIGHBOUR, Ledger
+from tools.drills.simulation.mailings import run_mailings
 from tools.drills.simulation.objects import store_all_apart
 from tools.drills.simulation.operator import Operator
 from tools.drills.simulation.pauses import run_long_pause, run_pauses
@@ -46,6 +47,7 @@ def play(story: Story) -> Trial:
             floods = world.spawn(run_floods(story.floods, world.make_client(world.store), ledger))
             rolls = world.spawn(run_rolls(story.rolls, world.client, world.timers, ledger))
             pauses = world.spawn(run_pauses(story, world.client, ledger))
+            mailings = world.spawn(run_mailings(story.mailings, world.client, world.timers, ledger))
             if story.budget:
                 world.spawn(raise_budgets(world.client, ledger))
             for action in story.actions:
@@ -55,6 +57,7 @@ def play(story: Story) -> Trial:
             await errands
             await floods
             await rolls
+            await mailings
             await wait_for_errands(ledger)
             if story.pauses:
                 neighbour = world.make_client(world.client.store, NEIGHBOUR)

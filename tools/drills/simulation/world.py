@@ -45,6 +45,7 @@ from tools.drills.simulation.errands import errand
 from tools.drills.simulation.floods import PLACES, build_flood
 from tools.drills.simulation.last_writes import Killed, WorkerLink
 from tools.drills.simulation.ledger import NEIGHBOUR, Crashed, Ledger, read_time
+from tools.drills.simulation.mailings import build_letter
 from tools.drills.simulation.objects import PADDING, FlakyBucket
 from tools.drills.simulation.pauses import build_hurried, build_neighbour
 from tools.drills.simulation.rollouts import build_rolled
@@ -81,6 +82,7 @@ class World:
         self._retentions: list[Service] = []
         self._floods = [build_flood(ledger)] if story.floods else []
         self._rolled = [build_rolled(ledger, version) for version in "12" if story.rolls]
+        self._letters = [build_letter(ledger)] if story.mailings else []
         self._hurried = [build_hurried(ledger), build_neighbour(ledger)] if story.pauses else []
         self.clerk = Clerk(story.mishaps, self.store, ledger, self.kill_worker)
         self._clerks = [self.clerk.build_workflow()] if story.mishaps else []
@@ -163,7 +165,7 @@ class World:
         return worker, self.spawn(worker.run())
 
     def _build_worker(self, store: EventStore) -> loom.Worker:
-        others = errand, *self._floods, *self._rolled, *self._hurried, *self._clerks
+        others = errand, *self._floods, *self._rolled, *self._letters, *self._hurried, *self._clerks
         return loom.Worker(
             store,
             [self.shop.build_workflow(self._deploys), *self.shop.list_routed(), *others],

@@ -12,6 +12,7 @@ from tools.drills.simulation.laws import (
     floods,
     inputs,
     limits,
+    mailings,
     pauses,
     progress,
     reruns,
@@ -41,6 +42,7 @@ LAWS: dict[str, Law] = {
         upgrades,
         rollouts,
         pauses,
+        mailings,
         twins,
     )
     for law in module.LAWS
