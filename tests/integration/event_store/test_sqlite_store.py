@@ -224,6 +224,7 @@ SCANNED = {
     **dict.fromkeys(("tally_cursor", "move_tally_cursor", "add_tally"), ("tally_cursor",)),  # one row
     "trouble_groups": ("found", "newest", "shown"),
     "workers": ("owned", "polled", "busy", "busy LEFT-JOIN"),  # rows that another step has found
+    "notices_of_owners": ("owned",),  # rows that another step has found, up to a limit
     "watched_budgets": ("b USING INDEX budgets_watched",),  # which only has those whose parks may go on
     "count_budget_waiters": ("waiters",),  # rows that another step has found, up to a limit
     "forget_reservations": ("r USING COVERING INDEX sqlite_autoindex_reservations_1",),  # only running ones stay

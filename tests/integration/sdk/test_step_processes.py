@@ -16,12 +16,15 @@ import loom
 from loom import hooks
 from loom.clock import SystemClock
 from loom.kernel import calls as c
+from loom.kernel.explain import why
 from loom.stores.memory import MemoryEventStore
 from loom.testing import Loom, run_virtually
 from loom.worker import runner
 from loom.worker.attempts.attempts import Attempts, RunningAttempt
 from loom.worker.isolation.memory import Memory
+from loom.worker.run import processes_notice
 from loom.worker.run.run import Run
+from loom.worker.run.steps import Steps
 from loom.worker.step_calls import result_waits
 from loom.worker.step_processes import claims, numbers, pool, process, room, watch
 from tests.fixtures.mutants.rewriting import rewrite_in_place
@@ -556,6 +559,27 @@ async def test_a_worker_that_stops_releases_the_jobs_that_it_has_claimed_ahead(c
 
 
 @slow
+async def test_why_names_the_step_that_keeps_all_processes_busy(client, story, monkeypatch):
+    """The execution that has the process leaves no notice behind."""
+    monkeypatch.setattr(processes_notice, "LOOK_S", 0.05)
+    monkeypatch.setattr(why, "TAKEN_MS", 0)
+    executions = [await client.start(jobs.gated_order, name) for name in "ab"]
+    async with work(client) as worker:
+        await until(lambda: any(map(story.read, "ab")))
+        await until(lambda: count_owners(client, executions), lambda count: count == 1, within_s=20)
+        executions.append(await client.start(jobs.gated_order, "c"))
+
+        found = await until(lambda: client.why(executions[-1].id), lambda found: "processes" in found.sentence)
+
+        assert f"steps such as gated keep all processes of {worker.owner} busy" in found.sentence
+        assert "ctx.run_child" in found.next
+        story.open(*"abc")
+        for each in executions:
+            await each.result(timeout=60)
+    assert not any(client.store.rows.transcript_rows.values())
+
+
+@slow
 async def test_workflows_spread_over_workers(client, story):
     """The first worker claims all four before it sees their steps."""
     executions = [await client.start(jobs.gated_order, name) for name in "abcd"]
@@ -709,7 +733,8 @@ LIVING = partial(test_no_job_is_killed_for_a_larger_one_of_another_worker, patie
 DYING = partial(test_no_job_is_killed_for_a_larger_one_of_another_worker, patience_s=0, left=[50])
 APART = test_a_worker_does_not_wait_for_one_in_another_container
 LIMITS = test_only_a_suspect_gets_a_limit_of_memory_and_blocks_there
-PATCHING = (SPARES, LIVING, DYING, APART, LIMITS, test_a_debugger_gets_threads)
+NAMES = test_why_names_the_step_that_keeps_all_processes_busy
+PATCHING = (NAMES, SPARES, LIVING, DYING, APART, LIMITS, test_a_debugger_gets_threads)
 MUTANTS = (
     (watch._is_keeper, '"/proc/self/cgroup"', 'f"/proc/{pid}/cgroup"', APART),
     (watch.ProcessWatch._free_memory, "if has_larger", "if False", LIVING),
@@ -725,6 +750,7 @@ MUTANTS = (
         "0",
         test_the_end_of_a_drain_kills_before_the_execution_is_released,
     ),
+    (Steps.tend, "not self.borrower.in_use", "False", NAMES),
     (claims.HeavyPolls.narrow, "min(call.max, count)", "call.max", CLAIMS),
     (numbers.choose_processes, "debuggers.is_asked()", "False", test_a_debugger_gets_threads),
 )

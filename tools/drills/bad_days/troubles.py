@@ -26,6 +26,7 @@ LEASE_S = 60
 THREAD_S = SYNC_TIMEOUT_S + 60  # until a hung thread gives up its place
 RECOVERY_S = 120
 LOG_EVENTS = 200
+NEWSLETTERS = 1_000
 
 
 @dataclass(frozen=True, slots=True)
@@ -219,6 +220,26 @@ async def share_batch(day: Day) -> None:
     await day.expect_needs()
 
 
+async def pause_backlog(day: Day) -> None:
+    """A backlog of newsletters delays an order, until the operator follows the advice to pause them."""
+    ids = await day.start(NEWSLETTERS, workflows.newsletter)
+    waiting = await day.start(1, workflows.order)
+    await day.expect_why(waiting, "a backlog of newsletter comes first")
+    await day.expect_needs()
+
+    await day.client.pause(workflow="newsletter")
+    async with day.healthy_orders(SLACK_S):
+        await day.reach("completed", waiting, SLACK_S)
+        day.check(await day.reach("parked", ids[-1:], RECOVERY_S), "the pause has held the last newsletter")
+    order, last = await day.read_heads([*waiting, ids[-1]])
+    ahead_s = (last.status_at - (order.ended_at or last.status_at)) / 1000
+    day.check(ahead_s > 1, f"law 1: the waiting order has ended {ahead_s:.0f} s before the last newsletter was held")
+    await day.expect_needs("pause")
+
+    await day.client.unpause(workflow="newsletter", rate=100)
+    await day.expect_recovery(ids, 2 * RECOVERY_S)
+
+
 # Processes that end.
 
 
@@ -244,6 +265,23 @@ async def deploy_twice(day: Day) -> None:
     await day.expect_needs()
     async with day.healthy_orders(SLACK_S):
         await day.expect_recovery(ids, SLACK_S)
+
+
+async def outlast_deploys(day: Day) -> None:
+    """A job takes longer than the time between two deploys, and saves no checkpoint."""
+    await day.vendor.listen()
+    ids = await day.start(1, workflows.lengthy, day.vendor.port)
+    for calls in (1, 2, 3, 4):
+        await day.until(f"the step runs for time {calls}", partial(_has_calls, day, calls), 2 * LEASE_S)
+        await day.expect_needs()
+        day.workers[0].signal(signal.SIGTERM)
+    await day.until("the step runs for time 5", partial(_has_calls, day, 5), 2 * LEASE_S)
+    async with day.healthy_orders(SLACK_S):
+        await day.expect_needs("interrupted")
+        await day.expect_advice("save checkpoints")
+        await day.expect_why(ids, "to stopping workers, 4 times")
+        await day.expect_recovery(ids, SLACK_S)
+    await day.expect_needs()
 
 
 async def poison_after_deploys(day: Day) -> None:
@@ -421,6 +459,7 @@ TROUBLES = {  # the longest first
     "refusing-api": Trouble(refuse_connections),
     "frozen-worker": Trouble(freeze_worker),
     "full-disk": Trouble(fill_disk, ("sqlite",)),
+    "backlog": Trouble(pause_backlog),
     "hanging-parser": Trouble(hang_parser, options={"has_jobs": True, "concurrency": 1}),
     "computing": Trouble(keep_cores_busy, options={"has_jobs": True}),
     "leak": Trouble(leak_memory, options={"has_jobs": True}),
@@ -428,5 +467,6 @@ TROUBLES = {  # the longest first
     "lost-dns": Trouble(lose_dns, ("services",)),
     "new-parameter": Trouble(pass_new_parameter, ("services",)),
     "deploys": Trouble(deploy_twice),
+    "long-job": Trouble(outlast_deploys, options={"drain_ms": 1_000, "deploy_ms": 0}),  # or each deploy takes minutes
     "batch": Trouble(share_batch),
 }

@@ -9,6 +9,7 @@ import sys
 import threading
 
 import loom
+from loom.worker.replay import interruptions
 from tools.drills.bad_days.jobs import JOBS
 from tools.drills.bad_days.pod import enter_pod
 from tools.drills.bad_days.workflows import WORKFLOWS
@@ -19,6 +20,7 @@ if __name__ == "__main__":
     options = json.loads(sys.argv[2])
     if options.pop("in_pod", False):
         enter_pod()
+    interruptions.DEPLOY_MS = options.pop("deploy_ms", interruptions.DEPLOY_MS)
     work = [*WORKFLOWS, *JOBS] if options.pop("has_jobs", False) else WORKFLOWS
     if data.startswith("http://"):
         loom.run_worker(data, work, **options)

@@ -133,6 +133,12 @@ async def job(ctx: loom.Context, seconds: float) -> None:
     await work(seconds)
 
 
+@loom.job
+async def newsletter() -> None:
+    """Take a place for half a second."""
+    await asyncio.sleep(0.5)
+
+
 @loom.workflow
 async def sleeper(ctx: loom.Context, seconds: float) -> None:
     """Wait for a timer."""
@@ -203,6 +209,7 @@ WORKFLOWS = (
     prepaid,
     lengthy,
     job,
+    newsletter,
     sleeper,
     killer,
     part,

@@ -4,7 +4,9 @@ from __future__ import annotations
 
 from typing import Any
 
+from loom.ids import ExecutionId
 from loom.kernel import calls as c
+from loom.kernel.store import busy_processes
 from loom_conformance.case import Suite
 from loom_conformance.checks import check_equal
 from loom_conformance.harness import Harness, mint_grant_secret
@@ -75,3 +77,29 @@ async def a_full_worker_is_listed_while_it_holds_a_lease(harness: Harness) -> No
     await harness.turn_clock(HOUR_MS)
 
     check_equal(await _list(harness), ([], False))
+
+
+@SUITE.case
+async def busy_processes_only_count_under_their_owner(harness: Harness) -> None:
+    """The notice of a running execution explains the wait of another one, but only of the workflows that it names."""
+    await _poll(harness, "full", "order@1", "refund@1")
+    running = await harness.start()
+    await running.claim(HOUR_MS, owner="full")
+    await running.put_transcript(busy_processes.REF, busy_processes.write_notice("render", ["order@1"]))
+    order = await harness.start(workflow="order", code_version="1")
+    refund = await harness.start(workflow="refund", code_version="1")
+    await harness.turn_clock(600_000)
+
+    check_equal(await _read_full(harness, order.ref.execution_id), ("full", "render"))
+    check_equal(await _read_full(harness, refund.ref.execution_id), (None, None))
+
+    await running.release()
+    await running.claim(HOUR_MS, owner="full")
+
+    check_equal(await _read_full(harness, order.ref.execution_id), (None, None))
+
+
+async def _read_full(harness: Harness, id: ExecutionId) -> tuple[str | None, str | None]:
+    reason = (await harness.store.ask(c.ReadWhy(namespace=harness.namespace, execution_id=id))).reasons[0]
+    check_equal(reason.code, "workers-full")
+    return reason.owner, reason.detail

@@ -33,6 +33,17 @@ SELECT count(*) FROM own.polls
         ) AS owned
    );
 
+-- name: notices_of_owners
+-- reads up to 10000 executions, as `busy` does
+SELECT owner, notice FROM (
+    SELECT head, owner,
+           (SELECT bytes FROM own.blobs WHERE head = heads.head AND ref = :ref AND fence = heads.token) AS notice
+      FROM own.heads
+     WHERE namespace = :namespace AND queue = :queue AND status = 'running' AND grant_hash IS NOT NULL
+       AND lease_until > :now
+     LIMIT 10000
+) AS owned WHERE notice IS NOT NULL ORDER BY head LIMIT :limit;
+
 -- name: known_workflows
 SELECT DISTINCT workflow FROM own.polls
  WHERE namespace = :namespace AND queue = :queue AND seen_at > :since

@@ -437,6 +437,12 @@ class SqlView(SqlBudgetView, SqlFlowControlView, SqlFailureView, SqlErasureView,
         wanted = {"namespace": head.namespace, "queue": head.queue, "workflow": head.workflow_key}
         return self._number("busy", **wanted, now=now, replay=head.replay)
 
+    def notices_of_owners(
+        self, namespace: Namespace, queue: str, ref: str, now: Instant, limit: int
+    ) -> tuple[tuple[str, bytes], ...]:
+        wanted = {"namespace": namespace, "queue": queue, "ref": ref, "now": now, "limit": limit}
+        return self._all("notices_of_owners", lambda row: (row["owner"], bytes(row["notice"])), **wanted)
+
     def oldest_hint(self) -> Instant | None:
         return self._first("oldest_hint", _instant_from)
 

@@ -374,6 +374,18 @@ class Rows(
                 replays[worker] = replay
         return sum(worker in owners and (replay is None or replay >= head.replay) for worker, replay in replays.items())
 
+    def notices_of_owners(
+        self, namespace: Namespace, queue: str, ref: str, now: Instant, limit: int
+    ) -> tuple[tuple[str, bytes], ...]:
+        found = []
+        for head in self._list_queued():
+            if (head.namespace, head.queue) != (namespace, queue) or not head.holds_lease(now):
+                continue
+            notice = self.transcript_rows[head.row_id].get(ref)
+            if notice is not None and notice.fence == head.token:
+                found.append((head.owner or "", notice.data))
+        return tuple(found[:limit])
+
     def oldest_hint(self) -> Instant | None:
         return min((envelope.created_at for _, envelope in self.outbox.values()), default=None)
 

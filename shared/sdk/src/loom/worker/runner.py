@@ -39,7 +39,7 @@ from loom.worker.isolation.memory import read_container_memory
 from loom.worker.isolation.quarantine import LOOK_MS, Quarantine, TrialRoom
 from loom.worker.isolation.trial import Trial, is_trial, open_trial
 from loom.worker.leases.names import WorkerName
-from loom.worker.leases.outages import Outage, take_back
+from loom.worker.leases.outages import Outage, make_claim, take_back
 from loom.worker.leases.process import OwnProcess
 from loom.worker.leases.renewals import LeaseRenewer, ThreadedLeaseRenewer, open_renewals
 from loom.worker.leases.watchdog import Watchdog
@@ -623,6 +623,9 @@ class Worker:
             if narrowed is None:
                 return c.Claims(items=())
             call = narrowed
+        pauses = self._pauses[namespace]
+        past_pauses = pauses.narrow_poll(call, polls) if pauses.may_hold and not cancelled else None
+        call = past_pauses or call
         outage = self._outages[namespace]
         attempt = 0
         while True:
@@ -656,6 +659,9 @@ class Worker:
                     queued_s = QUEUED_S if has_more else 0.0
                     self._places.queued_until[namespace] = asyncio.get_running_loop().time() + queued_s
                 self._mark_ready(namespace)
+                if past_pauses and not claims.items and not self._stopping.is_set():
+                    # The caller would assume an empty queue and sleep, while the paused executions time out.
+                    return await self._poll(namespace, most, wait_ms, backlog=backlog, polls=polls)
                 return claims
 
     def _make_claim_call(
@@ -768,16 +774,7 @@ class Worker:
 
     async def _take_back(self, lost: Credential) -> tuple[c.Claimed, float] | None:
         """Wait for the store to return the execution. A worker that stops only waits for the drain limit."""
-        call = c.Claim(
-            namespace=lost.namespace,
-            execution_id=lost.execution_id,
-            incarnation=lost.incarnation,
-            token=lost.token,
-            grant_secret=GrantSecret(secrets.token_hex(16)),
-            owner=self.owner,
-            ttl_ms=self._ttl_ms,
-            takes_back=self._gates.has_replay_8,
-        )
+        call = make_claim(lost, self.owner, self._ttl_ms, takes_back=self._gates.has_replay_8)
         claiming = asyncio.create_task(take_back(self._store, call, lost, self._rng))
         try:
             if not await self._wait_unless_stopping(asyncio.wait([claiming])):

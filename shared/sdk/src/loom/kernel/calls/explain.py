@@ -85,11 +85,14 @@ class Reason:
 
     - With `no-worker`, `count` is the number of workers whose version of Loom is too old for the execution.
       If `chosen` is set, `key` is a version that has workers, as `name@version`.
+    - With `workers-full`, `key` is a workflow whose backlog comes first. Or `detail` is a step that keeps the processes
+      of the worker `owner` busy.
     - With `blocked`, `key` is the step or child that a rerun needs you to keep or repeat.
     - With `failed` and `cancelled`, `key` is a parent that no longer waits for this child.
     - With `message`, `total` is the size of a batch that has begun to fill.
     - With `report`, `retry` and `hung`, `key` is a step, and `since` is the step's last report or sign of life.
     - With `retrying`, `key` is a step that has failed `count` times, and `since` is the time of the first failure.
+    - With `interrupted`, `key` is a step that stopping workers have cancelled `count` times, first at `since`.
     - With `returned`, the workflow function has returned at `since`, and the run waits for the step `key`.
     - With `no-progress`, `count` is the number of claims in a row without progress.
     - With `failed-children`, `count` is the number of failed children. If Loom stopped counting, `total` is null.

@@ -10,6 +10,7 @@ from loom.kernel import calls as c
 from loom.kernel.debts.reasons import explain_debts
 from loom.kernel.explain.budgets import list_shortages
 from loom.kernel.explain.failed_children import add_parent, list_failed_children
+from loom.kernel.explain.full_workers import add_cause
 from loom.kernel.explain.missed_messages import list_left, list_missed
 from loom.kernel.explain.origins import OriginView, format_origin, trace_origins
 from loom.kernel.explain.ownership import list_token_records
@@ -155,8 +156,8 @@ def _cause(
         limits=limits,
         now=now,
     )
-    reasons = tuple(add_choice(view, head, each, polled_since) for each in why(head, diagnostics))
-    return c.Cause(depth=depth, head=head, reasons=reasons)
+    reasons = (add_choice(view, head, each, polled_since) for each in why(head, diagnostics))
+    return c.Cause(depth=depth, head=head, reasons=tuple(add_cause(view, head, each, now) for each in reasons))
 
 
 def _explain_steps(view: OriginView, head: Head, events: tuple[Event, ...], now: Instant) -> Iterator[c.Reason]:

@@ -15,7 +15,7 @@ from loom.kernel.model.command_ids import name_in
 from loom.kernel.model.heads import Head, Status
 from loom.kernel.model.progress import lacks_progress
 from loom.kernel.model.questions import is_about_key, read_block_code
-from loom.kernel.model.routed_steps import WORKFLOW_PREFIX, read_route
+from loom.kernel.model.routed_steps import WORKFLOW_PREFIX, name_job, read_route
 from loom.kernel.model.tallies import Tally, count_unsettled
 from loom.kernel.model.times import LAST
 from loom.kernel.store.digests import chain_id
@@ -50,6 +50,14 @@ WITHOUT_PROGRESS = (
     "mend the step or give it `process=True`. If the container is OOMKilled even then, raise its memory limit. "
     "Loom keeps trying until you terminate the execution."
 )
+AFTER_INTERRUPTIONS = (
+    "Each deploy makes the step begin anew. Let the step save checkpoints, or give its workers a longer `--drain` "
+    "and as much time to stop."
+)
+FOR_BUSY_PROCESSES = (
+    "Make the workflow's step with `process=True` a job, and run it with ctx.run_child. "
+    "Then only that job waits for a process."
+)
 _WITH_PROCESS = "With `process=True`, a step's crash only fails its attempt."
 BEFORE_FULL_LOG = (
     "An execution fails when its event log is full. Deploy code that calls ctx.continue_as_new, under ctx.patched."
@@ -61,16 +69,28 @@ AFTER_FULL_LOG = (
 LEFT_AT_END = ("never-read", "for-next-run", "unanswered")
 """Codes of the reasons for messages that an execution has left at its end."""
 
+_OF_STEPS = (
+    "will-block",
+    "blocked-step",
+    "hung",
+    "retrying",
+    "interrupted",
+    "returned",
+    "retry",
+    "slow-retry",
+    "report",
+)
+
 _NEXT = {
     "budget-held": "Running steps have reserved the budget. The step begins when enough of the budget is free again.",
     "timer-overdue": "The timers service should resume the execution. Check that the service is running.",
     "satisfied": "The supervisor resumes the execution within seconds.",
     "returned": AFTER_RETURN,
     "no-progress": WITHOUT_PROGRESS,
+    "interrupted": AFTER_INTERRUPTIONS,
     "slow-retry": "Slow retries take turns at a quarter of a busy worker's places, and at all idle places.",
     "unknown-tail": "Upgrade this server.",
     "circle": "These executions are deadlocked. Cancel one of the executions.",
-    "workers-full": "The next free worker takes the execution. Start more workers if that takes too long.",
     "paused": "No worker gets the execution until you resume the queue.",
     "pause": HELD_ADVICE,
     "no-queue": "Claim the execution by its ID, or start the workflow again on a queue.",
@@ -140,7 +160,7 @@ def format_reason(head: Head, reason: Reason, now: Instant) -> str:
             return f"has made no progress since this report: {reason.detail}"
         case "refused-decision":
             return f'asks again as "{reason.key}", because it has refused a decision: {reason.detail}'
-        case "will-block" | "blocked-step" | "hung" | "retrying" | "returned" | "retry" | "slow-retry" | "report":
+        case code if code in _OF_STEPS:
             return _format_step(reason, now)
         case "unknown-tail":
             return "has an event from a newer server that this server can't read"
@@ -151,8 +171,7 @@ def format_reason(head: Head, reason: Reason, now: Instant) -> str:
         case "no-worker":
             return f"has waited {past} for a worker: none polls the queue {head.queue} for {head.workflow_key}"
         case "workers-full":
-            full = "its only worker is" if reason.count == 1 else f"all {reason.count} workers are"
-            return f"has waited {past} for a worker: {full} full on the queue {head.queue}"
+            return f"has waited {past} for a worker: {_format_full_workers(head, reason)}"
         case "paused":
             by = f" by {reason.owner}" if reason.owner else ""
             return f"waits for the queue {head.queue}, which was paused {past} ago{by}"
@@ -194,6 +213,17 @@ def format_reason(head: Head, reason: Reason, now: Instant) -> str:
             return f"was deleted after it {_format_end(reason.detail or '')}{by}"
         case _:
             return _format_ended(head, reason, past)
+
+
+def _format_full_workers(head: Head, reason: Reason) -> str:
+    if reason.detail:
+        busy = f"steps such as {reason.detail} keep all processes of {reason.owner} busy"
+        return f"{busy}, so that worker claims no execution of {head.workflow}"
+    workers = "its only worker is" if reason.count == 1 else f"all {reason.count} workers are"
+    full = f"{workers} full on the queue {head.queue}"
+    if reason.key:
+        return f"{full}, where a backlog of {reason.key} comes first"
+    return full
 
 
 def _format_delayed_step(reason: Reason, left: str) -> str:
@@ -246,6 +276,8 @@ def _format_step(reason: Reason, now: Instant) -> str:
             return f"has a hung step: {silence}, and the step's thread keeps a place in the worker {reason.owner}"
         case "retrying":
             return f"keeps failing at its step {reason.key}, {reason.count} times in {past}: {reason.detail}"
+        case "interrupted":
+            return f"has lost its work at the step {reason.key} to stopping workers, {reason.count} times in {past}"
         case "returned":
             return f"has returned, and waits for {name_in(reason.key or '')}"
         case "retry":
@@ -389,7 +421,20 @@ def format_next(head: Head, reason: Reason, now: Instant, parents: Sequence[Head
             return f"A worker tries the execution alone in {show_duration(reason.until - now)}."
         case "owned":
             return f"If {reason.owner} dies, another worker takes over."
+        case "workers-full":
+            return _advise_on_full_workers(reason)
     return _NEXT.get(reason.code, "")
+
+
+def _advise_on_full_workers(reason: Reason) -> str:
+    if reason.detail:
+        return FOR_BUSY_PROCESSES
+    if reason.key:
+        return (
+            f"Pause {name_job(reason.key) or reason.key} to let other work pass now, or start more workers. "
+            "Next time, start such a backlog with a `group` or a lower `priority`."
+        )
+    return "The next free worker takes the execution. Start more workers if that takes too long."
 
 
 def _advise_on_message(head: Head, reason: Reason, now: Instant, parents: Sequence[Head]) -> str:
@@ -508,7 +553,17 @@ def _format_beside(way: Sequence[Cause], reason: Reason, tally: Tally | None) ->
         (cause, each) for cause in way for each in cause.reasons if each.code in ("will-block", "refused-decision")
     ]
     pauses = ("pause", "pause-ahead", "pause-over")
-    delays = ("budget", "budget-held", "rate", *pauses, "slow-retry", "debounced", "retrying", "returned")
+    delays = (
+        "budget",
+        "budget-held",
+        "rate",
+        *pauses,
+        "slow-retry",
+        "debounced",
+        "retrying",
+        "interrupted",
+        "returned",
+    )
     beside += [(way[-1], each) for each in way[-1].reasons if each.code in delays and each is not reason]
     said = {("retry", each.key) for each in way[-1].reasons if each.code == "retrying"}
     of_steps = (each for each in way[-1].reasons if each.code in ("worker-failed", "retry", "report"))

@@ -57,6 +57,7 @@ BY_URGENCY = (
     "running-limit",
     "open-limit",
     "retrying",
+    "interrupted",
     "returned",
     "satisfied",
     "replacement",

@@ -11,6 +11,7 @@ from loom.kernel.explain.origins import format_origin
 from loom.kernel.explain.rollouts import advise_on_choice
 from loom.kernel.explain.text import (
     AFTER_FULL_LOG,
+    AFTER_INTERRUPTIONS,
     AFTER_MISMATCH,
     AFTER_NEW_PARAMETER,
     AFTER_RETURN,
@@ -49,6 +50,7 @@ _ADVICE = {
     "returned": AFTER_RETURN,
     "failed-items": RERUN_ADVICE,
     "no-progress": WITHOUT_PROGRESS,
+    "interrupted": AFTER_INTERRUPTIONS,
     "log-filling": BEFORE_FULL_LOG,
     "unfenced": "Terminate each execution, and start its workflow again with a queue.",
     "messages-waiting": "A start, a further message or a rerun passes the messages on. Deleting the run drops them.",
@@ -171,6 +173,9 @@ def format_need(head: Head, reason: Reason, *, count: int, more: bool) -> str:
         case "retrying":
             step = f"the step {name_in(reason.key or '')} ({'' if one else 'the oldest '}{reason.count} times)"
             return f"{number} of {head.workflow} keep{'s' if one else ''} failing at {step}: {reason.detail}"
+        case "interrupted":
+            step = f"the step {name_in(reason.key or '')} ({'' if one else 'the oldest '}{reason.count} times)"
+            return f"{number} of {head.workflow} keep{'s' if one else ''} losing {step} to stopping workers"
         case "returned":
             waits = "has returned, and waits" if one else "have returned, and wait"
             return f"{number} of {head.workflow} {waits} for {name_in(reason.key or '')}"

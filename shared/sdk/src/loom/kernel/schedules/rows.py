@@ -20,7 +20,7 @@ from loom.kernel.store.view import View
 FIRINGS_KEPT = 1_000  # of each schedule; a store deletes the oldest
 LATE_MS = 60_000  # a time that has waited longer for the timers service counts as missed
 SKIPS_MAX = 3  # in a row, then a schedule needs action
-HELD_MAX_MS = 3_600_000  # a schedule that has waited longer for one execution needs action
+HELD_MAX_MS = 3_600_000  # a schedule needs action if it has waited longer for one execution, or is further behind
 HINT_KIND = "schedule"  # the only wait kind of the ExecutionParked that announces a change of a schedule
 
 _OF_SCHEDULE = re.compile(r"([^~]+)~([0-9]{8}T|run-)")
@@ -128,6 +128,15 @@ def keeps_skipping(schedule: c.ScheduleState) -> bool:
     return schedule.skips >= SKIPS_MAX and not has_ended(schedule)
 
 
+def lags_since(schedule: c.ScheduleState) -> Instant | None:
+    """Return the due time of the schedule's next own run, if its runs queue up behind each other. Otherwise None.
+
+    Slow runs may each delay the next one only briefly, and still fall ever further behind. A backfill doesn't count,
+    because its times are overdue on purpose.
+    """
+    return due_at(schedule) if schedule.timing.overlap == "wait" else None
+
+
 def trouble_at(schedule: c.ScheduleState) -> Instant | None:
     """Return from when a schedule needs action unless it changes first. Stores index this."""
     if schedule.fault is not None or keeps_skipping(schedule):
@@ -135,6 +144,7 @@ def trouble_at(schedule: c.ScheduleState) -> Instant | None:
     limits = (
         (schedule.look_at, LATE_MS),
         (schedule.held_since, HELD_MAX_MS),
+        (lags_since(schedule), HELD_MAX_MS),
         (schedule.declared_until if is_active(schedule) else None, 0),
     )
     return min((Instant(at + grace_ms) for at, grace_ms in limits if at is not None), default=None)

@@ -9,7 +9,7 @@ from loom.errors import Invalid
 from loom.ids import Instant
 from loom.kernel import calls as c
 from loom.kernel.model.times import LAST, UNITS_MS
-from loom.kernel.schedules.rows import HELD_MAX_MS, LATE_MS, has_ended, is_active, keeps_skipping
+from loom.kernel.schedules.rows import HELD_MAX_MS, LATE_MS, has_ended, is_active, keeps_skipping, lags_since
 from loom.kernel.schedules.zones import read_zone
 from loom.kernel.text.commands import Commands
 from loom.kernel.text.times import show_duration, show_second
@@ -161,6 +161,8 @@ def explain_trouble(schedule: c.ScheduleState, last_status: str | None, now: Ins
         return _trouble("late", f"is {late} late: check that the timers service runs and keeps up", schedule.look_at)
     if held := _explain_hold(schedule, last_status, now):
         return held
+    if lag := _explain_lag(schedule, last_status, now):
+        return lag
     if is_active(schedule) and schedule.declared_until is not None and schedule.declared_until < now:
         text = "still fires, but no worker declares it: start a worker that does, or delete it"
         return _trouble("undeclared", text, schedule.declared_until)
@@ -177,6 +179,17 @@ def _explain_hold(schedule: c.ScheduleState, last_status: str | None, now: Insta
         waited = show_duration(now - schedule.held_since)
         return _trouble("held", f"has waited for {waited}, because {holder}", schedule.held_since)
     return None
+
+
+def _explain_lag(schedule: c.ScheduleState, last_status: str | None, now: Instant) -> c.ScheduleTrouble | None:
+    since = lags_since(schedule)
+    if since is None or since + HELD_MAX_MS >= now:
+        return None
+    if last_status in (None, "deleted"):
+        # No run waits for another one, so the next run starts at once.
+        return None
+    behind = f"is {show_duration(now - since)} behind, because each run waits for the last one"
+    return _trouble("held", f"{behind}: make its runs faster than its period, or let them overlap", since)
 
 
 def _trouble(kind: str, text: str, since: Instant) -> c.ScheduleTrouble:

@@ -12,6 +12,7 @@ from dataclasses import dataclass
 from loom.ids import Chain, Instant, Namespace, Sequence
 from loom.kernel import calls as c
 from loom.kernel.calls.pauses import FRESH_MS, WAKE_RATE
+from loom.kernel.model.routed_steps import WORKFLOW_PREFIX
 from loom.kernel.store.change import Write
 
 AHEAD_MS = 5_000
@@ -100,6 +101,12 @@ def count_turns(pause: c.Pause, at: int) -> int:
     if passed_ms < 0:
         return pause.woken
     return pause.woken + passed_ms * pause.rate // 1000 + 1
+
+
+def name_paused_workflows(pauses: Iterable[c.Pause]) -> set[str]:
+    """Return the workflows that these pauses name. A job's step has the job's name, also on another queue."""
+    names = {each.name for each in pauses if each.scope != "execution"}
+    return names | {WORKFLOW_PREFIX + name for name in names}
 
 
 def describe_hold(row: HoldRow, pause: c.Pause, now: Instant) -> c.Hold:

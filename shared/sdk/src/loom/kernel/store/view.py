@@ -301,6 +301,11 @@ class View(BudgetView, FlowControlView, PauseView, Protocol):
     def busy(self, head: Head, now: Instant) -> int:
         """Count the workers that could run this execution and own others of its queue at `now`."""
 
+    def notices_of_owners(
+        self, namespace: Namespace, queue: str, ref: str, now: Instant, limit: int
+    ) -> tuple[tuple[str, bytes], ...]:
+        """Return the transcripts `ref` that the queue's current owners have written, each after its owner's name."""
+
     def oldest_hint(self) -> Instant | None:
         """Return when the oldest hint that waits for the relay was written, or None if none waits."""
 

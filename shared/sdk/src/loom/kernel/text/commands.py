@@ -14,6 +14,7 @@ from loom.kernel.model.blocks import UNKNOWN_PARAMETER, BlockCode
 from loom.kernel.model.gates import REPLAY_10, REPLAY_11
 from loom.kernel.model.heads import Head
 from loom.kernel.model.questions import read_block_code
+from loom.kernel.model.routed_steps import name_job
 from loom.kernel.model.tallies import FAILED_ITEMS, count_unsettled
 from loom.kernel.store.pauses import suggest_rate
 
@@ -153,6 +154,10 @@ class Commands:
                 return commands.format("audit", execution.execution_id, repair=is_sound)
             case "pause" if reason.pause is not None:
                 return commands.format_lift(reason.pause)
+            case "workers-full" if reason.key and REPLAY_11 in self.gates:
+                if step := name_job(reason.key):
+                    return commands.format_for_pause("pause", "step", step)
+                return commands.format_for_pause("pause", "workflow", reason.key)
             case "paused" if queue:
                 return commands.format("queues", "resume", queue)
             case "running-limit" | "open-limit" if queue and reason.key:

@@ -7,12 +7,13 @@ from __future__ import annotations
 
 import asyncio
 import logging
+import secrets
 from contextlib import suppress
 from itertools import count
 from random import Random
 
 from loom.errors import Contended, LeaseHeld, LoomError, NotYet, OwnershipLost
-from loom.ids import Credential
+from loom.ids import Credential, GrantSecret
 from loom.kernel import calls as c
 from loom.kernel.model.backoff import full_jitter_ms
 from loom.stores.event_store import EventStore
@@ -59,6 +60,20 @@ def has_lapsed(loss: OwnershipLost, own: Credential) -> bool:
     """Return whether the lease may have ended without a new owner."""
     cause, token = loss.__cause__, str(int(own.token))
     return is_of_store(loss) and isinstance(cause, LoomError) and cause.extensions.get("current_token", token) == token
+
+
+def make_claim(lost: Credential, owner: str, ttl_ms: int, *, takes_back: bool) -> c.Claim:
+    """Return the call for `take_back`. `takes_back`: the store knows that member."""
+    return c.Claim(
+        namespace=lost.namespace,
+        execution_id=lost.execution_id,
+        incarnation=lost.incarnation,
+        token=lost.token,
+        grant_secret=GrantSecret(secrets.token_hex(16)),
+        owner=owner,
+        ttl_ms=ttl_ms,
+        takes_back=takes_back,
+    )
 
 
 async def take_back(store: EventStore, call: c.Claim, lost: Credential, rng: Random) -> tuple[c.Claimed, float] | None:

@@ -2,12 +2,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Collection
+from typing import TYPE_CHECKING
 
 from loom.ids import Token
 from loom.kernel.model.events import Event
 from loom.kernel.model.payloads import News
 from loom.worker.commands.commands import Command
+
+if TYPE_CHECKING:
+    from loom.worker.replay.interruptions import Interruptions
 
 
 class LostOwners:
@@ -19,18 +23,30 @@ class LostOwners:
 
     counted_from = Token(0)
     handed_back_by: Token | None = None
+    interruptions: Interruptions | None = None
+    """The steps that the owners have cancelled before their hand-backs, once there are any."""
 
     def reset(self, event: Event) -> None:
         """Stop counting the owners before this event as lost: they parked the execution, or it was evicted."""
         self.counted_from, self.handed_back_by = event.fence.next(event.fence.epoch), None
 
-    def apply_hand_back(self, event: Event, payload: News, commands: Iterable[Command]) -> None:
+    def apply_hand_back(self, event: Event, payload: News, commands: Collection[Command]) -> None:
         """Stop counting. A suspect keeps its count, or its next owner would run it beside other work."""
         if payload.get("suspect"):
             for command in commands:
                 if command.open:
                     command.lost_owners = self.count(command, event.fence)
+        if "interrupted" in payload:
+            self.open_interruptions().apply(payload["interrupted"], commands, event.recorded_at)
         self.handed_back_by = event.fence
+
+    def open_interruptions(self) -> Interruptions:
+        """Return the `interruptions`, which most logs never need."""
+        from loom.worker.replay.interruptions import Interruptions
+
+        if self.interruptions is None:
+            self.interruptions = Interruptions()
+        return self.interruptions
 
     def follow_hand_back(self, event: Event) -> None:
         """Begin to count if this is the first event of a later owner."""

@@ -6,9 +6,10 @@ import asyncio
 import logging
 import math
 from contextvars import copy_context
+from dataclasses import replace
 
 from loom.errors import LoomError, NotFound
-from loom.ids import Instant, Namespace
+from loom.ids import Instant, Namespace, WorkflowKey
 from loom.kernel import calls as c
 from loom.kernel.calls.pauses import FRESH_MS
 from loom.kernel.model.heads import Head
@@ -49,6 +50,7 @@ class PauseList:
         self._reading = asyncio.Lock()
         self._reread_at = math.inf  # each list is reread only once, or a broken store would get a call for each step
         self._rereading: asyncio.Task[None] | None = None
+        self._narrowed: set[object] = set()  # the claim loops whose last poll has left workflows out
         self._context = copy_context()  # a reread belongs to the worker, and not to the trace of a step
 
     async def read(self, head: Head) -> c.Pauses:
@@ -79,6 +81,27 @@ class PauseList:
             logger.warning("the worker begins no step of %s until it can read the pauses again", self._namespace)
         self.may_hold = True
         raise PausesUnknown
+
+    def narrow_poll(self, call: c.ClaimRunnable, loop: object) -> c.ClaimRunnable | None:
+        """Return every second poll of a claim `loop` without the paused workflows, so that other work passes them.
+
+        None means that the poll stays as it is. Such polls must go on, because only a claim stops the timeouts of a
+        paused execution, and cleans up after its cancel.
+        """
+        from loom.kernel.store.pauses import name_paused_workflows
+
+        if loop in self._narrowed:
+            self._narrowed.remove(loop)
+            return None
+        if self._pauses is None or _time() >= self._fresh_until:
+            # A backlog would keep the list fresh. An idle worker would never learn of the pause's end.
+            return None
+        paused = name_paused_workflows(self._pauses.items)
+        others = tuple(key for key in call.workflows if WorkflowKey.parse(key).name not in paused)
+        if not others or others == call.workflows:
+            return None
+        self._narrowed.add(loop)
+        return replace(call, workflows=others, wait_ms=0)
 
     async def close(self) -> None:
         """Cancel a read in the background. Call this after the last run, and before the store is closed."""

@@ -41,6 +41,7 @@ if TYPE_CHECKING:
     from loom.worker.run.filling_notice import FillingNotice
     from loom.worker.run.held_steps import HeldSteps
     from loom.worker.run.hung_steps import HungNotice
+    from loom.worker.run.processes_notice import ProcessesNotice
     from loom.worker.run.slow_retries import YieldingSteps
     from loom.worker.step_calls.slow_retries import Ticket
     from loom.worker.step_processes.pool import Borrower
@@ -86,6 +87,8 @@ class Steps:
         self._router = Router(log, instance, ends, runtime, head, retry, now)  # QUEUE
         self._attempted: dict[Command, RunningAttempt] = {}  # PLACE and RUNNING
         self._unwritten: list[RunningAttempt] = []  # ENDED, but perhaps only in this worker's memory
+        self.interrupted: list[RunningAttempt] = []
+        """The attempts that were running when the worker's stop reached its drain limit."""
         self.borrower: Borrower | None = None
         """The run's account with the worker's processes, from its first step with a process on."""
         self._attempts = Attempts(
@@ -604,6 +607,8 @@ class Steps:
     async def end_drain(self, cause: Cause) -> None:
         """Cancel the attempts, because the drain limit has passed."""
         await self.catch_up()
+        if cause is Cause.STOP:
+            self.interrupted = [each for each in self._attempted.values() if each.has_begun and not each.task.done()]
         self._attempts.end_all("detached" if cause is Cause.STOP else "cancel")
         # A cancel lets a payment finish for its undo, and the run then records the result.
         running = set(self._attempts.steps)
@@ -739,6 +744,15 @@ class Steps:
             # The step that has the process may need this very place.
             is_waiting = True
         places.keep(not (is_waiting or instance.routed.leaving or self.are_delayed))
+        if self.borrower is not None and not self.borrower.in_use:
+            await self._processes_notice.delete()
+
+    @cached_property
+    def _processes_notice(self) -> ProcessesNotice:
+        from loom.worker.run.processes_notice import ProcessesNotice
+
+        assert self.borrower is not None
+        return ProcessesNotice(self._log, self.borrower)
 
     @cached_property
     def _hung_notice(self) -> HungNotice:
@@ -748,7 +762,7 @@ class Steps:
 
     @cached_property
     def failing_notice(self) -> FailingNotice:
-        """The notice about a step that keeps failing. Only use it while the function has `failing_steps`."""
+        """The notice about a step that keeps failing or being interrupted. Only use it if the log has had one."""
         from loom.worker.run.failing_notice import FailingNotice
 
         return FailingNotice(self._log, self._instance)
@@ -769,7 +783,7 @@ class Steps:
     async def write_notices(self) -> float:
         """Write the notices about waits and steps if they are due. Return the seconds until the next notice is due."""
         instance = self._instance
-        if instance.failing_steps:
+        if instance.failing_steps or instance.lost_owners.interruptions is not None:
             await self.failing_notice.write()
         if self._log.last_seq >= self._owned.filling_seq:
             await self.filling_notice.write()
@@ -781,6 +795,8 @@ class Steps:
         if self._slow_retries:
             waits = chain(self._slow_retries.list_stand_ins(), waits)
         due_s = min(await self._waits.notice.write_if_due(waits), await self._blocked_notice.write_if_due())
+        if self.borrower is not None:
+            due_s = min(due_s, await self._processes_notice.write_if_due(self._attempted.values()))
         if instance.ended_under or instance.seen_cancel_seq or (instance.debts.is_used and has_had_cleanup(instance)):
             return min(due_s, await self.unawaited_notice.write_if_due())
         return due_s
@@ -788,7 +804,7 @@ class Steps:
     async def write_step_notices(self) -> None:
         """Write the notices about steps now, because the execution parks."""
         instance = self._instance
-        if instance.failing_steps:
+        if instance.failing_steps or instance.lost_owners.interruptions is not None:
             await self.failing_notice.write()
         if self._log.last_seq >= self._owned.filling_seq:
             await self.filling_notice.write()

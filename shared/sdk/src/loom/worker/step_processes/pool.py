@@ -44,6 +44,10 @@ class Borrower(Demand):
         finally:
             self._pool.end_loan(self)
 
+    def list_crowded(self) -> list[str]:
+        """Return the workflows of the run's namespace that the worker only claims for a free process."""
+        return [key for namespace, key in self._pool.room.crowded if namespace == self.head.namespace]
+
     def count_grace_s(self) -> float:
         """Return how long the borrowed processes may live after an interruption."""
         return END_S if self.in_use else 0
