@@ -23,7 +23,7 @@ from tests.compatibility.dumps.keeping import restored_database
 from tests.compatibility.records import RECORDS
 from tests.compatibility.scene import shards
 from tests.compatibility.scene.comparing import compare
-from tests.compatibility.scene.incidents.staging import stage
+from tests.compatibility.scene.deploys.staging import stage
 from tests.compatibility.scene.place import SETTINGS, Place, service_of
 from tests.compatibility.scene.scenes import finish, list_staged
 from tests.fixtures.audits import list_findings
@@ -40,6 +40,7 @@ SCENES = (
     "scene-batches",
     "scene-vendors",
     "scene-incidents",
+    "scene-deploys",
 )
 """Each release has added one."""
 FIRST, *LATER = RECORDS

@@ -1,8 +1,8 @@
 """The scenes of a release. Each has a namespace of its own, and runs on a thread of its own, because it blocks.
 
 The first one has executions in every state. `features` has the features that came with 0.2.0, `effects` those of
-0.3.0, `debts` those of 0.4.0, `batches` those of 0.5.0, `vendors` those of 0.6.0 and `incidents` those of 0.7.0, so
-earlier releases can't import their modules.
+0.3.0, `debts` those of 0.4.0, `batches` those of 0.5.0, `vendors` those of 0.6.0, `incidents` those of 0.7.0 and
+`deploys` those of 0.8.0, so earlier releases can't import their modules.
 """
 
 from __future__ import annotations
@@ -25,6 +25,7 @@ LATER = {
     "batches": (loom.Context, "caller"),
     "vendors": (loom.Client, "failed_items"),
     "incidents": (loom, "job"),
+    "deploys": (loom, "use_client"),
 }
 """The folders of the later scenes, which also end their namespaces, each with a public name that is as old."""
 

@@ -1,0 +1,29 @@
+"""After an upgrade: check the need of the interrupted job, let both jobs end, and check their effects.
+
+A release runs this module, too, so it only uses public names and routes.
+"""
+
+from __future__ import annotations
+
+from tests.compatibility.scene.checks import Checks, list_faults, read_end
+from tests.compatibility.scene.deploys import workflows as w
+from tests.compatibility.scene.effects.ledger import read_effects, running_worker
+from tests.compatibility.scene.place import Place
+
+
+async def finish(place: Place) -> list[str]:
+    """Run the workers. Return a line for each thing that went wrong."""
+    async with place.client() as client:
+        reasons = {reason.code for reason in (await client.why("long")).reasons}
+        enqueued = [head.execution_id async for head in client.list(workflow="mails")]
+        found: Checks = {"whether the job is listed": ("interrupted" in reasons, True)}
+        with (
+            running_worker(place, "after", program=w),
+            running_worker(place, "after", "--queue", w.MAIL, program=w),
+        ):
+            found["the enqueued jobs"] = enqueued, [await read_end(client, "long")]
+            found |= {id: (await read_end(client, id), "mailed after") for id in enqueued}
+        found["the notices at the end"] = place.ask("GET", place.path_of("long", "transcripts"))["items"], []
+        found["the findings at the end"] = await client.audit(full=True), ()
+    effects = {"long": ["exported after"], "enqueued": ["mailed after"]}
+    return list_faults(place, found | {"the effects": (dict(await read_effects(place)), effects)})
