@@ -479,8 +479,8 @@ async def test_the_recipe_for_mcp_lets_a_model_ask_again(env):
     """All calls of the tool share one execution, which needs two looks that are a minute apart."""
     exports = AsyncMock(**{"find_link.side_effect": [None, "link"]})
     names = {"loom": loom, "client": env.client, "exports": exports}
-    for section in ("Polling an API", "A workflow as an MCP tool"):
-        await run_section("docs/recipes.md", section, names)
+    await run_section("docs/recipes.md", "Polling an API", names)
+    await run_section("docs/reference/recipes.md", "A workflow as an MCP tool", names)
     env.work(names["await_export"])
 
     async with mcp.Client(names["server"]) as model:

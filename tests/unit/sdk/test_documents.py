@@ -18,6 +18,8 @@ from tests.fixtures.paths import ROOT
 def test_blocks_of_the_workflows_document_run(capsys: Any) -> None:
     """With those on workers and production they are one program, whose worker and client use a store in memory."""
     blocks = [block for page in ("workflows", "workers", "production") for block in list_blocks(f"docs/{page}.md")]
+    for section in ("Inner calls", "Slow queries", "Label functions", "Blocked steps", "A blocked worker"):
+        blocks += list_blocks("docs/reference/workers.md", section)
     names: dict[str, Any] = {
         "__file__": __file__,
         "__name__": "manual",
