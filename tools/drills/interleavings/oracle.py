@@ -353,13 +353,20 @@ FOR_DEBTS = (
 )
 """Races of a cut, a dismissal or an undo run, which are always run as well."""
 
+FOR_DELAYS = tuple(
+    (setting, ("run_now", 0), (rival, 0))
+    for setting in (scenarios.delayed_start, scenarios.delayed_start_in_group)
+    for rival in ("claim", "claim_runnable")
+)
+"""Races of the end of a delay. The claim gets nothing alone, so no other rule would choose them."""
+
 
 def _known_to_break(first: str, second: str) -> list[Meeting]:
     return [
         Meeting(setting, (Move(first, moves[first]), Move(second, moves[second])))
         if first != second
         else Meeting(setting, (Move(*one), Move(*other)))
-        for setting, one, other in (*BROKE, *FOR_THE_ID, *FOR_TOTALS, *FOR_DEBTS)
+        for setting, one, other in (*BROKE, *FOR_THE_ID, *FOR_TOTALS, *FOR_DEBTS, *FOR_DELAYS)
         if {one[0], other[0]} == {first, second}
         for moves in ({one[0]: one[1], other[0]: other[1]},)
     ]
