@@ -29,7 +29,8 @@ QUICK := tests/unit tests/integration tests/conformance
 EXHAUSTIVE = $(shell grep -rlE --include='test_*.py' 'mark\.exhaustive|quick=' $(QUICK))
 
 # `make test-system` runs these folders, and leaves their exhaustive variants to `make drill NAME=slow`.
-SYSTEM := tests/system tests/compatibility
+# The longest tests come first, or one process would run them alone at the end.
+SYSTEM := tests/compatibility tests/system
 
 # Print the targets of a file that have a help text and begin with a prefix, without the prefix.
 list = awk -F ':.*\#\# ' '/^\#\#@ / { print "\n" substr($$0, 5) } \

@@ -90,14 +90,18 @@ def compare_all(places, namespaces, is_compared):
     return [line for place in places if place.namespace in namespaces for line in compare(place, is_compared)]
 
 
-def each_store(*records: Path, stores=("sqlite", "postgres")):
-    """Run a test with the data of these records, on SQLite and on Postgres."""
-    return pytest.mark.parametrize(
-        "data",
-        [record / f"{store}.tar.xz" for record in records for store in stores],
-        ids=lambda path: f"{path.parent.name}-{path.name.partition('.')[0]}",
-        indirect=True,
-    )
+def each_store(*records: Path, stores=("sqlite", "postgres"), is_quick=lambda record, store: True):
+    """Run a test with the data of these records, on SQLite and on Postgres. CI only runs the quick variants."""
+    variants = [
+        pytest.param(
+            record / f"{store}.tar.xz",
+            id=f"{record.name}-{store}",
+            marks=() if is_quick(record, store) else pytest.mark.exhaustive,
+        )
+        for record in records
+        for store in stores
+    ]
+    return pytest.mark.parametrize("data", variants, indirect=True)
 
 
 @pytest.fixture
@@ -114,16 +118,20 @@ async def data(request: pytest.FixtureRequest, postgres: Postgres, tmp_path: Pat
         yield Data(tmp_path, postgres, **names)
 
 
-@each_store(*RECORDS)
+@each_store(*RECORDS, is_quick=lambda record, store: store == "sqlite" or record in (FIRST, LATER[-1]))
 async def test_data_is_whole_and_executions_finish(data: Data) -> None:
-    """The API returns what the release returned, and no recorded step runs again."""
+    """The API returns what the release returned, and no recorded step runs again.
+
+    SQLite shows that for the logs of each release. On Postgres, the first record passes every migration, and the last
+    has every scene.
+    """
     changed, unfinished = await data.upgrade(*SCENES)
 
     if changed or unfinished:
         pytest.fail("\n".join([*changed, *unfinished]), pytrace=False)
 
 
-@each_store(*RECORDS)
+@each_store(*RECORDS, is_quick=lambda record, store: record in (FIRST, LATER[-1]))
 async def test_data_audits_clean(data: Data) -> None:
     """I8: the audit only finds the head that a scene has damaged, so it pins nothing else after an upgrade."""
     with data.served("--only", "event-store") as (place, *others):
@@ -156,7 +164,7 @@ async def test_lost_checkpoints_are_noticed(data: Data) -> None:
     assert unfinished == ["scene: in-step: expected ['before', True, 'after'], got ['before', False, 'after']"]
 
 
-@pytest.mark.exhaustive(every=2)
+@pytest.mark.exhaustive
 @each_store(LATER[0])
 async def test_lost_firings_are_noticed(data: Data) -> None:
     """Negative control: the comparison misses the firings, and so does the check of the backfill."""
@@ -168,6 +176,7 @@ async def test_lost_firings_are_noticed(data: Data) -> None:
     assert [line.split(": ")[1] for line in unfinished] == ["the firings of the backfill"]
 
 
+@pytest.mark.exhaustive
 @each_store(LATER[1], stores=["sqlite"])
 async def test_lost_reservations_and_receipts_are_noticed(data: Data) -> None:
     """Negative control: the comparison misses a reservation. Without its receipt, an effect happens twice."""
@@ -180,6 +189,7 @@ async def test_lost_reservations_and_receipts_are_noticed(data: Data) -> None:
     assert [line.split(": ")[1] for line in unfinished] == ["receipt", "the effects of receipt"]
 
 
+@pytest.mark.exhaustive
 @each_store(LATER[2], stores=["sqlite"])
 async def test_lost_debts_are_noticed(data: Data) -> None:
     """Negative control: a head that has lost its count of debts is no longer listed."""
@@ -192,7 +202,8 @@ async def test_lost_debts_are_noticed(data: Data) -> None:
     assert "the debts of owed" in [line.split(": ")[1] for line in unfinished]
 
 
-@pytest.mark.parametrize("record", LATER[1:], ids=lambda record: record.name)
+@pytest.mark.exhaustive(every=5)
+@pytest.mark.parametrize("record", LATER[:0:-1], ids=lambda record: record.name)
 async def test_shards_keep_their_namespaces(record: Path, postgres: Postgres, tmp_path: Path) -> None:
     """Each execution finishes on its own shard, and the fence of `main` still refuses a placed namespace."""
     with tarfile.open(record / "shards.tar.xz") as packed:

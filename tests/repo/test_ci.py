@@ -8,7 +8,13 @@ from tests.fixtures.paths import ROOT
 
 
 @pytest.mark.parametrize(
-    ("failing", "code", "last"), [("none", 0, "make drill NAME=jaeger"), ("test", 7, "make test (failed)")]
+    ("failing", "code", "last"),
+    [
+        ("none", 0, "make drill NAME=jaeger"),
+        ("test", 7, "make test (failed)"),
+        ("check", 7, "check_beside_versions (failed)"),
+        ("drill", 7, "check_beside_versions (failed)"),
+    ],
 )
 def test_ci_prints_its_times_and_stops_at_a_failure(tmp_path, failing, code, last):
     """The timing must not swallow an exit code."""

@@ -8,7 +8,7 @@ from tests.fixtures.paths import ROOT
 from tests.repo.tree import list_files, read_texts
 
 TARGETS = ("check", "test", "test-system", "test-long")
-RUN = re.compile(r'^\S*pytest .*testpaths="([^"]+)"(?!.*--variants exhaustive)', re.MULTILINE)
+RUN = re.compile(r'^\S*pytest .*testpaths="([^"]+)"(?!.*--variants (?:exhaustive|release))', re.MULTILINE)
 """A run of pytest. One that begins with a variable, or takes the exhaustive variants, adds examples: not counted."""
 
 
@@ -53,10 +53,17 @@ def test_exhaustive_variants_run_with_the_system_tests():
 def test_exhaustive_variants_of_system_tests_run_with_the_slow_tests():
     """A variant that `make test-system` leaves out must run somewhere."""
     dry_run = ["make", "--dry-run", "drill-slow", "ARGS="]
-    *_, command = subprocess.run(dry_run, cwd=ROOT, check=True, capture_output=True, text=True).stdout.splitlines()
+    *_, other, command = subprocess.run(
+        dry_run, cwd=ROOT, check=True, capture_output=True, text=True
+    ).stdout.splitlines()
+    for_release = {
+        path for path, text in read_texts(".py") if re.search(r"^@pytest.mark.*for_release", text, re.MULTILINE)
+    }
 
     assert command.endswith("--variants exhaustive")
     assert re.findall(r"tests/\w+", command) == read_paths("test-system")
+    assert other.endswith("--variants release")
+    assert for_release <= set(re.findall(r"tests/\S+\.py", other))
 
 
 def test_misplaced_test_file_is_detected():

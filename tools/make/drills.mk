@@ -72,6 +72,7 @@ drill-s3: $(DEV) ## Run the archive on SeaweedFS, a server with the API of S3, f
 
 drill-slow: .system-programs .kafka ## Run the tests that are too slow for CI, such as short forms of the drills
 	$(call pytest,tests/long/slow) --timeout 1800
+	$(if $(ARGS),,$(call pytest,$(EXHAUSTIVE)) --variants release)
 	$(if $(ARGS),,$(call pytest,$(SYSTEM)) --variants exhaustive)
 
 ##@ Versions and installations

@@ -37,7 +37,7 @@ GUARDS = {
 }
 
 
-@pytest.mark.exhaustive
+@pytest.mark.exhaustive(for_release=True)
 @pytest.mark.parametrize("guard", GUARDS)
 async def test_each_guard_is_needed(postgres, guard):
     """The case passes with the guard, and fails without it."""

@@ -40,7 +40,7 @@ async def end_part(harness, items):
     return part
 
 
-@pytest.mark.exhaustive
+@pytest.mark.exhaustive(for_release=True)
 async def test_log_at_the_limit_is_rerun(harness):
     """It has almost 49,000 events."""
     part = await end_part(harness, 24_400)

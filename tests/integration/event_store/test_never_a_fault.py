@@ -92,7 +92,7 @@ def request_of(rng: Random, path: Path, client: httpx.AsyncClient) -> httpx.Requ
     return client.build_request(path.method, f"{url}?{query}")
 
 
-@pytest.mark.exhaustive(every=7)
+@pytest.mark.exhaustive(every=7, for_release=True)
 @pytest.mark.parametrize("body", ["memory", "sqlite", "postgres"])
 async def test_random_requests_never_cause_an_internal_error(
     body: str, tmp_path: File, request: pytest.FixtureRequest

@@ -49,7 +49,7 @@ async def play(cluster: Cluster, order: Order) -> None:
     await cluster.deliver()
 
 
-@pytest.mark.exhaustive(every=17)
+@pytest.mark.exhaustive(every=17, for_release=True)
 @pytest.mark.parametrize("order", [*orders("park", "end"), *orders("park", "end", "send")], ids=name_of)
 async def test_parent_wakes_in_any_order_of_park_child_end_and_message(cluster: Cluster, order: Order) -> None:
     """H41, I38: no sweep is needed, with and without a message, and the first answer does not lose the other one."""

@@ -130,6 +130,7 @@ def test_an_undo_excuses_no_payment_that_begins_after_a_cleanup():
         assert "cleanups_come_last" in judge(story)
 
 
+@pytest.mark.exhaustive(for_release=True)
 @pytest.mark.parametrize("name", MUTANTS)
 def test_mutant_breaks_its_law(name):
     """If this fails, `python -m tools.drills.simulation --mutant NAME` looks for another seed."""

@@ -59,6 +59,7 @@ async def test_a_rebalance_repeats_no_work(kafka: Kafka, crew: MemberProcesses) 
     assert handled == Counter(names(60))
 
 
+@pytest.mark.exhaustive
 async def test_dropping_queued_hints_on_a_rebalance_repeats_work(kafka: Kafka, crew: MemberProcesses) -> None:
     """Negative control for rebalances: hints finish out of order, so dropped ones keep later ones from
     being committed.
@@ -134,6 +135,7 @@ async def test_a_member_commits_only_up_to_the_first_unfinished_hint(kafka: Kafk
         assert await take_over_from_killed(crew, settings) == {*names(60), "last"}
 
 
+@pytest.mark.exhaustive
 async def test_committing_fetched_positions_loses_queued_hints(kafka: Kafka, crew: MemberProcesses) -> None:
     """Negative control for committed offsets."""
     async with open_topics(kafka, partitions=1, session_ms=SESSION_MS) as settings:
@@ -271,7 +273,8 @@ async def test_a_single_cancelled_poll_blocks_its_partition_forever(kafka: Kafka
         assert "last" not in crew.handled
 
 
-@pytest.mark.parametrize("how", [signal.SIGTERM, signal.SIGKILL])
+@pytest.mark.exhaustive(every=2)
+@pytest.mark.parametrize("how", [signal.SIGKILL, signal.SIGTERM])
 async def test_restarting_the_broker_under_load_loses_no_hint(
     own_kafka: Kafka, crew: MemberProcesses, how: signal.Signals
 ) -> None:

@@ -97,7 +97,8 @@ async def publish_until_all_are_resumed(cluster: KafkaCluster, ids: list[str]) -
         await asyncio.sleep(LOOK_S)
 
 
-@pytest.mark.parametrize("how", [signal.SIGTERM, signal.SIGKILL])
+@pytest.mark.exhaustive(every=2)
+@pytest.mark.parametrize("how", [signal.SIGKILL, signal.SIGTERM])
 async def test_other_supervisor_resumes_every_parent_once_after_a_stop_or_kill(
     kafka: Kafka, tmp_path: Path, how: signal.Signals
 ) -> None:

@@ -122,6 +122,7 @@ def test_conformance_suite_append_passes_beside_all_services(tmp_path: Path) -> 
     assert "not-alone" in refused.stderr
 
 
+@pytest.mark.exhaustive(every=2)
 @pytest.mark.parametrize("on_postgres", [False, True], ids=["sqlite", "postgres"])
 def test_conformance_suite_fleet_passes_beside_all_services(tmp_path: Path, on_postgres: bool, request) -> None:
     """The cases run at the same time, while the services send their own heartbeats."""

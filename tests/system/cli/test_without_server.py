@@ -48,6 +48,7 @@ def test_command_names_the_extra_that_it_needs(words, without, variables, extra,
     assert result.stderr.count("\n") == 1
 
 
+@pytest.mark.exhaustive(every=3)
 @pytest.mark.parametrize("words", [("run", "hello.py", "--start"), ("start", "hello"), ("why", "hello-1")])
 def test_clients_and_workers_need_no_server_packages(words: tuple[str, ...], tmp_path: Path) -> None:
     """They get as far as connecting to the server."""

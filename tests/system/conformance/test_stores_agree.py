@@ -30,9 +30,11 @@ from tests.fixtures.stores import LIMITS, serve_store
 from tests.fixtures.traces import in_span
 
 SCRIPTS = settings(
-    max_examples=60, derandomize=True, database=None, deadline=None, suppress_health_check=[HealthCheck.too_slow]
+    max_examples=15, derandomize=True, database=None, deadline=None, suppress_health_check=[HealthCheck.too_slow]
 )
 SEED = 7
+each_part = pytest.mark.parametrize("part", range(4))
+"""Each part draws other scripts."""
 
 
 async def ask(store: EventStore, call: Any) -> Any:
@@ -128,9 +130,11 @@ async def compare_http(script: list[Step], behind: type[MemoryEventStore] = Memo
         return await why_different(script, clock, open_memory(clock), other)
 
 
+@pytest.mark.exhaustive(every=5)
+@each_part
 @SCRIPTS
 @given(script=scripts)
-def test_sqlite_agrees_with_memory(script: list[Step]) -> None:
+def test_sqlite_agrees_with_memory(part: int, script: list[Step]) -> None:
     """SQLite returns the same results and refusals as the memory store, and keeps the same rows."""
     with tempfile.TemporaryDirectory() as folder:
         assert asyncio.run(compare_sqlite(script, Path(folder))) is None
@@ -153,16 +157,22 @@ def clock(database: EventStoreDatabase) -> Iterator[DatabaseClock]:
     clock.close()
 
 
+@pytest.mark.exhaustive(every=5)
+@each_part
 @SCRIPTS
 @given(script=scripts)
-def test_postgres_agrees_with_memory(script: list[Step], database: EventStoreDatabase, clock: DatabaseClock) -> None:
+def test_postgres_agrees_with_memory(
+    part: int, script: list[Step], database: EventStoreDatabase, clock: DatabaseClock
+) -> None:
     """Postgres returns the same results and refusals as the memory store, and keeps the same rows."""
     assert asyncio.run(compare_postgres(script, database, clock)) is None
 
 
+@pytest.mark.exhaustive(every=5)
+@each_part
 @SCRIPTS
 @given(script=scripts)
-def test_http_agrees_with_memory(script: list[Step]) -> None:
+def test_http_agrees_with_memory(part: int, script: list[Step]) -> None:
     """The HTTP client and service return the same results and refusals as the store behind them."""
     assert asyncio.run(compare_http(script)) is None
 
@@ -210,6 +220,7 @@ def outcomes() -> dict[str, set[str]]:
     return found
 
 
+@pytest.mark.exhaustive
 @pytest.mark.parametrize("act", ACTS)
 def test_scripts_reach_success_and_refusal_of_every_call(act: str, outcomes: dict[str, set[str]]) -> None:
     """Scripts that never succeed or never fail would compare nothing."""

@@ -236,6 +236,7 @@ def test_the_page_on_tasks_shows_the_files_of_their_project():
     assert [block for block in blocks if block.removeprefix("# settings.py\n") not in code] == []
 
 
+@pytest.mark.exhaustive
 def test_the_guard_that_keeps_tests_off_the_server_is_needed(project):
     """Without it, a test uses LOOM_URL."""
     project.configure('DATABASES = {"default": {"ENGINE": "django.db.backends.sqlite3", "NAME": "shop.db"}}')

@@ -156,6 +156,7 @@ async def test_calls_of_libraries_block_at_the_users_line(tmp_path, postgres, mo
     assert (code, "23 passed" in output) == (0, True), output
 
 
+@pytest.mark.exhaustive(every=2)
 @pytest.mark.parametrize("words", [["--asyncio-mode=auto"], ["--asyncio-mode=strict", "-pxdist.plugin", "-n1"]])
 def test_async_fixtures_work_and_a_warning_fails_no_test(tmp_path, words):
     """The summary has the warning, also from another process."""

@@ -32,7 +32,7 @@ from tests.fixtures.sdk.programs import (
     programs,
 )
 
-PARTS = math.ceil(PROGRAMS / 25)
+PARTS = max(2, math.ceil(PROGRAMS / 25))
 LAWS_OF_PART = settings(LAWS, max_examples=math.ceil(PROGRAMS / PARTS))
 each_part = pytest.mark.parametrize("part", range(PARTS))
 """Splits a law that plays a program again for each write, so that processes share it. Each part has other programs."""
@@ -102,6 +102,7 @@ def test_logs_replay_under_other_hash_seeds(drawn: list[list[Op]]):
     check_replay_elsewhere(drawn)
 
 
+@pytest.mark.exhaustive(every=2)
 @each_part
 @LAWS_OF_PART
 @given(program=programs)
@@ -136,6 +137,7 @@ def check_others_at_every_write(program: list[Op], features: tuple[str, ...]) ->
             check_replay(program, played)
 
 
+@pytest.mark.exhaustive(every=2)
 @each_part
 @LAWS_OF_PART
 @given(program=programs)

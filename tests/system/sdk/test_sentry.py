@@ -62,7 +62,8 @@ def sentry():
         server.shutdown()
 
 
-@pytest.mark.parametrize("processes", [0, 1])
+@pytest.mark.exhaustive(every=2)
+@pytest.mark.parametrize("processes", [1, 0])
 def test_sentry_gets_the_real_exception_of_each_failure_once(sentry, tmp_path, processes):
     """Its innermost frame is the user's, also from a step's thread or process."""
     dsn, events = sentry

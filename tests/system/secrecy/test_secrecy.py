@@ -77,6 +77,7 @@ def test_no_log_trace_or_error_contains_a_secret(stack: Stack, collector: Collec
     assert find_leaks(stack, collector, str(ROOT)) == set()
 
 
+@pytest.mark.exhaustive
 def test_without_the_protections_secrets_are_found_everywhere(stack: Stack, collector: Collector) -> None:
     """Negative control: the processes quote refused data and print complete credentials."""
     found = find_leaks(stack, collector, f"{UNRULY}:{ROOT}")

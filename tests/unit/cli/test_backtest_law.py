@@ -30,7 +30,7 @@ def list_differences(story, **release):
         yield judge(workflows[head.workflow], job).difference
 
 
-@pytest.mark.exhaustive(every=5)
+@pytest.mark.exhaustive(every=5, for_release=True)
 @pytest.mark.parametrize("seed", range(20))
 def test_unchanged_code_has_no_difference(seed):
     """The stories have cancels, terminates, crashes, reruns and undos."""

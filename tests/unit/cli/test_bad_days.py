@@ -313,7 +313,7 @@ MUTANTS = [
 ]
 
 
-@pytest.mark.exhaustive(every=7)
+@pytest.mark.exhaustive(every=7, for_release=True)
 @pytest.mark.parametrize(("test", "function", "old", "new"), MUTANTS)
 def test_a_mutant_fails_its_test(test, function, old, new):
     """Negative control."""

@@ -40,7 +40,7 @@ def test_head_matches_the_fold_of_its_log_after_every_call(script):
     Script().run(script)
 
 
-@pytest.mark.exhaustive(every=23)
+@pytest.mark.exhaustive(every=23, for_release=True)
 @pytest.mark.parametrize("seed", range(100))
 def test_head_matches_its_log_in_long_scripts(seed):
     """I8: longer scripts reach states that short ones don't."""

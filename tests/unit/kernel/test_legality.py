@@ -96,7 +96,7 @@ def test_legality_table_matches_the_expected_one():
     assert list_differences(LEGAL) == []
 
 
-@pytest.mark.exhaustive(every=23)
+@pytest.mark.exhaustive(every=23, for_release=True)
 @pytest.mark.parametrize("kind", list(LEGAL))
 @pytest.mark.parametrize("writer", list(Writer))
 def test_changed_legality_cell_is_detected(kind, writer):

@@ -67,7 +67,7 @@ MUTANTS = [
 ]
 
 
-@pytest.mark.exhaustive(every=5)
+@pytest.mark.exhaustive(every=5, for_release=True)
 @pytest.mark.parametrize(("function", "old", "new", "check"), MUTANTS, ids=[each[1] for each in MUTANTS])
 def test_mutant_is_caught(function, old, new, check):
     """The checks pass on the real code as tests of their own."""

@@ -182,7 +182,7 @@ def check_copies(value):
     assert dissect(snapshot.copy()[0][0]) == before
 
 
-@pytest.mark.exhaustive(every=4)
+@pytest.mark.exhaustive(every=4, for_release=True)
 @pytest.mark.parametrize("batch", range(BATCHES))
 def test_columns_and_walks_agree_on_generated_values(batch):
     for seed in range(batch, EXAMPLES, BATCHES):

@@ -111,7 +111,7 @@ def run(sources, call):
     return run_virtually(scenario)
 
 
-@pytest.mark.exhaustive(every=3)
+@pytest.mark.exhaustive(every=3, for_release=True)
 @pytest.mark.parametrize("draw", [draw_input, draw_step, draw_enum, draw_tuple])
 def test_a_value_keeps_its_meaning_or_the_execution_blocks(draw):
     blocks = 0
@@ -186,7 +186,7 @@ def check_and_run(sources, call):
     return run_virtually(scenario)
 
 
-@pytest.mark.exhaustive(every=6)
+@pytest.mark.exhaustive(every=6, for_release=True)
 @pytest.mark.parametrize("draw", [draw_undo, draw_step, draw_enum, draw_input, draw_tuple, draw_model])
 def test_after_two_changes_a_value_keeps_its_meaning_or_the_replay_reports_it(draw):
     reports = 0

@@ -68,7 +68,7 @@ def test_a_refund_outlasts_the_cancel_deadline(minutes, options):
     assert end == End("cancelled", REFUNDED)
 
 
-@pytest.mark.exhaustive
+@pytest.mark.exhaustive(for_release=True)
 def test_a_concert_refunds_all_its_tickets():
     end = play(sell_tickets(1000), script=cancel_after(5 * MINUTE))
 
@@ -358,7 +358,7 @@ MUTANTS = {
 }
 
 
-@pytest.mark.exhaustive(every=13)
+@pytest.mark.exhaustive(every=13, for_release=True)
 @pytest.mark.parametrize("name", MUTANTS)
 def test_each_guard_is_needed(name):
     change, test = MUTANTS[name]

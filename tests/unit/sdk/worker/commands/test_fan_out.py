@@ -263,7 +263,7 @@ async def test_a_wrong_call_of_map_names_the_fix(env, function, items, options, 
     await run(env, parent)
 
 
-@pytest.mark.exhaustive(every=17)
+@pytest.mark.exhaustive(every=17, for_release=True)
 @WARM_OR_NOT
 @pytest.mark.parametrize(("function", "limit"), [(double, 3), (nap, 3), (nap, 250)])
 @virtually

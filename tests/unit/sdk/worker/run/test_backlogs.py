@@ -505,7 +505,7 @@ def test_a_map_stays_wide_in_the_gap_between_two_items():
     run_virtually(run)
 
 
-@pytest.mark.exhaustive(every=4)
+@pytest.mark.exhaustive(every=4, for_release=True)
 @pytest.mark.parametrize("seed", range(12))
 def test_small_jobs_are_on_time_in_a_mix(seed):
     assert mixes.list_late(seed) == []
@@ -584,7 +584,7 @@ MUTANTS = (
 )
 
 
-@pytest.mark.exhaustive
+@pytest.mark.exhaustive(for_release=True)
 @pytest.mark.parametrize(("owner", "name", "old", "new", "test"), MUTANTS, ids=[f"{m[1]}: {m[2]}" for m in MUTANTS])
 def test_each_rule_is_needed(owner, name, old, new, test):
     with rewrite(owner, name, old, new), pytest.raises(AssertionError):

@@ -939,7 +939,7 @@ MUTANTS = {
 }
 
 
-@pytest.mark.exhaustive(every=4)
+@pytest.mark.exhaustive(every=4, for_release=True)
 @pytest.mark.parametrize("name", MUTANTS)
 def test_each_mutant_fails_its_test(name):
     function, old, new, test, arguments = MUTANTS[name]

@@ -855,7 +855,7 @@ MUTANTS = {
 }
 
 
-@pytest.mark.exhaustive(every=5)
+@pytest.mark.exhaustive(every=5, for_release=True)
 @pytest.mark.parametrize(("fault", "test"), MUTANTS.values(), ids=MUTANTS)
 def test_each_guard_is_needed(fault, test, monkeypatch):
     monkeypatch.setattr(*fault)

@@ -117,7 +117,7 @@ async def test_healthy_work_waits_one_attempt_and_the_rest_recovers(env, workflo
     assert await list_statuses(env, orders) == {"completed"}
 
 
-@pytest.mark.exhaustive
+@pytest.mark.exhaustive(for_release=True)
 @on_loom
 async def test_a_hundred_orders_outlast_a_long_outage(env):
     orders = await start_many(env, 100, order)
@@ -357,7 +357,7 @@ MUTANTS = (
 )
 
 
-@pytest.mark.exhaustive
+@pytest.mark.exhaustive(for_release=True)
 @pytest.mark.parametrize(("function", "old", "new", "test"), MUTANTS, ids=[f"{m[1]}: {m[2]}" for m in MUTANTS])
 def test_each_rule_is_needed(function, old, new, test):
     with rewrite_in_place(function, old, new), pytest.raises(AssertionError):
