@@ -19,7 +19,7 @@ from pathlib import Path
 from tests.fixtures.paths import ROOT
 from tools.bench.document import format_table
 
-CHANGED_CALLS = "cancel_unbegun,run_now"
+CHANGED_CALLS = "cancel_unbegun,lift_pause,run_now"
 """The calls whose rule or SQL has changed since the last release."""
 
 DRILLS: Mapping[str, Sequence[str]] = {

@@ -243,6 +243,22 @@ async def held_executions_wake_in_their_order_at_the_rate(harness: Harness) -> N
 
 
 @SUITE.case
+async def ended_executions_at_the_front_take_no_turn(harness: Harness) -> None:
+    """An operator pauses a backlog and ends it. The executions behind the backlog have the first turns."""
+    _use_own_namespace(harness)
+    pause = await _pause(harness)
+    *backlog, first, second = [await _start_held(harness, pause) for _ in range(4)]
+    for each in backlog:
+        await each.terminate()
+
+    lifted = await _lift(harness, rate=1)
+
+    for each, after_ms in ((first, 1_000), (second, 2_000)):
+        await each.resume(make_pause_wait(pause.number).id)
+        check_equal((await each.head()).not_before, (lifted.until or 0) + after_ms, "the turn")
+
+
+@SUITE.case
 async def why_names_the_pause_and_the_held_step(harness: Harness) -> None:
     """It also names a pause of the whole execution that has held nothing yet."""
     _use_own_namespace(harness)

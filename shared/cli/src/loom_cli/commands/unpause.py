@@ -8,7 +8,7 @@ from loom.client.flow_control import ask_about_pauses
 from loom.kernel import calls as c
 from loom.kernel.calls.pauses import WAKE_RATE
 from loom.kernel.store.pauses import locate_turn
-from loom.kernel.text.pauses import format_held, name_target
+from loom.kernel.text.pauses import name_target
 from loom.kernel.text.times import show_second
 from loom_cli.commands.list import say_pauses
 from loom_cli.commands.pause import declare_target, read_target
@@ -37,8 +37,9 @@ async def _unpause(args: Namespace, session: Session) -> Exit:
         pause = await ask_about_pauses(server.store, call)
         assert pause.until is not None
         ended = f"the pause of {name_target(pause)}, at {show_second(pause.until)}"
-        wakes = f"wake {format_held(pause)}, at most {pause.rate:,} a second"
-        if pause.held:
+        left = pause.held - pause.woken
+        wakes = f"wake {left:,} execution{'' if left == 1 else 's'}, at most {pause.rate:,} a second"
+        if left:
             wakes += f"; the last one wakes at {show_second(locate_turn(pause, pause.held - 1))}"
         session.output.result(pause, FieldsBlock((("ended", ended), ("next", wakes))))
         await say_pauses(server.store, args.namespace, session.output)

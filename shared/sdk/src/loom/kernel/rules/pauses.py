@@ -101,13 +101,22 @@ def lift_pause(view: View, call: c.LiftPause, tx: TxContext) -> Change:
     if pause is None:
         raise NotFound(f"the {call.scope} {call.name} isn't paused: `loom pause` lists the pauses")
     if is_in_force(pause, tx.now):
-        lifted = replace(pause, until=tx.now, rate=call.rate)
+        lifted = replace(pause, until=tx.now, rate=call.rate, woken=_count_gone(view, pause))
     elif call.rate != pause.rate and (woken := count_turns(pause, tx.now)) < pause.held:
         # The new rate only counts from now. Otherwise it would take back time that timeouts have stood still.
         lifted = replace(pause, rate=call.rate, woken=woken, rate_since=max(tx.now, locate_turn(pause, 0)))
     else:
         return Change((), pause)
     return Change((WritePause(lifted),), lifted)
+
+
+def _count_gone(view: View, pause: c.Pause) -> int:
+    """Return the positions before the first waiting park. The turns of a cancelled backlog could take hours."""
+    first = view.held_parks(pause, -1, pause.held, 1)
+    if not first:
+        return pause.held
+    position, _ = first[0]
+    return position
 
 
 def list_pauses(view: View, call: c.ListPauses, limits: Limits) -> c.Pauses:
