@@ -207,7 +207,9 @@ def test_an_interrupted_cancel_has_shown_its_progress_and_a_second_one_finishes(
         server = nullcontext(Server(store=StoreStub(shell.store, cancel_unbegun=cancel_slowly), timers=None))
         await asyncio.wait([command := asyncio.create_task(run(CANCEL, lambda _: server, stderr, stderr))], timeout=9)
         command.cancel()
-        assert "4 of 4 executions are cancelled" in (await shell(*CANCEL)).err
+        await asyncio.wait([command])
+        *_, until, _ = stderr.getvalue().split("'")
+        assert "4 of 4 executions are cancelled" in (await shell(*CANCEL, "--until", until)).err
 
     run_virtually(main)
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import asyncio
 import secrets
 from argparse import ArgumentParser, Namespace
 from collections import Counter
@@ -10,9 +11,10 @@ from dataclasses import replace
 
 from loom.client.cancels import OPEN, CancelPlan, apply_cancels, cancel_unbegun, plan_cancels
 from loom.errors import Invalid
-from loom.ids import ANY
+from loom.ids import ANY, Instant
 from loom.kernel import calls as c
 from loom.kernel.model.raw_json import encode
+from loom.kernel.text.times import show_instant
 from loom.stores.event_store import EventStore
 from loom.wire.codec import decode_answer
 from loom_cli.commands.list import declare_filters, read_filters
@@ -94,13 +96,21 @@ async def _cancel_one(store: EventStore, args: Namespace, output: Output) -> Exi
 async def _cancel_matches(store: EventStore, call: c.ListExecutions, args: Namespace, output: Output) -> Exit:
     """Cancel a backlog first, many executions in a call, and then the other matches one by one."""
     asked_at = (await store.ask(c.ReadStore())).now
-    with measure_progress(output, "cancelling") as meter:
-        ended = await cancel_unbegun(
-            store, call, args.status, args.reason, asked_at=asked_at, show_progress=meter.count
-        )
-    with measure_progress(output, "listing the rest") as meter:
-        plan = await plan_cancels(store, call, args.status, None, asked_at=asked_at, show_progress=meter.count)
-    return await _apply(store, plan, args, output, ended)
+    try:
+        with measure_progress(output, "cancelling") as meter:
+            ended = await cancel_unbegun(
+                store, call, args.status, args.reason, asked_at=asked_at, show_progress=meter.count
+            )
+        with measure_progress(output, "listing the rest") as meter:
+            plan = await plan_cancels(store, call, args.status, None, asked_at=asked_at, show_progress=meter.count)
+        return await _apply(store, plan, args, output, ended)
+    except asyncio.CancelledError:
+        output.say("the cancel was interrupted, so some matches may still be open: run the command again")
+        if asked_at is not None and args.until is None:
+            # The second command would also cancel the executions that this one has spared.
+            until = show_instant(Instant(asked_at + 1))
+            output.say(f"to spare the executions that were started since, add --until '{until}'")
+        raise
 
 
 def _read_plan(args: Namespace) -> CancelPlan:
@@ -158,6 +168,7 @@ Instead of an ID, pass the filters of `loom list`. You get a preview of the matc
 again and cancels the matches. To cancel exactly what you saw, use --plan and then --apply. With --tag, children that
 have inherited the tags of a match aren't listed, because the cancel of that match ends them.
 
---yes spares the executions that are started after the command. If you interrupt the command, run it again.
+Delayed starts match, too. --yes spares the executions that are started after the command. If you interrupt the command,
+run it again, with the --until that it prints.
 """
 COMMAND = Command("cancel", _declare, _cancel, details=DETAILS)

@@ -64,7 +64,7 @@ async def _read_record(connection: Connection) -> m.Record | None:
 async def _why_unusable(connection: Connection, schemas: Sequence[m.Schema]) -> str | None:
     record = await _read_record(connection)
     if record is None:
-        return "this database has no tables of Loom: correct the URL, or run `loom migrate --embedded`"
+        return "this database has no tables of Loom: correct the URL, start a worker, or run `loom migrate --embedded`"
     if different := "; ".join(reason for schema in schemas if (reason := m.why_different(schema, record))):
         return different
     if lost := await m.read_lost_keys(connection, schemas, record):
