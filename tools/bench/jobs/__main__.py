@@ -18,8 +18,9 @@ from pathlib import Path
 from tests.fixtures.conda import NoPackage
 from tools.bench.document import BENCHMARKS, wait_until_quiet
 from tools.bench.jobs.rounds import run_round
-from tools.bench.jobs.section import JobResults, describe_run, format_section
+from tools.bench.jobs.section import JobResults, describe_run, format_headline, format_section
 from tools.bench.jobs.systems import SYSTEMS
+from tools.bench.peers.document import README
 from tools.bench.peers.environment import install_peers, install_redis
 from tools.bench.peers.network import NoNamespace, leave_network
 from tools.generate.sections import write_sections
@@ -54,7 +55,8 @@ def main(options: argparse.Namespace) -> None:
     # Another program may have started during the run.
     if writes and wait_until_quiet(QUIET_WAIT_S):
         write_sections({"jobs": section}, BENCHMARKS)
-        print("wrote the section to docs/benchmarks.md", file=sys.stderr)
+        write_sections({"jobs": format_headline(results)}, README)
+        print("wrote the section to docs/benchmarks.md, and its headline to README.md", file=sys.stderr)
 
 
 if __name__ == "__main__":

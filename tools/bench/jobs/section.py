@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import textwrap
 import time
 from dataclasses import dataclass, field
 from importlib.metadata import version
@@ -31,6 +32,7 @@ NAMES = {
 }
 PEERS = ("celery", "procrastinate", "dbos", "pgqueuer")
 TITLES = {"job": "One job", "process": "One job in a process"}
+OF_SHAPE = {"job": "in threads", "process": "in processes", "drain": "for a backlog with default settings"}
 YARDSTICKS = {"job": "procrastinate", "process": "celery"}
 """The system by whose rate the table of a shape divides all rates."""
 
@@ -72,6 +74,21 @@ def format_section(results: JobResults) -> str:
     if "drain" in measured:
         parts += [f"**A backlog of {BACKLOG:,} jobs,** for a worker with the default settings", _format_drains(results)]
     return "\n\n".join([*parts, format_facts(results)])
+
+
+def format_headline(results: JobResults) -> str:
+    """Return the README's sentences about a run of all systems, with Loom's worst ratio."""
+    own = {each.shape: each.rate for each in results.throughput if each.system == "postgres"}
+    others = [each for each in results.throughput if each.system not in ("postgres", "loom")]
+    ratios = ", ".join(
+        f"{own['job'] / each.rate:.2f} times {NAMES[each.system]}'s" for each in others if each.shape == "job"
+    )
+    best = max(others, key=lambda each: each.rate / own[each.shape])
+    text = (
+        f"On Postgres without services, Loom's rate of jobs was {ratios}. Loom's worst rate of jobs was"
+        f" {OF_SHAPE[best.shape]}, where {NAMES[best.system]} was {best.rate / own[best.shape]:.1f} times as fast."
+    )
+    return textwrap.fill(text, 120)
 
 
 def _format_latencies(results: Results) -> str:

@@ -58,7 +58,7 @@ def _read_rates(results: Results, shape: str) -> dict[str, float]:
 def format_headline(results: Results) -> str:
     """Return sentences with the rates of three steps. Empty if the run lacks Loom's, or those of all peers."""
     if rates := _read_rates(results, HEADLINE):
-        opening = "Each workflow has three steps, which pass an order of 2 KB as pydantic models. "
+        opening = "In the benchmark, each workflow has three steps, which pass an order of 2 KB as pydantic models. "
         unit = "workflows a second"
     else:  # the run has left that shape out
         rates = _read_rates(results, "three")
