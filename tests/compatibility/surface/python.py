@@ -56,7 +56,7 @@ RETURNED = {
     "loom.kernel": (
         "AuditFinding", "CancelRequested", "Cause", "Ended", "Head", "PastEffect", "Reason", "Repaired", "RerunPreview",
         "RerunResult", "Resumed", "Sent", "Status", "Why", "Budget", "Debt", "DebtCounts", "Tally", "ItemCause",
-        "FailedItem", "InputSearch", "LogLine", "Pause",
+        "FailedItem", "InputSearch", "LogLine", "Pause", "DelayEnded",
     ),
     "loom.retention": ("Erasure", "Remnant"),
     "loom.testing": ("Call", "Crash", "Ending", "Report"),

@@ -20,7 +20,7 @@ from loom_conformance.reruns import start_failed
 from loom_conformance.waits import operator
 from loom_event_store.storage.schedules import schedule_row
 from tests.fixtures.front_door import open_door, url_of
-from tests.fixtures.mutants.rewriting import rewrite
+from tests.fixtures.mutants.rewriting import rewrite_in_place
 from tests.fixtures.served_store import run_worker
 from tests.fixtures.waiting import until
 
@@ -124,7 +124,7 @@ async def test_a_move_accounts_for_every_open_execution():
         await harness.start_owned(execution_id="held", code_version=None)
         await harness.start_parked(operator("a bug"), execution_id="parked", code_version=None)
         await command(http, f"rollout set {WORKFLOW}@1 {place}")
-        with rewrite(rollout, "_list_open", "LIVE", "[Status.PENDING]"):
+        with rewrite_in_place(rollout._move, "LIVE", "[Status.PENDING]"):
             assert await command(http, f"rollout move {WORKFLOW} {place}") == f"0 moved to {WORKFLOW}@1"
 
         printed = await command(http, f"rollout move {WORKFLOW} {place}")

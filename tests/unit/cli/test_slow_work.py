@@ -57,7 +57,7 @@ async def test_a_job_is_listed_from_its_fourth_interruption_until_it_ends(env):
     await asyncio.sleep(MINUTE)
 
     needs = (await env.memory.ask(c.ListNeeds())).items
-    assert [need.code for need in needs] == ["interrupted"]
+    assert [need.code for need in needs] == ["restarting"]
     need = needs[0]
     assert need.text == "1 execution of export keeps losing the step export (4 times) to stopping workers"
     assert "checkpoints" in advise(need)
@@ -79,7 +79,7 @@ async def test_a_rolling_deploy_counts_once(env):
 async def test_a_checkpoint_ends_the_need(env):
     await env.client.start(export)
     await deploy(env, 4)
-    assert list(await deploy(env, 1, saving_export)) == ["interrupted"]
+    assert list(await deploy(env, 1, saving_export)) == ["restarting"]
 
     assert await deploy(env, 1, saving_export) == {}
 

@@ -277,7 +277,7 @@ async def outlast_deploys(day: Day) -> None:
         day.workers[0].signal(signal.SIGTERM)
     await day.until("the step runs for time 5", partial(_has_calls, day, 5), 2 * LEASE_S)
     async with day.healthy_orders(SLACK_S):
-        await day.expect_needs("interrupted")
+        await day.expect_needs("restarting")
         await day.expect_advice("save checkpoints")
         await day.expect_why(ids, "to stopping workers, 4 times")
         await day.expect_recovery(ids, SLACK_S)

@@ -16,7 +16,7 @@ async def finish(place: Place) -> list[str]:
     async with place.client() as client:
         reasons = {reason.code for reason in (await client.why("long")).reasons}
         enqueued = [head.execution_id async for head in client.list(workflow="mails")]
-        found: Checks = {"whether the job is listed": ("interrupted" in reasons, True)}
+        found: Checks = {"whether the job is listed": ("restarting" in reasons, True)}
         with (
             running_worker(place, "after", program=w),
             running_worker(place, "after", "--queue", w.MAIL, program=w),

@@ -38,7 +38,7 @@ _SECTIONS = {
     "no-progress": "Executions that keep losing their workers",
     "log-filling": "Event logs that are nearly full",
     "retrying": "Steps that keep failing",
-    "interrupted": "Steps that deploys keep interrupting",
+    "restarting": "Steps that deploys keep interrupting",
     "returned": "Steps that outlast their workflow",
     "messages": "Messages behind an ended run",
     "approval": "Approvals",

@@ -92,7 +92,7 @@ class Reason:
     - With `message`, `total` is the size of a batch that has begun to fill.
     - With `report`, `retry` and `hung`, `key` is a step, and `since` is the step's last report or sign of life.
     - With `retrying`, `key` is a step that has failed `count` times, and `since` is the time of the first failure.
-    - With `interrupted`, `key` is a step that stopping workers have cancelled `count` times, first at `since`.
+    - With `restarting`, `key` is a step that stopping workers have cancelled `count` times, first at `since`.
     - With `returned`, the workflow function has returned at `since`, and the run waits for the step `key`.
     - With `no-progress`, `count` is the number of claims in a row without progress.
     - With `failed-children`, `count` is the number of failed children. If Loom stopped counting, `total` is null.

@@ -74,7 +74,7 @@ _OF_STEPS = (
     "blocked-step",
     "hung",
     "retrying",
-    "interrupted",
+    "restarting",
     "returned",
     "retry",
     "slow-retry",
@@ -87,7 +87,7 @@ _NEXT = {
     "satisfied": "The supervisor resumes the execution within seconds.",
     "returned": AFTER_RETURN,
     "no-progress": WITHOUT_PROGRESS,
-    "interrupted": AFTER_INTERRUPTIONS,
+    "restarting": AFTER_INTERRUPTIONS,
     "slow-retry": "Slow retries take turns at a quarter of a busy worker's places, and at all idle places.",
     "unknown-tail": "Upgrade this server.",
     "circle": "These executions are deadlocked. Cancel one of the executions.",
@@ -276,7 +276,7 @@ def _format_step(reason: Reason, now: Instant) -> str:
             return f"has a hung step: {silence}, and the step's thread keeps a place in the worker {reason.owner}"
         case "retrying":
             return f"keeps failing at its step {reason.key}, {reason.count} times in {past}: {reason.detail}"
-        case "interrupted":
+        case "restarting":
             return f"has lost its work at the step {reason.key} to stopping workers, {reason.count} times in {past}"
         case "returned":
             return f"has returned, and waits for {name_in(reason.key or '')}"
@@ -561,7 +561,7 @@ def _format_beside(way: Sequence[Cause], reason: Reason, tally: Tally | None) ->
         "slow-retry",
         "debounced",
         "retrying",
-        "interrupted",
+        "restarting",
         "returned",
     )
     beside += [(way[-1], each) for each in way[-1].reasons if each.code in delays and each is not reason]

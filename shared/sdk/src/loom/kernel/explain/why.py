@@ -57,7 +57,7 @@ BY_URGENCY = (
     "running-limit",
     "open-limit",
     "retrying",
-    "interrupted",
+    "restarting",
     "returned",
     "satisfied",
     "replacement",

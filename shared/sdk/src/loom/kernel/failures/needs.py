@@ -63,7 +63,7 @@ _BY_WORKFLOW = (
     "unfenced",
     "quarantined",
     "retrying",
-    "interrupted",
+    "restarting",
     "returned",
     "undo-held",
     "messages-waiting",
@@ -280,7 +280,7 @@ def _need_of(head: Head, reason: c.Reason) -> tuple[str, ...]:
             return head.namespace, reason.key or ""
         case "retrying":  # the messages of one error often differ in their ids
             return head.namespace, head.workflow, name_in(reason.key or ""), (reason.detail or "").partition(": ")[0]
-        case "returned" | "interrupted":
+        case "returned" | "restarting":
             return head.namespace, head.workflow, name_in(reason.key or "")
         case "messages-waiting" | "undo-held" | "no-progress" | "log-filling" | "unfenced":
             return head.namespace, head.workflow

@@ -50,7 +50,7 @@ _ADVICE = {
     "returned": AFTER_RETURN,
     "failed-items": RERUN_ADVICE,
     "no-progress": WITHOUT_PROGRESS,
-    "interrupted": AFTER_INTERRUPTIONS,
+    "restarting": AFTER_INTERRUPTIONS,
     "log-filling": BEFORE_FULL_LOG,
     "unfenced": "Terminate each execution, and start its workflow again with a queue.",
     "messages-waiting": "A start, a further message or a rerun passes the messages on. Deleting the run drops them.",
@@ -173,7 +173,7 @@ def format_need(head: Head, reason: Reason, *, count: int, more: bool) -> str:
         case "retrying":
             step = f"the step {name_in(reason.key or '')} ({'' if one else 'the oldest '}{reason.count} times)"
             return f"{number} of {head.workflow} keep{'s' if one else ''} failing at {step}: {reason.detail}"
-        case "interrupted":
+        case "restarting":
             step = f"the step {name_in(reason.key or '')} ({'' if one else 'the oldest '}{reason.count} times)"
             return f"{number} of {head.workflow} keep{'s' if one else ''} losing {step} to stopping workers"
         case "returned":

@@ -37,7 +37,7 @@ def read_reason(data: bytes | None, head: Head) -> Reason | None:
         step = _read_text(form["step"])
         since = Instant(_read_number(form["since"]))
         if "stops" in form:
-            return Reason(code="interrupted", key=step, count=_read_number(form["stops"]), since=since)
+            return Reason(code="restarting", key=step, count=_read_number(form["stops"]), since=since)
         count = _read_number(form["attempts"])
         return Reason(code="retrying", key=step, count=count, since=since, detail=_read_text(form["error"]))
     except (KeyError, TypeError, ValueError, OverflowError, RecursionError):
