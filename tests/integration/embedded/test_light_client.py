@@ -280,7 +280,8 @@ async def tour_ends(client):
         await until(lambda: client.get(id), lambda head: head.display_status == status)
 
     for id in ("undone", "dismissed", "cancelled", "failed"):
-        await client.start(trip.options(id=id))
+        await client.start(trip.options(id=id, delay=3600))
+        await client.run_now(id)
     for id in ("undone", "dismissed", "cancelled", "failed"):
         await await_status(id, "parked")
     await client.resume("cancelled")
