@@ -222,7 +222,7 @@ class UpcomingItem:
     head: Head
     """The current state of the execution."""
     due_at: Instant | None
-    """When the wait ends, in milliseconds since 1970. Null if the execution waits for the end of another run."""
+    """The due time, in milliseconds since 1970. Null if the execution waits for the end of another run."""
     step: str | None = None
     """The id of the step that has failed. Of several steps, it is the one that is retried first."""
     attempt: int | None = None

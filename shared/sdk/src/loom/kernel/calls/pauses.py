@@ -42,7 +42,7 @@ class Pause:
     rate_since: Instant | None = None
     """When an operator has changed the `rate` after the end. Null if nobody has."""
     woken: int = 0
-    """How many executions have had their turn before `rate_since`, or no longer needed one when the pause ended."""
+    """The number of executions that were woken before `rate_since`, or skipped at the end of the pause."""
 
 
 @strict_dataclass
