@@ -1,4 +1,4 @@
-"""After an upgrade: check the need of the interrupted job, let both jobs end, and check their effects.
+"""After an upgrade: check the need of the interrupted job, let the jobs end, and check their effects.
 
 A release runs this module, too, so it only uses public names and routes.
 """
@@ -17,13 +17,19 @@ async def finish(place: Place) -> list[str]:
         reasons = {reason.code for reason in (await client.why("long")).reasons}
         enqueued = [head.execution_id async for head in client.list(workflow="mails")]
         found: Checks = {"whether the job is listed": ("restarting" in reasons, True)}
+        upcoming = place.ask("GET", f"/v1/namespaces/{place.namespace}/upcoming?kind=scheduled")["items"]
+        found["the delayed starts"] = [item["head"]["execution_id"] for item in upcoming], ["later"]
+        await client.run_now("later")
         with (
             running_worker(place, "after", program=w),
             running_worker(place, "after", "--queue", w.MAIL, program=w),
         ):
             found["the enqueued jobs"] = enqueued, [await read_end(client, "long")]
             found |= {id: (await read_end(client, id), "mailed after") for id in enqueued}
+            found |= {id: (await read_end(client, id), "reminded after") for id in ("hurried", "later")}
+        found["the job of the cancelled backlog"] = place.ask("GET", place.path_of("dropped"))["status"], "cancelled"
         found["the notices at the end"] = place.ask("GET", place.path_of("long", "transcripts"))["items"], []
         found["the findings at the end"] = await client.audit(full=True), ()
     effects = {"long": ["exported after"], "enqueued": ["mailed after"]}
+    effects |= {"hurried": ["reminded after"], "later": ["reminded after"]}
     return list_faults(place, found | {"the effects": (dict(await read_effects(place)), effects)})

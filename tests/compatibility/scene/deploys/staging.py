@@ -1,4 +1,5 @@
 """Before an upgrade: leave a job that deploys keep interrupting, with its notice, and a job that it has enqueued.
+Also leave delayed jobs: one that waits, one whose delay an operator has ended, and one of a cancelled backlog.
 
 A release runs this module, so it only uses public names and routes, except for the length of a deploy.
 """
@@ -33,7 +34,17 @@ async def stage(place: Place, soon_s: float) -> None:
                 finally:
                     worker.stop()
                     await running
+        await _stage_delays(place, client)
     place.write_notes({"responses": read_responses(place, [], [policy])})
+
+
+async def _stage_delays(place: Place, client: loom.Client) -> None:
+    for id in ("later", "hurried", "dropped"):
+        await client.start(w.reminds.options(id=id, queue=w.MAIL, delay=w.FAR_S), id)
+    await client.run_now("hurried")
+    seen = {"execution_id": "dropped", "incarnation": place.ask("GET", place.path_of("dropped"))["incarnation"]}
+    response = place.ask("POST", f"{place.path_of('')}:cancel", {"items": [seen], "reason": "sent by mistake"})
+    assert response["cancelled"] == ["dropped"]
 
 
 def _see_attempt(place: Place, earlier: int) -> None:

@@ -18,6 +18,12 @@ async def mails(story):
 
 
 @loom.job
+async def reminds(story):
+    """Start with a delay, on the same queue as `mails`."""
+    return await note(story, "reminded")
+
+
+@loom.job
 async def exports(story):
     """Enqueue the same mail in each attempt, and outlast every worker before the upgrade."""
     id = await mails.options(queue=MAIL, key=loom.this_step().idempotency_key).aenqueue("enqueued")
