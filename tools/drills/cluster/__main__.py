@@ -21,7 +21,7 @@ from tools.drills.cluster.course import QUEUE, Course
 from tools.drills.cluster.guide import follow_guide
 from tools.drills.cluster.images import load_images
 from tools.drills.cluster.kubernetes import Namespace, Unexpected, temporary_namespace
-from tools.drills.cluster.memory import exceed_at_once, exceed_slowly
+from tools.drills.cluster.memory import exceed_at_once, exceed_every_time, exceed_slowly
 from tools.drills.cluster.pauses import paused_shipping
 from tools.drills.cluster.shards import Split
 from tools.drills.cluster.vendor import start_vendor
@@ -47,6 +47,7 @@ def run_life(namespace: Namespace, images: Mapping[str, str], folder: Path) -> N
     start_vendor(namespace, images["loom"])
     exceed_slowly(namespace, say)
     exceed_at_once(namespace, say)
+    exceed_every_time(namespace, say)
     course.search_for_secrets()
     with paused_shipping(namespace, QUEUE, say):
         course.upgrade_under_load()

@@ -50,9 +50,9 @@ class Namespace:
         """Return the output of a `loom` command whose exit code reports a finding, such as `why`."""
         return self.kubectl("exec", "client", "--", "sh", "-c", 'loom "$@" 2>&1 || true', "sh", *words)
 
-    def await_status(self, executions: Collection[str], *statuses: str) -> None:
+    def await_status(self, executions: Collection[str], *statuses: str, timeout_s: float = STATUS_S) -> None:
         """Wait until each execution has one of the statuses. Raises Unexpected if that takes too long."""
-        deadline = time.monotonic() + STATUS_S
+        deadline = time.monotonic() + timeout_s
         options = [f"--status={status}" for status in statuses]
         while missing := sorted(set(executions) - set(self.loom("list", "--limit=200", *options).split())):
             if time.monotonic() > deadline:

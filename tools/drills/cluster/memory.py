@@ -11,6 +11,8 @@ from tools.drills.cluster.vendor import await_calls, read_callers
 
 QUEUE = "jobs"
 LIMIT_MIB = 512  # the chart's default
+KILLS_MAX = 3  # the fourth claim has a memory limit
+BLOCKED_S = 480  # each kill costs a lease, and Kubernetes waits longer before each restart
 JOBS_WORKER = (
     "workers.jobs.target=workflows",
     f"workers.jobs.queue={QUEUE}",
@@ -39,6 +41,31 @@ def exceed_at_once(namespace: Namespace, say: Callable[[str], None]) -> None:
         raise Unexpected(f"the cluster didn't kill the container at its memory limit: {status}")
     _finish(namespace, "burst", healthy, runs=2)
     say(f"a job got its container OOMKilled, and then failed; {len(healthy)} beside it began again and completed")
+
+
+def exceed_every_time(namespace: Namespace, say: Callable[[str], None]) -> None:
+    """Let a job outrun the watch in each claim. It must block after three containers, and continue once mended."""
+    restarts = _read_container(namespace)["restartCount"]
+    namespace.loom("start", "convert", "bomb", "--id", "bomb", "--queue", QUEUE)
+    namespace.await_status(["bomb"], "blocked", "failed", "completed", timeout_s=BLOCKED_S)
+    why = namespace.explain("why", "bomb")
+    if "MemoryError" not in why or "workflows.py" not in why:
+        raise Unexpected(f"the job bomb isn't blocked by a MemoryError that names its line: {why}")
+    if "bomb" not in (needs := namespace.explain("needs")):
+        raise Unexpected(f"`loom needs` doesn't list the job bomb: {needs}")
+
+    (worker,) = namespace.pods_of("worker-jobs")
+    namespace.kubectl("exec", worker, "--", "touch", "/tmp/mended")
+    namespace.loom("resume", "bomb")
+    namespace.loom("result", "bomb", "--timeout", "3m")
+    found = {
+        "killed": _read_container(namespace)["restartCount"] - restarts,
+        "stored": read_callers(namespace, "store").count("bomb"),
+    }
+    expected = {"killed": KILLS_MAX, "stored": 1}
+    if found != expected:
+        raise Unexpected(f"the job bomb has {found} instead of {expected}")
+    say(f"a job outran the watch, killed {KILLS_MAX} containers and blocked; it completed after a resume")
 
 
 def _start_jobs(namespace: Namespace, culprit: str) -> list[str]:

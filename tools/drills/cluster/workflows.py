@@ -21,6 +21,7 @@ __all__ = ["audit", "audit_one", "convert", "order", "relay", "slow"]
 STEP_S = 15  # less than the chart's drain time
 DELETED = Path("/tmp/deleted")  # the drill creates this file once it has deleted the pod
 BURST = Path("/tmp/burst")  # outlives the container, so that the job kills only one
+MENDED = Path("/tmp/mended")  # the drill creates this file once the job that outruns every worker is blocked
 NEEDED_MIB = 1024  # twice the pod's limit, and bounded because a cluster may not enforce limits
 LEAK_S = 0.025  # for each MiB, which leaves a busy worker over a second to notice
 
@@ -73,12 +74,16 @@ async def order(ctx: loom.Context, is_collected: bool = False) -> int | None:
 
 @loom.job(process=True, retry=loom.Retry(2))
 def convert(document: str) -> int:
-    """Return the number of the attempt. `leak` and `burst` need too much memory, and others wait for their file."""
+    """Return the number of the attempt. Three documents need too much memory, and others wait for their file."""
     _call_vendor("begin")
     if document == "burst" and not BURST.exists():
         BURST.touch()
         with _frozen_worker():
             _allocate(pause_s=0)
+    elif document == "bomb":
+        if not MENDED.exists():
+            with _frozen_worker():
+                _allocate(pause_s=0)
     elif document in ("leak", "burst"):
         _allocate(pause_s=LEAK_S)
     else:
