@@ -21,6 +21,11 @@ BIN := .venv/bin
 # uv compiles nothing. Without the cache of bytecode, each process of a test would compile its libraries again.
 unexport PYTHONDONTWRITEBYTECODE
 
+# Print the path of a Python with the image's version, for PYTHON.
+.PHONY: .image-python
+.image-python:
+	@$(call python,-m tools.pythons)
+
 # Each stamp stands for a lock of tools/pins that is installed in .venv, together with Loom.
 DEMO   := .venv/.installed-demo
 DEV    := .venv/.installed-dev

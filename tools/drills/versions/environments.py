@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import os
 import shutil
 import subprocess
 import sys
@@ -15,9 +14,9 @@ from typing import Literal
 
 from packaging.requirements import Requirement
 
-from tests.fixtures.caches import cache_folder, lock_folder
 from tests.fixtures.paths import ROOT
 from tools.drills.release.quick_start import Broken
+from tools.pythons import install_from_conda_forge
 
 PYPROJECT = ROOT / "pyproject.toml"
 PROJECT = tomllib.loads(PYPROJECT.read_text("utf-8"))["project"]
@@ -98,21 +97,10 @@ def create_venv(python: str, folder: Path) -> Path:
     If it isn't installed, it comes from conda-forge if there is micromamba. Otherwise uv downloads it.
     """
     found = subprocess.run([UV, "python", "find", "--no-project", python], capture_output=True)
-    wanted = _install_from_conda_forge(python) if found.returncode and shutil.which("micromamba") else python
+    wanted = install_from_conda_forge(python) if found.returncode and shutil.which("micromamba") else python
     if subprocess.run([UV, "venv", "--quiet", "--no-project", "--python", wanted, folder]).returncode:
         raise Broken(f"Python {python} is missing and can't be downloaded: install it as python{python} on your PATH")
     return folder / "bin" / "python"
-
-
-def _install_from_conda_forge(python: str) -> str:
-    folder = cache_folder("python", python.encode())
-    with lock_folder(folder):
-        if not (folder / "installed").exists():
-            print(f"installing Python {python}, once", flush=True)
-            creating = ["micromamba", "create", "--quiet", "--yes", "--channel", "conda-forge", f"python={python}"]
-            subprocess.run([*creating, "--prefix", folder / "prefix"], check=True)
-            (folder / "installed").touch()
-    return os.fspath(folder / "prefix" / "bin" / "python")
 
 
 def _list_requirements(environment: Environment) -> list[str]:
