@@ -23,18 +23,26 @@ CHANGED_CALLS = "cancel_unbegun,lift_pause,run_now"
 """The calls whose rule or SQL has changed since the last release."""
 
 DRILLS: Mapping[str, Sequence[str]] = {
-    "conformance": ("ARGS=--short",),
-    "interleavings": (f"ARGS=--most 30 --with {CHANGED_CALLS}",),
-    "last-release": (),
-    "bad-days": (),
-    "storm": ("ARGS=--form short",),
-    "laws": ("MINUTES=5", "PROGRAMS_OF_LAWS=50"),
-    "upgrade": (),
-    "versions": (),
-    "slow": (),
-    "cluster": (),
+    "last-release": ("NAME=last-release",),
+    "bad-days": ("NAME=bad-days",),
+    "upgrade": ("NAME=upgrade",),
+    "storm": ("NAME=storm", "ARGS=--form short"),
+    "slow-system": ("NAME=slow", "SLOW=system"),
+    "slow-quick": ("NAME=slow", "SLOW=quick"),
+    "slow-long": ("NAME=slow", "SLOW=long"),
+    "versions": ("NAME=versions", "ARGS=--sample"),
+    "laws": ("NAME=laws", "MINUTES=5", "PROGRAMS_OF_LAWS=50"),
+    "conformance": ("NAME=conformance", "ARGS=--short"),
+    "interleavings": ("NAME=interleavings", f"ARGS=--most 30 --with {CHANGED_CALLS}"),
+    "cluster": ("NAME=cluster",),
 }
-"""The variables of `make drill` for each drill. `make test-long` runs the full forms."""
+"""The variables of `make drill` for each row of the table. `make test-long` runs the full forms.
+
+Drills that often find something come first, because a fix of the source repeats all drills.
+"""
+
+SOURCE = ("charts", "services", "shared", "tools/pins", "Dockerfile", "pyproject.toml", ":!*.md")
+"""The files that a release ships or is built from. A mended test or page doesn't cost the passes of other drills."""
 
 FOLDER = ROOT / ".loom-checklist"
 INTERRUPTED = 130
@@ -44,7 +52,7 @@ INTERRUPTED = 130
 class Result:
     """A finished run of a drill. `source` is the digest of the files that it ran on."""
 
-    drill: str
+    command: list[str]
     source: str
     commit: str
     minutes: float
@@ -59,7 +67,7 @@ def main() -> int:
     parser.add_argument("--fresh", action="store_true", help="also run the drills that have passed")
     options = parser.parse_args()
     names = options.only or [name for name in DRILLS if name != "cluster" or os.environ.get("LOOM_CLUSTER_KUBECONFIG")]
-    commands = {name: ["make", "drill", f"NAME={name}", *DRILLS[name]] for name in names}
+    commands = {name: ["make", "drill", *DRILLS[name]] for name in names}
     return check(commands, ROOT, FOLDER, is_fresh=options.fresh)
 
 
@@ -71,7 +79,7 @@ def check(commands: Mapping[str, Sequence[str]], root: Path, folder: Path, *, is
     folder.mkdir(exist_ok=True)
     try:
         for name, command in commands.items():
-            earlier = _read_result(folder, name, digest_source(root))
+            earlier = _read_result(folder, name, command, digest_source(root))
             if earlier and earlier.has_passed and not is_fresh:
                 print(f"{name} has passed on this source", flush=True)
             else:
@@ -81,15 +89,16 @@ def check(commands: Mapping[str, Sequence[str]], root: Path, folder: Path, *, is
         return INTERRUPTED
     # A drill only counts for the source as it is now, which somebody may have edited meanwhile.
     source = digest_source(root)
-    results = {name: _read_result(folder, name, source) for name in commands}
+    results = {name: _read_result(folder, name, command, source) for name, command in commands.items()}
     print(f"\n{_format_results(results)}\n\nthe logs are in {folder}")
     return 0 if all(each and each.has_passed for each in results.values()) else 1
 
 
 def digest_source(root: Path) -> str:
-    """Return a digest of all files that Git doesn't ignore, committed or not. Tests also run the manual's code."""
+    """Return a digest of the source's files that Git doesn't ignore, committed or not."""
     digest = hashlib.sha256()
-    for name in sorted(_ask_git(root, "ls-files", "-z", "--cached", "--others", "--exclude-standard").split("\0")):
+    names = _ask_git(root, "ls-files", "-z", "--cached", "--others", "--exclude-standard", "--", *SOURCE)
+    for name in sorted(names.split("\0")):
         if (root / name).is_file():
             digest.update(f"{name}\0".encode() + hashlib.sha256((root / name).read_bytes()).digest())
     return digest.hexdigest()[:16]
@@ -108,7 +117,7 @@ def _run_drill(name: str, command: Sequence[str], root: Path, folder: Path) -> N
     with log.open("wb") as output:
         done = subprocess.run(command, cwd=root, env=environ, stdout=output, stderr=output, check=False)
     result = Result(
-        drill=name,
+        command=list(command),
         source=source,
         commit=commit,
         minutes=(time.monotonic() - began) / 60,
@@ -119,13 +128,15 @@ def _run_drill(name: str, command: Sequence[str], root: Path, folder: Path) -> N
     print(f"{name} has {'passed' if result.has_passed else 'failed'}: {result.last_line}", flush=True)
 
 
-def _read_result(folder: Path, name: str, source: str) -> Result | None:
-    """Return None unless the drill has run to its end on this source."""
+def _read_result(folder: Path, name: str, command: Sequence[str], source: str) -> Result | None:
+    """Return None unless the drill has run to its end in this form, on this source."""
     try:
         result = Result(**json.loads((folder / f"{name}.json").read_text()))
     except (FileNotFoundError, ValueError):  # a kill may have cut the file
         return None
-    return result if result.source == source else None
+    if result.source != source or result.command != list(command):
+        return None
+    return result
 
 
 def _read_last_line(log: Path) -> str:

@@ -4,6 +4,9 @@
 MINUTES ?= 15
 PROGRAMS_OF_LAWS ?= 500
 
+# The parts of the drill `slow`: tests/long/slow, and the variants that CI leaves out of the quick and the system tests.
+SLOW ?= $(if $(ARGS),long,long quick system)
+
 # The drills of `make test-long`, beside a short form of the interleavings.
 LONG := slow brokers databases s3 dumps embedded versions chart agents laws shop real-shop conformance access typed-starts \
         boot-storm failover frozen limits budgets asks again killpoints receipts outages pauses batch neighbours bad-days shards upgrade last-release jaeger fuzz soak storm
@@ -70,16 +73,16 @@ drill-brokers: .kafka ## Run the tests that need three Kafka brokers
 drill-s3: $(DEV) ## Run the archive on SeaweedFS, a server with the API of S3, from conda-forge
 	$(call pytest,tests/long/test_s3.py) -n0 --timeout 900
 
-drill-slow: .system-programs .kafka ## Run the tests that are too slow for CI, such as short forms of the drills
-	$(call pytest,tests/long/slow) --timeout 1800
-	$(if $(ARGS),,$(call pytest,$(EXHAUSTIVE)) --variants release)
-	$(if $(ARGS),,$(call pytest,$(SYSTEM)) --variants exhaustive)
+drill-slow: .system-programs .kafka ## Run the tests that are too slow for CI, such as short forms of the drills; SLOW=long, quick or system runs a part
+	$(if $(filter long,$(SLOW)),$(call pytest,tests/long/slow) --timeout 1800)
+	$(if $(filter quick,$(SLOW)),$(call pytest,$(EXHAUSTIVE)) --variants release)
+	$(if $(filter system,$(SLOW)),$(call pytest,$(SYSTEM)) --variants exhaustive)
 
 ##@ Versions and installations
 
 drill-upgrade: .postgres .kafka .faketime ## Upgrade from the last release, on SQLite and under load on Postgres, and check that nothing is lost; ARGS=COMMIT for an earlier one
 drill-last-release: .system-programs .kafka ## Run the last release's own tests of the SDK and the commands on today's source; ARGS=tests/unit/cli runs a part
-drill-versions: .postgres ## Run Loom with the oldest and newest Python, libraries and agent frameworks; ARGS=--short leaves out the tests
+drill-versions: .postgres ## Run Loom with the oldest and newest Python, libraries and agent frameworks; ARGS=--sample runs fewer tests, and ARGS=--short none
 
 drill-dumps: $(DEV) .postgres ## Upgrade a database of every released schema, and run the conformance tests on it
 	$(call pytest,tests/long/test_upgraded.py)
