@@ -118,12 +118,11 @@ async def data(request: pytest.FixtureRequest, postgres: Postgres, tmp_path: Pat
         yield Data(tmp_path, postgres, **names)
 
 
-@each_store(*RECORDS, is_quick=lambda record, store: store == "sqlite" or record in (FIRST, LATER[-1]))
+@each_store(*RECORDS, is_quick=lambda record, store: record in (FIRST, LATER[-1]))
 async def test_data_is_whole_and_executions_finish(data: Data) -> None:
     """The API returns what the release returned, and no recorded step runs again.
 
-    SQLite shows that for the logs of each release. On Postgres, the first record passes every migration, and the last
-    has every scene.
+    The first record passes every migration, and the last has every scene. `dumps` upgrades each schema in between.
     """
     changed, unfinished = await data.upgrade(*SCENES)
 

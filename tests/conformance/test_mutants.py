@@ -45,14 +45,14 @@ DEMANDED = {
 }
 
 
-@pytest.mark.exhaustive(every=5)
+@pytest.mark.exhaustive(every=5, for_release=True)
 @pytest.mark.parametrize("mutant", MUTANTS, ids=lambda mutant: mutant.name)
 async def test_mutant_fails_its_case(mutant: Mutant) -> None:
     """Every mutant is noticed by the case that it names."""
     assert await fails_case(mutant, CASES[mutant.case])
 
 
-@pytest.mark.exhaustive(every=13)
+@pytest.mark.exhaustive(every=13, for_release=True)
 @pytest.mark.parametrize("case", sorted({mutant.case for mutant in MUTANTS}))
 async def test_cases_of_mutants_pass_without_a_fault(case: str) -> None:
     """Without a fault the same cases pass, also after mutants ran in this process."""

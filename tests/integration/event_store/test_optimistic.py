@@ -442,7 +442,7 @@ async def test_the_race_ends_well(stage, play):
     await play(stage)
 
 
-@pytest.mark.exhaustive(every=5)
+@pytest.mark.exhaustive(every=5, for_release=True)
 @pytest.mark.parametrize(("play", "edit"), MUTANTS)
 async def test_the_race_goes_wrong_without_its_check(stage, play, edit, monkeypatch):
     """Negative control for the races."""

@@ -36,7 +36,7 @@ COMPARED -= {c.SetLimit, c.UnsetLimit, c.DeclareLimits, c.PauseQueue, c.ResumeQu
 COMPARED -= {c.SetRollout, c.RollBack, c.UnsetRollout, c.FollowRollout}  # they read polls; see the suite `rollouts`
 
 
-@pytest.mark.exhaustive(every=17)
+@pytest.mark.exhaustive(every=17, for_release=True)
 @pytest.mark.parametrize("seed", range(SCRIPTS + WITH_SUCCESSORS))
 async def test_sqlite_store_behaves_like_the_memory_store(seed: int, tmp_path: Path):
     """The store in memory is the oracle for random scripts of calls."""

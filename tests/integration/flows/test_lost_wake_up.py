@@ -65,7 +65,7 @@ async def test_parent_wakes_in_any_order_of_park_child_end_and_message(cluster: 
     assert await cluster.sweep() == 0
 
 
-@pytest.mark.exhaustive(every=17)
+@pytest.mark.exhaustive(every=17, for_release=True)
 @pytest.mark.parametrize("order", [*orders("park", "end")], ids=name_of)
 async def test_without_the_park_hint_a_child_that_ended_first_never_wakes_its_parent(
     cluster: Cluster, order: Order

@@ -12,6 +12,7 @@ from loom.worker.commands.debts import Debts
 from loom.worker.commands.kept_payments import KeptPayments
 from loom.worker.run import starter
 from loom.worker.step_calls import slow_retries
+from tests.fixtures.exhaustive import with_further
 from tests.fixtures.mutants.mutant import no_op
 from tests.fixtures.mutants.patches import patch_function
 from tests.fixtures.mutants.rewriting import rewrite
@@ -33,7 +34,7 @@ pytestmark = pytest.mark.exhaustive
 UPGRADES = (95, 268, 455, 324, 102, 44, 363, 46)
 SEEDS = sorted(
     {
-        *range(40),
+        *range(10),
         *UPGRADES,
         205,
         421,
@@ -54,9 +55,9 @@ SEEDS = sorted(
         4521,
         4587,
         6356,
-        *(mutant.seed for mutant in MUTANTS.values()),
     }
 )
+FURTHER_SEEDS = sorted({*range(40), *(mutant.seed for mutant in MUTANTS.values())} - set(SEEDS))
 ERRANDS = (Errand(after=3), Errand())  # their calls set the times of the worker's renewals
 PRINT_LOGS = """
 from tools.drills.simulation.drawing import draw_story
@@ -66,7 +67,7 @@ for seed in (5, 34, 49):
 """
 
 
-@pytest.mark.parametrize("seed", SEEDS)
+@pytest.mark.parametrize("seed", with_further(SEEDS, FURTHER_SEEDS))
 def test_laws_hold(seed):
     """A failure prints the shortest story that was found, and the command that repeats it."""
     if broken := judge(draw_story(seed)):
@@ -145,6 +146,7 @@ def test_each_law_has_a_mutant():
     assert {mutant.law for mutant in MUTANTS.values()} == set(LAWS)
 
 
+@pytest.mark.exhaustive(for_release=True)
 def test_a_seed_writes_the_same_logs_in_every_process():
     """The times, ids and keys are the same, too, whatever order sets have."""
     command = [sys.executable, "-c", PRINT_LOGS]

@@ -176,6 +176,7 @@ async def test_a_suspended_member_drops_its_queue_when_it_wakes_up(kafka: Kafka,
     assert {crew.handled[name] for name in names(100, first=60)} == {1}
 
 
+@pytest.mark.exhaustive
 async def test_a_woken_member_that_keeps_its_queue_repeats_all_of_it(kafka: Kafka, crew: MemberProcesses) -> None:
     """Negative control for members that wake up."""
     async with open_topics(kafka, session_ms=SESSION_MS) as settings:
@@ -262,6 +263,7 @@ async def test_a_member_that_stops_polling_is_replaced(kafka: Kafka, crew: Membe
         assert owner.process.returncode is None
 
 
+@pytest.mark.exhaustive
 async def test_a_single_cancelled_poll_blocks_its_partition_forever(kafka: Kafka, crew: MemberProcesses) -> None:
     """Negative control for members that stop polling: the library counts a cancelled poll as one that still waits."""
     async with open_topics(kafka, partitions=1, session_ms=LONG_SESSION_MS, poll_max_ms=POLL_MAX_MS) as settings:

@@ -6,6 +6,7 @@ from tools.drills.failover import histories
 from tools.drills.failover.course import Way, run
 
 
+@pytest.mark.exhaustive(every=2)
 @pytest.mark.parametrize("way", ["directly", "through pgbouncer"])
 async def test_grants_from_before_a_failover_are_refused(way: Way) -> None:
     """I60: an asynchronous failover can set tokens back. The epoch in every guard prevents harm (H23)."""

@@ -80,6 +80,7 @@ MUTANTS = {
 }
 
 
+@pytest.mark.exhaustive
 @pytest.mark.parametrize("name", MUTANTS)
 async def test_each_fault_fails_a_test(name, monkeypatch):
     """The same tests pass without the fault."""

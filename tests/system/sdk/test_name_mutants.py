@@ -100,6 +100,7 @@ MUTANTS = {
 }
 
 
+@pytest.mark.exhaustive
 @pytest.mark.parametrize("name", MUTANTS)
 def test_a_mutant_fails(name):
     function, old, new, test = MUTANTS[name]

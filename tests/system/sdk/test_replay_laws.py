@@ -102,7 +102,7 @@ def test_logs_replay_under_other_hash_seeds(drawn: list[list[Op]]):
     check_replay_elsewhere(drawn)
 
 
-@pytest.mark.exhaustive(every=2)
+@pytest.mark.exhaustive
 @each_part
 @LAWS_OF_PART
 @given(program=programs)

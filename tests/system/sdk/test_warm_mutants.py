@@ -58,6 +58,7 @@ MUTANTS = {
 }
 
 
+@pytest.mark.exhaustive
 @pytest.mark.parametrize(("fault", "check"), MUTANTS.values(), ids=MUTANTS)
 def test_each_fault_is_caught(fault, check, monkeypatch):
     """Negative control for the tests of warm executions and of many children."""

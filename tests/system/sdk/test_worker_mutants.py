@@ -365,7 +365,7 @@ MUTANTS: list[tuple[Patch, Callable[[], Any]]] = [
 ]
 
 
-@pytest.mark.exhaustive(every=3)
+@pytest.mark.exhaustive
 @pytest.mark.parametrize(("patch", "check"), MUTANTS, ids=lambda part: getattr(part, "__name__", ""))
 def test_each_worker_fault_is_caught(patch: Patch, check: Callable[[], Any], monkeypatch: pytest.MonkeyPatch):
     """Negative control for the tests of the worker."""

@@ -13,6 +13,7 @@ from loom.worker.run.starter import Starter
 from loom.worker.run.steps import Steps
 from loom.worker.run.unwinder import Unwinder
 from loom.worker.runner import Worker
+from tests.fixtures.exhaustive import with_further
 from tests.fixtures.mutants.mutant import no_op
 from tests.fixtures.mutants.patches import combine, patch_function
 from tests.fixtures.mutants.rewriting import rewrite_in_place
@@ -65,7 +66,7 @@ def test_laws_hold_for_a_plain_story(story, deeds):
     assert judge(story, ledger) == {}
 
 
-@pytest.mark.parametrize("seed", range(4 * len(THEMES)))
+@pytest.mark.parametrize("seed", with_further(range(len(THEMES)), range(len(THEMES), 4 * len(THEMES))))
 def test_laws_hold_for_a_seed(seed):
     """A failure prints the shortest story that was found."""
     story = draw_story(seed)
@@ -74,6 +75,7 @@ def test_laws_hold_for_a_seed(seed):
         pytest.fail(explain(seed, symptom), pytrace=False)
 
 
+@pytest.mark.exhaustive(for_release=True)
 @pytest.mark.parametrize("name", MUTANTS)
 def test_a_mutant_breaks_its_law(name):
     """If this fails, `python -m tools.drills.shop --mutant NAME` prints another story."""
@@ -281,6 +283,7 @@ GUARDS = {
 }
 
 
+@pytest.mark.exhaustive(for_release=True)
 @pytest.mark.parametrize("name", GUARDS)
 def test_a_story_needs_its_guard(name):
     """The name says what the guard does."""

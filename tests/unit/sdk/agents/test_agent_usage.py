@@ -32,7 +32,7 @@ def _list_tariffs():
     return found.values()
 
 
-@pytest.mark.exhaustive(every=20)
+@pytest.mark.exhaustive(every=20, for_release=True)
 @pytest.mark.parametrize("kind", sorted(unit_data.keys() - {"requests"}))
 def test_each_kind_of_usage_has_the_librarys_price_and_tokens_fit_their_reservation(kind):
     """The kinds that include this one have the same count."""

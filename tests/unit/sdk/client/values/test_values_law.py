@@ -17,7 +17,7 @@ EXAMPLES = int(os.environ.get("LOOM_TEST_VALUES", "300"))
 BATCHES = 10
 
 
-@pytest.mark.exhaustive(every=17)
+@pytest.mark.exhaustive(every=17, for_release=True)
 @pytest.mark.parametrize("batch", range(BATCHES))
 def test_generated_values_arrive_with_their_type_and_data(batch):
     """Values without classes of their own need no annotation. None of these may be refused."""

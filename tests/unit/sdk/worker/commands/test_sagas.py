@@ -105,7 +105,7 @@ def test_a_failure_ends_the_tasks_steps_and_children_of_its_block_first(options)
     assert play(busy, parcel, lost={"charge b": 1, "refund b": 1}, **options) == BUSY_END
 
 
-@pytest.mark.exhaustive(every=17)
+@pytest.mark.exhaustive(every=17, for_release=True)
 @pytest.mark.parametrize("write", range(1, 25))
 def test_a_crash_at_any_write_of_a_failing_block_changes_no_entry(write):
     end = play(busy, parcel, lost={"charge b": 1, "refund b": 1}, crash_at=write)

@@ -130,7 +130,7 @@ def count_calls(shape: Callable[[loom.Context, int], Any], n: int, features: tup
     return calls
 
 
-@pytest.mark.exhaustive(every=11)
+@pytest.mark.exhaustive(every=11, for_release=True)
 @pytest.mark.parametrize("shape", SHAPES)
 def test_cost_of_concurrent_steps_grows_linearly(shape: Any):
     """Eight times as many steps or sleeps take about eight times the work: 5,000 end in seconds."""
@@ -478,7 +478,7 @@ FAULTS: list[tuple[Callable[[pytest.MonkeyPatch], None], Callable[[], None]]] = 
 ]
 
 
-@pytest.mark.exhaustive(every=11)
+@pytest.mark.exhaustive(every=11, for_release=True)
 @pytest.mark.parametrize(("fault", "test"), FAULTS, ids=lambda each: each.__name__)
 def test_each_recording_fault_is_caught_by_its_test(fault: Any, test: Any, monkeypatch: pytest.MonkeyPatch):
     """Negative control for the tests of recorded events."""

@@ -201,7 +201,7 @@ async def test_a_routed_step_asks_on_its_queue_and_gets_no_second_child(env, how
     assert (await settle(env), SENT) == ({"answer": "completed", "rerun": "blocked"}.get(how, "cancelled"), ["hi"])
 
 
-@pytest.mark.exhaustive(every=23)
+@pytest.mark.exhaustive(every=23, for_release=True)
 @pytest.mark.parametrize("crash_at", range(1, 10))
 @pytest.mark.parametrize("queue", [None, "far"])
 @pytest.mark.parametrize("cancel_s", [0.5, 1, None])
