@@ -333,7 +333,10 @@ MUTANTS = {
     test_a_late_undo_without_a_cleanup_leaves_nothing: [
         (Unwindings, "_has_more_than_undos", "not self.active", "True")
     ],
-    test_a_timeout_in_a_thread_keeps_the_users_line: [(functions, "_await_thread", "(TimeoutError)", "()")],
+    test_a_timeout_in_a_thread_keeps_the_users_line: [
+        # Python 3.13 no longer copies the error, so the mutant makes the copy itself.
+        (functions, "_await_thread", "return call.result()", "raise TimeoutError")
+    ],
     test_a_step_is_listed_from_its_third_failure_until_it_succeeds: [
         (WorkflowInstance, "_mark_retried", "FAILING_AFTER", "1"),
         (Steps, "write_step_notices", "instance.failing_steps", "False"),
