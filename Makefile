@@ -89,8 +89,6 @@ SERVERS := $(if $(filter-out tests/unit tests/unit/%,$(TESTED)),.test-programs .
 test: $(SERVERS) $(DEV) $(if $(ARGS),,$(COMPILED)) ## Run the quick tests: unit, integration and conformance
 	$(call pytest,$(QUICK)) --variants quick
 
-# These tests also wait for leases and restarts, so three processes would leave the cores idle at times.
-test-system: TEST_WORKERS := 4
 test-system: .system-programs .kafka ## Run the slower tests: processes, a browser, earlier releases and exhaustive variants
 	$(call pytest,$(SYSTEM)) --variants quick
 	$(if $(ARGS),,$(call pytest,$(EXHAUSTIVE)) --variants exhaustive)
