@@ -12,7 +12,7 @@ from tools.drills.cluster.vendor import await_calls, read_callers
 QUEUE = "jobs"
 LIMIT_MIB = 512  # the chart's default
 KILLS_MAX = 3  # the fourth claim has a memory limit
-BLOCKED_S = 480  # each kill costs a lease, and Kubernetes waits longer before each restart
+BLOCKED_S = 900  # after each kill, both Loom and Kubernetes wait longer than after the last
 JOBS_WORKER = (
     "workers.jobs.target=workflows",
     f"workers.jobs.queue={QUEUE}",
