@@ -10,10 +10,10 @@ from tests.fixtures.paths import ROOT
 @pytest.mark.parametrize(
     ("failing", "code", "last"),
     [
-        ("none", 0, "make drill NAME=jaeger"),
+        ("none", 0, "make test-system"),
         ("test", 7, "make test (failed)"),
-        ("check", 7, "check_beside_versions (failed)"),
-        ("drill", 7, "check_beside_versions (failed)"),
+        ("check", 7, "check_beside_docs_and_versions (failed)"),
+        ("docs", 7, "check_beside_docs_and_versions (failed)"),
     ],
 )
 def test_ci_prints_its_times_and_stops_at_a_failure(tmp_path, failing, code, last):

@@ -27,6 +27,7 @@ DRILLS: Mapping[str, Sequence[str]] = {
     "bad-days": ("NAME=bad-days",),
     "upgrade": ("NAME=upgrade",),
     "storm": ("NAME=storm", "ARGS=--form short"),
+    "jaeger": ("NAME=jaeger",),
     "slow-system": ("NAME=slow", "SLOW=system"),
     "slow-quick": ("NAME=slow", "SLOW=quick"),
     "slow-long": ("NAME=slow", "SLOW=long"),

@@ -34,6 +34,9 @@ DOCS   := .venv/.installed-docs
 
 $(AGENTS) $(DOCS): $(DEV)
 
+.PHONY: .docs-tools
+.docs-tools: $(DOCS)
+
 # The stamp is written last, so that an interrupted installation starts again.
 $(DEMO) $(DEV) $(AGENTS) $(DOCS): .venv/.installed-%: tools/pins/%.txt pyproject.toml
 	@$(call python,tools/install.py $*)
@@ -57,7 +60,7 @@ install = $(call require,$$($(1)))
 
 PROGRAMS := .postgres .pgbouncer .nginx .chromium .faketime .node .npm .curl .jq
 
-.PHONY: $(PROGRAMS) .stack .test-programs .system-programs .kafka .jaeger .jaeger-ahead .helm
+.PHONY: $(PROGRAMS) .stack .test-programs .system-programs .kafka .jaeger .helm
 
 $(PROGRAMS): .%:
 	@$(call require,$*)
@@ -83,10 +86,6 @@ GO_PROGRAMS := $(BIN)/python -m tests.fixtures.go_programs
 .jaeger .helm: .%: $(DEV)
 	@$(call install,$(GO_PROGRAMS) missing $*)
 	@$(GO_PROGRAMS) build $*
-
-# Unlike .jaeger, this target installs nothing, so `.ci/run` can run it beside other targets.
-.jaeger-ahead:
-	@$(GO_PROGRAMS) build jaeger
 
 # Images are built with Docker or Podman if one is installed, otherwise with Buildah.
 IMAGES := $(BIN)/python -m tools.images
