@@ -21,6 +21,9 @@ HERE = Path(__file__).parent
 FOLDERS = [f"tests/{tier}/{part}" for tier in ("unit", "integration", "system") for part in ("sdk", "cli")]
 REPEATS_MAX = 50  # more failures aren't caused by a busy machine
 
+NO_MUTANTS = "not (test_a_mutant or test_each_guard_is_needed or test_each_rule_is_needed)"
+"""These tests break Loom on purpose, like those in the files of mutants. So they hold no behaviour."""
+
 PLANTED_CHANGE = "import loom\nloom.Context.continue_as_new = lambda *args: None\n"
 """The negative control: a Loom with all its names, whose workflows never continue as new."""
 
@@ -36,7 +39,7 @@ def run_course(folder: Path, paths: Sequence[str], workers: int) -> Findings:
     )
 
     print(f"running the tests of {record.name} on today's source", flush=True)
-    outcomes = _run_tests(tree, folder / "tests", f"-n{workers}", *paths)
+    outcomes = _run_tests(tree, folder / "tests", f"-n{workers}", f"-k{NO_MUTANTS}", *paths)
 
     # Some old tests have time limits, and can't be mended. A change of behaviour fails again when its test runs alone.
     failed = [each.test for each in outcomes.values() if judge.is_unexpected(each) and "::" in each.test]
@@ -70,7 +73,7 @@ def _run_tests(tree: Path, stem: Path, *words: str) -> dict[str, Outcome]:
     log, report = stem.with_suffix(".log"), stem.with_suffix(".json")
     command = [sys.executable, "-m", "pytest", "-q", "--tb=short", "--continue-on-collection-errors"]
     command += ["-poutcomes_plugin", f"--outcomes={report}"]
-    command += ["--ignore-glob=*mutants.py"]  # these break Loom on purpose, so they hold no behaviour
+    command += ["--ignore-glob=*mutants.py"]
     with log.open("w") as file:
         done = subprocess.run([*command, *words], cwd=tree, env=environ(), stdout=file, stderr=file, check=False)
     if done.returncode not in (0, 1) or not report.exists():
