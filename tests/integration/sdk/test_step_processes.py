@@ -240,10 +240,10 @@ async def test_a_cancel_lets_a_payment_finish(client, story, monkeypatch, workfl
     monkeypatch.setattr(pool, "END_S", 0)
     async with work(client, ttl_ms=6_000), work(client, [jobs.routed_charge], queue="bank", ttl_ms=6_000):
         execution = await client.start(workflow, "cancel")
-        await story.await_words("cancel")
+        pids = await story.await_words("cancel.pid")
 
         await execution.cancel()
-        await until(lambda: story.read("cancel.heard") or not list_living(story.read("cancel.pid")))
+        await until(lambda: story.read("cancel.heard") or not list_living(pids))
         await run(client, jobs.light)
         story.open("cancel")
         await await_status(client, execution, "cancelled", "completed")
