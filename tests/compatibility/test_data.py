@@ -118,7 +118,7 @@ async def data(request: pytest.FixtureRequest, postgres: Postgres, tmp_path: Pat
         yield Data(tmp_path, postgres, **names)
 
 
-@each_store(*RECORDS, is_quick=lambda record, store: record in (FIRST, LATER[-1]))
+@each_store(*RECORDS, is_quick=lambda record, store: record == FIRST or (record, store) == (LATER[-1], "postgres"))
 async def test_data_is_whole_and_executions_finish(data: Data) -> None:
     """The API returns what the release returned, and no recorded step runs again.
 
@@ -151,7 +151,7 @@ async def test_the_newest_scene_finishes_after_a_restart(postgres: Postgres, tmp
     assert await data.upgrade(SCENES[-1]) == ([], [])
 
 
-@pytest.mark.exhaustive(every=2)
+@pytest.mark.exhaustive
 @each_store(FIRST)
 async def test_lost_checkpoints_are_noticed(data: Data) -> None:
     """Negative control: the comparison misses the rows, and the execution that needs one has another result."""

@@ -81,7 +81,7 @@ def test_old_file_is_upgraded_and_keeps_its_rows(dump: Path, path: Path, tmp_pat
     assert fetch(path, "PRAGMA user_version") == [(len(migrations),)]
 
 
-@pytest.mark.exhaustive(every=3)
+@pytest.mark.exhaustive(every=11)
 def test_two_processes_can_open_an_old_file_at_once(dump: Path, path: Path) -> None:
     """One process runs the migration in a transaction. The other finds it done, and neither fails."""
     context = multiprocessing.get_context("spawn")

@@ -756,7 +756,7 @@ MUTANTS = (
 )
 
 
-@slow
+@pytest.mark.exhaustive(for_release=True)
 @pytest.mark.parametrize(("function", "old", "new", "test"), MUTANTS, ids=[m[1] for m in MUTANTS])
 async def test_each_rule_is_needed(client, story, monkeypatch, function, old, new, test):
     fixtures = {"monkeypatch": monkeypatch} if test in PATCHING else {}

@@ -126,7 +126,7 @@ def backtest(desk, *flags):
     return asyncio.run(desk("replay", "orders.py", "--ended", "--json", *flags))
 
 
-@pytest.mark.exhaustive(every=5)
+@pytest.mark.exhaustive(every=11)
 @pytest.mark.parametrize("change", CHANGES)
 def test_a_backtest_agrees_with_a_second_run(desk, change):
     """The command only reads."""

@@ -16,7 +16,7 @@ async def test_grants_from_before_a_failover_are_refused(way: Way) -> None:
     assert len(claims) == 9
 
 
-@pytest.mark.exhaustive(every=2)
+@pytest.mark.exhaustive
 @pytest.mark.parametrize(("first", "second"), [("restore", "promotion"), ("promotion", "upgrade")])
 async def test_grants_from_before_two_changes_of_history_are_refused(first, second) -> None:
     """H23: the second change must raise the epoch, whatever the first has done to it."""

@@ -105,6 +105,7 @@ async def test_a_single_writer_detects_that_expiry_is_ignored() -> None:
     assert findings.violations[0].startswith("events: ")
 
 
+@pytest.mark.exhaustive(every=17)
 @pytest.mark.parametrize("surface", LASTING)
 async def test_an_accepted_write_that_is_lost_is_detected(surface: str) -> None:
     """Negative control for the referee: the store's responses are right, but its contents are not."""
@@ -112,6 +113,7 @@ async def test_an_accepted_write_that_is_lost_is_detected(surface: str) -> None:
         assert await is_detected()
 
 
+@pytest.mark.exhaustive(every=17)
 @pytest.mark.parametrize("surface", LASTING)
 async def test_a_refused_write_that_is_stored_is_detected(surface: str) -> None:
     """Negative control for the referee: refusing a write is not enough."""

@@ -6,6 +6,8 @@ from contextlib import asynccontextmanager
 from functools import partial
 from pathlib import Path
 
+import pytest
+
 from loom.ids import Namespace
 from loom.kernel.calls import ListExecutions
 from loom.kernel.model.heads import LIVE
@@ -22,6 +24,7 @@ from tests.fixtures.mutants.patches import patch_function
 from tools.drills.soak.stores import open_and_die, serve_memory
 
 
+@pytest.mark.exhaustive
 async def test_lost_owners_change_nothing(tmp_path: Path) -> None:
     """I21, I23, I62: `loom soak` holds on a SQLite file behind a server, beside all other services. It leaves no
     execution that waits for a worker.

@@ -149,6 +149,7 @@ async def database(request, postgres, tmp_path, monkeypatch):
         yield made.owner if request.param == "postgres" else None
 
 
+@pytest.mark.exhaustive(every=2)
 async def test_the_marker_is_everywhere_before_and_nowhere_after(database, tmp_path, capsys):
     """The other customer's marker stays wherever it was. `loom erase` calls over REST."""
     address, pages = f"127.0.0.1:{free_port()}", {}

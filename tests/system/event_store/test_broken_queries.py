@@ -16,7 +16,7 @@ def _to_positional(text: str, statement: Statement) -> str:
     return re.sub(r":(\w+)", lambda match: f"?{statement.names.index(match[1]) + 1}", text)
 
 
-@pytest.mark.exhaustive(every=5)
+@pytest.mark.exhaustive
 @pytest.mark.parametrize(
     ("query", "right", "wrong"),
     [

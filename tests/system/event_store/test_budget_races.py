@@ -25,6 +25,7 @@ async def test_each_race_has_the_outcome_of_one_order_or_the_other(postgres):
     assert [(each.violations, len(each.outcomes)) for each in found] == [([], 2)] * 3
 
 
+@pytest.mark.exhaustive
 @pytest.mark.parametrize("mutant", UNLOCKED, ids=lambda mutant: mutant.name)
 async def test_each_race_goes_wrong_without_the_lock(postgres, mutant):
     """Negative control for the races."""

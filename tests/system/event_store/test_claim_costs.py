@@ -75,6 +75,7 @@ async def test_poll_cost_does_not_grow_with_delayed_and_running_executions(
     assert await count_pages(connection, POLL) <= ROOM * few
 
 
+@pytest.mark.exhaustive
 async def test_poll_cost_grows_without_its_index(connection: asyncpg.Connection) -> None:
     """Negative control: the number of pages shows the difference."""
     await add_crowd(connection, 101, 20_000)

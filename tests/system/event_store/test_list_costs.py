@@ -165,6 +165,7 @@ async def test_needs_say_that_another_namespace_has_used_up_a_search(
     assert said == [[], ["failing steps", "waiting messages"]]
 
 
+@pytest.mark.exhaustive
 async def test_cost_grows_without_the_indexes(connection: asyncpg.Connection) -> None:
     """Negative control: the number of pages shows the difference."""
     await connection.execute("DROP INDEX event_store.heads_by_status, event_store.heads_by_workflow")

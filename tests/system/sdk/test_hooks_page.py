@@ -99,6 +99,7 @@ def run_jobs(folder, section, processes, *, has_hook=True):
     return forking.run(command, cwd=folder, env=environ(), capture_output=True, text=True, timeout=PATIENCE_S)
 
 
+@pytest.mark.exhaustive(every=2)
 @pytest.mark.parametrize("processes", [0, 1])
 @pytest.mark.parametrize("section", ["Flask", "SQLAlchemy", "Sentry"])
 def test_nothing_of_a_failed_job_reaches_the_next_job(tmp_path, section, processes):

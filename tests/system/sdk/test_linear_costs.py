@@ -77,7 +77,7 @@ class ItemCounter(StoreStub):
         return found
 
 
-@pytest.mark.exhaustive(every=3)
+@pytest.mark.exhaustive(every=5)
 @pytest.mark.parametrize("workflow", FAN_OUTS, ids=lambda workflow: workflow.name)
 def test_the_cost_of_a_child_does_not_grow_with_their_number(workflow):
     """The children end one by one."""

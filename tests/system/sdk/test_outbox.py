@@ -83,6 +83,7 @@ class KillingStore(MemoryEventStore):
         return answer
 
 
+@pytest.mark.exhaustive
 async def test_exactly_the_committed_transactions_run_once(postgres):
     """Half of them are rolled back."""
     name, shipped = await postgres.create_database(), []

@@ -142,7 +142,7 @@ async def run(client, workflow, *args):
     return await (await client.start(workflow, *args)).result(timeout=120)
 
 
-@pytest.mark.exhaustive(every=3)
+@pytest.mark.exhaustive(every=5)
 @pytest.mark.parametrize("host", HOSTS)
 async def test_a_host_kills_spares_and_drains(project, host):
     """One worker goes through all of this, because its start is the dearest part."""

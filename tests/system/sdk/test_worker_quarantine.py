@@ -160,6 +160,7 @@ async def test_a_quarantined_execution_that_kills_its_process_spares_the_worker(
             assert await neighbour.result(timeout=30) == worker.pid
 
 
+@pytest.mark.exhaustive
 async def test_a_step_that_kills_two_workers_is_blocked_despite_progress(url: str, tmp_path: Path):
     """The log shows that two owners did not survive the step. The third worker runs it alone, survives,
     and blocks it.

@@ -6,6 +6,7 @@ from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 
 import asyncpg
+import pytest
 
 from loom.client.event_store import HttpEventStore
 from loom.client.http.timers import HttpTimerStore
@@ -78,6 +79,7 @@ async def test_with_redrives_disabled_a_contended_hint_stays_unacknowledged(
     assert await count_redrives(stack, parent) == 0
 
 
+@pytest.mark.exhaustive
 async def test_with_redrives_enabled_a_contended_hint_becomes_a_row(stack: Stack, store: HttpEventStore) -> None:
     """Negative control for I44 with re-drives disabled: the row is durable, so the hint is acknowledged."""
     parent, child = await park_parent_on_child(store)

@@ -3,6 +3,8 @@
 import asyncio
 import sys
 
+import pytest
+
 from loom.kernel import calls as c
 from loom_conformance import Subject
 from loom_conformance.harness import Harness
@@ -65,6 +67,7 @@ async def test_a_killed_sweep_deletes_nothing_that_the_archive_cannot_return(tmp
     assert deleted == {0, 2, 5}
 
 
+@pytest.mark.exhaustive
 async def test_deleting_before_the_entry_is_written_loses_a_log(tmp_path):
     """Negative control for killed sweeps. The last folder's sweep wasn't killed."""
     logs, folders = await kill_sweeps(tmp_path, "hasty")

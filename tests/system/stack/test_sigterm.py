@@ -83,6 +83,7 @@ async def count_outbox_rows(stack: Stack) -> int:
         await connection.close()
 
 
+@pytest.mark.exhaustive
 async def test_services_exit_within_thirty_seconds_with_a_dead_collector(stack: Stack) -> None:
     """The exporter delays the exit by at most 3 s."""
     left = await asyncio.to_thread(stop_services, stack)

@@ -91,6 +91,7 @@ async def count_overlooked_parents(store: HttpEventStore) -> int:
     )
 
 
+@pytest.mark.exhaustive
 @pytest.mark.parametrize("without_kafka", [{"LOOM_SWEEP_MS": NEVER_MS}], indirect=True, ids=["and without sweeps"])
 async def test_without_kafka_and_sweeps_parents_stay_parked(without_kafka: Stack) -> None:
     """Negative control for I38: all runnable work is done, and every parent waits for something that has happened.
