@@ -148,7 +148,7 @@ MUTANTS = {
         "messages_are_read_or_reported", 15, patch_function("list_left", lambda *_: (), queries)
     ),
     "withdrawal without effect": Mutant(
-        "withdrawn_requests_rest", 37, patch_decision(c.WithdrawMessage, _write_nothing)
+        "withdrawn_requests_rest", 375, patch_decision(c.WithdrawMessage, _write_nothing)
     ),
     "rerun that asks under the old key": Mutant("decisions_answer_their_question", 30, _REUSE_KEYS),
     "missed times without a record": Mutant(
