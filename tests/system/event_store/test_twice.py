@@ -101,7 +101,6 @@ async def effect(replicas: Replicas, path: Path, *stores: EventStore) -> tuple[l
     return answers, [after - was for after, was in zip(await replicas.measure(), before, strict=True)]
 
 
-@pytest.mark.exhaustive(every=5)
 @pytest.mark.asyncio(loop_scope="module")
 @pytest.mark.parametrize(
     "path", [path for path in PATHS if path.name not in NOT_RECOGNISED], ids=lambda path: path.name

@@ -22,7 +22,7 @@ FOLDERS = [f"tests/{tier}/{part}" for tier in ("unit", "integration", "system") 
 REPEATS_MAX = 50  # more failures aren't caused by a busy machine
 
 NO_MUTANTS = "not (test_a_mutant or test_each_guard_is_needed or test_each_rule_is_needed)"
-"""These tests break Loom on purpose, like those in the files of mutants. So they hold no behaviour."""
+"""Leaves out the mutants in ordinary test files, too."""
 
 PLANTED_CHANGE = "import loom\nloom.Context.continue_as_new = lambda *args: None\n"
 """The negative control: a Loom with all its names, whose workflows never continue as new."""
@@ -73,7 +73,7 @@ def _run_tests(tree: Path, stem: Path, *words: str) -> dict[str, Outcome]:
     log, report = stem.with_suffix(".log"), stem.with_suffix(".json")
     command = [sys.executable, "-m", "pytest", "-q", "--tb=short", "--continue-on-collection-errors"]
     command += ["-poutcomes_plugin", f"--outcomes={report}"]
-    command += ["--ignore-glob=*mutants.py"]
+    command += ["--ignore-glob=*mutants.py"]  # these break Loom on purpose, so they hold no behaviour
     with log.open("w") as file:
         done = subprocess.run([*command, *words], cwd=tree, env=environ(), stdout=file, stderr=file, check=False)
     if done.returncode not in (0, 1) or not report.exists():
