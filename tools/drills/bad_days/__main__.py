@@ -17,5 +17,5 @@ if __name__ == "__main__":
     names = [*TROUBLES, MIXES]
     command.add_argument("--only", nargs="+", choices=names, default=names, help="troubles to run")
     command.add_argument("--forms", nargs="+", choices=FORMS, default=FORMS, help="forms of Loom to run them on")
-    command.add_argument("--together", type=int, default=10, help="days that run side by side")
+    command.add_argument("--together", type=int, default=10, help="waiting days that run at once, beside one busy day")
     command.run(run_course)

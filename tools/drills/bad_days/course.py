@@ -46,6 +46,7 @@ class Course:
         self._services_url = services_url
         self._postgres = postgres
         self._room = asyncio.Semaphore(together)
+        self._busy_room = asyncio.Semaphore(1)  # several would starve the healthy orders of all days
         self._opening = asyncio.Lock()  # many starts at once would be a trouble of their own
         self._findings = Findings((ORDERS,))
 
@@ -55,7 +56,8 @@ class Course:
         return self._findings
 
     async def _run_day(self, name: str, form: str) -> None:
-        async with self._room, Day(self._folder / f"{name}-{form}", name, form) as day:
+        room = self._busy_room if TROUBLES[name].is_busy else self._room
+        async with room, Day(self._folder / f"{name}-{form}", name, form) as day:
             try:
                 async with self._opening:
                     await day.open(await self._locate_data(day), TROUBLES[name].options, TROUBLES[name].variables)

@@ -38,6 +38,8 @@ class Trouble:
     options: Mapping[str, object] = field(default_factory=dict)
     variables: Mapping[str, str] = field(default_factory=dict)
     """The environment of the first worker."""
+    is_busy: bool = False
+    """The trouble keeps a core busy, where the others mostly wait."""
 
 
 # Slow and absent APIs.
@@ -459,9 +461,9 @@ TROUBLES = {  # the longest first
     "refusing-api": Trouble(refuse_connections),
     "frozen-worker": Trouble(freeze_worker),
     "full-disk": Trouble(fill_disk, ("sqlite",)),
-    "backlog": Trouble(pause_backlog),
-    "hanging-parser": Trouble(hang_parser, options={"has_jobs": True, "concurrency": 1}),
-    "computing": Trouble(keep_cores_busy, options={"has_jobs": True}),
+    "backlog": Trouble(pause_backlog, is_busy=True),
+    "hanging-parser": Trouble(hang_parser, options={"has_jobs": True, "concurrency": 1}, is_busy=True),
+    "computing": Trouble(keep_cores_busy, options={"has_jobs": True}, is_busy=True),
     "leak": Trouble(leak_memory, options={"has_jobs": True}),
     "segfault": Trouble(crash_process, options={"has_jobs": True}),
     "lost-dns": Trouble(lose_dns, ("services",)),
