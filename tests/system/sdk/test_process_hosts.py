@@ -276,7 +276,9 @@ async def test_from_its_fourth_claim_a_job_blocks_at_the_memory_limit(project, w
         assert why.head.display_status == status
         if status == "blocked":
             assert "MemoryError" in why.sentence
-            assert "greedy.py:9" in why.sentence
+            # Python 3.15 may lack the memory for the traceback's last entry, and then only reports the caller.
+            has_lost_line = sys.version_info >= (3, 15) and "`return load()`" in why.sentence
+            assert "greedy.py:9" in why.sentence or has_lost_line
             assert "needs more than the 45 MiB" in why.sentence
             await client.resume(execution.id)
         assert await execution.result(timeout=120) == 1_500_000
