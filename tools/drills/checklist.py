@@ -17,7 +17,6 @@ from dataclasses import asdict, dataclass
 from pathlib import Path
 
 from tests.fixtures.paths import ROOT
-from tools.bench.document import format_table
 
 CHANGED_CALLS = "cancel_unbegun,lift_pause,run_now"
 """The calls whose rule or SQL has changed since the last release."""
@@ -30,7 +29,7 @@ DRILLS: Mapping[str, Sequence[str]] = {
     "jaeger": ("NAME=jaeger",),
     "slow-system": ("NAME=slow", "SLOW=system"),
     "slow-quick": ("NAME=slow", "SLOW=quick"),
-    "slow-long": ("NAME=slow", "SLOW=long"),
+    "slow-long": ("NAME=slow", "SLOW=long", "ARGS=--variants quick"),
     "versions": ("NAME=versions", "ARGS=--sample"),
     "laws": ("NAME=laws", "MINUTES=5", "PROGRAMS_OF_LAWS=50"),
     "conformance": ("NAME=conformance", "ARGS=--short"),
@@ -47,6 +46,7 @@ SOURCE = ("charts", "services", "shared", "tools/pins", "Dockerfile", "pyproject
 
 FOLDER = ROOT / ".loom-checklist"
 INTERRUPTED = 130
+ROW = "{:13}  {:8}  {:14}  {:>7}  {}"  # with a padded last column, one long line would wrap all rows in a terminal
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -147,14 +147,14 @@ def _read_last_line(log: Path) -> str:
 
 
 def _format_results(results: Mapping[str, Result | None]) -> str:
-    rows = []
+    rows = [["drill", "result", "commit", "minutes", "last line"]]
     for name, result in results.items():
         if result is None:
             rows.append([name, "outdated", "", "", "the source has changed since the drill began"])
         else:
             verdict = "passed" if result.has_passed else "FAILED"
             rows.append([name, verdict, result.commit, f"{result.minutes:.1f}", result.last_line])
-    return format_table(("drill", "result", "commit", "minutes", "last line"), rows)
+    return "\n".join(ROW.format(*row) for row in rows)
 
 
 def _ask_git(root: Path, *arguments: str) -> str:

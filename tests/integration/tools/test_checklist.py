@@ -35,9 +35,9 @@ def test_a_second_run_only_repeats_the_failed_drill(check, tmp_path, capsys):
     """The table has the drill's own last line, not that of make."""
     assert check() == (1, ["first", "second", "third"])
     first, second, _ = (line for line in capsys.readouterr().out.splitlines()[-5:-2])
-    assert first.endswith(" 3 passed |")
+    assert first.endswith(" 3 passed")
     assert "FAILED" in second
-    assert second.endswith(" 1 violation |")
+    assert second.endswith(" 1 violation")
 
     (tmp_path / "fixed").touch()
 

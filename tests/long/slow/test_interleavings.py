@@ -98,6 +98,7 @@ async def test_each_call_of_a_set_wins_or_loses_on_its_own(interleaving_server: 
     assert len(found.outcomes) >= found.orders
 
 
+@pytest.mark.exhaustive  # a release runs all mutants in the drill `interleavings`
 @pytest.mark.parametrize("mutant", [mutant for mutant in MUTANTS if mutant.exists], ids=lambda mutant: mutant.name)
 async def test_interleavings_catch_every_broken_store(postgres: Postgres, mutant: Mutant) -> None:
     """Negative control for the interleavings: each of these stores is wrong in some interleaving."""

@@ -5,6 +5,8 @@ import pytest
 from tools.drills.storm.course import storm
 from tools.drills.storm.forms import CONTROL, SHORT
 
+pytestmark = pytest.mark.exhaustive  # a release runs both storms in the drill `storm`
+
 
 @pytest.mark.parametrize("seed", [5])
 def test_short_storm_loses_nothing_and_every_parent_finishes_once(seed: int) -> None:
