@@ -57,6 +57,7 @@ async def interleaving_server(postgres: Postgres) -> AsyncIterator[Server]:
         yield server
 
 
+@pytest.mark.exhaustive(every=7)  # a release runs all pairs of its changed calls in the drill `interleavings`
 @pytest.mark.asyncio(loop_scope="module")
 @pytest.mark.parametrize("pair", PAIRS, ids=" x ".join)
 async def test_racing_calls_have_the_outcome_of_a_serial_order(

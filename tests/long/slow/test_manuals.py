@@ -5,8 +5,11 @@ import pytest
 from tests.compatibility.manuals.running import unpack_manual, why_failing
 from tests.compatibility.records import RECORDS
 
+BETWEEN = [pytest.param(record, marks=pytest.mark.exhaustive) for record in RECORDS[1:-1]]
+"""Each manual repeats most programs of the one before, so a release only runs the oldest and the newest."""
 
-@pytest.mark.parametrize("record", RECORDS, ids=lambda record: record.name)
+
+@pytest.mark.parametrize("record", [RECORDS[0], *BETWEEN, RECORDS[-1]], ids=lambda record: record.name)
 def test_programs_of_a_release_run(record, tmp_path):
     """tests/long/agents/test_releases.py runs those that need agent frameworks."""
     unpack_manual(record, tmp_path)
