@@ -22,7 +22,7 @@ CHANGED_CALLS = "cancel_unbegun,lift_pause,run_now"
 """The calls whose rule or SQL has changed since the last release."""
 
 DRILLS: Mapping[str, Sequence[str]] = {
-    "last-release": ("NAME=last-release",),
+    "last-release": ("NAME=last-release", "ARGS=--sample"),
     "bad-days": ("NAME=bad-days",),
     "upgrade": ("NAME=upgrade",),
     "storm": ("NAME=storm", "ARGS=--form short"),

@@ -66,6 +66,11 @@ def test_a_listed_test_must_fail():
     assert violation.startswith("a.py::listed passes")
 
 
+def test_a_listed_test_may_pass_in_a_sample():
+    """The variant that fails may be one of those that the sample leaves out."""
+    assert JUDGE.assess([Outcome(test="a.py::listed[1]")], is_sample=True).violations == []
+
+
 def test_moved_names_must_leave_most_tests():
     """A broken fixture is no proof."""
     (violation,) = JUDGE.assess([*PASSES, Outcome(test="a.py", error=GONE, count=3)]).violations

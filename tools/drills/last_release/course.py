@@ -28,7 +28,7 @@ PLANTED_CHANGE = "import loom\nloom.Context.continue_as_new = lambda *args: None
 """The negative control: a Loom with all its names, whose workflows never continue as new."""
 
 
-def run_course(folder: Path, paths: Sequence[str], workers: int) -> Findings:
+def run_course(folder: Path, paths: Sequence[str], workers: int, sample: bool) -> Findings:
     """Run the tests and the negative control, and judge each outcome."""
     record = RECORDS[-1]
     tree = _make_tree(commit_of(record), folder / "release")
@@ -39,14 +39,15 @@ def run_course(folder: Path, paths: Sequence[str], workers: int) -> Findings:
     )
 
     print(f"running the tests of {record.name} on today's source", flush=True)
-    outcomes = _run_tests(tree, folder / "tests", f"-n{workers}", f"-k{NO_MUTANTS}", *paths)
+    form = ["--sample"] if sample else []
+    outcomes = _run_tests(tree, folder / "tests", f"-n{workers}", f"-k{NO_MUTANTS}", *form, *paths)
 
     # Some old tests have time limits, and can't be mended. A change of behaviour fails again when its test runs alone.
     failed = [each.test for each in outcomes.values() if judge.is_unexpected(each) and "::" in each.test]
     repeated = {}
     if 0 < len(failed) <= REPEATS_MAX:
         repeated = _run_tests(tree, folder / "repeats", *failed)
-    findings = judge.assess((outcomes | repeated).values())
+    findings = judge.assess((outcomes | repeated).values(), is_sample=sample)
     for outcome in repeated.values():
         if outcome.error is None:
             print(f"passed only when repeated: {outcome.test}")

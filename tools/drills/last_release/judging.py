@@ -48,7 +48,7 @@ class Judge:
         self._expected = expected
         self._surface = [f".{name.replace(' > ', '.')}." for name in surface]
 
-    def assess(self, outcomes: Iterable[Outcome]) -> Findings:
+    def assess(self, outcomes: Iterable[Outcome], *, is_sample: bool = False) -> Findings:
         """Count the outcomes, and return a violation for each unlisted difference and each needless entry."""
         findings = Findings(needed=(PASSED, PLANTED))
         passing: set[str] = set()
@@ -66,7 +66,9 @@ class Judge:
             else:
                 findings.violations.append(f"{outcome.test}: {outcome.error:.200}")
 
-        for test in sorted(self._expected.keys() & (passing - failing)):
+        # A sample may lack the one variant of a listed test that fails.
+        needless = set() if is_sample else self._expected.keys() & (passing - failing)
+        for test in sorted(needless):
             # The entry would hide the next change of this behaviour.
             findings.violations.append(f"{test} passes: remove it from differences.toml")
         if findings.counts[MOVED] > MOVED_SHARE_MAX * findings.counts.total():

@@ -19,8 +19,15 @@ _outcomes: dict[str, dict[str, Any]] = {}
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
-    """Add the option `--outcomes`."""
+    """Add the options `--outcomes` and `--sample`."""
     parser.addoption("--outcomes", type=Path, help="the file for the outcomes")
+    parser.addoption("--sample", action="store_true", help="leave out the exhaustive variants")
+
+
+def pytest_sessionstart(session: pytest.Session) -> None:
+    """Choose the sample this late, because the release ignores `--variants` beside paths or `-k`."""
+    if session.config.getoption("sample"):
+        session.config.option.variants = "quick"
 
 
 def pytest_collectreport(report: pytest.CollectReport) -> None:
