@@ -1,4 +1,4 @@
-"""Pauses on Postgres: the guard in the function that resumes, and the lock that gives each hold its own place."""
+"""Pauses on Postgres: the guard in the function that resumes, and the locks of holds, resumes and lifts."""
 
 import asyncio
 from importlib.resources import files
@@ -7,10 +7,13 @@ import asyncpg
 import pytest
 
 from loom.kernel import calls as c
+from loom.kernel.model.parks import make_pause_wait
+from loom.kernel.store.pauses import AHEAD_MS
 from loom_conformance import Subject
 from loom_conformance import pauses as cases
 from loom_conformance.checks import Broken
 from loom_conformance.harness import Harness
+from loom_event_store.postgres import kernel_decisions
 from loom_event_store.postgres.store import PostgresEventStore
 from tests.fixtures.event_stores import migrated_database
 from tests.fixtures.waiting import until
@@ -22,6 +25,7 @@ SELECT count(*) FROM pg_locks
     SELECT oid FROM pg_database WHERE datname = current_database()
  ))
 """
+BLOCKED = "SELECT count(*) FROM pg_locks WHERE pg_backend_pid() = ANY(pg_blocking_pids(pid)) AND NOT granted"
 
 
 @pytest.fixture
@@ -65,3 +69,56 @@ async def test_holds_and_a_lift_that_have_read_the_same_pause_lose_no_write(site
 
     assert await owner.fetchval("SELECT held FROM event_store.pauses WHERE until IS NOT NULL") == 2
     assert sorted(row["place"] for row in await owner.fetch("SELECT place FROM event_store.holds")) == [0, 1]
+
+
+async def hold_ten(harness):
+    """Return a lift with one turn each second, and the last of the executions that its pause holds."""
+    target = {"namespace": harness.namespace, "scope": "step", "name": "ship"}
+    await harness.store.ask(c.SetPause(**target))
+    for _ in range(10):
+        last = await harness.start_owned()
+        await harness.store.ask(c.AddHold(**last.as_owner, pause=1))
+        await last.park(make_pause_wait(1))
+    return c.LiftPause(**target, rate=1), last
+
+
+async def test_a_resume_waits_for_a_lift_that_has_seen_its_park(site):
+    """The lift has kept a turn for the execution, so the resume must delay the execution until then."""
+    harness, owner = site
+    lift, last = await hold_ten(harness)
+
+    async def has_resume_arrived():
+        return resuming.done() or await owner.fetchval(WAITING) == 2
+
+    async with owner.transaction():
+        await owner.execute("SELECT FROM event_store.pauses FOR UPDATE")
+        lifting = asyncio.create_task(harness.store.ask(lift))
+        await until(lambda: owner.fetchval(BLOCKED))
+        resuming = asyncio.create_task(last.resume(make_pause_wait(1).id))
+        await until(has_resume_arrived)
+    lifted, _ = await asyncio.gather(lifting, resuming)
+
+    assert ((await last.head()).not_before or 0) >= lifted.until + AHEAD_MS
+
+
+async def test_a_resume_sees_the_end_of_a_pause_that_is_later_than_its_own_clock(site):
+    """The resume has read the clock, and then waits for the holds while the whole lift happens."""
+    harness, owner = site
+    lift, last = await hold_ten(harness)
+
+    async with owner.transaction():
+        await owner.execute("LOCK TABLE event_store.holds")
+        resuming = asyncio.create_task(last.resume(make_pause_wait(1).id))
+        await until(lambda: owner.fetchval(BLOCKED))
+        lifted = await harness.store.ask(lift)
+    await resuming
+
+    assert ((await last.head()).not_before or 0) >= lifted.until + AHEAD_MS
+
+
+async def test_a_resume_that_keeps_its_first_clock_overlooks_the_lift(site, monkeypatch):
+    """Negative control. The drill `interleavings` has that of the lock."""
+    monkeypatch.setattr(kernel_decisions, "_BEFORE_CLOCK", ())
+
+    with pytest.raises(AssertionError):
+        await test_a_resume_sees_the_end_of_a_pause_that_is_later_than_its_own_clock(site)

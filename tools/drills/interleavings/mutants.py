@@ -9,6 +9,7 @@ from dataclasses import dataclass, field
 from functools import partial
 from typing import Any
 
+from loom.kernel.rules import pauses
 from loom_event_store.postgres import kernel_decisions
 from loom_event_store.postgres.view import LockedView, PostgresView
 from tests.fixtures.mutants.patches import patch_function
@@ -375,6 +376,11 @@ MUTANTS = (
         "a rollout without the lock of its queue",
         (_make_meeting(scenarios.withdrawn_version, ("set_rollout", 0), ("roll_back", 0)),),
         around=patch_function("lock_queue", lambda view, queue_ref: None, PostgresView),
+    ),
+    Mutant(
+        "a resume that overlooks the lift of its pause",
+        (_make_meeting(scenarios.paused_step, ("resume", 0), ("lift_pause", 0)),),
+        around=patch_function("_await_lift", lambda view, pause, now: pause, pauses),
     ),
     Mutant(
         "a schedule without its lock",

@@ -47,8 +47,11 @@ from loom_servicekit.database.postgres import Connection
 LOCK_ROUNDS_MAX = 5
 """How often a call takes its locks before it fails with Busy, because others changed its rows during each wait."""
 
-_COUNTS_OF_SLOTS = ("rooms", "running_holders", "count_owned")
-"""A claim reads the clock after these statements. Otherwise its lease would begin before its slot became free."""
+_BEFORE_CLOCK = ("rooms", "running_holders", "count_owned", "lock_pauses")
+"""A call reads the clock again after these statements.
+
+Otherwise a claim's lease would begin before its slot became free, and a pause that was just lifted would be in force.
+"""
 
 Heads = Mapping[Name, Head | None]
 Decide = Callable[[StoreView, TxContext], Change | Refusal]
@@ -308,7 +311,7 @@ async def _decide(
             return await statements.compute(lambda: decider(view, contexts.make_context()))
         except Unread as question:
             await view.answer(question, statements)
-            if question.statement in _COUNTS_OF_SLOTS:
+            if question.statement in _BEFORE_CLOCK:
                 await contexts.read(statements)
         except Unnumbered:
             await contexts.read_new_heads(statements)

@@ -249,8 +249,20 @@ def list_turns(view: View, after: int, limit: int) -> list[tuple[int, c.Due]]:
 def delay_until_turn(changes: ChangeBuilder, number: int) -> None:
     """Keep workers from claiming a resumed execution before its turn after this pause."""
     now = changes.tx.now
-    for row, pause in changes.view.holds((changes.head.chain,)):
-        if row.pause == number and not is_in_force(pause, now):
+    for row, seen in changes.view.holds((changes.head.chain,)):
+        if row.pause != number:
+            continue
+        pause = _await_lift(changes.view, seen, now)
+        if not is_in_force(pause, now):
             delay_ms = min(locate_turn(pause, row.place) - now, AHEAD_MS)
             if delay_ms > 0:
                 changes.update_head(not_before=Instant(now + delay_ms), delay_ms=delay_ms)
+
+
+def _await_lift(view: View, pause: c.Pause, now: Instant) -> c.Pause:
+    """Return the pause as a lift under way leaves it. That lift keeps a turn for the park, which it still sees."""
+    if not is_in_force(pause, now):
+        # A sweep only resumes after the end, so its resumes don't queue up for the lock.
+        return pause
+    view.lock_pauses(pause.namespace)
+    return view.pause(pause.namespace, pause.number) or pause
