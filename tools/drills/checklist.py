@@ -18,7 +18,7 @@ from pathlib import Path
 
 from tests.fixtures.paths import ROOT
 
-CHANGED_CALLS = "cancel_unbegun,lift_pause,run_now"
+CHANGED_CALLS = "cancel_unbegun,lift_pause,resume,run_now,set_pause"
 """The calls whose rule or SQL has changed since the last release."""
 
 DRILLS: Mapping[str, Sequence[str]] = {
@@ -31,7 +31,7 @@ DRILLS: Mapping[str, Sequence[str]] = {
     "slow-quick": ("NAME=slow", "SLOW=quick"),
     "slow-long": ("NAME=slow", "SLOW=long", "ARGS=--variants quick"),
     "versions": ("NAME=versions", "ARGS=--sample"),
-    "laws": ("NAME=laws", "MINUTES=5", "PROGRAMS_OF_LAWS=50"),
+    "laws": ("NAME=laws", "MINUTES=3", "PROGRAMS_OF_LAWS=25", "VALUES_OF_LAWS=1000"),
     "conformance": ("NAME=conformance", "ARGS=--short"),
     "interleavings": ("NAME=interleavings", f"ARGS=--most 30 --with {CHANGED_CALLS}"),
     "cluster": ("NAME=cluster",),

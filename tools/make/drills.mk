@@ -1,8 +1,9 @@
 # The long proofs. `make drill NAME=storm` runs the target drill-storm.
 
-# How long the drill `laws` runs the simulation, and how many random programs it then checks.
+# How long the drill `laws` runs the simulation, and how many random programs and values it then checks.
 MINUTES ?= 15
 PROGRAMS_OF_LAWS ?= 500
+VALUES_OF_LAWS ?= 5000
 
 # The parts of the drill `slow`: tests/long/slow, and the variants that CI leaves out of the quick and the system tests.
 SLOW ?= $(if $(ARGS),long,long quick system)
@@ -32,7 +33,7 @@ drill-real-shop: .postgres ## Check the same books with real processes, threads 
 
 drill-laws: $(DEV) ## Simulate all of Loom for MINUTES=15, then check 500 random workflows and 5,000 values; ARGS="-k crash" only checks one law of these
 	$(if $(ARGS),,@$(MAKE) drill-simulation ARGS="--minutes $(MINUTES)")
-	LOOM_TEST_PROGRAMS=$(PROGRAMS_OF_LAWS) LOOM_TEST_VALUES=5000 $(call pytest,tests/system/sdk/test_replay_laws.py tests/system/sdk/test_rerun_law.py tests/unit/sdk/client/values/test_values_law.py tests/unit/sdk/client/values/test_columns.py) -p no:logging --timeout 7200
+	LOOM_TEST_PROGRAMS=$(PROGRAMS_OF_LAWS) LOOM_TEST_VALUES=$(VALUES_OF_LAWS) $(call pytest,tests/system/sdk/test_replay_laws.py tests/system/sdk/test_rerun_law.py tests/unit/sdk/client/values/test_values_law.py tests/unit/sdk/client/values/test_columns.py) -p no:logging --timeout 7200
 
 drill-killpoints: ## Kill a worker before and after each write of a workflow, and list the repeated effects
 drill-neighbours: ## Check that executions that kill or block their worker don't harm others
