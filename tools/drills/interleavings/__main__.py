@@ -96,8 +96,8 @@ def _run_all(postgres: Postgres, options: argparse.Namespace) -> int:
     reports = complete_parts(postgres, parts, journal, jobs=options.jobs, most=options.most)
     _print_results(reports)
     _print_former_violations(journal, reports)
-    _print_summary(parts, reports, options.most)
-    _print(f"commit {commit} · sources {sources} · --most {options.most}")
+    _print(f"\ncommit {commit} · sources {sources} · --most {options.most}")
+    _print_summary(parts, reports, options.most)  # the table of a release shows the last line
     return int(len(reports) < len(parts) or any(report.violations for report in reports))
 
 
@@ -206,7 +206,7 @@ def _print_former_violations(journal: Journal, reports: Iterable[Report]) -> Non
 def _print_summary(parts: Sequence[Part], reports: Sequence[Report], most: int) -> None:
     pairs = _select(reports, "pair")
     _print(
-        f"\n{sum(report.bounded for report in pairs)} of {len(pairs)} pairs have more than {most} interleavings"
+        f"{sum(report.bounded for report in pairs)} of {len(pairs)} pairs have more than {most} interleavings"
         f" (with a read: {min(most, OF_READS)}). Of these, only interleavings that continue each session at most"
         f" {SWITCHES} times ran, those with the fewest switches first"
     )
