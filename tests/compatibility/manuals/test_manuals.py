@@ -8,7 +8,7 @@ from tests.compatibility.records import RECORDS
 
 @pytest.mark.parametrize("record", [RECORDS[0], RECORDS[-1]], ids=lambda record: record.name)
 def test_programs_without_a_server_run(record, tmp_path):
-    """The releases between have nearly the same programs. tests/long/slow/test_manuals.py runs all of them."""
+    """The releases between have nearly the same programs. The drill `slow` runs all of them."""
     unpack_manual(record, tmp_path)
 
     if output := why_failing(tmp_path, "-o", f"python_files={' '.join(QUICK)}"):

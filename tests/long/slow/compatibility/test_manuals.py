@@ -1,4 +1,7 @@
-"""The examples and the manual of each release run on today's code, also those that need processes or Postgres."""
+"""The examples and the manual of each release run on today's code, also those that need processes or Postgres.
+
+Each takes minutes. Their folder sorts first, or one process would run them alone at the end of the drill.
+"""
 
 import pytest
 
