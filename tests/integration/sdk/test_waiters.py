@@ -190,6 +190,23 @@ async def test_a_slow_service_sends_each_line_that_is_due(store, monkeypatch):
         assert len([first, *[line async for line in lines]]) == 101
 
 
+async def test_an_end_between_two_shared_requests_is_read_first(store):
+    """No request was there to hear of it. Among ten thousand others, its turn to be read would come after seconds."""
+    await start(store, "a", "b", "other")
+    async with (
+        serve_store(store) as server,
+        loom.Client(server.url) as client,
+        httpx.AsyncClient(base_url=server.url, trust_env=False) as http,
+    ):
+        body = {"items": [{"execution_id": "other"}], "wait_ms": 10_000}
+        async with http.stream("POST", "/v1/namespaces/default/ends", json=body):
+            await client.fail("a", "between")
+            body = {"items": [{"execution_id": id} for id in ("a", *"b" * 100)]}  # the last ones are read first
+            response = await http.post("/v1/namespaces/default/ends", json=body)
+
+    assert json.loads(response.text.splitlines()[0])["call"] == 0
+
+
 async def test_shared_requests_have_a_memory_limit_of_their_own(store, monkeypatch):
     """Their bodies leave room for those of other polls, and the limit is freed with each response."""
     monkeypatch.setattr(results, "ROOM_BYTES", 3_000_000)

@@ -56,11 +56,11 @@ async def wait_and_call(client):
         await asyncio.sleep(0.05)
 
     try:
-        settling = asyncio.create_task(end(0))  # takes until the event store has got to all waiters
+        settling = asyncio.create_task(end(0))  # may take until the event store has got to all waiters
         while not settling.done():
             await measure(client.start("w"))
         await settling
-        ends_at = time.monotonic() + 11
+        ends_at = time.monotonic() + 21  # in which each waiter asks again twice
         while time.monotonic() < ends_at:
             await measure(client.start("w"))
             await measure(end(len(times) * 37 % EXECUTIONS))

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import asyncio
-from collections import defaultdict
+from collections import OrderedDict, defaultdict
 from collections.abc import Callable, Hashable, Iterable, Iterator
 from contextlib import AbstractContextManager, contextmanager, suppress
 from operator import attrgetter
@@ -24,6 +24,7 @@ from loom_servicekit.http.hang_ups import wait_for_hang_up
 OPEN_S = 10.0  # at most, whatever the caller asks for: Envoy gives up on a response after 15 s
 LOOK_AGAIN_S = 2.0  # the longest delay if a hint is lost
 GROUPED_MAX = 10_000  # if more executions with a group run at once, hints announce the slots of the oldest
+ENDED_MAX = 10_000  # after so many later ends, an execution is no longer read before the others of a new request
 
 _Subject = tuple[str, str, str]  # `claims`, `events`, `end`, `news` or `replies`; the namespace; the queue or execution
 _Poll = c.ClaimRunnable | c.ReadEvents | c.ReadNews | c.ReadReply
@@ -85,6 +86,7 @@ class LongPolls:
         )
         self._polled: dict[str, set[str]] = {}  # by namespace: the queues that polls for claims wait for
         self._watchers: dict[_Subject, set[Callable[[str], None]]] = {}  # see `watch_ends`
+        self._ended: OrderedDict[_Subject, None] = OrderedDict()  # what may have ended lately, the oldest first
         self._grouped: dict[tuple[str, str], str] = {}  # the queues of executions with a slot that polls got here
         self.stopping = False
         self._subscription: Subscription | None = None
@@ -130,8 +132,14 @@ class LongPolls:
             self._notify(("claims", namespace, queue))
 
     def watch_ends(self, namespace: str, ids: Iterable[str], on_end: _Watcher) -> AbstractContextManager[None]:
-        """Call `on_end` with the id of each of these executions that may have ended. A lost hint isn't made up for."""
-        return self._watch({("end", namespace, execution_id) for execution_id in ids}, on_end)
+        """Call `on_end` with the id of each of these executions that may have ended. A lost hint isn't made up for.
+
+        Recent ends are reported at once, because they may have come between two requests of the same caller.
+        """
+        subjects = {("end", namespace, execution_id) for execution_id in ids}
+        for _, _, execution_id in self._ended.keys() & subjects:
+            on_end(execution_id)
+        return self._watch(subjects, on_end)
 
     def watch_changes(self, namespace: str, execution_id: str, on_change: _Watcher) -> AbstractContextManager[None]:
         """Call `on_change` whenever a poll for the execution's events would wake up, also when the service stops."""
@@ -224,10 +232,18 @@ class LongPolls:
             self.looks.forget_queues(namespace)
         elif what == "end":
             self.looks.forget_running(namespace, name)
+            self._track_ended(subject)
         for queue in self._queues[subject].values() if subject in self._queues else ():
             queue.notify_next()
         for on_end in self._watchers.get(subject, ()):
             on_end(name)
+
+    def _track_ended(self, subject: _Subject) -> None:
+        if not self._watchers:
+            return  # without other requests, a new one is read in full within a moment
+        self._ended[subject] = None
+        if len(self._ended) > ENDED_MAX:
+            self._ended.popitem(last=False)
 
     async def _keep_open(self, call: _Poll, receive: Receive) -> _Found:
         clock = asyncio.get_running_loop()
