@@ -40,6 +40,7 @@ async def test_a_file_written_during_its_import_has_changed(tmp_path: Path) -> N
     during, future = tmp_path / "during.py", tmp_path / "future.py"
     for path in (during, future):
         path.touch()
+    os.utime(during, (time.time() - 0.005,) * 2)  # the kernel's timestamps lag, by an amount that varies with the load
     os.utime(future, (time.time() + 3600,) * 2)
 
     assert await look(sources, future) is None
