@@ -3,6 +3,7 @@
 import asyncio
 import os
 import traceback
+from urllib.parse import urlsplit
 
 import pytest
 
@@ -16,6 +17,7 @@ from loom_servicekit.database.migrations import DatabaseUnreachable, migrate
 from loom_servicekit.database.postgres import open_pool
 from loom_servicekit.database.schema_check import SchemaCheck
 from tests.fixtures.pgbouncer import running_pgbouncer
+from tests.fixtures.ports import keepable_ports
 from tests.fixtures.postgres_secured import write_certificate
 from tests.fixtures.waiting import PATIENCE_S, await_new_round
 
@@ -63,6 +65,15 @@ async def test_parameters_of_providers_connect_over_tls(secured, url, query, mon
     monkeypatch.setenv("SSL_CERT_FILE", str(secured.ca_file))
 
     assert await fetch(f"{url}?{query}", IS_ENCRYPTED) is True
+
+
+async def test_a_url_of_sqlalchemy_connects_over_tls(url):
+    """Its first host is down, and the server knows none of its parameters."""
+    parts = urlsplit(url)
+    login, _, host = parts.netloc.rpartition("@")
+    query = f"host=127.0.0.1:{keepable_ports(1)[0]}&host={host}&ssl=require&prepared_statement_cache_size=0"
+
+    assert await fetch(f"postgresql+asyncpg://{login}@{parts.path}?{query}", IS_ENCRYPTED) is True
 
 
 async def test_settings_in_a_url_still_reach_the_server(url):

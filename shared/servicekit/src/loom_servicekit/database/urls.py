@@ -14,10 +14,11 @@ from urllib.parse import quote, unquote
 
 from pydantic import AfterValidator
 
+from loom.client import database_store
 from loom.variables import KEEPS_FILE
 
 CONNECT_S = 5.0
-SCHEME = r"^postgres(ql)?://"
+SCHEME = f"^{database_store.SCHEME.pattern}"
 ENCODE = "percent-encode special characters in the password, such as # as %23, / as %2F, ? as %3F, @ as %40, % as %25"
 
 WITHOUT_EFFECT = frozenset(
@@ -27,6 +28,8 @@ WITHOUT_EFFECT = frozenset(
         *("fallback_application_name", "load_balance_hosts", "sslcompression", "sslsni"),
         # of Prisma, node-postgres and Supabase
         *("connection_limit", "pgbouncer", "pool_timeout", "schema", "supa", "uselibpqcompat"),
+        # of SQLAlchemy and its drivers
+        *("async_fallback", "prepare_threshold", "prepared_statement_cache_size", "statement_cache_size"),
     }
 )
 """Parameters that are dropped. The driver sends those that it doesn't know to the server, which rejects them.
@@ -70,12 +73,12 @@ def parse_url(url: str) -> Target:
     found = _URL.fullmatch(url)
     if found is None or _may_split_password(found):
         raise InvalidUrl(f"the database's URL can't be parsed: check its host and port, and {ENCODE}")
-    pairs = (pair.partition("=") for pair in (found["query"] or "").split("&"))
-    given = {name: value for name, _, value in pairs if value and name not in WITHOUT_EFFECT}
+    given = _read_parameters(found["query"] or "")
     connect_s = _read_timeout(given.pop("connect_timeout", "0"))
     wants_binding = given.pop("channel_binding", None) == "require"
     role = unquote(given.pop("assume_role", "")) or None
-    if "," in found["place"].partition("/")[0] and not os.environ.get("PGTARGETSESSIONATTRS"):
+    hosts = found["place"].partition("/")[0] or given.get("host", "")
+    if "," in hosts and not os.environ.get("PGTARGETSESSIONATTRS"):
         given.setdefault("target_session_attrs", "read-write")  # or each new connection may go to a demoted primary
     query = "&".join(f"{name}={value}" for name, value in _translate_security(given, wants_binding).items())
     login = (found["login"] or "").replace("[", "%5B").replace("]", "%5D")  # or the driver takes them for IPv6
@@ -113,6 +116,21 @@ def _may_split_password(found: re.Match[str]) -> bool:
     return is_bare and re.search(r"(?:^|&)(?!user=|password=)[^&]*@", found["query"] or "") is not None
 
 
+def _read_parameters(query: str) -> dict[str, str]:
+    """Return the parameters that have a value and an effect."""
+    given: dict[str, str] = {}
+    for pair in query.split("&"):
+        name, _, value = pair.partition("=")
+        if not value or name in WITHOUT_EFFECT:
+            continue
+        if name == "host" and name in given:
+            # SQLAlchemy repeats the parameter for each host. With the last one alone, a failover would be an outage.
+            given[name] += f",{value}"
+        else:
+            given[name] = value
+    return given
+
+
 def _read_timeout(text: str) -> float:
     """Return the seconds of `connect_timeout`. For libpq, 0 means no limit, but Loom always has one."""
     if not re.fullmatch(r"-?[0-9]{1,9}", text):
@@ -125,9 +143,9 @@ def _translate_security(given: dict[str, str], wants_binding: bool) -> dict[str,
     kept = dict(given)
     if kept.get("gssencmode") in ("disable", "prefer"):
         del kept["gssencmode"]
-    if kept.get("ssl") == "true":
-        del kept["ssl"]
-        kept["sslmode"] = _raise_mode(kept, "require")
+    if "ssl" in kept:
+        least = _read_ssl(kept.pop("ssl"))
+        kept["sslmode"] = _raise_mode(kept, least)
     if kept.get("sslrootcert", os.environ.get("PGSSLROOTCERT")) == "system":  # anyone gets a certificate from these
         kept |= {"sslrootcert": _locate_system_roots(), "sslmode": _raise_mode(kept, "verify-full")}
     if wants_binding:
@@ -136,12 +154,20 @@ def _translate_security(given: dict[str, str], wants_binding: bool) -> dict[str,
     return kept
 
 
+def _read_ssl(text: str) -> str:
+    """Return the mode in the parameter `ssl`, which is SQLAlchemy's name for `sslmode` with asyncpg."""
+    mode = "require" if text == "true" else text.replace("_", "-")
+    if mode not in _MODES:
+        raise InvalidUrl(f"ssl in the database's URL isn't valid: use true, or one of {', '.join(_MODES)}")
+    return mode
+
+
 def _raise_mode(given: dict[str, str], least: str) -> str:
-    return max(_read_mode(given), least, key=_MODES.index)
+    return max(_read_mode(given, default=least), least, key=_MODES.index)
 
 
-def _read_mode(given: dict[str, str]) -> str:
-    mode = (given.get("sslmode") or os.environ.get("PGSSLMODE") or "prefer").replace("_", "-")
+def _read_mode(given: dict[str, str], default: str = "prefer") -> str:
+    mode = (given.get("sslmode") or os.environ.get("PGSSLMODE") or default).replace("_", "-")
     if mode not in _MODES:
         raise InvalidUrl(f"sslmode in the database's URL, or PGSSLMODE, isn't valid: use one of {', '.join(_MODES)}")
     return mode
