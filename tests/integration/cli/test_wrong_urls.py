@@ -3,9 +3,11 @@
 import asyncio
 import json
 import ssl
+import subprocess
 from contextlib import asynccontextmanager
 from io import StringIO
 
+import httpx
 import pytest
 
 from loom_cli.frame.command import connect
@@ -13,6 +15,7 @@ from loom_cli.running import run
 from loom_servicekit.http.problems import respond_to_unrouted
 from tests.fixtures.certificates import write_self_signed_certificate
 from tests.fixtures.cli.processes import loom
+from tests.fixtures.paths import ROOT
 
 
 @asynccontextmanager
@@ -35,18 +38,23 @@ async def problem_at(url):
     return json.loads(stderr.getvalue())
 
 
-async def test_an_untrusted_certificate_has_a_fix_that_works(tmp_path):
-    """With the variable, the request reaches the server."""
-    file = write_self_signed_certificate(tmp_path / "server.pem")
+async def test_an_untrusted_certificate_has_a_fix_that_works(tmp_path, monkeypatch):
+    """With the manual's commands, the request reaches the server, and a job's httpx keeps the public authorities."""
+    file = write_self_signed_certificate(tmp_path / "our-ca.pem")
+    section = (ROOT / "docs/operating.md").read_text().partition("### A private authority")[2]
+    commands = section.split("```")[1].removeprefix("shell")
+    trusted = subprocess.check_output(["sh", "-ec", f"{commands}printenv SSL_CERT_FILE"], cwd=tmp_path, text=True)
     context = ssl.create_default_context(ssl.Purpose.CLIENT_AUTH)
     context.load_cert_chain(file)
 
     async with responding(418, context=context) as address:
         url = f"https://{address}"
         problem = await problem_at(url)
-        fixed = await asyncio.to_thread(loom, "list", "--url", url, cwd=tmp_path, SSL_CERT_FILE=str(file))
+        monkeypatch.setenv("SSL_CERT_FILE", trusted.strip())
+        fixed = await asyncio.to_thread(loom, "list", "--url", url, cwd=tmp_path)
 
-    assert "set SSL_CERT_FILE" in problem["detail"]
+    assert "to a copy of the public ones, and set SSL_CERT_FILE" in problem["detail"]
+    assert len(httpx.create_ssl_context().get_ca_certs()) > 1
     assert problem["next"] is None
     assert "status 418" in fixed.stderr
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import ipaddress
 import logging
 import re
 from collections.abc import Callable, Mapping
@@ -147,6 +148,16 @@ def drop_login(url: str) -> str:
 def name_server(url: str) -> str:
     """Return the host and port of a URL, for messages."""
     return re.split(r"[/?#]", drop_login(url).split("://", 1)[-1])[0]
+
+
+def is_loopback(host: str) -> bool:
+    """Return whether the host, given without a port, is a name or address of loopback."""
+    if host == "localhost":
+        return True
+    try:
+        return ipaddress.ip_address(host).is_loopback
+    except ValueError:
+        return False
 
 
 def explain_invalid_url(url: str) -> str:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from urllib.parse import urlsplit
 
 from loom import errors as e
-from loom.client.http.transport import HandshakeFailed, Unreachable
+from loom.client.http.transport import HandshakeFailed, ProxyFailed, Unreachable
 from loom.kernel.model.heads import Status
 from loom.kernel.text.commands import Commands
 from loom.variables import drop_login
@@ -15,6 +15,8 @@ DEFAULT_PORT = 7300
 CHECK_URL = "check that --url or LOOM_URL has the event store's port and path prefix, without /v1 or /console"
 _OF_OTHERS = ("LOOM_RETENTION_URL", "LOOM_ARCHIVE", "after it was archived", "the bucket of large values")
 """Signs of an error in retention or a bucket, so the event store has responded."""
+_WITH_FIX = (HandshakeFailed, ProxyFailed)
+"""Failed connections whose message says what to do."""
 
 
 def exit_of_error(error: e.LoomError) -> Exit:
@@ -85,11 +87,11 @@ def advise(error: e.LoomError, url: str | None = None, commands: Commands | None
 
 def is_server_absent(error: e.StoreUnavailable) -> bool:
     """Return whether nothing accepted the connection. Only then can it help to start a server."""
-    return isinstance(error.__cause__, Unreachable) and not isinstance(error.__cause__, HandshakeFailed)
+    return isinstance(error.__cause__, Unreachable) and not isinstance(error.__cause__, _WITH_FIX)
 
 
 def _advise_present_server(error: e.StoreUnavailable) -> str | None:
-    return None if isinstance(error.__cause__, HandshakeFailed) else f"if the error persists, {CHECK_URL}"
+    return None if isinstance(error.__cause__, _WITH_FIX) else f"if the error persists, {CHECK_URL}"
 
 
 def _advise_server(url: str, commands: Commands) -> str:

@@ -8,8 +8,8 @@ from typing import Annotated
 
 from pydantic import Field
 
+from loom.variables import is_loopback
 from loom_servicekit.access.claims import PersonalClaims, parse_group_scopes
-from loom_servicekit.http.hosts import is_loopback
 
 _HOW_TO_FIX = "set LOOM_ACCESS_KEYS to a file that `loom key create` wrote, or LOOM_ACCESS_JWKS for tokens"
 

@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-import ipaddress
 from functools import lru_cache
 from urllib.parse import urlsplit
 
 from starlette.types import ASGIApp, Receive, Scope, Send
 
 from loom.errors import Forbidden
+from loom.variables import is_loopback
 from loom_servicekit.http.headers import Headers
 from loom_servicekit.http.problems import problem_response
 
@@ -32,16 +32,6 @@ class LoopbackHosts:
         if scope["type"] == "http" and not _is_ours(scope["headers"]):
             return await problem_response(Forbidden(_REFUSAL), scope["path"])(scope, receive, send)
         await self._app(scope, receive, send)
-
-
-def is_loopback(host: str) -> bool:
-    """Return whether the host, given without a port, is a name or address of loopback."""
-    if host == "localhost":
-        return True
-    try:
-        return ipaddress.ip_address(host).is_loopback
-    except ValueError:
-        return False
 
 
 def _is_ours(headers: Headers) -> bool:

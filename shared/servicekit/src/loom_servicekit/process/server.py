@@ -16,7 +16,8 @@ from fastapi import FastAPI
 from starlette.middleware import Middleware
 from uvicorn.middleware.proxy_headers import ProxyHeadersMiddleware
 
-from loom_servicekit.http.hosts import LoopbackHosts, is_loopback
+from loom.variables import is_loopback
+from loom_servicekit.http.hosts import LoopbackHosts
 from loom_servicekit.http.protocol import HttpProtocol
 from loom_servicekit.process.draining import close_after_responses, wait_for_clients
 

@@ -13,7 +13,8 @@ from typing import Any, Self
 import aiohttp
 from yarl import URL
 
-from loom.client.http.transport import HandshakeFailed, HungUp, NoResponse, Request, Response, Unreachable
+from loom.client.http.forward_proxy import advise_proxy, explain_refusal, explain_silence, is_direct, read_proxy
+from loom.client.http.transport import HandshakeFailed, HungUp, NoResponse, ProxyFailed, Request, Response, Unreachable
 from loom.variables import explain_invalid_url
 
 CONNECT_S = 2.0
@@ -23,13 +24,15 @@ CONNECTIONS = 256  # for requests that the service doesn't keep open; `Polls` li
 
 
 class Connections:
-    """Sends requests over the network. Follows no redirects, keeps no cookies and ignores proxy variables.
+    """Sends requests over the network. Follows no redirects, keeps no cookies, and uses no proxy but LOOM_PROXY.
 
     Each event loop has connections of its own, so the same client works in every loop, and after a fork.
+    Raises Invalid if LOOM_PROXY isn't valid.
     """
 
     def __init__(self) -> None:
         self._sessions: dict[asyncio.AbstractEventLoop, dict[bool, aiohttp.ClientSession]] = {}  # then by `stays_open`
+        self._proxy = read_proxy()
 
     async def send(self, request: Request) -> Response:
         """Send the request once. aiohttp repeats an idempotent method if a pooled connection turns out to be closed."""
@@ -48,10 +51,17 @@ class Connections:
         if not is_valid:
             raise ValueError(explain_invalid_url(request.url))
         body = BytesIO(request.body) if request.body and len(request.body) > WHOLE_BYTES else request.body
+        proxy = None if self._proxy is None or is_direct(url) else self._proxy
         sessions = self._sessions.get(asyncio.get_running_loop()) or await self._open_sessions()
         try:
             async with sessions[request.stays_open].request(
-                request.method, url, data=body, headers=request.headers, timeout=timeout, allow_redirects=False
+                request.method,
+                url,
+                data=body,
+                headers=request.headers,
+                timeout=timeout,
+                proxy=proxy,
+                allow_redirects=False,
             ) as response:
                 yield response
         except (aiohttp.InvalidURL, aiohttp.NonHttpUrlClientError):
@@ -59,7 +69,12 @@ class Connections:
         except aiohttp.ClientSSLError as error:
             raise HandshakeFailed(_why_no_tls(error)) from error
         except (aiohttp.ClientConnectorError, aiohttp.ConnectionTimeoutError) as error:
-            raise Unreachable(_why_unreachable(error)) from error
+            if proxy is None:
+                raise Unreachable(_why_unreachable(error) + advise_proxy(url)) from error
+            raise ProxyFailed(explain_silence(proxy, _why_unreachable(error))) from None  # it may quote the login
+        except aiohttp.ClientHttpProxyError as error:
+            assert proxy is not None
+            raise ProxyFailed(explain_refusal(proxy, error.status)) from None  # its text has the proxy's URL
         except (aiohttp.ServerDisconnectedError, aiohttp.ClientOSError) as error:
             raise HungUp(str(error)) from error
         except aiohttp.ClientResponseError as error:
@@ -116,7 +131,11 @@ class _Connector(aiohttp.TCPConnector):
 
 def _why_no_tls(error: aiohttp.ClientSSLError) -> str:
     if isinstance(error, aiohttp.ClientConnectorCertificateError):  # it has no `os_error` in aiohttp 3.13.0
-        fix = "set SSL_CERT_FILE to a file with its CA's certificate, and check its host name and expiry date"
+        # The variable replaces the public authorities for the whole process, including the user's steps.
+        fix = (
+            "append its CA's certificate to a copy of the public ones, and set SSL_CERT_FILE to that file; "
+            "also check its host name and expiry date"
+        )
         return f"its certificate isn't trusted ({error.certificate_error}): {fix}"
     fix = "if this port has no TLS, use http:// in the URL; otherwise check the server's TLS settings"
     return f"the TLS handshake failed ({error.strerror}): {fix}"

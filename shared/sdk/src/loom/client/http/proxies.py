@@ -10,6 +10,7 @@ BODY_ADVICE = (
     "let it accept bodies of 16 MiB (nginx: `client_max_body_size 16m`, ingress-nginx: `proxy-body-size: 16m`)"
 )
 LOCATION_CHARS = 200
+LOGIN_ADVICE = "put its user and password into LOOM_PROXY, as in http://USER:PASSWORD@HOST:PORT"
 SLASH_ADVICE = "let it pass %2F unchanged (Envoy Gateway: `escapedSlashesAction: KeepUnchanged`)"
 TIMEOUT_ADVICE = "let it wait 15 s or longer (nginx: `proxy_read_timeout`)"
 
@@ -30,7 +31,9 @@ def _advise(request: Request, response: Response) -> str:
             return ", because it can't reach Loom: check that the service runs and is ready"
         case 301 | 302 | 303 | 307 | 308:
             return _explain_redirect(request.url, response.location)
-        case 401 | 403 | 407:
+        case 407:
+            return f": {LOGIN_ADVICE}"
+        case 401 | 403:
             return ": let it pass requests to /v1 with their header Authorization"
         case 400 if request.url.startswith("http://"):
             return ": if this port has TLS, use https:// in the URL; otherwise look for the reason in its log"

@@ -46,6 +46,10 @@ class HandshakeFailed(Unreachable):
     """A server accepted the connection, but TLS couldn't be set up. The message includes the fix."""
 
 
+class ProxyFailed(Unreachable):
+    """The proxy in LOOM_PROXY gave no connection to the server. The message includes the fix."""
+
+
 class HungUp(NoResponse):
     """The server closed the connection without a response. It may not have read the request."""
 

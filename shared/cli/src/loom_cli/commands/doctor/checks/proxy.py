@@ -10,9 +10,9 @@ from loom.client.http.pool import Connections
 from loom.client.http.proxies import BODY_ADVICE, TIMEOUT_ADVICE
 from loom.client.http.transport import NoResponse, Request, Response
 from loom.kernel.model.store_limits import Limits
+from loom.variables import is_loopback
 from loom_cli.commands.doctor.checks.findings import Finding, ok, wrong
 from loom_event_store.polls.long_polls import OPEN_S
-from loom_servicekit.http.hosts import is_loopback
 
 _NOBODY = "/v1/namespaces/default/executions/loom-doctor-probe"
 _TIMEOUT_S = 3 * OPEN_S
