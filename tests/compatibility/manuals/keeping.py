@@ -26,6 +26,8 @@ CHOSEN = {
     "engines/test_engines.py": "",
     "sdk/**/test_django.py": "",
     "sdk/**/test_process_hosts.py": "guide_to_jobs",
+    "sdk/**/test_hooks_page.py": "",
+    "sdk/**/test_slow_queries.py": "of_the_manual",
     "sdk/**/test_sentry.py": "",
     "sdk/**/test_tutorial.py": "whole_tutorial",
     "sdk/**/test_outbox.py": "of_the_manual",

@@ -1,5 +1,6 @@
 """Before an upgrade: leave a job that deploys keep interrupting, with its notice, and a job that it has enqueued.
 Also leave delayed jobs: one that waits, one whose delay an operator has ended, and one of a cancelled backlog.
+Two orders have caught a timeout around a `saga` block, and wait for their parcels.
 
 A release runs this module, so it only uses public names and routes, except for the length of a deploy.
 """
@@ -12,14 +13,14 @@ from unittest.mock import patch
 import loom
 from tests.compatibility.scene.comparing import read_responses
 from tests.compatibility.scene.deploys import workflows as w
-from tests.compatibility.scene.effects.ledger import create_ledger
+from tests.compatibility.scene.effects.ledger import create_ledger, running_worker
 from tests.compatibility.scene.place import FOREVER, Place, wait_for
 
 STOPS = 4  # after which the next worker writes the notice
 
 
 async def stage(place: Place, soon_s: float) -> None:
-    """Stage the scene. Its workers run in this process, because five programs would take seconds to start."""
+    """Stage the scene. The job's workers run in this process, because five programs would take seconds to start."""
     policy = f"/v1/policies/{place.namespace}"
     place.ask("PUT", policy, {"keep": FOREVER})
     await create_ledger(place)
@@ -35,6 +36,7 @@ async def stage(place: Place, soon_s: float) -> None:
                     worker.stop()
                     await running
         await _stage_delays(place, client)
+        await _stage_orders(place, client)
     place.write_notes({"responses": read_responses(place, [], [policy])})
 
 
@@ -45,6 +47,18 @@ async def _stage_delays(place: Place, client: loom.Client) -> None:
     seen = {"execution_id": "dropped", "incarnation": place.ask("GET", place.path_of("dropped"))["incarnation"]}
     response = place.ask("POST", f"{place.path_of('')}:cancel", {"items": [seen], "reason": "sent by mistake"})
     assert response["cancelled"] == ["dropped"]
+
+
+async def _stage_orders(place: Place, client: loom.Client) -> None:
+    with running_worker(place, "before", "--queue", w.ORDERS, program=w):
+        for id in ("order", "order-cancelled"):
+            await client.start(w.offers_express.options(id=id, queue=w.ORDERS), id)
+        parcels = f"{place.path_of('')}?workflow=parcel"
+        wait_for("the parcels of both orders", lambda: len(place.ask("GET", parcels)["items"]) == 4)
+        async for head in client.list(workflow="parcel"):
+            place.see(head.execution_id, "parked")
+        for id in ("order", "order-cancelled"):
+            place.see(id, "parked")
 
 
 def _see_attempt(place: Place, earlier: int) -> None:
