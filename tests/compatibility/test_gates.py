@@ -17,7 +17,7 @@ from tests.fixtures.shards import fetch, run_loom
 from tests.fixtures.waiting import until
 
 DUMPS = Path(__file__).with_name("dumps")
-SQLITE = {"0.2.0": 17, "0.3.0": 24, "0.4.0": 28, "0.5.0": 35, "0.6.0": 36}
+SQLITE = {"0.2.0": 17, "0.3.0": 24, "0.4.0": 28, "0.5.0": 35, "0.6.0": 36, "0.8.0": 39}
 POSTGRES = {"0.3.0": 33, "0.4.0": 41}
 LATER = {"replay-8", "replay-9", "unawaited-steps"}
 WITHOUT_8 = """UPDATE store SET features = replace(features, '"replay-8",', '')"""
@@ -94,7 +94,7 @@ async def test_a_folder_gets_the_gates_that_break_no_program(tmp_path, release, 
         assert await read_later(client) == expected
 
 
-@pytest.mark.parametrize("release", ["0.5.0", "0.6.0"])
+@pytest.mark.parametrize("release", ["0.5.0", "0.6.0", "0.8.0"])
 async def test_a_folder_of_a_recent_release_gets_all_gates(tmp_path, release):
     restore(tmp_path, release)
 
@@ -165,7 +165,8 @@ async def test_postgres_names_a_forgotten_gate_which_needs_no_server(postgres, c
 
 async def test_services_of_the_last_release_never_see_the_gate_of_unawaited_steps(postgres):
     """A service is unready while a gate is on that it doesn't know."""
-    known = tuple(each for each in FEATURES if each not in ("replay-9", "replay-10", "replay-11", "unawaited-steps"))
+    later = ("replay-9", "replay-10", "replay-11", "replay-12", "unawaited-steps")
+    known = tuple(each for each in FEATURES if each not in later)
     async with restored_database(postgres, DUMPS / "postgres/event_store.41-timers.1-retention.4.sql.xz") as name:
         url = postgres.database_url(name)
         async with loom.embedded(url, migrate=True) as client:

@@ -22,6 +22,7 @@ ADDED = {
     "defers_payments counts_items",
     10: "expires_after_moves tables_notes blocks_after_quit",
     11: "reads_late_time blocks_after_exit takes_early_inputs",
+    12: "forgets_cancels marks_cleanup_tasks",
 }
 
 

@@ -178,7 +178,7 @@ def test_why_and_needs_ask_for_an_upgrade_if_all_workers_are_too_old_for_the_rep
     (need,) = harness.do(c.ListNeeds()).items
 
     outdated = (
-        "1 worker polls the queue default for w@0, but with a version of Loom that is too old for replay rules 11"
+        "1 worker polls the queue default for w@0, but with a version of Loom that is too old for replay rules 12"
     )
     assert explained.sentence.endswith(f"for a worker: {outdated}.")
     assert explained.next == "Upgrade Loom in the workers of w@0 on the queue default."

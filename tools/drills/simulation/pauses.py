@@ -12,7 +12,7 @@ import loom
 from loom.errors import Refused, ResumeContended
 from loom.kernel import calls as c
 from loom.kernel.model.gates import REPLAY_11
-from loom.kernel.model.replay_rules import REPLAY
+from loom.kernel.model.replay_rules import ReplayFor
 from loom.worker.event_log.gates import REFRESH_S
 from tools.drills.simulation.ledger import HURRIED, NEIGHBOUR, Entry, Ledger, read_time
 from tools.drills.simulation.stories import Pause, Story
@@ -57,7 +57,7 @@ def draw_pauses(seed: int) -> tuple[Pause, ...]:
 
 async def run_pauses(story: Story, client: loom.Client, ledger: Ledger) -> None:
     """Carry out the pauses one after another, if the gate comes on in time."""
-    if story.pauses and story.rules < REPLAY:
+    if story.pauses and story.rules < ReplayFor.PAUSES:
         await asyncio.sleep(30)
         if REPLAY_11 not in (await client.store.ask(c.ReadStore())).features:
             return

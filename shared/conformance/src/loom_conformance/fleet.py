@@ -21,6 +21,7 @@ from loom.kernel.model.gates import (
     REPLAY_9,
     REPLAY_10,
     REPLAY_11,
+    REPLAY_12,
     UNAWAITED_STEPS,
 )
 from loom.kernel.model.heads import Node
@@ -57,7 +58,7 @@ async def _nodes(harness: Harness, instance: str) -> list[Node]:
 @SUITE.case
 async def a_new_log_gets_the_newest_rules_whose_gates_are_on(harness: Harness) -> None:
     """I56: the seventh set relies on the events of the fifth and sixth number. A child and a next run follow suit."""
-    without = {REDRIVES: 11, REPLAY_11: 10, REPLAY_10: 9, REPLAY_9: 8, REPLAY_8: 7}
+    without = {REDRIVES: 12, REPLAY_12: 11, REPLAY_11: 10, REPLAY_10: 9, REPLAY_9: 8, REPLAY_8: 7}
     without |= {REPLAY_7: 4, REPLAY_6: 4, REPLAY_5: 4, REPLAY_4: 3}
     for gate, rules in without.items():
         async with harness.gate_off(gate):

@@ -10,12 +10,12 @@ from contextlib import suppress
 from loom.errors import FleetBehind
 from loom.kernel import calls as c
 from loom.kernel.explain.queries import POLL_SEEN_MS
-from loom.kernel.model.gates import REPLAY_7, REPLAY_8, REPLAY_9, REPLAY_10, REPLAY_11, list_pending
+from loom.kernel.model.gates import REPLAY_7, REPLAY_8, REPLAY_9, REPLAY_10, REPLAY_11, REPLAY_12, list_pending
 from loom_event_store.sqlite.store import SqliteEventStore
 from loom_servicekit.background.loops import Loop
 from loom_servicekit.replicas.heartbeats import Heartbeats
 
-GATES = {REPLAY_8: 8, REPLAY_9: 9, REPLAY_10: 10, REPLAY_11: 11}
+GATES = {REPLAY_8: 8, REPLAY_9: 9, REPLAY_10: 10, REPLAY_11: 11, REPLAY_12: 12}
 """The gates that follow `replay-7` by themselves, each with the replay number that workers must know."""
 
 WORKERS_MAX = 1_000  # of each namespace

@@ -22,7 +22,9 @@ CREATE OR REPLACE FUNCTION event_store.replay_rules() RETURNS integer
 LANGUAGE plpgsql VOLATILE AS $$
 BEGIN
     RETURN (
-        SELECT CASE WHEN features @> '{replay-4,replay-5,replay-6,replay-7,replay-8,replay-9,replay-10,replay-11}' THEN 11
+        SELECT CASE WHEN features @> '{replay-4,replay-5,replay-6,replay-7,replay-8,replay-9,replay-10,replay-11,replay-12}'
+                    THEN 12
+                    WHEN features @> '{replay-4,replay-5,replay-6,replay-7,replay-8,replay-9,replay-10,replay-11}' THEN 11
                     WHEN features @> '{replay-4,replay-5,replay-6,replay-7,replay-8,replay-9,replay-10}' THEN 10
                     WHEN features @> '{replay-4,replay-5,replay-6,replay-7,replay-8,replay-9}' THEN 9
                     WHEN features @> '{replay-4,replay-5,replay-6,replay-7,replay-8}' THEN 8

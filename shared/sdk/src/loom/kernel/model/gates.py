@@ -37,6 +37,9 @@ REPLAY_10 = "replay-10"
 REPLAY_11 = "replay-11"
 """New executions use the eleventh set of replay rules, and calls may have the members that 0.6.0 doesn't know."""
 
+REPLAY_12 = "replay-12"
+"""New executions use the twelfth set of replay rules, which older workers don't know."""
+
 UNAWAITED_STEPS = "unawaited-steps"
 """New runs wait for the steps that their function has never awaited. A program of 0.3.0 may have an endless one.
 
@@ -67,6 +70,7 @@ RISKS = {
     REPLAY_9: "a deploy can change the meaning of a new execution's values, and a payment can stay unlisted",
     REPLAY_10: "reruns and rollouts lack their newest checks, and a queue can't have a total",
     REPLAY_11: "pauses, bounds of schedules and ids with colons are refused, and ctx.now() ignores delays and waits",
+    REPLAY_12: "a cancel can miss the children that follow a caught timeout, and can drop a task's cleanup",
     POLICIES: "retention policies of workflows can't be set",
     FLOW_CONTROL: "groups, priorities and limits are refused",
     SCHEDULES: "schedules can't be set",
@@ -100,7 +104,9 @@ def replay_of(features: tuple[str, ...]) -> int:
             return 9
         if REPLAY_11 not in features:
             return 10
-        return 11
+        if REPLAY_12 not in features:
+            return 11
+        return 12
     if REPLAY_4 in features:
         return 4
     if REPLAY_3 in features:

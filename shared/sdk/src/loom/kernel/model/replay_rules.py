@@ -4,7 +4,7 @@
 - `Head.replay` is the number that a worker must know to claim the log. It begins as that of the rules, and rises when
   the log gets something that older workers would misread (`ReplayFor`).
 
-Numbers 1 to 4 and 7 to 11 are sets of rules. 5 and 6 change no rule, so no log begins with them.
+Numbers 1 to 4 and 7 to 12 are sets of rules. 5 and 6 change no rule, so no log begins with them.
 """
 
 from __future__ import annotations
@@ -13,7 +13,7 @@ from dataclasses import dataclass, field, fields
 from functools import cache
 from typing import Any, Final
 
-REPLAY = 11
+REPLAY = 12
 """The newest replay number. A worker only claims logs whose `Head.replay` is at most its own."""
 
 
@@ -137,6 +137,12 @@ class ReplayRules:
 
     takes_early_inputs: bool = _since(11)
     """The function may get a message or a child's result before it is written. Older workers would ignore its time."""
+
+    forgets_cancels: bool = _since(12)
+    """The cancel of a timeout or a TaskGroup ends with its block. Otherwise later work would count as a cleanup."""
+
+    marks_cleanup_tasks: bool = _since(12)
+    """After a stop of children, a cleanup may begin with a new task. Otherwise the end of the run would cancel it."""
 
 
 @cache

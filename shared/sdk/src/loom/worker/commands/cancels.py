@@ -205,6 +205,8 @@ class Cancels:
         if not stop.started and not stop.unstarted:
             return None
         self._stops[stop] = None
+        # The end of these children raises CancelledError also in tasks that nobody has cancelled.
+        self._loop.marks_cleanup_tasks = self._commands.rules.marks_cleanup_tasks
         return stop
 
     async def _stop_for_request(self, stop: _Stop, has_earlier_runs: bool) -> None:

@@ -24,6 +24,7 @@ from loom.kernel.model.replay_rules import ReplayRules
 from loom.kernel.text.tracebacks import Frame
 from loom.worker.event_loop.agent_branches import OBSERVER_ADVICE, AgentBranches
 from loom.worker.event_loop.blocks import list_awaited
+from loom.worker.event_loop.call_sites import locate_handled
 from loom.worker.event_loop.interest import track_race, track_shield
 from loom.worker.event_loop.libraries import name_calling_library, name_failed_call
 from loom.worker.event_loop.tasks import WorkflowFuture, WorkflowTask
@@ -81,6 +82,12 @@ class WorkflowLoop(_Abstract):  # type: ignore[misc]
 
     keeps_handled = False
     """If True, `sys.exception()` is also right after an await that has raised."""
+
+    forgets_cancels = False
+    """If True, a cancel that was taken back leaves no trace in its task."""
+
+    marks_cleanup_tasks = False
+    """If True, a task that handles a cancel begins its cleanup by creating a task, as it does by making a command."""
 
     is_timing_out = False
     """True while the function reacts to the event with which a `ctx.timeout` has expired."""
@@ -318,6 +325,8 @@ class WorkflowLoop(_Abstract):  # type: ignore[misc]
             return cast(WorkflowTask, self.create_result())
         if _is_called_by_as_completed():
             self.refuse_unsafe("as_completed over bare coroutines", "tasks, or ctx.as_completed")
+        if self.marks_cleanup_tasks and isinstance(creator := asyncio.current_task(self), WorkflowTask):
+            creator.track_handler(locate_handled())
         task = WorkflowTask(
             coro,
             number=next(self._numbers),
@@ -325,6 +334,7 @@ class WorkflowLoop(_Abstract):  # type: ignore[misc]
             id_branch=self._agent_branches.name_task() if self._agent_branches else None,
             keeps_site=self.has_budgets,
             keeps_handled=self.keeps_handled,
+            forgets_cancels=self.forgets_cancels,
             loop=self,
             name=name,
             context=context,

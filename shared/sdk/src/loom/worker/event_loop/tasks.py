@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 import asyncio
+import sys
 from collections.abc import Callable, Coroutine, Sequence
 from contextvars import Context, copy_context
-from types import TracebackType
+from types import FrameType, TracebackType
 from typing import Any, cast
 
 from loom import debuggers
@@ -55,10 +56,12 @@ class WorkflowTask(asyncio.Task[Any], Interest):
         is_eager: bool = False,
         keeps_site: bool = False,
         keeps_handled: bool = False,
+        forgets_cancels: bool = False,
         wrap: Callable[[Any], Any] | None = None,
     ) -> None:
         self.branch = branch
         self.id_branch = id_branch or branch
+        self.forgets_cancels = forgets_cancels  # the replay rule
         self.gathered: Sequence[asyncio.Future[Any]] = ()  # the members of the `ctx.gather` that it awaits
         creator = asyncio.current_task(loop)
         self.is_in_agent: bool = id_branch is not None and isinstance(creator, WorkflowTask) and creator.is_in_agent
@@ -66,7 +69,7 @@ class WorkflowTask(asyncio.Task[Any], Interest):
         self.site: CallSite | None = (
             CallSite.capture(creator.site) if keeps_site and isinstance(creator, WorkflowTask) else None
         )
-        self._ignored = 0  # the cancels after which it has gone on; -1 once it has begun a cleanup
+        self._ignored = 0  # the cancels after which it has gone on; -1 in a cleanup that only a later command ends
         self._handled: BaseException | None = None  # at its last command
         self._variables = copy_context() if context is None else context
         self._wrapped = _Resumed(coroutine) if keeps_handled else _Wrapped(coroutine)
@@ -99,11 +102,37 @@ class WorkflowTask(asyncio.Task[Any], Interest):
 
     def track_command(self, handled: BaseException | None) -> bool:
         """Remember a new command of the task. Return whether it is the first while the task handles `handled`."""
-        begins = isinstance(handled, asyncio.CancelledError) and self._ignored >= 0
-        if begins or handled is None:
-            self._ignored = -1 if begins else self.cancelling()
+        if handled is None:
+            self._ignored = self.cancelling()
+        else:
+            self.track_handler(handled)
         before, self._handled = self._handled, handled
         return handled is not None and handled is not before
+
+    def track_handler(self, handled: BaseException | None) -> None:
+        """Begin a cleanup if the task handles a cancel. That includes the cancel of something that it has awaited."""
+        if not isinstance(handled, asyncio.CancelledError):
+            return
+        if self.forgets_cancels and self.is_cleaning_up:
+            # The cleanup must end when a timeout takes its cancel back, or no later cancel would stop the children.
+            return
+        self._ignored = -1
+
+    def uncancel(self) -> int:
+        """Take one cancel back, and return how many are left."""
+        left = super().uncancel()
+        if self.forgets_cancels:
+            # If this cancel still counted as ignored, it would hide the next one, whose cleanup would be dropped.
+            self._ignored = min(self._ignored, left)
+        return left
+
+    if sys.version_info < (3, 13):
+
+        def cancel(self, msg: Any = None) -> bool:
+            """Cancel the task, unless the caller is a TaskGroup that would never take the cancel back."""
+            if self.forgets_cancels and _is_ending_group(sys._getframe(1)):
+                return False
+            return super().cancel(msg)
 
     def get_coro(self) -> Any:
         """Return the task's coroutine, or None after `close_coroutine`."""
@@ -116,6 +145,15 @@ class WorkflowTask(asyncio.Task[Any], Interest):
         """
         self._variables.run(close_all, self._wrapped.coroutine)
         self._wrapped.coroutine = None
+
+
+def _is_ending_group(caller: FrameType) -> bool:
+    """Return whether the caller is a TaskGroup that hears of a failed member while it waits at the end of its block.
+
+    The group needs no cancel there, because the end of its last member wakes it.
+    """
+    is_group = caller.f_code is cast(Any, asyncio.TaskGroup)._on_task_done.__code__
+    return is_group and caller.f_locals["self"]._exiting
 
 
 class _Wrapped:

@@ -95,26 +95,33 @@ async def timeout(sleep: asyncio.Future[None], due: asyncio.Future[None] | None 
     """Cancel the block and raise TimeoutError if the sleep ends first. If given, `due` replaces that trigger."""
     due = due or sleep
     task = asyncio.current_task()
-    assert task is not None
-    asked_before, expired = task.cancelling(), False
+    assert isinstance(task, WorkflowTask)
+    asked_before = task.cancelling()
+    has_cancel = False  # which the timeout must take back
 
     def expire(ended: asyncio.Future[None]) -> None:
-        nonlocal expired
+        nonlocal has_cancel
         if not ended.cancelled():
-            expired = True
+            has_cancel = True
             task.cancel()
 
     due.add_done_callback(expire)
     try:
         yield
     except asyncio.CancelledError as error:
-        if expired and task.uncancel() <= asked_before:
-            timed_out = TimeoutError()
-            vars(timed_out)[SLEEP_OF_TIMEOUT] = sleep
-            cast(WorkflowLoop, task.get_loop()).track_error(timed_out)
-            raise timed_out from error
-        raise
+        if not has_cancel:
+            raise
+        has_cancel = False
+        if task.uncancel() > asked_before:
+            raise  # somebody else has cancelled the task, too
+        timed_out = TimeoutError()
+        vars(timed_out)[SLEEP_OF_TIMEOUT] = sleep
+        cast(WorkflowLoop, task.get_loop()).track_error(timed_out)
+        raise timed_out from error
     finally:
+        if has_cancel and task.forgets_cancels:
+            # The block has caught the cancel, or replaced it by an error. An outer timeout would take it for a request.
+            task.uncancel()
         due.remove_done_callback(expire)
         due.cancel()
         sleep.cancel()
