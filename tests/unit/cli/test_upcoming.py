@@ -14,6 +14,8 @@ from loom.client import cancels
 from loom.errors import NO_ROUTE, IllegalTransition, NotFound
 from loom.kernel import calls as c
 from loom.kernel.explain import upcoming
+from loom.kernel.model.times import LAST
+from loom.kernel.text.commands import Commands
 from loom.testing import Loom, run_virtually
 from loom_cli.commands.rerun import plans
 from loom_cli.frame.command import Server
@@ -22,9 +24,11 @@ from loom_cli.running import run
 from loom_conformance.harness import Harness, event
 from loom_conformance.subject import Subject
 from loom_conformance.waits import timer
+from tests.fixtures.cli.in_process import run_command
 from tests.fixtures.cli.shell import CommandResult, Shell
 from tests.fixtures.doubles.store_stub import StoreStub
 from tests.fixtures.mutants.rewriting import rewrite_in_place
+from tests.fixtures.sdk.bad_days import on_loom
 
 CANCEL = ("cancel", "--prefix", "n", "--yes")
 
@@ -78,6 +82,32 @@ async def welcome(ctx: loom.Context) -> None:
 async def nap(ctx: loom.Context) -> None:
     """Sleep."""
     await ctx.sleep(600)
+
+
+@pytest.mark.parametrize("options", [{"delay": 86_400}, {"id": "w", "debounce": 86_400}], ids=["delay", "debounce"])
+@on_loom
+async def test_why_suggests_the_command_that_ends_a_delay(env, options):
+    """The command works as it is printed, and is no longer suggested once the start is due."""
+    env.work(nap)
+    execution = await env.client.start(nap.options(**options))
+
+    (suggested,) = re.findall(r"loom (run-now .*)", await run_command(env.client.store, "why", execution.id))
+    await run_command(env.client.store, *shlex.split(suggested))
+    await asyncio.sleep(60)
+
+    after = await run_command(env.client.store, "why", execution.id)
+    assert "sleeps for another" in after
+    assert "run-now" not in after
+
+
+@pytest.mark.parametrize(("until", "lease_ms"), [(LAST, None), (1, 30_000)], ids=["for another run", "has begun"])
+@on_loom
+async def test_why_suggests_no_run_now_that_would_be_refused(env, until, lease_ms):
+    """Such an execution has the same reason as a delayed start."""
+    execution = await env.client.start(nap.options(delay=86_400))
+    head = replace((await env.client.why(execution.id)).head, lease_ms=lease_ms)
+
+    assert Commands().list_shortcuts(head, [c.Reason(code="not-before", until=until)]) == []
 
 
 def test_a_delayed_start_moves_from_one_list_to_the_other():

@@ -45,7 +45,7 @@ class Retry:
     - `cap`: the longest delay, in seconds
     - `jitter`: draw each delay at random between 0 and that value, so that many steps don't retry at the same moment
     - `non_retryable`: exceptions that fail the step at once. loom.Fatal always does
-    - `retryable`: only retry after these exceptions and RetryAfter, such as `[ConnectionError]`. Any other exception
+    - `retryable`: only retry after these exceptions and RetryAfter, such as `[httpx.HTTPError]`. Any other exception
       makes its attempt the last one. Unlike `non_retryable`, this doesn't declare that the step had no effect
     - `then`: if the last attempt fails, `fail` fails the step, and `block` blocks the execution once the other steps
       and awaited children have ended. After `loom resume`, the step gets one more attempt
@@ -220,6 +220,11 @@ def list_backoffs(error: BaseException) -> list[RetryAfter]:
 def has_attempt_left(retry: Retry, attempts: int, failing_ms: int) -> bool:
     """Return whether the policy allows another attempt at a step that was given up after a failure with a retry."""
     return not replace(retry, retryable=None).is_over(attempts, TimeoutError(), failing_ms)
+
+
+def is_ended_by_list(retry: Retry, attempt: int, error: BaseException, failing_ms: int) -> bool:
+    """Return whether another attempt would follow if `retryable` had this error."""
+    return retry._is_unlisted(error) and not replace(retry, retryable=None).is_over(attempt, error, failing_ms)
 
 
 def drop_retries(retry: Retry) -> Retry:

@@ -2,6 +2,7 @@
 # ruff: noqa: D103 - workflows and steps are named by what they do
 
 import asyncio
+from dataclasses import replace
 from functools import partial
 
 import pytest
@@ -87,6 +88,77 @@ async def test_a_step_that_is_cancelled_in_its_pause_is_still_repeated_for_its_u
     await env.until(execution.id, "cancelled")
 
     assert ledger == ["charge", "charge", "refund"]
+
+
+async def explain(env, workflow, *arguments):
+    """Return the sentence of `why` once the execution has come to rest."""
+    execution = await env.client.start(workflow, *arguments)
+    await asyncio.sleep(100)
+    return (await env.client.why(execution.id)).sentence
+
+
+@pytest.mark.parametrize("then", ["fail", "block"])
+@pytest.mark.parametrize("form", ["job", "step", "routed step", "child"])
+@pytest.mark.parametrize("error", ["unlisted", "mixed group"])
+@on_loom
+async def test_why_says_that_the_list_has_prevented_a_retry(env, form, then, error):
+    policy = replace(POLICY, then=then)
+
+    @loom.job(retry=policy)
+    async def job(error: str) -> None:
+        raise ERRORS[error]
+
+    @loom.workflow(strict=True, retry=policy)
+    async def order(ctx: loom.Context, error: str) -> None:
+        if form == "child":
+            await ctx.run_child(job, error)
+        else:
+            await charge.options(queue="bank" if form == "routed step" else None)(error)
+
+    env.work(job, order)
+    env.work(charge, queue="bank")
+
+    sentence = await explain(env, job if form == "job" else order, error)
+
+    assert sentence.count("not retried, because `retryable` doesn't list this error") == 1
+
+
+@pytest.mark.parametrize(
+    ("error", "options"),
+    [
+        ("listed", {"retry": POLICY}),
+        ("final", {"retry": POLICY}),
+        ("unlisted", {"retry": replace(POLICY, max_attempts=1)}),
+        ("unlisted", {"retry": replace(POLICY, retryable=None)}),
+        ("unlisted", {"retry": POLICY, "once": True}),
+    ],
+)
+@on_loom
+async def test_why_does_not_blame_a_list_without_which_the_step_would_have_ended_too(env, error, options):
+    @loom.job(**options)
+    async def job() -> None:
+        raise ERRORS[error]
+
+    env.work(job)
+
+    sentence = await explain(env, job)
+
+    assert type(ERRORS[error]).__name__ in sentence
+    assert "not retried" not in sentence
+
+
+@on_loom
+async def test_the_workflow_gets_the_message_of_an_unlisted_error_unchanged(env):
+    @loom.workflow(strict=True, retry=POLICY)
+    async def order(ctx: loom.Context) -> str:
+        try:
+            return await charge("unlisted")
+        except loom.errors.StepFailed as error:
+            return error.message
+
+    env.work(order)
+
+    assert await (await env.client.start(order)).result() == ""
 
 
 def test_a_cancel_of_an_attempt_is_no_unlisted_error():

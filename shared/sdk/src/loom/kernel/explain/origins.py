@@ -24,7 +24,7 @@ from loom.kernel.model.tallies import Tally
 from loom.kernel.store.view import View
 from loom.kernel.text.commands import UNSETTLED
 from loom.kernel.text.events import format_block, shorten
-from loom.kernel.text.tracebacks import cut_causes, locate_frame
+from loom.kernel.text.tracebacks import UNLISTED, cut_causes, is_unlisted, locate_frame
 
 FAILURES_READ, EVENTS_SEARCHED = 10, 1_000
 """The step or child that ended an execution is looked for in this many failures, among this many last events."""
@@ -105,6 +105,9 @@ def read_origin(failure: Any) -> Origin:
         through.append(parts[0])
         error = parts[1].removesuffix(":")
         message = "".join(parts[2:])
+    if isinstance(failure, dict) and is_unlisted(str(failure.get("traceback"))):
+        # It comes first, because a long message is cut.
+        message = f"{UNLISTED}: {message}".removesuffix(": ")
     return _make_origin(error, message, locate_frame(cut_causes(traceback)), tuple(through))
 
 

@@ -427,3 +427,8 @@ class LeaderLease:
     """When the task last ran."""
     ttl_ms: int | None = None
     """The length of the last lease, in milliseconds."""
+
+
+def awaits_first_claim(head: Head) -> bool:
+    """A rerun has the status `running` from its start, so only the lack of a lease shows that it hasn't begun."""
+    return head.status in (Status.PENDING, Status.RUNNING) and head.lease_ms is None

@@ -6,7 +6,7 @@ from loom.errors import IllegalTransition
 from loom.ids import Instant
 from loom.kernel import calls as c
 from loom.kernel.model.events import EventKind
-from loom.kernel.model.heads import Head, Status
+from loom.kernel.model.heads import Head, awaits_first_claim
 from loom.kernel.model.raw_json import encode
 from loom.kernel.model.times import LAST
 from loom.kernel.rules.change_builder import ChangeBuilder
@@ -46,7 +46,7 @@ def why_not_run_now(head: Head) -> str | None:
         return f"{id} has already ended with status {head.status}"
     if head.quarantined_at is not None:
         return f"{id} is quarantined, because its workers were lost: `loom resume` lifts the quarantine"
-    if not _awaits_first_claim(head):
+    if not awaits_first_claim(head):
         return f"{id} has already begun: if a step waits for its retry, use `loom resume` with --repeat"
     if head.not_before == LAST:
         # Both runs would have their effects at the same time.
@@ -56,9 +56,4 @@ def why_not_run_now(head: Head) -> str | None:
 
 def starts_later(head: Head, now: Instant) -> bool:
     """Return whether the execution's start lies ahead. The statements of both databases have the same rule."""
-    return _awaits_first_claim(head) and head.not_before is not None and head.not_before > now
-
-
-def _awaits_first_claim(head: Head) -> bool:
-    """A rerun has the status `running` from its start, so only the lack of a lease shows that it hasn't begun."""
-    return head.status in (Status.PENDING, Status.RUNNING) and head.lease_ms is None
+    return awaits_first_claim(head) and head.not_before is not None and head.not_before > now

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 import shlex
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 
 from loom.errors import NonDeterminism
@@ -12,10 +12,11 @@ from loom.ids import ExecutionRef, Instant
 from loom.kernel.calls import SUSPECT, Need, Pause, Reason
 from loom.kernel.model.blocks import UNKNOWN_PARAMETER, BlockCode
 from loom.kernel.model.gates import REPLAY_10, REPLAY_11
-from loom.kernel.model.heads import Head
+from loom.kernel.model.heads import Head, awaits_first_claim
 from loom.kernel.model.questions import read_block_code
 from loom.kernel.model.routed_steps import name_job
 from loom.kernel.model.tallies import FAILED_ITEMS, count_unsettled
+from loom.kernel.model.times import LAST
 from loom.kernel.store.pauses import suggest_rate
 
 UNSETTLED = "the outcome is unknown: "
@@ -93,12 +94,14 @@ class Commands:
         option = None if rate is None else str(rate)
         return self.within(pause.namespace).format_for_pause("unpause", pause.scope, pause.name, rate=option)
 
-    def list_shortcuts(self, head: Head, reasons: Iterable[Reason]) -> list[str]:
-        """Return the commands that end the wait of a step for its retry, or for a pause."""
+    def list_shortcuts(self, head: Head, reasons: Sequence[Reason]) -> list[str]:
+        """Return the commands that end the delay of a start, or the wait of a step for its retry or for a pause."""
+        commands = self.within(head.namespace)
+        if awaits_first_claim(head) and any(map(_is_delay, reasons)):
+            return [commands.format("run-now", head.execution_id)]
         reason = locate_waiting_step(head, reasons)
         if reason is None or REPLAY_11 not in self.gates:
             return []
-        commands = self.within(head.namespace)
         result = commands.format("resume", head.execution_id, result=f"{reason.key}=JSON")
         if reason.pause is not None:
             return [result]
@@ -226,6 +229,11 @@ class Commands:
         if need.code != "failed" or need.failure is None or need.count == 1 or has_full_log(need):
             return None
         return self.format("rerun", failed=True, cause=need.failure.cause, cautious=self.is_cautious)
+
+
+def _is_delay(reason: Reason) -> bool:
+    """A start that waits for the end of another run has no time that could be moved."""
+    return reason.code in ("not-before", "debounced") and reason.until != LAST
 
 
 def locate_waiting_step(head: Head, reasons: Iterable[Reason]) -> Reason | None:

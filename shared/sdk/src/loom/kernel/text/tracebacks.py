@@ -12,6 +12,8 @@ from loom.kernel.model.payloads import TracebackRepeat
 ORIGINALS_KEPT = 4  # for each step, whose attempts may alternate between some errors
 
 HEADER = "Traceback (most recent call last):\n"
+UNLISTED = "not retried, because `retryable` doesn't list this error"
+"""The last line of a traceback whose step had attempts left. Stored logs have this text, so it must not change."""
 
 _FRAME = re.compile(r'^  File "([^"\n]+)", line (\d+), in (\S+)(?:\n    (\S.*))?$', re.MULTILINE)
 _IN_LOOM = re.compile(r"(.*/loom/)(?:(?:worker|client|kernel)/|agents/(?:pydantic_ai|openai)\w*\.py$)")
@@ -123,3 +125,13 @@ def describe_repeat(traceback: str, originals: Iterable[Original]) -> TracebackR
 def rebuild_traceback(original: str, repeat: TracebackRepeat) -> str:
     """Return exactly the traceback that `describe_repeat` got."""
     return "\n".join(repeat["lines"].get(str(number), line) for number, line in enumerate(original.split("\n")))
+
+
+def mark_unlisted(traceback: str) -> str:
+    """Return the traceback with UNLISTED as its last line."""
+    return f"{traceback}{UNLISTED}\n"
+
+
+def is_unlisted(traceback: str) -> bool:
+    """Return whether `mark_unlisted` has made this traceback."""
+    return traceback.endswith(mark_unlisted(""))

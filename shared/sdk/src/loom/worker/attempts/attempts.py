@@ -32,7 +32,7 @@ from loom.worker.commands.bugs import is_bug, locate_error, name_error, outline_
 from loom.worker.commands.commands import Command, RunStep
 from loom.worker.event_loop.loop import WorkflowLoop
 from loom.worker.mistakes.findings import warn
-from loom.worker.retry import Retry, drop_retries, is_declared_final, unwrap_group
+from loom.worker.retry import Retry, drop_retries, is_declared_final, is_ended_by_list, unwrap_group
 from loom.worker.step_calls.awaited_threads import list_awaited_threads
 from loom.worker.step_calls.functions import Submit, call_function, describe_exit, is_clean_exit
 from loom.worker.step_calls.heartbeats import HeartbeatTimer
@@ -136,13 +136,16 @@ class RunningAttempt:
 
     def is_last(self, error: BaseException, now: Instant) -> bool:
         """Return whether no attempt follows this one, which failed with `error`."""
-        return (
-            self.command.is_spent
-            or self._ends_at(error)
-            or self._has_quit(error)
-            or self._has_exited(error)
-            or self.retry.is_over(self._counted, error, self._failing_ms(now))
-        )
+        return self._overrules_policy(error) or self.retry.is_over(self._counted, error, self._failing_ms(now))
+
+    def is_unlisted(self, error: BaseException, now: Instant) -> bool:
+        """Return whether this attempt is only the last one because `retryable` lacks its error."""
+        if self._overrules_policy(error):
+            return False
+        return is_ended_by_list(self.retry, self._counted, error, self._failing_ms(now))
+
+    def _overrules_policy(self, error: BaseException) -> bool:
+        return self.command.is_spent or self._ends_at(error) or self._has_quit(error) or self._has_exited(error)
 
     def blocks(self, error: BaseException, now: Instant) -> bool:
         """Return whether an operator must decide after this attempt, which failed with `error`."""

@@ -17,7 +17,7 @@ from loom.kernel.model.parks import PAUSE
 from loom.kernel.model.raw_json import RawJson, encode
 from loom.kernel.store import map_progress, result_cache
 from loom.kernel.text.events import make_line
-from loom.kernel.text.tracebacks import cut_causes, describe_repeat, locate_frame
+from loom.kernel.text.tracebacks import cut_causes, describe_repeat, locate_frame, mark_unlisted
 from loom.worker.attempts.budgets import NoRoom
 from loom.worker.commands.bugs import is_bug
 from loom.worker.commands.commands import BeginChild, ChildRequest, Command, Emit, Request, RunStep
@@ -116,9 +116,9 @@ def progress_made(number: int, news: p.News) -> NewEvent:
     return NewEvent(kind=K.STEP_COMPLETED, payload=encode({**payload, **news}))
 
 
-def step_failed(command: Command, error: BaseException, at: Instant) -> NewEvent:
-    """Build the event for a command that failed and has no attempts left."""
-    return _failed(command, describe_exception(error), at, is_bug=is_bug(error))
+def step_failed(command: Command, error: BaseException, at: Instant, *, is_unlisted: bool = False) -> NewEvent:
+    """Build the event for a command that failed and has no attempts left. `is_unlisted`: because of `retryable`."""
+    return _failed(command, _describe_last(error, is_unlisted=is_unlisted), at, is_bug=is_bug(error))
 
 
 def step_raised(command: Command, error: BaseException, declared: p.Declared, at: Instant) -> NewEvent:
@@ -195,9 +195,11 @@ def step_begun(command: Command) -> NewEvent:
     return NewEvent(kind=K.EXECUTION_STEP_BEGUN, payload=encode(p.OfCommand(command=command.id, type=RunStep.TYPE)))
 
 
-def step_blocked(command: Command, attempt: int, error: BaseException, at: Instant) -> NewEvent:
+def step_blocked(
+    command: Command, attempt: int, error: BaseException, at: Instant, *, is_unlisted: bool = False
+) -> NewEvent:
     """Build the event for a failed attempt after which an operator must decide."""
-    return _blocked(command, attempt, describe_exception(error), at)
+    return _blocked(command, attempt, _describe_last(error, is_unlisted=is_unlisted), at)
 
 
 def add_to_end(event: NewEvent, members: p.OfAttempt) -> NewEvent:
@@ -290,6 +292,14 @@ def _add_position(payload: p.OfCall, command: Command) -> None:
 
 def _completed(payload: p.StepCompleted, types: RawJson | None = None) -> NewEvent:
     return NewEvent(kind=K.STEP_COMPLETED, payload=encode(payload), types=types)
+
+
+def _describe_last(error: BaseException, *, is_unlisted: bool) -> p.Failure:
+    failure = describe_exception(error)
+    if is_unlisted:
+        # Jobs, parents and the callers of routed steps all get the traceback. Workflows may compare the message.
+        failure["traceback"] = mark_unlisted(failure["traceback"])
+    return failure
 
 
 def _failed(command: Command, failure: p.Failure, at: Instant, *, is_bug: bool = False) -> NewEvent:

@@ -1,4 +1,4 @@
-"""Async libraries in a workflow function. They fail in many ways on its event loop, and the fix is always a step."""
+"""Async libraries in a workflow function. They fail in many ways on its event loop, and the fix is a step."""
 
 from __future__ import annotations
 
@@ -18,6 +18,7 @@ _BY_MESSAGE = {
     "You cannot call this from an async context": "a query of Django",
     "cannot be called from a running event loop": "another event loop",
 }
+_OF_RETRIES = ("tenacity", "backoff", "stamina")
 _CLASSES = ("RuntimeError", "ValueError", "SynchronousOnlyOperation")
 
 
@@ -33,3 +34,11 @@ def name_calling_library(own: OwnCode) -> str | None:
     frames = takewhile(lambda frame: not own.has(frame), walk_callers(sys._getframe()))
     packages = [name_module(frame).partition(".")[0] for frame in frames]
     return next((package for package in reversed(packages) if package not in _OF_TIMERS), None)
+
+
+def name_replacement(library: str) -> str:
+    """Return what a workflow function uses instead of this library."""
+    if library in _OF_RETRIES:
+        # The function that it retries mostly calls a step already, so "use a step" would help nobody.
+        return "a step with retry=loom.Retry(...)"
+    return "a step"

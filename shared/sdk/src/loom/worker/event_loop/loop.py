@@ -26,7 +26,7 @@ from loom.worker.event_loop.agent_branches import OBSERVER_ADVICE, AgentBranches
 from loom.worker.event_loop.blocks import list_awaited
 from loom.worker.event_loop.call_sites import locate_handled
 from loom.worker.event_loop.interest import track_race, track_shield
-from loom.worker.event_loop.libraries import name_calling_library, name_failed_call
+from loom.worker.event_loop.libraries import name_calling_library, name_failed_call, name_replacement
 from loom.worker.event_loop.tasks import WorkflowFuture, WorkflowTask
 from loom.worker.event_loop.threaded import describe_function, locate_call_of_anyio
 from loom.worker.mistakes.finalizers import is_finalizing
@@ -291,8 +291,10 @@ class WorkflowLoop(_Abstract):  # type: ignore[misc]
     def refuse_method(self, name: str) -> None:
         """Refuse a method of event loops. If a library such as an HTTP client has called the method, advise a step."""
         library = name_calling_library(self.findings.own) if self.findings else None
-        call, instead = (f"a call of {library}", "a step") if library else _UNSAFE.get(name, (f"loop.{name}", "a step"))
-        self.refuse_unsafe(call, instead)
+        if library:
+            self.refuse_unsafe(f"a call of {library}", name_replacement(library))
+        else:
+            self.refuse_unsafe(*_UNSAFE.get(name, (f"loop.{name}", "a step")))
 
     def _refuse(self, error: BaseException) -> None:
         self._refusals += 1

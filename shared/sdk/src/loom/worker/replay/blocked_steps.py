@@ -9,6 +9,7 @@ from loom.client.values.failures import read_failure
 from loom.errors import StepFailed
 from loom.kernel.model import payloads as p
 from loom.kernel.model.command_ids import branch_in
+from loom.kernel.text.tracebacks import UNLISTED, is_unlisted
 from loom.worker.commands.bugs import explain_error, outline_error
 from loom.worker.commands.commands import Command, RunStep
 from loom.worker.commands.maps import Maps
@@ -77,4 +78,5 @@ class BlockedSteps:
         step = steps[0][0]
         is_item = step.at_bug == "block" and maps.is_collected(branch_in(step.id))
         advice = IF_BAD_DATA.format(error.type_name) if is_item else ""
-        return explain_error(error, location) + others + advice, outline_error(error, location) + others
+        unlisted = f" ({UNLISTED})" if is_unlisted(error.traceback) else ""
+        return explain_error(error, location) + unlisted + others + advice, outline_error(error, location) + others

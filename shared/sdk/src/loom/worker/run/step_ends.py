@@ -218,14 +218,14 @@ class StepEnds:
         number = running.view.attempt
         if self._is_needed(command) and running.blocks(error, now):
             logger.warning("%s: step %s waits for a resume after %s", self._own, command.id, outline_error(error))
-            return event_factory.step_blocked(command, number, error, now)
+            return event_factory.step_blocked(command, number, error, now, is_unlisted=running.is_unlisted(error, now))
         raises = running.request.step.raises
         if isinstance(error, raises):  # an expected error is the step's answer, so the function gets it without a retry
             return event_factory.step_raised(command, error, describe_declared(error, raises), now)
         if not self._is_needed(command):  # a retry could have an effect that the workflow has given up
             return event_factory.step_failed(command, error, now)
         if running.is_last(error, now):
-            return event_factory.step_failed(command, error, now)
+            return event_factory.step_failed(command, error, now, is_unlisted=running.is_unlisted(error, now))
         retry_at = running.plan_next(error, now, self._runtime.rng)
         return event_factory.step_retried(
             command, number, error, now, retry_at, shortens=self._runtime.gates.has_replay_10
