@@ -70,7 +70,9 @@ def export_metrics(
         readers: list[MetricReader] = []
         if settings.port is not None:
             readers += opened.enter_context(
-                _serve_prometheus(settings.host, settings.port, is_alone=not is_pushed(environ))
+                _serve_prometheus(
+                    settings.host, settings.port, is_alone=not is_pushed(environ), has_steps="worker" in roles
+                )
             )
         if is_pushed(environ):
             readers.append(_make_otlp_reader(environ))
@@ -99,15 +101,16 @@ def _install_provider(service: str, readers: list[MetricReader]) -> Iterator[Non
 
 
 @contextmanager
-def _serve_prometheus(host: str, port: int, *, is_alone: bool) -> Iterator[list[MetricReader]]:
+def _serve_prometheus(host: str, port: int, *, is_alone: bool, has_steps: bool) -> Iterator[list[MetricReader]]:
     """Serve scrapes from a thread, so that they work while the loop is blocked. If the port is taken, only log it.
 
-    `is_alone`: no other exporter needs the metrics.
+    `is_alone`: no other exporter needs the metrics. `has_steps`: the user's code runs here, and may have metrics.
     """
     from opentelemetry.exporter.prometheus import PrometheusMetricReader
     from prometheus_client import CollectorRegistry, ProcessCollector, start_http_server
 
     from loom_servicekit.observing.scrapes import ScrapeHandler
+    from loom_servicekit.observing.user_metrics import UserMetrics, has_folder
 
     registry = CollectorRegistry()
     try:
@@ -120,10 +123,13 @@ def _serve_prometheus(host: str, port: int, *, is_alone: bool) -> Iterator[list[
         return
     server.RequestHandlerClass = ScrapeHandler
     log.info("metrics on http://%s:%d/metrics", host, server.server_port)
-    ProcessCollector(registry=registry)
-    for metric in CATALOGUE:
-        if is_alone and isinstance(metric, Histogram):
-            _feed_prometheus(metric, registry)
+    of_process = ProcessCollector(registry=registry)
+    if has_steps:
+        registry.register(UserMetrics(of_process.collect()))
+    if is_alone and not has_folder():  # Loom's histograms would be written to the user's folder, and fail without it
+        for metric in CATALOGUE:
+            if isinstance(metric, Histogram):
+                _feed_prometheus(metric, registry)
     try:
         yield [PrometheusMetricReader(scope_info_enabled=False, registry=registry)]
     finally:
