@@ -6,6 +6,7 @@ import shutil
 import signal
 import subprocess
 import sys
+from itertools import takewhile
 from urllib.request import urlopen
 
 import pytest
@@ -19,6 +20,14 @@ from tests.fixtures.postgres import fetch
 from tools.drills.versions import django_tasks
 
 EXAMPLE, FURTHER = ROOT / "examples" / "django_shop", ROOT / "tests" / "fixtures" / "sdk" / "django_shop"
+
+ENQUEUING = """
+from django.db import transaction
+from shop.workflows import fulfil
+
+with transaction.atomic():
+    fulfil.enqueue(17)
+"""
 
 SHOPPING = """
 import os, sys, time, loom
@@ -195,6 +204,29 @@ def test_manage_py_runs_commands_with_the_projects_workflows_database_namespace_
     assert [tuple(row) for row in asyncio.run(fetch(project.url, owners))] == [(role,)]
     payloads = asyncio.run(fetch(project.url, "SELECT payload::text FROM event_store.events"))
     assert "[17]" not in payloads[0][0]
+
+
+def test_needs_reports_the_jobs_that_only_loomworker_would_relay(project):
+    """The worker that it suggests mends that, and warns of a repeated option and of a comma, as `loom run` does."""
+    project.run("manage.py", "migrate")
+    project.run("manage.py", "shell", "-c", f"exec({ENQUEUING!r}, {{}})")
+    asyncio.run(fetch(project.url, "UPDATE loom_outbox SET created_at = now() - interval '2 minutes'"))
+    project.run("manage.py", "loom", "migrate")
+
+    needs = project.run("manage.py", "loom", "needs")
+    words = [sys.executable, "manage.py", "loomworker", "--queue", "a", "--queue", "b,c"]
+    with subprocess.Popen(words, cwd=project.folder, env=project.environ, stderr=subprocess.PIPE, text=True) as worker:
+        try:
+            warnings = "".join(takewhile(lambda line: "from queue b,c" not in line, worker.stderr))
+            while asyncio.run(fetch(project.url, "SELECT FROM loom_outbox")):
+                assert worker.poll() is None
+        finally:
+            worker.kill()
+
+    assert needs.startswith("1 thing needs attention")
+    assert needs.endswith("  python manage.py loomworker\n")
+    assert "--queue takes one value" in warnings
+    assert "--queue b,c is one queue" in warnings
 
 
 def test_the_project_works_with_a_server(project, tmp_path):

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import os
 import sys
-from argparse import REMAINDER, ArgumentParser
+from argparse import REMAINDER, Action, ArgumentParser, Namespace
 from collections.abc import Callable, Sequence
 from contextlib import AbstractContextManager, nullcontext
 from typing import Any
@@ -57,12 +57,14 @@ class WorkerCommand(BaseCommand):  # type: ignore[misc]
     requires_migrations_checks = True
 
     def add_arguments(self, parser: ArgumentParser) -> None:
-        parser.add_argument("--queue", default="default", help="queue to take executions from (default: default)")
+        parser.add_argument(
+            "--queue", action=_Remember, default="default", help="queue to take executions from (default: default)"
+        )
         parser.add_argument(
             "--all-queues", action="store_true", help="also serve the queues of all jobs, steps and tasks"
         )
         for name, help in _PASSED_ON.items():
-            parser.add_argument(f"--{name}", dest=name, help=help)
+            parser.add_argument(f"--{name}", action=_Remember, dest=name, help=help)
 
     def handle(self, **options: Any) -> None:
         url = _require_loom()
@@ -75,9 +77,19 @@ class WorkerCommand(BaseCommand):  # type: ignore[misc]
             words.append("--all-queues")
         try:
             with _open_relay(url):
-                _run(["run", *modules, *words])
+                _run(["run", *modules, *options.get("given", ()), *words])
         except (ImportError, StoreUnavailable) as error:
             raise CommandError(str(error)) from None
+
+
+class _Remember(Action):
+    """Keeps the last value of an option, and all values as words in `given`, so that `loom run` warns of a repeat."""
+
+    def __call__(
+        self, parser: ArgumentParser, namespace: Namespace, values: Any, option_string: str | None = None
+    ) -> None:
+        setattr(namespace, self.dest, values)
+        vars(namespace).setdefault("given", []).append(f"--{self.dest}={values}")
 
 
 def _prepare(name: str, given: Sequence[str]) -> list[str]:
@@ -92,14 +104,16 @@ def _prepare(name: str, given: Sequence[str]) -> list[str]:
         os.environ["LOOM_URL"] = _require_loom()
     if name == "migrate" and is_database(os.environ["LOOM_URL"]):
         words += ["--embedded", f"--database={os.environ['LOOM_URL']}"]
-    if name in ("outbox", "receipts") and (database := project.locate_database()):
+    if name in ("needs", "outbox", "receipts") and (database := project.locate_database()):
         os.environ.setdefault("LOOM_OUTBOX_URL", database)
     if name == "replay":
         words += _require_modules(lambda _: True)
     codec = project.read_setting("LOOM_CODEC")
     if codec and has_option(load_command(name), given, "--codec"):
         words.append(f"--codec={codec}")
-    return [*words, *given]
+    options = {word.partition("=")[0] for word in given if word.startswith("--")}
+    # The command would warn of a repeated option that the user has only typed once.
+    return [*(word for word in words if word.partition("=")[0] not in options), *given]
 
 
 def _run(words: Sequence[str]) -> None:

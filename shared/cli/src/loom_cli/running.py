@@ -96,7 +96,7 @@ def _read_arguments(command: Command, words: Sequence[str], output: Output) -> N
         from loom_cli.frame.env_files import load_env_files
 
         load_env_files(env_files)
-    args = parse_words(command, words)
+    args = parse_words(command, words, None if is_trial() else output.warn)
     commands = replace(output.commands, env_files=tuple(filter(os.path.isfile, env_files)))
     output.json = args.json
     output.commands = point_at(commands, getattr(args, "url", None), getattr(args, "namespace", None))

@@ -13,6 +13,7 @@ from loom.kernel.text.commands import Commands
 from loom.kernel.text.shards import format_missing
 from loom.kernel.text.times import show_duration
 from loom_cli.exits import Exit
+from loom_cli.frame import outbox_needs
 from loom_cli.frame.arguments import declare_partial, declare_server
 from loom_cli.frame.command import Command, Session
 from loom_cli.frame.output import Block, FieldsBlock, TextBlock
@@ -29,8 +30,12 @@ async def _list(args: Namespace, session: Session) -> Exit:
     async with session.connect(args.url) as server:
         found = await server.store.ask(call)
         gates = (await server.store.ask(c.ReadStore())).features
+    namespace = None if args.all_namespaces else args.namespace
+    of_outbox = await outbox_needs.list_outbox_needs(args.url, namespace, session.output.warn)
     commands = replace(session.output.commands, gates=gates, now=found.now)
     blocks = [block for need in found.items for block in _show(need, found.now, commands)]
+    blocks += (block for need in of_outbox for block in _show_outbox(need, found.now, commands))
+    found = replace(found, items=(*found.items, *of_outbox))
     blocks += (block for gate in found.gates for block in _show_gate(gate, commands))
     session.output.result(found, TextBlock(f"{format_headline([*found.items, *found.gates])}. {found.others}"), *blocks)
     if found.missing_shards:
@@ -56,6 +61,12 @@ def _show(need: c.Need, now: Instant, commands: Commands) -> Iterator[Block]:
     yield from (TextBlock(f"  {line}") for line in commands.list_for_need(need))
 
 
+def _show_outbox(need: c.Need, now: Instant, commands: Commands) -> Iterator[Block]:
+    pairs = (need.code, need.text), ("namespace", need.namespace), ("first", _format_age(need.since, now))
+    yield FieldsBlock((*pairs, ("next", outbox_needs.ADVICE[need.code])))
+    yield TextBlock(f"  {outbox_needs.format_remedy(need, commands)}")
+
+
 def _format_age(at: Instant, now: Instant) -> str:
     return f"{show_duration(max(0, now - at))} ago"
 
@@ -70,5 +81,8 @@ The console's first page has the same list: failed and blocked executions by err
 failed items, timeouts, owed undos, doubts, missed messages, open approvals, missing and dying workers, nearly full
 event logs, findings of the audit, and feature gates that are still off after an upgrade. Each entry ends with the
 commands to run next.
+
+Only this command also lists rows of an outbox that were rejected, or have waited for a minute. It looks into the
+database of a Django project or of LOOM_OUTBOX_URL, or else into the one in --url.
 """
 COMMAND = Command("needs", _declare, _list, details=DETAILS)

@@ -377,6 +377,11 @@ async def _start(args: Namespace, output: Output, store: EventStore, code: _Code
 
 def _announce(args: Namespace, output: Output, code: _Code, owner: str) -> None:
     workflows = code.workflows
+    if "," in args.queue:
+        # --namespace takes such a list, but a queue's name may have a comma.
+        output.warn(
+            f"--queue {args.queue} is one queue with this name: start a worker for each queue, or pass --all-queues"
+        )
     for step in code.steps:
         queue = step.queue if _serves_all_queues(args) else args.queue
         output.say(f"{f'{args.target}: a worker' if args.dev else owner} runs the step {step.name} from queue {queue}")

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from argparse import ArgumentParser, Namespace
-from collections.abc import Sequence
+from argparse import Action, ArgumentParser, Namespace, _StoreAction
+from collections.abc import Callable, Sequence
 from typing import Any, NoReturn
 
 from loom_cli.frame.acts import ActParsers
@@ -20,6 +20,15 @@ class Parser(ArgumentParser):
     advice = ""
     words: Sequence[str] = ()
     acts: ActParsers | None = None
+
+    def __init__(self, **options: Any) -> None:
+        super().__init__(**options)
+        self.given: dict[str, set[tuple[str, ...]]] = {}  # the values of each option that only keeps its last one
+
+    def _get_values(self, action: Action, arg_strings: list[str]) -> Any:
+        if action.option_strings and isinstance(action, _StoreAction):
+            self.given.setdefault(action.option_strings[-1], set()).add(tuple(arg_strings))
+        return super()._get_values(action, arg_strings)
 
     def format_help(self) -> str:
         return self.acts.choose_help(self, self.words).format_help() if self.acts else super().format_help()
@@ -59,10 +68,10 @@ def parser_of(command: Command) -> Parser:
     return parser
 
 
-def parse_words(command: Command, words: Sequence[str]) -> Namespace:
+def parse_words(command: Command, words: Sequence[str], warn: Callable[[str], None] | None = None) -> Namespace:
     """Return the command's arguments. Raises SystemExit after printing the help or a mistake.
 
-    Raises Invalid for arguments that don't fit the act.
+    Raises Invalid for arguments that don't fit the act. `warn` gets a message for each option that loses a value.
     """
     parser, masked = parser_of(command), _mask(words)
     parser.words = words
@@ -72,6 +81,10 @@ def parse_words(command: Command, words: Sequence[str]) -> Namespace:
     parsed = parser.parse_intermixed_args(masked)
     if parser.acts:
         parser.acts.check(parsed)
+    for option, values in parser.given.items():
+        # Scripts may override an earlier value on purpose, so this is no error. A value may have a password.
+        if warn is not None and len(values) > 1:
+            warn(f"{option} takes one value, so only the last one counts")
     return Namespace(**{name: _unmask(value) for name, value in vars(parsed).items()})
 
 

@@ -54,7 +54,7 @@ class Commands:
         """Return a command that has no server, such as `loom new`."""
         return " ".join(map(quote, (*self.program, *verb.split(), *list_words(*arguments, **options))))
 
-    def _format_worker(self, queue: Option) -> str:
+    def format_worker(self, queue: Option) -> str:
         """Return the command that starts a worker."""
         if self.worker:
             return replace(self, program=self.worker).format_local("", queue=queue)
@@ -149,7 +149,7 @@ class Commands:
             case "no-worker" if reason.key:  # an operator's choice keeps this version back
                 return commands.format("rollout", "set", reason.key, queue=queue != "default" and queue)
             case "no-worker" if not (isinstance(reason, Reason) and reason.count):  # else the workers are too old
-                return commands._format_worker(queue != "default" and queue)
+                return commands.format_worker(queue != "default" and queue)
             case "quarantined" if not (isinstance(reason, Reason) and reason.pollers):
                 return commands.format("resume", execution.execution_id)
             case "finding":

@@ -1,0 +1,79 @@
+"""Rows that stay in an application's outbox. The event store has never seen them, so it can't list them as needs."""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Callable
+
+from loom.embedding import is_database
+from loom.errors import StoreUnavailable
+from loom.extras import explain_missing
+from loom.ids import Instant, Namespace
+from loom.kernel import calls as c
+from loom.kernel.text.commands import Commands
+from loom.kernel.text.debts import format_number
+from loom.outbox.relay import explain_failure
+from loom.variables import Variables
+
+OLD_S = 60  # a relay takes a row within a second, and another relay takes over within 30
+READ_S = 10.0
+WAITING, REJECTED = "outbox-waiting", "outbox-rejected"
+ADVICE = {
+    WAITING: (
+        "Nothing relays the outbox, and `loom run` doesn't. With Django, run `manage.py loomworker` instead. "
+        "Otherwise run `loom outbox relay`."
+    ),
+    REJECTED: "Remove the cause and deliver the rows again, or delete the rows.",
+}
+
+_NO_TABLE, _NO_RIGHT = "42P01", "42501"
+_COUNT = """
+SELECT namespace, error IS NOT NULL, count(*), (extract(epoch FROM min(created_at)) * 1000)::bigint FROM loom_outbox
+ WHERE namespace = coalesce($1, namespace) AND (error IS NOT NULL OR created_at < now() - make_interval(secs => $2))
+ GROUP BY 1, 2 ORDER BY 1, 2
+"""
+
+
+async def list_outbox_needs(url: str, namespace: Namespace | None, warn: Callable[[str], None]) -> list[c.Need]:
+    """Return the needs of the outbox in LOOM_OUTBOX_URL, or else in Loom's own database. None is all namespaces.
+
+    If that fails, warn and return none, because the needs of the event store must still be shown.
+    """
+    named = Variables(os.environ).read("LOOM_OUTBOX_URL")
+    if not named and not is_database(url):
+        return []
+    try:
+        from loom_servicekit.database.connecting import FAULTS
+        from loom_servicekit.database.postgres import make_pool
+    except ModuleNotFoundError as error:
+        warn(explain_missing(error, "a look into the outbox", extra="embedded"))
+        return []
+
+    try:
+        async with make_pool(named or url.strip(), pooler="transaction", size=1) as pool:
+            rows = await pool.fetch(_COUNT, namespace, OLD_S, timeout=READ_S)
+    except (*FAULTS, StoreUnavailable) as error:
+        state = getattr(error, "sqlstate", None)
+        is_of_others = state == _NO_RIGHT and not named  # another program may have an outbox in Loom's database
+        if state != _NO_TABLE and not is_of_others:
+            warn(f"the outbox can't be read, so its rows are missing here: {explain_failure(error)}")
+        return []
+    return [_describe(*row) for row in rows]
+
+
+def _describe(namespace: Namespace, is_rejected: bool, count: int, since: Instant) -> c.Need:
+    rows = format_number(count, "row")
+    if is_rejected:
+        code, text = REJECTED, f"Loom has rejected {rows} of the outbox"
+    else:
+        code, text = WAITING, f"the outbox has {rows} whose starts or messages haven't reached Loom"
+    return c.Need(code=code, text=text, namespace=namespace, count=count, more=False, since=since, oldest=())
+
+
+def format_remedy(need: c.Need, commands: Commands) -> str:
+    """Return the command for a need of the outbox."""
+    if need.code == WAITING and commands.worker:
+        return commands.format_worker(None)
+    act = "relay" if need.code == WAITING else "list"
+    database = None if Variables(os.environ).read("LOOM_OUTBOX_URL") else "DATABASE_URL"
+    return commands.within(need.namespace).format(f"outbox {act}", database=database)
