@@ -1,6 +1,8 @@
 import asyncio
 from collections.abc import Sequence
 from contextlib import suppress
+from math import ceil
+from types import SimpleNamespace
 from typing import Any
 
 import pytest
@@ -11,6 +13,7 @@ from loom.ids import ExecutionId, Namespace
 from loom.kernel.calls import ReadLeaderLease, Start
 from loom.kernel.model.hints import Envelope, Hint, NotifyResume
 from loom.stores.memory import MemoryEventStore
+from loom.testing import run_virtually
 from loom_event_store.app import build_service
 from loom_event_store.polls.relay import (
     ATTEMPTS_MAX,
@@ -207,7 +210,7 @@ async def test_relay_without_a_bus_loses_the_leader_lease(store: StoreStub, bus:
     )
     healthy = relay(store, bus, clock, "two")
 
-    for _ in range(LEADER_TTL_MS // STAND_BY_MS + 1):
+    for _ in range(ceil(LEADER_TTL_MS / STAND_BY_MS) + 1):
         with suppress(ConnectionError):
             await cut_off.step()
         await healthy.step()
@@ -246,6 +249,62 @@ async def test_idle_relay_renews_its_leader_lease_three_times_per_term(
         clock.advance(50)
 
     assert (await store.ask(ReadLeaderLease(name="relay"))).term <= 4
+
+
+def watch_leaders(publish_s: float, outcome: PublishResult, seconds: int) -> list[str | None]:
+    """Return who leads in each virtual second, of two relays under a steady load. Each batch takes `publish_s`."""
+
+    async def run() -> list[str | None]:
+        time = asyncio.get_running_loop().time
+        clock, began_at = ManualClock(), time()
+        store, leaders = (
+            MemoryEventStore(SimpleNamespace(now=lambda: clock.now() + int((time() - began_at) * 1000))),
+            [],
+        )
+
+        async def publish(envelopes: Sequence[Envelope], within_s: float) -> list[PublishResult]:
+            await asyncio.sleep(publish_s)
+            return [outcome] * len(envelopes)
+
+        bus = StoreStub(FaultyBus(), publish=publish)
+        relays = [Relay(store, store, bus, owner, monotonic=time) for owner in ("one", "two")]
+        for each in relays:
+            await each.start()
+        for second in range(seconds):
+            await start(store, str(second))
+            await asyncio.sleep(1)
+            leaders.append((await store.ask(ReadLeaderLease(name="relay"))).owner)
+        for each in relays:
+            await each._loop.stop()
+        return leaders
+
+    return run_virtually(run)
+
+
+@pytest.mark.parametrize("publish_s", [3, 11, 16, 24])
+def test_slow_brokers_do_not_change_the_leader(publish_s: float) -> None:
+    """A batch may take longer than the lease."""
+    assert set(watch_leaders(publish_s, PublishResult.ACKNOWLEDGED, 120)) == {"one"}
+
+
+def test_slow_failures_do_not_keep_the_leader_lease() -> None:
+    """The renewals during a batch end if no batch succeeds."""
+    leaders = watch_leaders(3, PublishResult.UNKNOWN, int(PUBLISH_S) + STAND_BY_MS // 1000 + 1)
+
+    assert leaders[-1] == "two"
+
+
+async def test_a_killed_leader_is_replaced_after_12_seconds(
+    store: StoreStub, bus: FaultyBus, clock: ManualClock
+) -> None:
+    """It doesn't resign."""
+    await relay(store, bus, clock, "one").step()
+    await start(store, "a")
+    clock.advance(12_000)
+
+    await relay(store, bus, clock, "two").step()
+
+    assert len(bus.published) == 1
 
 
 async def test_stopping_relay_resigns_its_leader_lease(store: StoreStub, bus: FaultyBus, clock: ManualClock) -> None:

@@ -7,11 +7,12 @@ import logging
 import time
 from collections import deque
 from collections.abc import Callable, Sequence
+from contextlib import suppress
 from math import ceil
 
 from loom import metrics, tracing
 from loom.clock import Clock, SystemClock
-from loom.errors import StoreUnavailable
+from loom.errors import Contended, StoreUnavailable
 from loom.kernel.model.hints import Envelope
 from loom.stores.event_store import EventStore, Outbox
 from loom_servicekit.background.loops import Loop
@@ -30,7 +31,8 @@ LATE_S = 0.25  # with less, hints of slow commits wait for a full scan; with mor
 FULL_SCAN_S = 5.0
 PUBLISH_S = 30.0  # less than the producer's request timeout: a batch that expires in the producer is never retried
 ATTEMPTS_MAX = 5
-LEADER_TTL_MS = 30_000
+LEADER_TTL_MS = 12_000  # no hints leave for so long after a leader's death; with less, an idle one would lose the lease
+KEEP_S = 1.0  # between the looks at the lease while the bus is slow
 STAND_BY_MS = 5_000
 STOP_MS = 5_000
 
@@ -49,9 +51,10 @@ class Relay:
     Rows don't commit in the order of their ids, so reading on from the greatest id would miss some. The relay stays
     LATE_S behind it, and reads all rows again every FULL_SCAN_S.
 
-    The relay renews its leader lease only after progress: an acknowledgement, or a full scan that found the outbox
-    empty. A replica that can't reach the bus, or whose topics are all missing, therefore loses the lease to another
-    one. It resigns at once if the bus didn't respond within `publish_s`.
+    The relay renews its leader lease after progress: an acknowledgement, or a full scan that found the outbox empty. It
+    also renews the lease while it waits for a slow bus, but not beyond PUBLISH_S after its last progress. A replica
+    that can't reach the bus, or whose topics are all missing, therefore loses the lease to another one. It resigns at
+    once if the bus didn't respond within `publish_s`.
 
     Rows that can't be published don't delay the others. The next full scan retries them. A row whose topic is missing
     waits for the topic. A row that the bus refused ATTEMPTS_MAX times is dead.
@@ -84,6 +87,7 @@ class Relay:
         self._scanning_from: int | None = None
         self._full_scan_at = 0.0
         self._acquired_at = self._try_at = self._rung_at = self._alerted_at = float("-inf")
+        self._progress_at = float("-inf")
         self._bell = bell
         self._ringing: asyncio.Task[None] | None = None
         if bell is not None:
@@ -141,6 +145,7 @@ class Relay:
         acknowledged = await self._publish(rows) if rows else 0
         self._advance_scan(rows, are_deleted=acknowledged == len(rows))
         if self._is_progress(after, rows, acknowledged):
+            self._progress_at = self._monotonic()
             await self._renew_leadership()
         if len(rows) == BATCH:
             return 0
@@ -168,7 +173,11 @@ class Relay:
     async def _send(self, rows: Rows) -> Sequence[PublishResult]:
         envelopes = [envelope for _, envelope in rows]
         sends = tracing.Sends(envelopes, self._clock.now(), self._bus.system)
-        outcomes = await self._bus.publish(envelopes, within_s=self._publish_s)
+        keeping = asyncio.create_task(self._keep_leadership())
+        try:
+            outcomes = await self._bus.publish(envelopes, within_s=self._publish_s)
+        finally:
+            keeping.cancel()
         sends.end(outcomes)
         return outcomes
 
@@ -213,7 +222,17 @@ class Relay:
         now = self._monotonic()
         if now - self._acquired_at < LEADER_TTL_MS / 1000:
             return True
+        self._progress_at = now  # a new leader has the whole time for its first batch
         return now >= self._try_at and await self._acquire_leadership(now)
+
+    async def _keep_leadership(self) -> None:
+        """Renew the lease until this task is cancelled. Slow brokers would otherwise change the leader at each batch."""
+        while True:
+            await asyncio.sleep(KEEP_S)
+            if self._monotonic() + LEADER_TTL_MS / 1000 > self._progress_at + PUBLISH_S:
+                return
+            with suppress(Contended):  # the step's next call reports an outage
+                await self._renew_leadership()
 
     async def _renew_leadership(self) -> None:
         now = self._monotonic()
