@@ -402,6 +402,29 @@ async def test_a_relay_leaves_a_connection_whose_server_has_vanished(shop, postg
             assert await pool.fetchval("SELECT pg_backend_pid()") != before
 
 
+async def test_postgres_limits_a_round_that_goes_silent_after_preparing_a_statement(shop):
+    """The timeout of an idle transaction doesn't run then. The application gets its connection back as it was."""
+    names = ["tcp_user_timeout", "tcp_keepalives_idle", "transaction_timeout"]
+    read = "SELECT array(SELECT current_setting(name, true) FROM unnest($1::text[]) AS name)"
+    during = []
+
+    class Watched(asyncpg.Connection):
+        def get_reset_query(self):
+            return ""
+
+        async def fetch(self, *arguments):
+            during.extend(await self.fetchval(read, names))
+            return await super().fetch(*arguments)
+
+    async with asyncpg.create_pool(shop.url, min_size=1, max_size=1, connection_class=Watched) as pool:
+        before = await pool.fetchval(read, names)
+        await Relay(pool, shop.client.store, "default").deliver_some()
+
+        is_since_17 = int(await pool.fetchval("SHOW server_version_num")) >= 170_000
+        assert during == ["30000", "10", "31s" if is_since_17 else None]
+        assert await pool.fetchval(read, names) == before
+
+
 async def test_a_relay_does_not_wait_for_ever_for_its_pool(shop, monkeypatch):
     """Here the application has taken every connection."""
     for limit in ("ROUND_S", "STATEMENTS_S", "POOL_S"):

@@ -27,17 +27,25 @@ from loom.wire.codec import is_relaying
 POLL_S = 0.1
 BACKOFF_CAP_MS = 5_000
 ROUND_ROWS = 100
-ROUND_S = 20  # for the calls of one round; must stay below the timeout in _TAKE_LOCK
+ROUND_S = 20  # for the calls of one round; must stay below the timeouts in _TAKE_LOCK
 STATEMENTS_S = 10  # for the rest of a round; a server that has vanished doesn't close its connections
 POOL_S = 10  # to get a connection and to return it, for which a pool asks the server to reset it
 FULL_INBOX_S = 5  # until the relay tries the calls for a receiver again
 
 # One relay of a namespace works at a time. If it freezes, Postgres ends its session, and another one goes on.
+# Between the Parse and the Bind of a statement, only transaction_timeout runs, which Postgres has since version 17.
+# TCP's probes also run there, and find a host that has vanished. A pooler names another process, and gets none.
 # The DELETE fails on a standby, where the relay would miss rows, or deliver the same ones again and again.
 _TAKE_LOCK = """
 WITH probe AS (DELETE FROM loom_outbox WHERE false)
 SELECT pg_try_advisory_xact_lock(hashtextextended('loom_outbox/' || $1, 0)),
-       set_config('idle_in_transaction_session_timeout', '30s', true)
+       set_config('idle_in_transaction_session_timeout', '30s', true),
+       CASE WHEN current_setting('transaction_timeout', true) = '0'
+            THEN set_config('transaction_timeout', '31s', true) END,
+       CASE WHEN pg_backend_pid() = $2::bigint AND current_setting('tcp_user_timeout') = '0' THEN ARRAY[
+            set_config('tcp_keepalives_idle', '10', true), set_config('tcp_keepalives_interval', '10', true),
+            set_config('tcp_user_timeout', '30s', true)
+       ]::text END
 """
 # There is no cursor, because rows don't commit in the order of their ids. Those of a transaction have the same time.
 _READ_NEXT = """
@@ -123,7 +131,7 @@ class Relay:
     async def _run_round(self, connection: Any) -> _Round | None:
         """Return None if there are no rows, or if another relay has them."""
         async with connection.transaction(isolation="read_committed"):
-            if not await connection.fetchval(_TAKE_LOCK, self._namespace):
+            if not await connection.fetchval(_TAKE_LOCK, self._namespace, connection.get_server_pid()):
                 return None
             found = await connection.fetch(_READ_NEXT, self._namespace, self._list_full(), ROUND_ROWS, PAGE_BYTES)
             if not found:
