@@ -102,6 +102,9 @@ database:
   # Set this to `transaction` if the URL points to a pooler in transaction mode.
   # @schema {enum: [session, transaction]}
   pooler: session
+  # Take an event store that can't reach the database out of its Service. That helps callers without retries if one pod is
+  # cut off. But if the database is down, all callers get a refused connection.
+  affectsReadiness: false
   # Port of the database server or pooler. The network policies allow connections to it.
   port: 5432
 

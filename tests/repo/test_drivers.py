@@ -7,10 +7,12 @@ SPEAKS_SQL = (
     "services/event-store/src/loom_event_store/postgres/",
     "services/event-store/src/loom_event_store/sqlite/",
     "shared/servicekit/src/loom_servicekit/database/connecting.py",
+    "shared/servicekit/src/loom_servicekit/database/hosts.py",
     "shared/servicekit/src/loom_servicekit/database/inspection.py",
     "shared/servicekit/src/loom_servicekit/database/migrations.py",
     "shared/servicekit/src/loom_servicekit/database/notifications.py",
     "shared/servicekit/src/loom_servicekit/database/postgres.py",
+    "shared/servicekit/src/loom_servicekit/database/probes.py",
     "shared/servicekit/src/loom_servicekit/database/roles.py",
     "shared/servicekit/src/loom_servicekit/database/sqlite.py",
 )

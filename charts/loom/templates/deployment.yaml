@@ -63,7 +63,7 @@ spec:
             timeoutSeconds: 5
             failureThreshold: 6
           readinessProbe:
-            httpGet: {path: /healthz/ready, port: http}
+            httpGet: {path: "/healthz/ready{{ if $.Values.database.affectsReadiness }}?database=true{{ end }}", port: http}
             periodSeconds: 5
             timeoutSeconds: 3
             failureThreshold: 2

@@ -125,7 +125,9 @@ class Quiet:
     async def open(self, url, *, is_embedded):
         self.store = await PostgresEventStore.open(url)
         notifying = NotifyingStore(self.store) if is_embedded else None
-        service = build_service(EventStoreSettings(dev=True), store=self.store, bus=InProcessBus(), notifying=notifying)
+        contact = None if is_embedded else self.store.contact
+        settings = EventStoreSettings(dev=True)
+        service = build_service(settings, store=self.store, bus=InProcessBus(), notifying=notifying, contact=contact)
         yield [replace(service, background=[each for each in service.background if isinstance(each, LongPolls)])]
         await self.store.close()
 

@@ -81,6 +81,15 @@ def test_the_supervisor_only_gets_the_database_if_it_listens_there(values, liste
     assert ("db-url" in [path for _, path in list_mounted_secrets(pod)]) == listens
 
 
+@pytest.mark.parametrize(("value", "path"), [("false", "/healthz/ready"), ("true", "/healthz/ready?database=true")])
+def test_the_database_only_affects_readiness_on_request(value, path):
+    """Otherwise an outage of the database would empty the Service."""
+    rendered = render(LOOM, scenario("minimal"), "--set", f"database.affectsReadiness={value}")
+    (container,) = pods_of(rendered)["Deployment/loom-event-store"]["spec"]["containers"]
+
+    assert container["readinessProbe"]["httpGet"]["path"] == path
+
+
 def test_every_image_can_be_set_in_the_chart_values() -> None:
     """A cluster without access to public registries needs images of its own."""
     development = render(

@@ -35,7 +35,7 @@ async def serve(settings: EventStoreSettings) -> None:
         opening_bus as (bus, bus_checks),
     ):
         owner = new_owner()
-        service = build_service(settings, store=store, bus=bus, owner=owner)
+        service = build_service(settings, store=store, bus=bus, owner=owner, contact=store.contact)
         gauges = measure(settings, store, owner)
         await serve_until_stopped([*checks, *bus_checks, *gauges, service], settings, title="Loom event store")
 

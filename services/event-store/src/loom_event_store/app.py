@@ -32,6 +32,8 @@ from loom_event_store.typed_starts.route import DOCUMENT
 from loom_event_store.webhooks import route as webhooks
 from loom_servicekit.api.schemas import schemas_of
 from loom_servicekit.bus.port import Bell, MessageBus
+from loom_servicekit.contact import Contact
+from loom_servicekit.database.contact_watch import ContactWatch
 from loom_servicekit.replicas.heartbeats import Heartbeats
 from loom_servicekit.replicas.leadership import new_owner
 from loom_servicekit.service import Service
@@ -52,6 +54,7 @@ def build_service(
     notifying: NotifyingStore | None = None,
     is_alone: bool = False,
     forwards: bool = True,
+    contact: Contact | None = None,
 ) -> Service:
     """Build the service over `store`. The caller closes the store after the service has stopped.
 
@@ -60,12 +63,14 @@ def build_service(
     the routes do, and the service only serves its own shard.
 
     With `is_alone`, the relay doesn't poll for the writes of other processes. Turn `forwards` off if this process
-    serves retention's routes itself.
+    serves retention's routes itself. With the `contact` of the database at `settings.db_url`, the service sends its
+    clients to other replicas while it is cut off.
     """
     owner = owner or new_owner()
     relay = Relay(store, store, bus, owner, is_alone=is_alone, bell=bus if isinstance(bus, Bell) else None)
     shards = ShardMap(store, settings.shard)
-    router = Router(shards, forwards=notifying is None)
+    router = Router(shards, forwards=notifying is None, contact=contact)
+    watches = (ContactWatch(contact, settings.db_url),) if contact and settings.db_url else ()
     own = store if shards.is_fixed else OwnNamespaces(store, shards)
     polls = LongPolls(own, bus)
     hints = DirectHints(bus)
@@ -100,6 +105,7 @@ def build_service(
             router,
             retention,
             timers,
+            *watches,
             *shards.defer(
                 relay,
                 Heartbeats(store, "event-store", owner, requires_store=False),
@@ -115,6 +121,7 @@ def build_service(
         body_bytes=settings.body_bytes,
         bodies_bytes=settings.bodies_bytes,
         signed_prefixes=(webhooks.PREFIX,) if settings.webhooks else (),
+        contact=contact,
     )
 
 

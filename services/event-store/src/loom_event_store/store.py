@@ -11,6 +11,7 @@ from loom_event_store.monitoring.gauges import MeasuredStore
 from loom_event_store.postgres.schema import SCHEMA
 from loom_event_store.settings import EventStoreSettings
 from loom_event_store.sqlite.store import SqliteEventStore
+from loom_servicekit.contact import Contact
 from loom_servicekit.database.sqlite import SqliteFile
 from loom_servicekit.database.storage import open_storage
 from loom_servicekit.service import Service
@@ -21,6 +22,8 @@ if TYPE_CHECKING:
 
 class StoreInDatabase(OwnStore, MeasuredStore, Protocol):
     """An event store in a database, with its outbox and statistics."""
+
+    contact: Contact | None
 
 
 @asynccontextmanager

@@ -186,7 +186,7 @@ class LostHistory(Superseded):
 
 
 class Contended(LoomError):
-    """Nothing was written. The same call may succeed later."""
+    """The same call may succeed later. After a 503 or a lost response, a write may have happened."""
 
     retryable = True
     retry_after_ms = 200

@@ -12,6 +12,7 @@ from fastapi import APIRouter
 
 from loom.errors import LoomError
 from loom_servicekit.api.routes import Route
+from loom_servicekit.contact import Contact
 from loom_servicekit.http.bodies import BODIES_BYTES
 
 log = logging.getLogger(__name__)
@@ -36,7 +37,7 @@ class Service:
     `routes`: its API. `build_schemas`: returns the OpenAPI components that they refer to. `build_routers`: its pages.
     `pages`: their names by address, for the header of every page. `body_bytes`: the maximum size of a request body.
     `bodies_bytes`: that of all bodies at a time. `signed_prefixes`: those of paths whose callers sign the body instead
-    of sending a key.
+    of sending a key. `contact`: that with a database, whose loss sends clients to other replicas.
     """
 
     name: str
@@ -48,6 +49,7 @@ class Service:
     body_bytes: int = 1 << 20
     bodies_bytes: int = BODIES_BYTES
     signed_prefixes: tuple[str, ...] = ()
+    contact: Contact | None = None
 
 
 class Lifecycle:
@@ -87,6 +89,10 @@ class Lifecycle:
                 if reason := background.why_unready():
                     reasons.setdefault(name, reason)  # the first one usually causes the others
         return reasons
+
+    def why_cut_off(self) -> dict[str, str]:
+        """Return by service why it can't reach its database. The same may hold for all replicas."""
+        return {each.name: each.contact.loss for each in self._services if each.contact and each.contact.loss}
 
 
 async def _stop(name: str, background: Background) -> None:

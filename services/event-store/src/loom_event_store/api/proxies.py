@@ -11,6 +11,7 @@ from starlette.responses import Response
 from loom import tracing
 from loom.client.http import pool, transport
 from loom.errors import Invalid, StoreUnavailable
+from loom.stores.event_store import add_doubt
 from loom.variables import name_server
 from loom.wire.codec import SHARD_HEADER
 from loom.wire.paths import Path
@@ -58,10 +59,13 @@ class Proxy:
                 return await self._send(_copy_request(request, self._url, headers, self._timeout_s))
         except transport.NoResponse as error:
             server = name_server(self._url)
-            raise StoreUnavailable(
+            lost = StoreUnavailable(
                 f"the event store got no response from {self._service} at {server} ({error}): "
                 f"check that {self._service} runs, and the event store's {self._setting}"
-            ) from error
+            )
+            if request.method == "GET" or isinstance(error, transport.Unreachable):
+                raise lost from error
+            raise add_doubt(lost) from error
         except ValueError as error:
             raise Invalid(f"the call can't be forwarded to {self._service}: {error}") from error
 

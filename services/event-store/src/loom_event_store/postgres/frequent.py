@@ -14,6 +14,7 @@ from loom.errors import Busy
 from loom.kernel import calls as c
 from loom.kernel.model.store_limits import Limits
 from loom.kernel.rules.start import VERSION_SEEN_MS, choose_version
+from loom.stores.event_store import is_in_doubt
 from loom_event_store.polls.waiting_claims import WaitingClaims
 from loom_event_store.postgres.appends import prepare_append
 from loom_event_store.postgres.batches import Batches
@@ -95,6 +96,8 @@ class FrequentCalls:
             made = await self._database.run(work, again=all(call.is_recognised for call in calls))
         except (Busy, Elsewhere, asyncpg.PostgresError) as error:
             if isinstance(error, Busy) and (len(calls) == 1 or not runs):  # a full pool has no room for single calls
+                raise
+            if is_in_doubt(error):  # if the single calls failed, too, nobody would learn of the first run
                 raise
             warn_of_fault(statement, error)
             return [None] * len(calls)  # nothing was written; the kernel decides each call on its own

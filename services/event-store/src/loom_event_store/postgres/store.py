@@ -26,6 +26,7 @@ from loom.kernel.rules.start import VERSION_SEEN_MS
 from loom.kernel.rules.sweeps import Unmet
 from loom.kernel.store.change import ROWS_KEPT, Change, Refusal
 from loom.kernel.store.flow_control import QueueRef
+from loom.stores.event_store import keeping_doubt
 from loom_event_store.placements import Placements
 from loom_event_store.polls.waiting_claims import WaitingClaims
 from loom_event_store.postgres import coverage
@@ -80,6 +81,7 @@ class PostgresEventStore(SqlEventStore):
     def __init__(self, database: Database, *, limits: Limits | None = None, rng: Random | None = None) -> None:
         super().__init__(limits)
         self._database = database
+        self.contact = database.contact
         self._incarnations = Incarnations(rng or SystemRandom())
         self.waiting_claims = WaitingClaims()
         self._frequent = FrequentCalls(database, self._limits, self._incarnations, self.waiting_claims)
@@ -115,9 +117,10 @@ class PostgresEventStore(SqlEventStore):
         """Make the call. If the server refuses it because the epoch is unknown there, raise the epoch and try again."""
         try:
             return await super().ask(call)
-        except CannotWrite:
-            await adopt_server(self._database)
-            return await super().ask(call)
+        except CannotWrite as first:
+            with keeping_doubt(first):
+                await adopt_server(self._database)
+                return await super().ask(call)
 
     async def _decide(self, call: c.Call[Any]) -> Change | Refusal:
         """Decide a call. If the connection is lost, make it again, provided that the store recognises the retry."""

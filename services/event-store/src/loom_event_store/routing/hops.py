@@ -12,6 +12,7 @@ from starlette.responses import Response, StreamingResponse
 from loom.client.http import pool, transport
 from loom.client.http.connection import SWEEP_MS, error_of
 from loom.errors import Busy, Invalid, StoreUnavailable
+from loom.stores.event_store import IN_DOUBT, add_doubt
 from loom.wire.codec import SHARD_HEADER, VIA_HEADER
 from loom_servicekit.api.routes import Request
 from loom_servicekit.http.hang_ups import wait_for_hang_up
@@ -119,13 +120,12 @@ class Hop:
             self.task.cancel()
             raise
         except StoreUnavailable as error:
-            if self.task.cancelled() or isinstance(error.__cause__, transport.Unreachable) or not self._is_unrepeatable:
+            is_unsent = isinstance(error.__cause__, transport.Unreachable)
+            if self.task.cancelled() or is_unsent or self._request.method == "GET":
                 raise
+            if read_header(self._request.headers, b"idempotency-key") is not None:
+                raise add_doubt(error) from error.__cause__
             return respond_in_doubt(error, self._request, 500)  # after a 503, clients would send it again
-
-    @property
-    def _is_unrepeatable(self) -> bool:
-        return self._request.method != "GET" and read_header(self._request.headers, b"idempotency-key") is None
 
     async def _travel(self, headers: Mapping[str, str], may_wait: bool) -> None:
         request = self._request
@@ -166,7 +166,7 @@ class Hop:
 
 def respond_in_doubt(error: StoreUnavailable, request: Request, status: int) -> Response:
     """Return the response to a write whose outcome is unknown."""
-    lost = StoreUnavailable(f"{error.detail}; the request may or may not have taken effect", **error.extensions)
+    lost = StoreUnavailable(f"{error.detail}; the request {IN_DOUBT}", **error.extensions)
     return problem_response(lost, request.path, status)
 
 

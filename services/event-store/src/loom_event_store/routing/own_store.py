@@ -9,7 +9,7 @@ from typing import TypeVar, cast
 from loom.errors import Contended, Invalid, LoomError, StoreUnavailable
 from loom.ids import Namespace
 from loom.kernel import calls as c
-from loom.stores.event_store import EventStore
+from loom.stores.event_store import IN_DOUBT, EventStore
 from loom_event_store.polls.waiting_claims import HandsOver, WaitingClaims
 from loom_event_store.routing.shard_map import ShardMap
 
@@ -57,7 +57,7 @@ class OwnNamespaces:
         with suppress(Contended):
             await self._shards.confirm(None)
         if not self._shards.placements.is_here(namespace):
-            raise StoreUnavailable(f"the namespace {namespace} has moved during the call, which may have taken effect")
+            raise StoreUnavailable(f"the namespace {namespace} has moved during the call, which {IN_DOUBT}")
 
     def _check_sender(self, namespace: str) -> None:
         if not self._shards.placements.is_here(namespace):

@@ -16,7 +16,7 @@ from loom import tracing
 from loom.client.http.connection import decode_response, error_of
 from loom.errors import Contended, LoomError, StoreUnavailable
 from loom.kernel import calls as c
-from loom.wire.codec import NOWHERE, VIA_HEADER, body_of, url_of
+from loom.wire.codec import FAIL_FAST_HEADER, NOWHERE, VIA_HEADER, body_of, url_of
 from loom_event_store.routing.all_shards import ask_all
 from loom_event_store.routing.hops import KEYS, VIA, Hop, Peer, respond_in_doubt
 from loom_event_store.routing.merges import list_common
@@ -24,6 +24,7 @@ from loom_event_store.routing.reach import PATH_OF, Reach, classify
 from loom_event_store.routing.shard_map import ShardMap
 from loom_event_store.routing.waits import asks_to_wait, drop_wait, is_waiting_write
 from loom_servicekit.api.routes import Act, Request, Route
+from loom_servicekit.contact import Contact
 from loom_servicekit.database.tables import Elsewhere, is_elsewhere
 from loom_servicekit.http.hang_ups import wait_for_hang_up
 from loom_servicekit.http.headers import Headers, read_header
@@ -34,6 +35,8 @@ ASK_S = 8.0  # for a shard's part of a list, so that the client still learns whi
 GLANCE_S = 2.0  # for a response that the caller can do without
 SHUNNED_S = 10.0  # a shard that has missed that time isn't asked for such responses for so long
 
+_FAIL_FAST = (FAIL_FAST_HEADER.lower().encode(), b"1")
+
 
 class Router:
     """A background that takes requests to their shards, with the caller's key.
@@ -42,8 +45,9 @@ class Router:
     `forwards`, it serves the own shard only, like a request whose header says NOWHERE.
     """
 
-    def __init__(self, shards: ShardMap, *, forwards: bool) -> None:
+    def __init__(self, shards: ShardMap, *, forwards: bool, contact: Contact | None = None) -> None:
         self.shards = shards
+        self._contact = contact or Contact()
         self._forwards = forwards
         self._peers: dict[tuple[str, str], Peer] = {}
         self._waits: set[asyncio.Task[None]] = set()  # forwarded polls and streams
@@ -76,6 +80,7 @@ class Router:
         return [name for name in self.shards.placements.urls if name != self.shards.name and self._forwards]
 
     async def _act_here(self, template: str, act: Act, call: Any, request: Request) -> Any:
+        _refuse_if_asked(self._contact, request.headers)
         if self.shards.is_known:
             self.shards.check(None)
         return await act(call, request)
@@ -102,6 +107,8 @@ class Router:
 
     async def _attempt(self, template: str, act: Act, call: Any, request: Request) -> Any:
         shards, namespace = self.shards, request.names["namespace"]
+        if self._contact.loss and shards.placements.is_here(namespace):  # other shards work without this database
+            _refuse_if_asked(self._contact, request.headers)
         if not shards.is_known or shards.placements.own != shards.name:
             await shards.read()
         shards.check(None)
@@ -170,6 +177,7 @@ class Router:
 
     async def act_on_all(self, template: str, act: Act, call: Any, request: Request) -> Any:
         """Carry out `act` here, make the call on the other shards, and merge the responses."""
+        _refuse_if_asked(self._contact, request.headers)
         await self.shards.confirm(None)
         if not self.list_others() or _read_via(request.headers):
             return await act(call, request)
@@ -216,6 +224,15 @@ class Router:
             *(read(each) for each in self.list_others() if self._shunned_until.get(each, 0) < monotonic())
         )
         return bodies
+
+
+def _refuse_if_asked(contact: Contact, headers: Headers) -> None:
+    """Raise StoreUnavailable if the database is silent, and the request has asked not to wait for it.
+
+    Other callers count their attempts. Quick refusals would use these up, and fail calls that outlast a short outage.
+    """
+    if contact.loss and contact.is_silent and _FAIL_FAST in headers:
+        raise StoreUnavailable(contact.loss, cut_off=True)
 
 
 async def _back_off(request: Request) -> bool:

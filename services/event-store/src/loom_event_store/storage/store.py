@@ -25,6 +25,7 @@ from loom.kernel.store.validation import check_wellformed
 from loom.stores.event_store import EventStore
 from loom_event_store.storage.best_effort import PollKey, Polls, RateLimiter, RefusalKey, Refusals, refusal_row
 from loom_event_store.storage.stats import Stats
+from loom_servicekit.contact import Contact
 
 log = logging.getLogger(__name__)
 
@@ -44,6 +45,7 @@ class SqlEventStore:
     """
 
     stats: Stats
+    contact: Contact | None = None  # a file has none to lose
 
     def __init__(self, limits: Limits | None) -> None:
         self._limits = limits or Limits()

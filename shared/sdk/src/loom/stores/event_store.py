@@ -3,17 +3,26 @@
 from __future__ import annotations
 
 from abc import ABC, abstractmethod
-from collections.abc import AsyncIterator, Awaitable, Callable, Mapping
+from collections.abc import AsyncIterator, Awaitable, Callable, Iterator, Mapping
+from contextlib import contextmanager
 from dataclasses import replace
 from itertools import count
 from typing import Any, Protocol, TypeVar, cast, runtime_checkable
 
+from loom.errors import Contended, LoomError
 from loom.ids import ExecutionRef, Sequence
 from loom.kernel.calls import Call, Claims, Log, News, Reply
 from loom.kernel.model.heads import ENDED, Status
 from loom.kernel.model.hints import Envelope
 
+IN_DOUBT = "may or may not have taken effect"
+"""The words in the error of a call that may have written. Without them, a user would start the same work twice.
+
+If they change, clients and services of different versions miss each other's.
+"""
+
 A = TypeVar("A")
+_E = TypeVar("_E", bound=LoomError)
 
 
 class EventStore(Protocol):
@@ -43,6 +52,29 @@ def is_enough(found: Claims | Log | News | Reply) -> bool:
     if isinstance(found, Claims | News):
         return bool(found.items)
     return bool(found.events or found.reports) or found.status in {*ENDED, Status.DELETED}
+
+
+def is_in_doubt(error: BaseException) -> bool:
+    """Return whether the error reports that its call may have written."""
+    return isinstance(error, Contended) and IN_DOUBT in error.detail
+
+
+def add_doubt(error: _E) -> _E:
+    """Return an error of the same type that reports the doubt. Several callers may share `error`, so it stays as it is."""
+    if is_in_doubt(error):
+        return error
+    return type(error)(f"{error.detail}; the call {IN_DOUBT}", **error.extensions)
+
+
+@contextmanager
+def keeping_doubt(earlier: LoomError) -> Iterator[None]:
+    """Repeat a call in this block. If the `earlier` attempt may have written, a Contended of the block reports that."""
+    try:
+        yield
+    except Contended as error:
+        if is_in_doubt(earlier) and not is_in_doubt(error):
+            raise add_doubt(error) from earlier
+        raise
 
 
 class Outbox(Protocol):

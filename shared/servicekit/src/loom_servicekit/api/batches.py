@@ -32,7 +32,7 @@ METHOD_CHARS, HEADERS_CHARS = 16, 8_192  # caches of metrics and traces keep the
 PATH_CHARS = 65_535  # the most that the server accepts in a request of its own
 LINES = "application/x-ndjson"
 
-_OF_BATCH = frozenset({b"authorization", b"loom-via", b"loom-relayed"})
+_OF_BATCH = frozenset({b"authorization", b"loom-via", b"loom-relayed", b"loom-fail-fast"})
 _OWN_HEADERS = frozenset({"idempotency-key", "loom-credential", "traceparent", "tracestate"})
 _HEADERS = [(name.lower().encode(), text.encode()) for name, text in {**STREAM_HEADERS, "Content-Type": LINES}.items()]
 

@@ -10,6 +10,8 @@ import logging
 import re
 import socket
 import ssl
+from collections.abc import Iterator
+from contextlib import contextmanager
 from functools import cache, lru_cache, partial
 from typing import Any, cast
 
@@ -17,6 +19,8 @@ import asyncpg
 
 from loom.errors import StoreUnavailable
 from loom.variables import read_again
+from loom_servicekit.database.hosts import Hosts
+from loom_servicekit.database.probes import COMMAND_GONE_MS, start_probes
 from loom_servicekit.database.tables import read_statements
 from loom_servicekit.database.urls import ENCODE, InvalidUrl, Target, check_url, parse_url, replace_login
 
@@ -34,7 +38,9 @@ URLS_MAX = 64  # the URLs whose last login a process remembers
 NO_BINDING = "the database's URL requires channel binding, which Loom's driver doesn't have, so it only requires TLS"
 VERIFY = "to authenticate the server, replace channel_binding by sslmode=verify-full and sslrootcert=system or a file"
 NO_ROLE = "the login can't take the role in `assume_role`: create that role, and grant it to the login"
-NO_RESPONSE = "the database can't be reached (no response in time): check the URL's host and port, and any firewall"
+MIXED_UP = "a pooler in transaction mode mixes up prepared statements: set LOOM_DB_POOLER=transaction"
+UNREACHABLE = "the database can't be reached"
+NO_RESPONSE = f"{UNREACHABLE} (no response in time): check the URL's host and port, and any firewall"
 
 _PASSWORD = f"the database rejected the role or its password: check that the role exists and has one, and {ENCODE}"
 _DATABASE = "the server has no database of this name: create it, or correct the URL"
@@ -55,9 +61,11 @@ _BY_WORDS = {
 """Refusals that have no SQLSTATE of their own. PgBouncer sends 08P01 for all of them."""
 
 _BY_STATE = {
+    "26000": MIXED_UP,
     "28P01": _PASSWORD,
     "3D000": _DATABASE,
     "42501": "this role may not connect to the database: run `loom migrate --application ROLE`, or grant it CONNECT",
+    "42P05": MIXED_UP,
     "53300": "the database has no free connection: raise max_connections or the role's limit, or use a pooler",
     "57P03": "the database is starting, stopping or recovering: wait for it",
 }
@@ -67,35 +75,57 @@ class ParameterRefused(StoreUnavailable):
     """A pooler doesn't accept one of the settings that the connection asks for."""
 
 
-async def connect(url: str, **options: Any) -> asyncpg.Connection[asyncpg.Record]:
+async def connect(url: str, *, gone_ms: int = COMMAND_GONE_MS, **options: Any) -> asyncpg.Connection[asyncpg.Record]:
     """Open a connection, with the driver's `options`. Raises StoreUnavailable.
 
-    If the URL came from a file, the login is the one that the file has now.
+    If the URL came from a file, the login is the one that the file has now. Both ends give the connection up after
+    `gone_ms` without a packet from the other.
     """
-    logins = _recall_logins(url)
+    target = _read_target(url)
+    with _explaining(target):
+        connection = await _recall_logins(url).connect(target, options)
+        try:
+            await start_probes(connection, target.gone_ms or gone_ms)
+            if target.role is not None:
+                await _assume_role(connection, target.role)
+        except BaseException:
+            connection.terminate()
+            raise
+    return connection
+
+
+async def log_in(url: str, **options: Any) -> asyncpg.Connection[asyncpg.Record]:
+    """Open a connection as `connect` does, but without its statements, for a short look. Raises StoreUnavailable."""
+    target = _read_target(url)
+    with _explaining(target):
+        return await _recall_logins(url).connect(target, options)
+
+
+def _read_target(url: str) -> Target:
     try:
         target = parse_url(_read_current_url(url))
     except InvalidUrl as error:
         raise StoreUnavailable(str(error)) from None
     if target.wants_binding:
         _warn_of_binding()
+    return target
+
+
+@contextmanager
+def _explaining(target: Target) -> Iterator[None]:
+    """Turn the driver's errors in this block into StoreUnavailable, with their cause and fix."""
     try:
-        connection = await logins.connect(target, options)
-        if target.role is not None:
-            await _assume_role(connection, target.role)
+        yield
     except _CONNECT_FAULTS as error:
         kind = ParameterRefused if "startup parameter" in str(error) else StoreUnavailable
         raise kind(_explain(error, target)) from None
-    return connection
 
 
 async def _assume_role(connection: asyncpg.Connection[asyncpg.Record], role: str) -> None:
-    """Let the connection act as the role, or close the connection and raise."""
     try:
         await connection.execute(_SQL["assume_role"].text, role)
-    except BaseException as error:
-        connection.terminate()
-        if getattr(error, "sqlstate", None) in _OF_ROLES:
+    except asyncpg.PostgresError as error:
+        if error.sqlstate in _OF_ROLES:
             raise StoreUnavailable(NO_ROLE) from None
         raise
 
@@ -121,10 +151,10 @@ class _Logins:
         self._dsn: str | None = None
         self._tls: ssl.SSLContext | None = None
         self._refusal = ""
+        self._hosts = Hosts()
 
     async def connect(self, target: Target, options: dict[str, Any]) -> asyncpg.Connection[asyncpg.Record]:
-        open_with = partial(asyncpg.connect, timeout=target.connect_s, **options)
-        connection: asyncpg.Connection[asyncpg.Record]
+        open_with = partial(self._hosts.open, timeout=target.connect_s, **options)
         try:
             connection = await open_with(target.dsn)
         except _CONNECT_FAULTS as error:
@@ -189,7 +219,7 @@ def _explain(error: Exception, target: Target) -> str:
         )
     if isinstance(error, ValueError | OverflowError):
         return "the driver rejected the database's URL: check its hosts, ports and parameters, and any PG* variables"
-    return f"the database can't be reached ({type(error).__name__}): check that the URL's host and port are its own"
+    return f"{UNREACHABLE} ({type(error).__name__}): check that the URL's host and port are its own"
 
 
 def _explain_refusal(state: str, text: str, target: Target) -> str:
@@ -214,8 +244,8 @@ def _explain_failure(error: OSError) -> str:
         case _ if isinstance(error, _NO_FILE):
             return "a file of the database's URL can't be opened: check sslrootcert, sslcert, sslkey or the socket"
         case socket.gaierror():
-            return "the database can't be reached (its host name isn't known): check the URL's host, and DNS"
+            return f"{UNREACHABLE} (its host name isn't known): check the URL's host, and DNS"
         case TimeoutError():
             return NO_RESPONSE
     why = errno.errorcode.get(error.errno or 0, "the connection failed")
-    return f"the database can't be reached ({why}): check that it runs, and the URL's host and port"
+    return f"{UNREACHABLE} ({why}): check that it runs, and the URL's host and port"

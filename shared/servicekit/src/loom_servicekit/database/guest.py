@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
+import asyncio
 import logging
 from collections.abc import Mapping, Sequence
 
 from loom.errors import StoreUnavailable
 from loom_servicekit.database import migrations as m
-from loom_servicekit.database.connecting import FAULTS, ParameterRefused, connect
-from loom_servicekit.database.postgres import Connection, Database
+from loom_servicekit.database.connecting import FAULTS, ParameterRefused, log_in
+from loom_servicekit.database.postgres import CALL_S, Connection, Database
 from loom_servicekit.database.roles import ROLE_SETTINGS
 
 log = logging.getLogger(__name__)
@@ -22,15 +23,16 @@ async def is_direct(url: str) -> bool:
     Behind a pooler, `SET` and `LISTEN` would reach the application's sessions. Raises StoreUnavailable.
     """
     try:
-        connection = await connect(url, server_settings={_MARK: "on"}, statement_cache_size=0)
+        connection = await log_in(url, server_settings={_MARK: "on"}, statement_cache_size=0)
     except ParameterRefused:
         return False
     try:
-        return bool(await connection.fetchval("SELECT current_setting($1, true)", _MARK))
+        async with asyncio.timeout(CALL_S):
+            return bool(await connection.fetchval("SELECT current_setting($1, true)", _MARK))
     except FAULTS as error:
         raise StoreUnavailable(f"the database is unavailable ({type(error).__name__})") from None
     finally:
-        await connection.close()
+        connection.terminate()  # `close` would wait for a silent server
 
 
 def list_settings(url: str) -> Mapping[str, str]:

@@ -12,6 +12,7 @@ from loom_servicekit.background.loops import Loop
 from loom_servicekit.database.connecting import FAULTS, connect
 from loom_servicekit.database.guest import is_direct
 from loom_servicekit.database.postgres import CALL_S, Database
+from loom_servicekit.database.probes import POOL_GONE_MS
 from loom_servicekit.database.tables import read_statements
 
 PAYLOAD_BYTES = 7_999  # the limit of Postgres
@@ -84,7 +85,7 @@ class Listener:
         self._is_pooled = self._is_pooled or not await is_direct(self._url)
         if self._is_pooled:  # LISTEN would stay in a session that others get
             return
-        self._connection = await connect(self._url, server_settings=self._settings)
+        self._connection = await connect(self._url, gone_ms=POOL_GONE_MS, server_settings=self._settings)
         self._connection.add_termination_listener(lambda _: self._loop.wake())
         await self._connection.add_listener(self._channel, lambda _, __, ___, payload: self._on_payload(str(payload)))
         self._on_gap()

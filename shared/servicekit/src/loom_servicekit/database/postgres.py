@@ -11,7 +11,7 @@ import logging
 import re
 import time
 from collections.abc import AsyncIterator, Awaitable, Callable, Mapping
-from contextlib import asynccontextmanager
+from contextlib import asynccontextmanager, suppress
 from functools import cache, partial
 from itertools import groupby
 from typing import TYPE_CHECKING, Any, TypeAlias, TypeVar, cast
@@ -21,8 +21,11 @@ import asyncpg
 from loom import metrics
 from loom.errors import Busy, Forbidden, LoomError, StoreUnavailable
 from loom.stores.connections import READ_ONLY, NoResponse, abort, is_lost, run_on
+from loom.stores.event_store import add_doubt, keeping_doubt
 from loom_servicekit.background.retries import poll
-from loom_servicekit.database.connecting import FAULTS, NO_RESPONSE, connect
+from loom_servicekit.contact import Contact
+from loom_servicekit.database.connecting import FAULTS, MIXED_UP, NO_RESPONSE, connect
+from loom_servicekit.database.probes import COMMAND_GONE_MS, POOL_GONE_MS
 from loom_servicekit.database.roles import ROLE_SETTINGS
 from loom_servicekit.database.tables import (
     CannotWrite,
@@ -72,10 +75,7 @@ MEANINGS: dict[str, tuple[type[LoomError], str]] = {
         StoreUnavailable,
         "this role lacks rights to Loom's tables: run `loom migrate`, with --application ROLE if it isn't loom_app",
     ),
-    **dict.fromkeys(
-        ("26000", "42P05"),
-        (StoreUnavailable, "a pooler in transaction mode mixes up prepared statements: set LOOM_DB_POOLER=transaction"),
-    ),
+    **dict.fromkeys(("26000", "42P05"), (StoreUnavailable, MIXED_UP)),
 }
 """The error for each SQLSTATE, including Loom's own (LM). Calls that fail with any of them may be retried."""
 
@@ -96,6 +96,11 @@ class _Connection(asyncpg.Connection):
 
     def get_reset_query(self) -> str:
         return ""
+
+    async def close(self, *, timeout: float | None = None) -> None:
+        """Abort if the server is silent. The pool closes expired connections in tasks whose errors nobody reads."""
+        with suppress(*FAULTS):
+            await super().close(timeout=timeout or CLOSE_S)
 
 
 class _PooledConnection(_Connection):
@@ -129,7 +134,9 @@ async def open_pool(
     no connection is opened, so the database may still be down: calls raise StoreUnavailable until it is up. Turn
     `checks_role` off for the database's owner, whose role nothing configures.
     """
-    pool = make_pool(url, pooler=pooler, size=size, init=_check_role if checks_role else None, settings=settings)
+    init = _check_role if checks_role else None
+    gone_ms = POOL_GONE_MS if call_s <= CALL_S else COMMAND_GONE_MS  # only commands have longer calls
+    pool = make_pool(url, pooler=pooler, size=size, init=init, settings=settings, gone_ms=gone_ms)
     try:
         await pool
         if not wait:
@@ -150,13 +157,14 @@ def make_pool(
     size: int,
     init: Callable[[Any], Awaitable[None]] | None = None,
     settings: Mapping[str, str] | None = None,
+    gone_ms: int = POOL_GONE_MS,
 ) -> asyncpg.Pool[asyncpg.Record]:
     """Return a pool of the driver, which connects when it is used. `init` gets each new connection."""
     return asyncpg.create_pool(
         url,
         min_size=0,  # the driver would log a traceback for each connection that it cannot keep
         max_size=size,
-        connect=cast(Any, connect),  # the stubs ask for every parameter of the driver
+        connect=cast(Any, partial(connect, gone_ms=gone_ms)),  # the stubs ask for every parameter of the driver
         init=cast(Any, init),
         connection_class=_PooledConnection if pooler == "transaction" else _Connection,
         max_inactive_connection_lifetime=0,
@@ -247,6 +255,7 @@ class Database:
         self._pool = pool
         self._call_s = call_s
         self._calls: set[asyncio.Task[object]] = set()
+        self.contact = Contact()
 
     async def run(self, work: Work[_T], *, again: bool = False, more_s: float = 0) -> _T:
         """Run `work` on a connection of its own. When its time is up, the connection is aborted.
@@ -294,10 +303,11 @@ class Database:
         deadline = time.monotonic() + self._call_s + more_s
         try:
             return await self._run(work, deadline, result)
-        except (OutcomeUnknown, CannotWrite):  # the next connection may be to the new primary
+        except (OutcomeUnknown, CannotWrite) as first:  # the next connection may be to the new primary
             if not again or time.monotonic() >= deadline:
                 raise
-            return await self._run(work, deadline, result)
+            with keeping_doubt(first):
+                return await self._run(work, deadline, result)
 
     async def _run(self, work: Work[_T], deadline: float, result: asyncio.Future[_T]) -> _T:
         """Set the result before the connection is back in the pool, which takes several passes of the event loop.
@@ -305,15 +315,20 @@ class Database:
         Not if others wait for a connection: the caller's next call would overtake them, again and again.
         """
         connection = await self._acquire(deadline)
+        left_s = deadline - time.monotonic()
         try:
-            made = await run_on(connection, self._run_prepared(connection, work), deadline - time.monotonic(), FAULTS)
+            made = await run_on(connection, self._run_prepared(connection, work), left_s, FAULTS)
+            self.contact.heard_at = time.monotonic()
+            self.contact.loss = None
             if not result.cancelled() and len(self._calls) <= self._pool.get_max_size():
                 result.set_result(made)
             return made
         except NoResponse:
-            raise OutcomeUnknown(
-                f"no response from the database within {self._call_s:g} s; the call may or may not have taken effect"
-            ) from None
+            # A NAT may have forgotten the other connections, too, and each would cost a call its whole time. But a call
+            # that has mostly waited for its connection only shows an overload, to which new logins would add.
+            if left_s > self._call_s / 2:
+                await self._pool.expire_connections()
+            raise add_doubt(OutcomeUnknown(f"no response from the database within {self._call_s:g} s")) from None
         except FAULTS as error:
             if getattr(error, "sqlstate", None) == READ_ONLY:  # the other connections go to the same standby (H28)
                 await self._pool.expire_connections()
@@ -393,8 +408,8 @@ def _translate(error: Exception, *, began: bool) -> LoomError:
     if state in _ONLY_READS:
         return CannotWrite(f"{_ONLY_READS[state]} ({_describe_cause(error)})")
     if is_lost(error):
-        kind = OutcomeUnknown if began else StoreUnavailable
-        return kind(f"the database is unavailable ({_describe_cause(error)})")
+        detail = f"the database is unavailable ({_describe_cause(error)})"
+        return add_doubt(OutcomeUnknown(detail)) if began else StoreUnavailable(detail)
     raise error
 
 

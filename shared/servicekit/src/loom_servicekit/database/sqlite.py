@@ -27,6 +27,7 @@ from loom.clock import Clock, SystemClock
 from loom.debuggers import exempt_thread
 from loom.errors import Busy, StoreUnavailable
 from loom.ids import Instant
+from loom.stores.event_store import IN_DOUBT
 from loom_servicekit.database.bridges import LEADS_TO, Bridge
 from loom_servicekit.database.tables import CannotWrite, OutcomeUnknown, Request, Row, Statement, read_scripts
 
@@ -339,7 +340,7 @@ class _Writer:
                 self._connection.execute("COMMIT")
         except Exception as error:
             if type(error) is StoreUnavailable:  # the log may have the commit, and the next start may find it there
-                return OutcomeUnknown(f"{error.detail}; the write may or may not have taken effect")
+                return OutcomeUnknown(f"{error.detail}; the write {IN_DOUBT}")
             return error
         finally:
             _roll_back(self._connection)

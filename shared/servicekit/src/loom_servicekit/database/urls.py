@@ -23,8 +23,8 @@ ENCODE = "percent-encode special characters in the password, such as # as %23, /
 
 WITHOUT_EFFECT = frozenset(
     {
-        # of libpq; a dead connection is found by the time limit of each call
-        *("keepalives", "keepalives_count", "keepalives_idle", "keepalives_interval", "tcp_user_timeout"),
+        # of libpq; Loom has probes of its own
+        *("keepalives", "keepalives_count", "keepalives_idle", "keepalives_interval"),
         *("fallback_application_name", "load_balance_hosts", "sslcompression", "sslsni"),
         # of Prisma, node-postgres and Supabase
         *("connection_limit", "pgbouncer", "pool_timeout", "schema", "supa", "uselibpqcompat"),
@@ -57,6 +57,7 @@ class Target:
     """A parsed URL. `wants_binding`: it requires channel binding, which the driver doesn't have.
 
     `names`: those of the parameters that messages may show. `role`: the parameter `assume_role`, as Django has it.
+    `gone_ms`: the parameter `tcp_user_timeout`, which a pooler would refuse if the driver sent it.
     """
 
     dsn: str = field(repr=False)
@@ -64,6 +65,7 @@ class Target:
     wants_binding: bool
     names: tuple[str, ...]
     role: str | None = None
+    gone_ms: int | None = None
 
 
 def parse_url(url: str) -> Target:
@@ -77,6 +79,7 @@ def parse_url(url: str) -> Target:
     connect_s = _read_timeout(given.pop("connect_timeout", "0"))
     wants_binding = given.pop("channel_binding", None) == "require"
     role = unquote(given.pop("assume_role", "")) or None
+    gone_ms = _read_gone_ms(given.pop("tcp_user_timeout", "0"))
     hosts = found["place"].partition("/")[0] or given.get("host", "")
     if "," in hosts and not os.environ.get("PGTARGETSESSIONATTRS"):
         given.setdefault("target_session_attrs", "read-write")  # or each new connection may go to a demoted primary
@@ -84,7 +87,7 @@ def parse_url(url: str) -> Target:
     login = (found["login"] or "").replace("[", "%5B").replace("]", "%5D")  # or the driver takes them for IPv6
     names = () if given.keys() & {"password", "sslpassword"} else tuple(given)  # an & may have split a password
     dsn = f"postgresql://{login}{found['place']}?{query}"
-    return Target(dsn=dsn, connect_s=connect_s, wants_binding=wants_binding, names=names, role=role)
+    return Target(dsn=dsn, connect_s=connect_s, wants_binding=wants_binding, names=names, role=role, gone_ms=gone_ms)
 
 
 def check_url(url: str) -> str:
@@ -103,6 +106,31 @@ def replace_login(url: str, newer: str) -> str:
     assert new is not None
     pairs = [*_list_pairs(old, of_login=False), *_list_pairs(new, of_login=True)]
     return f"postgresql://{new['login'] or ''}{old['place']}?{'&'.join(pairs)}"
+
+
+def split_hosts(dsn: str) -> list[str]:
+    """Return the `dsn` of a `Target` once for each of its hosts, with that host alone."""
+    found = _URL.match(dsn)
+    assert found is not None
+    hosts = found["place"].partition("/")[0]
+    if hosts:
+        start = found.start("place")
+        return [dsn[:start] + host + dsn[start + len(hosts) :] for host in hosts.split(",")]
+    given = _read_parameters(found["query"] or "")
+    names, ports = given.get("host", "").split(","), given.get("port", "").split(",")
+    if len(ports) == 1:
+        ports *= len(names)
+    if len(names) == 1 or len(ports) != len(names):  # the driver explains lists that don't fit
+        return [dsn]
+    address = dsn[: found.start("query")]
+    each = ({**given, "host": name, "port": port} for name, port in zip(names, ports, strict=True))
+    return [address + "&".join(f"{name}={value}" for name, value in pairs.items() if value) for pairs in each]
+
+
+def read_wanted_role(dsn: str) -> str:
+    """Return the `target_session_attrs` with which the driver connects to the `dsn` of a `Target`."""
+    given = _read_parameters(dsn.partition("?")[2])
+    return given.get("target_session_attrs") or os.environ.get("PGTARGETSESSIONATTRS") or "any"
 
 
 def _list_pairs(found: re.Match[str], *, of_login: bool) -> list[str]:
@@ -136,6 +164,13 @@ def _read_timeout(text: str) -> float:
     if not re.fullmatch(r"-?[0-9]{1,9}", text):
         raise InvalidUrl("connect_timeout in the database's URL isn't valid: give a whole number of seconds")
     return int(text) if int(text) > 0 else CONNECT_S
+
+
+def _read_gone_ms(text: str) -> int | None:
+    """Return the milliseconds of `tcp_user_timeout`, or None for Loom's own. No value makes a URL invalid."""
+    if not re.fullmatch(r"[0-9]{1,9}", text):
+        return None
+    return int(text) or None
 
 
 def _translate_security(given: dict[str, str], wants_binding: bool) -> dict[str, str]:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import time
-from collections.abc import Awaitable, Iterator, Mapping
+from collections.abc import Awaitable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass, field
 
@@ -11,6 +11,7 @@ from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
 from loom import tracing
 from loom.metrics import HTTP_REQUESTS
+from loom_servicekit.contact import Contact
 from loom_servicekit.http.headers import Headers, read_header
 from loom_servicekit.http.problems import respond_to_fault
 
@@ -44,11 +45,14 @@ def measure(method: str, path: str, headers: Headers) -> Iterator[Measurement]:
 class RequestTelemetry:
     """Pure ASGI middleware around most others, so that it also measures the requests that they reject.
 
-    It responds to unexpected errors, so that they are logged within the span of their request.
+    It responds to unexpected errors, so that they are logged within the span of their request. While one of the
+    `contacts` is lost, it closes each connection after its response, because a balancer can only move a new one to
+    another replica. A middleware of its own would make every request dearer.
     """
 
-    def __init__(self, app: ASGIApp) -> None:
+    def __init__(self, app: ASGIApp, contacts: Sequence[Contact] = ()) -> None:
         self._app = app
+        self._contacts = contacts
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         if scope["type"] != "http":
@@ -57,6 +61,9 @@ class RequestTelemetry:
         def watch(message: Message) -> Awaitable[None]:
             if message["type"] == "http.response.start":
                 measurement.status = message["status"]
+                for contact in self._contacts:
+                    if contact.loss:
+                        message["headers"] = [*message.get("headers", ()), (b"connection", b"close")]
             return send(message)
 
         with measure(scope["method"], scope["path"], scope["headers"]) as measurement:

@@ -10,6 +10,7 @@ from importlib.metadata import version
 from typing import TYPE_CHECKING, Any
 
 from fastapi import APIRouter, Depends, FastAPI
+from starlette.requests import Request
 from starlette.responses import JSONResponse
 from starlette.routing import Route as StarletteRoute
 from starlette.types import Receive, Send
@@ -33,6 +34,13 @@ if TYPE_CHECKING:
 
 _SPANS_ARE_OURS: TelemetryConfig = {"tracing": False, "metrics": False, "logs": False, "auto_configure": False}
 """Off, because FastAPI would make a span for every poll and log exceptions, which may quote a payload."""
+
+_DATABASE = {
+    "name": "database",
+    "in": "query",
+    "description": "With `true`, an event store also needs contact with its database.",
+    "schema": {"type": "string"},
+}
 
 
 def create_app(
@@ -84,7 +92,7 @@ def create_app(
         knows=None if gate is None else gate.identify,
         signed_prefixes=signed_prefixes,
     )
-    app.add_middleware(RequestTelemetry)
+    app.add_middleware(RequestTelemetry, contacts=[service.contact for service in services if service.contact])
     return app
 
 
@@ -123,10 +131,13 @@ def _health(life: Lifecycle) -> APIRouter:
         "/healthz/ready",
         summary="Check whether the services are ready",
         responses={200: readiness, 503: {**readiness, "description": "Not ready: the reasons by service"}},
+        openapi_extra={"parameters": [_DATABASE]},
     )
     @needs(None)
-    async def ready() -> JSONResponse:
+    async def ready(request: Request) -> JSONResponse:
         reasons = life.why_unready()
+        if request.query_params.get("database") == "true":
+            reasons = life.why_cut_off() | reasons
         return JSONResponse({"ready": not reasons, "reasons": reasons}, 503 if reasons else 200)
 
     return router

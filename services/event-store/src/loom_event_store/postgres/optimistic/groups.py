@@ -18,6 +18,7 @@ from loom.kernel import calls as c
 from loom.kernel.model.parks import children_of, is_unnamed
 from loom.kernel.model.store_limits import Limits
 from loom.kernel.store.change import Change
+from loom.stores.event_store import is_in_doubt
 from loom_event_store.postgres.batches import BYTES_MAX, ITEMS_MAX
 from loom_event_store.postgres.calls import is_recognised
 from loom_event_store.postgres.function_faults import warn_of_fault
@@ -97,7 +98,7 @@ class OptimisticCalls:
         try:
             return await self._database.run(partial(decide_group, group=group), again=again)
         except (Busy, asyncpg.PostgresError) as error:
-            if len(group) == 1:
+            if len(group) == 1 or is_in_doubt(error):
                 raise
             warn_of_fault("of a group of optimistic calls", error)
             return {}  # nothing was written; alone, only the call that has caused the error gets it

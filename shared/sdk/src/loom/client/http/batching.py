@@ -16,7 +16,7 @@ from loom.client.http.pool import Connections, read_response
 from loom.client.http.transport import HungUp, NoResponse, Request, Response
 from loom.kernel.model.raw_json import encode
 from loom.wire.batches import BATCH_CALLS, BATCH_PATH, BatchedCall, BatchedResponse, CallBatch
-from loom.wire.codec import RELAYED_HEADER, SHARD_HEADER, VIA_HEADER
+from loom.wire.codec import FAIL_FAST_HEADER, RELAYED_HEADER, SHARD_HEADER, VIA_HEADER
 
 IN_FLIGHT_MAX = 4
 """While this many requests are without a response, others wait for one, to travel together."""
@@ -28,7 +28,9 @@ to 64 KiB pass larger ones."""
 ALONE_S = 60.0
 """How long requests travel alone after a server didn't know batches. It may have been upgraded since."""
 
-_COMMON_HEADERS = frozenset({"Authorization", "Content-Type", VIA_HEADER, SHARD_HEADER, RELAYED_HEADER})
+_COMMON_HEADERS = frozenset(
+    {"Authorization", "Content-Type", VIA_HEADER, SHARD_HEADER, RELAYED_HEADER, FAIL_FAST_HEADER}
+)
 _RESPONSE = TypeAdapter(BatchedResponse)
 
 

@@ -12,7 +12,7 @@ from loom import tracing
 from loom.client.http.keys import ApiKey
 from loom.client.http.proxies import explain_status
 from loom.client.http.transport import HungUp, NoResponse, Request, Transport, Unreachable
-from loom.errors import ERRORS, Busy, Invalid, LoomError, RateLimited, StoreUnavailable, TooLarge
+from loom.errors import ERRORS, Busy, Contended, Invalid, LoomError, RateLimited, StoreUnavailable, TooLarge
 from loom.kernel.calls import (
     END,
     AcquireLeadership,
@@ -27,15 +27,27 @@ from loom.kernel.calls import (
 from loom.kernel.calls.reruns import RERUN_MS, may_rerun
 from loom.retention.erasures import Erase
 from loom.retention.sweeps import SweepNow
+from loom.stores.event_store import IN_DOUBT, add_doubt, is_in_doubt
 from loom.variables import name_server
 from loom.wire.batches import BatchedResponse
-from loom.wire.codec import KEY_HEADER, NOWHERE, SHARD_HEADER, VIA_HEADER, body_of, decode_answer, headers_of, url_of
+from loom.wire.codec import (
+    FAIL_FAST_HEADER,
+    KEY_HEADER,
+    NOWHERE,
+    SHARD_HEADER,
+    VIA_HEADER,
+    body_of,
+    decode_answer,
+    headers_of,
+    url_of,
+)
 from loom.wire.paths import Path
 
 RESPONSE_S = 10.0
 SWEEP_MS = 600_000  # the response to a sweep or to an erasure's preview comes at its end
 ATTEMPTS = 4
 BACKOFF_S, BACKOFF_CAP_S = 0.05, 1.0
+CUT_OFF_CAP_S = 5.0  # the longest backoff after the refusal of a store without its database
 
 A = TypeVar("A")
 
@@ -50,10 +62,13 @@ class HttpClient:
 
     `key`: the API key. Defaults to the one in the environment, see `ApiKey`.
 
-    Requests that certainly had no effect (no connection, `busy`, `unavailable`, `rate-limited`, 502 to 504) are sent
-    again, unchanged, up to `attempts` times in all. So is a request with an Idempotency-Key if the server closes the
-    connection without a response. If any other response is lost, StoreUnavailable is raised, and the request may have
-    taken effect.
+    Requests that are turned away (no connection, `busy`, `unavailable`, `rate-limited`, 502 to 504) are sent again,
+    unchanged, up to `attempts` times in all. So is a request with an Idempotency-Key if the server closes the
+    connection without a response. If any other response is lost, StoreUnavailable is raised. If any attempt may have
+    taken effect, the error reports that.
+
+    An event store whose database is silent refuses at once. The request is then repeated for as long as `attempts` slow
+    ones would take, and so reaches another replica.
     """
 
     def __init__(
@@ -74,9 +89,11 @@ class HttpClient:
         self._transport = transport or BatchingTransport(self._url, self._connections)
         self._key = ApiKey.from_environ() if key is None else ApiKey(key)
         self._attempts = attempts
-        self._via = {VIA_HEADER: NOWHERE} if own_shard else {}
+        self._headers = {VIA_HEADER: NOWHERE} if own_shard else {}
         if isinstance(own_shard, str):
-            self._via[SHARD_HEADER] = own_shard
+            self._headers[SHARD_HEADER] = own_shard
+        if attempts > 1:
+            self._headers[FAIL_FAST_HEADER] = "1"
 
     async def ask(self, path: Path, call: Call[A]) -> A:
         """Make a call and return its answer.
@@ -140,23 +157,34 @@ class HttpClient:
         return Request(
             method=method,
             url=self._url + url,
-            headers={**kind, **headers, **self._via, **self._key.header()},
+            headers={**kind, **headers, **self._headers, **self._key.header()},
             body=body,
             timeout_s=RESPONSE_S + wait_ms / 1000,
             stays_open=wait_ms > 0,
         )
 
     async def _repeat(self, request: Request) -> bytes:
-        """Send the request until it takes effect, but at most `attempts` times."""
+        """Send the request until it takes effect, but at most `attempts` times, or longer after a store's cut-off."""
+        clock = asyncio.get_running_loop().time
+        patient_until = clock() + self._attempts * RESPONSE_S
         attempts = 0
+        is_cut_off = False
+        may_have_written = False
         while True:
             try:
                 return await self._send(request)
             except _Retryable as failure:
                 attempts += 1
-                if attempts >= self._attempts:
-                    raise failure.error from failure.__cause__
-            await back_off_after(attempts)
+                is_cut_off |= bool(failure.error.extensions.get("cut_off"))
+                may_have_written |= failure.may_have_written and request.method != "GET"
+                left_s = patient_until - clock() if is_cut_off else 0
+                if attempts >= self._attempts and left_s <= 0:
+                    raise (add_doubt(failure.error) if may_have_written else failure.error) from failure.__cause__
+            except Contended as error:
+                if may_have_written:
+                    raise add_doubt(error) from error.__cause__
+                raise
+            await back_off_after(attempts, min(CUT_OFF_CAP_S, left_s) if left_s > 0 else None)
 
     async def close(self) -> None:
         await self._transport.close()
@@ -175,25 +203,24 @@ class HttpClient:
         except Unreachable as error:
             raise _Retryable(StoreUnavailable(f"{self._server} can't be reached: {error}")) from error
         except NoResponse as error:
-            lost = StoreUnavailable(
-                f"no response from {self._server} ({error}); the request may or may not have taken effect"
-            )
+            lost = StoreUnavailable(f"no response from {self._server} ({error}); the request {IN_DOUBT}")
             if isinstance(error, HungUp) and KEY_HEADER in request.headers:
                 # The server recognises the repeat by its key. Any other request could take effect twice.
-                raise _Retryable(lost) from error
+                raise _Retryable(lost, may_have_written=True) from error
             raise lost from error
         if 200 <= response.status < 300:
             return response.body
         refusal = error_of(response.status, response.body, explain_status(self._server, request, response))
         if response.status in (429, 502, 503, 504) and isinstance(refusal, Busy | RateLimited | StoreUnavailable):
-            # These responses mean that the request has had no effect, so a repeat is safe without a key.
-            raise _Retryable(refusal)
+            # A proxy may give up on a request that it has passed on. Only Loom's own errors tell which case it is.
+            is_of_proxy = response.status != 429 and "code" not in _problem(response.body)
+            raise _Retryable(refusal, may_have_written=is_of_proxy or is_in_doubt(refusal))
         raise refusal
 
 
-async def back_off_after(attempts: int) -> None:
+async def back_off_after(attempts: int, cap_s: float | None = None) -> None:
     """Wait for a random time, which grows with the attempts that have failed."""
-    await asyncio.sleep(random.uniform(0, min(BACKOFF_CAP_S, BACKOFF_S * 2**attempts)))
+    await asyncio.sleep(random.uniform(0, min(cap_s or BACKOFF_CAP_S, BACKOFF_S * 2**attempts)))
 
 
 def decode_response(path: Path, body: bytes) -> Any:
@@ -226,11 +253,12 @@ def _may_share(path: Path, call: Call[Any]) -> bool:
 
 
 class _Retryable(Exception):
-    """The request may be sent again: it had no effect, or the server recognises a retry by its Idempotency-Key."""
+    """The request may be sent again. `may_have_written`: this attempt may have taken effect."""
 
-    def __init__(self, error: LoomError) -> None:
+    def __init__(self, error: LoomError, *, may_have_written: bool = False) -> None:
         super().__init__(str(error))
         self.error = error
+        self.may_have_written = may_have_written
 
 
 def error_of(status: int, body: bytes, explanation: str = "") -> LoomError:

@@ -1,0 +1,60 @@
+"""The hosts of a URL, tried one by one. The driver has one timeout for all, so a silent host would hide the others."""
+
+from __future__ import annotations
+
+import asyncio
+from time import monotonic
+from typing import Any
+
+import asyncpg
+
+from loom_servicekit.database.urls import read_wanted_role, split_hosts
+
+SILENT_S = 2.0  # a host counts as silent if a caller gives up on it after this time
+
+_PRIMARY = ("read-write", "primary")
+_NOT_NOW = (OSError, asyncpg.CannotConnectNowError)  # TimeoutError is an OSError
+
+
+class Hosts:
+    """The order of one URL's hosts. A search for the primary begins where the last one has ended."""
+
+    def __init__(self) -> None:
+        self._first = 0
+
+    async def open(self, dsn: str, /, **options: Any) -> asyncpg.Connection[asyncpg.Record]:
+        """Connect to the first host that fits. Each has the whole `timeout`. Raises the errors of the driver."""
+        dsns, role = split_hosts(dsn), read_wanted_role(dsn)
+        if len(dsns) == 1:
+            connection: asyncpg.Connection[asyncpg.Record] = await asyncpg.connect(dsn, **options)
+            return connection
+        # For other roles, several hosts may fit, and the URL's order is the user's choice.
+        first = self._first if role in _PRIMARY else 0
+        if role != "prefer-standby":
+            return await self._search(dsns, first, options)
+        try:
+            return await self._search(dsns, first, {**options, "target_session_attrs": "standby"})
+        except (*_NOT_NOW, asyncpg.TargetServerAttributeNotMatched):
+            return await self._search(dsns, first, options)
+
+    async def _search(self, dsns: list[str], first: int, options: dict[str, Any]) -> asyncpg.Connection[asyncpg.Record]:
+        failure: Exception | None = None
+        for step in range(len(dsns)):
+            number = (first + step) % len(dsns)
+            began_at = monotonic()
+            try:
+                connection: asyncpg.Connection[asyncpg.Record] = await asyncpg.connect(dsns[number], **options)
+            except _NOT_NOW as error:
+                failure = error
+            except asyncpg.TargetServerAttributeNotMatched as error:
+                failure = failure or error  # a host that can't be reached may be the wanted one, so its error counts
+            except asyncio.CancelledError:
+                # A call may have less time than `connect_timeout`. Each call would then end at the same silent host.
+                if monotonic() - began_at >= SILENT_S:
+                    self._first = number + 1
+                raise
+            else:
+                self._first = number
+                return connection
+        assert failure is not None
+        raise failure

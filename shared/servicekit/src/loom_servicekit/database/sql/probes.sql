@@ -1,0 +1,16 @@
+-- TCP's probes of this session.
+
+-- name: read_pid
+SELECT pg_backend_pid();
+
+-- name: start_probes
+-- Returns the value that each setting has afterwards. One such setting of the role, the database or the URL keeps all
+-- as they are, because tcp_user_timeout would override the others.
+SELECT name, CASE
+           WHEN EXISTS (
+               SELECT FROM pg_settings AS given
+                WHERE given.name LIKE 'tcp%' AND source IN ('global', 'database', 'user', 'database user', 'client')
+           ) THEN current_setting(name)
+           ELSE set_config(name, value::text, false)
+       END AS value
+  FROM unnest(CAST(:names AS text[]), CAST(:values AS integer[])) AS wanted (name, value);
