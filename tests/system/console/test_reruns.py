@@ -160,6 +160,7 @@ async def test_an_operator_reruns_failed_items_in_a_browser(page):
         await expect(page.locator("#items")).to_contain_text("17 of 20 items done, 3 failed")
         await check_page(page)
         await press(page, "link", "Rerun")
+        await expect(page.locator(".tone-bad", has_text="After items had failed")).to_contain_text("dismiss them")
         await page.get_by_label("Keep or repeat report?").select_option(label="repeat")
         await press(page, "button", "Rerun it")
         await expect(page.locator("main")).to_contain_text("runnable")

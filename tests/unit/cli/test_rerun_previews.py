@@ -7,6 +7,7 @@ import pytest
 
 from loom.kernel.explain import queries
 from loom.kernel.reruns import aftermath, rules, undos
+from loom.kernel.reruns.text import MAY_BE_RECOVERED
 from loom.kernel.text.commands import Commands
 from loom.testing import Loom, run_virtually
 from tests.fixtures.cli.shell import Shell
@@ -143,12 +144,11 @@ async def test_preview_has_labels_and_begins_with_what_happens_twice(env, shell)
 
     assert careful.startswith("careful The old run ran close_books after its failure")
     assert lines == [
+        f"perhaps After items had failed, the old run completed close_books. {MAY_BE_RECOVERED}",
         "twice Work happens a second time if the workflow gets there: the event closed.",
         "asks If the workflow gets to close_books, the run blocks and asks: keep or repeat?",
         "items 1 failed item runs again.",
         "starts The new run starts at the step ship: abroad.",
-        "note Check the work that has followed the failures. If that work has recovered the items, dismiss them "
-        "instead.",
         "WHAT OLD RUN NEW RUN",
         "event closed completed happens a second time if reached",
         "step close_books completed asks you first",

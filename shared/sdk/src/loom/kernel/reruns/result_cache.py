@@ -94,6 +94,10 @@ class CachePlanner:
             elif effect.first not in copied:
                 left.append(effect)
 
+        if self.final and self._has_second_pass(set(left) - independent):
+            # A failed item only finds the outcome of its second call if that outcome asks. It would be charged again.
+            return replace(self, final=()).sort()
+
         items = self._make_items(left, independent)
         keys = self._list_keys(left, items)
         unsure = {copies.read_key(self.old, each.start) for each in left if each.is_unsure}
@@ -127,6 +131,21 @@ class CachePlanner:
             since={key: at for key, at in ages.items() if key in reused},
             dropped=self.dropped,
         )
+
+    def _has_second_pass(self, later: Collection[Effect]) -> bool:
+        """Return whether one of the `later` effects repeats an item's failed or undone call, and hasn't failed itself."""
+        lost = set()
+        for effect in self.effects.all:
+            if effect.start.item and (effect.failed_at or effect.command in self.undone):
+                lost.add(self._identify_call(effect))
+        return any(self._identify_call(effect) in lost for effect in later if not effect.failed_at)
+
+    def _identify_call(self, effect: Effect) -> tuple[str, str | None]:
+        """Return the name of a call and the digest of its arguments."""
+        if child := self.children.get(effect.first.child or ""):
+            # The digest of a child's command also covers its position, which a second pass changes.
+            return effect.start.name, child.edge.input_digest
+        return effect.start.name, effect.start.input_digest
 
     def _list_cleanups(self, items: Mapping[Entry, Item], carried: Sequence[Item]) -> list[str]:
         """Return the ids of the items that a successful run has no reason to call, such as an apology."""

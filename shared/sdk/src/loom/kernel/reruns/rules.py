@@ -381,7 +381,8 @@ def _make_preview(plan: _Plan, aftermath: Aftermath, forks: tuple[ExecutionId, .
         # No rule can see that another step has done the work of a failed item, which would now happen twice.
         if plan.old.tally.is_dismissed:
             notes.append("the failed items were dismissed, so their work may be done already")
-        elif has_gone_on:
+        elif has_gone_on and not text.list_after_items(items, after_failure, groups["asks"]):
+            # The summary can name no such work, because it lies in the parts, or has no result.
             notes.append(f"check the work that has followed the failures. {IF_RECOVERED}")
     if aftermath.is_partial:
         notes.append(UNCHECKED)

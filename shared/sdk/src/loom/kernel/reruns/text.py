@@ -12,6 +12,7 @@ from loom.kernel.model.command_ids import name_in
 from loom.kernel.model.heads import Head, Status
 from loom.kernel.reruns.entries import KEYED
 from loom.kernel.text.events import shorten
+from loom.kernel.text.tallies import IF_RECOVERED
 
 ROWS_MAX = 20  # for each fate
 ALIKE_MAX = 3  # more effects with the same name and future share a row
@@ -22,6 +23,12 @@ SUMMARY_COLUMNS = ("after its failure", "twice", "asks first", "runs again", "ke
 
 MAY_BE_DONE = "The parent may have done the work in another way, or reversed it, so check the parent first."
 """Follows the reason why a parent no longer waits for its child."""
+
+MAY_BE_RECOVERED = (
+    f"{IF_RECOVERED}. Otherwise their work may happen a second time, also if you answer with keep. "
+    "If the run has failed after that work, start the rerun at its failed step, with --from."
+)
+"""Follows the names of the work after failed items. No rule can tell a second pass from a batch's next page."""
 
 _KEEPS = "If this work has reversed a step, as a refund reverses a charge, name that step as undone."
 _CHILDREN_KEEP = "If this work has reversed a child's step, first rerun that child, and name the step as undone."
@@ -60,10 +67,7 @@ def summarize(preview: c.RerunPreview) -> Iterator[tuple[str, str]]:
     if preview.undos:
         yield from _describe_undos(preview.undos)
     else:
-        is_handled = bool(preview.handled)
-        yield from _describe_repeats(
-            preview.undone, preview.twice, preview.asks, preview.condition, is_handled=is_handled
-        )
+        yield from _describe_repeats([preview], is_handled=bool(preview.handled))
     yield from _describe_expired(preview.expired)
     unsure = [effect for effect in (*preview.again, *preview.behind) if _may_happen_twice(effect)]
     if unsure:
@@ -112,23 +116,36 @@ def _describe_expired(steps: _Effects) -> Iterator[tuple[str, str]]:
         yield "perhaps", f"Over 23 hours ago, {format_names(steps)} got no answer, and may now happen twice. {danger}"
 
 
-def _describe_repeats(
-    undone: _Effects, twice: _Effects, asks: _Effects, condition: str, *, is_handled: bool = False
-) -> Iterator[tuple[str, str]]:
+def list_after_items(failed_items: int, after_failure: _Effects, asks: _Effects) -> list[c.PastEffect]:
+    """Return the work that may have recovered the failed items which run again. The arguments are a preview's."""
+    if not failed_items:
+        return []
+    return [effect for effect in (*after_failure, *asks) if effect.status == "completed"]
+
+
+def _describe_repeats(previews: Sequence[c.RerunPreview], *, is_handled: bool = False) -> Iterator[tuple[str, str]]:
+    undone = [each for preview in previews for each in preview.undone]
+    twice = [each for preview in previews for each in preview.twice]
+    asks = [each for preview in previews for each in preview.asks]
+    later = [each for it in previews for each in list_after_items(it.failed_items, it.after_failure, it.asks)]
+
     replaced = [effect for effect in undone if effect.is_replaced]
     if replaced:
         yield "careful", f"An undone step gets your result, and doesn't run again: {format_names(replaced)}."
     again = [effect for effect in undone if not effect.is_replaced]
     if again:
         yield "undone", f"Undone work runs again with a new idempotency key: {format_names(again)}."
+    if later:
+        names = _join(list(dict.fromkeys(map(_name_in_sentence, later))))
+        yield "perhaps", f"After items had failed, the old run completed {names}. {MAY_BE_RECOVERED}"
     if twice:
         yield "twice", f"Work happens a second time if the workflow gets there: {format_names(twice)}."
     elif not is_handled:  # the log can't show what a parent or a fork has done since
-        other = " else" if again else ""
+        other = " else" if again or later else ""
         unless = " unless you say so" if asks else ""
         yield "twice", f"Nothing{other} that has completed happens a second time{unless}."
-        if condition:
-            yield "but", condition
+        if previews and previews[0].condition:
+            yield "but", previews[0].condition
     if asks:
         yield "asks", f"If the workflow gets to {format_names(asks)}, the run blocks and asks: keep or repeat?"
 
@@ -195,11 +212,7 @@ def summarize_many(previews: Sequence[c.RerunPreview]) -> Iterator[tuple[str, st
     if after:
         count = sum(bool(preview.after_failure) for preview in previews)
         yield "careful", f"{count:,} of the executions ran {format_names(after)} after the failure. {_KEEPS}"
-    undone = [each for preview in previews for each in preview.undone]
-    twice = [each for preview in previews for each in preview.twice]
-    asks = [each for preview in previews for each in preview.asks]
-    condition = previews[0].condition if previews else ""
-    yield from _describe_repeats(undone, twice, asks, condition)
+    yield from _describe_repeats(previews)
     yield from _describe_expired([each for preview in previews for each in preview.expired])
 
 
