@@ -18,7 +18,7 @@ from pathlib import Path
 
 from tests.fixtures.paths import ROOT
 
-CHANGED_CALLS = "cancel_unbegun,lift_pause,resume,run_now,set_pause"
+CHANGED_CALLS = "rerun"
 """The calls whose rule or SQL has changed since the last release."""
 
 DRILLS: Mapping[str, Sequence[str]] = {
@@ -32,6 +32,7 @@ DRILLS: Mapping[str, Sequence[str]] = {
     "slow-long": ("NAME=slow", "SLOW=long", "ARGS=--variants quick"),
     "versions": ("NAME=versions", "ARGS=--sample"),
     "laws": ("NAME=laws", "MINUTES=3", "PROGRAMS_OF_LAWS=25", "VALUES_OF_LAWS=1000"),
+    "shop": ("NAME=shop", "ARGS=--stories 150"),
     "conformance": ("NAME=conformance", "ARGS=--short"),
     "interleavings": ("NAME=interleavings", f"ARGS=--most 30 --with {CHANGED_CALLS}"),
     "cluster": ("NAME=cluster",),

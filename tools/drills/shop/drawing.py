@@ -20,8 +20,10 @@ def draw_story(seed: int) -> s.Story:
     drawing = _Drawing(Random(seed), list(THEMES.values())[seed % len(THEMES)])
     while not s.is_correct(story := drawing.draw_story()):
         pass
-    varied = drawing.vary_for_reruns(story)
-    return varied if s.is_correct(varied) else story
+    for vary in (drawing.vary_for_reruns, drawing.vary_for_cancels):
+        if s.is_correct(varied := vary(story)):
+            story = varied
+    return story
 
 
 class _Drawing:
@@ -63,6 +65,18 @@ class _Drawing:
         if story.reruns and story.items <= 12 and rng.random() > 0.75:
             traits = {s.SECOND_PASS, "order split", "order collects", rng.choice(("order saga", "order child"))}
             story = replace(story, traits=tuple(sorted(traits.union(story.traits))))
+        return story
+
+    def vary_for_cancels(self, story: s.Story) -> s.Story:
+        """Add a cancel that is over before the next one comes, or cleanups in tasks that no cancel reaches."""
+        rng = self._rng
+        may_spread = story.has("order hand") and story.select(s.Cancel) and 1 < story.items <= 12
+        if may_spread and rng.random() < 0.5:
+            traits = {s.SPREAD, "order split", "order child"}
+            return replace(story, traits=tuple(sorted(traits.union(story.traits))), reruns=False)
+        if story.items <= 12 and rng.random() < 0.15:
+            trait = rng.choice(("order offers", "order offers", "order surveys", "order polls"))
+            return replace(story, traits=tuple(sorted({trait, *story.traits})))
         return story
 
     def _draw_traits(self) -> set[str]:

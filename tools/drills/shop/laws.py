@@ -212,7 +212,11 @@ def _outlasts_repeats(story: s.Story, seconds: int) -> bool:
 
 
 def customers_are_heard(story: s.Story, ledger: Ledger) -> Iterator[str]:
-    """A cancel or a terminate stops further payments and parcels, and an order that comes after a cancel is begun."""
+    """A cancel or a terminate stops further payments and parcels, and an order that comes after a cancel is begun.
+
+    No order fails with a cancel that nobody has asked for.
+    """
+    yield from (f"{id} stops with a CancelledError that nobody has asked for" for id in sorted(ledger.stray_cancels))
     for id, at in () if story.select(s.Terminate) else ledger.cancels:
         yield from (f"order {each} comes after a cancel, and is lost" for each in _list_lost(id, at, ledger))
     for id, at in ledger.cancels + ledger.terminates:

@@ -112,7 +112,8 @@ class Ledger:
     `just_begun`: the keys whose beginning was the last write of a worker that was then killed or cut off.
     `unprotected`: the orders that were under way when a deploy added the undo. A step without an undo records no wait.
     `sleeps`: the order of each long run that has gone to sleep, with the ledger of that time. `settled`: the ids whose
-    debts the operator has dismissed. `diary` has all that happened in words, with the times.
+    debts the operator has dismissed. `stray_cancels`: the ids that have failed or blocked with a CancelledError.
+    `diary` has all that happened in words, with the times.
     """
 
     orders: dict[int, Placed] = field(default_factory=dict)
@@ -131,6 +132,7 @@ class Ledger:
     promises: list[Promise] = field(default_factory=list)
     sleeps: list[tuple[int, Ledger]] = field(default_factory=list)
     settled: set[str] = field(default_factory=set)
+    stray_cancels: set[str] = field(default_factory=set)
     diary: list[tuple[float, str]] = field(default_factory=list)
 
     def select(self, sale: str, *steps: str) -> dict[int, Effect]:

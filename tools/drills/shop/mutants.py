@@ -7,11 +7,14 @@ from functools import partial
 
 from loom.kernel.debts import queries
 from loom.kernel.model import debts as model
-from loom.kernel.reruns import debts
+from loom.kernel.reruns import debts, text
 from loom.kernel.reruns import rules as reruns
 from loom.kernel.rules import again
+from loom.worker.commands.cancels import Cancels
 from loom.worker.commands.debts import Debts
 from loom.worker.commands.kept_payments import KeptPayments
+from loom.worker.event_loop import waiting
+from loom.worker.event_loop.tasks import WorkflowTask
 from loom.worker.replay.children import settle_child
 from loom.worker.run import starter
 from loom.worker.run.step_ends import StepEnds
@@ -19,7 +22,7 @@ from loom.worker.run.steps import Steps
 from loom.worker.run.unwinder import Unwinder
 from tests.fixtures.mutants.mutant import always_false, no_op
 from tests.fixtures.mutants.patches import Patch, combine, patch_function
-from tests.fixtures.mutants.rewriting import rewrite_in_place
+from tests.fixtures.mutants.rewriting import rewrite, rewrite_in_place
 from tools.drills.shop.stories import (
     DAYS_S,
     Cancel,
@@ -120,6 +123,30 @@ MUTANTS = {
             settles="single",
         ),
         patch_function("is_left_to_operator", always_false, Debts),
+    ),
+    "timeout whose cancel still counts": Mutant(
+        "customers_are_heard",
+        Story((Order(items=3), Slow("ship", 45), Cancel(when="ship")), ("order offers", "ship child"), places=1),
+        partial(rewrite, WorkflowTask, "track_handler", "self.forgets_cancels and self.is_cleaning_up", "False"),
+    ),
+    "timeout that keeps a replaced cancel": Mutant(
+        "customers_are_heard",
+        Story((Order(),), ("order surveys",)),
+        partial(rewrite, waiting, "timeout", "has_cancel and task.forgets_cancels", "False"),
+    ),
+    "cleanup that only a command begins": Mutant(
+        "books_balance",
+        Story(
+            (Order(items=3), Cancel(when="ship")),
+            ("order child", "order hand", "order split", "order spreads"),
+            places=2,
+        ),
+        partial(rewrite, Cancels, "_plan", "self._commands.rules.marks_cleanup_tasks", "False"),
+    ),
+    "preview that hides a second pass": Mutant(
+        "previews_are_exact",
+        Story((Order(), Down("ship")), ("order collects", "order persists", "order saga", "order split"), reruns=True),
+        patch_function("list_after_items", lambda *_: [], text),
     ),
     "preview that hides undone steps": Mutant(
         "previews_are_exact",

@@ -17,6 +17,7 @@ from loom.kernel.calls import Debt
 from loom.kernel.model.command_ids import name_in
 from loom.kernel.model.debts import CUT_OFF, KEY_EXPIRED
 from loom.kernel.model.tallies import FAILED_ITEMS
+from loom.kernel.reruns.text import MAY_BE_RECOVERED
 from loom.stores.timer_store import MemoryTimerStore
 from loom.testing.virtual_time import LoopClock
 from loom_cli.frame.command import Server
@@ -30,6 +31,7 @@ from tools.drills.simulation.ledger import read_time
 
 LISTED, HELD = ("undo-owed", "doubt", "abandoned"), ("undo-held", "undo-late")  # codes of needs
 RENAMED = r"~\d+$"  # the end of an earlier run's id
+SELLING = "charge|payment|ship|parcel|sale"  # the steps and children that must not happen twice
 RERUNS_MAX = 2
 
 
@@ -47,6 +49,8 @@ class Operator:
             assert "BrokenInvariant" not in need["text"], need["text"]  # a resume would hide the fault
             for id in (each["execution_id"] for each in need["oldest"]):
                 needy.append(id)
+                if "CancelledError" in need["text"]:
+                    self._ledger.stray_cancels.add(name_order(id))
                 if is_held := need["code"] in HELD or (
                     need["code"] == "blocked" and await self._is_blocked_in_undo(id)
                 ):
@@ -196,6 +200,9 @@ class Operator:
         words = [fork if word == "NEW_ID" else word for word in advice if word not in ("--undone", "STEP")]
         if (preview := await self._preview(words)) is None:
             return False
+        if _warns_of_recovery(preview):
+            # No program of the shop fails after a second pass, so the other safe way, `--from`, doesn't apply.
+            return await self._do("undo", id, "--error", FAILED_ITEMS, "--dismiss", "sold by a second pass")
         for child in dict.fromkeys(each["child"] for each in preview["after_failure"] if each["child"]):
             if any(each["child"] == child and each["name"] in REVERSED for each in preview["after_failure"]):
                 await self._rerun(["rerun", child, "--cautious"])
@@ -313,7 +320,13 @@ def _warns(preview: dict[str, Any], *, is_only_way: bool) -> bool:
     """Return whether the preview says that a payment or a parcel happens twice, or that it may if there is a choice."""
     beginnings = ("Work happens a second time", *(() if is_only_way else ("A step without a result",)))
     warnings = " ".join(each for each in preview["summary"] if each.startswith(beginnings))
-    return bool(preview["forks"] or re.search("charge|payment|ship|parcel|sale", warnings))
+    return bool(preview["forks"] or re.search(SELLING, warnings))
+
+
+def _warns_of_recovery(preview: dict[str, Any]) -> bool:
+    """Return whether the preview names a payment or a parcel among the work that may have recovered failed items."""
+    warnings = (each.removesuffix(MAY_BE_RECOVERED) for each in preview["summary"] if each.endswith(MAY_BE_RECOVERED))
+    return bool(re.search(SELLING, " ".join(warnings)))
 
 
 def name_order(execution_id: str) -> str:

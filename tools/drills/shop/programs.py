@@ -5,7 +5,7 @@ from __future__ import annotations
 import asyncio
 import inspect
 import time
-from collections.abc import Awaitable, Callable
+from collections.abc import Awaitable, Callable, Sequence
 from contextlib import nullcontext, suppress
 from contextvars import ContextVar
 from dataclasses import dataclass, replace
@@ -15,7 +15,7 @@ from typing import Any
 import loom
 from tools.drills.shop.ledger import Request
 from tools.drills.shop.outside import Declined
-from tools.drills.shop.stories import PATIENT_S, SECOND_PASS, SERVICES, TIMEOUT_S, Story
+from tools.drills.shop.stories import PATIENT_S, SECOND_PASS, SERVICES, SPREAD, TIMEOUT_S, Story
 from tools.drills.shop.threads import Threads
 
 MONTH_S = 30 * 24 * 3600
@@ -113,8 +113,10 @@ class Program:
             name = f"order {number}" + f", month {month + 1}" * (months > 1)
             if month:
                 await ctx.sleep(MONTH_S)
-            if self._has("order split"):
-                sales = [Sale(number, f"{name}, item {item + 1}", 1) for item in range(items)]
+            sales = [Sale(number, f"{name}, item {item + 1}", 1) for item in range(items)]
+            if self._has(SPREAD):
+                await _await_in_turn([asyncio.create_task(self._oversee(ctx, sale)) for sale in sales])
+            elif self._has("order split"):
                 ends = await ctx.map(sell, sales, on_error="collect" if self._has("order collects") else "raise")
                 failed = [sale for sale, end in zip(sales, ends, strict=True) if end is not None]
                 if failed and self._has(SECOND_PASS):
@@ -124,6 +126,20 @@ class Program:
                 await sell(Sale(number, name, items))
             if self._has("order continues"):
                 ctx.continue_as_new(number, items, month + 1)
+
+    async def _oversee(self, ctx: loom.Context, sale: Sale) -> None:
+        """Let a child sell, and reverse the sale by hand if the child doesn't complete."""
+
+        async def reverse(name: str) -> None:
+            await self._steps[name].options(retry=UNTIRING)(sale, None)
+
+        try:
+            await ctx.run_child("sale@0", sale)
+        except loom.ChildFailed:
+            await asyncio.shield(ctx.map(reverse, ["recall", "refund"], limit=1))  # a cancel may still come
+        except asyncio.CancelledError:
+            await ctx.map(reverse, ["recall", "refund"], limit=1)
+            raise
 
     async def _sell(self, ctx: loom.Context, sale: Sale) -> None:
         with suppress(Dropped):
@@ -137,7 +153,7 @@ class Program:
         try:
             await self._sell_with_notices(ctx, sale)
         except FAILURES:
-            if self._has("order hand"):
+            if self._has("order hand") and not self._has(SPREAD):
                 await self._reverse_by_hand(ctx, sale)
             raise
 
@@ -157,6 +173,12 @@ class Program:
         receipt = await self._pay(ctx, sale, await self._steps["quote"](sale))
         if self._has("order pause"):
             await ctx.sleep(PAUSE_S)
+        if self._has("order offers"):
+            await _offer_express(ctx)
+        if self._has("order surveys"):
+            await _await_review(ctx, _fail_in_finally)
+        if self._has("order polls"):
+            await _await_review(ctx, _fail_in_group)
         if self._release.has_bug and sale.items > 1:
             time.time()  # `strict` blocks here
         elif self._release.has_bug:
@@ -375,7 +397,38 @@ class Forms:
             work()
 
 
-async def _await_in_turn(children: list[asyncio.Future[int]]) -> None:
+async def _offer_express(ctx: loom.Context) -> None:
+    with suppress(TimeoutError):
+        async with ctx.timeout(TIMEOUT_S), ctx.saga():
+            await ctx.receive("express")
+
+
+async def _await_review(ctx: loom.Context, invite: Callable[[loom.Context], Awaitable[None]]) -> None:
+    with suppress(TimeoutError):
+        async with ctx.timeout(TIMEOUT_S):
+            with suppress(loom.StepFailed, ExceptionGroup):
+                await invite(ctx)
+            await ctx.receive("review")
+
+
+async def _fail_in_finally(ctx: loom.Context) -> None:
+    async with ctx.timeout(1):
+        try:
+            await ctx.receive("survey")
+        finally:
+            await ctx.step("survey", _refuse)
+
+
+async def _fail_in_group(ctx: loom.Context) -> None:
+    async with asyncio.TaskGroup() as group:
+        group.create_task(ctx.step("survey", _refuse))
+
+
+async def _refuse() -> None:
+    raise loom.Fatal("the survey is closed")
+
+
+async def _await_in_turn(children: Sequence[asyncio.Future[Any]]) -> None:
     for child in children:
         await child
 

@@ -70,7 +70,15 @@ ORDER_TRAITS = {
     "unprotected": "has no undo for the charge at first",
     "persists": "sells its failed items again in a second map",
 }
+AFTER_CANCELS = {
+    "offers": f"waits {TIMEOUT_S} s for an answer before shipping, in a timeout around a saga block",
+    "surveys": "waits for a review before shipping, after a step has failed in the finally of an inner timeout",
+    "polls": "waits for a review before shipping, after a TaskGroup has failed",
+    "spreads": "sells each item in a child, which a task of its own awaits, and recalls and refunds in ctx.map",
+}
+"""Further traits of an order, in which one cancel follows another."""
 SECOND_PASS = "order persists"
+SPREAD = "order spreads"
 HANDLING = ("order lenient", "order quits", "order collects")
 GOING_ON = ("task", "early", "raced", "dropped", "replaced", "doubled", "unawaited", "children")
 
@@ -257,6 +265,8 @@ def is_correct(story: Story) -> bool:
         story.has("order saga") and story.has("ship unawaited"),  # the payment would be final before the parcel
         story.has("order split") and story.has("order monthly"),
         story.select(Resend) and (by_hand or story.has("order split", "order monthly", "order child", *HANDLING)),
+        story.has(SPREAD) and not (by_hand and story.has("order split") and story.has("order child")),
+        story.has(SPREAD) and story.reruns,  # the operator would have to name each refunded step of the children
         len({each.how == "" for each in story.select(Order)}) > 1,
     )
     return not any(mistakes)
