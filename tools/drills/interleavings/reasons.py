@@ -11,6 +11,7 @@ from tools.drills.interleavings.plays import Found
 READS = frozenset(call.name for call in calls_of_port() if call.reads)
 OF_QUEUES = frozenset({"set_limit", "unset_limit", "declare_limits", "pause_queue", "resume_queue"})
 OF_QUEUES |= {"set_rollout", "roll_back", "unset_rollout"}
+OF_FLEET = frozenset({"heartbeat", "acquire_leadership", "resign_leadership"})
 
 
 def why_never_blocked(pair: tuple[str, str], founds: Sequence[Found]) -> str | None:
@@ -22,6 +23,8 @@ def why_never_blocked(pair: tuple[str, str], founds: Sequence[Found]) -> str | N
         return "an acceptance locks no head"
     if sum(name in OF_QUEUES for name in pair) == 1:
         return "a limit, pause or rollout locks its queue and no head, and only claims of groups need that lock"
+    if set(pair) <= OF_FLEET:
+        return "each statement of a heartbeat or a leader lease commits alone, so that a frozen process keeps no lock"
     if all(apart(found.meeting) for found in founds):
         if _is_of_no_execution(pair):
             return "a leader lease, the fleet and an execution share no row"

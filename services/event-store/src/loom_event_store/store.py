@@ -23,7 +23,8 @@ if TYPE_CHECKING:
 class StoreInDatabase(OwnStore, MeasuredStore, Protocol):
     """An event store in a database, with its outbox and statistics."""
 
-    contact: Contact | None
+    @property
+    def contact(self) -> Contact | None: ...
 
 
 @asynccontextmanager

@@ -61,12 +61,11 @@ Decide = Callable[[StoreView, TxContext], Change | Refusal]
 class Locks:
     """The rows that a call locks before it reads: heads by name, then edges by parent incarnation and key.
 
-    Every call locks them in the same order. One that concerns no execution locks a leader lease, or the store's row.
+    Every call locks them in the same order. One that concerns no execution locks the store's row.
     """
 
     names: frozenset[Name]
     edges: frozenset[EdgeKey] = frozenset()
-    leader_lease: str | None = None
     store: bool = False
     schedules: tuple[str, ...] = ()  # each as `namespace/name`
     call: c.Call[Any] | None = None
@@ -108,16 +107,10 @@ async def change_under(
 
 
 def locks_of(call: Any) -> Locks:
-    """Return the locks of a call: the heads that it addresses and its sender's, a leader lease, or the store's row.
-
-    A heartbeat locks the store's row too. Otherwise, a node that starts while a feature gate is turned on could be
-    missed by the switch and not learn of it.
-    """
+    """Return the locks of a call: the heads that it addresses and its sender's, or the store's row."""
     match call:
-        case c.Heartbeat() | c.SwitchFeature():
+        case c.SwitchFeature():
             return Locks(frozenset(), store=True)
-        case c.AcquireLeadership() | c.ResignLeadership():
-            return Locks(frozenset(), leader_lease=call.name)
         case c.PutValue() | c.Purge() | c.EraseValues() | c.AcceptFindings() | c.AcceptRow() | c.DescribeWorkflows():
             return Locks(frozenset())
         case c.DeclareSchedules():
@@ -228,8 +221,6 @@ async def _change(statements: Statements, locks: Locks, decider: Decide, context
 
 
 async def _lock(statements: Statements, locks: Locks) -> LockedView:
-    if locks.leader_lease is not None:
-        await statements.run("lock_leader_lease", name=locks.leader_lease)
     if locks.schedules:
         await statements.run("lock_schedules", names=locks.schedules)
     if locks.store:

@@ -35,6 +35,7 @@ from loom_event_store.postgres.calls import awaits_messages, is_recognised, rene
 from loom_event_store.postgres.canary import is_fence_intact
 from loom_event_store.postgres.claims import claim_cancelled, claim_despite_backlog, claim_runnable, free_expired
 from loom_event_store.postgres.epochs import adopt_server
+from loom_event_store.postgres.fleet import beat, change_leader_lease
 from loom_event_store.postgres.frequent import FrequentCalls
 from loom_event_store.postgres.kernel_decisions import Locks, change_under, decide_with_kernel, name_budget_locks
 from loom_event_store.postgres.keyed_lock import KeyedLock
@@ -52,6 +53,7 @@ from loom_event_store.storage.flow_control import queue_from
 from loom_event_store.storage.gauges import GaugeValues, count_from, gauge_values_from
 from loom_event_store.storage.stats import Stats
 from loom_event_store.storage.store import SqlEventStore
+from loom_servicekit.contact import Contact
 from loom_servicekit.database.inspection import read_oldest_snapshot
 from loom_servicekit.database.postgres import Connection, Database, PostgresTables, open_pool
 from loom_servicekit.database.tables import CannotWrite
@@ -81,7 +83,6 @@ class PostgresEventStore(SqlEventStore):
     def __init__(self, database: Database, *, limits: Limits | None = None, rng: Random | None = None) -> None:
         super().__init__(limits)
         self._database = database
-        self.contact = database.contact
         self._incarnations = Incarnations(rng or SystemRandom())
         self.waiting_claims = WaitingClaims()
         self._frequent = FrequentCalls(database, self._limits, self._incarnations, self.waiting_claims)
@@ -90,6 +91,10 @@ class PostgresEventStore(SqlEventStore):
         self._reads = SharedReads(database, self._limits)
         self._sweep_limiter = RateLimiter()  # of looking for expired leases, for each queue
         self.stats = Stats(PostgresTables(database, STATEMENTS), self._read_clock)
+
+    @property
+    def contact(self) -> Contact:
+        return self._database.contact
 
     @classmethod
     async def open(
@@ -150,6 +155,11 @@ class PostgresEventStore(SqlEventStore):
             if call.backlog and may_take_cancelled(call, claims):
                 return await claim_despite_backlog(connection, call, self._limits, self._incarnations)
             return Change((), claims)
+        if isinstance(call, c.Heartbeat):
+            return await beat(Statements(connection), call, ContextSource(self._limits, self._incarnations))
+        if isinstance(call, c.AcquireLeadership | c.ResignLeadership):
+            contexts = ContextSource(self._limits, self._incarnations)
+            return await change_leader_lease(Statements(connection), call, contexts)
         renewed = await renew_batch(connection, call) if isinstance(call, c.RenewBatch) else None
         if renewed is not None:
             return Change((), renewed)

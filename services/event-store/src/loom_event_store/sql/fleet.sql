@@ -43,10 +43,14 @@ SELECT coalesce(own.adopt_server(), 0);
 -- name: is_history_hidden (postgres)
 SELECT own.timeline() IS NULL OR own.system_identifier() IS NULL;
 
--- name: lock_leader_lease (postgres)
--- creates the row if there is none, so that it can be locked; waits for a transaction that changes this leader lease
-INSERT INTO own.leader_leases AS there (name, term) VALUES (:name, 0)
-ON CONFLICT (name) DO UPDATE SET term = there.term;
+-- name: swap_leader_lease (postgres)
+-- returns no row if the lease has changed since it was read with seen_term and seen_until
+INSERT INTO own.leader_leases AS there (name, owner, term, until, last_run, ttl_ms)
+VALUES (:name, :owner, :term, :until, :last_run, :ttl_ms)
+ON CONFLICT (name) DO UPDATE SET (owner, term, until, last_run, ttl_ms)
+    = (excluded.owner, excluded.term, excluded.until, excluded.last_run, excluded.ttl_ms)
+ WHERE there.term = :seen_term AND there.until IS NOT DISTINCT FROM :seen_until
+RETURNING term;
 
 -- name: write_features (sqlite)
 UPDATE store SET features = :features, kept_off = :kept_off;

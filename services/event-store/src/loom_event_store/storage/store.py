@@ -45,7 +45,6 @@ class SqlEventStore:
     """
 
     stats: Stats
-    contact: Contact | None = None  # a file has none to lose
 
     def __init__(self, limits: Limits | None) -> None:
         self._limits = limits or Limits()
@@ -53,6 +52,11 @@ class SqlEventStore:
         self._outdated = RateLimiter(OUTDATED_S)
         self._refusals = Refusals()
         self._records: set[asyncio.Task[None]] = set()
+
+    @property
+    def contact(self) -> Contact | None:
+        """The contact with the database. A file has none to lose."""
+        return None
 
     @abstractmethod
     async def _decide(self, call: c.Call[Any]) -> Change | Refusal:

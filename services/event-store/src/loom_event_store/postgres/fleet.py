@@ -1,0 +1,61 @@
+"""Heartbeats and leader leases, whose rows all processes share. Each statement commits alone.
+
+Behind a pooler, nothing may limit a transaction. One process that froze in it would keep the row from all others.
+"""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from loom.errors import Busy
+from loom.kernel import calls as c
+from loom.kernel.decide import decide
+from loom.kernel.model.heads import LeaderLease
+from loom.kernel.rules.fleet import heartbeat
+from loom.kernel.store.change import Change, Refusal, WriteLeaderLease
+from loom_event_store.postgres.kernel_decisions import LOCK_ROUNDS_MAX
+from loom_event_store.postgres.statements import Statements, return_row
+from loom_event_store.postgres.tx_context import ContextSource
+from loom_event_store.postgres.view import PostgresView, Unread
+from loom_event_store.postgres.writes import encode_writes
+from loom_event_store.storage import rows
+
+
+async def beat(at: Statements, call: c.Heartbeat, contexts: ContextSource) -> Change:
+    """Commit the node, and return the gates. A switch either sees the node, or is in the response (I56)."""
+    await contexts.read(at)
+    change = heartbeat(PostgresView(), call, contexts.make_context())
+    await at.run("apply_change", rows=encode_writes(change.writes), now=contexts.now)
+
+    # A switch that has missed the node already has this lock. Wait for its commit, and only then read the gates.
+    await at.run("lock_store")
+    await contexts.read(at)
+    return replace(change, answer=heartbeat(PostgresView(), call, contexts.make_context()).answer)
+
+
+async def change_leader_lease(
+    at: Statements, call: c.AcquireLeadership | c.ResignLeadership, contexts: ContextSource
+) -> Change | Refusal:
+    """Decide on the lease as read, and write it unless it has changed since. Raises Busy if it keeps changing."""
+    for _ in range(LOCK_ROUNDS_MAX):
+        view = PostgresView()
+        seen = await _read_lease(at, view, call.name)
+        await contexts.read(at)  # after the lease, or a new one would seem to be from before a jump of the clock
+        decision = decide(view, call, contexts.make_context())
+        if isinstance(decision, Refusal) or not decision.writes:
+            return decision
+        (write,) = decision.writes
+        assert isinstance(write, WriteLeaderLease)
+        row = rows.plain_row(write.leader_lease)
+        if await at.all("swap_leader_lease", return_row, **row, seen_term=seen.term, seen_until=seen.until):
+            return decision
+    raise Busy(f"other calls changed the leader lease {call.name} {LOCK_ROUNDS_MAX} times in a row")
+
+
+async def _read_lease(at: Statements, view: PostgresView, name: str) -> LeaderLease:
+    """Return the lease, which the view has afterwards."""
+    while True:
+        try:
+            return view.leader_lease(name) or LeaderLease(name=name)
+        except Unread as question:
+            await view.answer(question, at)
