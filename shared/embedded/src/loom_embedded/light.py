@@ -5,7 +5,7 @@ from __future__ import annotations
 import asyncio
 import os
 from collections.abc import AsyncIterator, Mapping
-from contextlib import AsyncExitStack, asynccontextmanager
+from contextlib import AsyncExitStack, asynccontextmanager, suppress
 from dataclasses import dataclass, field
 from importlib.metadata import version
 from time import monotonic
@@ -33,6 +33,9 @@ from loom_servicekit.replicas.heartbeats import EVERY_MS
 from loom_servicekit.replicas.leadership import new_owner
 from loom_servicekit.settings import MAIN, Pooler, read_settings
 
+HINT_S = 0.25  # the longest wait for a write's hint
+IDLE_S = 30.0  # until an unused connection is closed; a gateway may later drop it in silence
+
 A = TypeVar("A")
 
 
@@ -53,7 +56,7 @@ async def open_light_store(url: str, environ: Mapping[str, str], *, creates: boo
     settings = read_settings(_Settings, environ)
     is_direct = settings.db_pooler == "session" and await guest.is_direct(url)
     own = guest.list_settings(url) if is_direct else None
-    pool = await open_pool(url, pooler="session" if is_direct else "transaction", size=1, settings=own)
+    pool = await open_pool(url, pooler="session" if is_direct else "transaction", size=1, settings=own, idle_s=IDLE_S)
     store = PostgresEventStore(pool, limits=settings.limits)
     async with AsyncExitStack() as stack:
         stack.push_async_callback(store.close)
@@ -90,9 +93,15 @@ class LightStore:
         await self._join_fleet()
         answer = await repeat_call(call, lambda: self._store.ask(call))
         self._hints.announce_work(call, answer)
-        if not is_runnable_start(call, answer):
-            # The write may have other hints, which the worker that leads the relay then publishes.
-            await self._bus.ring()
+
+        # A serverless host freezes this process after its response, and half a statement keeps a pooler's connection.
+        # But the write has succeeded, so a slow hint goes on in the background.
+        with suppress(TimeoutError):
+            async with asyncio.timeout(HINT_S):
+                if not is_runnable_start(call, answer):
+                    # The write may have other hints, which the worker that leads the relay then publishes.
+                    await self._bus.ring()
+                await self._hints.wait()
         return answer
 
     async def _join_fleet(self) -> None:
@@ -101,7 +110,8 @@ class LightStore:
             return
         if self._beating is None or self._beating.done():
             self._beating = asyncio.create_task(self._beat())
-        await self._beating
+            self._beating.add_done_callback(lambda task: task.cancelled() or task.exception())  # all may have given up
+        await asyncio.shield(self._beating)  # the deadline of one call must not end the wait of the others
 
     async def _beat(self) -> None:
         """Raises StoreUnavailable if this version would destroy the data of a feature that is on (I56)."""

@@ -28,6 +28,8 @@ class DirectHints:
         self._clock = clock or SystemClock()
         self._waiting: dict[tuple[str, str, str | None], Envelope] = {}  # by reason, namespace, and queue or execution
         self._publishing: asyncio.Task[None] | None = None
+        self._published = asyncio.Event()  # of the newest hint
+        self._published.set()
 
     async def start(self) -> None:
         """Do nothing: the first hint starts the work."""
@@ -35,6 +37,10 @@ class DirectHints:
     async def stop(self) -> None:
         if self._publishing is not None:
             await self._publishing
+
+    async def wait(self) -> None:
+        """Return when the hints so far have been published, or have failed. Later ones don't prolong the wait."""
+        await self._published.wait()
 
     def why_unready(self) -> str | None:
         return None
@@ -69,6 +75,8 @@ class DirectHints:
 
     def _add(self, hint: NotifyResume, *, about: str | None) -> None:
         envelope = Envelope(hint=hint, created_at=self._clock.now(), traceparent=tracing.current())
+        if not self._waiting:
+            self._published = asyncio.Event()
         self._waiting[hint.reason, hint.namespace, about] = envelope
         if self._publishing is None or self._publishing.done():
             self._publishing = asyncio.create_task(self._publish())
@@ -76,8 +84,12 @@ class DirectHints:
     async def _publish(self) -> None:
         while self._waiting:
             envelopes = list(self._waiting.values())
+            published = self._published
             self._waiting.clear()
-            await self._bus.publish(envelopes, within_s=PUBLISH_S)
+            try:
+                await self._bus.publish(envelopes, within_s=PUBLISH_S)
+            finally:
+                published.set()
 
 
 def is_runnable_start(call: Any, answer: Any) -> bool:

@@ -7,15 +7,14 @@ import inspect
 import os
 import sys
 import threading
-from collections.abc import Awaitable, Mapping
-from typing import Any, TypeVar
+from collections.abc import Awaitable, Iterator, Mapping
+from contextlib import contextmanager
+from typing import Any, Generic, TypeVar
 
 from loom.errors import LoopRunning
 
+K = TypeVar("K")
 T = TypeVar("T")
-
-_lock = threading.Lock()
-_loops: dict[bool, asyncio.AbstractEventLoop] = {}  # by whether the loop is the spare one
 
 
 def wait(awaitable: Awaitable[T]) -> T:
@@ -72,11 +71,11 @@ def _is_loop_running() -> bool:
 
 def open_loop(*, is_spare: bool = False) -> asyncio.AbstractEventLoop:
     """Return the loop of this process. The first call starts it."""
-    with _lock:
-        if is_spare not in _loops:
-            _loops[is_spare] = _start_loop()
-            _loops[is_spare].set_exception_handler(_report)
-        return _loops[is_spare]
+    with _LOOPS.lock() as loops:
+        if is_spare not in loops:
+            loops[is_spare] = _start_loop()
+            loops[is_spare].set_exception_handler(_report)
+        return loops[is_spare]
 
 
 def _start_loop() -> asyncio.AbstractEventLoop:
@@ -101,12 +100,29 @@ def _report(loop: asyncio.AbstractEventLoop, context: Mapping[str, Any]) -> None
         loop.default_exception_handler(dict(context))
 
 
-def _forget_loop() -> None:
-    """Let a forked process start a loop of its own: it has no thread for the parent's, whose lock may be taken."""
-    global _lock
-    _lock = threading.Lock()
-    _loops.clear()
+class PerProcess(Generic[K, T]):
+    """A dict with a lock, of which a forked process gets new ones. It lacks the parent's threads, which may have the lock.
+
+    The process id decides, because uWSGI forks without Python's hooks.
+    """
+
+    def __init__(self) -> None:
+        self._by_process: dict[int, tuple[threading.Lock, dict[K, T]]] = {}
+        self._inherited: list[object] = []  # their finalizers would end the parent's connections
+        if hasattr(os, "register_at_fork"):  # Windows has no fork
+            os.register_at_fork(after_in_child=self._set_aside)
+
+    @contextmanager
+    def lock(self) -> Iterator[dict[K, T]]:
+        """Yield the dict of this process, which no other thread uses meanwhile."""
+        lock, own = self._by_process.setdefault(os.getpid(), (threading.Lock(), {}))
+        with lock:
+            yield own
+
+    def _set_aside(self) -> None:
+        """A new process may have the id of an ancestor that has ended."""
+        self._inherited.append(self._by_process)
+        self._by_process = {}
 
 
-if hasattr(os, "register_at_fork"):  # Windows has no fork
-    os.register_at_fork(after_in_child=_forget_loop)
+_LOOPS: PerProcess[bool, asyncio.AbstractEventLoop] = PerProcess()  # by whether the loop is the spare one

@@ -6,16 +6,20 @@ import asyncio
 import importlib
 import os
 import re
-import threading
 from contextlib import AbstractAsyncContextManager
 from functools import partial
+from time import monotonic
 from typing import TYPE_CHECKING, Any, Self, TypeVar, cast
 from weakref import WeakSet
 
-from loom.client.background import has_greenlets
+from loom.client.background import PerProcess, has_greenlets
+from loom.errors import StoreUnavailable
 from loom.extras import explain_missing
 from loom.kernel import calls as c
-from loom.stores.event_store import EventStore, SharedStore, is_enough
+from loom.kernel.calls.reruns import may_rerun
+from loom.retention.erasures import Erase
+from loom.retention.sweeps import SweepNow
+from loom.stores.event_store import EventStore, SharedStore, add_doubt, is_enough
 
 if TYPE_CHECKING:
     from concurrent.futures import Future
@@ -23,6 +27,7 @@ if TYPE_CHECKING:
 A = TypeVar("A")
 
 SCHEME = re.compile(r"postgres(ql)?(\+\w+)?://")
+WITHIN_S = 25.0  # for a call with its connection and its retries; gunicorn kills a worker after 30 s
 LOOK_MIN_S = 0.01
 LOOK_MAX_S = 0.5  # the longest delay of a result; less costs each waiting caller more reads
 
@@ -42,8 +47,8 @@ class DatabaseStore(SharedStore):
 
     All stores of a process with the same URL share one connection. `creates`: create Loom's tables if there are none.
 
-    Calls raise StoreUnavailable if the database can't be used, ValueError for an invalid URL or setting, ImportError
-    without the extra `embedded`, and RuntimeError under gevent. The next call tries again.
+    Calls raise StoreUnavailable if the database can't be used or WITHIN_S has passed, ValueError for an invalid URL or
+    setting, ImportError without the extra `embedded`, and RuntimeError under gevent. The next call tries again.
     """
 
     def __init__(self, url: str, *, creates: bool = False) -> None:
@@ -61,14 +66,14 @@ class DatabaseStore(SharedStore):
 
     async def close(self) -> None:
         """Close the connection, unless other stores still use it. A further call opens it again."""
-        with _Process.lock:
-            shared = _Process.connections.get(self._url)
+        with _CONNECTIONS.lock() as connections:
+            shared = connections.get(self._url)
             if shared is None or self not in shared.users:
                 return
             shared.users.remove(self)
             if shared.users:
                 return
-            del _Process.connections[self._url]
+            del connections[self._url]
         await asyncio.wrap_future(shared.thread.stop())
 
     async def _poll(self, call: c.ReadEvents | c.ReadReply) -> c.Log | c.Reply:
@@ -87,10 +92,10 @@ class DatabaseStore(SharedStore):
         """Return the connection of this process, which may still be opening."""
         if has_greenlets():
             raise RuntimeError(GREENLETS)
-        with _Process.lock:
-            shared = _Process.connections.get(self._url)
+        with _CONNECTIONS.lock() as connections:
+            shared = connections.get(self._url)
             if shared is None or shared.has_failed:
-                shared = _Process.connections[self._url] = _Connection(self._url, creates=self._creates)
+                shared = connections[self._url] = _Connection(self._url, creates=self._creates)
             shared.users.add(self)
             return shared
 
@@ -110,10 +115,32 @@ class _Connection:
         return self._opened.done() and self._opened.exception() is not None
 
     async def ask(self, call: c.Call[A]) -> A:
+        deadline = monotonic() + WITHIN_S
         if not self._opened.done():
-            await asyncio.wrap_future(self._opened)
+            try:
+                await asyncio.wait_for(asyncio.wrap_future(self._opened), WITHIN_S)
+            except TimeoutError:
+                raise _describe_lateness() from None
         self._opened.result()
-        return await self.thread.run(lambda store: store.ask(call))
+        return await self.thread.run(lambda store: _ask_until(store, call, deadline))
+
+
+async def _ask_until(store: EventStore, call: c.Call[A], deadline: float) -> A:
+    """Make the call on the connection's thread, where the deadline also ends its retries."""
+    if may_rerun(call) or isinstance(call, SweepNow | Erase):
+        # These take minutes on a healthy database, and have limits of their own.
+        return await store.ask(call)
+    try:
+        async with asyncio.timeout(deadline - monotonic()):
+            return await store.ask(call)
+    except TimeoutError:
+        if isinstance(call, c.Query):
+            raise _describe_lateness() from None
+        raise add_doubt(_describe_lateness()) from None
+
+
+def _describe_lateness() -> StoreUnavailable:
+    return StoreUnavailable(f"no response from the database within {WITHIN_S:g} s: check the database, and the network")
 
 
 def _open(url: str, *, creates: bool) -> AbstractAsyncContextManager[EventStore]:
@@ -126,18 +153,4 @@ def _open(url: str, *, creates: bool) -> AbstractAsyncContextManager[EventStore]
     return opening
 
 
-class _Process:
-    lock = threading.Lock()
-    connections: dict[str, _Connection] = {}  # noqa: RUF012 - there are no instances
-    inherited: list[_Connection] = []  # noqa: RUF012
-
-
-def _forget_connections() -> None:
-    """Let a forked process connect anew. It keeps the parent's objects, whose finalizers would end their sessions."""
-    _Process.lock = threading.Lock()
-    _Process.inherited.extend(_Process.connections.values())
-    _Process.connections.clear()
-
-
-if hasattr(os, "register_at_fork"):  # Windows has no fork
-    os.register_at_fork(after_in_child=_forget_connections)
+_CONNECTIONS: PerProcess[str, _Connection] = PerProcess()  # by URL

@@ -127,16 +127,18 @@ async def open_pool(
     wait: bool = False,
     checks_role: bool = True,
     settings: Mapping[str, str] | None = None,
+    idle_s: float = 0,
 ) -> Database:
     """Open a pool and its first connection. Others are opened when they are needed, and ask for `settings`.
 
     Raises StoreUnavailable if the database can't be reached or its role isn't configured by `loom migrate`. With `wait`
     no connection is opened, so the database may still be down: calls raise StoreUnavailable until it is up. Turn
-    `checks_role` off for the database's owner, whose role nothing configures.
+    `checks_role` off for the database's owner, whose role nothing configures. With `idle_s`, a connection closes when it
+    has been unused for so long.
     """
     init = _check_role if checks_role else None
     gone_ms = POOL_GONE_MS if call_s <= CALL_S else COMMAND_GONE_MS  # only commands have longer calls
-    pool = make_pool(url, pooler=pooler, size=size, init=init, settings=settings, gone_ms=gone_ms)
+    pool = make_pool(url, pooler=pooler, size=size, init=init, settings=settings, gone_ms=gone_ms, idle_s=idle_s)
     try:
         await pool
         if not wait:
@@ -158,6 +160,7 @@ def make_pool(
     init: Callable[[Any], Awaitable[None]] | None = None,
     settings: Mapping[str, str] | None = None,
     gone_ms: int = POOL_GONE_MS,
+    idle_s: float = 0,
 ) -> asyncpg.Pool[asyncpg.Record]:
     """Return a pool of the driver, which connects when it is used. `init` gets each new connection."""
     return asyncpg.create_pool(
@@ -167,7 +170,7 @@ def make_pool(
         connect=cast(Any, partial(connect, gone_ms=gone_ms)),  # the stubs ask for every parameter of the driver
         init=cast(Any, init),
         connection_class=_PooledConnection if pooler == "transaction" else _Connection,
-        max_inactive_connection_lifetime=0,
+        max_inactive_connection_lifetime=idle_s,
         statement_cache_size=0 if pooler == "transaction" else 512,
         server_settings=None if settings is None else dict(settings),
     )
