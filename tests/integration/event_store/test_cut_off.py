@@ -196,6 +196,14 @@ async def test_a_silence_of_less_than_ten_seconds_is_no_loss(postgres):
     assert contact.loss is None
 
 
+async def test_the_next_look_ends_ten_seconds_after_the_last_response(monkeypatch):
+    monkeypatch.setattr(contact_watch, "monotonic", lambda: 102.5)
+
+    due_ms = await ContactWatch(Contact(heard_at=100), "unused")._look()
+
+    assert 2.5 + due_ms / 1000 + contact_watch.LOGIN_S == 10
+
+
 async def test_a_slow_database_behind_a_full_pooler_is_no_loss(postgres):
     """The pooler's only session is taken, so a statement would get no response."""
     with running_pgbouncer(postgres, "postgres", size=1) as pooler:

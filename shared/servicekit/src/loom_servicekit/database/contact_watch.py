@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import logging
+from math import ceil
 from time import monotonic
 
 from loom.errors import StoreUnavailable
@@ -38,13 +39,15 @@ class ContactWatch:
     def why_unready(self) -> None:
         """Return None. If the database is down, all replicas would leave the balancer, and no caller would learn why."""
 
-    async def _look(self) -> None:
+    async def _look(self) -> int | None:
         from loom_servicekit.database.connecting import NO_RESPONSE  # with the driver, which files don't need
 
         contact = self._contact
         heard_at = contact.heard_at
-        if monotonic() < heard_at + LOST_S - LOGIN_S:
-            return
+        left_s = heard_at + LOST_S - LOGIN_S - monotonic()
+        if left_s > 0:
+            # Look on time. A call that has timed out would otherwise come again before the loss, and wait once more.
+            return ceil(left_s * 1000)
         reason = await _why_unreachable(self._url)
         if reason is None:
             contact.heard_at = monotonic()
@@ -54,6 +57,7 @@ class ContactWatch:
                 log.warning("the event store closes the connections of its clients, because %s", reason)
             contact.loss = reason
             contact.is_silent = reason == NO_RESPONSE
+        return None
 
 
 async def _why_unreachable(url: str) -> str | None:
