@@ -98,6 +98,22 @@ async def test_cost_of_lists_and_counts_does_not_grow_with_the_store(connection:
     assert {name for name in many if many[name] > ROOM * few[name]} == set()
 
 
+async def test_cost_of_the_latest_ends_does_not_grow_with_the_history(connection: asyncpg.Connection) -> None:
+    """The oldest executions have failed just now, and all others have ended long ago."""
+    costs, listed = [], STATEMENTS["listed_by_end"]
+    page = {"namespace": "n", "workflow": None, "ended_since": 10**6, "before": 2**62, "limit": 250}
+    bound = listed.bind(page | {"statuses": ["completed", "failed", "parked"]})
+    await connection.execute("UPDATE event_store.heads SET ended_at = 1000000")
+    for first, last in ((101, 2_000), (2_001, 30_000)):
+        await connection.execute(HEADS, "completed", "w", first, last)
+        await connection.execute("UPDATE event_store.heads SET ended_at = incarnation WHERE ended_at IS NULL")
+        await connection.execute("VACUUM ANALYZE event_store.heads")
+        costs.append(await count_pages(connection, listed.text, *bound))
+
+    assert costs[1] <= ROOM * costs[0]
+    assert [row["incarnation"] for row in await connection.fetch(listed.text, *bound)] == list(range(10, 0, -1))
+
+
 async def test_many_doubts_make_no_list_of_debts_dearer(connection: asyncpg.Connection) -> None:
     """I76: an outage may leave a doubt in every execution."""
     costs, page = [], {"first": "n", "last": "n", "after": 0, "limit": 10}

@@ -48,6 +48,19 @@ def test_a_search_skips_the_rows_outside_its_time(harness):
     assert read_pages(harness, started_since=began_at + 60) == [[]]
 
 
+@pytest.mark.parametrize(("tags", "expected"), [((), ["untagged", "tagged"]), (("eu",), ["tagged"])])
+def test_a_search_by_the_end_skips_the_history_before_a_long_run(harness, tags, expected):
+    """One call is enough. The index of ends knows no tags."""
+    long_runs = [harness.start("tagged", tags=("eu",)), harness.start("untagged")]
+    for number in range(60):
+        harness.start(f"e{number}", tags=("eu",)).terminate()
+    harness.clock.advance(1)
+    for each in long_runs:
+        each.terminate()
+
+    assert read_pages(harness, ended_since=harness.clock.now(), tags=tags) == [expected]
+
+
 @pytest.mark.parametrize(
     ("text", "at"),
     [("1m30s", 10_000), ("9d", 0), ("1970-01-01 00:01", 60_000), ("1970-01-01T02:01+02:00", 60_000), ("0001-01-01", 0)],

@@ -5,12 +5,13 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import Any
 
+from loom.ids import Namespace
 from loom.kernel import calls as c
 from loom.kernel.model.heads import Status
 from loom.stores.event_store import iterate_pages
 from loom_conformance.case import Suite
 from loom_conformance.checks import check_equal
-from loom_conformance.harness import Execution, Harness, mint
+from loom_conformance.harness import Execution, Harness, event, mint
 from loom_conformance.reruns import make_rerun, rerun_call, start_failed
 from loom_conformance.subject import NotReachable
 from loom_conformance.waits import message, operator
@@ -93,6 +94,33 @@ async def lists_filter_by_time_although_the_clock_was_set_back(harness: Harness)
     for _, at in times:
         await _check_list(harness, [one for one, began in times if began >= at], workflow=workflow, started_since=at)
         await _check_list(harness, [one for one, began in times if began < at], workflow=workflow, started_before=at)
+
+
+@SUITE.case
+async def lists_filter_by_the_end_however_early_the_start_was(harness: Harness) -> None:
+    """The long runs lie behind others that have ended too early. Live and deleted executions never match."""
+    harness.namespace = Namespace(mint("ends"))
+    tagged = await harness.start_owned(workflow="order", tags=("eu",))
+    failed = await harness.start_owned(workflow="refund")
+    deleted = await harness.start_owned()
+    await harness.start()
+    for _ in range(3):
+        await (await harness.start()).terminate()
+    await harness.pass_time(2)
+    short = await harness.start(workflow="order")
+    await short.terminate()
+    await tagged.terminate()
+    await failed.append(event("EXECUTION_FAILED"))
+    await deleted.terminate()
+    await deleted.delete()
+    since = (await short.head()).ended_at
+
+    await _check_list(harness, [short, failed, tagged], ended_since=since)
+    await _check_list(harness, [failed], ended_since=since, statuses=(Status.FAILED,))
+    await _check_list(harness, [short, tagged], ended_since=since, statuses=(Status.CANCELLED, Status.PENDING))
+    await _check_list(harness, [short, tagged], ended_since=since, workflow="order")
+    await _check_list(harness, [tagged], ended_since=since, tags=("eu",))
+    await _check_list(harness, [], ended_since=since, ended_before=since)
 
 
 @SUITE.case

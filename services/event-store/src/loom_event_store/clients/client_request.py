@@ -11,7 +11,7 @@ from loom.errors import Invalid, TooLarge
 from loom.ids import ExecutionId, Namespace
 from loom.kernel.model.raw_json import NULL, RawJson
 from loom.kernel.model.store_limits import Limits
-from loom.wire.codec import split_query
+from loom.wire.codec import explain_unknown_parameter, split_query
 from loom.wire.scanner import depth_of
 from loom.wire.scopes import Scope
 from loom_event_store.api.streams import read_last_id
@@ -85,8 +85,7 @@ def _read_query(query: bytes, known: Sequence[str]) -> dict[str, list[str]]:
     texts: dict[str, list[str]] = {}
     for name, text in split_query(query):
         if name not in known:
-            remedy = f"use {', '.join(known)}" if known else "leave the query out"
-            raise Invalid(f"{name[:60]!a} is not a query parameter of this call: {remedy}")
+            raise Invalid(explain_unknown_parameter(name, known))
         texts.setdefault(name, []).append(text)
     return texts
 

@@ -5,15 +5,16 @@ from __future__ import annotations
 from typing import Any
 
 from loom.client.lists import STORED
+from loom.ids import Instant
 from loom.kernel import calls as c
 from loom.kernel.model.heads import Head
-from loom.kernel.store.validation import text_form
+from loom.kernel.store.validation import NumberForm, text_form
 from loom.wire.scopes import Scope
 from loom_event_store.clients import results
 from loom_event_store.clients.backend import Backend
 from loom_event_store.clients.client_request import ClientRequest
 from loom_event_store.clients.operations import Operation, describe_optional, describe_text, refer_to
-from loom_event_store.clients.parameters import Parameter, tag, text
+from loom_event_store.clients.parameters import Parameter, number, tag, text
 
 LIMIT_MAX = 1_000
 
@@ -45,6 +46,11 @@ WORKFLOW = _filter("workflow", "List only executions of the workflow with this n
 VERSION = _filter("code_version", "List only executions with this version. Pages may then be short or empty.")
 ID_PREFIX = _filter("id_prefix", "List only executions whose id begins with this text.")
 TAG = tag("List only executions with this tag. If you repeat it, they must have all.")
+ENDED_SINCE = number(
+    "ended_since",
+    "List only executions that have ended at or after this time, in milliseconds since 1970.",
+    NumberForm(rule="must be a time in milliseconds since 1970"),
+)
 CURSOR = _filter("cursor", "The `cursor` of the last response, to get the next page.")
 LIMIT = Parameter(
     "limit",
@@ -57,6 +63,7 @@ LIMIT = Parameter(
 async def list_executions_briefly(backend: Backend, request: ClientRequest) -> dict[str, Any]:
     """Return a page, newest first."""
     status = request.get(STATUS)
+    ended_since = request.get(ENDED_SINCE)
     call = c.ListExecutions(
         namespace=request.namespace,
         statuses=None if status is None else (STORED[status],),
@@ -64,6 +71,7 @@ async def list_executions_briefly(backend: Backend, request: ClientRequest) -> d
         code_version=request.get(VERSION),
         id_prefix=request.get(ID_PREFIX),
         tags=request.get_all(TAG),
+        ended_since=None if ended_since is None else Instant(ended_since),
         cursor=request.get(CURSOR),
         limit=request.get(LIMIT) or 100,
     )
@@ -117,6 +125,6 @@ LIST = Operation(
     act=list_executions_briefly,
     summary="List executions in short form",
     description="List executions, newest first, with five members each.",
-    parameters=(STATUS, WORKFLOW, VERSION, ID_PREFIX, TAG, CURSOR, LIMIT),
+    parameters=(STATUS, WORKFLOW, VERSION, ID_PREFIX, TAG, ENDED_SINCE, CURSOR, LIMIT),
     responses={200: ("A page", refer_to("ShortList"))},
 )

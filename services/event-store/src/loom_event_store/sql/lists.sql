@@ -84,6 +84,48 @@ SELECT * FROM heads INDEXED BY heads_blocked
  WHERE status = 'parked' AND instr(waits, '"operator":') AND status_at >= 0 AND namespace = :namespace AND head < :before
  ORDER BY head DESC LIMIT :limit;
 
+-- name: listed_by_end (postgres)
+-- One range of the index heads_expiring for each workflow and status. The inner order keeps Postgres on that index.
+WITH RECURSIVE names (name) AS (
+    SELECT min(workflow) FROM own.heads
+     WHERE namespace = :namespace AND status IN ('completed', 'failed', 'cancelled', 'continued') AND ended_at IS NOT NULL
+    UNION ALL
+    SELECT (SELECT min(workflow) FROM own.heads
+             WHERE namespace = :namespace AND workflow > names.name
+               AND status IN ('completed', 'failed', 'cancelled', 'continued') AND ended_at IS NOT NULL)
+      FROM names WHERE names.name IS NOT NULL
+)
+SELECT * FROM own.heads WHERE head = ANY (ARRAY(
+    SELECT found.head FROM names CROSS JOIN unnest(:statuses::text[]) AS wanted (status)
+     CROSS JOIN LATERAL (
+        SELECT head FROM own.heads
+         WHERE namespace = :namespace AND workflow = names.name AND status = wanted.status AND ended_at >= :ended_since
+           AND status IN ('completed', 'failed', 'cancelled', 'continued') AND head + 0 < :before::bigint
+         ORDER BY ended_at
+     ) AS found
+     WHERE names.name = coalesce(:workflow::text, names.name)
+     ORDER BY found.head DESC LIMIT :limit
+ ))
+ ORDER BY head DESC;
+
+-- name: listed_by_end (sqlite)
+WITH RECURSIVE names (name) AS (
+    SELECT min(workflow) FROM heads
+     WHERE namespace = :namespace AND status IN ('completed', 'failed', 'cancelled', 'continued') AND ended_at IS NOT NULL
+    UNION ALL
+    SELECT (SELECT min(workflow) FROM heads
+             WHERE namespace = :namespace AND workflow > names.name
+               AND status IN ('completed', 'failed', 'cancelled', 'continued') AND ended_at IS NOT NULL)
+      FROM names WHERE names.name IS NOT NULL
+)
+SELECT * FROM heads WHERE head IN (
+    SELECT head FROM names CROSS JOIN json_each(:statuses) AS wanted CROSS JOIN heads INDEXED BY heads_expiring
+     WHERE namespace = :namespace AND workflow = names.name AND status = wanted.value AND ended_at >= :ended_since
+       AND status IN ('completed', 'failed', 'cancelled', 'continued') AND head < :before
+       AND names.name = coalesce(:workflow, names.name)
+     ORDER BY head DESC LIMIT :limit)
+ ORDER BY head DESC;
+
 -- name: newest_children (postgres)
 SELECT found.* FROM unnest(:parents::bigint[]) AS given (parent) CROSS JOIN unnest(:statuses::text[]) AS wanted (status)
  CROSS JOIN LATERAL (

@@ -95,6 +95,9 @@ class SqlView(SqlBudgetView, SqlFlowControlView, SqlFailureView, SqlErasureView,
         filters = {**rows.plain_row(call), **keys, "with_replaced": call.statuses is None}
         return self._all(f"listed_by_{index}", rows.head_from, **filters)
 
+    def ended_since(self, call: c.ListExecutions, before: int, limit: int) -> tuple[Head, ...]:
+        return self._list_indexed("end", call, before, limit)
+
     def started_between(self, since: Instant, before: Instant) -> tuple[int, int] | None:
         span = self._first("started_between", lambda row: (row[0], row[1]), since=since, before=before)
         return None if span is None or span[0] is None else span

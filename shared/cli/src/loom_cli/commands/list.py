@@ -29,6 +29,7 @@ PAGE_MAX = 500
 
 def _declare(parser: ArgumentParser) -> None:
     declare_filters(parser, STORED)
+    parser.add_argument("--ended-since", metavar="TIME", help="only executions that have ended since this time")
     parser.add_argument("--scheduled", action="store_true", help="list the delayed starts instead, the next one first")
     parser.add_argument("--retrying", action="store_true", help="list the waiting retries instead, the next one first")
     parser.add_argument("--search", metavar="TEXT", help="only executions whose input has this text, in any case")
@@ -153,7 +154,8 @@ async def _read_heads(store: EventStore, args: Namespace) -> tuple[list[tuple[He
 async def read_filters(store: EventStore, args: Namespace) -> dict[str, Any]:
     """Return the members of ListExecutions for the filters, without `statuses`, and the `cause`."""
     filters = {**split_workflow(args.workflow), "id_prefix": args.prefix, "tags": tuple(args.tag or ())}
-    for member, text in (("started_since", args.since), ("started_before", args.until)):
+    ended_since = getattr(args, "ended_since", None)  # `loom cancel` only takes open executions
+    for member, text in (("started_since", args.since), ("started_before", args.until), ("ended_since", ended_since)):
         if text is not None:
             filters[member] = read_moment(text, ids.Instant((await store.ask(c.ReadStore())).now or 0))
     if args.parent is not None:

@@ -14,7 +14,20 @@ from loom_cli.exits import Exit
 from loom_cli.frame.command import Session
 from loom_cli.frame.output import TableBlock
 
-_OF_OTHER_LISTS = ("status", "tag", "group", "since", "until", "roots", "parent", "cause", "search", "codec", "counts")
+_OF_OTHER_LISTS = (
+    "status",
+    "tag",
+    "group",
+    "since",
+    "until",
+    "ended_since",
+    "roots",
+    "parent",
+    "cause",
+    "search",
+    "codec",
+    "counts",
+)
 
 
 async def list_upcoming(args: Namespace, session: Session) -> Exit:
@@ -24,7 +37,9 @@ async def list_upcoming(args: Namespace, session: Session) -> Exit:
     kind: c.UpcomingKind = "scheduled" if args.scheduled else "retrying"
     for name in _OF_OTHER_LISTS:
         if getattr(args, name) not in (None, False):
-            raise Invalid(f"--{kind} can't be combined with --{name}: filter by --workflow or --prefix")
+            raise Invalid(
+                f"--{kind} can't be combined with --{name.replace('_', '-')}: filter by --workflow or --prefix"
+            )
 
     call = c.ListUpcoming(
         namespace=args.namespace,

@@ -723,17 +723,20 @@ class Client(ScheduleMethods, QueueMethods, PauseMethods, BudgetMethods, DebtMet
         roots: bool = False,
         parent: str | None = None,
         cause: str | None = None,
+        ended_since: datetime | timedelta | None = None,
     ) -> AsyncIterator[Head]:
         """Yield executions, newest first, at most `limit`: `client.list(since=timedelta(hours=1))`.
 
-        `since` and `until` limit the time of the start. Pass a datetime with a time zone, or a timedelta that counts
-        back from now. `roots` leaves out children, and `parent` lists only the children that the run with this id has
-        started or kept. `cause` is the id of a group of failures. `workflow` is a name, or `name@version`.
+        `since` and `until` limit the time of the start, and `ended_since` that of the end. Pass a datetime with a time
+        zone, or a timedelta that counts back from now.
+
+        `roots` leaves out children, and `parent` lists only the children that the run with this id has started or
+        kept. `cause` is the id of a group of failures. `workflow` is a name, or `name@version`.
 
         `statuses` accepts the values of `Status`, and raises ValueError for `blocked` and `runnable`. To find blocked
         executions, pass `statuses=["parked"]` and check each `display_status`.
         """
-        call = await self._build_list(workflow, id_prefix, group, tags, since, until, roots, parent)
+        call = await self._build_list(workflow, id_prefix, group, tags, since, until, roots, parent, ended_since)
         call = replace(call, statuses=None if statuses is None else read_statuses(statuses))
         async for head in list_heads(self.store, call, cause, limit):
             yield head
@@ -754,6 +757,7 @@ class Client(ScheduleMethods, QueueMethods, PauseMethods, BudgetMethods, DebtMet
         cause: str | None = None,
         limit: int = 50,
         cursor: str | None = None,
+        ended_since: datetime | timedelta | None = None,
     ) -> c.InputSearch:
         """Find executions by a text in their input, newest first: `(await client.search("ada@example.com")).items`.
 
@@ -767,7 +771,7 @@ class Client(ScheduleMethods, QueueMethods, PauseMethods, BudgetMethods, DebtMet
         """
         from loom.client.inputs import search_inputs  # few programs search
 
-        call = await self._build_list(workflow, id_prefix, group, tags, since, until, roots, parent)
+        call = await self._build_list(workflow, id_prefix, group, tags, since, until, roots, parent, ended_since)
         call = replace(call, statuses=None if statuses is None else read_statuses(statuses), limit=limit, cursor=cursor)
         decoder = None if self.codec is None else self._values
         return await search_inputs(self.store, call, text, cause=cause, decoder=decoder)
@@ -811,6 +815,7 @@ class Client(ScheduleMethods, QueueMethods, PauseMethods, BudgetMethods, DebtMet
         until: datetime | timedelta | None,
         roots: bool,
         parent: str | None,
+        ended_since: datetime | timedelta | None = None,
     ) -> c.ListExecutions:
         return c.ListExecutions(
             namespace=self.namespace,
@@ -820,6 +825,7 @@ class Client(ScheduleMethods, QueueMethods, PauseMethods, BudgetMethods, DebtMet
             tags=(tags,) if isinstance(tags, str) else tuple(tags),
             started_since=await locate_moment(self.store, since),
             started_before=await locate_moment(self.store, until),
+            ended_since=await locate_moment(self.store, ended_since),
             roots=roots,
             parent=None if parent is None else (await self.get(parent)).incarnation,
         )

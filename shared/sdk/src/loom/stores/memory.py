@@ -33,7 +33,7 @@ from loom.kernel.model.records import Meta, StepReport, Transcript
 from loom.kernel.model.store_limits import TOGETHER_MAX, Limits
 from loom.kernel.rules import backlogs
 from loom.kernel.rules.cancelled_parents import choose_unheard, claim_unheard, is_unheard
-from loom.kernel.rules.lists import matches
+from loom.kernel.rules.lists import matches, matches_meta
 from loom.kernel.rules.park import append_stamped
 from loom.kernel.rules.polls import claim_runnable, free, list_still_owned, list_unspared, position_in_queue
 from loom.kernel.rules.sweeps import Looked, Unmet
@@ -394,6 +394,10 @@ class Rows(
         return tuple(
             head for head in newest_first if matches(head, call) and matches_meta(self.meta(head.row_id), call)
         )[:limit]
+
+    def ended_since(self, call: c.ListExecutions, before: int, limit: int) -> tuple[Head, ...]:
+        ended = (head for ended_at, head in self._list_by_end(call.namespace) if ended_at >= (call.ended_since or 0))
+        return tuple(sorted((head for head in ended if head.row_id < before), key=lambda head: -head.row_id)[:limit])
 
     def started_between(self, since: Instant, before: Instant) -> tuple[int, int] | None:
         found = [number for number, head in self.heads.items() if since <= head.created_at < before]
@@ -823,14 +827,3 @@ class MemoryEventStore:
 def has_unread_outcome(edge: Edge) -> bool:
     """Return whether the child has ended and its parent has not read the outcome yet."""
     return edge.ended and edge.consumed_at_seq is None and not edge.ignored
-
-
-def matches_meta(meta: Meta | None, call: c.ListExecutions) -> bool:
-    """Return whether an execution with this meta, or without one, matches the filters for its texts."""
-    if meta is None:
-        return not call.with_meta and call.name is None and not call.tags and call.states is None
-    return (
-        call.name in (None, meta.name)
-        and set(call.tags) <= set(meta.tags)
-        and (call.states is None or meta.state in call.states)
-    )

@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 import re
 from collections import Counter
-from collections.abc import Callable
+from collections.abc import Callable, Collection
 from contextvars import ContextVar
 from dataclasses import Field, dataclass, fields, replace
 from functools import cache
@@ -244,11 +244,17 @@ def split_query(query: bytes) -> list[tuple[str, str]]:
         raise Invalid("the query is malformed: write name=value&name=value, in UTF-8") from None
 
 
+def explain_unknown_parameter(name: str, known: Collection[str]) -> str:
+    """Return the message for a query parameter that the call doesn't have."""
+    remedy = f"use {', '.join(known)}" if known else "leave the query out"
+    return f"{name[:60]!a} is not a query parameter of this call: {remedy}"
+
+
 def _from_query(path: Path, query: bytes) -> dict[str, RawJson]:
     values: dict[str, list[str]] = {}
     for name, text in split_query(query):
         if name not in _layout_of(path).query:
-            raise Invalid(f"{name[:60]!a} is not a query parameter of this call")
+            raise Invalid(explain_unknown_parameter(name, _layout_of(path).query))
         values.setdefault(name, []).append(text)
     return {name: _query_value(name, _kind_in_query(path, name), texts) for name, texts in values.items()}
 

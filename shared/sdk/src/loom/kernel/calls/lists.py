@@ -38,7 +38,7 @@ class ListExecutions(Query[Executions]):
     these states.
 
     To get the next page, send the `cursor` of the last response. The last page has none. If you combine other filters
-    with `roots`, `parent`, `blocked`, `group`, `rerun_of` or a time of the start, earlier pages may be short or empty.
+    with `roots`, `parent`, `blocked`, `group`, `rerun_of` or a time, earlier pages may be short or empty.
     """
 
     namespace: Namespace
@@ -80,6 +80,8 @@ class ListExecutions(Query[Executions]):
     """Also return some children of each item."""
     code_version: str | None = None
     """List only executions with this version. Pages may then be short or empty."""
+    ended_since: Instant | None = None
+    """List only executions that have ended at or after this time, in milliseconds since 1970."""
 
     @property
     def filters_metas(self) -> bool:
@@ -162,6 +164,8 @@ class SearchInputs(Query[InputSearch]):
     cursor: str | None = None
     limit: int = 100
     """The most matches in the response."""
+    ended_since: Instant | None = None
+    """Search only executions that have ended at or after this time, in milliseconds since 1970."""
 
 
 @lenient_dataclass

@@ -56,10 +56,27 @@ def matches(head: Head, call: c.ListExecutions) -> bool:
         and head.execution_id.startswith(call.id_prefix or "")
         and (call.started_since is None or head.created_at >= call.started_since)
         and (call.started_before is None or head.created_at < call.started_before)
-        and (
-            call.ended_before is None
-            or (head.status in ENDED and head.ended_at is not None and head.ended_at < call.ended_before)
-        )
+        and _matches_end(head, call)
+    )
+
+
+def _matches_end(head: Head, call: c.ListExecutions) -> bool:
+    if call.ended_since is None and call.ended_before is None:
+        return True
+    if head.status not in ENDED or head.ended_at is None:
+        return False
+    is_late_enough = call.ended_since is None or head.ended_at >= call.ended_since
+    return is_late_enough and (call.ended_before is None or head.ended_at < call.ended_before)
+
+
+def matches_meta(meta: Meta | None, call: c.ListExecutions) -> bool:
+    """Return whether an execution with this meta, or without one, matches the filters for its texts."""
+    if meta is None:
+        return not call.filters_metas
+    return (
+        call.name in (None, meta.name)
+        and set(call.tags) <= set(meta.tags)
+        and (call.states is None or meta.state in call.states)
     )
 
 
@@ -89,12 +106,22 @@ def _search(view: View, call: c.ListExecutions) -> tuple[tuple[Head, ...], int |
     least = 0
     found: list[Head] = []
     kept = {} if call.parent is None else view.once(_read_kept, call.parent)
+    reads_ends = False
     for size in (call.limit + 1, *[BATCH] * BATCHES_MAX):
-        batch = _read_batch(view, call, set(kept.values()), before, size)
-        found += (head for head in batch if matches(head, call) or _is_kept_match(head, call, kept))
+        if reads_ends:
+            batch = view.ended_since(call, before, size)
+            candidates = _keep_meta_matches(view, batch, call)
+        else:
+            batch = _read_batch(view, call, set(kept.values()), before, size)
+            candidates = batch
+        found += (head for head in candidates if matches(head, call) or _is_kept_match(head, call, kept))
         if len(found) > call.limit or len(batch) < size:
             return tuple(found), None
         before = batch[-1].row_id
+        if call.ended_since is not None and batch[-1].created_at < call.ended_since:
+            # The further matches are a few long runs, anywhere in the store's history. The index of ends has them, but
+            # in another order, so it would be too slow for the many pages of a long time.
+            reads_ends = True
         if not least and (call.started_since is not None or call.started_before is not None):
             # Row ids only roughly follow the clock, so no row outside the time proves that the rest are outside, too.
             until = GREATEST if call.started_before is None else call.started_before
@@ -107,6 +134,12 @@ def _search(view: View, call: c.ListExecutions) -> tuple[tuple[Head, ...], int |
         if before <= least:
             return tuple(found), None
     return tuple(found), before
+
+
+def _keep_meta_matches(view: View, heads: tuple[Head, ...], call: c.ListExecutions) -> tuple[Head, ...]:
+    if not call.filters_metas:
+        return heads
+    return tuple(head for head, meta in _add_metas(view, heads, whole=False) if matches_meta(meta, call))
 
 
 def _read_kept(view: View, parent: Incarnation) -> dict[ExecutionId, Incarnation]:
