@@ -25,6 +25,8 @@ SELECT count(*) FROM pg_locks
     SELECT oid FROM pg_database WHERE datname = current_database()
  ))
 """
+NOW = "floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint"
+LIFT = f"UPDATE event_store.pauses SET until = {NOW} + 2, rate = 1 RETURNING until"
 BLOCKED = "SELECT count(*) FROM pg_locks WHERE pg_backend_pid() = ANY(pg_blocking_pids(pid)) AND NOT granted"
 
 
@@ -71,6 +73,27 @@ async def test_holds_and_a_lift_that_have_read_the_same_pause_lose_no_write(site
     assert sorted(row["place"] for row in await owner.fetch("SELECT place FROM event_store.holds")) == [0, 1]
 
 
+async def test_a_park_that_has_read_its_place_before_a_lift_moves_up_too(site):
+    """Otherwise it would wake behind the ended executions, long after its timeouts have gone on."""
+    harness, owner = site
+    pause = await harness.store.ask(c.SetPause(namespace=harness.namespace, scope="step", name="ship"))
+    ended, late = [await harness.start_owned() for _ in range(2)]
+    for each in (ended, late):
+        await each.store.ask(c.AddHold(**each.as_owner, pause=pause.number))
+    await ended.terminate()
+
+    async def park_waits():
+        return parking.done() or await owner.fetchval(BLOCKED)
+
+    async with owner.transaction():
+        await owner.execute("SELECT event_store.close_gaps($1, $2, '{0}')", harness.namespace, pause.number)
+        parking = asyncio.create_task(late.park(make_pause_wait(pause.number)))
+        await until(park_waits)
+    await parking
+
+    assert await owner.fetchval("SELECT place FROM event_store.held_parks") == 0
+
+
 async def hold_ten(harness):
     """Return a lift with one turn each second, and the last of the executions that its pause holds."""
     target = {"namespace": harness.namespace, "scope": "step", "name": "ship"}
@@ -104,16 +127,17 @@ async def test_a_resume_waits_for_a_lift_that_has_seen_its_park(site):
 async def test_a_resume_sees_the_end_of_a_pause_that_is_later_than_its_own_clock(site):
     """The resume has read the clock, and then waits for the holds while the whole lift happens."""
     harness, owner = site
-    lift, last = await hold_ten(harness)
+    _, last = await hold_ten(harness)
 
     async with owner.transaction():
         await owner.execute("LOCK TABLE event_store.holds")
         resuming = asyncio.create_task(last.resume(make_pause_wait(1).id))
         await until(lambda: owner.fetchval(BLOCKED))
-        lifted = await harness.store.ask(lift)
+        lifted_at = await owner.fetchval(LIFT)  # a real lift reads the holds, so it would wait, too
+        await until(lambda: owner.fetchval(f"SELECT {NOW} >= $1", lifted_at))
     await resuming
 
-    assert ((await last.head()).not_before or 0) >= lifted.until + AHEAD_MS
+    assert ((await last.head()).not_before or 0) >= lifted_at + AHEAD_MS
 
 
 async def test_a_resume_that_keeps_its_first_clock_overlooks_the_lift(site, monkeypatch):

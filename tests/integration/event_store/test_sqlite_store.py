@@ -235,6 +235,7 @@ SCANNED = {
         ("waking_pauses", "forget_held_parks", "forget_pauses"),
         ("pauses", "pauses USING INDEX sqlite_autoindex_pauses_1"),
     ),  # a row per command of an operator
+    **dict.fromkeys(("move_holds", "move_held_parks"), ("moved",)),  # the rows of one pause
     "held_parks": ("line",),  # rows that another step has found, up to a limit
     "rollout": ("one",),  # a constant row
     "workflows": ("page", "ranked", "known"),  # rows that another step has found

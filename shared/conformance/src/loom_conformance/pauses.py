@@ -17,6 +17,7 @@ from loom_conformance.case import Suite
 from loom_conformance.checks import check, check_equal, check_refused, run_concurrently
 from loom_conformance.flow import poll
 from loom_conformance.harness import Execution, Harness, event, mint
+from loom_conformance.subject import NotReachable
 from loom_conformance.waits import timer
 
 SUITE = Suite("pauses")
@@ -256,6 +257,56 @@ async def ended_executions_at_the_front_take_no_turn(harness: Harness) -> None:
     for each, after_ms in ((first, 1_000), (second, 2_000)):
         await each.resume(make_pause_wait(pause.number).id)
         check_equal((await each.head()).not_before, (lifted.until or 0) + after_ms, "the turn")
+
+
+@SUITE.case
+async def ended_executions_take_no_turn_and_are_not_counted(harness: Harness) -> None:
+    """Wherever they stand, and also if a later link has ended. A chain that goes on without a park keeps its place."""
+    _use_own_namespace(harness)
+    pause = await _pause(harness)
+    first, *backlog = [await _start_held(harness, pause) for _ in range(3)]
+    links = [await harness.start_owned() for _ in range(2)]
+    for each in links:
+        await _hold(each, pause)
+    ended_link, _ = [await each.continue_as_new() for each in links]
+    last, behind = [await _start_held(harness, pause) for _ in range(2)]
+    for each in (*backlog, ended_link, behind):
+        await each.terminate()
+    await backlog[0].delete()
+
+    listed = await harness.store.ask(c.ListPauses(namespace=harness.namespace, without_ended=True))
+    needs = await harness.store.ask(c.ListNamespaceNeeds(namespace=harness.namespace))
+    lifted = await _lift(harness, rate=1)
+
+    check_equal([listed.items[0].held, needs.items[0].count, lifted.held], [3, 3, 3], "the held executions")
+    check_equal(await _lift(harness, rate=1), lifted, "the repeated lift")
+    check_equal(await _list_turns(harness), [first.ref.execution_id, last.ref.execution_id], "the first turns")
+    turn = (lifted.until or 0) + 3_000
+    check_equal((await _read_holds(last)).items[0].until, turn + WAKE_MS, "the end of the last hold")
+    await last.resume(make_pause_wait(pause.number).id)
+    check_equal((await last.head()).not_before, turn, "the last turn")
+
+
+@SUITE.case
+async def executions_that_end_after_their_pause_take_few_turns(harness: Harness) -> None:
+    """A sweep finds the first park behind them, whose resume moves the others up. These still wait for their turns."""
+    _use_own_namespace(harness)
+    if harness.subject.clock is None:
+        raise NotReachable("needs a clock that stands still")
+    pause = await _pause(harness)
+    *backlog, first, second = [await _start_held(harness, pause) for _ in range(16)]
+    lifted = await _lift(harness, rate=1)
+    for each in backlog:
+        await each.terminate()
+
+    check_equal(await _list_turns(harness), [first.ref.execution_id], "the turn behind the backlog")
+    await first.resume(make_pause_wait(pause.number).id)
+
+    check_equal(await _list_turns(harness), [], "the turns right after the resume")
+    turn = (lifted.until or 0) + AHEAD_MS + 2_000
+    check_equal((await _read_holds(second)).items[0].until, turn + WAKE_MS, "the end of the second hold")
+    await harness.turn_clock(2_000)
+    check_equal(await _list_turns(harness), [second.ref.execution_id], "the next turn")
 
 
 @SUITE.case

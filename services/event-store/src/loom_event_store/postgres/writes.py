@@ -14,7 +14,7 @@ from loom.kernel.schedules.rows import RemoveSchedule, WriteSchedule
 from loom.kernel.store import change as k
 from loom.kernel.store.budgets import ForgetBudgets, WriteBudget
 from loom.kernel.store.flow_control import RemoveLanes, WriteLimits, WriteQueue
-from loom.kernel.store.pauses import ForgetPauses, WriteHeldPark, WriteHolds, WritePause
+from loom.kernel.store.pauses import CloseGaps, ForgetPauses, WriteHeldPark, WriteHolds, WritePause
 from loom_event_store.storage import rows, schedules
 from loom_event_store.storage.audit import audit_row, repair_row
 
@@ -103,7 +103,7 @@ def _encode_write(write: JsonWrite) -> _Form:
             return _row("rate", rows.rate_row(rate))
         case k.ForgetRates():
             return _row("forget_rates", rows.plain_row(write))
-        case WritePause() | WriteHolds() | WriteHeldPark() | ForgetPauses():
+        case WritePause() | WriteHolds() | WriteHeldPark() | CloseGaps() | ForgetPauses():
             return _encode_for_pauses(write)
         case WriteBudget():
             lists = {name: list(map(rows.plain_row, getattr(write, name))) for name in ("reserved", "settled", "waits")}
@@ -136,7 +136,7 @@ def _encode_head(head: Head) -> _Form:
     return {"write": "head", "row": {**row, "waits": None if row["waits"] is None else json.loads(row["waits"])}}
 
 
-def _encode_for_pauses(write: WritePause | WriteHolds | WriteHeldPark | ForgetPauses) -> _Form:
+def _encode_for_pauses(write: WritePause | WriteHolds | WriteHeldPark | CloseGaps | ForgetPauses) -> _Form:
     match write:
         case WritePause(pause=pause):
             return _row("pause", rows.plain_row(pause))
@@ -144,6 +144,8 @@ def _encode_for_pauses(write: WritePause | WriteHolds | WriteHeldPark | ForgetPa
             return _row("holds", rows.plain_row(write))
         case WriteHeldPark():
             return _row("held_park", rows.plain_row(write))
+        case CloseGaps():
+            return _row("close_gaps", rows.plain_row(write))
         case ForgetPauses():
             return _row("forget_pauses", rows.plain_row(write))
 

@@ -60,6 +60,27 @@ SELECT heads.*, line.place FROM (
 ) AS line JOIN own.heads AS heads ON heads.head = line.head
  ORDER BY line.place, line.head;
 
+-- name: waiting_places
+SELECT place FROM own.held_parks AS parks
+ WHERE namespace = :namespace AND pause = :pause AND place >= :first
+   AND park_seq = (SELECT park_seq FROM own.heads WHERE head = parks.head)
+ ORDER BY place LIMIT :limit;
+
+-- name: taken_places
+-- No index has the chains. A chain's first run has it as its incarnation, and has given its id to the latest run.
+-- If that first run is forgotten, the chain counts as live.
+SELECT place, true FROM own.held_parks AS parks
+ WHERE namespace = :namespace AND pause = :pause AND park_seq = (SELECT park_seq FROM own.heads WHERE head = parks.head)
+UNION ALL
+SELECT place, false FROM own.holds AS holds
+ WHERE namespace = :namespace AND pause = :pause AND coalesce((
+    SELECT earliest.status IN ('pending', 'running', 'parked') OR (
+        SELECT latest.status IN ('pending', 'running', 'parked') AND latest.chain = holds.chain FROM own.heads AS latest
+         WHERE latest.namespace = holds.namespace
+           AND latest.execution_id = replace(earliest.execution_id, '~' || holds.chain, '')
+    ) FROM own.heads AS earliest WHERE earliest.incarnation = holds.chain
+ ), true);
+
 -- name: write_pause (sqlite)
 INSERT OR REPLACE INTO pauses (
     namespace, number, scope, name, reason, paused_by, since, until, rate, held, rate_since, woken
@@ -78,6 +99,28 @@ DELETE FROM held_parks WHERE head = :head AND pause = :pause;
 
 -- name: write_held_park (sqlite)
 INSERT INTO held_parks (namespace, pause, place, head, park_seq) VALUES (:namespace, :pause, :place, :head, :park_seq);
+
+-- name: move_holds (sqlite)
+-- The rows and the gaps are sorted together, so that a running sum counts the gaps before each row.
+UPDATE holds SET place = place - moved.gaps FROM (
+    SELECT id, sum(id IS NULL) OVER (ORDER BY at, id IS NULL ROWS UNBOUNDED PRECEDING) AS gaps FROM (
+        SELECT chain AS id, place AS at FROM holds WHERE namespace = :namespace AND pause = :pause
+        UNION ALL
+        SELECT NULL, value FROM json_each(:gaps)
+    )
+) AS moved WHERE chain = moved.id AND pause = :pause AND moved.gaps > 0;
+
+-- name: move_held_parks (sqlite)
+UPDATE held_parks SET place = place - moved.gaps FROM (
+    SELECT id, sum(id IS NULL) OVER (ORDER BY at, id IS NULL ROWS UNBOUNDED PRECEDING) AS gaps FROM (
+        SELECT rowid AS id, place AS at FROM held_parks WHERE namespace = :namespace AND pause = :pause
+        UNION ALL
+        SELECT NULL, value FROM json_each(:gaps)
+    )
+) AS moved WHERE held_parks.rowid = moved.id AND moved.gaps > 0;
+
+-- name: count_gaps (sqlite)
+UPDATE pauses SET held = held - json_array_length(:gaps) WHERE namespace = :namespace AND number = :pause;
 
 -- name: forget_held_parks (sqlite)
 -- Parks wake in the order of their places, so only the front of each line is read.

@@ -11,11 +11,12 @@ from loom.kernel.decide import AnyWrite
 from loom.kernel.erasure.rows import RemoveValues
 from loom.kernel.model.heads import Head
 from loom.kernel.model.pins import AUDIT_OWNER
+from loom.kernel.model.raw_json import encode
 from loom.kernel.schedules.rows import RemoveSchedule, WriteSchedule
 from loom.kernel.store import change as k
 from loom.kernel.store.budgets import ForgetBudgets, WriteBudget
 from loom.kernel.store.flow_control import RemoveLanes, WriteLimits, WriteQueue, is_laned
-from loom.kernel.store.pauses import ForgetPauses, WriteHeldPark, WriteHolds, WritePause
+from loom.kernel.store.pauses import CloseGaps, ForgetPauses, WriteHeldPark, WriteHolds, WritePause
 from loom.stores.flow_control import remove_lanes, track_head
 from loom_event_store.sqlite.flow_control import SqliteLanes
 from loom_event_store.sqlite.statements import Statements
@@ -110,7 +111,7 @@ def _apply_one(statements: Statements, write: AnyWrite) -> None:
             statements.run("write_rate", **rows.rate_row(rate))
         case k.ForgetRates():
             statements.run("forget_rates", **rows.plain_row(write))
-        case WritePause() | WriteHolds() | WriteHeldPark() | ForgetPauses():
+        case WritePause() | WriteHolds() | WriteHeldPark() | CloseGaps() | ForgetPauses():
             _apply_to_pauses(statements, write)
         case WriteBudget():
             _write_budget(statements, write)
@@ -172,7 +173,9 @@ def _write_budget(statements: Statements, write: WriteBudget) -> None:
         statements.run("write_budget_wait", **row)
 
 
-def _apply_to_pauses(statements: Statements, write: WritePause | WriteHolds | WriteHeldPark | ForgetPauses) -> None:
+def _apply_to_pauses(
+    statements: Statements, write: WritePause | WriteHolds | WriteHeldPark | CloseGaps | ForgetPauses
+) -> None:
     match write:
         case WritePause(pause=pause):
             statements.run("write_pause", **rows.plain_row(pause))
@@ -183,6 +186,9 @@ def _apply_to_pauses(statements: Statements, write: WritePause | WriteHolds | Wr
         case WriteHeldPark():
             statements.run("replace_held_park", **rows.plain_row(write))
             statements.run("write_held_park", **rows.plain_row(write))
+        case CloseGaps():
+            for name in ("move_holds", "move_held_parks", "count_gaps"):
+                statements.run(name, namespace=write.namespace, pause=write.pause, gaps=encode(write.gaps))
         case ForgetPauses():
             statements.run("forget_held_parks", **rows.plain_row(write))
             statements.run("forget_pauses", **rows.plain_row(write))

@@ -55,6 +55,15 @@ class SqlPauseView:
         pause_key = {"namespace": pause.namespace, "pause": pause.number}
         return self._all("held_parks", _held_park_from, **pause_key, after=after, last=last, limit=limit)
 
+    def waiting_places(self, pause: c.Pause, first: int, limit: int) -> tuple[int, ...]:
+        pause_key = {"namespace": pause.namespace, "pause": pause.number}
+        return self._all("waiting_places", itemgetter(0), **pause_key, first=first, limit=limit)
+
+    def taken_places(self, pause: c.Pause) -> tuple[tuple[int, bool], ...]:
+        return self._all(
+            "taken_places", lambda row: (row[0], bool(row[1])), namespace=pause.namespace, pause=pause.number
+        )
+
 
 def pause_from(row: rows.Row) -> c.Pause:
     """Read a row of `pauses`."""

@@ -91,7 +91,11 @@ async def _warn(store: EventStore, pause: c.Pause, output: Output) -> None:
 
 async def _list(args: Namespace, session: Session) -> Exit:
     async with session.connect(args.url) as server:
-        pauses = await ask_about_pauses(server.store, c.ListPauses(namespace=args.namespace))
+        try:
+            pauses = await ask_about_pauses(server.store, c.ListPauses(namespace=args.namespace, without_ended=True))
+        except Invalid:
+            # A server of 0.8.0 refuses the member.
+            pauses = await ask_about_pauses(server.store, c.ListPauses(namespace=args.namespace))
     session.output.result({"items": pauses.items}, _make_table(pauses.items))
     if not pauses.items:
         session.output.say(f"no execution, workflow or step is paused in namespace {args.namespace}")

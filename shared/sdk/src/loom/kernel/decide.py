@@ -71,7 +71,7 @@ from loom.kernel.store import change
 from loom.kernel.store.budgets import ForgetBudgets, WriteBudget
 from loom.kernel.store.change import Change, Refusal, TxContext
 from loom.kernel.store.flow_control import RemoveLanes, WriteLimits, WriteQueue
-from loom.kernel.store.pauses import ForgetPauses, WriteHeldPark, WriteHolds, WritePause
+from loom.kernel.store.pauses import CloseGaps, ForgetPauses, WriteHeldPark, WriteHolds, WritePause
 
 A = TypeVar("A")
 
@@ -264,6 +264,7 @@ JsonWrite = (
     | WritePause
     | WriteHolds
     | WriteHeldPark
+    | CloseGaps
     | ForgetPauses
     | change.WriteLeaderLease
     | change.WriteNode

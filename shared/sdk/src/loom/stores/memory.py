@@ -84,7 +84,7 @@ from loom.kernel.store.change import (
     WriteValue,
 )
 from loom.kernel.store.flow_control import QueueRef, RemoveLanes, Waiter, WriteLimits, WriteQueue
-from loom.kernel.store.pauses import ForgetPauses, WriteHeldPark, WriteHolds, WritePause
+from loom.kernel.store.pauses import CloseGaps, ForgetPauses, WriteHeldPark, WriteHolds, WritePause
 from loom.kernel.store.turns import cut_in_turns, take_turns
 from loom.kernel.store.validation import check_wellformed
 from loom.kernel.store.view import PendingItems, StoreRow, T, Ts, UncheckedEdge
@@ -577,7 +577,7 @@ class Rows(
                 self.apply_to_versions(write)
             case WriteRate() | ForgetRates():
                 self.apply_to_rates(write)
-            case WritePause() | WriteHolds() | WriteHeldPark() | ForgetPauses():
+            case WritePause() | WriteHolds() | WriteHeldPark() | CloseGaps() | ForgetPauses():
                 self.apply_to_pauses(write)
             case WriteBudget():
                 self.write_budget(write)

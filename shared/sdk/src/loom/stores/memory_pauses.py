@@ -9,8 +9,17 @@ from itertools import islice, takewhile
 
 from loom.ids import Chain, Instant, Namespace, Sequence
 from loom.kernel import calls as c
-from loom.kernel.model.heads import Head, Status
-from loom.kernel.store.pauses import ForgetPauses, HoldRow, WriteHeldPark, WriteHolds, WritePause, is_in_force
+from loom.kernel.model.heads import LIVE, Head, Status
+from loom.kernel.store.pauses import (
+    CloseGaps,
+    ForgetPauses,
+    HoldRow,
+    WriteHeldPark,
+    WriteHolds,
+    WritePause,
+    is_in_force,
+    move_up,
+)
 
 _Key = tuple[Namespace, int]
 
@@ -61,6 +70,18 @@ class PauseRows:
         parks = islice(self._iterate_parks(pause, after), limit)
         return tuple(takewhile(lambda park: park[0] <= last, parks))
 
+    def waiting_places(self, pause: c.Pause, first: int, limit: int) -> tuple[int, ...]:
+        return tuple(position for position, _ in islice(self._iterate_parks(pause, first - 1), limit))
+
+    def taken_places(self, pause: c.Pause) -> tuple[tuple[int, bool], ...]:
+        chains = {head.chain for head in self.heads.values() if head.status in LIVE}
+        holds = ((row.place, False) for row in self._list_holds(pause.namespace, pause.number) if row.chain in chains)
+        return *((position, True) for position, _ in self._iterate_parks(pause, -1)), *holds
+
+    def _list_holds(self, namespace: Namespace, number: int) -> list[HoldRow]:
+        holds = (rows[number] for rows in self.hold_rows.values() if number in rows)
+        return [row for row in holds if row.namespace == namespace]
+
     def _iterate_parks(self, pause: c.Pause, after: int) -> Iterator[tuple[int, Head]]:
         waitlist = self.held_park_rows.get((pause.namespace, pause.number), [])
         while waitlist and not self._is_open(waitlist[0]):  # a test's store has no heartbeat that would forget them
@@ -74,7 +95,7 @@ class PauseRows:
         _, head, park_seq = park
         return head in self.heads and self.heads[head].park_seq == park_seq
 
-    def apply_to_pauses(self, write: WritePause | WriteHolds | WriteHeldPark | ForgetPauses) -> None:
+    def apply_to_pauses(self, write: WritePause | WriteHolds | WriteHeldPark | CloseGaps | ForgetPauses) -> None:
         """Write a row, or delete all that are needless."""
         match write:
             case WritePause(pause):
@@ -84,6 +105,8 @@ class PauseRows:
             case WriteHeldPark():
                 waitlist = self.held_park_rows.setdefault((write.namespace, write.pause), [])
                 insort(waitlist, (write.place, write.head, write.park_seq))
+            case CloseGaps():
+                self._close_gaps(write)
             case ForgetPauses():
                 self._forget_pauses(write.before)
 
@@ -96,6 +119,14 @@ class PauseRows:
             rows[write.pause] = HoldRow(
                 namespace=write.namespace, chain=chain, pause=write.pause, since=since, place=pause.held
             )
+
+    def _close_gaps(self, write: CloseGaps) -> None:
+        key = (write.namespace, write.pause)
+        self.pause_rows[key] = replace(self.pause_rows[key], held=self.pause_rows[key].held - len(write.gaps))
+        for row in self._list_holds(*key):
+            self.hold_rows[row.chain][write.pause] = replace(row, place=move_up(row.place, write.gaps))
+        if parks := self.held_park_rows.get(key):
+            self.held_park_rows[key] = sorted((move_up(place, write.gaps), head, park) for place, head, park in parks)
 
     def _forget_pauses(self, before: Instant) -> None:
         old = [each for each in self.pause_rows.values() if each.until is not None and each.until < before]

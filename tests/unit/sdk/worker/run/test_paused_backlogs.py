@@ -2,6 +2,7 @@
 # ruff: noqa: D103 - jobs and tests are named by what they do
 
 import asyncio
+import re
 from dataclasses import replace
 from functools import partial
 
@@ -12,6 +13,7 @@ from loom.kernel import calls as c
 from loom.kernel.explain import full_workers
 from loom.kernel.store.pauses import name_paused_workflows
 from loom.worker.run.pause_list import PauseList
+from tests.fixtures.cli.in_process import run_command
 from tests.fixtures.cli.shell import Shell
 from tests.fixtures.mutants.rewriting import rewrite_in_place
 from tests.fixtures.sdk.bad_days import list_statuses, now, on_loom, start_many
@@ -63,6 +65,36 @@ async def test_a_mail_passes_a_paused_backlog_that_still_gets_its_holds(env, sco
     assert now() - began_at < 30 * CALL_S
     await asyncio.sleep(60)
     assert await list_statuses(env, backlog) == {"parked"}
+
+
+@pytest.mark.parametrize("end", ["unpause", "duration", "cancel after unpause"])
+@on_loom
+async def test_live_jobs_wait_for_no_turn_of_a_cancelled_backlog(env, end):
+    """The first job is live, so the cancelled ones aren't at the front. Their turns would take 30 s."""
+    count = 300 if end == "duration" else 30  # a pause that ends by itself wakes ten each second
+    env.work(mail)
+    await env.client.pause(step="mail", duration=100 if end == "duration" else None)
+    ends_at = now() + 100
+    first, *backlog = await start_many(env, 1 + count, mail)
+    await asyncio.sleep(10)
+    later = await start_many(env, 2, mail)
+    await asyncio.sleep(10)
+
+    if end == "cancel after unpause":
+        await env.client.unpause(step="mail", rate=1)
+        ends_at = now()
+    for each in backlog:
+        await each.cancel()
+    await asyncio.sleep(1)
+    if end == "unpause":
+        assert re.search(r"^step mail .* 3\b *$", await run_command(env.client.store, "pause"), re.MULTILINE)
+        assert "has held 3 executions" in await run_command(env.client.store, "needs")
+        assert "wake 3 executions" in await run_command(env.client.store, "unpause", "--step", "mail", "--rate", "1")
+        ends_at = now()
+    for each in (first, *later):
+        await each.result()
+
+    assert now() - ends_at < 20
 
 
 @on_loom

@@ -67,7 +67,7 @@ async def _ask_to_lift(form: Form) -> Question:
 
 async def _suggest_rate(form: Form, scope: PauseScope, name: str) -> str:
     """Return the rate to propose, or an empty text for the default."""
-    pauses = await form.ask(c.ListPauses(namespace=form.namespace))
+    pauses = await form.ask(c.ListPauses(namespace=form.namespace, without_ended=True))
     for pause in pauses.items:
         if (pause.scope, pause.name) == (scope, name):
             return str(suggest_rate(pause, pauses.now) or "")

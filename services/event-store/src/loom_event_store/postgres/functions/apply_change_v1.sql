@@ -212,6 +212,11 @@ BEGIN
             );
         WHEN 'held_park' THEN
             PERFORM write_held_park(jsonb_populate_record(NULL::held_parks, new_row));
+        WHEN 'close_gaps' THEN
+            PERFORM close_gaps(
+                p_namespace => new_row->>'namespace', p_pause => (new_row->>'pause')::bigint,
+                p_gaps => ARRAY(SELECT jsonb_array_elements_text(new_row->'gaps')::bigint ORDER BY 1)
+            );
         WHEN 'forget_pauses' THEN
             PERFORM forget_pauses((new_row->>'now')::bigint, (new_row->>'before')::bigint, (new_row->>'limit')::integer);
         WHEN 'budget' THEN

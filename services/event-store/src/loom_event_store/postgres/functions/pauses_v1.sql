@@ -29,13 +29,31 @@ BEGIN
 END
 $$;
 
--- A row of `held_parks` never changes, so `forget_pauses` can't take a new park for an answered one.
--- Locking: the caller has locked the head.
+-- A row of `held_parks` never gets another park, so `forget_pauses` can't take a new park for an answered one.
+-- Locking: the caller has locked the head. Locks the hold, because `close_gaps` may move it after the caller's read.
+-- With its old place, the park would wake long after its timeouts have gone on.
 CREATE OR REPLACE FUNCTION event_store.write_held_park(given event_store.held_parks) RETURNS void
 LANGUAGE plpgsql VOLATILE SET search_path = event_store, pg_temp AS $$
 BEGIN
+    given.place := least(given.place, (
+        SELECT place FROM holds
+         WHERE chain = (SELECT chain FROM heads WHERE head = given.head) AND pause = given.pause FOR SHARE
+    ));
     DELETE FROM held_parks WHERE head = given.head AND pause = given.pause;
     INSERT INTO held_parks SELECT given.*;
+END
+$$;
+
+-- Move each hold and park up by the gaps before it. `width_bucket` counts these in the sorted p_gaps.
+-- Locking: the caller has the advisory lock of the namespace's pauses. Locks the pause, its holds, and then its parks.
+CREATE OR REPLACE FUNCTION event_store.close_gaps(p_namespace text, p_pause bigint, p_gaps bigint[]) RETURNS void
+LANGUAGE plpgsql VOLATILE SET search_path = event_store, pg_temp AS $$
+BEGIN
+    UPDATE pauses SET held = held - cardinality(p_gaps) WHERE namespace = p_namespace AND number = p_pause;
+    UPDATE holds SET place = place - width_bucket(place - 1, p_gaps)
+     WHERE namespace = p_namespace AND pause = p_pause AND place > p_gaps[1];
+    UPDATE held_parks SET place = place - width_bucket(place - 1, p_gaps)
+     WHERE namespace = p_namespace AND pause = p_pause AND place > p_gaps[1];
 END
 $$;
 

@@ -38,7 +38,7 @@ class Pause:
     rate: int = WAKE_RATE
     """How many executions wake each second after the end."""
     held: int = 0
-    """How many executions the pause has held so far."""
+    """How many executions the pause has held so far. A lift, a need and a list `without_ended` omit ended ones."""
     rate_since: Instant | None = None
     """When an operator has changed the `rate` after the end. Null if nobody has."""
     woken: int = 0
@@ -99,6 +99,8 @@ class ListPauses(Query[Pauses]):
     """List the pauses that are in force. A worker begins no attempt on a list that is older than a second."""
 
     namespace: Namespace
+    without_ended: bool = False
+    """Don't count ended executions in `held`. That reads all that are held, so a worker must not ask for it."""
 
 
 @lenient_dataclass

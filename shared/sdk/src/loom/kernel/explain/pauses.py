@@ -12,7 +12,7 @@ from loom.kernel.model.events import EventKind
 from loom.kernel.model.heads import LIVE, Head
 from loom.kernel.model.parks import Wait, is_pause_delay, pause_of
 from loom.kernel.model.raw_json import UNREADABLE
-from loom.kernel.rules.pauses import list_lineage, list_old_workers
+from loom.kernel.rules.pauses import leave_out_ended, list_lineage, list_old_workers
 from loom.kernel.store.digests import chain_id
 from loom.kernel.store.pauses import PAUSES_MAX, is_in_force, locate_turn
 from loom.kernel.store.view import View
@@ -75,7 +75,7 @@ def list_ahead(
 
 def list_pause_needs(view: View, namespace: Namespace | None, now: Instant) -> list[c.Need]:
     """Return a need for each pause, also one that holds nothing, and for the workers that ignore the pauses."""
-    pauses = view.pauses_in_force(namespace, now, PAUSES_MAX)
+    pauses = [leave_out_ended(view, each) for each in view.pauses_in_force(namespace, now, PAUSES_MAX)]
     needs = [
         c.Need(
             code="pause",

@@ -26,6 +26,7 @@ from loom.kernel.store.digests import chain_id
 from loom.kernel.store.pauses import (
     AHEAD_MS,
     PAUSES_MAX,
+    CloseGaps,
     WriteHeldPark,
     WriteHolds,
     WritePause,
@@ -33,13 +34,18 @@ from loom.kernel.store.pauses import (
     describe_hold,
     is_in_force,
     locate_turn,
+    move_up,
     put_off,
 )
+from loom.kernel.store.validation import GREATEST
 from loom.kernel.store.view import View
 
 POLL_SEEN_MS = 60_000  # a worker that has polled this recently may still claim executions
 WORKERS_MAX = 10_000
 WAKING_MAX = 50  # pauses in one page of a sweep; the others follow when these have no turns left
+WAITLIST_MAX = 100_000  # a longer one keeps its gaps: a call that reads and moves it could time out, and never lift it
+GAPS_MAX = 5  # among the next PLACES_LOOKED_AT; fewer delay nobody much, and aren't worth moving the whole waitlist
+PLACES_LOOKED_AT = 50
 
 
 def set_pause(view: View, call: c.SetPause, tx: TxContext) -> Change:
@@ -101,28 +107,50 @@ def lift_pause(view: View, call: c.LiftPause, tx: TxContext) -> Change:
     if pause is None:
         raise NotFound(f"the {call.scope} {call.name} isn't paused: `loom pause` lists the pauses")
     if is_in_force(pause, tx.now):
-        lifted = replace(pause, until=tx.now, rate=call.rate, woken=_count_gone(view, pause))
-    elif call.rate != pause.rate and (woken := count_turns(pause, tx.now)) < pause.held:
+        return _end_pause(view, replace(pause, until=tx.now, rate=call.rate))
+    if call.rate != pause.rate and (woken := count_turns(pause, tx.now)) < pause.held:
         # The new rate only counts from now. Otherwise it would take back time that timeouts have stood still.
-        lifted = replace(pause, rate=call.rate, woken=woken, rate_since=max(tx.now, locate_turn(pause, 0)))
-    else:
-        return Change((), pause)
-    return Change((WritePause(lifted),), lifted)
+        changed = replace(pause, rate=call.rate, woken=woken, rate_since=max(tx.now, locate_turn(pause, 0)))
+        return Change((WritePause(changed),), changed)
+    return Change((), pause)
 
 
-def _count_gone(view: View, pause: c.Pause) -> int:
-    """Return the positions before the first waiting park. The turns of a cancelled backlog could take hours."""
-    first = view.held_parks(pause, -1, pause.held, 1)
-    if not first:
-        return pause.held
-    position, _ = first[0]
-    return position
+def _end_pause(view: View, pause: c.Pause) -> Change:
+    """Give no turn to the executions that have ended. Those of a cancelled backlog could take hours."""
+    gaps, front = view.once(_read_waitlist, pause)
+    # The live executions before the first waiting park go on without a turn.
+    lifted = replace(pause, woken=move_up(front, gaps))
+    if not gaps:
+        return Change((WritePause(lifted),), lifted)
+    closed = CloseGaps(namespace=pause.namespace, pause=pause.number, gaps=gaps)
+    return Change((WritePause(lifted), closed), replace(lifted, held=pause.held - len(gaps)))
+
+
+def _read_waitlist(view: View, pause: c.Pause) -> tuple[tuple[int, ...], int]:
+    """Return the positions whose executions have ended, and that of the first waiting park, or else `held`."""
+    if pause.held > WAITLIST_MAX:
+        return (), min(view.waiting_places(pause, 0, 1), default=pause.held)
+    places = view.taken_places(pause)
+    taken = {position for position, _ in places}
+    front = min((position for position, is_waiting in places if is_waiting), default=pause.held)
+    return tuple(position for position in range(pause.held) if position not in taken), front
+
+
+def leave_out_ended(view: View, pause: c.Pause) -> c.Pause:
+    """Return a pause in force as operators see it, without the ended executions in its `held`."""
+    if pause.held == 0:
+        # A namespace may have a thousand pauses, and each would cost a read.
+        return pause
+    gaps, _ = view.once(_read_waitlist, pause)
+    return replace(pause, held=pause.held - len(gaps))
 
 
 def list_pauses(view: View, call: c.ListPauses, limits: Limits) -> c.Pauses:
     """Return the pauses in force."""
     now = view.now()
     items = view.pauses_in_force(call.namespace, now, PAUSES_MAX)
+    if call.without_ended:
+        items = tuple(leave_out_ended(view, pause) for pause in items)
     return c.Pauses(now=now, items=items, has_holds=view.has_holds(call.namespace))
 
 
@@ -241,9 +269,18 @@ def list_turns(view: View, after: int, limit: int) -> list[tuple[int, c.Due]]:
     turns = []
     for pause in view.waking_pauses(now, WAKING_MAX):
         wait = make_pause_wait(pause.number).id
-        for position, head in view.held_parks(pause, after, count_turns(pause, now + AHEAD_MS) - 1, limit):
+        for position, head in _list_due_parks(view, pause, after, limit, now):
             turns.append((position, c.Due(execution=head.ref, chain=head.chain, park_seq=head.park_seq, wait=wait)))
     return sorted(turns, key=lambda turn: turn[0])[:limit]
+
+
+def _list_due_parks(view: View, pause: c.Pause, after: int, limit: int, now: Instant) -> tuple[tuple[int, Head], ...]:
+    due = count_turns(pause, now + AHEAD_MS)
+    parks = view.held_parks(pause, after, due - 1, limit)
+    if parks or after >= 0:
+        return parks
+    # The front of the waitlist may be gone. The resume of the first park behind it then closes the gaps.
+    return tuple(park for park in view.held_parks(pause, -1, pause.held, 1) if park[0] > due + GAPS_MAX)
 
 
 def delay_until_turn(changes: ChangeBuilder, number: int) -> None:
@@ -253,10 +290,32 @@ def delay_until_turn(changes: ChangeBuilder, number: int) -> None:
         if row.pause != number:
             continue
         pause = _await_lift(changes.view, seen, now)
-        if not is_in_force(pause, now):
-            delay_ms = min(locate_turn(pause, row.place) - now, AHEAD_MS)
-            if delay_ms > 0:
-                changes.update_head(not_before=Instant(now + delay_ms), delay_ms=delay_ms)
+        if is_in_force(pause, now):
+            continue
+        gaps = _list_new_gaps(changes.view, pause, now)
+        if gaps:
+            changes.write(CloseGaps(namespace=pause.namespace, pause=number, gaps=gaps))
+        delay_ms = min(locate_turn(pause, move_up(row.place, gaps)) - now, AHEAD_MS)
+        if delay_ms > 0:
+            changes.update_head(not_before=Instant(now + delay_ms), delay_ms=delay_ms)
+
+
+def _list_new_gaps(view: View, seen: c.Pause, now: Instant) -> tuple[int, ...]:
+    """Return the later positions at which nothing waits, if they would soon delay others.
+
+    No lift has closed them if the pause has ended by itself, or if executions have ended during the wake-up. Positions
+    that a sweep has reached stay, because their timeouts may already go on.
+    """
+    first = count_turns(seen, now + AHEAD_MS)
+    ahead = view.waiting_places(seen, first, PLACES_LOOKED_AT)
+    if not ahead or ahead[-1] + 1 - first - len(ahead) <= GAPS_MAX or seen.held > WAITLIST_MAX:
+        return ()
+    # A sweep resumes many at once, and each would close the same gaps.
+    view.lock_pauses(seen.namespace)
+    pause = view.pause(seen.namespace, seen.number) or seen
+    first = count_turns(pause, now + AHEAD_MS)
+    taken = set(view.waiting_places(pause, first, GREATEST))
+    return tuple(position for position in range(first, pause.held) if position not in taken)
 
 
 def _await_lift(view: View, pause: c.Pause, now: Instant) -> c.Pause:

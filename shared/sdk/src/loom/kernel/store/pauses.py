@@ -6,6 +6,7 @@ A pause enlists the executions that it holds. After its end, each has a *turn* a
 from __future__ import annotations
 
 import math
+from bisect import bisect_left
 from collections.abc import Iterable
 from dataclasses import dataclass
 
@@ -69,6 +70,16 @@ class WriteHeldPark(Write):
     park_seq: Sequence
 
 
+@dataclass(frozen=True, slots=True, kw_only=True)
+class CloseGaps(Write):
+    """Take positions out of a pause's waitlist and its `held`. Each hold and park moves up by the gaps before it."""
+
+    namespace: Namespace
+    pause: int
+    gaps: tuple[int, ...]
+    """The positions, in their order. There is at least one."""
+
+
 @dataclass(frozen=True, slots=True)
 class ForgetPauses(Write):
     """Delete up to `limit` answered parks of pauses that have ended by `now`.
@@ -101,6 +112,11 @@ def count_turns(pause: c.Pause, at: int) -> int:
     if passed_ms < 0:
         return pause.woken
     return pause.woken + passed_ms * pause.rate // 1000 + 1
+
+
+def move_up(position: int, gaps: tuple[int, ...]) -> int:
+    """Return the position after `CloseGaps`."""
+    return position - bisect_left(gaps, position)
 
 
 def name_paused_workflows(pauses: Iterable[c.Pause]) -> set[str]:

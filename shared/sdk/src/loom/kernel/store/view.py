@@ -84,6 +84,15 @@ class PauseView(Protocol):
     def held_parks(self, pause: c.Pause, after: int, last: int, limit: int) -> tuple[tuple[int, Head], ...]:
         """Return the heads that are parked for this pause, each after its position, from above `after` up to `last`."""
 
+    def waiting_places(self, pause: c.Pause, first: int, limit: int) -> tuple[int, ...]:
+        """Return the positions of the parks that wait for this pause, in their order, from `first` on."""
+
+    def taken_places(self, pause: c.Pause) -> tuple[tuple[int, bool], ...]:
+        """Return the positions of the pause's waiting parks with True, and those of live chains' holds with False.
+
+        This is a single read, so that an execution that ends meanwhile is in both or in neither.
+        """
+
 
 class View(BudgetView, FlowControlView, PauseView, Protocol):
     """Read access to a store, without waiting. Features extend it with reads of their own.
