@@ -1,12 +1,15 @@
 from __future__ import annotations
 
 import io
+import shlex
 from pathlib import Path
 
 import pytest
 
 from loom_cli.frame.command import connect
 from loom_cli.running import run
+from tests.compatibility.dumps.keeping import POSTGRES, RELEASED, restored_database
+from tests.fixtures.documents import list_blocks
 from tests.fixtures.postgres import Postgres
 
 
@@ -83,3 +86,53 @@ async def test_migrate_refuses_an_empty_url_file_unless_it_gets_a_url(tmp_path, 
     assert (await run_migrate())[0] == 2
     assert "LOOM_DB_OWNER_URL_FILE: the file is empty" in capsys.readouterr().err
     assert (await run_migrate("--database", "postgresql://postgres@127.0.0.1:1/none"))[0] == 7
+
+
+async def test_jobs_of_the_last_release_are_upgraded_as_the_manual_says(postgres, monkeypatch):
+    """LOOM_URL is their only setting. Here it is the application's URL for SQLAlchemy."""
+    (block,) = list_blocks("docs/upgrading.md", "Jobs and the library on Postgres", "shell")
+    commands = [shlex.split(line, comments=True)[1:] for line in block.splitlines() if line.startswith("loom ")]
+    printed = io.StringIO()
+
+    async with restored_database(postgres, POSTGRES / f"{RELEASED['60b9918'][0]}.sql.xz") as name:
+        url = postgres.database_url(name)
+        monkeypatch.setenv("LOOM_URL", url.replace("postgresql://", "postgresql+asyncpg://") + "?ssl=prefer")
+        codes = [await run(words, connect, printed, printed) for words in (["features"], *commands, ["features"])]
+
+    assert codes == [7, 0, 0, 0], printed.getvalue()
+    assert "run `loom migrate --embedded`" in printed.getvalue()
+
+
+@pytest.mark.parametrize(
+    ("url", "words", "advice"),
+    [
+        ("postgresql://app@127.0.0.1:1/shop", (), "pass --embedded"),
+        ("http://127.0.0.1:1", ("--embedded",), "pass --database URL"),
+        ("postgresql://app:hunter#2@127.0.0.1:1/shop", ("--embedded",), "LOOM_URL: the database's URL can't be parsed"),
+    ],
+)
+async def test_loom_url_only_counts_as_the_database_of_an_embedded_loom(url, words, advice, monkeypatch):
+    """Without the flag, the command would create the services' role."""
+    monkeypatch.setenv("LOOM_URL", url)
+
+    code, _, printed = await run_migrate(*words)
+
+    assert code == 2
+    assert advice in printed
+    assert "hunter" not in printed
+
+
+async def test_the_error_about_roles_names_the_flag_that_needs_none(postgres, monkeypatch):
+    """An application's role owns its database, but may not create roles. A given database wins over LOOM_URL."""
+    name = await postgres.create_database()
+    await postgres.execute(f"CREATE ROLE {name} LOGIN; ALTER DATABASE {name} OWNER TO {name}")
+    url = postgres.database_url(name).replace("postgres@", f"{name}@")
+    monkeypatch.setenv("LOOM_URL", "postgresql://app@127.0.0.1:1/shop")
+
+    refused, _, advice = await run_migrate("--database", url, "--application", f"{name}_app")
+    migrated, _, _ = await run_migrate("--database", url, "--embedded")
+
+    assert refused == 1
+    assert "pass --embedded" in advice
+    assert migrated == 0
+    await postgres.drop_database(name)

@@ -7,6 +7,8 @@ from argparse import ArgumentParser, ArgumentTypeError, Namespace
 from collections.abc import Sequence
 from functools import partial
 
+from loom.embedding import is_database
+from loom.errors import Invalid
 from loom.variables import Variables
 from loom_cli.exits import Exit
 from loom_cli.frame.arguments import duration
@@ -14,17 +16,19 @@ from loom_cli.frame.command import Command, Session
 from loom_cli.frame.output import TableBlock
 from loom_embedded.schemas import SCHEMAS
 from loom_servicekit.database.migrations import APPLICATION, WAIT_S, MigrationFault, migrate
+from loom_servicekit.database.roles import RoleRefused
 from loom_servicekit.database.urls import InvalidUrl, check_url
 
+WITHOUT_SERVICES = "if only jobs or the library use this database, pass --embedded, which needs no role"
 HIDDEN_HISTORY = (
     "this server hides its WAL timeline or its identifier, so Loom treats each of its starts as a failover: "
     "workers stay fenced, but steps that are running during a restart run again"
 )
 
 
-def declare_owner_url(parser: ArgumentParser) -> None:
+def declare_owner_url(parser: ArgumentParser, *, required: bool = True) -> None:
     """Add --database, for commands that connect as the owner of Loom's database."""
-    declare_database(parser, "LOOM_DB_OWNER_URL", "URL of the database's owner", required=True)
+    declare_database(parser, "LOOM_DB_OWNER_URL", "URL of the database's owner", required=required)
 
 
 def declare_database(
@@ -54,12 +58,16 @@ def _check_database(faults: Sequence[str], url: str) -> str:
 
 
 def _declare(parser: ArgumentParser) -> None:
-    declare_owner_url(parser)
+    declare_owner_url(parser, required=False)
     role = parser.add_mutually_exclusive_group()
     role.add_argument(
         "--application", metavar="ROLE", default=APPLICATION, help="database role of the services (default: loom_app)"
     )
-    role.add_argument("--embedded", action="store_true", help="create and configure no role, for an embedded Loom")
+    role.add_argument(
+        "--embedded",
+        action="store_true",
+        help="for jobs or the library: change no role, and use LOOM_URL if no database is given",
+    )
     parser.add_argument(
         "--wait",
         type=duration,
@@ -72,9 +80,10 @@ def _declare(parser: ArgumentParser) -> None:
 async def _migrate(args: Namespace, session: Session) -> int:
     from loom_event_store.postgres.epochs import is_history_hidden
 
+    database = args.database or _locate_embedded(args)
     try:
         applied = await migrate(
-            args.database,
+            database,
             SCHEMAS,
             application=None if args.embedded else args.application,
             configures_role=not args.embedded,
@@ -83,8 +92,10 @@ async def _migrate(args: Namespace, session: Session) -> int:
         )
     except MigrationFault as fault:
         session.output.say(f"loom: {fault}")
+        if isinstance(fault.__context__, RoleRefused):
+            session.output.say(f"loom: {WITHOUT_SERVICES}")
         return fault.exit_code
-    if await is_history_hidden(args.database):
+    if await is_history_hidden(database):
         session.output.say(f"loom: {HIDDEN_HISTORY}")
     document = {"applied": applied}
     if applied:
@@ -92,6 +103,20 @@ async def _migrate(args: Namespace, session: Session) -> int:
     else:
         session.output.value(document, "the database is up to date")
     return Exit.COMPLETED
+
+
+def _locate_embedded(args: Namespace) -> str:
+    """Return the database in LOOM_URL. Raises Invalid if there is none, or without --embedded."""
+    url = os.environ.get("LOOM_URL", "").strip()
+    if not is_database(url):
+        raise Invalid("`loom migrate` needs a database: pass --database URL, or set LOOM_DB_OWNER_URL")
+    if not args.embedded:
+        # The command would create a role in the application's database, for services that it doesn't have.
+        raise Invalid("to migrate the database in LOOM_URL, pass --embedded; for Loom's services, pass --database URL")
+    try:
+        return check_url(url)
+    except InvalidUrl as error:
+        raise Invalid(f"LOOM_URL: {error}") from None
 
 
 DETAILS = """
