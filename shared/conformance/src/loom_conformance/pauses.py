@@ -367,7 +367,7 @@ async def a_verdict_ends_the_wait_of_a_step(harness: Harness) -> None:
         await execution.resume(None, **verdict)
 
         check_equal((await execution.log())[-1].payload.parse()["verdict"], verdict["verdict"], "the verdict")
-        check_equal((await execution.head()).replay, ReplayFor.PAUSES, "the replay number")
+        check((await execution.head()).replay >= ReplayFor.PAUSES, "the replay number keeps older workers away")
 
 
 @SUITE.case
