@@ -38,19 +38,24 @@ async def problem_at(url):
     return json.loads(stderr.getvalue())
 
 
+def append_authority(folder):
+    """Run the manual's commands for `our-ca.pem`, and return the value of SSL_CERT_FILE."""
+    section = (ROOT / "docs/operating.md").read_text().partition("### A private authority")[2]
+    script = section.split("```")[1].removeprefix("shell") + "printenv SSL_CERT_FILE"
+    return subprocess.check_output(["sh", "-ec", script], cwd=folder, text=True).strip()
+
+
 async def test_an_untrusted_certificate_has_a_fix_that_works(tmp_path, monkeypatch):
     """With the manual's commands, the request reaches the server, and a job's httpx keeps the public authorities."""
     file = write_self_signed_certificate(tmp_path / "our-ca.pem")
-    section = (ROOT / "docs/operating.md").read_text().partition("### A private authority")[2]
-    commands = section.split("```")[1].removeprefix("shell")
-    trusted = subprocess.check_output(["sh", "-ec", f"{commands}printenv SSL_CERT_FILE"], cwd=tmp_path, text=True)
+    trusted = append_authority(tmp_path)
     context = ssl.create_default_context(ssl.Purpose.CLIENT_AUTH)
     context.load_cert_chain(file)
 
     async with responding(418, context=context) as address:
         url = f"https://{address}"
         problem = await problem_at(url)
-        monkeypatch.setenv("SSL_CERT_FILE", trusted.strip())
+        monkeypatch.setenv("SSL_CERT_FILE", trusted)
         fixed = await asyncio.to_thread(loom, "list", "--url", url, cwd=tmp_path)
 
     assert "to a copy of the public ones, and set SSL_CERT_FILE" in problem["detail"]

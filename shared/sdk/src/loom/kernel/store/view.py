@@ -325,7 +325,7 @@ class View(BudgetView, FlowControlView, PauseView, Protocol):
         """
 
     def ended_since(self, call: c.ListExecutions, before: int, limit: int) -> tuple[Head, ...]:
-        """Return candidates as `executions` does, but those that have ended since `ended_since`, whatever their metas."""
+        """Return candidates as `executions` does, but those that pass `ended_since`, whatever their metas."""
 
     def started_between(self, since: Instant, before: Instant) -> tuple[int, int] | None:
         """Return the least and the greatest `row_id` of the heads created in this time, in all namespaces."""
