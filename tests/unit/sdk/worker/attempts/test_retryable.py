@@ -20,6 +20,7 @@ ERRORS = {
     "listed": ConnectionResetError(),
     "unlisted": TimeoutError(),
     "final": loom.Fatal("declined"),
+    "bug": KeyError("email"),
     "asked": RetryAfter(1),
     "listed group": ExceptionGroup("", [ConnectionResetError(), BrokenPipeError()]),
     "mixed group": ExceptionGroup("", [ConnectionResetError(), ValueError()]),
@@ -128,6 +129,7 @@ async def test_why_says_that_the_list_has_prevented_a_retry(env, form, then, err
     [
         ("listed", {"retry": POLICY}),
         ("final", {"retry": POLICY}),
+        ("bug", {"retry": POLICY}),
         ("unlisted", {"retry": replace(POLICY, max_attempts=1)}),
         ("unlisted", {"retry": replace(POLICY, retryable=None)}),
         ("unlisted", {"retry": POLICY, "once": True}),
