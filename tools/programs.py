@@ -32,6 +32,8 @@ PACKAGES = {
     "go": {"apt-get": "golang-go", "dnf": "golang"},
     "pgpool": {"apt-get": "pgpool2", "dnf": "postgresql-pgpool-II", "brew": "pgpool-ii"},
     "faketime": {"dnf": "libfaketime", "brew": "libfaketime"},
+    "ip": {"apt-get": "iproute2", "dnf": "iproute"},
+    "nft": {"apt-get": "nftables", "dnf": "nftables"},
     "buildah": {"apt-get": "buildah runc mmdebstrap"},
 }
 """The packages of a program, where they don't have the program's name."""

@@ -26,6 +26,7 @@ DRILLS: Mapping[str, Sequence[str]] = {
     "bad-days": ("NAME=bad-days",),
     "upgrade": ("NAME=upgrade",),
     "storm": ("NAME=storm", "ARGS=--form short"),
+    "network": ("NAME=network", "ARGS=--short"),
     "jaeger": ("NAME=jaeger",),
     "slow-system": ("NAME=slow", "SLOW=system"),
     "slow-quick": ("NAME=slow", "SLOW=quick"),

@@ -10,7 +10,7 @@ SLOW ?= $(if $(ARGS),long,long quick system)
 
 # The drills of `make test-long`, beside a short form of the interleavings.
 LONG := slow brokers databases s3 dumps embedded versions chart agents laws shop real-shop conformance access typed-starts \
-        boot-storm failover frozen limits budgets asks again killpoints receipts outages pauses batch neighbours bad-days shards upgrade last-release jaeger fuzz soak storm
+        boot-storm failover frozen limits budgets asks again killpoints receipts outages pauses batch neighbours bad-days shards upgrade last-release jaeger fuzz soak storm network
 
 # A drill without a recipe of its own is a package of tools/drills.
 drill-%: $(DEV)
@@ -60,6 +60,7 @@ drill-frozen: ## Freeze workers in the middle of 100 answers, and check that eve
 ##@ The services
 
 drill-storm: .postgres .kafka ## Kill and freeze all services for five minutes, and look for lost calls; ARGS="--form short" is shorter, and ARGS="--form embedded" has four embedded processes
+drill-network: .network-programs .kafka ## Drop the packets of hosts under load, and let Porcupine check the fence; ARGS=--short is shorter, and ARGS="--only nat" plays one scene
 drill-boot-storm: .postgres ## Start ten migrations and ten services at once, on empty and on old databases
 drill-access: .chromium ## Send requests without permission to every route, and sign in through oauth2-proxy from conda-forge
 drill-typed-starts: .npm ## Generate, compile and run clients in TypeScript, Go and Java; needs Go, Java and Maven; ARGS="--only go" runs one

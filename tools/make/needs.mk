@@ -60,7 +60,7 @@ install = $(call require,$$($(1)))
 
 PROGRAMS := .postgres .pgbouncer .nginx .chromium .faketime .node .npm .curl .jq
 
-.PHONY: $(PROGRAMS) .stack .test-programs .system-programs .kafka .jaeger .helm
+.PHONY: $(PROGRAMS) .stack .test-programs .system-programs .network-programs .kafka .jaeger .helm
 
 $(PROGRAMS): .%:
 	@$(call require,$*)
@@ -74,6 +74,9 @@ $(PROGRAMS): .%:
 
 .system-programs:
 	@$(call require,postgres pgbouncer kafka chromium nginx node pgpool)
+
+.network-programs:
+	@$(call require,postgres kafka ip nft go)
 
 # Maven downloads the jars of Kafka once, into a cache outside the repository.
 .kafka: $(DEV)

@@ -58,14 +58,14 @@ class Load:
                 if self._gauges.unfinished < self._in_flight_max:
                     id = f"parent-{self.started:04}"
                     chosen = parent.options(id=id, key=f"start {id}", group=self._group_of(self.started))
-                    await _insist(partial(client.start, chosen, id, **self._options))
+                    await insist(partial(client.start, chosen, id, **self._options))
                     self.started += 1
                     messages.create_task(self._send_later(client, id, self._random.uniform(0, LATEST_S)))
         record.close()
 
     async def _send_later(self, client: loom.Client, id: str, after_s: float) -> None:
         await asyncio.sleep(after_s)
-        await _insist(lambda: client.send(id, GO, {"to": id}, id=f"{id}-{GO}"))
+        await insist(lambda: client.send(id, GO, {"to": id}, id=f"{id}-{GO}"))
 
     async def resume_blocked(self) -> None:
         """Resume executions that were blocked after too many claims without progress, since the faults caused them."""
@@ -78,7 +78,8 @@ class Load:
                         self.reopened += 1
 
 
-async def _insist(call: Callable[..., Awaitable[Any]]) -> None:
+async def insist(call: Callable[..., Awaitable[Any]]) -> None:
+    """Repeat a call for as long as it is contended."""
     while True:
         try:
             await call()
