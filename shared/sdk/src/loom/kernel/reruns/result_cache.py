@@ -133,7 +133,7 @@ class CachePlanner:
         )
 
     def _has_second_pass(self, later: Collection[Effect]) -> bool:
-        """Return whether one of the `later` effects repeats an item's failed or undone call, and hasn't failed itself."""
+        """Return whether one of the `later` effects repeats an item's failed or undone call, and hasn't failed."""
         lost = set()
         for effect in self.effects.all:
             if effect.start.item and (effect.failed_at or effect.command in self.undone):

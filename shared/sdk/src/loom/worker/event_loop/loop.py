@@ -83,9 +83,6 @@ class WorkflowLoop(_Abstract):  # type: ignore[misc]
     keeps_handled = False
     """If True, `sys.exception()` is also right after an await that has raised."""
 
-    forgets_cancels = False
-    """If True, a cancel that was taken back leaves no trace in its task."""
-
     marks_cleanup_tasks = False
     """If True, a task that handles a cancel begins its cleanup by creating a task, as it does by making a command."""
 
@@ -102,7 +99,7 @@ class WorkflowLoop(_Abstract):  # type: ignore[misc]
     """Advice for the end of the error about a logged command that the function doesn't make."""
 
     _agent_branches: AgentBranches | None = None
-    rules: ReplayRules | None = None  # for `read_current_rules`
+    rules: ReplayRules | None = None
     findings: Findings | None = None
     watcher: Watcher | None = None
 
@@ -336,7 +333,7 @@ class WorkflowLoop(_Abstract):  # type: ignore[misc]
             id_branch=self._agent_branches.name_task() if self._agent_branches else None,
             keeps_site=self.has_budgets,
             keeps_handled=self.keeps_handled,
-            forgets_cancels=self.forgets_cancels,
+            forgets_cancels=self.rules is not None and self.rules.forgets_cancels,
             loop=self,
             name=name,
             context=context,
