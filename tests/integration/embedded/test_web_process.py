@@ -1,4 +1,5 @@
 """A client on Postgres in a web process, which has a time limit, is frozen after a response, or forks."""
+# ruff: noqa: D103 - the names of the tests say what they check
 
 import asyncio
 import sys
@@ -52,9 +53,10 @@ async def test_a_call_ends_at_its_deadline_and_the_next_one_works(proxy, monkeyp
             await client.store.ask(c.ReadStore())
         proxy.stall()
 
-        with monkeypatch.context() as patch, pytest.raises(StoreUnavailable) as late:
+        with monkeypatch.context() as patch:
             patch.setattr(database_store, "WITHIN_S", 0.2)
-            await client.start(hello, "Ada")
+            with pytest.raises(StoreUnavailable) as late:
+                await client.start(hello, "Ada")
         proxy.flow()
 
         assert late.value.detail == (f"{LATE}; the call may or may not have taken effect" if has_connected else LATE)

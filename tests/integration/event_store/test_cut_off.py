@@ -1,4 +1,5 @@
 """An event store that loses its database: during a commit, or for long."""
+# ruff: noqa: D103 - the names of the tests say what they check
 
 import asyncio
 from contextlib import AsyncExitStack

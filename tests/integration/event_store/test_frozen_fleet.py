@@ -1,4 +1,5 @@
 """The rows that all processes share, while one process is frozen between two statements."""
+# ruff: noqa: D103 - the names of the tests say what they check
 
 import asyncio
 from contextlib import asynccontextmanager

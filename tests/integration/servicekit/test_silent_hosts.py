@@ -1,4 +1,5 @@
 """Connections to a Postgres that is silent: several hosts in a URL, TCP's probes, and a pool behind a NAT."""
+# ruff: noqa: D103 - the names of the tests say what they check
 
 import asyncio
 import gc

@@ -226,7 +226,7 @@ class Relay:
         return now >= self._try_at and await self._acquire_leadership(now)
 
     async def _keep_leadership(self) -> None:
-        """Renew the lease until this task is cancelled. Slow brokers would otherwise change the leader at each batch."""
+        """Renew the lease until this task is cancelled. Otherwise each slow batch would change the leader."""
         while True:
             await asyncio.sleep(KEEP_S)
             if self._monotonic() + LEADER_TTL_MS / 1000 > self._progress_at + PUBLISH_S:

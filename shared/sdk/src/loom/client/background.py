@@ -101,7 +101,7 @@ def _report(loop: asyncio.AbstractEventLoop, context: Mapping[str, Any]) -> None
 
 
 class PerProcess(Generic[K, T]):
-    """A dict with a lock, of which a forked process gets new ones. It lacks the parent's threads, which may have the lock.
+    """A dict with a lock, of which a forked process gets new ones. A thread of the parent may have the lock.
 
     The process id decides, because uWSGI forks without Python's hooks.
     """

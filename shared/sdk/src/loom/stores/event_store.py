@@ -60,7 +60,7 @@ def is_in_doubt(error: BaseException) -> bool:
 
 
 def add_doubt(error: _E) -> _E:
-    """Return an error of the same type that reports the doubt. Several callers may share `error`, so it stays as it is."""
+    """Return an error of the same type that reports the doubt. `error` stays as it is, for its other callers."""
     if is_in_doubt(error):
         return error
     return type(error)(f"{error.detail}; the call {IN_DOUBT}", **error.extensions)

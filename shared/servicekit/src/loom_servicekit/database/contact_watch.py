@@ -37,7 +37,7 @@ class ContactWatch:
         await self._loop.stop()
 
     def why_unready(self) -> None:
-        """Return None. If the database is down, all replicas would leave the balancer, and no caller would learn why."""
+        """Return None. If the database is down, all replicas would leave the balancer, and give no reason."""
 
     async def _look(self) -> int | None:
         from loom_servicekit.database.connecting import NO_RESPONSE  # with the driver, which files don't need

@@ -133,8 +133,8 @@ async def open_pool(
 
     Raises StoreUnavailable if the database can't be reached or its role isn't configured by `loom migrate`. With `wait`
     no connection is opened, so the database may still be down: calls raise StoreUnavailable until it is up. Turn
-    `checks_role` off for the database's owner, whose role nothing configures. With `idle_s`, a connection closes when it
-    has been unused for so long.
+    `checks_role` off for the database's owner, whose role nothing configures. With `idle_s`, a connection closes when
+    it has been unused for so long.
     """
     init = _check_role if checks_role else None
     gone_ms = POOL_GONE_MS if call_s <= CALL_S else COMMAND_GONE_MS  # only commands have longer calls

@@ -1,4 +1,5 @@
 """The end of a request's retries, and what its last error says about the earlier attempts."""
+# ruff: noqa: D103 - the names of the tests say what they check
 
 import asyncio
 import json
