@@ -44,6 +44,7 @@ from loom_event_store.storage import rows
 from loom_event_store.storage.view import EdgeKey
 from loom_servicekit.database.postgres import Connection
 
+INCARNATION_KEY = "heads_incarnation_key"
 LOCK_ROUNDS_MAX = 5
 """How often a call takes its locks before it fails with Busy, because others changed its rows during each wait."""
 
@@ -100,8 +101,10 @@ async def change_under(
                 return await _change(Statements(connection), locks, decider, contexts)
         except RetryWithLocks as again:
             locks = again.locks
-        except asyncpg.UniqueViolationError:
-            pass  # another call created the head in the meantime
+        except asyncpg.UniqueViolationError as error:  # mostly, another call has created the head in the meantime
+            if error.constraint_name == INCARNATION_KEY:
+                # If it were put back, every later start of this process would get the same incarnation, and fail.
+                continue
         contexts.put_back()
     raise Busy(f"other calls changed the same rows {LOCK_ROUNDS_MAX} times in a row")
 
