@@ -9,7 +9,7 @@ from contextlib import asynccontextmanager
 import pytest
 
 from loom.errors import StoreUnavailable
-from loom_servicekit.database import hosts
+from loom_servicekit.database import hosts, probes
 from loom_servicekit.database import postgres as pools
 from loom_servicekit.database.connecting import NO_RESPONSE, connect
 from loom_servicekit.database.postgres import open_pool
@@ -192,3 +192,37 @@ async def test_the_first_silent_connection_expires_the_pool(proxy, monkeypatch, 
 
     gc.collect()
     assert not caplog.records
+
+
+def read_check_interval(connection):
+    return connection.fetchval("SHOW client_connection_check_interval")
+
+
+async def test_postgres_ends_a_statement_that_a_pool_has_given_up(postgres, monkeypatch):
+    monkeypatch.setattr(probes, "WATCH_EVERY_MS", 10)
+    async with running_pool(postgres.url, size=1) as database, pools.open_session(postgres.url) as watcher:
+        pid = await database.run(lambda connection: connection.fetchval("SELECT pg_backend_pid()"))
+        database._call_s = 0.2
+
+        with pytest.raises(OutcomeUnknown):
+            await database.run(lambda connection: connection.execute("SELECT pg_sleep(600)"))
+
+        async def has_ended():
+            return not await watcher.fetch("SELECT FROM pg_stat_activity WHERE pid = $1", pid)
+
+        await until(has_ended)
+
+
+@pytest.mark.parametrize(
+    ("query", "interval"),
+    [("", "1s"), ("?client_connection_check_interval=7s", "7s"), ("?client_connection_check_interval=0", "0")],
+)
+async def test_postgres_looks_for_its_client_each_second_unless_the_operator_differs(postgres, query, interval):
+    async with running_pool(postgres.url + query) as database:
+        assert await database.run(read_check_interval) == interval
+
+
+async def test_the_check_interval_does_not_go_through_a_pooler(postgres):
+    with running_pgbouncer(postgres, "postgres", size=1) as pooler:
+        async with running_pool(f"{pooler}/postgres", pooler="transaction") as database:
+            assert await database.run(read_check_interval) == "0"

@@ -1,6 +1,8 @@
 """TCP's probes, by which each end of a connection to Postgres notices that the other host has vanished.
 
-A slow or frozen process passes them, because its kernel responds.
+A slow or frozen process passes them, because its kernel responds. The server also looks for a closed connection
+during a statement. So a statement that Loom has given up ends, and releases its snapshot. A cancel request would do
+that, too, but it also ends the wait for a standby, which makes an unreplicated commit visible.
 """
 
 from __future__ import annotations
@@ -17,6 +19,7 @@ from loom_servicekit.database.tables import read_statements
 POOL_GONE_MS = 30_000
 COMMAND_GONE_MS = 300_000  # a command may have hours of work to lose
 EVERY_S = 10
+WATCH_EVERY_MS = 1_000
 
 _SQL = read_statements(__package__, "loom")
 _OPTIONS = {
@@ -43,6 +46,8 @@ async def start_probes(connection: asyncpg.Connection[asyncpg.Record], gone_ms: 
     with suppress(asyncpg.InsufficientPrivilegeError):  # an administrator may have revoked set_config
         rows = await connection.fetch(_SQL["start_probes"].text, list(wanted), list(wanted.values()))
         _set_options(connection, {row["name"]: int(row["value"]) for row in rows})
+        with suppress(asyncpg.InvalidParameterValueError):  # a server on Windows can't do this
+            await connection.execute(_SQL["watch_client"].text, WATCH_EVERY_MS)
 
 
 def _set_options(connection: Any, settings: Mapping[str, int]) -> None:

@@ -14,3 +14,8 @@ SELECT name, CASE
            ELSE set_config(name, value::text, false)
        END AS value
   FROM unnest(CAST(:names AS text[]), CAST(:values AS integer[])) AS wanted (name, value);
+
+-- name: watch_client
+-- Lets the server end a statement whose connection is closed. Any value that the operator has set stays, also 0.
+SELECT set_config(name, CAST(CAST(:every_ms AS integer) AS text), false) FROM pg_settings
+ WHERE name = 'client_connection_check_interval' AND source = 'default';
