@@ -1,15 +1,21 @@
 """The oldest open snapshot, as the services' role sees it: in `loom doctor` and as a metric."""
 
+import json
+from io import StringIO
+
 import asyncpg
 import pytest
 
 from loom import metrics
 from loom_cli.commands.doctor.checks import database as checks
 from loom_cli.commands.doctor.checks.settings import DoctorSettings
+from loom_cli.frame.command import connect
+from loom_cli.running import run
 from loom_embedded.schemas import SCHEMAS
 from loom_event_store.monitoring.gauges import GAUGES, Gauges
 from loom_event_store.postgres.store import PostgresEventStore
 from loom_servicekit.database.migrations import APPLICATION, migrate
+from loom_servicekit.database.roles import ROLE_SETTINGS
 from tests.fixtures.postgres import initialised_folder, started_postgres
 
 DUMP = "BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY; SELECT"
@@ -73,3 +79,21 @@ async def test_a_role_that_may_read_the_time_is_warned_by_that(server, monkeypat
     await holder.close()
     (finding,) = (finding for finding in findings if finding.check == "oldest snapshot")
     assert (finding.verdict, " s old, held by a session" in finding.found) == ("warning", True)
+
+
+async def test_plain_doctor_warns_of_a_snapshot_in_the_database_of_the_library(server, monkeypatch):
+    """The application's role lacks the settings of the services, which is no fault."""
+    monkeypatch.setattr(checks, "OLD_SNAPSHOT_S", 0)
+    monkeypatch.delenv("LOOM_DB_URL", raising=False)
+    monkeypatch.setenv("LOOM_URL", server.url)
+    await migrate(server.url, SCHEMAS)
+    holder, printed = await asyncpg.connect(server.url), StringIO()
+    await holder.execute(DUMP)
+
+    await run(["doctor", "--json"], connect, printed, StringIO())
+
+    await holder.close()
+    verdicts = {finding["check"]: finding["verdict"] for finding in json.loads(printed.getvalue())["checks"]}
+    assert verdicts["database"] == "ok"
+    assert verdicts["oldest snapshot"] == "warning"
+    assert not verdicts.keys() & {"pooler", *ROLE_SETTINGS}

@@ -56,7 +56,7 @@ async def _doctor(args: Namespace, session: Session) -> Exit:
         start = f"start it, or pass --url if it is not at {drop_login(args.url)}"
         fix = start if is_server_absent(error) else f"correct the cause that was found, or {CHECK_URL}"
         findings = [wrong("event store", error.detail, fix)]
-    findings += await _check_dependencies(settings)
+    findings += await _check_dependencies(settings, args.url)
     session.output.result({"checks": findings}, findings_table(findings))
     for command in dict.fromkeys(re.findall(r"\brun `([^`]+)`", "\n".join(finding.fix for finding in findings))):
         session.output.hint(command)  # on a line of its own, because a terminal breaks it in the table
@@ -83,16 +83,22 @@ async def _check_server(
         raise
 
 
-async def _check_dependencies(settings: DoctorSettings) -> list[Finding]:
+async def _check_dependencies(settings: DoctorSettings, url: str) -> list[Finding]:
     """Check the database, the brokers, the keys and the trace collector, which this command reaches directly."""
+    from loom.client.database_store import is_database
     from loom_cli.commands.doctor.checks.access import check_access
     from loom_cli.commands.doctor.checks.brokers import check_brokers
-    from loom_cli.commands.doctor.checks.database import check_database
+    from loom_cli.commands.doctor.checks.database import check_database, check_embedded_database
     from loom_cli.commands.doctor.checks.exporter import check_exporter
     from loom_cli.commands.doctor.checks.retention import check_retention
     from loom_cli.commands.doctor.checks.shards import check_shards
 
-    findings = [*await check_database(settings), *await check_retention(settings), *await check_brokers(settings.kafka)]
+    if settings.db_url is None and is_database(url):
+        # Jobs and the library have no services, so nobody has set LOOM_DB_URL.
+        findings = await check_embedded_database(url)
+    else:
+        findings = await check_database(settings)
+    findings += [*await check_retention(settings), *await check_brokers(settings.kafka)]
     if settings.db_url is not None:
         with suppress(LoomError):  # the check of the database reports why
             findings += await check_shards(settings.db_url)
@@ -115,6 +121,7 @@ nothing. Each check is `ok`, `warning`, `wrong` or `not checked`. With shards, c
 - With --db-url: the URL, the server's version, `fsync` and `full_page_writes`, retention policies, the migrations, the
   keys of the tables, the oldest open snapshot, the connection pooler, and the rights, isolation level and other
   settings of the services' role. Also whether another shard claims one of this database's namespaces.
+- Otherwise, with a Postgres URL in `LOOM_URL`: `fsync`, `full_page_writes` and the oldest open snapshot.
 - With `LOOM_KAFKA_BOOTSTRAP`: the Kafka topics.
 - With `OTEL_EXPORTER_OTLP_ENDPOINT`: whether the trace collector accepts an export.
 - With `LOOM_ACCESS_KEYS` or `LOOM_ACCESS_JWKS`: whether these sources can be read and have usable keys.

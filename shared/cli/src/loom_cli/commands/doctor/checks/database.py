@@ -44,6 +44,21 @@ async def check_database(settings: DoctorSettings) -> list[Finding]:
     ]
 
 
+async def check_embedded_database(url: str) -> list[Finding]:
+    """Check the database of the library. Only warn, because it may be the application's, with its role and pooler."""
+    try:
+        inspection = await inspect_database(url, ())
+    except StoreUnavailable as error:
+        found, _, fix = error.detail.partition(": ")
+        return [warn("database", found, fix)]
+    return [
+        ok("database", f"Postgres {inspection.version}"),
+        _check_durability(inspection),
+        *([warn("standby", STALE_READS, USE_PRIMARY)] if inspection.reads_standby else []),
+        _check_snapshot(inspection.oldest_snapshot),
+    ]
+
+
 def _check_sqlite() -> Iterator[Finding]:
     """Only warn, because the services may run on another machine or on Postgres."""
     if reason := why_too_old():
