@@ -79,9 +79,10 @@ async def test_every_table_is_guarded_or_exempt(database):
     assert set(tables) == {f"{schema}.{name}" for schema, names in OF_NO_NAMESPACE.items() for name in names.split()}
 
 
-async def test_single_database_pays_nothing(database):
+@pytest.mark.parametrize("name", ["numbers_in_new", "numbers_logged_or_watched"])
+async def test_single_database_pays_nothing(database, name):
     """It has no trigger, and its plans have no condition on the map."""
-    plan = await fetch(database.application, f"EXPLAIN {STATEMENTS['numbers_in_all'].text}", 0, 10)
+    plan = await fetch(database.application, f"EXPLAIN {STATEMENTS[name].text}", 0, 10)
 
     assert not [line for line in plan if "owns" in line or "placed" in line]
     assert await fetch(database.owner, "SELECT 1 FROM pg_trigger WHERE tgname = 'guard_placement'") == []

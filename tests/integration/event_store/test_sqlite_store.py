@@ -200,7 +200,7 @@ SCANNED = {
     # These indexes only have open findings and open quarantines.
     "levels": ("audits USING INDEX audits_open", "heads USING INDEX heads_quarantined"),
     "oldest_approvals": ("approvals USING INDEX approvals_oldest", "found"),  # only open ones, up to a limit
-    "numbers_in_all": ("watched", "logs", "kept"),  # rows that another step has found
+    "numbers_logged_or_watched": ("watched", "logs"),  # rows that another step has found
     "count_ended": ("found",),
     "sent_versions": ("newest", "recent"),
     "heads_of_tree": ("named",),

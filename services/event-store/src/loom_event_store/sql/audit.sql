@@ -3,18 +3,70 @@
 -- name: number_named
 SELECT head AS id FROM own.heads WHERE namespace = :namespace AND execution_id = :execution_id;
 
--- name: numbers_in_namespace
-SELECT head AS id FROM own.heads AS heads
+-- name: numbers_in_namespace (postgres)
+-- `kept` reads by status, because the primary key begins with all tombstones. `leaps` finds tombstones that still have
+-- events: it leaps from a tombstone to the next log, and from there to the next tombstone, up to the end of the page.
+-- The subquery for the status keeps Postgres from the index heads_deleted, which has another order
+WITH RECURSIVE kept AS (
+    SELECT found.head
+      FROM unnest(ARRAY['pending', 'running', 'parked', 'completed', 'failed', 'cancelled', 'continued']) AS wanted (status)
+     CROSS JOIN LATERAL (
+        SELECT head FROM own.heads
+         WHERE namespace = :namespace AND status = wanted.status AND head > 0 AND -head < -:after::bigint
+         ORDER BY -head DESC LIMIT :limit
+     ) AS found
+     ORDER BY head LIMIT :limit
+), leaps (tombstone, log) AS (
+    SELECT :after::bigint, :after::bigint
+    UNION ALL
+    SELECT found.head, (SELECT min(head) FROM own.events WHERE head >= found.head AND seq > 0)
+      FROM leaps CROSS JOIN LATERAL (
+        SELECT head FROM own.heads
+         WHERE namespace = :namespace AND status = (SELECT 'deleted') AND head > 0
+           AND -head < -greatest(leaps.tombstone, leaps.log - 1)
+         ORDER BY -head DESC LIMIT 1
+      ) AS found
+     WHERE leaps.log < (SELECT CASE WHEN count(*) = :limit THEN max(head) ELSE 9223372036854775807 END FROM kept)
+)
+SELECT head AS id FROM kept
+UNION ALL
+(SELECT tombstone FROM leaps WHERE tombstone = log AND tombstone > :after LIMIT :limit)
+ ORDER BY id LIMIT :limit;
+
+-- name: numbers_in_namespace (sqlite)
+SELECT head AS id FROM heads AS heads
  WHERE namespace = :namespace AND head > :after
-   AND (status <> 'deleted' OR (SELECT max(seq) FROM own.events AS events WHERE events.head = heads.head) > 0)
+   AND (status <> 'deleted' OR (SELECT max(seq) FROM events AS events WHERE events.head = heads.head) > 0)
  ORDER BY head LIMIT :limit;
 
--- name: numbers_in_new
-SELECT head AS id FROM own.heads WHERE head > :after AND status <> 'deleted' AND own.owns(namespace)
+-- name: numbers_in_new (postgres)
+-- The next heads mostly fill the page, or are the last ones. If they are tombstones, millions may follow. Only then
+-- this reads by status, which takes one index lookup for each namespace and status
+WITH RECURSIVE names (name) AS (
+    SELECT min(namespace) FROM own.heads
+    UNION ALL
+    SELECT (SELECT min(namespace) FROM own.heads WHERE namespace > names.name) FROM names WHERE names.name IS NOT NULL
+), near AS (
+    SELECT head, status <> 'deleted' AND own.owns(namespace) AS is_wanted FROM own.heads WHERE head > :after::bigint
+     ORDER BY head LIMIT 10 * :limit::bigint
+)
+SELECT head AS id FROM near WHERE is_wanted
+UNION
+SELECT found.head FROM names
+ CROSS JOIN unnest(ARRAY['pending', 'running', 'parked', 'completed', 'failed', 'cancelled', 'continued']) AS wanted (status)
+ CROSS JOIN LATERAL (
+    SELECT head FROM own.heads WHERE namespace = names.name AND status = wanted.status AND head > 0 AND -head < -:after
+     ORDER BY -head DESC LIMIT :limit
+ ) AS found
+ WHERE own.owns(names.name) AND (SELECT count(*) = 10 * :limit AND count(*) FILTER (WHERE is_wanted) < :limit FROM near)
+ ORDER BY id LIMIT :limit;
+
+-- name: numbers_in_new (sqlite)
+SELECT head AS id FROM heads WHERE head > :after AND status <> 'deleted' AND own.owns(namespace)
  ORDER BY head LIMIT :limit;
 
--- name: numbers_in_all
--- `logs` takes one index lookup for each head that has events
+-- name: numbers_logged_or_watched
+-- also if the head is deleted or missing. `logs` takes one index lookup for each head that has events
 WITH RECURSIVE logs (head, found) AS (
     SELECT min(head), 1 FROM own.events WHERE head > :after
     UNION ALL
@@ -23,11 +75,6 @@ WITH RECURSIVE logs (head, found) AS (
       FROM logs WHERE logs.head IS NOT NULL AND (found < CAST(:limit AS bigint) OR NOT own.owns_head(logs.head))
 )
 SELECT head AS id FROM logs WHERE head IS NOT NULL AND own.owns_head(head)
-UNION
-SELECT head FROM (
-    SELECT head FROM own.heads WHERE head > :after AND status <> 'deleted' AND own.owns(namespace)
-     ORDER BY head LIMIT :limit
-) AS kept
 UNION
 SELECT head FROM (
     SELECT head FROM own.audits WHERE head > :after AND (is_live OR findings IS NOT NULL) AND own.owns_head(head)

@@ -41,7 +41,14 @@ SELECT * FROM own.limits
  ORDER BY queue, "group", coalesce(workflow, '') LIMIT :limit OFFSET :skipped;
 
 -- name: limited_until
-SELECT limited_until FROM own.backlog WHERE head = :head;
+-- If the queues were empty at the last ANALYZE, Postgres prefers heads_runnable to the primary key. Without that index's
+-- whole key, it would read the whole backlog
+SELECT coalesce((
+           SELECT limited_until FROM own.backlog AS backlog
+            WHERE (backlog.namespace, backlog.queue, backlog.status_at, backlog.head)
+                = (heads.namespace, heads.queue, heads.status_at, heads.head)
+       ), 0)
+  FROM own.heads AS heads WHERE head = :head;
 
 -- name: oldest_unclaimed
 -- oldest first, whether they wait for a worker or for a limit

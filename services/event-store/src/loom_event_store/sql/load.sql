@@ -1,13 +1,15 @@
 -- The load of a queue, for autoscalers. Each count of waiting executions stops at :limit.
 
 -- name: count_queued (postgres)
--- `plain` walks past those that are delayed
+-- `plain` walks past those that are delayed. The order and the hidden limit keep Postgres on the index heads_plain. It would
+-- otherwise look for a large backlog in the table, which begins with the whole history
 SELECT count(*) FILTER (WHERE lease_until > :now) AS running, count(*) FILTER (WHERE lease_until <= :now) AS lost,
        (SELECT count(*) FROM (
             SELECT 1 FROM own.heads
              WHERE namespace = :namespace AND queue = :queue AND status IN ('pending', 'running') AND grant_hash IS NULL
                AND "group" IS NULL AND priority IS NULL AND NOT unknown_tail
-               AND (not_before IS NULL OR not_before <= :now) LIMIT :limit
+               AND (not_before IS NULL OR not_before <= :now)
+             ORDER BY hashtextextended(workflow || '@' || code_version, 0) LIMIT (SELECT :limit::bigint)
        ) AS due) AS plain
   FROM own.heads
  WHERE namespace = :namespace AND queue = :queue AND status = 'running' AND grant_hash IS NOT NULL;

@@ -169,13 +169,15 @@ SELECT (SELECT head FROM blobs INDEXED BY blobs_failing WHERE ref = 'loom/failin
          ORDER BY wake_at, head LIMIT 1 OFFSET :searched) AS "timer-overdue";
 
 -- name: in_progress (postgres)
--- the message of a decision has no name
+-- the message of a decision has no name. `limited_until` in flow_control.sql explains the long key
 SELECT found.* FROM jsonb_array_elements_text(:namespaces::jsonb) AS names (name)
  CROSS JOIN jsonb_array_elements_text(:statuses::jsonb) AS wanted (status) CROSS JOIN LATERAL (
     SELECT head, namespace, queue, workflow, CASE
                WHEN status <> 'parked' THEN CASE
                    WHEN queue IS NOT NULL AND lease_ms IS NULL AND not_before > :now THEN 'scheduled'
-                   WHEN (SELECT limited_until FROM own.backlog WHERE backlog.head = heads.head) > :now THEN 'limited'
+                   WHEN (SELECT limited_until FROM own.backlog
+                          WHERE (backlog.namespace, backlog.queue, backlog.status_at, backlog.head)
+                              = (heads.namespace, heads.queue, heads.status_at, heads.head)) > :now THEN 'limited'
                    WHEN queue IS NOT NULL THEN 'queued'
                END
                WHEN waits @? '$[*] ? (exists(@.operator) || @.message.name == "")' OR wake_at <= :overdue_at THEN NULL

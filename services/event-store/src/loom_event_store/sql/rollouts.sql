@@ -15,10 +15,12 @@ SELECT coalesce("current", (
   FROM (SELECT 1) AS one LEFT JOIN own.rollouts ON namespace = :namespace AND queue = :queue AND workflow = :workflow;
 
 -- name: version_counts (postgres)
+-- The subqueries hide values from the planner. For a status that was rare at the last ANALYZE, it would read those of all
+-- workflows, and for a large limit the whole table
 SELECT queue, code_version, count(*), count(*) FILTER (WHERE is_blocked) FROM (
     SELECT queue, code_version, waits @? '$[*].operator' AS is_blocked FROM own.heads
-     WHERE namespace = :namespace AND workflow = :workflow AND status = :status AND head > 0 AND rerun_as IS NULL
-     ORDER BY -head LIMIT :limit
+     WHERE namespace = :namespace AND workflow = :workflow AND status = (SELECT :status::text) AND head > 0 AND rerun_as IS NULL
+     ORDER BY -head LIMIT (SELECT :limit::bigint)
 ) AS newest GROUP BY queue, code_version;
 
 -- name: version_counts (sqlite)
@@ -29,9 +31,11 @@ SELECT queue, code_version, count(*), count(*) FILTER (WHERE is_blocked) FROM (
 ) GROUP BY queue, code_version;
 
 -- name: sent_versions (postgres)
+-- `version_counts` explains the subqueries
 WITH newest AS (
     SELECT head, queue, code_version, created_at, link, rerun_of FROM own.heads
-     WHERE namespace = :namespace AND workflow = :workflow AND status = :status AND head > 0 ORDER BY -head LIMIT :limit
+     WHERE namespace = :namespace AND workflow = :workflow AND status = (SELECT :status::text) AND head > 0
+     ORDER BY -head LIMIT (SELECT :limit::bigint)
 ), recent AS (
     SELECT head, created_at, row_number() OVER (PARTITION BY code_version ORDER BY head DESC) AS place FROM newest
      WHERE queue = :queue AND created_at > :since AND link = 1 AND rerun_of IS NULL

@@ -18,12 +18,13 @@ SELECT * FROM own.tally_cursor;
 SELECT created_at FROM own.heads WHERE created_at >= :since ORDER BY created_at LIMIT 1 OFFSET :starts;
 
 -- name: backlogs
--- executions that wait for a worker, up to :limit in all
+-- executions that wait for a worker, up to :limit in all. If Postgres saw how large the limit is, it would read the whole
+-- table for a large backlog
 SELECT namespace, count(*) AS number FROM (
     SELECT namespace FROM own.heads
      WHERE namespace >= '' AND status IN ('pending', 'running') AND queue IS NOT NULL AND grant_hash IS NULL
        AND unfenced = false AND coalesce(not_before, 0) <= :now
-     ORDER BY namespace, queue LIMIT :limit
+     ORDER BY namespace, queue LIMIT (SELECT CAST(:limit AS bigint))
 ) AS found GROUP BY namespace;
 
 -- name: move_tally_cursor

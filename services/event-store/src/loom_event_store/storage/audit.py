@@ -60,6 +60,10 @@ class SqlAuditView:
         return self._all("numbers_in_namespace", rows.id_from, namespace=namespace, after=after, limit=limit)
 
     def numbers_in_lane(self, lane: c.AuditLane, after: int, limit: int) -> tuple[int, ...]:
+        if lane == "all":
+            # Events and findings may have outlived their head, and a head may have lost its events.
+            others = self._all("numbers_logged_or_watched", rows.id_from, after=after, limit=limit)
+            return tuple(sorted({*self.numbers_in_lane("new", after, limit), *others})[:limit])
         return self._all(f"numbers_in_{lane}", rows.id_from, after=after, limit=limit)
 
     def numbers_with_findings(self, namespace: Namespace | None, after: int, limit: int) -> tuple[int, ...]:
