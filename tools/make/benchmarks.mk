@@ -18,6 +18,7 @@ bench-streams: ## Measure what 10,000 open streams of updates cost; ARGS="--stre
 bench-tallies: ## Measure what the counters of the charts cost; ARGS="--workflows 1000" is shorter
 bench-warm: ## Measure the cost of a wake and of a child at ten times the size; ARGS="--parked 5000" is shorter
 bench-growth: ## Measure the event store with 10 million events, and retention; ARGS="--only retention" runs one part
+bench-fleet: ## Count what many workers and a million old executions cost Postgres; ARGS="--only workers" runs one part
 bench-crowds: ## Count the rows that claims read beside 100,000 waiting executions; ARGS="--size 10000" is shorter
 
 # Released manuals name this alias.

@@ -149,7 +149,7 @@ async def test_a_write_follows_a_fresh_heartbeat(url, monkeypatch):
         first, fresh, old = await write_at(100), await write_at(104), await write_at(105)
 
     assert [node.features for node in first.fleet] == [FEATURES]
-    assert list_standalone(first) == frozenset()
+    assert list_standalone(first.fleet, first.now) == frozenset()
     assert fresh.fleet == first.fleet
     assert old.fleet[0].seen_at > first.fleet[0].seen_at
 

@@ -58,7 +58,7 @@ async def test_an_embedded_process_prepares_its_connections_if_it_has_workflows(
     """A command that makes one call would wait for that in vain."""
     warmed = []
 
-    async def note(pool):
+    async def note(pool, connections):
         warmed.append(pool)
 
     monkeypatch.setattr("loom_embedded.shared_cluster.warm_up", note)

@@ -7,6 +7,7 @@ from unittest.mock import Mock
 import pytest
 
 from loom.kernel import calls as c
+from loom.kernel.model.hints import ANNOUNCED, NotifyResume
 from loom.kernel.model.parks import Message, MessageWait
 from loom.testing import run_virtually
 from loom_event_store.polls import direct_hints
@@ -102,10 +103,50 @@ async def check_the_leader_leaves_the_hint_to_its_relay():
     assert await list_announced(START, is_leader=True) == []
 
 
+async def check_a_start_only_wakes_the_polls_of_its_workflow():
+    """In a burst, the hint of one workflow must not stand for another."""
+    async with run_polls() as (polls, store, bus):
+        (poll,) = await wait_for_claims(polls, store, 1)
+        writer, looks = make_writer(store, bus), store.looks
+
+        await writer.ask(replace(START, execution_id="foreign", workflow="other"))
+        await asyncio.sleep(1)
+        assert store.looks == looks
+
+        for workflow in ("other", "w", "other"):
+            await writer.ask(replace(START, execution_id=f"job-{len(store.rows.heads)}", workflow=workflow))
+        await asyncio.sleep(1)
+        assert poll.done()
+
+
+async def count_looks_after(*hints):
+    """Return how often a poll asks the store after these hints about one execution, each a reason and a sequence."""
+    async with run_polls() as (polls, store, _):
+        await wait_for_claims(polls, store, 1)
+        looks = store.looks
+        for reason, sequence in hints:
+            about = {"execution": ORDER, "incarnation": 1, "queue": QUEUE, "workflow": "w", "sequence": sequence}
+            await polls._on_hint(NotifyResume(namespace=SHOP, reason=reason, **about))
+            await asyncio.sleep(0.1)
+        return store.looks - looks
+
+
+async def check_a_start_wakes_a_poll_once():
+    """The relay's hint covers a lost announcement, and a later event of the execution is news."""
+    assert await count_looks_after((ANNOUNCED, 1), ("started", 1)) == 1
+    assert await count_looks_after(("started", 1)) == 1
+    assert await count_looks_after((ANNOUNCED, 1), ("started", 2)) == 2
+    assert await count_looks_after((ANNOUNCED, 1), ("started", 1), ("started", 1)) == 2
+
+
+OWN_POLLS = check_a_start_only_wakes_the_polls_of_its_workflow
 BURST = check_a_burst_wakes_every_poll_with_one_hint_for_each_queue
 MUTANTS = (
-    (DirectHints.announce_work, "about=call.queue", "about=call.execution_id", BURST),
-    (DirectHints.announce_work, "about=call.queue", "about=None", BURST),
+    (DirectHints.announce_work, 'about=f"{call.workflow}@{call.queue}"', "about=call.execution_id", BURST),
+    (DirectHints.announce_work, 'about=f"{call.workflow}@{call.queue}"', "about=None", BURST),
+    (DirectHints.announce_work, "{call.workflow}@", "", OWN_POLLS),
+    (LongPolls._notify, "not workflow or", "True or", OWN_POLLS),
+    (LongPolls._notify_claims, "start in self._announced", "False", check_a_start_wakes_a_poll_once),
     (DirectHints.announce_work, "answer.resumed", "False", check_a_message_wakes_the_worker),
     (DirectHints.announce_work, "c.Resume | c.Decide", "c.Decide", check_an_operator_wakes_the_worker),
     (LongPolls._on_hint, "== RUNNABLE", "is None", check_a_message_wakes_the_worker),

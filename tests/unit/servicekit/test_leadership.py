@@ -1,8 +1,10 @@
+from types import SimpleNamespace
+
 import pytest
 
 from loom.clock import ManualClock
 from loom.errors import StoreUnavailable, UnchangedMismatch
-from loom.kernel.calls import ReadLeaderLease
+from loom.kernel.calls import AcquireLeadership, ReadLeaderLease
 from loom.kernel.model.heads import LeaderLease
 from loom.stores.memory import MemoryEventStore
 from loom_servicekit.replicas.leadership import Leadership, new_owner
@@ -149,3 +151,24 @@ async def test_a_changed_leadership_term_costs_one_failed_round(store: StoreStub
 def test_every_start_of_a_process_has_its_own_owner_name() -> None:
     """Two owners with one name could not be distinguished."""
     assert len({new_owner() for _ in range(100)}) == 100
+
+
+@pytest.mark.parametrize(("between_s", "tries"), [(5, 1), (15, 4)])
+async def test_a_lease_that_was_just_renewed_is_only_read(store, clock, monkeypatch, between_s, tries) -> None:
+    """Each idle process looks at each lease. After a longer gap, the renewal may have expired again."""
+    monkeypatch.setattr("loom_servicekit.replicas.leadership.monotonic", lambda: clock.now() / 1000)
+    calls = []
+
+    async def ask(call):
+        calls.append(type(call))
+        return await store.ask(call)
+
+    one, two = leadership(store, "one"), leadership(SimpleNamespace(ask=ask), "two")
+    for _ in range(4):
+        clock.advance(between_s * 1000)
+        assert await one.acquire_or_renew()
+        assert not await two.acquire_or_renew()
+    assert calls.count(AcquireLeadership) == tries
+
+    clock.advance(15_000)
+    assert await two.acquire_or_renew()

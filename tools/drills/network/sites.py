@@ -26,7 +26,7 @@ SELECT owner FROM event_store.leader_leases WHERE name LIKE $1 AND owner IS NOT 
 """
 _FRESH_STEPS = """
 SELECT FROM event_store.heads
- WHERE workflow = 'storm.child' AND strpos(owner, $1) > 0 AND status_at > event_store.instant() - 500
+ WHERE workflow = 'storm.child' AND starts_with(owner, $1) AND status_at > event_store.instant() - 500
 """
 
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import logging
+import socket
 import sys
 from pathlib import Path
 
@@ -18,7 +19,8 @@ from tools.drills.storm.workflows import WORKFLOWS
 async def work(url: str, history: Path) -> None:
     """Run a worker until it is stopped. With the URL of a database, it holds all services, too."""
     async with embed(url, leads=True) if is_database(url) else HttpEventStore(url) as store:
-        await loom.Worker(RecordingStore(store, Record(history)), WORKFLOWS).run(owns_process=True)
+        worker = loom.Worker(RecordingStore(store, Record(history)), WORKFLOWS, name=socket.gethostname())
+        await worker.run(owns_process=True)
 
 
 if __name__ == "__main__":

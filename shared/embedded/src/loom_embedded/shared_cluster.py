@@ -19,7 +19,10 @@ from loom_servicekit.database.postgres import open_pool
 from loom_servicekit.database.storage import tables_in
 from loom_servicekit.replicas.leadership import new_owner
 from loom_servicekit.service import Service
+from loom_servicekit.settings import Pooler
 from loom_timers.schema import SCHEMA as TIMERS
+
+IDLE_S = 10.0  # until an unused connection is left to other processes
 
 
 @asynccontextmanager
@@ -30,21 +33,21 @@ async def open_shared_cluster(
     settings = read_cluster_settings(environ, url)
     is_direct = settings.event_store.db_pooler == "session" and await guest.is_direct(url)
     own = guest.list_settings(url) if is_direct else None
-    pool = await open_pool(
-        url, pooler="session" if is_direct else "transaction", size=options.connections, settings=own
-    )
+    pooler: Pooler = "session" if is_direct else "transaction"
+    pool = await open_pool(url, pooler=pooler, size=options.connections, settings=own, idle_s=IDLE_S)
     store = StandByStore(pool, limits=settings.event_store.limits, leads=options.leads)
     try:
         await guest.prepare_schemas(
             pool, url, SCHEMAS, creates=options.creates, migrates=options.migrates and is_direct
         )
         if options.leads:
-            await warm_up(pool)
+            await warm_up(pool, connections=1)
         bus = PostgresBus(pool)
         listeners = [bus.make_listener(url, own)] if own else []
         storage = Storage(store=store, timers=tables_in(pool, TIMERS), retention=tables_in(pool, RETENTION))
         services = build_services(settings, storage, bus, f"{MARK}{os.getpid()}-{new_owner()}", is_alone=False)
         own_parts = Service(name="database", background=(store, *listeners))
+        pool.expect_rush()
         yield own_parts, *(services if options.leads else map(_idle, services))
     finally:
         await store.close()

@@ -9,7 +9,7 @@ from loom import tracing
 from loom.clock import Clock, SystemClock
 from loom.ids import Incarnation, Sequence
 from loom.kernel import calls as c
-from loom.kernel.model.hints import RUNNABLE, Envelope, NotifyResume
+from loom.kernel.model.hints import ANNOUNCED, RUNNABLE, Envelope, NotifyResume
 from loom_servicekit.bus.port import MessageBus
 
 PUBLISH_S = 5.0
@@ -66,10 +66,10 @@ class DirectHints:
     def announce_work(self, call: Any, answer: Any) -> None:
         """Publish that this call has made an execution runnable, if it has. The relay of another process is slower.
 
-        One waiting hint stands for all work of its queue, because a poll that has found work wakes the next one.
+        One waiting hint stands for a workflow's starts in a queue, because a poll that finds work wakes the next one.
         """
         if is_runnable_start(call, answer):
-            self._add(_describe_start(call, answer), about=call.queue)
+            self._add(_describe_start(call, answer), about=f"{call.workflow}@{call.queue}")
         elif isinstance(call, c.Resume | c.Decide) or (isinstance(call, c.Send) and answer.resumed):
             self._add(_describe_resume(call), about=None)
 
@@ -107,7 +107,7 @@ def _describe_start(call: c.Start, started: c.Started) -> NotifyResume:
         incarnation=started.execution.incarnation,
         queue=call.queue,
         workflow=call.workflow,
-        reason="started",
+        reason=ANNOUNCED,
         sequence=Sequence(1),
     )
 

@@ -6,14 +6,16 @@ import asyncio
 from collections import OrderedDict, defaultdict
 from collections.abc import Callable, Hashable, Iterable, Iterator
 from contextlib import AbstractContextManager, contextmanager, suppress
+from functools import lru_cache
 from operator import attrgetter
 from typing import Any
 
 from starlette.types import Receive
 
+from loom.ids import Incarnation, WorkflowKey
 from loom.kernel import calls as c
 from loom.kernel.model.events import REPLY_KINDS, TERMINAL_KINDS
-from loom.kernel.model.hints import REPLIED, RUNNABLE, ChildDone, Hint, NotifyResume
+from loom.kernel.model.hints import ANNOUNCED, REPLIED, RUNNABLE, ChildDone, Hint, NotifyResume
 from loom.kernel.store.flow_control import may_be_limited
 from loom.stores.event_store import EventStore, is_enough
 from loom_event_store.polls.recent_looks import RecentLooks
@@ -24,6 +26,7 @@ from loom_servicekit.http.hang_ups import wait_for_hang_up
 OPEN_S = 10.0  # at most, whatever the caller asks for: Envoy gives up on a response after 15 s
 LOOK_AGAIN_S = 2.0  # the longest delay if a hint is lost
 GROUPED_MAX = 10_000  # if more executions with a group run at once, hints announce the slots of the oldest
+ANNOUNCED_MAX = 1_000  # after so many later starts, the hint of the relay wakes the polls a second time
 ENDED_MAX = 10_000  # after so many later ends, an execution is no longer read before the others of a new request
 
 _Subject = tuple[str, str, str]  # `claims`, `events`, `end`, `news` or `replies`; the namespace; the queue or execution
@@ -88,6 +91,7 @@ class LongPolls:
         self._watchers: dict[_Subject, set[Callable[[str], None]]] = {}  # see `watch_ends`
         self._ended: OrderedDict[_Subject, None] = OrderedDict()  # what may have ended lately, the oldest first
         self._grouped: dict[tuple[str, str], str] = {}  # the queues of executions with a slot that polls got here
+        self._announced: OrderedDict[tuple[Incarnation, int], None] = OrderedDict()  # starts, with their sequence
         self.stopping = False
         self._subscription: Subscription | None = None
 
@@ -210,9 +214,25 @@ class LongPolls:
             for kind in ("events", "news"):
                 self._notify((kind, hint.namespace, hint.execution))
             if hint.queue is not None:
-                self._notify(("claims", hint.namespace, hint.queue))
+                self._notify_claims(hint, hint.queue)
             if hint.queue is None or hint.reason == "continued":  # otherwise it has just become runnable
                 self._notify(("end", hint.namespace, hint.execution))
+
+    def _notify_claims(self, hint: NotifyResume, queue: str) -> None:
+        """Wake the polls of a queue. A start only wakes those that may claim it, and only with its first hint."""
+        subject, start = ("claims", hint.namespace, queue), (hint.incarnation, hint.sequence)
+        if hint.reason == ANNOUNCED:
+            self._announced[start] = None
+            if len(self._announced) > ANNOUNCED_MAX:
+                self._announced.popitem(last=False)
+            self._notify(subject, hint.workflow)
+        elif hint.reason != "started":
+            # The hint may be about a slot that has become free, which any workflow can use.
+            self._notify(subject)
+        elif start in self._announced:
+            del self._announced[start]
+        else:
+            self._notify(subject, hint.workflow)
 
     def _notify_replies(self, namespace: str, execution_id: str, message_ids: Iterable[str] | None) -> None:
         """Wake the polls for the replies to these messages, or with None to all. An execution may have thousands."""
@@ -226,15 +246,17 @@ class LongPolls:
         for subject in {*self._queues, *self._watchers}:
             self._notify(subject)
 
-    def _notify(self, subject: _Subject) -> None:
+    def _notify(self, subject: _Subject, workflow: str = "") -> None:
+        """Wake a poll of each kind. With a `workflow`, polls for claims that have no version of it sleep on."""
         what, namespace, name = subject
         if what == "claims":
             self.looks.forget_queues(namespace)
         elif what == "end":
             self.looks.forget_running(namespace, name)
             self._track_ended(subject)
-        for queue in self._queues[subject].values() if subject in self._queues else ():
-            queue.notify_next()
+        for kind, queue in self._queues[subject].items() if subject in self._queues else ():
+            if not workflow or _may_claim(kind, workflow):
+                queue.notify_next()
         for on_end in self._watchers.get(subject, ()):
             on_end(name)
 
@@ -358,6 +380,17 @@ def _kind_of(call: _Poll, waiter: asyncio.Event) -> Hashable:
     if isinstance(call, c.ReadReply):
         return call.message_id
     return (call.workflows, call.replay, call.quarantined) if isinstance(call, c.ClaimRunnable) else waiter
+
+
+def _may_claim(kind: Any, workflow: str) -> bool:
+    """Return whether the polls with this result of `_kind_of` name any version of a workflow."""
+    keys, *_ = kind
+    return workflow in _list_names(keys)
+
+
+@lru_cache(maxsize=1_000)
+def _list_names(keys: tuple[str, ...]) -> frozenset[str]:
+    return frozenset(WorkflowKey.parse(key).name for key in keys)
 
 
 def list_replied(call: Any) -> list[str]:

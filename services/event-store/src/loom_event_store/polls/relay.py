@@ -32,6 +32,7 @@ FULL_SCAN_S = 5.0
 PUBLISH_S = 30.0  # less than the producer's request timeout: a batch that expires in the producer is never retried
 ATTEMPTS_MAX = 5
 LEADER_TTL_MS = 12_000  # no hints leave for so long after a leader's death; with less, an idle one would lose the lease
+LONE_TTL_MS = 30_000  # nobody waits to replace a lone relay, so renewals would only wake its idle process
 KEEP_S = 1.0  # between the looks at the lease while the bus is slow
 STAND_BY_MS = 5_000
 STOP_MS = 5_000
@@ -77,7 +78,7 @@ class Relay:
         self._publish_s = publish_s
         self._outbox = outbox
         self._bus = bus
-        self._leadership = Leadership(store, "relay", owner, ttl_ms=LEADER_TTL_MS)
+        self._leadership = Leadership(store, "relay", owner, ttl_ms=LONE_TTL_MS if is_alone else LEADER_TTL_MS)
         self._monotonic = monotonic
         self._clock = clock or SystemClock()
         self._loop = Loop("relay", self.step, every_ms=EVERY_MS, cap_ms=STAND_BY_MS, stop_ms=STOP_MS)
@@ -220,7 +221,7 @@ class Relay:
     async def _is_leader(self) -> bool:
         """Return True if this replica is the leader. It acquires an expired lease again, but lets others try first."""
         now = self._monotonic()
-        if now - self._acquired_at < LEADER_TTL_MS / 1000:
+        if now - self._acquired_at < self._leadership.ttl_ms / 1000:
             return True
         self._progress_at = now  # a new leader has the whole time for its first batch
         return now >= self._try_at and await self._acquire_leadership(now)
@@ -229,19 +230,19 @@ class Relay:
         """Renew the lease until this task is cancelled. Otherwise each slow batch would change the leader."""
         while True:
             await asyncio.sleep(KEEP_S)
-            if self._monotonic() + LEADER_TTL_MS / 1000 > self._progress_at + PUBLISH_S:
+            if self._monotonic() + self._leadership.ttl_ms / 1000 > self._progress_at + PUBLISH_S:
                 return
             with suppress(Contended):  # the step's next call reports an outage
                 await self._renew_leadership()
 
     async def _renew_leadership(self) -> None:
         now = self._monotonic()
-        if now - self._acquired_at > LEADER_TTL_MS / 3000:
+        if now - self._acquired_at > self._leadership.ttl_ms / 3000:
             self._leadership.mark_run()
             await self._acquire_leadership(now)
 
     async def _acquire_leadership(self, now: float) -> bool:
         is_leader = await self._leadership.acquire_or_renew()
         self._acquired_at = now if is_leader else float("-inf")
-        self._try_at = now + (LEADER_TTL_MS + 2 * STAND_BY_MS if is_leader else STAND_BY_MS) / 1000
+        self._try_at = now + (self._leadership.ttl_ms + 2 * STAND_BY_MS if is_leader else STAND_BY_MS) / 1000
         return is_leader

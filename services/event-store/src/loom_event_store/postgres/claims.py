@@ -124,22 +124,25 @@ def _seen(heads: tuple[Head, ...]) -> dict[str, list[int]]:
     return {"heads": [head.row_id for head in heads], "tokens": [int(head.token) for head in heads]}
 
 
-async def free_expired(connection: Connection, call: c.ClaimRunnable, contexts: ContextSource) -> None:
-    """Free the executions of this queue whose owner's lease has expired, except those that are locked.
+async def list_lost(connection: Connection, call: c.ClaimRunnable) -> tuple[int, ...]:
+    """Return the heads of this queue whose owner's lease has expired, also those that are locked."""
+    return await Statements(connection).all("lost", rows.id_from, namespace=call.namespace, queue=call.queue)
+
+
+async def free_expired(
+    connection: Connection, call: c.ClaimRunnable, lost: tuple[int, ...], contexts: ContextSource
+) -> None:
+    """Free those of the `lost` heads that are still lost, and not locked.
 
     If a client sends the same poll twice at once, the second waits for the first. Otherwise it would find nothing while
     the first one frees and claims.
     """
     statements = Statements(connection)
-    freed = FREED_MAX
-    while freed == FREED_MAX:
+    for first in range(0, len(lost), FREED_MAX):
         async with connection.transaction(isolation="read_committed"):
             await statements.run("lock_poll", grant_hash=grant_hash(call.grant_secret))
-            lost = await statements.all(
-                "lock_lost", rows.head_from, namespace=call.namespace, queue=call.queue, limit=FREED_MAX
-            )
-            heads = list_unspared(call, lost)
-            freed = len(heads)
+            locked = await statements.all("lock_lost", rows.head_from, heads=lost[first : first + FREED_MAX])
+            heads = list_unspared(call, locked)
             if heads:
                 await contexts.read(statements)
                 change = free(heads, contexts.make_context())

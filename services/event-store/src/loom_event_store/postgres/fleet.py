@@ -5,7 +5,7 @@ Behind a pooler, nothing may limit a transaction. One process that froze in it w
 
 from __future__ import annotations
 
-from dataclasses import replace
+from collections.abc import Sequence
 
 from loom.errors import Busy
 from loom.kernel import calls as c
@@ -21,16 +21,16 @@ from loom_event_store.postgres.writes import encode_writes
 from loom_event_store.storage import rows
 
 
-async def beat(at: Statements, call: c.Heartbeat, contexts: ContextSource) -> Change:
-    """Commit the node, and return the gates. A switch either sees the node, or is in the response (I56)."""
+async def beat(at: Statements, calls: Sequence[c.Heartbeat], contexts: ContextSource) -> Change:
+    """Commit the nodes, and return the gates. A switch either sees a node, or is in the response (I56)."""
     await contexts.read(at)
-    change = heartbeat(PostgresView(), call, contexts.make_context())
-    await at.run("apply_change", rows=encode_writes(change.writes), now=contexts.now)
+    writes = tuple(write for call in calls for write in heartbeat(PostgresView(), call, contexts.make_context()).writes)
+    await at.run("apply_change", rows=encode_writes(writes), now=contexts.now)
 
     # A switch that has missed the node already has this lock. Wait for its commit, and only then read the gates.
     await at.run("lock_store")
     await contexts.read(at)
-    return replace(change, answer=heartbeat(PostgresView(), call, contexts.make_context()).answer)
+    return Change(writes, heartbeat(PostgresView(), calls[0], contexts.make_context()).answer)
 
 
 async def change_leader_lease(

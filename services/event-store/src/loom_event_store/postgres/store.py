@@ -8,6 +8,7 @@ from collections.abc import Awaitable, Callable, Hashable, Mapping
 from contextlib import nullcontext
 from functools import partial
 from random import Random, SystemRandom
+from time import monotonic
 from typing import Any, TypeVar
 
 from loom.ids import ExecutionRef, Instant, Sequence, WorkflowKey
@@ -33,7 +34,13 @@ from loom_event_store.postgres import coverage
 from loom_event_store.postgres.batches import QUEUED_S
 from loom_event_store.postgres.calls import awaits_messages, is_recognised, renew_batch
 from loom_event_store.postgres.canary import is_fence_intact
-from loom_event_store.postgres.claims import claim_cancelled, claim_despite_backlog, claim_runnable, free_expired
+from loom_event_store.postgres.claims import (
+    claim_cancelled,
+    claim_despite_backlog,
+    claim_runnable,
+    free_expired,
+    list_lost,
+)
 from loom_event_store.postgres.epochs import adopt_server
 from loom_event_store.postgres.fleet import beat, change_leader_lease
 from loom_event_store.postgres.frequent import FrequentCalls
@@ -61,6 +68,10 @@ from loom_servicekit.settings import Pooler
 
 POLL_BYTES = 2_600
 """The most bytes that an entry in the index of `polls` can contain."""
+
+SLOW_SEARCH_S = 0.05
+SEARCH_MAX_S = 10.0
+"""A slow search for expired leases waits for twenty times its length, instead of a second, but at most for so long."""
 
 ONE_STATEMENT = frozenset({c.ReadHead, c.ListExecutions, c.CountExecutions, c.ListNamespaces, c.ReadLeaderLease})
 """Queries whose rows come from one statement. It sees one snapshot, so they save the round trips of a transaction."""
@@ -147,8 +158,7 @@ class PostgresEventStore(SqlEventStore):
         if isinstance(call, c.ClaimRunnable):
             assert coverage.POLL.covers(call), "the poll has a new member: use it in claims.py, and list it in POLL"
             if self._sweep_limiter.take((call.namespace, call.queue)):
-                self._sweep_limiter.forget()
-                await free_expired(connection, call, ContextSource(self._limits, self._incarnations))
+                await self._free_lost(connection, call)
             if call.cancelled:
                 return await claim_cancelled(connection, call, self._limits, self._incarnations)
             claims = await claim_runnable(connection, call)
@@ -156,7 +166,7 @@ class PostgresEventStore(SqlEventStore):
                 return await claim_despite_backlog(connection, call, self._limits, self._incarnations)
             return Change((), claims)
         if isinstance(call, c.Heartbeat):
-            return await beat(Statements(connection), call, ContextSource(self._limits, self._incarnations))
+            return await beat(Statements(connection), [call], ContextSource(self._limits, self._incarnations))
         if isinstance(call, c.AcquireLeadership | c.ResignLeadership):
             contexts = ContextSource(self._limits, self._incarnations)
             return await change_leader_lease(Statements(connection), call, contexts)
@@ -164,6 +174,25 @@ class PostgresEventStore(SqlEventStore):
         if renewed is not None:
             return Change((), renewed)
         return await decide_with_kernel(connection, call, self._limits, self._incarnations)
+
+    async def _beat_together(self, calls: list[c.Heartbeat]) -> c.Features:
+        """Make several heartbeats with the statements of one."""
+        contexts = ContextSource(self._limits, self._incarnations)
+        change = await self._database.run(lambda connection: beat(Statements(connection), calls, contexts), again=True)
+        features: c.Features = change.answer
+        return features
+
+    async def _free_lost(self, connection: Connection, call: c.ClaimRunnable) -> None:
+        """Free the executions whose lease has expired. There rarely is one, so the search opens no transaction."""
+        self._sweep_limiter.forget()
+        began_at = monotonic()
+        lost = await list_lost(connection, call)
+        took_s = monotonic() - began_at
+        if lost:
+            await free_expired(connection, call, lost, ContextSource(self._limits, self._incarnations))
+        elif took_s > SLOW_SEARCH_S:
+            # Under an old snapshot, the search reads every execution that has run since.
+            self._sweep_limiter.delay((call.namespace, call.queue), min(took_s / SLOW_SEARCH_S, SEARCH_MAX_S) - 1)
 
     async def _answer(self, call: c.Query[A]) -> A:
         """Answer a query from one snapshot of the primary (H32)."""
@@ -228,9 +257,11 @@ class PostgresEventStore(SqlEventStore):
                 workflows, versions = zip(*(WorkflowKey.parse(poll.workflow) for poll in polls), strict=True)
                 address = {"namespace": polls[0].namespace, "queue": polls[0].queue}
                 await at.run("write_versions", **address, workflows=workflows, code_versions=versions)
-            await at.run("forget_polls", kept_ms=POLLS_KEPT_MS, span_ms=VERSION_SEEN_MS)
 
         await self._database.run(work)
+
+    async def _forget_polls(self) -> None:
+        await self._ask(lambda at: at.run("forget_polls", kept_ms=POLLS_KEPT_MS, span_ms=VERSION_SEEN_MS))
 
     async def _ask(self, ask: Callable[[Statements], Awaitable[A]]) -> A:
         return await self._database.run(lambda connection: ask(Statements(connection)))

@@ -18,9 +18,9 @@ _READS = ("heads_with_ends", "heads_with_edges")
 _NOBODY = {"namespace": "", "queue": "", "grant_hash": "", "owner": ""}
 
 
-async def warm_up(database: Database) -> None:
+async def warm_up(database: Database, connections: int = CONNECTIONS) -> None:
     """Open some connections, and run the frequent statements on each, for no execution. A failure only costs time."""
-    rounds = (database.run(_run_frequent) for _ in range(CONNECTIONS))
+    rounds = (database.run(_run_frequent) for _ in range(connections))
     for error in filter(None, await asyncio.gather(*rounds, return_exceptions=True)):
         log.info("could not prepare a connection, so its first calls are slower: %r", error)
 

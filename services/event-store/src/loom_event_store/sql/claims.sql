@@ -50,23 +50,23 @@ SELECT * FROM own.tails_v1(:heads, :tokens, :events, :bytes);
 -- waits for the same poll if it was sent twice
 SELECT pg_advisory_xact_lock(hashtextextended(:grant_hash, 0));
 
--- name: lock_lost (postgres)
+-- name: lost (postgres)
 -- Executions whose owner's lease has expired or is from an older epoch; also those whose lease or delay ends later than
--- its length from now, because then the clock was set back. Skips locked rows. The clock is read in subqueries, so that
--- Postgres can use the indexes.
-SELECT * FROM own.heads WHERE head IN (
-    SELECT head FROM own.heads
-     WHERE namespace = :namespace AND queue = :queue AND status = 'running' AND queue IS NOT NULL
-       AND grant_hash IS NOT NULL
-       AND (lease_until <= (SELECT own.instant()) OR token < (SELECT own.epoch() << 32)
-            OR lease_until - lease_ms > (SELECT own.instant()))
-    UNION ALL
-    SELECT head FROM own.heads
-     WHERE namespace = :namespace AND queue = :queue AND status IN ('pending', 'running') AND queue IS NOT NULL
-       AND grant_hash IS NULL AND not_before IS NOT NULL AND not_before - delay_ms > (SELECT own.instant())
-)
- ORDER BY head LIMIT :limit
-   FOR UPDATE SKIP LOCKED;
+-- its length from now, because then the clock was set back. The clock is read in subqueries, so that Postgres can use
+-- the indexes.
+SELECT head AS id FROM own.heads
+ WHERE namespace = :namespace AND queue = :queue AND status = 'running' AND queue IS NOT NULL
+   AND grant_hash IS NOT NULL
+   AND (lease_until <= (SELECT own.instant()) OR token < (SELECT own.epoch() << 32)
+        OR lease_until - lease_ms > (SELECT own.instant()))
+UNION ALL
+SELECT head FROM own.heads
+ WHERE namespace = :namespace AND queue = :queue AND status IN ('pending', 'running') AND queue IS NOT NULL
+   AND grant_hash IS NULL AND not_before IS NOT NULL AND not_before - delay_ms > (SELECT own.instant());
+
+-- name: lock_lost (postgres)
+-- skips locked rows
+SELECT * FROM own.heads WHERE head = ANY (:heads::bigint[]) ORDER BY head FOR UPDATE SKIP LOCKED;
 
 -- name: lost (sqlite)
 -- executions whose owner's lease has expired or is from an older epoch

@@ -176,6 +176,11 @@ class SqliteEventStore(SqlEventStore):
                 at.statements.run(
                     "write_version", **address, workflow=workflow, code_version=version, seen_at=at.tx.now
                 )
+
+        await self._write(work, flush=False)
+
+    async def _forget_polls(self) -> None:
+        def work(at: Snapshot) -> None:
             at.statements.run("forget_polls", now=at.tx.now, kept_ms=POLLS_KEPT_MS, span_ms=VERSION_SEEN_MS)
 
         await self._write(work, flush=False)

@@ -14,7 +14,9 @@ from loom.kernel.store.change import Refusal
 from loom_event_store.storage.rows import GREATEST
 
 RECORD_S = 1.0
+POLL_REST = 15  # times RECORD_S between two records of a poll; every reader allows for a minute
 POLLS_KEPT_MS = 3600 * 1000
+FORGET_POLLS_S = 600.0  # between two searches for older rows, which read the whole table
 
 RefusalKey = tuple[int, Token, str]
 
@@ -43,6 +45,10 @@ class RateLimiter:
             return False
         self._recorded[key] = now
         return True
+
+    def delay(self, key: Hashable, more_s: float) -> None:
+        """Let a row that was just taken wait for so much longer."""
+        self._recorded[key] = time.monotonic() + more_s
 
     def forget(self) -> None:
         """Drop the rows that may be recorded again, so that this object doesn't grow."""
@@ -110,17 +116,38 @@ def _sum(before: RefusalRow | None, row: RefusalRow) -> RefusalRow:
     return replace(row, count=before.count + row.count, first_at=min(before.first_at, row.first_at))
 
 
+class _PollRecord(NamedTuple):
+    due_at: float
+    replay: int | None
+
+
 class Polls:
-    """The workers' polls: who asks which queue for which workflow."""
+    """The workers' polls: who asks which queue for which workflow.
+
+    Each row rests by itself. If a whole poll rested, a new version beside old ones would be recorded late, and starts
+    would get an old version. The times are the wall clock's, so that all rows are due after a laptop's sleep.
+    """
 
     def __init__(self) -> None:
-        self._rate_limiter = RateLimiter()
+        self._records: dict[PollKey, _PollRecord] = {}
+        self._tidying = RateLimiter()
 
     def take_due(self, call: c.ClaimRunnable) -> tuple[PollKey, ...]:
-        """Return the rows of this poll that may be recorded now."""
-        keys = (
-            PollKey(call.namespace, call.queue, workflow, call.owner, call.quarantined) for workflow in call.workflows
-        )
-        due = tuple(key for key in keys if self._rate_limiter.take(key))
-        self._rate_limiter.forget()
-        return due
+        """Return the rows of this poll that may be recorded now. Without `track_stored`, they are soon due again."""
+        now = time.time()
+        if self._tidying.take(None):
+            latest = now + POLL_REST * RECORD_S  # a later time shows that the clock has gone back
+            self._records = {key: record for key, record in self._records.items() if now < record.due_at <= latest}
+        due = []
+        for workflow in call.workflows:
+            key = PollKey(call.namespace, call.queue, workflow, call.owner, call.quarantined)
+            record = self._records.get(key)
+            # A worker that restarts with a newer Loom keeps its name, and a feature gate waits for its `replay`.
+            if record is None or record.due_at <= now or record.replay != call.replay:
+                self._records[key] = _PollRecord(now + RECORD_S, call.replay)
+                due.append(key)
+        return tuple(due)
+
+    def track_stored(self, rows: Iterable[PollKey], replay: int | None) -> None:
+        """Let these rows rest, because they are committed."""
+        self._records.update(dict.fromkeys(rows, _PollRecord(time.time() + POLL_REST * RECORD_S, replay)))

@@ -23,7 +23,15 @@ from loom.kernel.rules.sweeps import Looked, Unmet
 from loom.kernel.store.change import Change, Refusal, RemoveRows, Write, WriteTombstones
 from loom.kernel.store.validation import check_wellformed
 from loom.stores.event_store import EventStore
-from loom_event_store.storage.best_effort import PollKey, Polls, RateLimiter, RefusalKey, Refusals, refusal_row
+from loom_event_store.storage.best_effort import (
+    FORGET_POLLS_S,
+    PollKey,
+    Polls,
+    RateLimiter,
+    RefusalKey,
+    Refusals,
+    refusal_row,
+)
 from loom_event_store.storage.stats import Stats
 from loom_servicekit.contact import Contact
 
@@ -49,6 +57,7 @@ class SqlEventStore:
     def __init__(self, limits: Limits | None) -> None:
         self._limits = limits or Limits()
         self._polls = Polls()
+        self._forgetting = RateLimiter(FORGET_POLLS_S)
         self._outdated = RateLimiter(OUTDATED_S)
         self._refusals = Refusals()
         self._records: set[asyncio.Task[None]] = set()
@@ -91,7 +100,11 @@ class SqlEventStore:
 
     @abstractmethod
     async def _write_polls(self, due: tuple[PollKey, ...], replay: int | None) -> None:
-        """Store the time of each poll, and delete the rows of workers that stopped polling long ago."""
+        """Store the time of each poll."""
+
+    @abstractmethod
+    async def _forget_polls(self) -> None:
+        """Delete the rows of workers that stopped polling long ago."""
 
     async def ask(self, call: c.Call[A]) -> A:
         check_wellformed(call, self._limits)
@@ -171,6 +184,9 @@ class SqlEventStore:
         if due:
             with suppress(Contended):
                 await self._write_polls(due, call.replay)
+                self._polls.track_stored(due, call.replay)
+                if self._forgetting.take(None):
+                    await self._forget_polls()
                 if call.replay is not None and call.replay < REPLAY:
                     await self._warn_if_outdated(call)
 

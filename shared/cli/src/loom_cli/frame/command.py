@@ -121,10 +121,19 @@ def embed(url: str, *, leads: bool, address: tuple[str, int] | None = None) -> E
     """
     from loom_embedded.store import EmbeddedStore
 
+    connections = _read_connections(os.environ)
     try:
-        return EmbeddedStore.on(read_data(url), leads=leads, creates=leads, connections=CONNECTIONS, address=address)
+        return EmbeddedStore.on(read_data(url), leads=leads, creates=leads, connections=connections, address=address)
     except ValueError as error:
         raise Invalid(str(error)) from None
+
+
+def _read_connections(environ: Mapping[str, str]) -> int:
+    """Return the most connections of a command's pool. Raises Invalid."""
+    text = environ.get("LOOM_DB_CONNECTIONS") or str(CONNECTIONS)
+    if not text.isdecimal() or int(text) < 1:
+        raise Invalid(f"LOOM_DB_CONNECTIONS is {text!r}, which isn't a number of connections: set it to 1 or more")
+    return int(text)
 
 
 def describe_url(url: str) -> str:

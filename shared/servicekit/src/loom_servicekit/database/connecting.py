@@ -75,6 +75,10 @@ class ParameterRefused(StoreUnavailable):
     """A pooler doesn't accept one of the settings that the connection asks for."""
 
 
+class ServerFull(StoreUnavailable):
+    """The server, the database or the role has reached its limit of connections."""
+
+
 async def connect(url: str, *, gone_ms: int = COMMAND_GONE_MS, **options: Any) -> asyncpg.Connection[asyncpg.Record]:
     """Open a connection, with the driver's `options`. Raises StoreUnavailable.
 
@@ -116,6 +120,8 @@ def _explaining(target: Target) -> Iterator[None]:
     """Turn the driver's errors in this block into StoreUnavailable, with their cause and fix."""
     try:
         yield
+    except asyncpg.TooManyConnectionsError as error:
+        raise ServerFull(_explain(error, target)) from None
     except _CONNECT_FAULTS as error:
         kind = ParameterRefused if "startup parameter" in str(error) else StoreUnavailable
         raise kind(_explain(error, target)) from None

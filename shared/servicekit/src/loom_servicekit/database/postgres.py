@@ -25,6 +25,7 @@ from loom.stores.event_store import add_doubt, keeping_doubt
 from loom_servicekit.background.retries import poll
 from loom_servicekit.contact import Contact
 from loom_servicekit.database.connecting import FAULTS, MIXED_UP, NO_RESPONSE, connect
+from loom_servicekit.database.frugal_pool import FrugalPool
 from loom_servicekit.database.probes import COMMAND_GONE_MS, POOL_GONE_MS
 from loom_servicekit.database.roles import ROLE_SETTINGS
 from loom_servicekit.database.tables import (
@@ -49,6 +50,7 @@ CLOSE_S = 5.0
 POOL_SIZE = 10
 
 Connection: TypeAlias = "PoolConnectionProxy[asyncpg.Record]"
+Pool: TypeAlias = "asyncpg.Pool[asyncpg.Record] | FrugalPool"
 
 _T = TypeVar("_T")
 Work = Callable[[Connection], Awaitable[_T]]
@@ -133,12 +135,13 @@ async def open_pool(
 
     Raises StoreUnavailable if the database can't be reached or its role isn't configured by `loom migrate`. With `wait`
     no connection is opened, so the database may still be down: calls raise StoreUnavailable until it is up. Turn
-    `checks_role` off for the database's owner, whose role nothing configures. With `idle_s`, a connection closes when
-    it has been unused for so long.
+    `checks_role` off for the database's owner, whose role nothing configures. With `idle_s`, the pool is frugal, and a
+    connection closes when it has been unused for so long.
     """
     init = _check_role if checks_role else None
     gone_ms = POOL_GONE_MS if call_s <= CALL_S else COMMAND_GONE_MS  # only commands have longer calls
-    pool = make_pool(url, pooler=pooler, size=size, init=init, settings=settings, gone_ms=gone_ms, idle_s=idle_s)
+    make = partial(make_pool, url, pooler=pooler, init=init, settings=settings, gone_ms=gone_ms, idle_s=idle_s)
+    pool: Pool = FrugalPool([make(size=1) for _ in range(size)]) if idle_s and size > 1 else make(size=size)
     try:
         await pool
         if not wait:
@@ -176,7 +179,7 @@ def make_pool(
     )
 
 
-async def _close_now(pool: asyncpg.Pool[asyncpg.Record]) -> None:
+async def _close_now(pool: Pool) -> None:
     pool.terminate()
     await asyncio.sleep(0)
 
@@ -254,7 +257,7 @@ async def lock_database(url: str, *, wait_s: float = LOCK_WAIT_S) -> AsyncIterat
 class Database:
     """A pool that limits the time of every call and translates its errors. Made by `open_pool`."""
 
-    def __init__(self, pool: asyncpg.Pool[asyncpg.Record], call_s: float) -> None:
+    def __init__(self, pool: Pool, call_s: float) -> None:
         self._pool = pool
         self._call_s = call_s
         self._calls: set[asyncio.Task[object]] = set()
@@ -279,6 +282,11 @@ class Database:
         """Count the open connections, used and idle."""
         idle = self._pool.get_idle_size()
         return {"used": self._pool.get_size() - idle, "idle": idle}
+
+    def expect_rush(self) -> None:
+        """Keep a frugal pool from growing for a moment, because a brief rush of calls is about to come."""
+        if isinstance(self._pool, FrugalPool):
+            self._pool.delay_growth()
 
     async def renew(self) -> None:
         """Replace each connection before its next use, so that the role's current settings apply."""

@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 import secrets
 import socket
+from time import monotonic
 
 from loom.errors import LeaseHeld, Refused
 from loom.ids import Instant
@@ -13,6 +14,7 @@ from loom.kernel.model.heads import LeaderLease
 from loom.stores.event_store import EventStore
 
 TTL_MS = 15_000
+READ_MAX_S = 1.0  # allows for the time between a read and its response
 
 
 def new_owner() -> str:
@@ -33,6 +35,7 @@ class Leadership:
         self._owner = owner
         self._ran = False
         self._row: LeaderLease | None = None
+        self._last_read: tuple[Instant | None, float] = None, 0.0  # the end of the lease then, and the time
         self.name = name
         self.ttl_ms = ttl_ms
 
@@ -45,6 +48,8 @@ class Leadership:
         try:
             if row is None:
                 row = await self._store.ask(ReadLeaderLease(name=self.name))
+                if self._is_just_renewed(row):
+                    return False
             request = AcquireLeadership(
                 name=self.name, owner=self._owner, term=row.term, ttl_ms=self.ttl_ms, ran=self._ran
             )
@@ -53,6 +58,18 @@ class Leadership:
             return False
         self._ran = False
         return True
+
+    def _is_just_renewed(self, row: LeaderLease) -> bool:
+        """Return whether another replica certainly has the lease, so that a try would only cost the store statements.
+
+        It has if it renewed the lease since the last read, and that read is younger than a lease.
+        """
+        now = monotonic()
+        last_until, last_at = self._last_read
+        self._last_read = row.until, now
+        if row.owner in (None, self._owner) or last_until in (None, row.until):
+            return False
+        return now - last_at < (row.ttl_ms or 0) / 1000 - READ_MAX_S
 
     @property
     def is_leader(self) -> bool:

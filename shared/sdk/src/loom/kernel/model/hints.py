@@ -13,6 +13,9 @@ REPLIED = "replied:"
 RUNNABLE = "runnable"
 """The `reason` of a NotifyResume whose sender only has the id of the execution that has become runnable."""
 
+ANNOUNCED = "announced"
+"""The `reason` of a NotifyResume that the writer of a start sends itself. The relay's hint for that start follows."""
+
 
 @lenient_dataclass
 class ChildDone:
