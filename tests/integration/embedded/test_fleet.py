@@ -3,6 +3,7 @@
 import asyncio
 from collections import Counter
 from contextlib import asynccontextmanager
+from functools import partial
 
 import pytest
 
@@ -11,9 +12,12 @@ from loom.kernel import calls as c
 from loom.kernel.model.gates import FEATURES
 from loom.kernel.model.store_limits import Limits
 from loom_cli.frame.command import embed
+from loom_embedded import shared_cluster
+from loom_embedded.options import Options
 from loom_embedded.stand_by import MARK, StandByStore
 from loom_event_store.postgres.statements import Statements
 from loom_servicekit.database import frugal_pool
+from loom_servicekit.database.connecting import ServerFull
 from loom_servicekit.database.postgres import open_pool
 from tests.fixtures.embedded import query
 from tests.fixtures.event_stores import migrated_database
@@ -106,6 +110,31 @@ async def test_calls_share_the_open_connections_of_a_full_server(postgres, datab
         await pool.renew()
         with pytest.raises(StoreUnavailable, match="no free connection"):
             await call_at_once(pool, 1)
+
+
+async def test_a_starting_worker_waits_for_a_connection_and_a_command_does_not(postgres, database, monkeypatch):
+    """In a deploy, the earlier workers may have all connections for a few seconds."""
+    open_once, refusals = shared_cluster._open_pool, []
+
+    async def open_and_make_room(*arguments):
+        try:
+            return await open_once(*arguments)
+        except ServerFull as error:
+            refusals.append(error)
+            if len(refusals) == 3:
+                await postgres.execute(f'ALTER DATABASE "{database.name}" CONNECTION LIMIT -1')
+            raise
+
+    monkeypatch.setattr(shared_cluster, "_open_pool", open_and_make_room)
+    await postgres.execute(f'ALTER DATABASE "{database.name}" CONNECTION LIMIT 0')
+    open_cluster = partial(shared_cluster.open_shared_cluster, database.application, {})
+
+    with pytest.raises(ServerFull):
+        async with open_cluster(Options(leads=False, connections=SIZE)):
+            pass
+    assert len(refusals) == 1
+    async with open_cluster(Options(leads=True, connections=SIZE)):
+        assert len(refusals) == 3
 
 
 @pytest.fixture

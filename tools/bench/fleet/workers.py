@@ -121,7 +121,7 @@ class _Site:
             await asyncio.sleep(2)  # a pool doesn't grow while its process starts
             starts = (client.start(loom.workflow_ref("unserved")) for _ in range(CALLS))
             ends = await asyncio.gather(*starts, return_exceptions=True)
-        assert all(isinstance(end, loom.Execution | Contended) for end in ends), ends
+        assert all(isinstance(end, Contended) for end in ends if isinstance(end, BaseException)), ends
         yield Count(f"Failed calls at a full server, of {CALLS}", sum(isinstance(end, Contended) for end in ends), 0)
 
     async def count_polls(self, workers: int) -> AsyncIterator[Count]:

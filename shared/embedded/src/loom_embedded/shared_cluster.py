@@ -2,10 +2,14 @@
 
 from __future__ import annotations
 
+import asyncio
 import os
 from collections.abc import AsyncIterator, Mapping
 from contextlib import asynccontextmanager
 from dataclasses import replace
+from random import Random
+
+from tenacity import retry_if_exception_type, stop_after_delay
 
 from loom_embedded.cluster import Storage, build_services, read_cluster_settings
 from loom_embedded.options import Options
@@ -13,9 +17,11 @@ from loom_embedded.schemas import SCHEMAS
 from loom_embedded.stand_by import MARK, StandByStore
 from loom_event_store.postgres.warm_up import warm_up
 from loom_retention.schema import SCHEMA as RETENTION
+from loom_servicekit.background.retries import back_off
 from loom_servicekit.bus.postgres import PostgresBus
 from loom_servicekit.database import guest
-from loom_servicekit.database.postgres import open_pool
+from loom_servicekit.database.connecting import ServerFull
+from loom_servicekit.database.postgres import Database, open_pool
 from loom_servicekit.database.storage import tables_in
 from loom_servicekit.replicas.leadership import new_owner
 from loom_servicekit.service import Service
@@ -23,6 +29,7 @@ from loom_servicekit.settings import Pooler
 from loom_timers.schema import SCHEMA as TIMERS
 
 IDLE_S = 10.0  # until an unused connection is left to other processes
+FULL_S = 3 * IDLE_S  # a starting worker waits so long at a full server, because others may be about to close theirs
 
 
 @asynccontextmanager
@@ -31,10 +38,10 @@ async def open_shared_cluster(
 ) -> AsyncIterator[tuple[Service, ...]]:
     """Prepare the database, and build the services on one pool. Raises StoreUnavailable and SettingsError."""
     settings = read_cluster_settings(environ, url)
-    is_direct = settings.event_store.db_pooler == "session" and await guest.is_direct(url)
-    own = guest.list_settings(url) if is_direct else None
-    pooler: Pooler = "session" if is_direct else "transaction"
-    pool = await open_pool(url, pooler=pooler, size=options.connections, settings=own, idle_s=IDLE_S)
+    stop = stop_after_delay(FULL_S if options.leads else 0)  # a command has a person who waits for it
+    attempts = back_off(asyncio.Event(), Random(), cap_ms=2_000, retry=retry_if_exception_type(ServerFull), stop=stop)
+    pool, own = await attempts(_open_pool, url, settings.event_store.db_pooler, options.connections)
+    is_direct = own is not None
     store = StandByStore(pool, limits=settings.event_store.limits, leads=options.leads)
     try:
         await guest.prepare_schemas(
@@ -51,6 +58,14 @@ async def open_shared_cluster(
         yield own_parts, *(services if options.leads else map(_idle, services))
     finally:
         await store.close()
+
+
+async def _open_pool(url: str, pooler: Pooler, size: int) -> tuple[Database, Mapping[str, str] | None]:
+    """Return the pool, and the settings of its sessions. Behind a pooler, these are None."""
+    if pooler == "session" and await guest.is_direct(url):
+        own = guest.list_settings(url)
+        return await open_pool(url, size=size, settings=own, idle_s=IDLE_S), own
+    return await open_pool(url, pooler="transaction", size=size, idle_s=IDLE_S), None
 
 
 def _idle(service: Service) -> Service:
