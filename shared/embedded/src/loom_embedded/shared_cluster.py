@@ -40,7 +40,7 @@ async def open_shared_cluster(
     settings = read_cluster_settings(environ, url)
     stop = stop_after_delay(FULL_S if options.leads else 0)  # a command has a person who waits for it
     attempts = back_off(asyncio.Event(), Random(), cap_ms=2_000, retry=retry_if_exception_type(ServerFull), stop=stop)
-    pool, own = await attempts(_open_pool, url, settings.event_store.db_pooler, options.connections)
+    pool, own = await attempts.wraps(_open_pool)(url, settings.event_store.db_pooler, options.connections)
     is_direct = own is not None
     store = StandByStore(pool, limits=settings.event_store.limits, leads=options.leads)
     try:
