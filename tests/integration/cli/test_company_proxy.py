@@ -133,6 +133,7 @@ async def test_a_refused_login_names_the_setting_and_not_the_password(scheme, hi
             with pytest.raises(StoreUnavailable, match="407: put its user and password into LOOM_PROXY") as refused:
                 await client.status("order")
 
+    assert f"at {hidden}" not in str(refused.value)
     assert "may have" not in str(refused.value)
     assert "hunter3" not in "".join(traceback.format_exception(refused.value))
 

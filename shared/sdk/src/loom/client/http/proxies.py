@@ -10,7 +10,7 @@ BODY_ADVICE = (
     "let it accept bodies of 16 MiB (nginx: `client_max_body_size 16m`, ingress-nginx: `proxy-body-size: 16m`)"
 )
 LOCATION_CHARS = 200
-LOGIN_ADVICE = "put its user and password into LOOM_PROXY, as in http://USER:PASSWORD@HOST:PORT"
+LOGIN_ADVICE = "put its user and password into LOOM_PROXY, as in http://USER:PASSWORD@HOST:PORT, or correct them"
 SLASH_ADVICE = "let it pass %2F unchanged (Envoy Gateway: `escapedSlashesAction: KeepUnchanged`)"
 TIMEOUT_ADVICE = "let it wait 15 s or longer (nginx: `proxy_read_timeout`)"
 
@@ -18,7 +18,8 @@ TIMEOUT_ADVICE = "let it wait 15 s or longer (nginx: `proxy_read_timeout`)"
 def explain_status(server: str, request: Request, response: Response) -> str:
     """Return who responded with which status, and what to do. `server`: the host and port of the request."""
     name = f" ({response.server[:40]})" if response.server else ""
-    return f"a proxy{name} at {server} responded with status {response.status}{_advise(request, response)}"
+    place = "before" if response.status == 407 else "at"  # only a proxy with an address of its own asks for that login
+    return f"a proxy{name} {place} {server} responded with status {response.status}{_advise(request, response)}"
 
 
 def _advise(request: Request, response: Response) -> str:
