@@ -332,13 +332,18 @@ def _find_late_writes(history: RunRecord, leases: Leases) -> Breaches:
 
 
 def _leases(history: RunRecord) -> Leases:
-    """Return the leases of each grant, from its claim and from every acknowledged renewal."""
+    """Return the leases of each grant, from its claim, every acknowledged renewal, and each append that renews."""
     found: dict[tuple[int, int], list[_Lease]] = defaultdict(list)
     for _, claimed in history.claims:
         own = claimed["credential"]
         found[int(own["incarnation"]), int(own["token"])].append(_lease_in(claimed))
     for key, operations in history.grants.items():
         found[key] += [_lease_in(one.answer) for one in operations if one.method == "renew" and one.end == "ok"]
+    for written in history.written:
+        ttl_ms, events = written.tries[0].call.get("ttl_ms"), history.events_of(written)
+        if written.method == "append" and ttl_ms and events and events[0].fence == written.token:
+            since = events[0].recorded_at
+            found[written.incarnation or 0, events[0].fence].append(_Lease(since, since + ttl_ms))
     return {key: sorted(leases, key=lambda lease: (lease.since, lease.until)) for key, leases in found.items()}
 
 

@@ -334,6 +334,18 @@ async def test_storm_checker_accepts_a_correct_history(history: tuple[list[Opera
     assert {operation.end for operation in operations} == {"ok", "fail", "unknown"}
 
 
+async def test_an_append_may_renew_a_lease(history: tuple[list[Operation], Tables]) -> None:
+    """A worker with the default lease extends the short one of its claim with the start of a step."""
+    operations, tables = history
+    step = at(tables, "STEP_COMPLETED")
+    change(tables, step.seq + 2, recorded_at=Instant(step.recorded_at + TTL_MS + LOCK_WAIT_MS + 1))  # the park
+    assert "leases" in {each.check for each in check(operations, tables)}
+
+    next(each for each in operations if each.call.get("batch_id") == "w").call["ttl_ms"] = 2 * TTL_MS
+
+    assert "leases" not in {each.check for each in check(operations, tables)}
+
+
 @pytest.mark.exhaustive(every=5)
 @pytest.mark.parametrize(("broken", "noticed"), BROKEN.items(), ids=lambda it: getattr(it, "__name__", it))
 async def test_each_broken_promise_fails_only_its_own_storm_check(
