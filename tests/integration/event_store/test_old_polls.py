@@ -13,8 +13,9 @@ MINUTE_MS = 60_000
 
 
 @pytest.fixture(params=["sqlite", "postgres"])
-async def harness(request, postgres, tmp_path):
-    """Yield a harness of each SQL store."""
+async def harness(request, postgres, tmp_path, monkeypatch):
+    """Yield a harness of each SQL store. It looks for old polls each time, because only the store's clock is turned."""
+    monkeypatch.setattr("loom_event_store.storage.store.FORGET_POLLS_S", 1e-9)
     if request.param == "sqlite":
         async with stores.sqlite(tmp_path) as subject:
             yield Harness(subject, "e")

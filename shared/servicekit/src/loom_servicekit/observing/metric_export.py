@@ -101,7 +101,7 @@ def _install_provider(service: str, readers: list[MetricReader]) -> Iterator[Non
 
 
 @contextmanager
-def _serve_prometheus(host: str, port: int, *, is_alone: bool, has_steps: bool) -> Iterator[list[MetricReader]]:
+def _serve_prometheus(host: str, port: int, *, is_alone: bool, has_steps: bool = False) -> Iterator[list[MetricReader]]:
     """Serve scrapes from a thread, so that they work while the loop is blocked. If the port is taken, only log it.
 
     `is_alone`: no other exporter needs the metrics. `has_steps`: the user's code runs here, and may have metrics.

@@ -133,7 +133,7 @@ def test_a_task_that_is_cancelled_before_it_begins_causes_no_warning(recwarn):
 BLOCKS, FAILS = partial(test_a_clean_exit_blocks_after_one_attempt, on_loop, 0), test_a_clean_exit_fails_if_bugs_do
 MUTANTS = (
     (RunningAttempt.blocks, "self._has_exited(error)", "False", BLOCKS),
-    (RunningAttempt.is_last, "self._has_exited(error)", "False", partial(FAILS, on_loop)),
+    (RunningAttempt._overrules_policy, "self._has_exited(error)", "False", partial(FAILS, on_loop)),
     (
         RunningAttempt._has_exited,
         "rules.blocks_after_exit",
