@@ -35,13 +35,6 @@ if TYPE_CHECKING:
 _SPANS_ARE_OURS: TelemetryConfig = {"tracing": False, "metrics": False, "logs": False, "auto_configure": False}
 """Off, because FastAPI would make a span for every poll and log exceptions, which may quote a payload."""
 
-_DATABASE = {
-    "name": "database",
-    "in": "query",
-    "description": "With `true`, an event store also needs contact with its database.",
-    "schema": {"type": "string"},
-}
-
 
 def create_app(
     services: Sequence[Service],
@@ -130,8 +123,9 @@ def _health(life: Lifecycle) -> APIRouter:
     @router.get(
         "/healthz/ready",
         summary="Check whether the services are ready",
+        # A probe may have any query, so the document declares no parameter that the route would have to check.
+        description="With the query `database=true`, an event store also needs contact with its database.",
         responses={200: readiness, 503: {**readiness, "description": "Not ready: the reasons by service"}},
-        openapi_extra={"parameters": [_DATABASE]},
     )
     @needs(None)
     async def ready(request: Request) -> JSONResponse:
