@@ -24,16 +24,18 @@ def act(verb, id):
         return loom.wait(client.start(loom.workflow_ref("w").options(id=id))).id
     if verb == "fail":
         return loom.wait(client.fail(id, id)) and id
-    cancelled = []
+    begun, cancelled = [], []
 
     async def wait_for_ever():
+        begun.append(id)
         try:
             await client.outcome(id)
         finally:
             cancelled.append(id)
 
-    with gevent.Timeout(0.1, False):
-        loom.wait(wait_for_ever())
+    while not begun:  # on a busy machine, the timeout may come before the call begins
+        with gevent.Timeout(0.1, False):
+            loom.wait(wait_for_ever())
     while not cancelled:
         gevent.sleep(0.01)
     return id
