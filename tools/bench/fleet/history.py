@@ -76,7 +76,7 @@ async def measure(server: Postgres, size: int) -> tuple[Buffers, Buffers, Buffer
 
 
 def list_dearer(before: Buffers, after: Buffers, factor: int) -> list[str]:
-    """Return the statements that cost more than `factor` times as much as before."""
+    """Return the statements whose cost in `after` exceeds `factor` times their cost in `before`."""
     return [name for name in after if after[name] > factor * max(before.get(name, 0), FEW_BUFFERS)]
 
 

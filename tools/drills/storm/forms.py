@@ -8,7 +8,7 @@ from tools.drills.storm.faults import Lane
 from tools.drills.storm.quorum import Quorum
 
 LEADER_LEASE_S = 16.0
-"""How long a service is suspended: longer than the leader leases of its sweeps. A relay may wait twice as long."""
+"""The time for which a service is suspended, so that its sweeps lose their leader leases. Relays use RELAY_S."""
 RELAY_S = 31.0
 
 

@@ -38,7 +38,7 @@ class Pause:
     rate: int = WAKE_RATE
     """How many executions wake each second after the end."""
     held: int = 0
-    """How many executions the pause has held so far. A lift, a need and a list `without_ended` omit ended ones."""
+    """The number of executions held so far. Lifts, needs and lists with `without_ended` exclude ended ones."""
     rate_since: Instant | None = None
     """When an operator has changed the `rate` after the end. Null if nobody has."""
     woken: int = 0
