@@ -30,8 +30,12 @@ html_static_path = html_css_files = ["site.css"]
 html_show_copyright = False
 html_copy_source = False
 
-SUBPAGES = {"docs/api": ["api/*"], "ARCHITECTURE": ["/services/*/README", "/shared/*/README", "/docs/adr/*"]}
-MOVED = ("docs/proxies", "docs/shards-routing")  # released messages link to these
+SUBPAGES = {
+    "docs/reference/api": ["/docs/api/*"],
+    "ARCHITECTURE": ["/services/*/README", "/shared/*/README", "/docs/adr/*"],
+}
+MOVED = ("access", "failover", "kafka", "operating", "postgres", "proxies", "shards-routing", "tags", "upgrading")
+"""Pages in docs/ that only lead to another page, because messages of earlier releases name them."""
 
 
 def setup(app: Sphinx) -> None:
@@ -45,7 +49,7 @@ def setup(app: Sphinx) -> None:
 
 def add_navigation(app: Sphinx, name: str, source: list[str]) -> None:
     """List the index's pages under their heading or bold label. The build fails for a page that the index lacks."""
-    if name in MOVED:
+    if name.removeprefix("docs/") in MOVED:
         source[0] = f"---\norphan: true\n---\n{source[0]}"
     if name in SUBPAGES:
         source[0] += format_toctree(":glob:", *SUBPAGES[name])

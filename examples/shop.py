@@ -1,6 +1,8 @@
-"""A shop that you use with curl: starts, messages, a request and an approval. docs/rest.md has the commands.
+"""A shop that you use with curl: starts, messages, a request and an approval.
 
 loom dev examples/shop.py
+
+docs/applications/rest.md has the commands.
 """
 
 import asyncio

@@ -1,4 +1,4 @@
-"""An order that waits for its invoice, for the tour of the services in docs/tour.md.
+"""An order that waits for its invoice, for the tour of the services in docs/operate/tour.md.
 
 loom dev examples/tour.py
 loom start order --id order-1

@@ -41,7 +41,7 @@ auth:
     groupScopes: {}
 
 # Webhooks by name, such as `payments: {provider: stripe, workflow: settle, secret: {existingSecret: stripe}}`. Each
-# opens `/v1/webhooks/NAME` for signed starts, as docs/webhooks.md describes, and takes the values of `webhookDefaults`.
+# opens `/v1/webhooks/NAME` for signed starts, as docs/applications/webhooks.md describes, and takes the values of `webhookDefaults`.
 # @schema {propertyNames: {pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,149}$"}}
 webhooks: {}
 
@@ -64,7 +64,7 @@ webhookDefaults:
     key: secret
 
 # Name of a further shard, as in `loom shard split --to`. Leave it empty for the first one. The shard's topics get this
-# name after `kafka.topicPrefix`. docs/shards.md lists the other values that it needs.
+# name after `kafka.topicPrefix`. docs/operate/shards.md lists the other values that it needs.
 # @schema {not: {const: main}}
 shard: ""
 
@@ -426,7 +426,7 @@ defaults:
   sidecars: []
 
 # The services. Each section takes the values of `defaults`, and the service's own `settings`: variables such as
-# `LOOM_SWEEP_MS: 2000`, which docs/settings.md lists.
+# `LOOM_SWEEP_MS: 2000`, which docs/reference/settings.md lists.
 components:
   # The REST API, which decides every write.
   event-store:

@@ -4,7 +4,7 @@ import re
 import subprocess
 import sys
 
-from tests.fixtures.documents import list_blocks
+from tests.fixtures.documents import list_blocks, list_pages
 from tests.fixtures.paths import ROOT
 
 EACH_IN_A_FORK = """
@@ -20,7 +20,7 @@ for names in sys.argv[1:]:
 
 def test_import_of_loom_is_enough_for_the_names_in_the_manual():
     """Each module is tried without those that another one imports."""
-    pages = [ROOT / "README.md", *ROOT.glob("docs/*.md"), *ROOT.glob("docs/reference/*.md")]
+    pages = [ROOT / "README.md", *list_pages()]
     blocks = [block for page in pages for block in list_blocks(page)]
     code = re.sub(r"""(?m)^\s*(from|import) .*|".*"|#.*""", "", "".join(blocks))
     by_module = {}

@@ -1,4 +1,4 @@
-"""`make drill NAME=agents`: the agents of docs/agents.md survive crashes and replay alike under ten hash seeds.
+"""`make drill NAME=agents`: the agents of docs/agents/agents.md survive crashes and replay alike under ten hash seeds.
 
 They are not part of `make test`, because the frameworks bring dozens of packages, and each process needs seconds to
 import them.
@@ -479,8 +479,8 @@ async def test_the_recipe_for_mcp_lets_a_model_ask_again(env):
     """All calls of the tool share one execution, which needs two looks that are a minute apart."""
     exports = AsyncMock(**{"find_link.side_effect": [None, "link"]})
     names = {"loom": loom, "client": env.client, "exports": exports}
-    await run_section("docs/recipes.md", "Polling an API", names)
-    await run_section("docs/reference/recipes.md", "A workflow as an MCP tool", names)
+    await run_section("docs/workflows/recipes.md", "Polling an API", names)
+    await run_section("docs/special-cases/recipes.md", "A workflow as an MCP tool", names)
     env.work(names["await_export"])
 
     async with mcp.Client(names["server"]) as model:

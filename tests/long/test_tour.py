@@ -1,4 +1,4 @@
-"""The stack of `make up` with Jaeger and a worker: idle at first, and then with the commands of docs/tour.md."""
+"""The stack of `make up` with Jaeger and a worker: idle at first, then with the commands of docs/operate/tour.md."""
 
 import os
 import re
@@ -16,7 +16,7 @@ from tests.fixtures.paths import ROOT
 from tests.fixtures.waiting import until
 from tools.stack_keeper import read_state
 
-SETUP, *BLOCKS = re.findall(r"^```shell\n(.*?)^```", (ROOT / "docs/tour.md").read_text("utf-8"), re.M | re.S)
+SETUP, *BLOCKS = re.findall(r"^```shell\n(.*?)^```", (ROOT / "docs/operate/tour.md").read_text("utf-8"), re.M | re.S)
 TOUR_S = 240
 
 

@@ -8,7 +8,7 @@ from collections.abc import Iterator, Mapping, Set
 
 from tests.repo.tree import list_files, read_texts
 
-TABLES = ("docs/invariants.md", "docs/traps.md")
+TABLES = ("docs/internals/invariants.md", "docs/internals/traps.md")
 LISTS = {
     "law": "shared/sdk/src/loom/kernel/__init__.py",
     "loop rule": "shared/sdk/src/loom/worker/__init__.py",

@@ -1,4 +1,4 @@
-"""docs/invariants.md lists the tests and cases that check each invariant."""
+"""docs/internals/invariants.md lists the tests and cases that check each invariant."""
 
 from __future__ import annotations
 

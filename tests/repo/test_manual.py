@@ -1,18 +1,84 @@
-"""The manual's limits are true."""
+"""The manual's limits are true, and messages name pages that exist."""
 
 import re
 
 from loom.kernel.model.store_limits import Limits
 from tests.fixtures.paths import ROOT
+from tests.repo.tree import read_texts
 
 DOCS = ROOT / "docs"
 SHIFTS = {"": 0, "KiB": 10, "MiB": 20}
 
+NAMED_BY_RELEASES = (
+    "docs/access.md",
+    "docs/alerts.md",
+    "docs/asyncapi.yaml",
+    "docs/failover.md",
+    "docs/kafka.md",
+    "docs/openapi.json",
+    "docs/operating.md#behind-a-proxy",
+    "docs/postgres.md#long-snapshots",
+    "docs/proxies.md",
+    "docs/shards-routing.md",
+    "docs/tags.md#find-a-child-by-a-tag",
+    "docs/upgrading.md",
+)
+"""Places that installations of earlier releases print or link to. Their operators read today's manual to upgrade."""
+
 
 def test_the_page_of_limits_has_the_defaults():
     """Each row with a setting is compared."""
-    rows = re.findall(r"\| ([\d,]+) ?(\w*) \| `LOOM_LIMITS_(\w+)`", page := (DOCS / "limits.md").read_text("utf-8"))
+    rows = re.findall(
+        r"\| ([\d,]+) ?(\w*) \| `LOOM_LIMITS_(\w+)`", page := (DOCS / "reference/limits.md").read_text("utf-8")
+    )
     shown = {name.lower(): int(number.replace(",", "")) << SHIFTS[unit] for number, unit, name in rows}
 
     assert len(shown) == page.count("LOOM_LIMITS_")
     assert shown == {name: getattr(Limits(), name) for name in shown}
+
+
+def list_places(text):
+    """Return the files of the manual that a text names by their path, each with its anchor."""
+    return re.findall(r"(?<![\w/])docs/[\w/-]+\.\w+(?:#[\w-]+)?", text)
+
+
+def has_place(place):
+    """Return whether the file exists, and has a heading for the anchor."""
+    path, _, anchor = place.partition("#")
+    if not (ROOT / path).is_file():
+        return False
+    headings = re.findall(r"^#+ (.*)", (ROOT / path).read_text("utf-8"), re.MULTILINE)
+    return not anchor or anchor in [re.sub(r"[^\w -]", "", each).lower().replace(" ", "-") for each in headings]
+
+
+def list_named_places():
+    """Return each place that a message, a comment, a chart or a tool names, with the file that names it."""
+    texts = [(path, text) for path, text in read_texts() if not path.startswith("tests/") and not path.endswith(".md")]
+    return [(path, place) for path, text in texts for place in list_places(text)]
+
+
+def test_each_page_that_a_message_names_exists():
+    """`make docs` only follows the links of pages."""
+    named = list_named_places()
+
+    assert any(path.endswith("doctor/checks/proxy.py") for path, _ in named)
+    assert [(path, place) for path, place in named if not has_place(place)] == []
+
+
+def test_no_message_names_a_page_that_has_moved():
+    """The old path only leads to the new one."""
+    moved = {f"docs/{page.name}" for page in DOCS.glob("*.md")} - {"docs/index.md", "docs/alerts.md"}
+
+    assert [(path, place) for path, place in list_named_places() if place.partition("#")[0] in moved] == []
+
+
+def test_each_page_that_an_earlier_release_names_exists():
+    """If you move such a page, leave a page that links to the new one."""
+    assert [place for place in NAMED_BY_RELEASES if not has_place(place)] == []
+
+
+def test_a_missing_page_or_heading_is_detected():
+    """A full stop after the path ends the sentence."""
+    places = list_places("see docs/index.md#background-jobs. Or docs/index.md#nothing, or docs/jobs/nothing.md.")
+
+    assert [has_place(place) for place in places] == [True, False, False]

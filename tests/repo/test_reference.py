@@ -7,6 +7,7 @@ import pytest
 
 import loom
 from tests.compatibility.surface.python import INTERNAL, list_members
+from tests.fixtures.documents import list_pages
 from tests.fixtures.paths import ROOT
 from tools.generate.reference import api
 from tools.generate.reference.pages import PAGES
@@ -52,7 +53,7 @@ def test_api_reference_has_every_public_name_and_member():
 
 def test_the_manual_teaches_each_public_method_of_the_context():
     """A method that only the worker calls belongs in INTERNAL, or the next release would have to keep it."""
-    manual = "".join(page.read_text("utf-8") for page in (ROOT / "docs").glob("*.md"))
+    manual = "".join(page.read_text("utf-8") for page in list_pages() if page.parent.name != "special-cases")
     methods = re.findall(r"^### Context\.(\w+)", read_entries()["loom.Context"], flags=re.MULTILINE)
 
     assert [name for name in methods if f"ctx.{name}" not in manual] == ["await_child"]  # it is `await handle`

@@ -32,7 +32,7 @@ def test_each_quoted_message_is_in_the_source():
     """Operators search the page for what they see, so a reworded message must be reworded there, too."""
     files = read_texts(".py", ".sql", ".tpl", ".yaml")
     sources = [join_strings(path, text) for path, text in files if path.startswith(("shared/", "services/", "charts/"))]
-    quotes = list_quotes((ROOT / "docs/troubleshooting.md").read_text(encoding="utf-8"))
+    quotes = list_quotes((ROOT / "docs/operate/troubleshooting.md").read_text(encoding="utf-8"))
 
     assert quotes
     assert find_missing(quotes, sources) == []

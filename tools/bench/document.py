@@ -11,8 +11,8 @@ from importlib.metadata import version
 from tests.fixtures.paths import ROOT
 from tools.bench.peers.machine import count_busy_cores, describe_cpu
 
-BENCHMARKS = ROOT / "docs" / "benchmarks.md"
-SIZING = ROOT / "docs" / "sizing.md"
+BENCHMARKS = ROOT / "docs" / "choose" / "benchmarks.md"
+SIZING = ROOT / "docs" / "operate" / "sizing.md"
 QUIET_CORES = 0.3
 QUIET_S, QUIET_WAIT_S = 3, 180
 

@@ -1,4 +1,4 @@
-"""The two ratios of `make bench` that show what the fence costs. A quiet run writes them into docs/benchmarks.md."""
+"""The two ratios of `make bench` that show what the fence costs. A quiet run updates docs/choose/benchmarks.md."""
 
 from __future__ import annotations
 

@@ -1,7 +1,7 @@
 """Workflows of three steps with 1, 2 and 4 processes of the event store on this machine.
 
 Each event store has a worker and a client of its own. All share one Postgres and one Kafka broker. A quiet run writes
-its tables into docs/sizing.md, with the size of a cluster that follows from them.
+its tables into docs/operate/sizing.md, with the size of a cluster that follows from them.
 """
 
 from __future__ import annotations

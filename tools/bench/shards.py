@@ -2,7 +2,7 @@
 
 Each shard has a Postgres server, services, a namespace, a worker and a client. All share one Kafka broker. Processes
 that share cores make each other dearer, so the shards run beside as many installations that were never split.
-docs/sizing.md explains the columns of the printed table.
+docs/operate/sizing.md explains the columns of the printed table.
 """
 
 from __future__ import annotations

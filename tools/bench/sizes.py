@@ -67,7 +67,7 @@ def compute_size(rate: int, row: Row, messages: Messages) -> list[int]:
 
 
 def format_sections(rows: Sequence[Row], messages: Messages) -> dict[str, str]:
-    """Return the sections of docs/sizing.md. The first row is that of one event store."""
+    """Return the sections of docs/operate/sizing.md. The first row is that of one event store."""
     return {"replicas": f"{format_rows(rows)}\n\n{describe_run()}", "sizes": format_sizes(rows[0], messages)}
 
 
@@ -78,7 +78,7 @@ def format_sizes(row: Row, messages: Messages) -> str:
 
 
 def format_rows(rows: Sequence[Row]) -> str:
-    """Return the table of results, as multiples of the first row. docs/benchmarks.md has the absolute figures."""
+    """Return the results, as multiples of the first row. docs/choose/benchmarks.md has the absolute figures."""
     heads = ("event stores", "rate", "CPU time of the services", "CPU time of all processes", "busiest")
     return format_table(heads, (_format_row(row, rows[0]) for row in rows))
 

@@ -1,4 +1,4 @@
-"""Lists the tests and cases that cite each invariant. `make invariants` writes them into docs/invariants.md."""
+"""Lists the tests and cases that cite each invariant. `make invariants` updates docs/internals/invariants.md."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from collections.abc import Iterable, Mapping
 
 from tests.fixtures.paths import ROOT
 
-DOCUMENT = ROOT / "docs" / "invariants.md"
+DOCUMENT = ROOT / "docs" / "internals" / "invariants.md"
 CONFORMANCE = "shared/conformance/src/loom_conformance/"
 
 _ROW = re.compile(r"^\| (I\d+) \| (.*) \| ?([^|]*) \|$")

@@ -246,7 +246,7 @@ def test_old_spellings_are_hidden():
 def test_upgrade_page_lists_every_old_spelling():
     """Its table equals those of the module."""
     page = (
-        (ROOT / "docs" / "upgrading-early-releases.md")
+        (ROOT / "docs" / "reference" / "upgrading-early-releases.md")
         .read_text("utf-8")
         .partition("### Old spellings")[2]
         .partition("\n#")[0]

@@ -11,6 +11,8 @@ import shutil
 from collections import defaultdict
 from pathlib import Path
 
+from tests.fixtures.documents import list_pages
+
 CHOSEN = {
     "sdk/**/test_examples.py": "_example_(?!is_tested)|shop_prices",
     "sdk/**/test_documents.py": "",
@@ -47,10 +49,7 @@ CHOSEN = {
 def keep_manual(tree: Path, folder: Path) -> None:
     """Copy manual, examples and the chosen tests from the tree of a release."""
     shutil.copytree(tree / "examples", folder / "examples", ignore=shutil.ignore_patterns("__pycache__"))
-    texts = {
-        path: path.read_text("utf-8")
-        for path in (tree / "README.md", *tree.glob("docs/*.md"), *tree.glob("docs/reference/*.md"))
-    }
+    texts = {path: path.read_text("utf-8") for path in (tree / "README.md", *list_pages(tree))}
     excerpts = _Excerpts(tree)
     excerpts.need_import("tests.fixtures.postgres", "running_postgres")  # for the fixtures of running.py
     excerpts.need_import("tests.fixtures.cli.shell", "Shell")

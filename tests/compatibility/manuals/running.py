@@ -64,7 +64,7 @@ def unpack_manual(record: Path, folder: Path) -> None:
     (folder / "pytest.ini").write_text(_SETTINGS)
     (folder / "conftest.py").write_text(_FIXTURES)
     _replace(folder.glob("tests/**/*.py"), EDITS)
-    _replace(folder.glob("docs/*.md"), CORRECTIONS)
+    _replace(folder.glob("docs/**/*.md"), CORRECTIONS)
 
 
 def _replace(paths: Iterable[Path], changes: dict[str, str]) -> None:

@@ -121,7 +121,7 @@ def read_python() -> Facts:
 
 
 def list_named() -> Iterator[tuple[ModuleType, Iterable[str]]]:
-    """Yield each public module with its public names, apart from the calls. docs/api.md is generated from them."""
+    """Yield each public module with its public names, apart from the calls. docs/api is generated from them."""
     yield from ((module, module.__all__) for module in map(import_module, EXPORTING))
     yield from ((_import_without_framework(name), names) for name, names in NAMED.items())
     errors = import_module("loom.errors")

@@ -90,7 +90,7 @@ async def test_migrate_refuses_an_empty_url_file_unless_it_gets_a_url(tmp_path, 
 
 async def test_jobs_of_the_last_release_are_upgraded_as_the_manual_says(postgres, monkeypatch):
     """LOOM_URL is their only setting. Here it is the application's URL for SQLAlchemy."""
-    (block,) = list_blocks("docs/upgrading.md", "Jobs and the library on Postgres", "shell")
+    (block,) = list_blocks("docs/operate/upgrading.md", "Jobs and the library on Postgres", "shell")
     commands = [shlex.split(line, comments=True)[1:] for line in block.splitlines() if line.startswith("loom ")]
     printed = io.StringIO()
 

@@ -40,7 +40,7 @@ async def problem_at(url):
 
 def append_authority(folder):
     """Run the manual's commands for `our-ca.pem`, and return the value of SSL_CERT_FILE."""
-    section = (ROOT / "docs/operating.md").read_text().partition("### A private authority")[2]
+    section = (ROOT / "docs/operate/operating.md").read_text().partition("### A private authority")[2]
     script = section.split("```")[1].removeprefix("shell") + "printenv SSL_CERT_FILE"
     return subprocess.check_output(["sh", "-ec", script], cwd=folder, text=True).strip()
 

@@ -340,7 +340,7 @@ def test_openapi_json_is_up_to_date() -> None:
 
 def test_generated_tables_in_protocol_md_are_up_to_date() -> None:
     """`make openapi` writes the tables of errors, kinds and legality from the code into the docs."""
-    page = DOCS / "protocol.md"
+    page = DOCS / "reference/protocol.md"
 
     assert page.read_text("utf-8") == replace_sections(protocol.render_sections(), page)
 

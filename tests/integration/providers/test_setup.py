@@ -70,7 +70,7 @@ async def plain(secured):
 async def test_documented_setup_works_for_an_administrator_who_is_no_superuser(secured):
     """The statements are those of the page."""
     await secured.server.execute("CREATE ROLE administrator LOGIN CREATEROLE CREATEDB PASSWORD 'word'")
-    page = (ROOT / "docs" / "operating.md").read_text("utf-8")
+    page = (ROOT / "docs" / "operate" / "operating.md").read_text("utf-8")
     owner = secured.url("loom_owner", "owner password", "loom")
 
     statements = re.search(r"```sql(.*?);\s*```", page, re.DOTALL)[1].split(";")

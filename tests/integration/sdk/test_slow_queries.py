@@ -14,7 +14,7 @@ def test_the_step_of_the_manual_leaves_no_query_that_commits_later(postgres):
     """Each attempt ends in the database, and the policy retries that error."""
     url = postgres.database_url(asyncio.run(postgres.create_database()))
     names = {"loom": loom, "psycopg": psycopg, "DATABASE_URL": url}
-    (block,) = list_blocks("docs/reference/workers.md", "Slow queries")
+    (block,) = list_blocks("docs/special-cases/workers.md", "Slow queries")
     exec(block.replace("50s", "20ms"), names)
 
     @loom.workflow

@@ -825,7 +825,7 @@ async def test_prune_keeps_the_receipts_of_a_debounced_run(bank, monkeypatch):
 async def test_the_example_of_the_manual_runs_on_virtual_time(bank):
     """With a crash, and a pool that exists only after the import. Tests have the same keys, but their own receipts."""
     names = {"loom": loom}
-    exec(list_blocks("docs/transactions.md")[0], names)
+    exec(list_blocks("docs/workflows/transactions.md")[0], names)
     await bank.pool.execute("INSERT INTO accounts VALUES ('ada', 1300)")
 
     async def scenario():
@@ -840,7 +840,7 @@ async def test_the_example_of_the_manual_runs_on_virtual_time(bank):
 async def test_the_recipe_credits_once_despite_a_crash(bank):
     """The worker dies between the commit and the record of the result."""
     names = {"loom": loom}
-    exec(*list_blocks("docs/recipes.md", "Exactly-once writes"), names)
+    exec(*list_blocks("docs/workflows/recipes.md", "Exactly-once writes"), names)
     await bank.pool.execute("INSERT INTO accounts VALUES ('ada', 0)")
 
     async def scenario():
@@ -862,7 +862,7 @@ async def test_alembic_creates_the_same_table_and_never_drops_it(bank):
     printed, metadata = [await bank.pool.fetch(query) for query in catalogue], sqlalchemy.MetaData()
     await bank.pool.execute("DROP TABLE entries, accounts, loom_receipts")
     for _ in range(2):
-        exec(*list_blocks("docs/transactions.md", "Drivers"), {"loom": loom, "target_metadata": metadata})
+        exec(*list_blocks("docs/workflows/transactions.md", "Drivers"), {"loom": loom, "target_metadata": metadata})
 
     with bank.make_engine().begin() as connection:
         context = MigrationContext.configure(connection, opts={"compare_server_default": True})

@@ -97,7 +97,7 @@ def test_a_misspelt_variable_is_named_with_the_nearest_setting(name, meant):
 def test_variables_of_other_services_of_commands_and_of_kubernetes_are_accepted(cls):
     """Installations share one file of variables."""
     names = {name for service in SERVICES for name in list_variables(service)} | {"LOOM_LIMITS_FRUITLESS_CLAIMS"}
-    names |= {*re.findall(r"LOOM_[A-Z_]*[A-Z]\b", (DOCS / "cli.md").read_text("utf-8"))}
+    names |= {*re.findall(r"LOOM_[A-Z_]*[A-Z]\b", (DOCS / "reference/cli.md").read_text("utf-8"))}
     variables = {name + suffix: "1" for name in names for suffix in ("", "_FILE") if "_FILE_FILE" not in name + suffix}
     for service in ("LOOM", "LOOM_EVENT_STORE", "LOOM_TIMERS", "LOOM_RETENTION", "LOOM_DB", "LOOM_KAFKA_BOOTSTRAP"):
         links = ("SERVICE_HOST", "SERVICE_PORT", "SERVICE_PORT_HTTP", "PORT_7300_TCP", "PORT_7300_TCP_ADDR")

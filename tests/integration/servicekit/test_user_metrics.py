@@ -26,7 +26,7 @@ def send_many() -> None:
 @pytest.mark.parametrize(("has_folder", "mails"), [(False, 1), (True, 11)])
 def test_the_port_of_a_worker_serves_the_counter_of_the_manual(tmp_path, has_folder, mails):
     """Only the folder has the count of a process. Prometheus would reject a scrape with a repeated series."""
-    (block,) = list_blocks("docs/metrics.md", "Your own metrics")
+    (block,) = list_blocks("docs/operate/metrics.md", "Your own metrics")
     (tmp_path / "jobs.py").write_text(f"import loom, prometheus_client\n{block}{IN_A_PROCESS}")
     (tmp_path / "counts").mkdir()
     variables = {"PROMETHEUS_MULTIPROC_DIR": str(tmp_path / "counts")} if has_folder else {}

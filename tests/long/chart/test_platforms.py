@@ -24,7 +24,7 @@ from tests.long.chart.rendering import (
 )
 from tests.long.chart.traffic import is_allowed, labels_by_role
 
-BLOCKS = re.findall(r"```yaml\n(.*?)```", (ROOT / "docs/platforms.md").read_text(), re.DOTALL)
+BLOCKS = re.findall(r"```yaml\n(.*?)```", (ROOT / "docs/operate/platforms.md").read_text(), re.DOTALL)
 WORKER = ("--set-json", f"workers.orders={json.dumps(LEAST)}")
 SIDECAR = {"name": "proxy", "image": "proxy:1"}
 OWN = {

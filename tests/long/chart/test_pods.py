@@ -194,7 +194,7 @@ def test_a_migration_has_no_deadline_unless_the_values_change_it():
 
 @loom_scenarios
 def test_pods_have_enough_time_to_stop(values: Path) -> None:
-    """docs/operating.md: 40 s after SIGTERM, which comes after the sleep in which proxies forget the pod."""
+    """docs/operate/operating.md: 40 s after SIGTERM, which comes after the sleep in which proxies forget the pod."""
     for each in of_kind(render(LOOM, values), "Deployment"):
         if role_of(each["spec"]["template"]) not in SETTINGS:
             continue

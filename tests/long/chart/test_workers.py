@@ -30,7 +30,7 @@ def worker_of(objects):
 
 
 def test_a_worker_runs_its_target_and_has_time_to_drain():
-    """docs/production.md: the process ends within the drain limit plus 8 seconds."""
+    """docs/workflows/production.md: the process ends within the drain limit plus 8 seconds."""
     pod = worker_of(with_worker(queue="gpu", concurrency=3, drainSeconds=3_600_000, leaseSeconds=90))
     (container,) = pod["spec"]["containers"]
     parser = ArgumentParser()

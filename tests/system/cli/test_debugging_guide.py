@@ -1,4 +1,4 @@
-"""docs/debugging.md leads from a complaint to a regression test, with and without a codec."""
+"""docs/workflows/debugging.md leads from a complaint to a regression test, with and without a codec."""
 
 import re
 import shlex
@@ -10,7 +10,7 @@ from tests.fixtures.cli.processes import loom, loom_dev, run_worker
 from tests.fixtures.documents import list_blocks
 from tests.fixtures.sdk.user_tests import run_pytest
 
-PAGE = "docs/debugging.md"
+PAGE = "docs/workflows/debugging.md"
 CODEC = "import zlib\nclass Zip:\n    encode, decode = staticmethod(zlib.compress), staticmethod(zlib.decompress)"
 RETURN = "    return await charge("
 

@@ -1,4 +1,4 @@
-"""docs/recovery.md, docs/debts.md and docs/batches.md, typed against `loom dev`."""
+"""docs/workflows/recovery.md, docs/workflows/debts.md and docs/workers/batches.md, typed against `loom dev`."""
 
 import re
 import shlex
@@ -42,14 +42,14 @@ def type_page(name, tmp_path, code=None):
 
 def test_every_command_of_the_page_on_undos_prints_what_it_shows(tmp_path):
     """I76."""
-    with type_page("debts.md", tmp_path) as started:
+    with type_page("workflows/debts.md", tmp_path) as started:
         for run in ("ticket-1", "basket-1"):
             assert "found no debts" in loom("debts", run, cwd=tmp_path, LOOM_URL=started["url"]).stderr
 
 
 def test_every_command_of_the_page_on_reruns_prints_what_it_shows(tmp_path):
     """I67. The plan is applied twice, as after an interruption, and reruns nothing twice."""
-    with type_page("recovery.md", tmp_path) as started:
+    with type_page("workflows/recovery.md", tmp_path) as started:
         again = loom("rerun", "--apply", "fix.json", cwd=tmp_path, LOOM_URL=started["url"])
         old = loom("list", "--prefix", "order-19~", cwd=tmp_path, LOOM_URL=started["url"])
         audit = loom("audit", cwd=tmp_path, LOOM_URL=started["url"])
@@ -61,7 +61,7 @@ def test_every_command_of_the_page_on_batches_prints_what_it_shows(tmp_path):
     """The page quotes its example."""
     code = (DOCS.parent / "examples/pipeline.py").read_text()
 
-    with type_page("batches.md", tmp_path, code):
+    with type_page("workers/batches.md", tmp_path, code):
         assert len(list((tmp_path / "stored").iterdir())) == 200
 
-    assert re.findall(r"```python\n(.*?)```", (DOCS / "batches.md").read_text(), re.DOTALL)[0] in code
+    assert re.findall(r"```python\n(.*?)```", (DOCS / "workers/batches.md").read_text(), re.DOTALL)[0] in code

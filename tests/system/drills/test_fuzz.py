@@ -52,7 +52,7 @@ def test_fuzzing_has_a_successful_call_for_every_operation() -> None:
 
 def test_the_protocol_lists_the_rules_that_openapi_cannot_express() -> None:
     """Authors of clients need them, and can't find them anywhere else."""
-    protocol = (ROOT / "docs" / "protocol.md").read_text("utf-8")
+    protocol = (ROOT / "docs" / "reference" / "protocol.md").read_text("utf-8")
 
     assert [each.name for each in INEXPRESSIBLE_RULES if f"- {each.name}: {each.reason}\n" not in protocol] == []
 

@@ -87,7 +87,7 @@ async def test_the_commands_that_the_guide_runs_in_the_pod_of_postgres_restore_t
     """There, the owner is a superuser. `make drill NAME=cluster` runs them through kubectl."""
     (dump, heads), url = backup, server.database_url("loom", OWNER)
     await server.execute(f"ALTER ROLE {OWNER} SUPERUSER")
-    blocks = "".join(list_blocks("docs/kubernetes.md", "Restore a backup", "shell"))
+    blocks = "".join(list_blocks("docs/operate/kubernetes.md", "Restore a backup", "shell"))
     (script,) = re.findall(r"sh -ec '[^']*pg_restore[^']*' < loom.dump", blocks)
 
     await run_shell(script.replace("PGHOST=/tmp", "PGHOST=127.0.0.1"), dump, PGPORT=str(server.port))

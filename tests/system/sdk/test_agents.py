@@ -163,7 +163,7 @@ async def test_outside_a_workflow_an_agent_runs_as_usual():
 
 
 def test_the_program_in_the_documentation_runs():
-    """docs/agents.md, with a function in place of the model."""
+    """docs/agents/agents.md, with a function in place of the model."""
     model = make_model(("check_weather", {"city": "Rome"}), ("book_train", {"city": "Rome"}), ("pay", {"cents": 9}))
     travel = read_workflow("PydanticAI", '"openai:gpt-5.5"', model)
 
@@ -257,7 +257,7 @@ def test_an_agent_that_the_last_release_began_finishes_as_it_did_there(features)
 
 
 def test_a_tool_of_the_documentation_changes_deps():
-    """docs/agents.md: the stops survive a crash after each step."""
+    """docs/agents/agents.md: the stops survive a crash after each step."""
     model = make_model(("add_stop", {"city": "Rome"}), ("add_stop", {"city": "Oslo"}))
     plan = read_workflow("PydanticAI", '"openai:gpt-5.5"', model, name="plan")
 

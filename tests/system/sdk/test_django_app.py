@@ -251,7 +251,9 @@ def test_the_page_shows_the_files_of_the_example():
     """So the tests above cover the page."""
     code = "".join(path.read_text() for path in EXAMPLE.rglob("*.py"))
     blocks = [
-        block for section in ("Set up", "Use the client", "Test") for block in list_blocks("docs/django.md", section)
+        block
+        for section in ("Set up", "Use the client", "Test")
+        for block in list_blocks("docs/applications/django.md", section)
     ]
 
     assert len(blocks) == 5
@@ -262,7 +264,7 @@ def test_the_page_on_tasks_shows_the_files_of_their_project():
     """The drill `versions` runs that project, which needs a newer Python."""
     code = "".join(path.read_text() for path in django_tasks.PROJECT.rglob("*.py"))
     sections = ("Set up", "Retries, timeouts and processes", "Test")
-    blocks = [block for section in sections for block in list_blocks("docs/django-tasks.md", section)]
+    blocks = [block for section in sections for block in list_blocks("docs/jobs/django-tasks.md", section)]
 
     assert len(blocks) == 3
     assert [block for block in blocks if block.removeprefix("# settings.py\n") not in code] == []

@@ -93,7 +93,7 @@ run_virtually(main)
 
 def run_jobs(folder, section, processes, *, has_hook=True):
     """Run a job that fails, and then one that returns what it finds."""
-    (hook,) = list_blocks("docs/hooks.md", section)
+    (hook,) = list_blocks("docs/jobs/hooks.md", section)
     (folder / "shop.py").write_text(SETUPS[section] + (hook if has_hook else "") + JOBS)
     command = [sys.executable, "shop.py", str(processes)]
     return forking.run(command, cwd=folder, env=environ(), capture_output=True, text=True, timeout=PATIENCE_S)
@@ -118,7 +118,7 @@ def test_without_a_hook_the_next_job_finds_what_the_failed_job_has_left(tmp_path
 @pytest.mark.parametrize(("scope", "rows"), [("attempt", 1), ("thread", 0)])
 def test_the_end_of_an_async_job_leaves_the_session_of_another(tmp_path, scope, rows):
     """The second case is a negative control, with a session for each thread."""
-    (hook,) = list_blocks("docs/hooks.md", "SQLAlchemy")
+    (hook,) = list_blocks("docs/jobs/hooks.md", "SQLAlchemy")
     if scope == "thread":
         hook = hook.replace("ATTEMPT.get() or ", "")
     (tmp_path / "shop.py").write_text(SESSIONS + hook + NEIGHBOURS)

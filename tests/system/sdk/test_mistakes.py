@@ -171,8 +171,10 @@ def test_async_fixtures_work_and_a_warning_fails_no_test(tmp_path, words):
 
 
 def test_the_page_shows_the_real_reason(tmp_path):
-    """docs/mistakes.md is true."""
-    program, reason = re.findall(r"```\w+\n(.*?)\n```", (ROOT / "docs" / "mistakes.md").read_text(), re.DOTALL)[:2]
+    """docs/workflows/mistakes.md is true."""
+    program, reason = re.findall(
+        r"```\w+\n(.*?)\n```", (ROOT / "docs" / "workflows" / "mistakes.md").read_text(), re.DOTALL
+    )[:2]
     test = "local_loom.work(trial); await (await local_loom.client.start(trial, 'c')).result()"
     (tmp_path / "conftest.py").write_text(CONFTEST)
     (tmp_path / "trial.py").write_text(f"{program}\nasync def test(local_loom): {test}")

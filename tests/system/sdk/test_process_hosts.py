@@ -413,7 +413,7 @@ def test_a_program_without_the_option_imports_nothing_for_it(tmp_path):
 
 def test_the_guide_to_jobs_works(tmp_path, server):
     """Its files are written as the page has them. Its tests pass, and its application gets the result."""
-    for block in list_blocks("docs/jobs.md"):
+    for block in list_blocks("docs/jobs/jobs.md"):
         if named := re.match(r"# (\w+\.py)", block):
             with (tmp_path / named[1]).open("a") as file:
                 file.write(block)

@@ -1,4 +1,4 @@
-"""docs/one-at-a-time.md: its blocks run in their order, against `loom dev`."""
+"""docs/workflows/one-at-a-time.md: its blocks run in their order, against `loom dev`."""
 
 import re
 import sys
@@ -9,7 +9,7 @@ from tests.fixtures.cli.processes import PATIENCE_S, environ, loom_dev
 from tests.fixtures.documents import RUN, URL
 from tests.fixtures.paths import ROOT
 
-DOCUMENT = (ROOT / "docs" / "one-at-a-time.md").read_text("utf-8")
+DOCUMENT = (ROOT / "docs" / "workflows" / "one-at-a-time.md").read_text("utf-8")
 
 
 def read_blocks(language):

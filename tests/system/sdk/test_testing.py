@@ -27,7 +27,7 @@ from loom_cli.running import run as run_command
 from tests.fixtures.paths import ROOT
 from tests.fixtures.sdk.user_tests import run_pytest
 
-PAGE = ROOT / "docs" / "testing.md"
+PAGE = ROOT / "docs" / "workflows" / "testing.md"
 YEAR_S = 365 * 24 * 3600
 
 
@@ -75,7 +75,7 @@ def write_page(folder: Path) -> None:
 
 
 def test_every_python_block_of_the_page_runs(tmp_path: Path):
-    """docs/testing.md is true, also if pytest-asyncio runs all other async tests."""
+    """docs/workflows/testing.md is true, also if pytest-asyncio runs all other async tests."""
     write_page(tmp_path)
     sys.path.insert(0, str(tmp_path))
     try:
@@ -346,7 +346,7 @@ def test_a_crash_that_does_not_happen_fails_the_test(crash_at: int | str):
 
 
 class Compressed:
-    """A codec, as in docs/values.md."""
+    """A codec, as in docs/workflows/values.md."""
 
     def encode(self, data: bytes) -> bytes:
         return zlib.compress(data)

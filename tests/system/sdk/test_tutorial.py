@@ -1,4 +1,4 @@
-"""A reader follows docs/tutorial.md: each command prints what the page shows. Only the ports differ."""
+"""A reader follows docs/workflows/tutorial.md: each command prints what the page shows. Only the ports differ."""
 
 import os
 import re
@@ -14,7 +14,7 @@ from tests.fixtures.documents import list_blocks
 from tests.fixtures.paths import ROOT
 from tests.fixtures.postgres import await_port, free_port
 
-PAGE, EXAMPLE = "docs/tutorial.md", ROOT / "examples" / "tutorial"
+PAGE, EXAMPLE = "docs/workflows/tutorial.md", ROOT / "examples" / "tutorial"
 READS = ("curl $SHOP/orders/", "loom why", "loom needs")  # a reader is slower than the worker, so these may repeat
 
 

@@ -1,4 +1,4 @@
-"""docs/cli.md matches the commands. If it doesn't, run `make reference`."""
+"""docs/reference/cli.md matches the commands. If it doesn't, run `make reference`."""
 
 import re
 
@@ -48,7 +48,7 @@ def test_cli_md_lists_only_existing_commands() -> None:
 
 
 def test_cli_md_lists_the_exit_codes() -> None:
-    """The table in docs/cli.md equals the one in the code."""
+    """The table in docs/reference/cli.md equals the one in the code."""
     assert rows_of(section("Exit codes")) == [[f"{exit:d}", exit.meaning] for exit in Exit]
 
 

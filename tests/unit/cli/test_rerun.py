@@ -1,4 +1,4 @@
-"""`loom rerun`, where docs/recovery.md doesn't show it: mistakes, and plans that have become outdated."""
+"""`loom rerun`, where docs/workflows/recovery.md doesn't show it: mistakes, and plans that have become outdated."""
 
 import pytest
 

@@ -17,9 +17,10 @@ from tests.fixtures.paths import ROOT
 
 def test_blocks_of_the_workflows_document_run(capsys: Any) -> None:
     """With those on workers and production they are one program, whose worker and client use a store in memory."""
-    blocks = [block for page in ("workflows", "workers", "production") for block in list_blocks(f"docs/{page}.md")]
+    pages = ("docs/workflows/workflows.md", "docs/workers/workers.md", "docs/workflows/production.md")
+    blocks = [block for page in pages for block in list_blocks(page)]
     for section in ("Inner calls", "Slow queries", "Label functions", "Blocked steps", "A blocked worker"):
-        blocks += list_blocks("docs/reference/workers.md", section)
+        blocks += list_blocks("docs/special-cases/workers.md", section)
     names: dict[str, Any] = {
         "__file__": __file__,
         "__name__": "manual",
@@ -53,7 +54,7 @@ def test_blocks_of_the_workflows_document_run(capsys: Any) -> None:
 def test_blocks_of_the_routed_steps_document_run() -> None:
     """The second block is a test of the first."""
     module, names = ModuleType("pipeline"), {}
-    code, test = list_blocks("docs/routed-steps.md")
+    code, test = list_blocks("docs/workers/routed-steps.md")
     exec(code, vars(module))
 
     async def scenario() -> None:
@@ -97,7 +98,7 @@ def test_the_purchase_of_the_rules_only_keeps_the_money_for_a_shipment(scenario,
     """Whatever write its worker crashes at. Without a scenario, the wait for the shipment times out."""
     payments = Payments()
     names = {"payments": payments}
-    exec(*list_blocks("docs/rules.md"), names)
+    exec(*list_blocks("docs/workflows/rules.md"), names)
 
     report = explore(
         names["purchase"], "17", scenario=scenario, reset=payments.__init__, effects=lambda: len(payments.charges)
@@ -110,7 +111,7 @@ def test_the_purchase_of_the_rules_only_keeps_the_money_for_a_shipment(scenario,
 def test_the_step_with_a_heartbeat_of_the_page_on_workers_runs():
     """It saves a checkpoint after each epoch."""
     names = {"loom": loom}
-    exec("".join(list_blocks("docs/workers.md", "Heartbeats")), names)
+    exec("".join(list_blocks("docs/workers/workers.md", "Heartbeats")), names)
 
     @loom.workflow
     async def fit(ctx: loom.Context) -> int:
@@ -127,7 +128,7 @@ def test_the_step_with_a_heartbeat_of_the_page_on_workers_runs():
 def test_the_tokens_of_the_page_on_flow_control_space_their_steps():
     """The first call costs half of the minute's tokens."""
     names = {}
-    exec("".join(list_blocks("docs/flow-control.md")), names)
+    exec("".join(list_blocks("docs/workers/flow-control.md")), names)
 
     @loom.workflow
     async def chat(ctx: loom.Context) -> int:
@@ -147,7 +148,7 @@ def test_the_tokens_of_the_page_on_flow_control_space_their_steps():
 def test_the_rates_of_the_page_on_flow_control_space_their_steps():
     """Each shop has its own line."""
     names = {}
-    exec("".join(list_blocks("docs/flow-control.md")), names)
+    exec("".join(list_blocks("docs/workers/flow-control.md")), names)
 
     @loom.workflow
     async def update(ctx: loom.Context) -> int:
@@ -178,7 +179,9 @@ def test_virtual_time_begins_when_the_page_on_testing_says():
             env.work(look)
             return await (await env.client.start(look)).result()
 
-    assert f"time begins on {run_virtually(scenario)}." in (ROOT / "docs" / "testing.md").read_text("utf-8")
+    assert f"time begins on {run_virtually(scenario)}." in (ROOT / "docs" / "workflows" / "testing.md").read_text(
+        "utf-8"
+    )
 
 
 def test_the_order_that_opens_the_readme_is_refunded_after_a_cancel() -> None:
@@ -251,7 +254,7 @@ def test_blocks_of_the_tags_document_run() -> None:
     names: dict[str, Any] = {}
 
     async def scenario() -> None:
-        for block in list_blocks("docs/tags.md"):
+        for block in list_blocks("docs/applications/tags.md"):
             await run_block(block, names)
         async with Loom() as env:
             for customer in "78":

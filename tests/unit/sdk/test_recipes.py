@@ -11,8 +11,8 @@ from loom.worker.registry import Workflow
 from tests.fixtures.documents import run_section
 from tests.fixtures.sdk.virtually import virtually
 
-PAGE = "docs/recipes.md"
-MORE = "docs/reference/recipes.md"
+PAGE = "docs/workflows/recipes.md"
+MORE = "docs/special-cases/recipes.md"
 HOUR = 3600
 
 

@@ -33,14 +33,14 @@ def rows_of(page: str, section: str) -> list[list[str]]:
 
 def test_every_exit_code_of_migrate_is_documented() -> None:
     """Scripts rely on the exit codes."""
-    documented = {int(cells[0]) for cells in rows_of("postgres.md", "What migrate does")}
+    documented = {int(cells[0]) for cells in rows_of("operate/postgres.md", "What migrate does")}
 
     assert documented == {0, 2, *(fault.exit_code for fault in MigrationFault.__subclasses__())}
 
 
 def list_documented(section: str, service: str) -> dict[str, str]:
     """Return the variables of a service in a section of the settings, with their defaults. An unset one is empty."""
-    rows = [cells for cells in rows_of("settings.md", section) if cells[2] == "all" or service in cells[2]]
+    rows = [cells for cells in rows_of("reference/settings.md", section) if cells[2] == "all" or service in cells[2]]
     own = {name: re.search(rf"([^` ]+)`? \({service}\)", default) for name, default, *_ in rows}
     return {name: (own[name][1] if own[name] else default).removeprefix("none") for name, default, *_ in rows}
 
@@ -73,7 +73,7 @@ def test_every_setting_of_metrics_is_documented_with_its_default() -> None:
 
 def test_every_metric_is_documented_as_the_catalogue_defines_it() -> None:
     """Name, kind, labels, exporting services and help text."""
-    assert rows_of("metrics.md", "All metrics") == [row_of(metric) for metric in CATALOGUE]
+    assert rows_of("operate/metrics.md", "All metrics") == [row_of(metric) for metric in CATALOGUE]
 
 
 def row_of(metric: Metric) -> list[str]:
@@ -86,7 +86,9 @@ def row_of(metric: Metric) -> list[str]:
 def test_every_metric_recommended_for_alerts_exists() -> None:
     """An alert on a metric that no service exports never fires."""
     watched = set(
-        re.findall(r"\bloom_[a-z_]+_(?:seconds|total|lag)\b", read_page("kafka.md") + read_page("metrics.md"))
+        re.findall(
+            r"\bloom_[a-z_]+_(?:seconds|total|lag)\b", read_page("operate/kafka.md") + read_page("operate/metrics.md")
+        )
     )
 
     assert watched
@@ -95,7 +97,7 @@ def test_every_metric_recommended_for_alerts_exists() -> None:
 
 def test_documented_role_settings_are_those_that_migrate_sets() -> None:
     """H25: operators compare the table with the server's settings."""
-    rows = rows_of("reference/postgres.md", "Isolation, and the role's settings")
+    rows = rows_of("special-cases/postgres.md", "Isolation, and the role's settings")
     documented = {cells[0]: cells[1] for cells in rows}
 
     assert documented == ROLE_SETTINGS

@@ -67,7 +67,7 @@ def test_only_a_certain_refusal_counts_as_one(kind, status, code, is_repeated, o
 
 def test_the_manual_has_the_bounds_of_the_scenes():
     """Scenes with the same bounds may share a row."""
-    section = (ROOT / "docs/operating.md").read_text("utf-8").split("## Silent hosts")[1].split("\n## ")[0]
+    section = (ROOT / "docs/operate/operating.md").read_text("utf-8").split("## Silent hosts")[1].split("\n## ")[0]
     rows = re.findall(r"(\d+) \| (?:The fault's length \+ )?(\d+) \|$", section, re.MULTILINE)
 
     assert {(int(a), int(b)) for a, b in rows} == {(each.standstill_s, each.order_s) for each in SCENES.values()}

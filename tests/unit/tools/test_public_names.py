@@ -1,4 +1,4 @@
-"""The lists of public names, from which the surface and docs/api.md come, have all that a program can reach."""
+"""The lists of public names, from which the surface and docs/api come, have all that a program can reach."""
 
 from __future__ import annotations
 
@@ -11,6 +11,7 @@ from collections.abc import Iterator
 import pytest
 
 from tests.compatibility.surface import python
+from tests.fixtures.documents import list_pages
 from tests.fixtures.paths import ROOT
 from tools.generate.reference.sources import list_own_bases
 
@@ -77,7 +78,7 @@ def test_every_listed_name_exists() -> None:
 
 def test_the_manual_and_the_examples_only_import_public_names() -> None:
     """Programs copy their imports."""
-    files = [ROOT / "README.md", *ROOT.glob("docs/*.md"), *ROOT.glob("examples/**/*.py")]
+    files = [ROOT / "README.md", *list_pages(), *ROOT.glob("examples/**/*.py")]
     lines = re.findall(r"^\s*from (loom[\w.]*) import ([\w, ]+)", "\n".join(f.read_text("utf-8") for f in files), re.M)
     imported = {f"{module}.{name.split()[0]}" for module, names in lines for name in names.split(",")}
 

@@ -30,7 +30,7 @@ from tools.bench.targets.floors import Target
 from tools.bench.targets.measurements import Bench
 from tools.bench.targets.report import format_targets
 
-SETTINGS = {**DURABLE, "wal_compression": "lz4", "max_wal_size": "8GB"}  # as docs/postgres.md recommends
+SETTINGS = {**DURABLE, "wal_compression": "lz4", "max_wal_size": "8GB"}  # as docs/operate/postgres.md recommends
 SHARE = 100
 FEW = 2_000
 RARE = 4  # the small store has enough rare executions for such a page, so both stores return as many rows

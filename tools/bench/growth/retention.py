@@ -182,7 +182,7 @@ def measure_steady(bench: Bench, loom: Installation, seconds: float) -> str:
 
 
 def format_sections(bench: Bench) -> dict[str, str]:
-    """Return the section of docs/sizing.md."""
+    """Return the section of docs/operate/sizing.md."""
     return {"disks": f"{format_disks(bench)}\n\n{describe_run()}"}
 
 
@@ -218,7 +218,7 @@ def _median(bench: Bench, name: str) -> float:
 def main(*, rounds: int, seconds: float, is_full: bool, with_steady: bool) -> None:
     """Measure, and print the tables. `seconds`: how long workflows run before a sweep.
 
-    `is_full`: the run has the default size, so it writes its table of disks into docs/sizing.md. That table
+    `is_full`: the run has the default size, so it writes its table of disks into docs/operate/sizing.md. That table
     doesn't need the steady load.
     """
     writes = is_full and wait_until_quiet()

@@ -3,7 +3,7 @@
     make bench NAME=jobs ARGS="--only postgres celery --rounds 1"
 
 The turns, the marks and the closed network are those of `tools.bench.peers`. A quiet run of all systems writes its own
-section of docs/benchmarks.md. If a system fails, the run ends and writes nothing.
+section of docs/choose/benchmarks.md. If a system fails, the run ends and writes nothing.
 """
 
 from __future__ import annotations
@@ -56,7 +56,7 @@ def main(options: argparse.Namespace) -> None:
     if writes and wait_until_quiet(QUIET_WAIT_S):
         write_sections({"jobs": section}, BENCHMARKS)
         write_sections({"jobs": format_headline(results)}, README)
-        print("wrote the section to docs/benchmarks.md, and its headline to README.md", file=sys.stderr)
+        print("wrote the section to docs/choose/benchmarks.md, and its headline to README.md", file=sys.stderr)
 
 
 if __name__ == "__main__":

@@ -1,4 +1,4 @@
-"""The section of docs/benchmarks.md about jobs. It has its own facts, because it comes from a run of its own."""
+"""The section of docs/choose/benchmarks.md about jobs. It has its own facts, because it comes from a run of its own."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Writes results to docs/benchmarks.json, and from there into the tables and plots of docs/benchmarks.md.
+"""Writes results to docs/benchmarks.json, and from there into the tables and plots of docs/choose/benchmarks.md.
 
 The README gets the page's headline, if it has a section for that.
 `python -m tools.bench.peers.document` writes the tables and plots again, without a run.
@@ -20,7 +20,8 @@ from tools.bench.peers.results import Results
 from tools.bench.peers.tables import format_facts, format_latencies, format_shapes
 from tools.generate.sections import write_sections
 
-KEPT = BENCHMARKS.with_suffix(".json")
+KEPT = ROOT / "docs" / "benchmarks.json"
+IMAGES = ROOT / "docs" / "images"
 README = ROOT / "README.md"
 PLOTS = {"rates": draw_rates, "costs": draw_costs, "latencies": draw_latencies}
 _RESULTS = TypeAdapter(Results)
@@ -32,7 +33,7 @@ def keep(results: Results) -> None:
     update_document()
 
 
-def update_document(page: Path = BENCHMARKS, readme: Path = README) -> None:
+def update_document(page: Path = BENCHMARKS, readme: Path = README, images: Path = IMAGES) -> None:
     """Write the tables and plots of the results that were kept."""
     results = _RESULTS.validate_json(KEPT.read_bytes())
     sections = format_sections(results)
@@ -40,7 +41,7 @@ def update_document(page: Path = BENCHMARKS, readme: Path = README) -> None:
     if "<!-- generated: headline -->" in readme.read_text():
         write_sections({"headline": sections["headline"]}, readme)
     for name, draw in PLOTS.items():
-        (page.parent / "images" / f"benchmarks-{name}.svg").write_text(draw(results))
+        (images / f"benchmarks-{name}.svg").write_text(draw(results))
 
 
 def format_sections(results: Results) -> dict[str, str]:

@@ -29,7 +29,7 @@ from tools.drills.access.identity import ISSUER, jwks, token
 from tools.drills.access.people import expect
 from tools.drills.findings import Claim
 
-MANUAL = "docs/access.md"
+MANUAL = "docs/operate/access.md"
 GROUPS = {"ada": ["finance"], "bob": ["finance"], "eve": ["support"]}
 
 

@@ -59,7 +59,7 @@ def run_life(namespace: Namespace, images: Mapping[str, str], folder: Path) -> N
 
 
 def run_guide(namespace: Namespace, images: Mapping[str, str], folder: Path) -> None:
-    """Follow docs/kubernetes.md."""
+    """Follow docs/operate/kubernetes.md."""
     count = follow_guide(namespace, images, folder)
     say(f"ran all {count} blocks of commands of the guide, from an installation to a restore")
 

@@ -1,4 +1,4 @@
-"""The commands that docs/kubernetes.md gives, run exactly as documented: from installation to restore."""
+"""The commands that docs/operate/kubernetes.md gives, run exactly as documented: from installation to restore."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from tools.drills.cluster.images import values_of
 from tools.drills.cluster.kubernetes import Namespace, Unexpected
 from tools.generate.chart_docs import CHARTS
 
-GUIDE = CHARTS.parent / "docs" / "kubernetes.md"
+GUIDE = CHARTS.parent / "docs" / "operate" / "kubernetes.md"
 STAYING = ("kubectl port-forward", "loom run")  # these run in the foreground, and are ready once they print something
 
 

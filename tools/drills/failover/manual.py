@@ -1,4 +1,4 @@
-"""The commands of the restore in docs/failover.md, run as they are written, but for a database of any name."""
+"""The commands of the restore in docs/operate/failover.md, run as they are written, but for a database of any name."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from loom_cli.running import run
 from tests.fixtures.paths import ROOT
 from tests.fixtures.postgres import Postgres, locate
 
-_SECTION = (ROOT / "docs/failover.md").read_text("utf-8").partition("\n## Restore\n")[2]
+_SECTION = (ROOT / "docs/operate/failover.md").read_text("utf-8").partition("\n## Restore\n")[2]
 RESTORE, MIGRATE, FINISH, DROP = map(dedent, re.findall(r"```shell\n(.*?)```", _SECTION, re.DOTALL))
 
 

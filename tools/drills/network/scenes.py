@@ -1,4 +1,4 @@
-"""The faults of the drill, and the seconds that each may cost. docs/operating.md has the same bounds for operators."""
+"""The faults of the drill, and the seconds that each may cost. docs/operate/operating.md has the same bounds."""
 
 from __future__ import annotations
 

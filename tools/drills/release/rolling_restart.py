@@ -1,4 +1,4 @@
-"""The applications of docs/embedded.md under gunicorn, whose four processes are all replaced while orders are open."""
+"""The programs of docs/applications/embedded.md under gunicorn, whose four processes are replaced amid open orders."""
 
 from __future__ import annotations
 
@@ -111,7 +111,9 @@ def _write_django(folder: Path) -> list[str]:
 
 
 def _read_manual(section: str) -> list[str]:
-    return [block.replace("[order]", "[order, shipment]") for block in list_blocks("docs/embedded.md", section)]
+    return [
+        block.replace("[order]", "[order, shipment]") for block in list_blocks("docs/applications/embedded.md", section)
+    ]
 
 
 FRAMEWORKS: dict[str, Callable[[Path], list[str]]] = {"FastAPI": _write_fastapi, "Django": _write_django}

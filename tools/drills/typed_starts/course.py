@@ -18,7 +18,12 @@ from tests.fixtures.waiting import until
 from tools.drills.findings import Findings
 from tools.drills.typed_starts.workflows import ALL
 
-MANUAL = (ROOT / "docs" / "rest.md").read_text("utf-8").partition("## Generate a client")[2].replace("\\\n", "")
+MANUAL = (
+    (ROOT / "docs" / "applications" / "rest.md")
+    .read_text("utf-8")
+    .partition("## Generate a client")[2]
+    .replace("\\\n", "")
+)
 NPM = "npm install --prefix . --no-audit --no-fund"
 REDOCLY = "REDOCLY_TELEMETRY=off REDOCLY_SUPPRESS_UPDATE_NOTICE=true npx redocly lint --format summary"
 COMMAND_S = 900

@@ -1,4 +1,4 @@
-"""The generated sections of docs/cli.md, from the help of the commands."""
+"""The generated sections of docs/reference/cli.md, from the help of the commands."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from loom_cli.menu import MENU
 from tests.fixtures.paths import ROOT
 from tools.generate.sections import format_table
 
-PAGE = ROOT / "docs" / "cli.md"
+PAGE = ROOT / "docs" / "reference" / "cli.md"
 EVERYWHERE = {"url", "namespace", "json", "env_file", "help"}  # the page explains these flags once, at the top
 
 _CODE_OR_FLAG = re.compile(r"`[^`]*`|(?<![\w-])(--[a-z][a-z-]*)")

@@ -1,4 +1,4 @@
-"""The table of docs/metrics.md, from the catalogue in `loom.metrics`."""
+"""The table of docs/operate/metrics.md, from the catalogue in `loom.metrics`."""
 
 from __future__ import annotations
 

@@ -12,7 +12,7 @@ from tools.generate.reference import api, commands, metrics, protocol, settings
 PAGES: dict[Path, Callable[[], Mapping[str, str]]] = {
     **{ROOT / "docs" / "api" / f"{name}.md": partial(api.render_page, name) for name in api.SECTIONS},
     commands.PAGE: commands.render_sections,
-    ROOT / "docs" / "settings.md": settings.render_sections,
-    ROOT / "docs" / "metrics.md": metrics.render_sections,
-    ROOT / "docs" / "protocol.md": protocol.render_sections,
+    ROOT / "docs" / "reference" / "settings.md": settings.render_sections,
+    ROOT / "docs" / "operate" / "metrics.md": metrics.render_sections,
+    ROOT / "docs" / "reference" / "protocol.md": protocol.render_sections,
 }

@@ -1,4 +1,4 @@
-"""The tables of docs/protocol.md, from the tables that the code uses."""
+"""The tables of docs/reference/protocol.md, from the tables that the code uses."""
 
 from __future__ import annotations
 

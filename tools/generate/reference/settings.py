@@ -1,4 +1,4 @@
-"""The tables of docs/settings.md, from the services' classes of settings.
+"""The tables of docs/reference/settings.md, from the services' classes of settings.
 
 The docstring of a field describes its variable. If several services read a variable, exactly one class describes it.
 """

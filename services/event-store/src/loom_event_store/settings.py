@@ -38,10 +38,10 @@ class EventStoreSettings(DatabaseServiceSettings):
     """Address of Jaeger in your browser, for the console's links to traces. For another viewer, the address of a trace
     with the placeholder `{trace_id}`."""
     log_url: Annotated[ServiceUrl, AfterValidator(_check_log_url)] | None = None
-    """Address of a search in your log viewer, for the console's [links to log lines](metrics.md#link-to-your-logs).
-    It needs the placeholder `{execution_id}`."""
+    """Address of a search in your log viewer, for the console's
+    [links to log lines](../operate/metrics.md#link-to-your-logs). It needs the placeholder `{execution_id}`."""
     webhooks: Annotated[Sequence[Webhook], PlainValidator(read_webhooks)] = field(default=(), repr=False)
-    """The [webhooks](webhooks.md) that may start workflows without a key, as TOML."""
+    """The [webhooks](../applications/webhooks.md) that may start workflows without a key, as TOML."""
     kafka: KafkaSettings = field(default_factory=KafkaSettings)
     bodies_bytes: int = BODIES_BYTES
     """Memory for the bodies of all requests in progress."""

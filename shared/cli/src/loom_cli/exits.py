@@ -6,7 +6,7 @@ from enum import IntEnum
 
 
 class Exit(IntEnum):
-    """`meaning` is printed by `loom --help` and repeated in docs/cli.md."""
+    """`meaning` is printed by `loom --help` and repeated in docs/reference/cli.md."""
 
     meaning: str
 

@@ -83,7 +83,7 @@ MENU = {
         "soak": "check that lost owners can't write, with competing processes",
     },
 }
-"""The commands by their headings, in the order of the help and of docs/cli.md."""
+"""The commands by their headings, in the order of the help and of docs/reference/cli.md."""
 
 SUMMARIES = {name: summary for commands in MENU.values() for name, summary in commands.items()}
 PORTS = {"event-store": 7300, "supervisor": 7301, "timers": 7302, "retention": 7303}

@@ -1,7 +1,7 @@
 """The spellings of earlier releases, which keep working: Python names and arguments, requests, a route and a setting.
 
 Nothing else in Loom knows them. The Python ones are added at run time, so type checkers, editors and the API reference
-only see today's. docs/upgrading-early-releases.md lists them all.
+only see today's. docs/reference/upgrading-early-releases.md lists them all.
 """
 
 from __future__ import annotations

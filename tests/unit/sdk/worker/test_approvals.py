@@ -373,9 +373,11 @@ async def test_an_approval_is_open_before_the_reply_that_tells_of_it(env):
 
 @scene
 async def test_the_programs_in_the_manual_run(env):
-    """docs/approvals.md: its two workflows, and its test."""
+    """docs/workflows/approvals.md: its two workflows, and its test."""
     names = {"__name__": __name__}
-    for block in re.findall(r"```python\n(.*?)```", (ROOT / "docs/approvals.md").read_text("utf-8"), re.DOTALL):
+    for block in re.findall(
+        r"```python\n(.*?)```", (ROOT / "docs/workflows/approvals.md").read_text("utf-8"), re.DOTALL
+    ):
         if "async def " in block:
             exec(block, names)
     env.work(names["cart"])

@@ -189,7 +189,7 @@ async def test_a_debounced_start_without_a_caller_does_not_inherit_one(env):
 @scene
 async def test_the_manuals_example_passes(env):
     names = {"loom": loom}
-    for block in list_blocks("docs/approvals.md", "Approvals"):
+    for block in list_blocks("docs/workflows/approvals.md", "Approvals"):
         exec(block, names)
 
     await names["test_a_colleague_approves"](env)

@@ -3,7 +3,7 @@ import pytest
 from tools.bench import document, shards, sizes
 from tools.bench.document import BENCHMARKS, SIZING, format_range, wait_until_quiet
 from tools.bench.growth import retention
-from tools.bench.peers.document import README, update_document
+from tools.bench.peers.document import IMAGES, README, update_document
 from tools.bench.targets.measurements import Bench
 from tools.generate.sections import replace_sections, write_sections
 
@@ -29,12 +29,12 @@ def test_the_comparison_shows_the_results_that_were_kept(tmp_path):
     readme = tmp_path / "README.md"
     readme.write_text(README.read_text())
 
-    update_document(page, readme)
+    update_document(page, readme, tmp_path / "images")
 
     assert readme.read_text() == README.read_text()
     assert page.read_text() == BENCHMARKS.read_text()
     assert {plot.name: plot.read_text() for plot in tmp_path.glob("images/*")} == {
-        plot.name: plot.read_text() for plot in BENCHMARKS.parent.glob("images/benchmarks-*")
+        plot.name: plot.read_text() for plot in IMAGES.glob("benchmarks-*")
     }
 
 
@@ -52,7 +52,7 @@ def test_a_readme_gets_the_headline_of_the_page(tmp_path):
     readme.write_text("<!-- generated: headline -->\noutdated\n<!-- end -->\n")
     (tmp_path / "images").mkdir()
 
-    update_document(page, readme)
+    update_document(page, readme, tmp_path / "images")
 
     assert readme.read_text() in page.read_text()
 

@@ -28,4 +28,4 @@ def test_no_version_gains_from_going_first():
 def test_the_releases_are_those_that_the_upgrade_page_lists():
     """Otherwise the results would name the wrong version."""
     for version, commit in COMMITS.items():
-        assert f"| {version} | {commit} |" in (ROOT / "docs" / "upgrading.md").read_text()
+        assert f"| {version} | {commit} |" in (ROOT / "docs" / "operate" / "upgrading.md").read_text()

@@ -1,4 +1,4 @@
-// The fence of one execution, as docs/protocol.md, docs/parks.md and docs/failover.md describe it.
+// The fence of one execution, as docs/reference/protocol.md, docs/workflows/parks.md and docs/operate/failover.md describe it.
 // This model shares no code with Loom.
 
 package main

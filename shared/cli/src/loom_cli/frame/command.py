@@ -36,7 +36,7 @@ what a loop would disturb."""
 
 @dataclass(frozen=True, slots=True)
 class Command:
-    """A command of `loom`. Its help and docs/cli.md print `summary`, `details` and the arguments.
+    """A command of `loom`. Its help and docs/reference/cli.md print `summary`, `details` and the arguments.
 
     `details`: paragraphs of Markdown without links. Indent an example by four spaces.
     `service`: the service name of its spans. None if the command configures tracing itself.

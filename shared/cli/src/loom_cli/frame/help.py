@@ -1,4 +1,4 @@
-"""The help of a command. docs/cli.md is generated from the same texts."""
+"""The help of a command. docs/reference/cli.md is generated from the same texts."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The settings that services share. `make reference` copies the docstring of each field to docs/settings.md."""
+"""The settings that services share. `make reference` copies each field's docstring to docs/reference/settings.md."""
 
 from __future__ import annotations
 

@@ -106,7 +106,10 @@ def _check_snapshot(oldest: OpenSnapshot | None) -> Finding:
     found = f"{oldest.age:,} transactions{since} old, held by {oldest.holder}"
     if oldest.age <= OLD_SNAPSHOT_TRANSACTIONS and (oldest.open_s or 0) <= OLD_SNAPSHOT_S:
         return ok("oldest snapshot", found)
-    fix = "let it finish or end it, because claims get slower while it is open: see docs/postgres.md#long-snapshots"
+    fix = (
+        "let it finish or end it, because claims get slower while it is open: "
+        "see docs/operate/postgres.md#long-snapshots"
+    )
     return warn("oldest snapshot", found, fix)
 
 
@@ -118,7 +121,7 @@ def _check_schemas(record: Record | None, lost_keys: Mapping[str, str]) -> Itera
         check, needed = f"schema {schema.name}", len(migrations_of(schema))
         found = max(record.get(schema.name, ()), default=0)
         if reason := why_different(schema, record):
-            yield wrong(check, reason, "see docs/upgrading.md")
+            yield wrong(check, reason, "see docs/operate/upgrading.md")
         elif schema.name in lost_keys:
             yield wrong(check, lost_keys[schema.name], RESTORE_AGAIN)
         elif found == needed:

@@ -54,7 +54,9 @@ class _Probes:
         if response is not None and _is_looms(response) and response.status != 400:
             return ok("proxy: paths", "an escaped slash reached the event store unchanged")
         found = "the proxy decodes or refuses %2F, so names of pins and transcripts with a slash don't arrive intact"
-        return wrong("proxy: paths", found, "let it pass paths on as they are, see docs/operating.md#behind-a-proxy")
+        return wrong(
+            "proxy: paths", found, "let it pass paths on as they are, see docs/operate/operating.md#behind-a-proxy"
+        )
 
     async def send(self, method: str, path: str, body: bytes | None = None) -> Response | None:
         """Return the response, or None if there was none."""
