@@ -34,3 +34,12 @@ def test_the_jobs_of_a_service_name_its_files(package):
     assert [
         path for path in paths if not (SDK if path.startswith("kernel/") else package).joinpath(path).exists()
     ] == []
+
+
+def test_the_event_store_s_readme_has_each_folder():
+    """A new folder needs a row in the table under "Code"."""
+    service = ROOT / "services/event-store"
+    code = (service / "README.md").read_text("utf-8").partition("## Code")[2]
+    folders = {module.parent.name for module in service.glob("src/loom_event_store/*/__init__.py")}
+
+    assert set(re.findall(r"`(\w+)/`", code)) == folders | {"sql"}

@@ -18,6 +18,8 @@ CHOSEN = {
     "sdk/**/test_documents.py": "",
     "sdk/**/test_recipes.py": "",
     "sdk/**/test_endpoint_recipe.py": "",
+    "sdk/**/test_child_names.py": "^(?!test_the_refusal)",  # a message for people may change
+    "sdk/**/test_exiting_worker.py": "",
     "sdk/**/test_callers.py": "manuals_example",
     "sdk/**/test_schedules.py": "in_the_manual",
     "sdk/**/test_schedule_bounds.py": "in_the_manual",

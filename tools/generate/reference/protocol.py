@@ -12,7 +12,7 @@ from loom.kernel.model.legality import CALL_OF, LEGAL, Writer
 from loom.kernel.model.store_limits import Limits
 from loom.stores.surfaces import SURFACES
 from loom.wire.codec import KEY_HEADER
-from loom.wire.paths import PATHS
+from loom.wire.paths import SECTIONS, Path
 from tools.generate.sections import format_table
 
 
@@ -22,6 +22,11 @@ def render_sections() -> dict[str, str]:
 
 
 def resources() -> str:
+    """Return a heading and a table for each section of the paths."""
+    return "\n\n".join(f"### {title}\n\n{_format_paths(paths)}" for title, paths in SECTIONS.items())
+
+
+def _format_paths(paths: Iterable[Path]) -> str:
     """Return a row for every call: its method, path, classes and scopes."""
     rows = (
         (
@@ -33,7 +38,7 @@ def resources() -> str:
             KEY_HEADER if path.has_key else "",
             str(path.scope).replace(",", ", "),
         )
-        for path in PATHS
+        for path in paths
     )
     return format_table(
         ("method", "path under `/v1`", "summary", "call", "response", "header", "one of the scopes"), rows

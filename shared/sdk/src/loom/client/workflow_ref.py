@@ -145,7 +145,7 @@ class WorkflowRef(Generic[P, R]):
         if "id" in self.chosen and "inherit_tags" in allowed:
             raise TypeError(
                 f"{self.name} can't be started here with id, because Loom chooses a child's id: give the child a key, "
-                "or a tag by which clients find it (docs/applications/tags.md#find-a-child-by-a-tag)"
+                "a tag by which clients find it, or a group that runs one at a time (docs/workflows/child-names.md)"
             )
         if wrong := [name for name in self.chosen if name not in allowed]:
             raise TypeError(f"{self.name} can't be started here with {', '.join(wrong)}: use {', '.join(allowed)}")

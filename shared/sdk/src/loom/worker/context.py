@@ -452,6 +452,9 @@ class Context:
         Without a `key` the execution's id is the key. `on_parent_close` and `scope` work as in `start_child`, but an
         attached child keeps running by default. Awaiting the future raises ChildFailed if no execution has this id, or
         if `key` already belongs to another child.
+
+        You get the run that has the id at that moment, also in a rerun, and never a replacement that still waits. So
+        don't start a run and then attach to its id: after a debounced start, you may get another run's result.
         """
         room = ID_CHARS_MAX - RUN_CHARS_MAX if self._state.rules.numbers_child_keys else ID_CHARS_MAX
         key = key or self._state.make_child_key(f"attach/{execution_id}"[:room])

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import re
 from collections.abc import Iterator, Mapping
 from typing import Any
 
@@ -19,6 +20,7 @@ from htpy import (
     dt,
     h2,
     h3,
+    li,
     p,
     pre,
     section,
@@ -29,15 +31,21 @@ from htpy import (
     tbody,
     td,
     tr,
+    ul,
 )
 from starlette.requests import Request
 from starlette.responses import Response
 
+from loom.wire.paths import SECTIONS
 from loom_servicekit.access.gate import needs
 from loom_servicekit.pages.frame import Page, show_page
 from loom_servicekit.pages.parts import show_header
 
 Schema = Mapping[str, Any]
+Operation = tuple[str, str, Schema]  # path, method and description
+
+DIVIDED_TAG = "event store"
+"""The tag whose operations the page divides into sections. Generated clients take names from tags, so tags stay."""
 
 router = APIRouter(include_in_schema=False)
 
@@ -48,18 +56,43 @@ async def read_reference(request: Request) -> Response:
     """Show every operation and every schema."""
     document = await request.app.state.read_document()
     schemas = document.get("components", {}).get("schemas", {})
+    sections = divide_operations(document)
     main = (
         show_header("API", about=["For programs: ", a(href="openapi.json")["openapi.json"]]),
         p[_format_code(document["info"].get("description", ""))],
-        h2["Operations"],
-        section[[_operation(path, method, described) for path, method, described in _operations(document)]],
-        h2["Schemas"],
+        ul[[li[a(href=f"docs#{_name_anchor(title)}")[title]] for title in (*sections, "Schemas")]],
+        [
+            (h2(id=_name_anchor(title))[title], section[[_operation(*each) for each in operations]])
+            for title, operations in sections.items()
+        ],
+        h2(id=_name_anchor("Schemas"))["Schemas"],
         section[[_schema(name, schemas[name]) for name in sorted(schemas)]],
     )
     return show_page(Page(title="API", main=main, here="docs"), request)
 
 
-def _operations(document: Schema) -> Iterator[tuple[str, str, Schema]]:
+def divide_operations(document: Schema) -> dict[str, list[Operation]]:
+    """Return the operations by their headings, in the order of the document's tags. No heading is empty."""
+    titles = {path.name: title for title, paths in SECTIONS.items() for path in paths}
+    sections: dict[str, list[Operation]] = {}
+    for tag in document.get("tags", ()):
+        if tag["name"] == DIVIDED_TAG:
+            sections |= {title: [] for title in (*SECTIONS, "Further calls")}
+        else:
+            sections[tag["name"].capitalize()] = []
+    for path, method, described in _operations(document):
+        tag = described.get("tags", ["operations"])[0]
+        title = titles.get(described["operationId"], "Further calls") if tag == DIVIDED_TAG else tag.capitalize()
+        sections.setdefault(title, []).append((path, method, described))
+    return {title: operations for title, operations in sections.items() if operations}
+
+
+def _name_anchor(title: str) -> str:
+    """Return the title in lower case, so that it can't be the anchor of a schema."""
+    return re.sub(r"\W+", "-", title.lower())
+
+
+def _operations(document: Schema) -> Iterator[Operation]:
     for path, methods in document["paths"].items():
         for method, described in methods.items():
             yield path, method.upper(), described
