@@ -87,14 +87,17 @@ async def test_a_slow_call_holds_up_no_other_and_spare_connections_close(databas
 
 
 async def test_a_starting_process_opens_no_further_connection(database, monkeypatch):
-    """In a deploy, the first workers would leave no connection for the last ones."""
-    monkeypatch.setattr(frugal_pool, "monotonic", lambda: 0)
+    """In a deploy no turn is quick, and the first workers would leave no connection for the last ones."""
+    monkeypatch.setattr(frugal_pool, "TURN_S", 0)
+    monkeypatch.setattr(frugal_pool, "RUSH_TURN_S", NEVER_S)
     async with open_frugal_pool(database) as pool:
         pool.expect_rush()
 
-        await call_at_once(pool, 100)
-
+        await call_at_once(pool, frugal_pool.RUSH_CALLS)
         assert count_open(pool) == 1
+
+        await fill(pool)
+        assert count_open(pool) == SIZE
 
 
 async def test_calls_share_the_open_connections_of_a_full_server(postgres, database, caplog):

@@ -118,7 +118,6 @@ class _Site:
     async def count_failures(self) -> AsyncIterator[Count]:
         """Make many calls at once, through a role that may open fewer connections than the pool."""
         async with loom.embedded(self._url("cramped")) as client:
-            await asyncio.sleep(2)  # a pool doesn't grow while its process starts
             starts = (client.start(loom.workflow_ref("unserved")) for _ in range(CALLS))
             ends = await asyncio.gather(*starts, return_exceptions=True)
         assert all(isinstance(end, Contended) for end in ends if isinstance(end, BaseException)), ends

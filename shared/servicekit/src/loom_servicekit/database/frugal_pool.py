@@ -23,7 +23,8 @@ log = logging.getLogger(__name__)
 
 QUIET_CALLS = 30  # with fewer in a second, calls take turns on the open connections
 TURN_S = 0.05  # the longest wait for such a turn, so that a slow call holds up no other
-STARTING_S = 1.0  # all loops of a process begin at once, and in a deploy so do those of all processes
+RUSH_CALLS = 100  # all loops of a process begin at once, and in a deploy so do those of all processes
+RUSH_TURN_S = 2.0  # a deploy keeps the host too busy for TURN_S
 FULL_S = 5.0  # until the pool tries to grow again after a refusal
 
 
@@ -42,22 +43,28 @@ class FrugalPool:
         self._returned = asyncio.Event()
         self._asked_at = deque([-inf] * QUIET_CALLS, maxlen=QUIET_CALLS)
         self._grows_at = -inf
+        self._rush_calls = 0  # that are still expected
 
     def __await__(self) -> Generator[Any, None, None]:
         for slot in self._slots:
             yield from slot.__await__()
 
-    def delay_growth(self, seconds: float = STARTING_S) -> None:
-        """For so long, let calls wait for a connection that is open, if there is one."""
-        self._grows_at = monotonic() + seconds
+    def expect_rush(self) -> None:
+        """Let the next calls take turns. They are counted, because a start can take long on a busy host."""
+        self._rush_calls = RUSH_CALLS
 
     async def acquire(self, *, timeout: float | None = None) -> PoolConnectionProxy[asyncpg.Record]:
         """Return a connection. Raises ServerFull only if this pool has none at all."""
         now = monotonic()
-        is_quiet = self._asked_at[0] < now - 1
-        self._asked_at.append(now)
+        if self._rush_calls:
+            self._rush_calls -= 1
+            patient_until = now + RUSH_TURN_S
+        else:
+            is_quiet = self._asked_at[0] < now - 1
+            self._asked_at.append(now)
+            patient_until = now + TURN_S if is_quiet else now
         while True:
-            slot = await self._take_slot(patient_until=now + TURN_S if is_quiet else now)
+            slot = await self._take_slot(patient_until)
             try:
                 connection = await slot.acquire(timeout=timeout)
             except ServerFull as error:
@@ -65,7 +72,7 @@ class FrugalPool:
                 if not self.get_size():
                     raise
                 _warn_of_full_server(error.detail)
-                self.delay_growth(FULL_S)
+                self._grows_at = monotonic() + FULL_S
             except BaseException:
                 self._put_back(slot)
                 raise

@@ -286,7 +286,7 @@ class Database:
     def expect_rush(self) -> None:
         """Keep a frugal pool from growing for a moment, because a brief rush of calls is about to come."""
         if isinstance(self._pool, FrugalPool):
-            self._pool.delay_growth()
+            self._pool.expect_rush()
 
     async def renew(self) -> None:
         """Replace each connection before its next use, so that the role's current settings apply."""
