@@ -3,6 +3,8 @@
 from dataclasses import replace
 from typing import Any, get_args
 
+import pytest
+
 from loom.clock import SystemClock
 from loom.errors import LoomError, NotFound, Stale
 from loom.ids import ExecutionId, Namespace, Sequence
@@ -343,6 +345,20 @@ def test_hint_refused_too_often_is_skipped():
     assert run(harness.store.read_outbox(0, 10)) == (first, second)
     assert run(harness.store.refuse_outbox((first[0],), attempts_max=2)) == (first[0],)
     assert run(harness.store.read_outbox(0, 10)) == (second,)
+
+
+@pytest.mark.parametrize("kind", ["overdue", "satisfied"])
+def test_sweeps_get_the_age_of_the_oldest_hint_that_may_still_be_published(kind):
+    """A dead letter would make sweeps hurry for ever."""
+    harness = StoreHarness()
+    harness.start_parked()
+    ids = tuple(id for id, _ in run(harness.store.read_outbox(0, 10)))
+    harness.clock.advance(3_000)
+    assert harness.do(c.ListDue(kind=kind)).outbox_age_ms == 3_000
+
+    run(harness.store.refuse_outbox(ids, attempts_max=1))
+
+    assert harness.do(c.ListDue(kind=kind)).outbox_age_ms == 0
 
 
 def test_outbox_row_stays_until_deleted_by_id():

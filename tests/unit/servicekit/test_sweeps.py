@@ -27,13 +27,15 @@ class Listing:
     def __init__(self, count: int) -> None:
         self.findings = [make_finding(number) for number in range(count)]
         self.asked: list[ListDue] = []
+        self.outbox_age_ms = 0
 
     async def list_due(self, call: ListDue) -> DueList:
         self.asked.append(call)
         first = int(call.cursor or 0)
         last = first + call.limit
         page = tuple(self.findings[first:last])
-        return DueList(items=page, cursor=str(last) if last < len(self.findings) else None)
+        cursor = str(last) if last < len(self.findings) else None
+        return DueList(items=page, cursor=cursor, outbox_age_ms=self.outbox_age_ms)
 
 
 class FakeSweepHandler:
@@ -89,6 +91,32 @@ async def test_only_work_with_an_overdue_hint_counts_as_unannounced(store: Store
     await one.step()
 
     assert (one.found, one.unannounced) == (3, 1)
+
+
+async def test_a_sweep_hurries_as_long_as_hints_are_stuck(store: StoreStub) -> None:
+    """With silent brokers, each sleep would otherwise take up to 10 seconds longer."""
+    listing = Listing(0)
+    store.overrides["list_due"] = listing.list_due
+    one, delays_ms = sweep(store, FakeSweepHandler()), []
+
+    for listing.outbox_age_ms in (HINT_MS - 1, HINT_MS, HINT_MS, 0, 0):
+        delays_ms.append(await one.step())
+
+    assert delays_ms == [None, 1_000, 1_000, None, None]
+    assert [call.grace_ms for call in listing.asked] == [5_000, 5_000, 0, 0, 5_000]
+
+
+async def test_a_hurried_sweep_counts_recent_work_as_unannounced(store: StoreStub) -> None:
+    """The metric must not fall silent just while hints are stuck."""
+    listing = Listing(2)
+    listing.findings[0] = replace(listing.findings[0], late_ms=0)
+    listing.outbox_age_ms = HINT_MS
+    store.overrides["list_due"] = listing.list_due
+    one = sweep(store, FakeSweepHandler())
+
+    await one.step()
+
+    assert (one.found, one.unannounced) == (2, 1)
 
 
 async def test_found_counter_ignores_items_already_handled(store: StoreStub) -> None:

@@ -7,7 +7,8 @@ SELECT count(*) FROM own.outbox WHERE head = :head;
 SELECT * FROM own.outbox WHERE id > :after AND dead_at IS NULL ORDER BY id LIMIT :limit;
 
 -- name: oldest_hint
-SELECT created_at FROM own.outbox WHERE dead_at IS NULL ORDER BY created_at LIMIT 1;
+-- Ordered by id, which has an index, because sweeps ask every second while hints pile up.
+SELECT created_at FROM own.outbox WHERE dead_at IS NULL ORDER BY id LIMIT 1;
 
 -- name: delete_outbox (postgres)
 -- doesn't wait for the disk: if a crash brings the rows back, their hints are published again (I42)

@@ -387,7 +387,8 @@ class Rows(
         return tuple(found[:limit])
 
     def oldest_hint(self) -> Instant | None:
-        return min((envelope.created_at for _, envelope in self.outbox.values()), default=None)
+        waiting = (envelope for id, (_, envelope) in self.outbox.items() if id not in self.dead_hints)
+        return next((envelope.created_at for envelope in waiting), None)
 
     def executions(self, call: c.ListExecutions, before: int, limit: int) -> tuple[Head, ...]:
         newest_first = (head for number, head in sorted(self.heads.items(), reverse=True) if number < before)

@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 import logging
 from collections.abc import Awaitable, Callable, Sequence
+from math import ceil
 from typing import Literal
 
 from loom import metrics, tracing
@@ -20,13 +21,18 @@ EVERY_MS = 5_000
 PAGE = 500
 AT_ONCE = 16
 HINT_MS = 2_000  # more recent work may still be done by the handler of its hint
+HURRY = 5  # times as many rounds while hints are stuck
 
 SweepHandler = Callable[[Due], Awaitable[bool]]
 """Does the work that was found. Returns True if that changed something. A refusal means that it was already done."""
 
 
 class Sweep:
-    """A background that scans one listing every `every_ms`, in one replica, and handles AT_ONCE items at a time."""
+    """A background that scans one listing every `every_ms`, in one replica, and handles AT_ONCE items at a time.
+
+    While hints are stuck in the outbox, the sweep *hurries*: it runs more often, and without `grace_ms`. Otherwise a silent
+    bus would add a whole round to each sleep and each child of a workflow.
+    """
 
     def __init__(
         self,
@@ -43,6 +49,8 @@ class Sweep:
         self._kind = kind
         self._handler = handler
         self._grace_ms = grace_ms
+        self._every_ms = every_ms
+        self._is_hurried = False
         self._loop = Loop(f"sweep of {kind}", self.step, every_ms=every_ms)
         self.found = 0
         self.unannounced = 0  # how many of these had a hint that was late or lost
@@ -57,12 +65,18 @@ class Sweep:
     def why_unready(self) -> str | None:
         return self._loop.why_unready()
 
-    async def step(self) -> None:
-        """Handle all items that are due. If some fail, the others are handled first, then the first error is raised."""
+    async def step(self) -> int | None:
+        """Handle all items that are due. If some fail, the others are handled first, then the first error is raised.
+
+        Return the milliseconds until the next round if the sweep hurries.
+        """
+        grace_ms = 0 if self._is_hurried else self._grace_ms
+        self._is_hurried = False
         failures: list[Exception] = []
         cursor, more, before = None, True, self.unannounced
         while more and await self._leadership.acquire_or_renew():
-            page = await self._store.ask(ListDue(kind=self._kind, grace_ms=self._grace_ms, cursor=cursor, limit=PAGE))
+            page = await self._store.ask(ListDue(kind=self._kind, grace_ms=grace_ms, cursor=cursor, limit=PAGE))
+            self._is_hurried = page.outbox_age_ms >= HINT_MS
             failures += await self._handle_all(page.items)
             cursor, more = page.cursor, page.cursor is not None
             self._leadership.mark_run()
@@ -75,6 +89,7 @@ class Sweep:
         if failures:
             self._leadership.forget()
             raise failures[0]
+        return ceil(self._every_ms / HURRY) if self._is_hurried else None
 
     async def _handle_all(self, findings: Sequence[Due]) -> list[Exception]:
         failures: list[Exception] = []
@@ -96,7 +111,12 @@ class Sweep:
             return error
         if acted:
             self.found += 1
-        if acted and finding.late_ms is not None and finding.late_ms >= HINT_MS:
+        if acted and self._is_unannounced(finding):
             self.unannounced += 1
             metrics.SWEEPER_FOUND.add(what=self._kind)
         return None
+
+    def _is_unannounced(self, finding: Due) -> bool:
+        if finding.late_ms is None:
+            return False  # no hint announces such work
+        return self._is_hurried or finding.late_ms >= HINT_MS

@@ -13,6 +13,8 @@ class DueList:
     items: tuple[Due, ...]
     """The executions to act on."""
     cursor: str | None
+    outbox_age_ms: int = 0
+    """The time that the oldest hint has waited for the bus. 0 for the kinds that no hint announces."""
 
 
 @strict_dataclass

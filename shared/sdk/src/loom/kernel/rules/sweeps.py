@@ -48,8 +48,24 @@ def list_due(view: View, call: c.ListDue, limits: Limits) -> c.DueList:
 
     The store finds candidates by an index, and each is checked here, so a page may be empty although others follow.
     """
-    if call.kind == "satisfied":
-        return _list_resumable(view, call)
+    match call.kind:
+        case "satisfied":
+            return _add_outbox_age(view, _list_resumable(view, call))
+        case "overdue":
+            return _add_outbox_age(view, _list_heads(view, call))
+        case _:
+            return _list_heads(view, call)
+
+
+def _add_outbox_age(view: View, page: c.DueList) -> c.DueList:
+    since = view.oldest_hint()
+    if since is None:
+        return page
+    return replace(page, outbox_age_ms=max(0, view.now() - since))
+
+
+def _list_heads(view: View, call: c.ListDue) -> c.DueList:
+    assert call.kind != "satisfied"
     after = int(call.cursor) if call.cursor else 0
     now = view.now()
     before = Instant(now - (call.grace_ms if call.kind == "overdue" else 0))
